@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Growing } from './growing.ts'
+import { Growing, PAGE } from './growing.ts'
 
 const ordered = fc.array(fc.nat(500), { maxLength: 60 }).map((list) => list.sort((a, b) => a - b))
 
@@ -27,4 +27,32 @@ test('what is put in comes out, in order; beyond its end there is nothing', () =
   expect(list.listed(98, list.length)).toEqual([294, 297, 7, 9, 7])
   expect(list.at(103)).toBeUndefined()
   expect(list.listed(5, 5)).toEqual([])
+})
+
+test('a list of several pages holds what an array would, wherever it had to grow', () => {
+  const count = fc.oneof(fc.nat(2 * PAGE), fc.constantFrom(0, 1, PAGE - 1, PAGE))
+  fc.assert(
+    fc.property(fc.array(fc.tuple(count, fc.boolean()), { maxLength: 5 }), (steps) => {
+      const list = new Growing()
+      let known: number[] = []
+      for (const [length, alike] of steps) {
+        const from = known.length
+        const more = Array.from({ length }, (_, i) => (alike ? from : from + i))
+        if (alike) list.extend(from + length, from)
+        else list.append(more)
+        known = known.concat(more)
+      }
+      expect(list.listed(0, list.length).join()).toBe(known.join())
+      expect(list.countBelow(PAGE + 1)).toBe(known.filter((value) => value <= PAGE).length)
+      list.reverse()
+      expect(known.reverse().findIndex((value, i) => list.at(i) !== value)).toBe(-1)
+    }),
+    { numRuns: 40 },
+  )
+})
+
+test.each([-1, 5, 3 * PAGE])('nothing is kept, and nothing found, outside a list: %i', (index) => {
+  const list = new Growing()
+  list.set(index, 1)
+  expect(list.at(index)).toBeUndefined()
 })

@@ -1,53 +1,62 @@
 /**
  * A list of unsigned 32-bit numbers that grows at its end. A long run has millions of them: as typed columns they cost
  * the garbage collector nothing, where arrays and objects would have it walk through all of them.
+ *
+ * A long list is kept in pages, so that growing never copies more than one of them.
  */
+const PAGE_BITS = 14
+export const PAGE = 1 << PAGE_BITS
+/** Most lists are short: their one page is as long as they need. */
 const FIRST = 8
 
 export class Growing {
   length = 0
-  private values = new Uint32Array(FIRST)
+  private readonly pages = [new Uint32Array(FIRST)]
+  private room = FIRST
   /** Where the last search ended: a run that plays asks for nearly the same place again and again. */
   private found = 0
 
   at(index: number): number | undefined {
-    return index < this.length ? this.values[index] : undefined
+    return index >= 0 && index < this.length ? this.value(index) : undefined
   }
 
+  /** Outside the list nothing is kept. */
   set(index: number, value: number): void {
-    this.values[index] = value
+    if (index >= 0 && index < this.length) this.pageOf(index)[index & (PAGE - 1)] = value
   }
 
   push(value: number): void {
-    if (this.length === this.values.length) this.reserve(this.length + 1)
-    this.values[this.length++] = value
+    if (this.length === this.room) this.grow()
+    this.set(this.length++, value)
   }
 
   append(values: ArrayLike<number>): void {
-    this.reserve(this.length + values.length)
-    this.values.set(values, this.length)
-    this.length += values.length
+    for (let i = 0; i < values.length; i++) this.push(values[i] as number)
   }
 
   /** As many as `length`, the new ones `value`. */
   extend(length: number, value: number): void {
-    this.reserve(length)
-    this.values.fill(value, this.length, length)
-    this.length = length
+    while (this.length < length) {
+      if (this.length === this.room) this.grow()
+      const from = this.length & (PAGE - 1)
+      const count = Math.min(length, this.room) - this.length
+      this.pageOf(this.length).fill(value, from, from + count)
+      this.length += count
+    }
   }
 
   /** How many are below `limit`, where they are in order. */
   countBelow(limit: number): number {
-    const { values, length } = this
+    const { length } = this
     let low = 0
     let high = length
     if (this.found <= length) {
-      if (this.found === 0 || (values[this.found - 1] as number) < limit) low = this.found
-      if (this.found < length && (values[this.found] as number) >= limit) high = this.found
+      if (this.found === 0 || this.value(this.found - 1) < limit) low = this.found
+      if (this.found < length && this.value(this.found) >= limit) high = this.found
     }
     while (low < high) {
       const middle = (low + high) >>> 1
-      if ((values[middle] as number) < limit) low = middle + 1
+      if (this.value(middle) < limit) low = middle + 1
       else high = middle
     }
     this.found = low
@@ -57,18 +66,32 @@ export class Growing {
   /** A copy of a stretch, as an array to go through. */
   listed(from: number, to: number): number[] {
     const list = new Array<number>(Math.max(0, to - from))
-    for (let i = from; i < to; i++) list[i - from] = this.values[i] as number
+    for (let i = from; i < to; i++) list[i - from] = this.value(i)
     return list
   }
 
   reverse(): void {
-    this.values.subarray(0, this.length).reverse()
+    for (let low = 0, high = this.length - 1; low < high; low++, high--) {
+      const value = this.value(low)
+      this.set(low, this.value(high))
+      this.set(high, value)
+    }
   }
 
-  private reserve(length: number): void {
-    if (length <= this.values.length) return
-    const values = new Uint32Array(Math.max(length, 2 * this.values.length))
-    values.set(this.values)
-    this.values = values
+  private pageOf(index: number): Uint32Array {
+    return this.pages[index >>> PAGE_BITS] as Uint32Array
+  }
+
+  private value(index: number): number {
+    return this.pageOf(index)[index & (PAGE - 1)] as number
+  }
+
+  private grow(): void {
+    if (this.room < PAGE) {
+      const first = new Uint32Array(2 * this.room)
+      first.set(this.pageOf(0))
+      this.pages[0] = first
+    } else this.pages.push(new Uint32Array(PAGE))
+    this.room += Math.min(this.room, PAGE)
   }
 }

@@ -4,7 +4,6 @@
  */
 import { CHANGE } from './fields.ts'
 import { Growing } from './growing.ts'
-import { Paged } from './paged.ts'
 import { type EntityId, NONE, type RecordIndex } from './record.ts'
 
 /** The records about one entity, and of them the changes of each field: a few fields, so no map is worth its rehashing. */
@@ -32,7 +31,7 @@ const FEW = 12
 export class KnownRecords {
   private readonly known = new Map<EntityId, Known>()
   private readonly last = new Growing()
-  private readonly before = new Paged()
+  private readonly before = new Growing()
   private readonly kindOf: (position: RecordIndex) => number
 
   constructor(kindOf: (position: RecordIndex) => number) {
@@ -48,11 +47,10 @@ export class KnownRecords {
     about: Uint32Array,
   ): void {
     const { known, last, before } = this
-    before.reserve(first + count)
     last.extend(entities, NONE)
     for (let i = 0; i < count; i++) {
       const entity = about[i] as number
-      before.set(first + i, last.at(entity) as number)
+      before.push(last.at(entity) as number)
       last.set(entity, first + i)
       const its = known.get(entity)
       if (its) take(its, kinds[i] as number, first + i)
@@ -65,7 +63,7 @@ export class KnownRecords {
     if (known) return listed(known.all, from, to)
     const found: RecordIndex[] = []
     let seen = 0
-    for (let at = this.last.at(entity) ?? NONE; at !== NONE; at = this.before.at(at)) {
+    for (let at = this.last.at(entity) ?? NONE; at !== NONE; at = this.before.at(at) ?? NONE) {
       if (++seen > FEW) return listed(this.learn(entity).all, from, to)
       if (at >= from && at < to) found.push(at)
     }
@@ -77,7 +75,7 @@ export class KnownRecords {
     const known = this.known.get(entity)
     if (known) return lastIn(known, field, prefix)
     let seen = 0
-    for (let at = this.last.at(entity) ?? NONE; at !== NONE; at = this.before.at(at)) {
+    for (let at = this.last.at(entity) ?? NONE; at !== NONE; at = this.before.at(at) ?? NONE) {
       if (++seen > FEW) return lastIn(this.learn(entity), field, prefix)
       if (at < prefix && this.kindOf(at) === CHANGE + field) return at
     }
@@ -87,7 +85,7 @@ export class KnownRecords {
   /** From now on they are listed as they come. */
   private learn(entity: EntityId): Known {
     const positions = new Growing()
-    for (let at = this.last.at(entity) ?? NONE; at !== NONE; at = this.before.at(at))
+    for (let at = this.last.at(entity) ?? NONE; at !== NONE; at = this.before.at(at) ?? NONE)
       positions.push(at)
     positions.reverse()
     const found: Known = { all: positions, fields: [] }

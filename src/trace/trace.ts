@@ -4,10 +4,10 @@
 import type { Cursor } from './cursor.ts'
 import type { EntityType } from './entities.ts'
 import { CHANGE } from './fields.ts'
+import { Growing } from './growing.ts'
 import { kindInfo } from './kinds.ts'
 import { KnownRecords } from './known-records.ts'
 import { NamedEntities } from './named-entities.ts'
-import { Paged } from './paged.ts'
 import {
   type BytesRows,
   CHUNK_RECORDS,
@@ -32,7 +32,7 @@ export class Trace {
   private readonly byteRows: BytesRows[] = []
   private readonly known = new KnownRecords((position) => this.kind(position))
   /** For each record that opens a span, its close: one column beside those of the chunks. */
-  private readonly closes = new Paged()
+  private readonly closes = new Growing()
 
   append(chunk: Chunk): void {
     const { first, count, columns } = chunk
@@ -41,7 +41,7 @@ export class Trace {
     if (chunk.bytes.ends.length > 0) this.byteRows.push(chunk.bytes)
     this.chunks.push(columns)
     this.known.append(first, count, this.entities.count, columns.kind, columns.entity)
-    this.closes.reserve(first + count)
+    this.closes.extend(first + count, NONE)
     for (let i = 0; i < count; i++) {
       const kind = columns.kind[i] as number
       if (kind < CHANGE && kindInfo(kind)?.role === 'close')
@@ -118,7 +118,7 @@ export class Trace {
   }
   /** The close of a span's open, or NONE while it is open for good. */
   closeOf(open: RecordIndex): RecordIndex {
-    return this.closes.at(open)
+    return this.closes.at(open) ?? NONE
   }
 
   // State -------------------------------------------------------------------------------------------
