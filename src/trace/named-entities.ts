@@ -14,10 +14,11 @@ export class NamedEntities {
   /** The same as lists, of those that somebody has asked about. */
   private readonly listed = new Map<EntityId, EntityId[]>()
   private readonly rows: EntityRows[] = []
+  /** Those with which a name begins: the run, and what hangs on it. */
+  private readonly roots: EntityId[] = []
   private readonly full: (string | undefined)[] = []
-  /** Filled in when somebody looks for a name, up to the entity it says. */
-  private readonly byName = new Map<string, EntityId>()
-  private named = 0
+  /** Names that somebody has looked for, and among how many entities: one that was not there may have come since. */
+  private readonly sought = new Map<string, { entity: EntityId; among: number }>()
 
   get count(): number {
     return this.types.length
@@ -34,6 +35,7 @@ export class NamedEntities {
   }
 
   private hang(id: EntityId, parent: EntityId): void {
+    if (this.typeOf(parent) === EntityType.run) this.roots.push(id)
     if (parent === NONE) return
     const before = this.last.at(parent) as number
     if (before === NONE) this.first.set(parent, id)
@@ -78,14 +80,24 @@ export class NamedEntities {
     return name
   }
 
+  /** By its full name, or NONE. It goes down the name part by part: most of a long run is never looked at. */
   find(name: string): EntityId {
-    const known = this.byName.get(name)
-    if (known !== undefined) return known
-    while (this.named < this.count) {
-      const id = this.named++
-      const its = this.nameOf(id)
-      this.byName.set(its, id)
-      if (its === name) return id
+    const known = this.sought.get(name)
+    if (known && (known.entity !== NONE || known.among === this.count)) return known.entity
+    const entity = this.findAmong(this.roots, name, 0)
+    this.sought.set(name, { entity, among: this.count })
+    return entity
+  }
+
+  /** Among siblings and below them; their local names stand at `from` in a full one. */
+  private findAmong(siblings: readonly EntityId[], name: string, from: number): EntityId {
+    for (const entity of siblings) {
+      if (!name.startsWith(this.localName(entity), from)) continue
+      const its = this.nameOf(entity)
+      if (its === name) return entity
+      if (!name.startsWith(its)) continue
+      const below = this.findAmong(this.childrenOf(entity), name, its.length + 1)
+      if (below !== NONE) return below
     }
     return NONE
   }
