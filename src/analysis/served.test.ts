@@ -16,7 +16,7 @@ test('a manager that does not know a name is not at work on the question', () =>
   timeline.update()
   const serves = timeline.processOf(manager)?.serves
   const long = Array.from({ length: serves?.count ?? 0 }, (_, i) => i).filter(
-    (i) => (serves?.end[i] ?? 0) - (serves?.start[i] ?? 0) > LONG_NS,
+    (i) => (serves?.end(i) ?? 0) - (serves?.start(i) ?? 0) > LONG_NS,
   )
   expect(serves?.count).toBeGreaterThan(5)
   expect(long).toEqual([])

@@ -66,8 +66,8 @@ test('the timeline has a span for each state, and a mark where it ends', () => {
   const p1 = timeline.hosts.find(({ name }) => name === 'P1')
   const spans = p1?.branches
   const seen = Array.from({ length: spans?.count ?? 0 }, (_, slot) => [
-    spans?.extra[slot],
-    (spans?.end[slot] as number) > (spans?.start[slot] as number),
+    spans?.extra(slot),
+    (spans?.end(slot) as number) > (spans?.start(slot) as number),
   ])
   expect(seen).toEqual([
     [1, true],

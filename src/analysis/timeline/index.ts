@@ -145,7 +145,7 @@ export class TimelineIndex {
   private sendClose(i: RecordIndex, time: number, exchange: EntityId): void {
     const open = this.opens.get(this.trace.span(i))
     const failed = this.trace.a(i) !== SendResult.replied
-    if (open) open.spans.extra[open.slot] = failed ? 1 : 0
+    if (open) open.spans.amend(open.slot, 'extra', failed ? 1 : 0)
     this.close(this.trace.span(i), time)
     this.sent.delete(exchange)
     this.toGroups.delete(exchange)
@@ -187,7 +187,7 @@ export class TimelineIndex {
   /** How it ended stays with the span. */
   private diskClose(i: RecordIndex, time: number): void {
     const open = this.opens.get(this.trace.span(i))
-    if (open) open.spans.extra[open.slot] = this.trace.a(i)
+    if (open) open.spans.amend(open.slot, 'extra', this.trace.a(i))
     this.close(this.trace.span(i), time)
   }
 
@@ -306,7 +306,7 @@ export class TimelineIndex {
 
   private transmitted(i: RecordIndex, time: number, attempt: EntityId): void {
     const open = this.opens.get(this.trace.span(i))
-    if (open) open.spans.extra[open.slot] = this.trace.b(i)
+    if (open) open.spans.amend(open.slot, 'extra', this.trace.b(i))
     this.close(this.trace.span(i), time)
     this.frames.transmitted(this.trace.parentOf(attempt), time)
     const slot = this.carrierOpen.get(this.trace.span(i))
@@ -364,16 +364,16 @@ export class TimelineIndex {
     if (!open) return
     this.opens.delete(record)
     open.spans.close(open.slot, time)
-    if (open.spans.kind[open.slot] === SpanKind.user) this.run(open, time)
+    if (open.spans.kind(open.slot) === SpanKind.user) this.run(open, time)
   }
 
   /** A user's burst shows on the process's own row as well. */
   private run(open: OpenSpan, time: number): void {
-    const process = this.processOf(open.spans.entity[open.slot] as number)
+    const process = this.processOf(open.spans.entity(open.slot))
     if (!process) return
-    const began = open.spans.start[open.slot] as number
-    const record = open.spans.record[open.slot] as number
-    const extra = open.spans.extra[open.slot] as number
+    const began = open.spans.start(open.slot)
+    const record = open.spans.record(open.slot)
+    const extra = open.spans.extra(open.slot)
     process.runs.close(process.runs.open(began, SpanKind.user, record, process.entity, extra), time)
   }
 
@@ -383,7 +383,7 @@ export class TimelineIndex {
 }
 
 function isOfDisk({ spans, slot }: OpenSpan): boolean {
-  return spans.kind[slot] === SpanKind.disk || spans.kind[slot] === SpanKind.diskWrite
+  return spans.kind(slot) === SpanKind.disk || spans.kind(slot) === SpanKind.diskWrite
 }
 
 function belongsTo(spans: Spans, process: ProcessTrack): boolean {

@@ -46,9 +46,9 @@ export function spanTexts(
   until: number,
 ): readonly string[] {
   const { trace } = index
-  const entity = spans.entity[slot] as number
-  const record = spans.record[slot] as number
-  const kind = spans.kind[slot] as SpanKind
+  const entity = spans.entity(slot)
+  const record = spans.record(slot)
+  const kind = spans.kind(slot)
   if (kind === SpanKind.send) {
     const to = trace.a(record)
     const name = operation(trace, entity)
@@ -66,8 +66,8 @@ export function spanTexts(
   if (kind === SpanKind.disk || kind === SpanKind.diskWrite) {
     const does = trace.b(record) === 1 ? 'writes' : 'reads'
     const block = blockName(trace, entity, trace.a(record), record)
-    const over = (spans.end[slot] as number) <= until
-    const end = over ? (DISK_ENDS[spans.extra[slot] as number] ?? '') : ''
+    const over = spans.end(slot) <= until
+    const end = over ? (DISK_ENDS[spans.extra(slot)] ?? '') : ''
     return end ? [`${does} ${block}: ${end}`, end] : [`${does} ${block}`, block, does]
   }
   if (kind === SpanKind.operation) {
@@ -76,7 +76,7 @@ export function spanTexts(
     return [`${name}${page}`, name, name.replace(/ \d+$/, '')]
   }
   if (kind === SpanKind.branch) {
-    const state = BRANCH_SHORT[branchStateOf(spans.extra[slot] as number)]
+    const state = BRANCH_SHORT[branchStateOf(spans.extra(slot))]
     return [`${trace.localName(entity)} ${state}`, trace.localName(entity)]
   }
   if (kind === SpanKind.defer) return ['defers']
@@ -84,7 +84,7 @@ export function spanTexts(
   if (kind === SpanKind.jam) return ['jam']
   if (kind === SpanKind.dead) return ['no power']
   if (kind === SpanKind.user || kind === SpanKind.kernel) {
-    const stage = spans.extra[slot] as number
+    const stage = spans.extra(slot)
     return stage >= 0 ? [trace.string(stage)] : []
   }
   return []
@@ -111,9 +111,9 @@ const KIND_WORDS: Readonly<Record<SpanKind, string>> = {
 
 /** A span in words, for who does not see it. What lies beyond `until` is not told. */
 export function spanWords(index: TimelineIndex, spans: Spans, slot: number, until: number): string {
-  const kind = spans.kind[slot] as SpanKind
-  const start = spans.start[slot] as number
-  const end = spans.end[slot] as number
+  const kind = spans.kind(slot)
+  const start = spans.start(slot)
+  const end = spans.end(slot)
   const text = spanTexts(index, spans, slot, until)[0]
   const what = text && text !== KIND_WORDS[kind] ? `${KIND_WORDS[kind]}: ${text}` : KIND_WORDS[kind]
   const long = end <= until ? `, for ${durationWords(end - start)}` : ', not ended'

@@ -35,8 +35,7 @@ function served(run: Trial): readonly (readonly [string, number, number])[] {
     processes.flatMap(({ entity, serves }) =>
       Array.from(
         { length: serves.count },
-        (_, i) =>
-          [run.trace.nameOf(entity), serves.start[i] as number, serves.end[i] as number] as const,
+        (_, i) => [run.trace.nameOf(entity), serves.start(i), serves.end(i)] as const,
       ),
     ),
   )

@@ -47,44 +47,73 @@ function roomFor(size: number) {
     kind: new Uint8Array(buffer, 28 * size, size),
   }
 }
+const COLUMNS = ['start', 'end', 'record', 'entity', 'extra', 'kind'] as const
 const BYTES = 29
 const FIRST = 16
-const EMPTY = roomFor(0)
+/** A long row is kept in pages, so that growing never copies more than one of them. */
+const PAGE_BITS = 12
+export const PAGE = 1 << PAGE_BITS
+const IN_PAGE = PAGE - 1
+type Page = ReturnType<typeof roomFor>
 
+/** A span is known by its slot, from 0 to below `count`. */
 export class Spans {
   count = 0
-  start = EMPTY.start
-  end = EMPTY.end
-  kind = EMPTY.kind
-  record = EMPTY.record
-  entity = EMPTY.entity
-  /** Row dependent: the host that transmits, the stage of a burst, what the close said. */
-  extra = EMPTY.extra
+  private readonly pages: Page[] = []
+  private room = 0
   /** Latest end in each block of spans: long spans that began far to the left are found through it. */
   private readonly latest: number[] = []
   private readonly buckets = new Density()
   /** Spans below it are in the buckets, those that are closed. */
   private filled = 0
 
+  start(slot: number): number {
+    return this.pageOf(slot).start[slot & IN_PAGE] as number
+  }
+  end(slot: number): number {
+    return this.pageOf(slot).end[slot & IN_PAGE] as number
+  }
+  kind(slot: number): SpanKind {
+    return this.pageOf(slot).kind[slot & IN_PAGE] as SpanKind
+  }
+  record(slot: number): RecordIndex {
+    return this.pageOf(slot).record[slot & IN_PAGE] as RecordIndex
+  }
+  entity(slot: number): EntityId {
+    return this.pageOf(slot).entity[slot & IN_PAGE] as EntityId
+  }
+  /** Row dependent: the host that transmits, the stage of a burst, what the close said. */
+  extra(slot: number): number {
+    return this.pageOf(slot).extra[slot & IN_PAGE] as number
+  }
+
+  /** What is learnt of a span after it has begun. */
+  amend(slot: number, column: 'entity' | 'extra', value: number): void {
+    this.pageOf(slot)[column][slot & IN_PAGE] = value
+  }
+
   open(time: number, kind: SpanKind, record: RecordIndex, entity: EntityId, extra = 0): number {
-    if (this.count === this.start.length) this.grow()
+    if (this.count === this.room) this.grow()
     const slot = this.count++
-    this.start[slot] = time
-    this.end[slot] = Number.POSITIVE_INFINITY
-    this.kind[slot] = kind
-    this.record[slot] = record
-    this.entity[slot] = entity
-    this.extra[slot] = extra
+    const page = this.pageOf(slot)
+    const at = slot & IN_PAGE
+    page.start[at] = time
+    page.end[at] = Number.POSITIVE_INFINITY
+    page.kind[at] = kind
+    page.record[at] = record
+    page.entity[at] = entity
+    page.extra[at] = extra
     this.latest[(slot / BLOCK) | 0] = Number.POSITIVE_INFINITY
     return slot
   }
 
   close(slot: number, time: number): void {
-    this.end[slot] = time
+    const { end } = this.pageOf(slot)
+    end[slot & IN_PAGE] = time
     const block = (slot / BLOCK) | 0
     let latest = 0
     const stop = Math.min(this.count, (block + 1) * BLOCK)
-    for (let i = block * BLOCK; i < stop; i++) latest = Math.max(latest, this.end[i] as number)
+    for (let i = block * BLOCK; i < stop; i++) latest = Math.max(latest, end[i & IN_PAGE] as number)
     this.latest[block] = latest
     if (slot < this.filled) this.fill(slot)
     if (this.count > FEW) this.fillSome(FILL_AT_ONCE)
@@ -100,15 +129,13 @@ export class Spans {
   private fillSome(most: number): void {
     const stop = Math.min(this.count, this.filled + most)
     // A row that begins to be filled late has come far: narrower buckets would be filled only to be folded.
-    if (this.filled === 0 && this.count > 0)
-      this.buckets.reach(this.start[this.count - 1] as number)
+    if (this.filled === 0 && this.count > 0) this.buckets.reach(this.start(this.count - 1))
     for (; this.filled < stop; this.filled++) this.fill(this.filled)
   }
 
   private fill(slot: number): void {
-    const end = this.end[slot] as number
-    if (end < Number.POSITIVE_INFINITY)
-      this.buckets.add(this.start[slot] as number, end, this.kind[slot] as number)
+    const end = this.end(slot)
+    if (end < Number.POSITIVE_INFINITY) this.buckets.add(this.start(slot), end, this.kind(slot))
   }
 
   /** First slot that begins after `time`. */
@@ -117,7 +144,7 @@ export class Spans {
     let high = this.count
     while (low < high) {
       const middle = (low + high) >>> 1
-      if ((this.start[middle] as number) <= time) low = middle + 1
+      if (this.start(middle) <= time) low = middle + 1
       else high = middle
     }
     return low
@@ -129,7 +156,7 @@ export class Spans {
     for (let block = 0; block * BLOCK < stop; block++) {
       if ((this.latest[block] as number) < from) continue
       const end = Math.min(stop, (block + 1) * BLOCK)
-      for (let i = block * BLOCK; i < end; i++) if ((this.end[i] as number) >= from) visit(i)
+      for (let i = block * BLOCK; i < end; i++) if (this.end(i) >= from) visit(i)
     }
   }
 
@@ -138,7 +165,7 @@ export class Spans {
     for (let block = 0; block * BLOCK < stop; block++) {
       if ((this.latest[block] as number) < from) continue
       const end = Math.min(stop, (block + 1) * BLOCK)
-      for (let i = block * BLOCK; i < end; i++) if ((this.end[i] as number) >= from) return true
+      for (let i = block * BLOCK; i < end; i++) if (this.end(i) >= from) return true
     }
     return false
   }
@@ -148,14 +175,21 @@ export class Spans {
     return this.after(to) - this.after(from)
   }
 
+  private pageOf(slot: number): Page {
+    return this.pages[slot >>> PAGE_BITS] as Page
+  }
+
   private grow(): void {
-    const its = roomFor(Math.max(FIRST, this.start.length * 2))
-    this.start = copied(its.start, this.start)
-    this.end = copied(its.end, this.end)
-    this.kind = copied(its.kind, this.kind)
-    this.record = copied(its.record, this.record)
-    this.entity = copied(its.entity, this.entity)
-    this.extra = copied(its.extra, this.extra)
+    if (this.room >= PAGE) {
+      this.pages.push(roomFor(PAGE))
+      this.room += PAGE
+      return
+    }
+    this.room = Math.max(FIRST, 2 * this.room)
+    const [first] = this.pages
+    const wider = roomFor(this.room)
+    if (first) for (const column of COLUMNS) wider[column].set(first[column])
+    this.pages[0] = wider
   }
 }
 

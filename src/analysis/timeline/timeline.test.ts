@@ -23,7 +23,7 @@ const host = (index: TimelineIndex, name: string) =>
   index.hosts.find((h) => h.name === name) as HostTrack
 const ends = (spans: Spans) =>
   Array.from({ length: spans.count }, (_, i) =>
-    [spans.start[i], spans.end[i]].map((t) => (t as number) / 1000),
+    [spans.start(i), spans.end(i)].map((t) => (t as number) / 1000),
   )
 
 describe('the index', () => {
@@ -48,7 +48,11 @@ describe('the index', () => {
     expect(spanWords(index, client.sends, 1, 50e6)).toContain('not ended')
   })
   test('parts the processor into kernel and user, the user on the process as well', () => {
-    expect([...a.cpu.kind.slice(0, 3)]).toEqual([SpanKind.user, SpanKind.kernel, SpanKind.kernel])
+    expect([0, 1, 2].map((i) => a.cpu.kind(i))).toEqual([
+      SpanKind.user,
+      SpanKind.kernel,
+      SpanKind.kernel,
+    ])
     expect(ends(client.runs)).toEqual([[100, 1000]])
   })
   test('has timers under their Send', () => {
@@ -56,12 +60,12 @@ describe('the index', () => {
     expect(ends(client.timers)[1]).toEqual([5000, 105_000])
   })
   test('has transmissions in their hue, heard by all', () => {
-    expect([...a.transmits.kind.slice(0, 3)]).toEqual([
+    expect([0, 1, 2].map((i) => a.transmits.kind(i))).toEqual([
       SpanKind.request,
       SpanKind.request,
       SpanKind.request,
     ])
-    expect(f.transmits.kind[0]).toBe(SpanKind.reply)
+    expect(f.transmits.kind(0)).toBe(SpanKind.reply)
     expect(index.carrier.count).toBe(5)
     expect(f.receives.count).toBe(2)
   })

@@ -15,6 +15,6 @@ export function collisionAbout(index: WireIndex, time: number): Stretch {
   const { waves, across, cable } = index
   let from = time
   for (let i = waves.after(time) - 1; i >= 0 && index.endOf(i) + across >= from; i--)
-    from = waves.start[i] as number
+    from = waves.start(i)
   return { from, to: from + 3 * across + (cable.preambleBits + cable.jamBits) * cable.bitNs }
 }

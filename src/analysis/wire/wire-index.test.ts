@@ -111,12 +111,12 @@ describe('two machines that send at once', () => {
 
   test('leave at each tap what its interface did, with the slots drawn', () => {
     const [a, b] = index.hosts
-    expect(Array.from(a?.states.kind.slice(0, 3) ?? [])).toEqual([
+    expect([0, 1, 2].map((i) => a?.states.kind(i))).toEqual([
       SpanKind.jam,
       SpanKind.backoff,
       SpanKind.defer,
     ])
-    expect(slotsOf(b?.states.extra[1] as number)).toEqual({ drawn: 1, choices: 2 })
+    expect(slotsOf(b?.states.extra(1) as number)).toEqual({ drawn: 1, choices: 2 })
   })
 
   test('are told in one sentence', () => {
@@ -173,7 +173,7 @@ test('an interface without power shows it, and a frame under way is drawn as pla
   fixture.nic(2000, 'A', 'quiet')
   fixture.transmit(3000, 'A', fixture.process('A.client'), 'SEND.1', PacketType.SEND, 576)
   const index = indexOf(fixture)
-  expect(index.hosts[0]?.states.kind[0]).toBe(SpanKind.dead)
+  expect(index.hosts[0]?.states.kind(0)).toBe(SpanKind.dead)
   expect(index.endOf(0)).toBe(3000 + 576 * index.cable.bitNs)
   expect(CHANGE + Field.nicState).toBeGreaterThan(CHANGE)
 })

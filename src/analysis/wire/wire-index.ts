@@ -122,12 +122,12 @@ export class WireIndex {
 
   /** When the last bit left or, while it is not known, will leave the tap. */
   endOf(slot: number): number {
-    const end = this.waves.end[slot] as number
+    const end = this.waves.end(slot)
     return Number.isFinite(end) ? end : (this.planned[slot] as number)
   }
 
   senderOf(slot: number): WireHost {
-    return this.hosts[this.waves.extra[slot] as number] as WireHost
+    return this.hosts[this.waves.extra(slot)] as WireHost
   }
 
   private take(i: RecordIndex): void {
@@ -163,7 +163,7 @@ export class WireIndex {
     else if (kind === Kind.overrun) this.sign(SignKind.overrun, i, entity, 0)
     else if (kind === Kind.frameDone && trace.a(i) === FrameOutcome.abandoned) {
       const slot = this.lastOf.get(entity)
-      const host = slot === undefined ? NONE : (this.waves.extra[slot] as number)
+      const host = slot === undefined ? NONE : this.waves.extra(slot)
       this.signs.push({ time, host, kind: SignKind.abandoned, record: i, frame: entity, reason: 0 })
     }
   }
@@ -192,10 +192,10 @@ export class WireIndex {
     this.slots.delete(open)
     const { slot, own, host } = known
     const how = this.trace.b(i)
-    const from = this.waves.start[slot] as number
+    const from = this.waves.start(slot)
     this.longest = Math.max(this.longest, time - from)
     if (how !== 0) this.ended.set(slot, how)
-    host.sends.extra[own] = how
+    host.sends.amend(own, 'extra', how)
     host.sends.close(own, time)
     this.waves.close(slot, time)
     if (how === 0)
@@ -205,11 +205,11 @@ export class WireIndex {
   private collides(i: RecordIndex, time: number, frame: EntityId): void {
     const slot = this.lastOf.get(frame)
     if (slot === undefined) return
-    const after = time - (this.waves.start[slot] as number)
+    const after = time - this.waves.start(slot)
     const late = after > this.cable.slotBits * this.cable.bitNs
     this.signs.push({
       time,
-      host: this.waves.extra[slot] as number,
+      host: this.waves.extra(slot),
       kind: late ? SignKind.late : SignKind.collision,
       record: i,
       frame,
@@ -230,7 +230,7 @@ export class WireIndex {
     const slot = this.lastOf.get(frame)
     // Fragments of a collision spoil every tap that listened: the star at the senders says it already.
     if (kind === SignKind.damaged && reason === DamageReason.collision) return
-    const sender = slot === undefined ? NONE : (this.waves.extra[slot] as number)
+    const sender = slot === undefined ? NONE : this.waves.extra(slot)
     const host = at < 0 ? sender : (this.byEntity.get(at)?.ordinal ?? NONE)
     if (host === NONE) return
     this.signs.push({ time: this.trace.time(i), host, kind, record: i, frame, reason })
@@ -262,7 +262,7 @@ export class WireIndex {
     const doing = host ? this.doing.get(host) : undefined
     this.became = null
     if (!host || !doing || this.trace.within(frame, EntityType.frame) === NONE) return
-    host.states.entity[doing.slot] = frame
-    host.states.extra[doing.slot] = extra
+    host.states.amend(doing.slot, 'entity', frame)
+    host.states.amend(doing.slot, 'extra', extra)
   }
 }

@@ -119,7 +119,7 @@ export class WireWindows {
     if (known) return known
     const { index } = this
     const host = index.senderOf(slot)
-    const from = index.waves.start[slot] as number
+    const from = index.waves.start(slot)
     const to = index.endOf(slot)
     const jamFrom = index.jams.get(slot) ?? Number.POSITIVE_INFINITY
     const repeaterNs = index.held[slot] as number
@@ -127,17 +127,17 @@ export class WireWindows {
     const strips = stripsOf({ source: host.metre, from, to, jamFrom, repeaterNs }, line)
     const wave: WireWave = {
       slot,
-      record: index.waves.record[slot] as number,
-      frame: index.waves.entity[slot] as number,
+      record: index.waves.record(slot),
+      frame: index.waves.entity(slot),
       host,
-      hue: HUES[index.waves.kind[slot] as number] ?? 'other',
+      hue: HUES[index.waves.kind(slot)] ?? 'other',
       from,
       to,
       how: index.ended.get(slot) ?? 0,
       strips,
       polygons: strips.map((strip) => polygonOf(strip, line.nsPerMetre)),
     }
-    if (Number.isFinite(index.waves.end[slot] as number)) this.waves.set(slot, wave)
+    if (Number.isFinite(index.waves.end(slot))) this.waves.set(slot, wave)
     return wave
   }
 

@@ -18,13 +18,13 @@ export function drawBranches(scene: Scene, row: Row): void {
   const height = Math.min(16, row.height - 4)
   const y = scene.top + row.y + (row.height - height) / 2
   spans.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
-    const state = branchStateOf(spans.extra[slot] as number)
-    const start = spans.start[slot] as number
+    const state = branchStateOf(spans.extra(slot))
+    const start = spans.start(slot)
     const isMark = state === 'committed' || state === 'aborted'
     const x0 = axis.x(Math.max(start, scene.from))
-    const end = axis.x(Math.min(spans.end[slot] as number, scene.until, scene.to))
+    const end = axis.x(Math.min(spans.end(slot), scene.until, scene.to))
     const width = isMark ? MARK_WIDTH : Math.max(2, end - x0)
-    const focus = focusOn(scene, row, spans.entity[slot] as number, spans.record[slot])
+    const focus = focusOn(scene, row, spans.entity(slot), spans.record(slot))
     if (focus)
       scene.rings.push({
         x: x0 - 2,

@@ -67,11 +67,11 @@ export function drawSpans(scene: Scene, row: Row, spans: Spans, look: BarLook): 
   const named: Named[] = []
   const drawn: Stretch[] = []
   spans.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
-    const kind = spans.kind[slot] as number
-    const x0 = axis.x(Math.max(spans.start[slot] as number, scene.from))
-    const x1 = axis.x(Math.min(spans.end[slot] as number, scene.until, scene.to))
+    const kind = spans.kind(slot)
+    const x0 = axis.x(Math.max(spans.start(slot), scene.from))
+    const x1 = axis.x(Math.min(spans.end(slot), scene.until, scene.to))
     const width = Math.max(x1 - x0, look.box ? 2 : 1.5)
-    const focus = focusOn(scene, row, spans.entity[slot] as number, spans.record[slot])
+    const focus = focusOn(scene, row, spans.entity(slot), spans.record(slot))
     if (focus) ring(scene, x0, y, width, look.height, focus.strong)
     if (x1 - x0 < 1 && x0 < lastX + 1 && kind === lastKind) return
     lastX = x0
@@ -105,9 +105,9 @@ interface Named {
 /** A write that was cut in the middle of its block, once the cut is no secret. */
 function isTorn(scene: Scene, spans: Spans, slot: number): boolean {
   return (
-    spans.kind[slot] === SpanKind.diskWrite &&
-    spans.extra[slot] === DiskEnd.torn &&
-    (spans.end[slot] as number) <= scene.until
+    spans.kind(slot) === SpanKind.diskWrite &&
+    spans.extra(slot) === DiskEnd.torn &&
+    spans.end(slot) <= scene.until
   )
 }
 
@@ -196,7 +196,7 @@ function write(
   const { pen, palette: p } = scene
   const piece = scene.axis.piece(whole.x, whole.x + whole.width, 11 * p.note)
   const box = { ...whole, x: piece.x0, width: piece.x1 - piece.x0 }
-  const kind = spans.kind[slot] as number
+  const kind = spans.kind(slot)
   const boxed = kind === SpanKind.send || kind === SpanKind.serve || kind === SpanKind.operation
   const font = boxed ? `600 ${p.note}px ${p.sans}` : `400 ${p.tick}px ${p.sans}`
   pen.font = font
@@ -244,9 +244,9 @@ function fromSpans({ axis, from, to, until }: Scene, spans: Spans): FillAt {
   const columns = new Level(Math.ceil(axis.width) + 1)
   const end = Math.min(to, until)
   spans.each(from, end, (slot) => {
-    const x0 = axis.x(Math.max(spans.start[slot] as number, from))
-    const x1 = axis.x(Math.min(spans.end[slot] as number, end))
-    columns.add(x0, x1, spans.kind[slot] as number, 1)
+    const x0 = axis.x(Math.max(spans.start(slot), from))
+    const x1 = axis.x(Math.min(spans.end(slot), end))
+    columns.add(x0, x1, spans.kind(slot), 1)
   })
   return (x, into) => {
     const column = Math.floor(x)
@@ -293,9 +293,9 @@ export function drawTimers(scene: Scene, row: Row, spans: Spans, y: number): voi
   const height = 6
   pen.fillStyle = p.timer
   spans.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
-    const start = spans.start[slot] as number
-    const duration = Math.max(1, (spans.extra[slot] as number) * 1000)
-    const end = Math.min(spans.end[slot] as number, scene.until, start + duration)
+    const start = spans.start(slot)
+    const duration = Math.max(1, spans.extra(slot) * 1000)
+    const end = Math.min(spans.end(slot), scene.until, start + duration)
     const left = (t: number): number => height * Math.max(0, 1 - (t - start) / duration)
     const t0 = Math.max(start, scene.from)
     const t1 = Math.min(end, scene.to)
@@ -309,7 +309,7 @@ export function drawTimers(scene: Scene, row: Row, spans: Spans, y: number): voi
     pen.lineTo(axis.x(t1), y + height)
     pen.closePath()
     pen.fill()
-    const focus = focusOn(scene, row, spans.entity[slot] as number)
+    const focus = focusOn(scene, row, spans.entity(slot))
     if (focus) ring(scene, axis.x(t0), y, axis.x(t1) - axis.x(t0), height, focus.strong)
   })
 }
@@ -319,8 +319,8 @@ export function drawDead(scene: Scene, row: Row): void {
   if (!row.host || row.host.dead.count === 0) return
   pen.fillStyle = hatch(pen, p, 'dead', scene.ratio)
   row.host.dead.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
-    const x0 = axis.x(Math.max(row.host?.dead.start[slot] as number, scene.from))
-    const x1 = axis.x(Math.min(row.host?.dead.end[slot] as number, scene.until, scene.to))
+    const x0 = axis.x(Math.max(row.host?.dead.start(slot) as number, scene.from))
+    const x1 = axis.x(Math.min(row.host?.dead.end(slot) as number, scene.until, scene.to))
     const inset = 3.5
     pen.fillRect(x0, scene.top + row.y + inset, x1 - x0, row.height - 2 * inset)
     const piece = scene.axis.piece(x0 + 12, x1, 6 * p.note)

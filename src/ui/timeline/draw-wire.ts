@@ -32,13 +32,13 @@ function drawCarrier(scene: Scene, row: Row, index: TimelineIndex, nsPerMetre: n
   pen.beginPath()
   let last = Number.NEGATIVE_INFINITY
   carrier.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
-    const sender = index.hosts[carrier.extra[slot] as number]
+    const sender = index.hosts[carrier.extra(slot)]
     if (!sender || sender === own) return
     const way = Math.abs(sender.metre - own.metre) * nsPerMetre
-    const from = (carrier.start[slot] as number) + way
+    const from = carrier.start(slot) + way
     if (from > scene.to) return
     const x0 = axis.x(Math.max(from, scene.from))
-    const x1 = axis.x(Math.min((carrier.end[slot] as number) + way, scene.until, scene.to))
+    const x1 = axis.x(Math.min(carrier.end(slot) + way, scene.until, scene.to))
     if (x1 - x0 >= 3) pen.rect(x0 + 0.5, y + 0.5, x1 - x0 - 1, 9)
     // Two on one pixel look like one.
     else if (x0 >= last + 1) {
@@ -56,10 +56,10 @@ function drawWaits(scene: Scene, row: Row): void {
   if (!waits || waits.beginning(scene.from, scene.to) > axis.width) return
   const y = scene.top + row.y + row.height / 2
   waits.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
-    const x0 = axis.x(Math.max(waits.start[slot] as number, scene.from))
-    const x1 = axis.x(Math.min(waits.end[slot] as number, scene.until, scene.to))
-    const kind = waits.kind[slot] as number
-    const focus = focusOn(scene, row, waits.entity[slot] as number)
+    const x0 = axis.x(Math.max(waits.start(slot), scene.from))
+    const x1 = axis.x(Math.min(waits.end(slot), scene.until, scene.to))
+    const kind = waits.kind(slot)
+    const focus = focusOn(scene, row, waits.entity(slot))
     if (focus)
       scene.rings.push({
         x: x0 - 2,

@@ -65,7 +65,7 @@ beforeEach(() => {
 test('the numbers of a chain stand on no words', () => {
   const { indexes } = sceneWith([])
   const sends = indexes[0]?.hosts[0]?.processes[0]?.sends
-  const sent = sends?.record[0] as number
+  const sent = sends?.record(0) as number
   drawScene(sceneWith([sent + 8, sent + 4, sent]), null)
   const numbers = written.filter(({ text }) => /^\d$/.test(text))
   const words = written.filter(({ text }) => /^Send \d/.test(text))
@@ -79,7 +79,7 @@ test('the numbers of a chain stand on no words', () => {
 test('where its causes have no room before an effect they share a ring, and none stands after it', () => {
   const [index] = sceneWith([]).indexes
   const sends = index?.hosts[0]?.processes[0]?.sends
-  const sent = sends?.record[0] as number
+  const sent = sends?.record(0) as number
   const chain = Array.from({ length: 9 }, (_, i) => sent + 8 - i)
   const scene = sceneWith(chain, 200)
   drawScene(scene, null)

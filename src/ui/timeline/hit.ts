@@ -71,8 +71,8 @@ function spanAt(scene: Scene, row: Row, x: number): Hit | undefined {
     let best = NONE
     let nearest = Number.POSITIVE_INFINITY
     spans.each(from, to, (slot) => {
-      const start = spans.start[slot] as number
-      const end = spans.end[slot] as number
+      const start = spans.start(slot)
+      const end = spans.end(slot)
       const away = time < start ? start - time : time > end ? time - end : 0
       if (away <= nearest) {
         nearest = away
@@ -81,8 +81,8 @@ function spanAt(scene: Scene, row: Row, x: number): Hit | undefined {
     })
     if (best !== NONE)
       return {
-        entity: spans.entity[best] as number,
-        record: spans.record[best] as number,
+        entity: spans.entity(best),
+        record: spans.record(best),
         future: row.future,
       }
   }

@@ -75,11 +75,11 @@ export class MarksLayer {
     spans.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
       if (free <= 0) return
       free--
-      const x0 = scene.axis.x(Math.max(spans.start[slot] as number, scene.from))
-      const x1 = scene.axis.x(Math.min(spans.end[slot] as number, scene.until, scene.to))
+      const x0 = scene.axis.x(Math.max(spans.start(slot), scene.from))
+      const x1 = scene.axis.x(Math.min(spans.end(slot), scene.until, scene.to))
       const hit = {
-        entity: spans.entity[slot] as number,
-        record: spans.record[slot] as number,
+        entity: spans.entity(slot),
+        record: spans.record(slot),
         future: row.future,
       }
       const words = spanWords(index, spans, slot, scene.until)

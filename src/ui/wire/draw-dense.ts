@@ -50,8 +50,8 @@ function sharesOf(
     return shares
   }
   sends.each(from, end, (slot) => {
-    const a = Math.max(from, sends.start[slot] as number)
-    const b = Math.min(end, sends.end[slot] as number)
+    const a = Math.max(from, sends.start(slot))
+    const b = Math.min(end, sends.end(slot))
     for (let c = Math.floor((a - from) / each); c < columns && from + c * each < b; c++) {
       const covered = Math.min(b, from + (c + 1) * each) - Math.max(a, from + c * each)
       shares[c] = (shares[c] as number) + covered / each

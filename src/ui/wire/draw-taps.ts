@@ -147,9 +147,9 @@ function drawThinStates(scene: WireScene, pane: Pane): void {
   for (const { host, row } of pane.taps) {
     if (host.states.beginning(axis.from, until) > THIN_MOST) continue
     host.states.each(axis.from, until, (slot) => {
-      if (host.states.kind[slot] !== SpanKind.backoff) return
-      const x0 = axis.x(Math.max(host.states.start[slot] as number, axis.from))
-      const x1 = axis.x(Math.min(host.states.end[slot] as number, until))
+      if (host.states.kind(slot) !== SpanKind.backoff) return
+      const x0 = axis.x(Math.max(host.states.start(slot), axis.from))
+      const x1 = axis.x(Math.min(host.states.end(slot), until))
       if (x1 - x0 < 12) return
       pen.moveTo(x0, row - 2)
       pen.lineTo(x1, row - 2)
@@ -177,13 +177,13 @@ function drawStates(
   pen.rect(0, pane.top, axis.width, pane.bottom - pane.top)
   pen.clip()
   states.each(axis.from, until, (slot) => {
-    const from = states.start[slot] as number
-    const to = Math.min(states.end[slot] as number, until)
+    const from = states.start(slot)
+    const to = Math.min(states.end(slot), until)
     const x0 = axis.x(Math.max(from, axis.from))
     const span = { x0, x1: axis.x(to), y, height, signs }
-    const kind = states.kind[slot] as number
-    if (kind === SpanKind.defer) drawDefer(scene, pane, span, from, states.end[slot] as number)
-    else if (kind === SpanKind.backoff) drawBackoff(scene, span, states.extra[slot] as number)
+    const kind = states.kind(slot)
+    if (kind === SpanKind.defer) drawDefer(scene, pane, span, from, states.end(slot))
+    else if (kind === SpanKind.backoff) drawBackoff(scene, span, states.extra(slot))
     else if (kind === SpanKind.dead) {
       pen.fillStyle = hatch(pen, scene.palette, 'dead', scene.ratio)
       pen.fillRect(x0, y, span.x1 - x0, height)

@@ -56,8 +56,8 @@ function stateAt(scene: WireScene, pane: Pane, x: number, y: number): Hit | unde
   let hit: Hit | undefined
   states.each(time, time, (slot) => {
     hit = {
-      entity: states.entity[slot] as number,
-      record: states.record[slot] as number,
+      entity: states.entity(slot),
+      record: states.record(slot),
       future: pane.future,
     }
   })
