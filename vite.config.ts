@@ -206,6 +206,14 @@ const tests = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .filter((file) => /\.test\.tsx?$/.test(file))
 const alone = tests.filter((file) => PUTS_IN_PLACE.test(readFileSync(file, 'utf8')))
 
+/**
+ * A browser compiles a function when it is first called, on the page's thread: up to two thirds of each task that opens a
+ * run. V8's compile hint has all of a file compiled as it loads, on another thread; other engines read a comment.
+ */
+const COMPILED_ON_LOAD = new Set(['begin', 'carrier', 'stage', 'main', 'screen'])
+const compileHint = ({ name }: Rolldown.RenderedChunk): string =>
+  COMPILED_ON_LOAD.has(name) ? '//# allFunctionsCalledOnLoad' : ''
+
 export default defineConfig({
   // Relative, so that dist/ works from any path of any static host.
   base: './',
@@ -218,6 +226,7 @@ export default defineConfig({
     // What is wanted together is one file: a browser asks for six at a time.
     rolldownOptions: {
       output: {
+        postBanner: compileHint,
         codeSplitting: {
           groups: [
             { name: 'first', test: /src\/ui\/first\.ts$/, priority: 4 },
