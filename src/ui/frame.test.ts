@@ -122,3 +122,24 @@ test('a view that fails keeps no other from being drawn', async () => {
   expect(told).toHaveBeenLastCalledWith(new Error('no pen'))
   told.mockRestore()
 })
+
+describe('a frame that lays out a new part of the page', () => {
+  test('is the turn of no view but the first', async () => {
+    const { layOutInTurn } = await views()
+    for (let i = 0; i < 2; i++) {
+      layOutInTurn()
+      frame()
+      expect(drawn).toEqual(['stage'])
+    }
+    frame()
+    expect(drawn).toEqual(['stage', 'strip'])
+  })
+
+  test('does not hold back another instant', async () => {
+    const { layOutInTurn, invalidate } = await views()
+    layOutInTurn()
+    invalidate()
+    frame()
+    expect(drawn).toEqual(['stage', 'strip', 'lanes'])
+  })
+})

@@ -18,6 +18,8 @@ const turns = new Set<Draw>()
 let again = false
 /** Something is being done of which the views are told in turn. */
 let telling = false
+/** The next frame has new parts of the page to lay out. */
+let layingOut = false
 /** Whoever measures the page says so before its scripts run: each view's part of a frame is then in the browser's list. */
 const measured = performance.getEntriesByName('measure-frames').length > 0
 
@@ -52,6 +54,7 @@ function run(now: number): void {
   if (cost > LIGHT_MS && now - drawnAt < NEXT_BUT_ONE_MS) return request()
   const start = performance.now()
   drawDue(now)
+  layingOut = false
   drawnAt = now
   const spent = performance.now() - start
   cost = Math.max(spent, cost + (spent - cost) / 8)
@@ -68,6 +71,7 @@ function drawDue(now: number): void {
   }
   const [draw] = turns
   if (!draw) return
+  if (layingOut && draw !== draws[0]) return request()
   turns.delete(draw)
   drawOne(draw, now)
   if (turns.size === 0 && again) {
@@ -94,8 +98,15 @@ export function invalidateInTurn(): void {
   request()
 }
 
-/** For the first that is seen of a run: whatever `act` asks to be drawn is drawn in turn. */
+/** Whether a view waits for its turn. */
+export function isDrawingInTurn(): boolean {
+  return turns.size > 0
+}
+
+/** For the first that is seen of a run: all are drawn in turn, from the first on, whatever `act` asks for. */
 export function tellInTurn(act: () => void): void {
+  turns.clear()
+  invalidateInTurn()
   telling = true
   try {
     act()
@@ -105,22 +116,18 @@ export function tellInTurn(act: () => void): void {
 }
 
 /**
- * Registers a view, which is drawn in the next frame that is free; returns how to take it out again. One that comes with
- * much else waits for the frame after that: the one in between lays out what it came with.
+ * Something has been put on the page, which the next frame lays out and paints: that is this frame's turn, and a view that
+ * waits for its own has the one after it. But not the first view, which is what the reader waits for.
  */
-export function onFrame(
-  draw: Draw,
-  name?: string,
-  comes: 'alone' | 'with-much' = 'alone',
-): () => void {
+export function layOutInTurn(): void {
+  layingOut = true
+  request()
+}
+
+/** Registers a view, which is drawn in the next frame that is free; returns how to take it out again. */
+export function onFrame(draw: Draw, name?: string): () => void {
   if (name !== undefined) names.set(draw, name)
-  if (comes === 'alone') turns.add(draw)
-  else
-    requestAnimationFrame(() => {
-      if (!draws.includes(draw)) return
-      turns.add(draw)
-      request()
-    })
+  turns.add(draw)
   const leave = join(draws, draw)
   return () => {
     turns.delete(draw)

@@ -2,6 +2,7 @@
  * What the reader looks at first, the stage, is drawn first: what stands beside it is mounted when that is done, part
  * by part, a frame each, so that no frame pays for all of it.
  */
+import { isDrawingInTurn } from './frame.ts'
 
 /** A run that takes longer to arrive is not waited for, ms. */
 const PATIENCE_MS = 100
@@ -28,7 +29,7 @@ function settle(): void {
   for (const resolve of settlers.splice(0)) resolve()
 }
 
-/** Settles when the stage is drawn and all that stands beside it is mounted, or that is long in coming. */
+/** Settles when the stage is drawn and all that stands beside it is mounted and drawn, or that is long in coming. */
 export function whenMounted(): Promise<void> {
   return new Promise((resolve) => {
     if (drawn && !going && waiting.size === 0) return resolve()
@@ -48,6 +49,7 @@ function begin(): void {
 function next(): void {
   const [mount] = waiting
   if (!mount) {
+    if (isDrawingInTurn() && !document.hidden) return afterPaint(next)
     going = false
     return settle()
   }

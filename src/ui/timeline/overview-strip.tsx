@@ -208,14 +208,10 @@ export function OverviewStrip({ store, withWindow = false }: StripProps): ReactE
     listen(element, picture, store, stop.signal)
     const tell = (): void => describe(slider.current, store.getState())
     const offs = [
-      onFrame(
-        (now) => {
-          picture.draw(now)
-          tell()
-        },
-        'timeline',
-        'with-much',
-      ),
+      onFrame((now) => {
+        picture.draw(now)
+        tell()
+      }, 'timeline'),
       watchStyle(element, () => picture.restyle()),
     ]
     return () => {

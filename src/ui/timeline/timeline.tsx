@@ -178,14 +178,10 @@ function mount(
     passive: true,
   })
   const offs = [
-    onFrame(
-      () => {
-        picture.draw()
-        if (picture.scene) layer.rest(picture.scene)
-      },
-      'timeline',
-      only ? 'alone' : 'with-much',
-    ),
+    onFrame(() => {
+      picture.draw()
+      if (picture.scene) layer.rest(picture.scene)
+    }, 'timeline'),
     watchStyle(plot, () => picture.measure()),
     registerTimeline(view, invalidate),
   ]
