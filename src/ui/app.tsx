@@ -1,5 +1,5 @@
 /** Chooses the screen, and holds what lies over all of them. */
-import { type ReactElement, useEffect } from 'react'
+import { type ReactElement, useDeferredValue, useEffect } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { NoticeBar } from './notice.tsx'
 import { part } from './part.tsx'
@@ -44,18 +44,18 @@ function Page(): ReactElement {
   )
 }
 
+/** Made once, so that React does not go through the screen that is about to leave. */
+const SCREENS: Readonly<Record<Store['screen'], ReactElement>> = {
+  gallery: <Gallery />,
+  lab: <Lab />,
+  scenario: <Scenario />,
+  opening,
+}
+
 function Screen(): ReactElement {
-  const screen = useApp((s) => s.screen)
-  switch (screen) {
-    case 'gallery':
-      return <Gallery />
-    case 'lab':
-      return <Lab />
-    case 'scenario':
-      return <Scenario />
-    case 'opening':
-      return opening
-  }
+  // To take one screen down is as much work as to begin a run: each has a task of its own.
+  const screen = useDeferredValue(useApp((s) => s.screen))
+  return SCREENS[screen]
 }
 
 function useTheme(): void {

@@ -70,7 +70,7 @@ function Wide(): ReactElement {
         </Later>
       </div>
       <Later>
-        <Transport />
+        <Transport inParts />
       </Later>
     </main>
   )

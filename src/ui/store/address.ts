@@ -3,6 +3,7 @@
  * or a beat is opened or something is done to the run, so that Back and Forward go to places that mean something.
  */
 import type { StoreApi } from 'zustand/vanilla'
+import { inItsTurn } from '../turns.ts'
 import type { AppState, FindScenario, Store } from './app-state.ts'
 import { currentBeat } from './asking.ts'
 import { labQueryIn, linkOf, plainPrint, type Read, readLink, sameRun } from './link.ts'
@@ -80,7 +81,7 @@ export class Address {
       this.write('push', state)
     }
     this.unpacked = push
-    setTimeout(push)
+    inItsTurn(push)
   }
 
   private later(): void {

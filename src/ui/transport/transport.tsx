@@ -1,7 +1,8 @@
 /** How fast, what is next, is this the same run as yours? */
-import { type ReactElement, useId } from 'react'
+import { Fragment, type ReactElement, useId } from 'react'
 import { ratioWords, SPEEDS } from '../../analysis/pacing.ts'
 import { Button } from '../button.tsx'
+import { Later } from '../later.tsx'
 import type { Pacing } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { pacer } from '../store/playback.ts'
@@ -9,12 +10,21 @@ import { Glyph, type GlyphName } from '../theme/glyphs.tsx'
 import { Clock } from './clock.tsx'
 import './transport.css'
 
-export function Transport({ phone = false }: { readonly phone?: boolean }): ReactElement {
+interface Props {
+  readonly phone?: boolean
+  /** Its parts come one after the other, each in its turn: all of them at once take a whole frame to lay out. */
+  readonly inParts?: boolean
+}
+
+export function Transport({ phone = false, inParts = false }: Props): ReactElement {
+  const Part = inParts ? Later : Fragment
   return (
     <section className="bar" aria-label="Transport">
       <Steps />
-      {phone ? null : <Clock />}
-      {phone ? <Clock withNext={false} /> : <Tuning />}
+      <Part>
+        <Clock withNext={!phone} />
+      </Part>
+      <Part>{phone ? null : <Tuning />}</Part>
     </section>
   )
 }
