@@ -9,6 +9,7 @@ import type { Trace } from '../../trace/trace.ts'
 import { invalidate, onFrame } from '../frame.ts'
 import { type Work, workOn } from '../slices.ts'
 import type { RunView, Store } from '../store/app-state.ts'
+import { keepingUp } from '../taking-in.ts'
 import { stageIsDrawn } from '../turns.ts'
 import { CellCanvas } from './cell-canvas.ts'
 import type { Thing } from './scene.ts'
@@ -20,7 +21,7 @@ import { Picture, type SvgNode } from './svg-patch.ts'
 const FRESH_MS = 600
 
 let live = false
-/** The first frame drawn from a run, in the browser's own list of moments: what the bench asks for. */
+/** The first frame drawn from a run, in the browser's own list of moments: the head's script (ahead.ts) and the bench wait for it. */
 function markLive(): void {
   if (live) return
   live = true
@@ -33,7 +34,7 @@ function lookAhead(trace: Trace): void {
   if (!isBehind(trace)) return
   let work = ahead.get(trace)
   if (!work) {
-    work = () => indexAhead(trace, 1 << 8)
+    work = keepingUp(trace, () => indexAhead(trace, 1 << 8))
     ahead.set(trace, work)
   }
   workOn(work)
@@ -82,7 +83,6 @@ export class StageView {
       this.listen(),
     )
     if (document.fonts?.status === 'loading') document.fonts.ready.then(() => this.restyle())
-    this.measure()
   }
 
   stop(): void {
@@ -106,6 +106,8 @@ export class StageView {
   }
 
   private draw(): void {
+    // In a frame the page is laid out anyway.
+    if (this.width === 0) this.measure()
     const state = this.store.getState()
     if (this.theme !== state.theme) {
       this.theme = state.theme

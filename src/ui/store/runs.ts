@@ -12,6 +12,7 @@ import type { RunTuple } from '../../trace/tuple.ts'
 import { type RunListener, SimulationClient } from '../../worker/client.ts'
 import { tellInTurn } from '../frame.ts'
 import { whenIdle, workOn } from '../slices.ts'
+import { hasGrown } from '../taking-in.ts'
 import { whenMounted } from '../turns.ts'
 import type { RunView, Store } from './app-state.ts'
 import { askedTuple, isOfSweep, needsCompanion, storyOf, syncQuestion } from './asking.ts'
@@ -151,6 +152,7 @@ export class Runs {
       ]
     } else {
       followPace(incoming.trace)
+      hasGrown(incoming.trace)
       this.growSoon(incoming)
       this.arrived(incoming, false)
     }
@@ -178,7 +180,11 @@ export class Runs {
     if (!document || (!whole && chunks > EARLY_CHUNKS)) return
     const story = storyOf(this.store.getState())
     if (whole && chunks > EARLY_CHUNKS) return this.searchOn(trace, story)
-    this.place(trace, beatCursors(trace, story), whole)
+    const beats = beatCursors(trace, story)
+    // Each telling has all views drawn.
+    const isNews = whole || chunks === 1 || !isSameBeats(beats, this.store.getState().beats)
+    if (isNews) this.place(trace, beats, whole)
+    else moveOn(this.store)
   }
 
   /** In a long run the beats are looked for between frames. */
@@ -289,6 +295,10 @@ export class Runs {
       },
     )
   }
+}
+
+function isSameBeats(one: Store['beats'], other: Store['beats']): boolean {
+  return one.every((at, i) => at?.time === other[i]?.time && at?.ordinal === other[i]?.ordinal)
 }
 
 function view(

@@ -16,8 +16,8 @@ const known = new WeakMap<Trace, Kept>()
 /** Records taken in before a run is drawn first, and for how long: a short one is whole at once. */
 const AT_ONCE = 1 << 10
 const AT_ONCE_MS = 2
-/** A record may make a row fold its buckets, which takes long: whether time is up is asked often. */
-const AT_A_TIME = 1 << 2
+/** To ask whether time is up costs as much as several records; but one may make a row fold its buckets, which takes long. */
+const AT_A_TIME = 1 << 5
 
 function keep(run: RunView): Kept {
   const index = new TimelineIndex(run.trace, run.setup.hosts)
