@@ -9,7 +9,7 @@ import { type Tick, ticks } from '../../analysis/timeline/ticks.ts'
 import type { HostTrack } from '../../analysis/timeline/tracks.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
-import { invalidate } from '../frame.ts'
+import { invalidate, invalidateInTurn } from '../frame.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { sizeCanvas } from '../theme/canvas-signs.ts'
 import { type Palette, readPalette } from '../theme/palette.ts'
@@ -58,6 +58,8 @@ export class Picture {
   private drawn: unknown[] = []
   /** What the last picture shows of the reader’s own doing. */
   private looked: unknown[] = []
+  /** The run was not whole at the last picture. */
+  private grew = false
   private hasPicture = false
   private readonly growing = new PictureInParts()
   private figures = ''
@@ -198,18 +200,25 @@ export class Picture {
       s.veilFrom,
       s.playing,
     ]
-    const { looked } = this
+    const { looked, grew } = this
+    this.grew = isGrowing(scene)
     this.looked = now
     // A room waits for the lanes of a beat, and they are few.
     if (!this.hasPicture) return !scene.bare
-    return isSame(now, looked) && isGrowing(scene)
+    return isSame(now, looked) && (grew || this.grew)
   }
 
   /** Where one picture is on its way, what has come since is drawn after it. */
   private drawInParts(scene: Scene): void {
     const { growing } = this
+    const isLast = this.hasPicture && !this.grew
+    const whole = (): void => {
+      this.show(scene)
+      // Nobody else may ask for a frame again: for what has come since, or for the marks that lie over the last picture.
+      if (isLast || this.drawn.length === 0) invalidateInTurn()
+    }
     if (growing.isUnderWay) this.drawn = []
-    else growing.begin(scene, this.parting(scene.state, scene.indexes), () => this.show(scene))
+    else growing.begin(scene, this.parting(scene.state, scene.indexes), whole)
   }
 
   /** The playhead moves over a picture that mostly stays: it is drawn again only when something in it differs. */
