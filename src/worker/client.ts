@@ -41,6 +41,8 @@ const PATIENCE_MS = 200
  * megabytes, which the browser would collect seconds later, on every processor, while the reader plays the run.
  */
 const LONG_RUN = 1_000_000
+/** Not at once: to end a thread and start one takes both processors, and the page has the end of that run to draw. */
+const RENEW_MS = 700
 
 /** What a worker says last of a run. */
 const ENDS = { done: true, failed: true, 'given-up': true }
@@ -204,8 +206,13 @@ export class SimulationClient {
   }
 
   private renew(): void {
-    this.end()
-    this.ensure()
+    const { worker } = this
+    setTimeout(() => {
+      if (this.worker !== worker) return
+      if (this.now) return this.renew()
+      this.end()
+      this.ensure()
+    }, RENEW_MS)
   }
 
   /** The worker is told when the chunk has been taken in. */
