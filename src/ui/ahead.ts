@@ -128,6 +128,11 @@ export function askAhead(ahead: Ahead, { gallery, link, documents }: Files): Ahe
     // Another worker may be wanted when the line is gone; nothing else is to wait for its code.
     setTimeout(() => ahead.load().catch(() => undefined), 3000)
   }
+  const afterStage = new PerformanceObserver((marks) => {
+    if (marks.getEntriesByName('first-live-frame').length === 0) return
+    afterStage.disconnect()
+    rest()
+  })
   // Where the worker was long in coming the line is slow, and what the page still needs must not wait for a drawing.
   const slowLineMs = 400
   ahead.first.then(({ worker }) => {
@@ -135,7 +140,7 @@ export function askAhead(ahead: Ahead, { gallery, link, documents }: Files): Ahe
       const isDrawnNext = data.type === 'chunk'
       if (!isDrawnNext && data.type !== 'failed' && performance.now() < slowLineMs) return
       worker.removeEventListener('message', hear)
-      if (isDrawnNext) requestAnimationFrame(() => setTimeout(rest))
+      if (isDrawnNext) afterStage.observe({ type: 'mark' })
       else rest()
     }
     worker.addEventListener('message', hear)
