@@ -155,7 +155,7 @@ interface Length {
   /** ms of the timeline's own script in any window. */
   readonly windowGoal: number
 }
-const MILLION: Length = { words: 'a million', exchanges: 11_000, arrivals: 9, windowGoal: 4 }
+const MILLION: Length = { words: 'a million', exchanges: 11_000, arrivals: 15, windowGoal: 4 }
 const TEN_MILLION: Length = {
   words: 'ten million',
   exchanges: 112_000,
@@ -165,7 +165,7 @@ const TEN_MILLION: Length = {
 /** A start reads the inode of every file: half of the blocks change their mark, one after the other. */
 const MANY_FILES = 5000
 const DRAWN_IN_MS = 3000
-const IDLE_ROUNDS = 9
+const IDLE_ROUNDS = 15
 
 async function blocks(browser: Browser): Promise<void> {
   const what = 'a seek where 10,002 blocks of a disk are on the screen'
@@ -245,8 +245,7 @@ async function long(browser: Browser, length: Length): Promise<void> {
     'openings with a gap over 16 ms',
     `${over.filter((gaps) => gaps > 0).length} of ${over.length}`,
   )
-  row('a gap, 99th percentile', `${quantile(rounds.flat(), 0.99).toFixed(1)} ms`)
-  await quiet(page)
+  row('the longest gap of all', `${quantile(longest, 1).toFixed(1)} ms`)
   if (length === MILLION) await seeks(page, 'a seek anywhere')
   await windows(page, length)
   await page.close()
@@ -262,6 +261,8 @@ async function arrival(browser: Browser, length: Length): Promise<{ page: Page; 
   await openFile(page, { ...exchange(length.exchanges), story: [], title: 'A long run' }, () =>
     page.evaluate(() => void (globalThis as unknown as Watched).gaps.splice(0)),
   )
+  // Until its last picture is drawn and its worker is gone: what is put off counts too.
+  await quiet(page)
   return { page, gaps: await page.evaluate(() => (globalThis as unknown as Watched).gaps) }
 }
 
