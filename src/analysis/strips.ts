@@ -91,12 +91,21 @@ function later(part: Part, by: number): Part {
   return { ...part, from: part.from + by, to: part.to + by, held: part.held + by }
 }
 
+/** When a strip comes to a metre and when it has passed, ns; undefined where it never comes. */
+export function passageAt(
+  { source, towards, near, far, from, to }: Strip,
+  nsPerMetre: number,
+  metre: number,
+): readonly [from: number, to: number] | undefined {
+  const distance = (metre - source) * towards
+  if (distance < near || distance > far) return undefined
+  return [from + distance * nsPerMetre, to + distance * nsPerMetre]
+}
+
 /** Whether a moment at a metre is inside a strip. */
 export function covers(strip: Strip, nsPerMetre: number, time: number, metre: number): boolean {
-  const distance = (metre - strip.source) * strip.towards
-  if (distance < strip.near || distance > strip.far) return false
-  const left = time - distance * nsPerMetre
-  return left >= strip.from && left < strip.to
+  const passage = passageAt(strip, nsPerMetre, metre)
+  return passage !== undefined && time >= passage[0] && time < passage[1]
 }
 
 /** Whether any of a signal's strips is there. */

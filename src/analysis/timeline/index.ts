@@ -13,6 +13,7 @@ import { SilenceFinder } from '../axis.ts'
 import { isReceiving, isToGroup } from '../served.ts'
 import { ArrowKind, Arrows } from './arrows.ts'
 import { BranchSpans, decisionPoint } from './branch-spans.ts'
+import { Carrier } from './carrier.ts'
 import { isClearedAway } from './cleared-away.ts'
 import { FrameBook } from './frames.ts'
 import { OPERATION_CLOSES, OPERATION_OPENS } from './operations.ts'
@@ -24,8 +25,7 @@ import { type HostTrack, newHost, newProcess, type ProcessTrack } from './tracks
 export class TimelineIndex {
   readonly trace: Trace
   readonly hosts: HostTrack[] = []
-  /** Every transmission on the cable; `extra` is the sender's ordinal. */
-  readonly carrier = new Spans()
+  readonly carrier = new Carrier()
   readonly frames: FrameBook
   /** Frames across machines, and messages (between processes, by whatever way). */
   readonly frameArrows = new Arrows()
@@ -44,7 +44,6 @@ export class TimelineIndex {
   /** Of these, those to groups. */
   private readonly toGroups = new Set<EntityId>()
   private readonly serving: Serving
-  private readonly carrierOpen = new Map<RecordIndex, number>()
   private readonly branches = new BranchSpans()
   private readonly dead = new Map<EntityId, number>()
 
@@ -130,6 +129,8 @@ export class TimelineIndex {
       this.endHost(time, this.hostOf(entity))
     } else if (kind === Kind.reboot) this.point(PointKind.reboot, i, time, this.hostOf(entity))
     else if (kind === Kind.slow) this.point(PointKind.slow, i, time, this.hostOf(entity))
+    else if (kind === Kind.cableCut) this.carrier.cut(this.trace.a(i), time)
+    else if (kind === Kind.cableHealed) this.carrier.healed(this.trace.a(i), time)
     else if (kind === Kind.violation) this.overview.push(time, PointKind.violation, i, entity)
     else if (kind === Kind.note) this.point(PointKind.note, i, time, this.hostOf(entity))
   }
@@ -301,7 +302,7 @@ export class TimelineIndex {
     this.frames.transmit(frame, host, time)
     const kind = this.frames.isReply(frame) ? SpanKind.reply : SpanKind.request
     this.open(host.transmits, kind, i, time, frame, host)
-    this.carrierOpen.set(i, this.carrier.open(time, kind, i, frame, host.ordinal))
+    this.carrier.begins(time, kind, i, frame, host)
   }
 
   private transmitted(i: RecordIndex, time: number, attempt: EntityId): void {
@@ -309,9 +310,7 @@ export class TimelineIndex {
     if (open) open.spans.amend(open.slot, 'extra', this.trace.b(i))
     this.close(this.trace.span(i), time)
     this.frames.transmitted(this.trace.parentOf(attempt), time)
-    const slot = this.carrierOpen.get(this.trace.span(i))
-    this.carrierOpen.delete(this.trace.span(i))
-    if (slot !== undefined) this.carrier.close(slot, time)
+    this.carrier.ends(this.trace.span(i), time)
   }
 
   private wait(kind: SpanKind, i: RecordIndex, time: number, frame: EntityId): void {

@@ -66,7 +66,7 @@ describe('the index', () => {
       SpanKind.request,
     ])
     expect(f.transmits.kind(0)).toBe(SpanKind.reply)
-    expect(index.carrier.count).toBe(5)
+    expect(index.carrier.spans.count).toBe(5)
     expect(f.receives.count).toBe(2)
   })
   test('has an arrow from each frame to its taker, a lost one to nowhere', () => {

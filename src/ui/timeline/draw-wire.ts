@@ -2,14 +2,16 @@
 import type { TimelineIndex } from '../../analysis/timeline/index.ts'
 import type { Row } from '../../analysis/timeline/rows.ts'
 import { SpanKind } from '../../analysis/timeline/spans.ts'
+import type { CableSetup } from '../../trace/setup.ts'
 import { hatch } from '../theme/canvas-signs.ts'
 import { drawSpans, textWidth } from './draw-spans.ts'
 import { besideNumbers, focusOn, isAtLeast, type Scene } from './scene.ts'
 
-export function drawWire(scene: Scene, row: Row, index: TimelineIndex, nsPerMetre: number): void {
+/** `cable` is the run's; undefined before its setup is there. */
+export function drawWire(scene: Scene, row: Row, index: TimelineIndex, cable?: CableSetup): void {
   const { host } = row
   if (!host) return
-  if (row.kind === 'wire') drawCarrier(scene, row, index, nsPerMetre)
+  if (row.kind === 'wire' && cable) drawCarrier(scene, row, index, cable)
   drawSpans(scene, row, host.receives, { height: 8, words: false, box: false })
   drawSpans(scene, row, host.transmits, {
     height: 12,
@@ -20,25 +22,20 @@ export function drawWire(scene: Scene, row: Row, index: TimelineIndex, nsPerMetr
 }
 
 /** Carrier heard, not ours: it comes and goes later than it was sent, by the way it travels. */
-function drawCarrier(scene: Scene, row: Row, index: TimelineIndex, nsPerMetre: number): void {
+function drawCarrier(scene: Scene, row: Row, index: TimelineIndex, cable: CableSetup): void {
   const { axis, pen, palette: p } = scene
-  const own = row.host
-  const { carrier } = index
-  if (!own || carrier.beginning(scene.from, scene.to) > 2 * axis.width) return
+  const { carrier, hosts } = index
+  if (!row.host || carrier.spans.beginning(scene.from, scene.to) > 2 * axis.width) return
   const y = scene.top + row.y + (row.height - 10) / 2
   pen.fillStyle = hatch(pen, p, 'carrier', scene.ratio)
   pen.strokeStyle = p.edge
   pen.lineWidth = 1
   pen.beginPath()
   let last = Number.NEGATIVE_INFINITY
-  carrier.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
-    const sender = index.hosts[carrier.extra(slot)]
-    if (!sender || sender === own) return
-    const way = Math.abs(sender.metre - own.metre) * nsPerMetre
-    const from = carrier.start(slot) + way
-    if (from > scene.to) return
+  const until = Math.min(scene.to, scene.until)
+  carrier.sensedBy(row.host, { hosts, cable }, [scene.from, until], (from, to) => {
     const x0 = axis.x(Math.max(from, scene.from))
-    const x1 = axis.x(Math.min(carrier.end(slot) + way, scene.until, scene.to))
+    const x1 = axis.x(Math.min(to, until))
     if (x1 - x0 >= 3) pen.rect(x0 + 0.5, y + 0.5, x1 - x0 - 1, 9)
     // Two on one pixel look like one.
     else if (x0 >= last + 1) {

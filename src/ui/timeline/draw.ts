@@ -5,6 +5,7 @@ import type { FirstDifference } from '../../analysis/timeline/first-difference.t
 import type { TimelineIndex } from '../../analysis/timeline/index.ts'
 import type { Row } from '../../analysis/timeline/rows.ts'
 import { axisUnit, durationWords, ratioWords } from '../../analysis/timeline/ticks.ts'
+import type { CableSetup } from '../../trace/setup.ts'
 import { hatch } from '../theme/canvas-signs.ts'
 import { drawArrows } from './draw-arrows.ts'
 import { drawBranches } from './draw-branches.ts'
@@ -167,12 +168,12 @@ function drawRow(scene: Scene, row: Row): void {
     const words = isAtLeast(scene.state.layer, 'packet')
     drawSpans(scene, row, host.cpu, { height: words ? 14 : 10, words, box: false })
   } else if (row.disk) drawSpans(scene, row, row.disk.spans, DISK_LOOK)
-  else if (row.kind === 'wire') drawWire(scene, row, index, nsPerMetre(scene, row.future))
+  else if (row.kind === 'wire') drawWire(scene, row, index, cableOf(scene, row.future))
   else if (row.kind === 'lane') drawLane(scene, row, index)
 }
 
-function nsPerMetre(scene: Scene, future: number): number {
-  return runsOf(scene.state)[future]?.setup.cable.nsPerMetre ?? 0
+function cableOf(scene: Scene, future: number): CableSetup | undefined {
+  return runsOf(scene.state)[future]?.setup.cable
 }
 
 function drawProcess(scene: Scene, row: Row): void {
@@ -208,7 +209,7 @@ function drawLane(scene: Scene, row: Row, index: TimelineIndex): void {
   }
   drawSpans(scene, row, host.cpu, { height: 10, words: false, box: false })
   const deep = isAtLeast(scene.state.layer, 'frame')
-  if (deep) drawWire(scene, row, index, nsPerMetre(scene, row.future))
+  if (deep) drawWire(scene, row, index, cableOf(scene, row.future))
   else {
     const words = isAtLeast(scene.state.layer, 'packet')
     drawSpans(scene, row, host.transmits, { height: 14, words, box: false })

@@ -1,0 +1,114 @@
+/** Every transmission on the cable, and when the taps of others sense it: by the way it travels, as on the stage. */
+import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import type { CableSetup } from '../../trace/setup.ts'
+import { acrossNs, heldNs, type Line, lineOf } from '../signal.ts'
+import { passageAt, type Strip, stripsOf } from '../strips.ts'
+import { type SpanKind, Spans } from './spans.ts'
+import type { HostTrack } from './tracks.ts'
+
+/** Shapes that are kept: each row of a window asks for the same ones. */
+const KEPT = 4096
+
+/** What becomes of a signal on its way to a tap. */
+type Course = 'clear' | 'cut off' | 'changed'
+
+export class Carrier {
+  /** `extra` is the sender's ordinal. */
+  readonly spans = new Spans()
+  /** By slot: ns from the end of the one before to its beginning. */
+  private readonly idle: number[] = []
+  private readonly open = new Map<RecordIndex, number>()
+  private readonly cuts: { metre: number; from: number; to: number }[] = []
+  private readonly shapes = new Map<number, readonly Strip[]>()
+  private lastEnd = Number.NEGATIVE_INFINITY
+
+  begins(
+    time: number,
+    kind: SpanKind,
+    record: RecordIndex,
+    frame: EntityId,
+    host: HostTrack,
+  ): void {
+    this.open.set(record, this.spans.open(time, kind, record, frame, host.ordinal))
+    this.idle.push(time - this.lastEnd)
+  }
+
+  /** Of the transmission that `record` began. */
+  ends(record: RecordIndex, time: number): void {
+    this.lastEnd = time
+    const slot = this.open.get(record)
+    this.open.delete(record)
+    if (slot !== undefined) this.spans.close(slot, time)
+  }
+
+  cut(metre: number, time: number): void {
+    this.cuts.push({ metre, from: time, to: Number.POSITIVE_INFINITY })
+    this.shapes.clear()
+  }
+
+  healed(metre: number, time: number): void {
+    for (const cut of this.cuts) if (cut.metre === metre && !Number.isFinite(cut.to)) cut.to = time
+    this.shapes.clear()
+  }
+
+  /** Calls with each time, ns, at which a machine senses a signal of one of the others between two moments. */
+  sensedBy(
+    own: HostTrack,
+    { hosts, cable }: { readonly hosts: readonly HostTrack[]; readonly cable: CableSetup },
+    [from, to]: readonly [number, number],
+    visit: (from: number, to: number) => void,
+  ): void {
+    const { spans } = this
+    const sense = (comes: number, goes: number): void => {
+      if (comes <= to && goes >= from) visit(comes, goes)
+    }
+    spans.each(from - acrossNs(cable), to, (slot) => {
+      const sender = hosts[spans.extra(slot)]
+      if (!sender || sender === own) return
+      const course = this.courseOf(slot, sender.metre, own.metre, cable)
+      if (course === 'cut off') return
+      if (course === 'clear') {
+        const way = Math.abs(sender.metre - own.metre) * cable.nsPerMetre
+        return sense(spans.start(slot) + way, spans.end(slot) + way)
+      }
+      for (const strip of this.shapeOf(slot, sender.metre, cable)) {
+        const passage = passageAt(strip, cable.nsPerMetre, own.metre)
+        if (passage) sense(...passage)
+      }
+    })
+  }
+
+  /** Nearly all of the thousands of signals in a picture just travel, or never come: only the others need a shape. */
+  private courseOf(slot: number, source: number, tap: number, cable: CableSetup): Course {
+    const low = Math.min(source, tap)
+    const high = Math.max(source, tap)
+    let isChanged = cable.repeaters?.some((metre) => metre > low && metre <= high)
+    for (const { metre, from, to } of this.cuts) {
+      const start = this.spans.start(slot)
+      const gone = this.spans.end(slot) + acrossNs(cable)
+      if (metre < low || metre > high || from > gone || to < start) continue
+      if (from <= start && to >= gone) return 'cut off'
+      isChanged = true
+    }
+    return isChanged ? 'changed' : 'clear'
+  }
+
+  private shapeOf(slot: number, source: number, cable: CableSetup): readonly Strip[] {
+    const known = this.shapes.get(slot)
+    if (known) return known
+    const to = this.spans.end(slot)
+    const signal = {
+      source,
+      from: this.spans.start(slot),
+      to,
+      // A jam is carrier like the rest.
+      jamFrom: Number.POSITIVE_INFINITY,
+      repeaterNs: heldNs(cable, this.idle[slot] as number),
+    }
+    const line: Line = lineOf(cable, this.cuts)
+    const shape = stripsOf(signal, line)
+    if (this.shapes.size >= KEPT) this.shapes.clear()
+    if (Number.isFinite(to)) this.shapes.set(slot, shape)
+    return shape
+  }
+}
