@@ -45,7 +45,7 @@ function oneWay(signal: Signal, line: Line, towards: 1 | -1): Strip[] {
   // A cable without length has one place, and what is there is drawn once.
   if (reach < 0 || (reach === 0 && !(line.metres === 0 && towards === 1))) return []
   const barriers = barriersOf(signal, line, towards).filter(
-    ({ distance }) => distance > 0 && distance < reach,
+    ({ distance }) => distance >= 0 && distance < reach,
   )
   const strips: Strip[] = []
   let parts = partsOf(signal)

@@ -53,6 +53,12 @@ describe('what a machine senses of another’s frame', () => {
       expect(sensed).toHaveLength(arrived === null ? 0 : 1)
     },
   )
+  test('ends early too where the cut is at the sender’s own tap', () => {
+    const { sent } = firstFrame([])
+    const { sensed, arrived } = firstFrame([], sent + 10_000, 100)
+    expect(arrived).toBeNull()
+    expect(sensed[0]?.[1]).toBeCloseTo(sent + 10_000 + 50 * 4.33, -1)
+  })
   test('is nothing behind a cut', () => {
     const { sent } = firstFrame([])
     expect(firstFrame([], sent - 1000).sensed).toEqual([])
