@@ -40,11 +40,12 @@ describe('what a machine senses of another’s frame', () => {
     expect(near).toBeCloseTo(50 * 4.33, -1)
     expect(far - near).toBeGreaterThan(1000)
   })
-  test('ends early where the cable is cut under it', () => {
+  test.each([100, 120, 150])('ends early where the cable is cut under it, at %i m', (metre) => {
     const { sent } = firstFrame([])
-    const { sensed } = firstFrame([], sent + 10_000)
+    const { sensed, arrived } = firstFrame([], sent + 10_000, metre)
+    expect(arrived).toBeNull()
     expect(sensed).toHaveLength(1)
-    expect(sensed[0]?.[1]).toBeCloseTo(sent + 10_000 + 30 * 4.33, -1)
+    expect(sensed[0]?.[1]).toBeCloseTo(sent + 10_000 + (150 - metre) * 4.33, -1)
   })
   test.each([50, 100, 101, 149, 150, 400])(
     'is there if the frame arrives: cut at %i m',
@@ -53,12 +54,6 @@ describe('what a machine senses of another’s frame', () => {
       expect(sensed).toHaveLength(arrived === null ? 0 : 1)
     },
   )
-  test('ends early too where the cut is at the sender’s own tap', () => {
-    const { sent } = firstFrame([])
-    const { sensed, arrived } = firstFrame([], sent + 10_000, 100)
-    expect(arrived).toBeNull()
-    expect(sensed[0]?.[1]).toBeCloseTo(sent + 10_000 + 50 * 4.33, -1)
-  })
   test('is nothing behind a cut', () => {
     const { sent } = firstFrame([])
     expect(firstFrame([], sent - 1000).sensed).toEqual([])

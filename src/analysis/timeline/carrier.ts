@@ -8,6 +8,8 @@ import type { HostTrack } from './tracks.ts'
 
 /** Shapes that are kept: each row of a window asks for the same ones. */
 const KEPT = 4096
+/** A tap at a cut's own metre is so many metres behind it, from whichever side a signal comes. */
+const BEHIND = 1e-6
 
 /** What becomes of a signal on its way to a tap. */
 type Course = 'clear' | 'cut off' | 'changed'
@@ -72,7 +74,8 @@ export class Carrier {
         return sense(spans.start(slot) + way, spans.end(slot) + way)
       }
       for (const strip of this.shapeOf(slot, sender.metre, cable)) {
-        const passage = passageAt(strip, cable.nsPerMetre, own.metre)
+        const tap = Math.max(0, Math.min(cable.metres, own.metre + strip.towards * BEHIND))
+        const passage = passageAt(strip, cable.nsPerMetre, tap)
         if (passage) sense(...passage)
       }
     })
