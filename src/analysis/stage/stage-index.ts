@@ -4,7 +4,7 @@
  */
 import { EntityType } from '../../trace/entities.ts'
 import { Growing } from '../../trace/growing.ts'
-import { DamageReason, FrameOutcome, Kind } from '../../trace/kinds.ts'
+import { FrameOutcome, Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { perTrace } from '../per-trace.ts'
@@ -208,8 +208,6 @@ export class StageIndex {
   private takeArrival(record: RecordIndex): void {
     const { trace } = this
     const kind = trace.kind(record)
-    if (kind === Kind.damaged && trace.b(record) !== DamageReason.bitError)
-      if (trace.b(record) !== DamageReason.corrupted) return
     if (kind === Kind.lost && trace.a(record) < 0) this.onWire.push(record)
     else if (isArrival(kind)) pushTo(this.arrivals, trace.a(record), record)
   }

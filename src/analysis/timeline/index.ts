@@ -285,7 +285,7 @@ export class TimelineIndex {
       this.close(trace.span(i), time)
     else if (kind === Kind.accepted) this.accepted(i, time, entity)
     else if (kind === Kind.overrun || kind === Kind.damaged || kind === Kind.lost)
-      this.lost(kind, i, time, entity)
+      this.lost(i, time, entity)
     else if (kind === Kind.collision)
       this.point(
         PointKind.collision,
@@ -332,11 +332,9 @@ export class TimelineIndex {
     this.frameArrows.push(arrow, Math.min(track.to, time), time, ends, i, frame)
   }
 
-  private lost(kind: number, i: RecordIndex, time: number, frame: EntityId): void {
+  private lost(i: RecordIndex, time: number, frame: EntityId): void {
     const track = this.frames.transmissionOf(frame)
     const at = this.trace.a(i)
-    // Fragments of a collision damage every tap that looked: the star at the senders says it already.
-    if (kind === Kind.damaged && this.trace.b(i) !== 2 && this.trace.b(i) !== 3) return
     this.overview.push(time, PointKind.loss, i, frame)
     const to = at < 0 ? undefined : this.byEntity.get(at)
     this.point(PointKind.loss, i, time, to ?? track?.host)
