@@ -1,3 +1,4 @@
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Spans } from './spans.ts'
 
@@ -33,4 +34,32 @@ test('how full a row is does not depend on when somebody asks', () => {
     expect(first.share).toBeCloseTo(second.share, 3)
     expect(first.share).toBeCloseTo(0.2, 1)
   }
+})
+
+test('each span is in its bucket once: asked in the middle of a fold, closed long after it began', () => {
+  // Buckets are folded from about span 3,355 and 6,711 on, for some 500 spans each.
+  fc.assert(
+    fc.property(fc.integer({ min: 3000, max: 7500 }), fc.nat(300), (many, lasts) => {
+      const spans = new Spans()
+      const startOf = (slot: number): number => slot * 10 * US
+      for (let i = 0; i < many; i++) {
+        spans.open(startOf(i), 1, i, 0)
+        if (i >= lasts) spans.close(i - lasts, startOf(i) + US)
+      }
+      const { density } = spans
+      for (const wide of [8 * density.width, 64 * density.width]) {
+        const counts = new Array<number>(Math.ceil((2 * startOf(many)) / wide)).fill(0)
+        for (let i = 0; i < many - lasts; i++) (counts[Math.floor(startOf(i) / wide)] as number)++
+        const found = counts.map((_, b) => density.fill(b * wide, (b + 1) * wide, whole).count)
+        expect(found.join()).toBe(counts.join())
+      }
+    }),
+    {
+      numRuns: 10,
+      examples: [
+        [3600, 0],
+        [7000, 200],
+      ],
+    },
+  )
 })

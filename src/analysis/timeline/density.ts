@@ -5,6 +5,8 @@
  */
 export const BUCKETS = 1 << 15
 const COARSE = 8
+/** Wider buckets that one step of folding makes: all of them would take several milliseconds. */
+const FOLD_AT_ONCE = 1 << 10
 
 export interface Fill {
   /** Spans that begin here. */
@@ -64,14 +66,18 @@ export class Level {
     into.share = Math.min(1, all / ((last - first) * width))
   }
 
-  fold(): void {
-    const half = this.buckets / 2
+  /** Makes the buckets from `first` up to `last` of two each. Those before them have been made. */
+  fold(first: number, last: number): void {
     for (const row of [this.counts, ...this.covers]) {
       if (!row) continue
-      for (let b = 0; b < half; b++) row[b] = (row[2 * b] as number) + (row[2 * b + 1] as number)
-      row.fill(0, half)
+      addPairs(row, first, last)
+      row.fill(0, Math.max(last, 2 * first), 2 * last)
     }
   }
+}
+
+function addPairs(row: Uint32Array | Float32Array, first: number, last: number): void {
+  for (let b = first; b < last; b++) row[b] = (row[2 * b] as number) + (row[2 * b + 1] as number)
 }
 
 export class Density {
@@ -79,21 +85,31 @@ export class Density {
   width = 1024
   private fine: Level | null = null
   private coarse: Level | null = null
+  /** Buckets that are twice as wide already. */
+  private folded = 0
 
-  /** The row is known to go on to `time`, ns: while it is empty there is nothing to fold. */
-  reach(time: number): void {
-    if (!this.fine) while (time >= this.width * BUCKETS) this.width *= 2
+  /**
+   * Takes one step towards buckets that reach to `time`, ns, and says whether they do. Until then nothing can be added or
+   * read.
+   */
+  reach(time: number): boolean {
+    if (!this.fine) while (time / BUCKETS >= this.width) this.width *= 2
+    else if (time / BUCKETS >= this.width) this.foldSome()
+    return time / BUCKETS < this.width
   }
 
+  private foldSome(): void {
+    const last = this.folded + FOLD_AT_ONCE
+    this.fine?.fold(this.folded, last)
+    this.coarse?.fold(this.folded / COARSE, last / COARSE)
+    this.folded = last % (BUCKETS / 2)
+    if (this.folded === 0) this.width *= 2
+  }
+
+  /** The buckets must `reach` its end. */
   add(start: number, end: number, kind: number): void {
-    this.reach(end)
     this.fine ??= new Level(BUCKETS)
     this.coarse ??= new Level(BUCKETS / COARSE)
-    while (end >= this.width * BUCKETS) {
-      this.fine.fold()
-      this.coarse.fold()
-      this.width *= 2
-    }
     this.fine.add(start, end, kind, this.width)
     this.coarse.add(start, end, kind, this.width * COARSE)
   }

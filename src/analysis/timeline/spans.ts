@@ -29,8 +29,13 @@ export type SpanKind = (typeof SpanKind)[keyof typeof SpanKind]
 
 const BLOCK = 128
 const FEW = 1000
-/** Spans that are put into the buckets with one that closes. */
-const FILL_AT_ONCE = 8
+/**
+ * Spans go into the buckets whenever so many have closed. One by one, filling would be compiled as a part of closing, and
+ * both anew with everything that the buckets do for the first time.
+ */
+const FILL_EVERY = 32
+/** More than have closed meanwhile, so that a row catches up. */
+const FILL_AT_ONCE = 4 * FILL_EVERY
 
 /**
  * Columns for so many spans, in one buffer: there are thousands of rows, and every buffer is looked at whenever memory
@@ -61,11 +66,16 @@ export class Spans {
   count = 0
   private readonly pages: Page[] = []
   private room = 0
-  /** Latest end in each block of spans: long spans that began far to the left are found through it. */
+  /** Of each block of spans the latest end, and how many have none yet: long spans that began far to the left are found so. */
   private readonly latest: number[] = []
+  private readonly unclosed: number[] = []
+  private closed = 0
+  private lastEnd = 0
   private readonly buckets = new Density()
-  /** Spans below it are in the buckets, those that are closed. */
+  /** Spans below it are in the buckets, unless they were open then. */
   private filled = 0
+  /** Those of them that have closed since. */
+  private readonly late: number[] = []
 
   start(slot: number): number {
     return this.pageOf(slot).start[slot & IN_PAGE] as number
@@ -103,33 +113,40 @@ export class Spans {
     page.record[at] = record
     page.entity[at] = entity
     page.extra[at] = extra
-    this.latest[(slot / BLOCK) | 0] = Number.POSITIVE_INFINITY
+    const block = (slot / BLOCK) | 0
+    this.latest[block] ??= Number.NEGATIVE_INFINITY
+    this.unclosed[block] = (this.unclosed[block] ?? 0) + 1
     return slot
   }
 
   close(slot: number, time: number): void {
     const { end } = this.pageOf(slot)
-    end[slot & IN_PAGE] = time
     const block = (slot / BLOCK) | 0
-    let latest = 0
-    const stop = Math.min(this.count, (block + 1) * BLOCK)
-    for (let i = block * BLOCK; i < stop; i++) latest = Math.max(latest, end[i & IN_PAGE] as number)
-    this.latest[block] = latest
-    if (slot < this.filled) this.fill(slot)
-    if (this.count > FEW) this.fillSome(FILL_AT_ONCE)
+    if (end[slot & IN_PAGE] === Number.POSITIVE_INFINITY) {
+      this.unclosed[block] = (this.unclosed[block] as number) - 1
+      if (slot < this.filled) this.late.push(slot)
+    }
+    end[slot & IN_PAGE] = time
+    this.latest[block] = Math.max(this.latest[block] as number, time)
+    this.lastEnd = Math.max(this.lastEnd, time)
+    if (++this.closed % FILL_EVERY === 0) this.keepUp()
   }
 
   /** Only a row that has many spans, or fewer that are denser than a narrow window's pixels, pays for buckets. */
   get density(): Density {
+    while (!this.buckets.reach(this.lastEnd));
     this.fillSome(this.count)
     return this.buckets
   }
 
   /** A row that has become one of many is not caught up with in one go. */
+  private keepUp(): void {
+    if (this.count > FEW && this.buckets.reach(this.lastEnd)) this.fillSome(FILL_AT_ONCE)
+  }
+
   private fillSome(most: number): void {
+    for (const slot of this.late.splice(0)) this.fill(slot)
     const stop = Math.min(this.count, this.filled + most)
-    // A row that begins to be filled late has come far: narrower buckets would be filled only to be folded.
-    if (this.filled === 0 && this.count > 0) this.buckets.reach(this.start(this.count - 1))
     for (; this.filled < stop; this.filled++) this.fill(this.filled)
   }
 
@@ -154,7 +171,7 @@ export class Spans {
   each(from: number, to: number, visit: (slot: number) => void): void {
     const stop = this.after(to)
     for (let block = 0; block * BLOCK < stop; block++) {
-      if ((this.latest[block] as number) < from) continue
+      if (this.isOverBefore(block, from)) continue
       const end = Math.min(stop, (block + 1) * BLOCK)
       for (let i = block * BLOCK; i < end; i++) if (this.end(i) >= from) visit(i)
     }
@@ -163,7 +180,7 @@ export class Spans {
   any(from: number, to: number): boolean {
     const stop = this.after(to)
     for (let block = 0; block * BLOCK < stop; block++) {
-      if ((this.latest[block] as number) < from) continue
+      if (this.isOverBefore(block, from)) continue
       const end = Math.min(stop, (block + 1) * BLOCK)
       for (let i = block * BLOCK; i < end; i++) if (this.end(i) >= from) return true
     }
@@ -173,6 +190,10 @@ export class Spans {
   /** How many begin in [from, to]: cheap, to decide between spans and density. */
   beginning(from: number, to: number): number {
     return this.after(to) - this.after(from)
+  }
+
+  private isOverBefore(block: number, time: number): boolean {
+    return this.unclosed[block] === 0 && (this.latest[block] as number) < time
   }
 
   private pageOf(slot: number): Page {
