@@ -89,12 +89,10 @@ function merged(
       // All that is near the last one is in the cluster, so that a dense stretch is passed in leaps.
       for (let end = begin + 1; ; ) {
         const reach = Math.min(last + near, first + widest)
-        const beyond = (j: number): boolean => axis.x(time(j)) >= reach
-        if (end >= stop || beyond(list[end] as number)) {
-          next = end
-          break
-        }
-        end = Math.min(stop, firstBeyond(list, end, beyond))
+        const beyond = reach > axis.width ? stop : firstFrom(points, list, end, axis.time(reach))
+        next = Math.min(stop, beyond)
+        if (next === end) break
+        end = next
         last = axis.x(time(list[end - 1] as number))
       }
       const record = points.record[i] as number
@@ -102,6 +100,18 @@ function merged(
     }
   }
   return withoutHidden(clusters, large)
+}
+
+/** The first of `list`, from `low` on, that is at or after `time`. */
+function firstFrom(points: Points, list: readonly number[], low: number, time: number): number {
+  let from = low
+  let to = list.length
+  while (from < to) {
+    const middle = (from + to) >>> 1
+    if ((points.time[list[middle] as number] as number) < time) from = middle + 1
+    else to = middle
+  }
+  return from
 }
 
 /** px round a count. */
