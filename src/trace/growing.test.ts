@@ -10,7 +10,7 @@ test('a search finds the same wherever the one before it ended, also after the l
       const list = new Growing()
       const half = values.length >> 1
       const below = (limit: number, of: readonly number[]) => of.filter((v) => v < limit).length
-      list.append(values.slice(0, half))
+      list.append(Uint32Array.from(values.slice(0, half)))
       for (const limit of limits)
         expect(list.countBelow(limit)).toBe(below(limit, values.slice(0, half)))
       for (const value of values.slice(half)) list.push(value)
@@ -39,7 +39,7 @@ test('a list of several pages holds what an array would, wherever it had to grow
         const from = known.length
         const more = Array.from({ length }, (_, i) => (alike ? from : from + i))
         if (alike) list.extend(from + length, from)
-        else list.append(more)
+        else list.append(Uint32Array.from(more))
         known = known.concat(more)
       }
       expect(list.listed(0, list.length).join()).toBe(known.join())

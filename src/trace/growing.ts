@@ -30,8 +30,15 @@ export class Growing {
     this.set(this.length++, value)
   }
 
-  append(values: ArrayLike<number>): void {
-    for (let i = 0; i < values.length; i++) this.push(values[i] as number)
+  append(values: Uint8Array | Uint32Array): void {
+    const first = this.length
+    this.extend(first + values.length, 0)
+    for (let at = first; at < this.length; ) {
+      const from = at & (PAGE - 1)
+      const part = values.subarray(at - first, at - first + PAGE - from)
+      this.pageOf(at).set(part, from)
+      at += part.length
+    }
   }
 
   /** As many as `length`, the new ones `value`. */

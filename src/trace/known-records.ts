@@ -46,13 +46,23 @@ export class KnownRecords {
     kinds: Uint16Array,
     about: Uint32Array,
   ): void {
-    const { known, last, before } = this
-    last.extend(entities, NONE)
+    this.last.extend(entities, NONE)
+    this.before.extend(first + count, NONE)
+    this.chain(first, count, about)
+    if (this.known.size > 0) this.list(first, count, kinds, about)
+  }
+
+  private chain(first: RecordIndex, count: number, about: Uint32Array): void {
     for (let i = 0; i < count; i++) {
       const entity = about[i] as number
-      before.push(last.at(entity) as number)
-      last.set(entity, first + i)
-      const its = known.get(entity)
+      this.before.set(first + i, this.last.at(entity) as number)
+      this.last.set(entity, first + i)
+    }
+  }
+
+  private list(first: RecordIndex, count: number, kinds: Uint16Array, about: Uint32Array): void {
+    for (let i = 0; i < count; i++) {
+      const its = this.known.get(about[i] as number)
       if (its) take(its, kinds[i] as number, first + i)
     }
   }

@@ -31,7 +31,11 @@ export class NamedEntities {
     this.types.append(types)
     this.parents.append(parents)
     for (const chain of [this.first, this.last, this.next]) chain.extend(this.count, NONE)
-    for (let i = 0; i < parents.length; i++) this.hang(rows.first + i, parents[i] as number)
+    this.hangAll(rows)
+  }
+
+  private hangAll({ first, parents }: EntityRows): void {
+    for (let i = 0; i < parents.length; i++) this.hang(first + i, parents[i] as number)
   }
 
   private hang(id: EntityId, parent: EntityId): void {

@@ -42,14 +42,19 @@ export class Trace {
     this.chunks.push(columns)
     this.known.append(first, count, this.entities.count, columns.kind, columns.entity)
     this.closes.extend(first + count, NONE)
+    this.noteCloses(first, count, columns)
+    this.length += count
+    this.simulatedNs = Math.max(this.simulatedNs, chunk.simulatedNs)
+    this.isWhole = chunk.last
+  }
+
+  /** A loop over a chunk has a function to itself: what stood round it would be compiled with it, again and again. */
+  private noteCloses(first: RecordIndex, count: number, columns: Columns): void {
     for (let i = 0; i < count; i++) {
       const kind = columns.kind[i] as number
       if (kind < CHANGE && kindInfo(kind)?.role === 'close')
         this.closes.set(columns.span[i] as number, first + i)
     }
-    this.length += count
-    this.simulatedNs = Math.max(this.simulatedNs, chunk.simulatedNs)
-    this.isWhole = chunk.last
   }
 
   // Columns -----------------------------------------------------------------------------------------
