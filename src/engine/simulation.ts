@@ -46,8 +46,8 @@ const SLOTS_MAX = 0x1000000
  */
 const GENERATIONS = 0x20000000
 
-/** Events of one part of a run: a few milliseconds of the computer's, whatever is simulated. */
-const PART_EVENTS = 1 << 11
+/** Events of one part of a run: so few that whoever runs it can stop right after a chunk of its trace is full. */
+const PART_EVENTS = 1 << 7
 
 export class Simulation extends Emissions {
   events = 0

@@ -25,7 +25,7 @@ import { TraceWriter } from '../trace/writer.ts'
 import type { Repertoire } from './repertoire.ts'
 
 /** Parts between two signs of life: a few tens of milliseconds. */
-const PARTS_A_BEAT = 8
+const PARTS_A_BEAT = 128
 
 export interface RunSink {
   setup?(setup: RunSetup): void
@@ -50,7 +50,7 @@ export interface RunOptions {
 }
 
 /**
- * Runs a few milliseconds of it at a time: between two parts whoever runs it may do something else, or stop. Bad input
+ * Runs a little of it at a time: between two parts whoever runs it may do something else, or stop. Bad input
  * is thrown as BadInput: one sentence, and the place.
  */
 export function* runInParts(

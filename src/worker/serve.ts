@@ -39,7 +39,7 @@ const givenUp = new Set<number>()
 
 /**
  * Chunks of a paced run that the page has not taken in yet. The run stands still meanwhile: the two want the same
- * processors, and on two of them the page's longest pause is a third shorter for it, the run a twentieth longer.
+ * processors, and on two of them the page would wait for all that the run does in one go.
  */
 let paced = { runId: -1, untaken: 0 }
 let wake = (): void => {}
