@@ -67,8 +67,11 @@ const NEW_SCENARIO: Partial<AppState> = {
   spokenOf: null,
 }
 
-/** It has the messages, packets and frames that nearly all others have. */
-export const REHEARSED = { id: 'message-exchange', switches: { clients: 5, exchanges: 200 } }
+/**
+ * It has the messages, packets and frames that nearly all others have, and lasts longer than 2³¹ ns: code that has seen no
+ * such time is compiled anew when one comes.
+ */
+export const REHEARSED = { id: 'message-exchange', switches: { clients: 7, exchanges: 200 } }
 
 async function rehearse(store: StoreApi<Store>, runs: Runs, find: FindScenario): Promise<void> {
   const document = await Promise.resolve(find(REHEARSED.id)).catch(() => undefined)
