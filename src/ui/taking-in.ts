@@ -18,22 +18,32 @@ export function hasGrown(trace: Trace): void {
   for (const work of followers.get(trace) ?? []) workOn(work)
 }
 
-/** A run that is still being taken in is drawn again after so long, and then ever more seldom. */
+/** An index that is far behind is drawn again after so long, and then ever more seldom. */
 const REDRAW_MS = 300
 
-/** `takes` has an index of `trace` take in a part of what there is, and says whether there is more. */
+/**
+ * `takes` has an index of `trace` take in a part of what there is, and says whether there is more. While it keeps up with
+ * a run that arrives it asks for no picture: the store tells the views of that (`grown`).
+ */
 export function takingIn(trace: Trace, takes: Work): Work {
-  let next = 0
+  let due: number | null = null
   let pause = REDRAW_MS
+  let isBehind = true
   return keepingUp(trace, () => {
-    const more = takes()
+    if (!takes()) {
+      if (isBehind || trace.isWhole) invalidateInTurn()
+      isBehind = false
+      due = null
+      return false
+    }
     const now = performance.now()
-    const whole = !more && trace.isWhole
-    if (whole || now > next) {
-      next = now + pause
+    due ??= now + pause
+    if (now > due) {
+      isBehind = true
       pause *= 2
+      due = null
       invalidateInTurn()
     }
-    return more
+    return true
   })
 }

@@ -153,7 +153,7 @@ export class Runs {
     } else {
       followPace(incoming.trace)
       hasGrown(incoming.trace)
-      this.growSoon(incoming)
+      void this.growSoon(incoming)
       this.arrived(incoming, false)
     }
   }
@@ -164,9 +164,11 @@ export class Runs {
   }
 
   /** Many chunks may arrive while the views draw once. */
-  private growSoon({ since }: Incoming): void {
+  private async growSoon({ since }: Incoming): Promise<void> {
     if (this.growing) return
     this.growing = true
+    // Until then the run stands still.
+    await whenMounted()
     const pause = Math.min(GROW_MS.most, Math.max(GROW_MS.first, performance.now() - since))
     setTimeout(() => {
       this.growing = false
