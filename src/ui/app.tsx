@@ -5,6 +5,7 @@ import { NoticeBar } from './notice.tsx'
 import { part } from './part.tsx'
 import { loadDialogs, loadLab, loadScenario } from './parts.ts'
 import { Gallery } from './screens/gallery.tsx'
+import { LeavesInParts } from './screens/leaves-in-parts.tsx'
 import { Spoken } from './spoken.tsx'
 import type { Store } from './store/app-state.ts'
 import { StoreContext, useApp } from './store/context.ts'
@@ -55,7 +56,12 @@ const SCREENS: Readonly<Record<Store['screen'], ReactElement>> = {
 function Screen(): ReactElement {
   // To take one screen down is as much work as to begin a run: each has a task of its own.
   const screen = useDeferredValue(useApp((s) => s.screen))
-  return SCREENS[screen]
+  return (
+    <>
+      {screen === 'gallery' ? null : SCREENS[screen]}
+      <LeavesInParts shown={screen === 'gallery'}>{SCREENS.gallery}</LeavesInParts>
+    </>
+  )
 }
 
 function useTheme(): void {
