@@ -2,6 +2,7 @@
  * A record as one sentence that names the thing and the number. `recordSentence` marks what counts in it with
  * **bold**, the only mark there is; `recordWords` is the same without.
  */
+import { cutMetre } from '../trace/cut-place.ts'
 import { EntityType } from '../trace/entities.ts'
 import { CHANGE } from '../trace/fields.ts'
 import {
@@ -185,8 +186,8 @@ const SENTENCES: Readonly<Partial<Record<string, Say>> & Record<KindName, Say>> 
     `${hostName(trace, entity)}${b === 1 ? '’s **processor fails**' : ' **loses its power**'}: memory and processes are gone.`,
   reboot: ({ trace, entity, a }) => `${hostName(trace, entity)} **starts again**, boot ${a}.`,
   slow: ({ trace, entity, a }) => `${hostName(trace, entity)} now runs at **${a} %** of its speed.`,
-  cableCut: ({ a }) => `the cable is **cut** at ${a} m; each half has its end.`,
-  cableHealed: ({ a }) => `the cable is **whole again** at ${a} m.`,
+  cableCut: (cut) => `the cable is **cut** at ${cutMetre(cut)} m; each half has its end.`,
+  cableHealed: (cut) => `the cable is **whole again** at ${cutMetre(cut)} m.`,
   // process
   processCreated: ({ trace, entity, b }) =>
     `${processName(trace, entity)} begins; its program is ${trace.string(b)}.`,

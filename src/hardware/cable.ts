@@ -5,7 +5,9 @@
  * Ties are the norm on a cable (waves chase the idle edge at the speed of the signal), so one rule decides them:
  * a wave that arrives on this very tick is not yet sensed.
  */
+
 import type { Simulation } from '../engine/simulation.ts'
+import { cutPlace } from '../trace/cut-place.ts'
 import { EntityType } from '../trace/entities.ts'
 import { DamageReason, Kind, LossReason } from '../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
@@ -368,7 +370,7 @@ export class Cable {
 
   cut(metre: number): RecordIndex {
     this.cuts.push({ metre, from: this.sim.now, until: Number.POSITIVE_INFINITY })
-    const record = this.sim.emit(Kind.cableCut, this.entity, Math.round(metre))
+    const record = this.sim.emit(Kind.cableCut, this.entity, ...cutPlace(metre))
     this.waiting.wake()
     return record
   }
@@ -379,7 +381,7 @@ export class Cable {
     for (const cut of this.cuts) {
       if (cut.until !== Number.POSITIVE_INFINITY) continue
       cut.until = this.sim.now
-      this.sim.emit(Kind.cableHealed, this.entity, Math.round(cut.metre))
+      this.sim.emit(Kind.cableHealed, this.entity, ...cutPlace(cut.metre))
       healed = true
     }
     return healed

@@ -2,6 +2,7 @@
  * A run as lines that a reviewer can read: one layer, in the paper's words. What a golden trace holds is what the
  * trace says and nothing else, so that a changed line is a changed run.
  */
+import { cutMetre } from '../trace/cut-place.ts'
 import { EntityType } from '../trace/entities.ts'
 import { CHANGE, Field, isChange } from '../trace/fields.ts'
 import {
@@ -146,8 +147,8 @@ const SAYINGS: ReadonlyMap<number, Say> = new Map<number, Say>([
   ],
   [Kind.reboot, (t, { entity, a }) => [name(t, entity), `starts again, incarnation ${a}`]],
   [Kind.slow, (t, { entity, a }) => [name(t, entity), `runs at ${a} % of its speed`]],
-  [Kind.cableCut, (_, { a }) => ['cable', `cut at ${a} m`]],
-  [Kind.cableHealed, (_, { a }) => ['cable', `joined again at ${a} m`]],
+  [Kind.cableCut, (_, cut) => ['cable', `cut at ${cutMetre(cut)} m`]],
+  [Kind.cableHealed, (_, cut) => ['cable', `joined again at ${cutMetre(cut)} m`]],
   [Kind.processCreated, (t, { entity, b }) => [name(t, entity), `created: ${t.string(b)}`]],
   [
     Kind.processDestroyed,

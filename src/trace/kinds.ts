@@ -40,8 +40,8 @@ const table = {
   crash: [10, 'point', 'transaction'], // entity host; a incarnation that died; b 0 its power went, 1 its processor
   reboot: [11, 'point', 'transaction'], // entity host; a incarnation that begins
   slow: [12, 'point', 'transaction'], // entity host; a percent of full speed
-  cableCut: [13, 'point', 'transaction'], // entity cable; a metre of the cut
-  cableHealed: [14, 'point', 'transaction'], // entity cable; a metre of the cut
+  cableCut: [13, 'point', 'transaction'], // entity cable; a nearest metre of the cut; b micrometres beyond it
+  cableHealed: [14, 'point', 'transaction'], // entity cable; a nearest metre of the cut; b micrometres beyond it
   // process -----------------------------------------------------------------------------------------
   processCreated: [20, 'point', 'message'], // entity process; a its user, 0 nobody's; b string: its program
   processDestroyed: [21, 'point', 'message'], // entity process; a DestroyReason

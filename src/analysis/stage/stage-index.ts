@@ -2,6 +2,7 @@
  * What the stage asks of a trace at every frame, kept as the trace grows: each record and each entity is looked
  * at once, and a frame then costs binary searches, however long the run is.
  */
+import { cutMetre } from '../../trace/cut-place.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Growing } from '../../trace/growing.ts'
 import { FrameOutcome, Kind } from '../../trace/kinds.ts'
@@ -194,11 +195,11 @@ export class StageIndex {
         this.isPool = true
         break
       case Kind.cableCut:
-        this.cuts.push({ metre: trace.a(record), cut: record, healed: NONE })
+        this.cuts.push({ metre: cutMetre(trace.at(record)), cut: record, healed: NONE })
         break
       case Kind.cableHealed:
         for (const cut of this.cuts)
-          if (cut.metre === trace.a(record) && cut.healed === NONE) cut.healed = record
+          if (cut.metre === cutMetre(trace.at(record)) && cut.healed === NONE) cut.healed = record
         break
       default:
         this.takeArrival(record)

@@ -47,8 +47,8 @@ describe('what a machine senses of another’s frame', () => {
     expect(sensed).toHaveLength(1)
     expect(sensed[0]?.[1]).toBeCloseTo(sent + 10_000 + (150 - metre) * 4.33, -1)
   })
-  test.each([50, 100, 101, 149, 150, 400])(
-    'is there if the frame arrives: cut at %i m',
+  test.each([50, 99.7, 100, 101, 149, 150, 150.3, 400])(
+    'is there if the frame arrives: cut at %d m',
     (metre) => {
       const { sensed, arrived } = firstFrame([], 0, metre)
       expect(sensed).toHaveLength(arrived === null ? 0 : 1)

@@ -3,6 +3,7 @@
  * operations a record, and never looks back.
  */
 
+import { cutMetre } from '../../trace/cut-place.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { CHANGE, Field } from '../../trace/fields.ts'
 import { Kind, SendResult } from '../../trace/kinds.ts'
@@ -129,8 +130,8 @@ export class TimelineIndex {
       this.endHost(time, this.hostOf(entity))
     } else if (kind === Kind.reboot) this.point(PointKind.reboot, i, time, this.hostOf(entity))
     else if (kind === Kind.slow) this.point(PointKind.slow, i, time, this.hostOf(entity))
-    else if (kind === Kind.cableCut) this.carrier.cut(this.trace.a(i), time)
-    else if (kind === Kind.cableHealed) this.carrier.healed(this.trace.a(i), time)
+    else if (kind === Kind.cableCut) this.carrier.cut(cutMetre(this.trace.at(i)), time)
+    else if (kind === Kind.cableHealed) this.carrier.healed(cutMetre(this.trace.at(i)), time)
     else if (kind === Kind.violation) this.overview.push(time, PointKind.violation, i, entity)
     else if (kind === Kind.note) this.point(PointKind.note, i, time, this.hostOf(entity))
   }

@@ -2,6 +2,7 @@
  * What the wire view asks of a trace, kept as the trace grows: every signal with its life, what each machine's
  * interface was doing, what went wrong at which tap, and who won runs of frames.
  */
+import { cutMetre } from '../../trace/cut-place.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { CHANGE, Field, NIC_STATES } from '../../trace/fields.ts'
 import { DamageReason, FrameOutcome, Kind, PACKET_NAMES } from '../../trace/kinds.ts'
@@ -135,13 +136,14 @@ export class WireIndex {
     if (kind === CHANGE + Field.nicState) this.becomes(i)
     else if (kind === Kind.cableCut)
       this.cuts.push({
-        metre: this.trace.a(i),
+        metre: cutMetre(this.trace.at(i)),
         from: this.trace.time(i),
         to: Number.POSITIVE_INFINITY,
       })
     else if (kind === Kind.cableHealed) {
       for (const cut of this.cuts)
-        if (cut.metre === this.trace.a(i) && !Number.isFinite(cut.to)) cut.to = this.trace.time(i)
+        if (cut.metre === cutMetre(this.trace.at(i)) && !Number.isFinite(cut.to))
+          cut.to = this.trace.time(i)
     } else if (kind >= Kind.frameQueued && kind <= Kind.lost) this.takeFrame(kind, i)
   }
 
