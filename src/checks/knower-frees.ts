@@ -1,3 +1,4 @@
+import { cutMetre } from '../trace/cut-place.ts'
 import { BRANCH_STATES, CHANGE, Field } from '../trace/fields.ts'
 import type { Checker } from '../trace/fold.ts'
 import { DecidedBy, EndReason, Kind } from '../trace/kinds.ts'
@@ -20,15 +21,16 @@ export const knowerFrees: Checker = {
       if (b === 1) off.delete(entity)
       else off.add(entity)
     })
-    context.observe([Kind.cableCut], ({ a }) => void cuts.add(a))
-    context.observe([Kind.cableHealed], ({ a }) => void cuts.delete(a))
+    context.observe([Kind.cableCut], (cut) => void cuts.add(cutMetre(cut)))
+    context.observe([Kind.cableHealed], (cut) => void cuts.delete(cutMetre(cut)))
     context.observe([Kind.decided], ({ entity, a, b }) => {
       known.set(entity, a)
       if (b === DecidedBy.participant || b === DecidedBy.coordinator) lamp.exercised()
     })
     const isBetween = (one: EntityId, two: EntityId) => {
       const [low, high] = [metres.get(one) ?? 0, metres.get(two) ?? 0].sort((x, y) => x - y)
-      return [...cuts].some((at) => at > (low as number) && at < (high as number))
+      // As on the cable: a cut at a tap parts it from both sides.
+      return [...cuts].some((at) => at >= (low as number) && at <= (high as number))
     }
     return {
       end: (_, reason) => {

@@ -339,6 +339,11 @@ describe('what each mechanism is for: without it its check sounds', () => {
     expect(broken(commitment({ ...dead, policy: 'patient' }))).toEqual(['knower-frees'])
     expect(broken(commitment({ ...dead, policy: 'cooperative' }))).toEqual([])
   })
+  test.each([60, 60.3, 75, 90])('nobody can be told across a cut at %d m', (amount) => {
+    const cut = { time: 200e6, action: 'cut', target: 'cable', amount }
+    const apart = { interventions: [...down(150, 'C', 0), cut], watcher: { rounds: 5 } }
+    expect(broken(commitment({ ...apart, policy: 'cooperative' }))).toEqual([])
+  })
 })
 
 describe('a log that is full', () => {
