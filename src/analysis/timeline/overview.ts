@@ -96,7 +96,7 @@ function merged(
         last = axis.x(time(list[end - 1] as number))
       }
       const record = points.record[i] as number
-      clusters.push({ kind, first, last, count: next - begin, record, time: time(i) })
+      join(clusters, { kind, first, last, count: next - begin, record, time: time(i) }, large)
     }
   }
   return withoutHidden(clusters, large)
@@ -123,7 +123,23 @@ const DIGIT = 6
 function halfWidth({ kind, count }: Cluster, large: number): number {
   if (strength(kind) >= strength(PointKind.loss)) return count > 1 ? 12 : 6
   if (count === 1) return 1.5
-  return Math.max(8, (String(Math.min(count, 999)).length * DIGIT * large) / 2 + 4)
+  return Math.max(8, (String(Math.min(count, 9999)).length * DIGIT * large) / 2 + 4)
+}
+
+const middleOf = ({ first, last }: Cluster): number => (first + last) / 2
+const airOf = ({ count }: Cluster): number => (count > 1 ? AIR : 2)
+
+/** Puts one behind the others. Those of a kind that would touch become one: a hidden one would be missing from the counts. */
+function join(clusters: Cluster[], next: Cluster, large: number): void {
+  const before = clusters.at(-1)
+  const touches =
+    before?.kind === next.kind &&
+    middleOf(next) - halfWidth(next, large) <
+      middleOf(before) + halfWidth(before, large) + airOf(before)
+  if (touches) {
+    clusters.pop()
+    join(clusters, { ...before, last: next.last, count: before.count + next.count }, large)
+  } else clusters.push(next)
 }
 
 function withoutHidden(clusters: readonly Cluster[], large: number): OverviewTick[] {
@@ -133,11 +149,11 @@ function withoutHidden(clusters: readonly Cluster[], large: number): OverviewTic
     (p, q) => strength(q.kind) - strength(p.kind) || p.first - q.first,
   )
   for (const c of byStrength) {
-    const x = (c.first + c.last) / 2
+    const x = middleOf(c)
     const half = halfWidth(c, large)
     const free = !taken.some((t) => x + half > t.x0 && x - half < t.x1)
     if (!free) continue
-    const air = c.count > 1 ? AIR : 2
+    const air = airOf(c)
     taken.push({ x0: x - half - air, x1: x + half + air })
     placed.push({ kind: c.kind, x, count: c.count, record: c.record, time: c.time })
   }

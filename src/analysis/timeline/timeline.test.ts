@@ -185,6 +185,17 @@ describe('ticks of the whole run', () => {
       })
     }
   })
+  test.each([300, 640, 900])('the counts of a kind add up to all there are, on %i px', (width) => {
+    for (const kind of [PointKind.reply, PointKind.loss])
+      for (const many of [90, 11_000]) {
+        const points = new Points()
+        for (let i = 0; i < many; i++) points.push(i, kind, i, 0)
+        const axis = new Axis([{ from: 0, to: many, scale: 1 }], width)
+        const ticks = overviewTicks(points, axis, many, 1.6)
+        expect(ticks.reduce((sum, { count }) => sum + count, 0)).toBe(many)
+        expect(ticks.length).toBeGreaterThan(3)
+      }
+  })
   test('a wall of replies is a few counts, and no loss among them moves', () => {
     const points = new Points()
     for (let i = 0; i < 120; i++) points.push(i * 8, PointKind.reply, i, 0)

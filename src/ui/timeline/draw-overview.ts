@@ -153,7 +153,7 @@ function drawCommitTick({ pen, palette: p }: Strip, x: number, y: number): void 
 
 function pill(strip: Strip, tick: OverviewTick, y: number): void {
   const { pen, palette: p } = strip
-  const text = tick.count > 999 ? `${Math.round(tick.count / 1000)}k` : String(tick.count)
+  const text = tick.count > 9999 ? `${Math.round(tick.count / 1000)}k` : String(tick.count)
   pen.font = `600 ${p.tick - (text.length > 1 ? 1.5 : 0)}px ${p.sans}`
   const half = Math.max(8, pen.measureText(text).width / 2 + 4)
   const high = Math.max(8, p.tick * 0.68)
