@@ -28,7 +28,7 @@ import { type TimelineView, viewFor } from './view.ts'
 import './timeline.css'
 import './overview-strip.css'
 
-/** While a run grows its ticks are gathered this often, not with every chunk. */
+/** While a run grows and plays its ticks are gathered this often, not with every chunk. */
 const GATHER_MS = 200
 
 interface StripParts {
@@ -103,7 +103,8 @@ class StripPicture {
     const until = endOnScreen(state)
     const real = state.pacing === 'real'
     const key = `${index.done} ${width} ${this.palette.tick} ${state.veilFrom} ${real} ${settled} ${until}`
-    if (key !== this.key && (settled || now - this.gathered > GATHER_MS)) {
+    // At rest no later frame may come to make up for this one.
+    if (key !== this.key && (settled || !state.playing || now - this.gathered > GATHER_MS)) {
       this.key = key
       this.gathered = now
       this.axis = overviewAxis(state, index, width)
