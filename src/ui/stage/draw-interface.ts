@@ -84,8 +84,10 @@ export function interfaceNode(scene: Scene, host: StageHost, box: Box, framed: b
     wordX += 7 * u
   }
   const room = box.x + box.w - wordX - 3 * u
-  if (scene.width(word, 'note', true) <= room)
-    parts.push(words('word', 'word', wordX, middle + scene.drop('note'), word))
+  const written = (word === 'frame lost' ? [word, 'lost'] : [word]).find(
+    (its) => scene.width(its, 'note', true) <= room,
+  )
+  if (written) parts.push(words('word', 'word', wordX, middle + scene.drop('note'), written))
   const queue = nic.queue > 1 ? `, ${nic.queue} frames wait` : ''
   const says = `${host.name}'s interface, ${word}, ${nic.used} of ${nic.total} buffers in use${queue}`
   const thing = scene.thing(nic.entity, 'interface', says, box, 5 * u, parts)
