@@ -25,8 +25,9 @@ export function beatHere(state: AppState): Beat | undefined {
   return state.landing || !hasBegun(state) ? undefined : storyOf(state)[currentBeat(state)]
 }
 
-/** What is said before the story begins: the question that the whole scenario answers. Null once it has. */
+/** What is said before the story begins: the question that the whole scenario answers. Null once it has, or if there is none. */
 export function openingHere(state: AppState): string | null {
+  if (storyOf(state).length === 0) return null
   return state.landing || hasBegun(state) ? null : (state.document?.asks ?? null)
 }
 

@@ -40,6 +40,7 @@ export function Story(): ReactElement {
   const document = useApp((s) => s.document)
   const at = useApp(toldBeat)
   const hasStory = useApp((s) => storyOf(s).length > 0)
+  const asks = useApp((s) => (hasStory ? null : s.document?.asks))
   const landing = useApp((s) => s.landing)
   const opening = useApp(openingHere)
   const playing = useApp((s) => s.playing)
@@ -56,7 +57,7 @@ export function Story(): ReactElement {
     <section ref={panel} className="panel story" aria-label="Story" aria-busy={!placed}>
       {hasStory && !landing ? <BeatBar /> : null}
       <h2 tabIndex={-1}>
-        {hasStory && landing ? 'On the way to this moment' : (opening ?? beat?.title)}
+        {hasStory && landing ? 'On the way to this moment' : (asks ?? opening ?? beat?.title)}
       </h2>
       {opening === null ? null : (
         <p className="told quiet">
