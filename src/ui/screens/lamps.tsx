@@ -75,18 +75,24 @@ function Row({ promises, shown, all, setAll, children }: RowProps): ReactElement
       </div>
       {rest.length > 0 || all ? (
         <button type="button" className="lamp" aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? 'fewer' : <RestWords rest={rest} />}
+          {all ? 'fewer' : <RestWords rest={rest} alone={seen.length === 0} />}
         </button>
       ) : null}
     </div>
   )
 }
 
-function RestWords({ rest }: { readonly rest: readonly Promised[] }): ReactElement {
+function RestWords({
+  rest,
+  alone,
+}: {
+  readonly rest: readonly Promised[]
+  readonly alone: boolean
+}): ReactElement {
   const kept = rest.filter(isKept).length
   return (
     <span>
-      {rest.length} more
+      {rest.length} {alone ? 'in all' : 'more'}
       <span className="lamp-rest">
         , {kept} kept so far{rest[0]?.lamps.length === 2 ? ' in both' : ''}
       </span>
