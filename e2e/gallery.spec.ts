@@ -30,3 +30,21 @@ test('the signs on the cards are whole before the styles of a scenario are there
   await expect(page.locator('.confidence-sign').first()).toHaveCSS('fill', 'none')
   release()
 })
+
+test('Back leads to the card that was opened, among those that were found', async ({ app }) => {
+  const { page } = app
+  await page.setViewportSize({ width: 390, height: 844 })
+  await app.open()
+  await page.getByRole('button', { name: 'Broken, fixed' }).click()
+  await page.getByRole('searchbox').fill('e')
+  const card = page.locator('.scn').nth(8)
+  await card.focus()
+  const [place, link] = [await card.boundingBox(), await card.getAttribute('href')]
+  await page.keyboard.press('Enter')
+  await app.whole()
+  await page.goBack()
+  await expect(card).toBeFocused()
+  await expect(card).toHaveAttribute('href', link ?? '')
+  await expect(page.getByRole('searchbox')).toHaveValue('e')
+  expect(await card.boundingBox()).toEqual(place)
+})

@@ -5,6 +5,7 @@ import { NoticeBar } from './notice.tsx'
 import { part } from './part.tsx'
 import { loadDialogs, loadLab, loadScenario } from './parts.ts'
 import { Gallery } from './screens/gallery.tsx'
+import { useWhereLeft } from './screens/gallery-place.ts'
 import { LeavesInParts } from './screens/leaves-in-parts.tsx'
 import { Spoken } from './spoken.tsx'
 import type { Store } from './store/app-state.ts'
@@ -56,6 +57,7 @@ const SCREENS: Readonly<Record<Store['screen'], ReactElement>> = {
 function Screen(): ReactElement {
   // To take one screen down is as much work as to begin a run: each has a task of its own.
   const screen = useDeferredValue(useApp((s) => s.screen))
+  useWhereLeft(screen === 'gallery')
   return (
     <>
       {screen === 'gallery' ? null : SCREENS[screen]}

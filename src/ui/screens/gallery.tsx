@@ -1,16 +1,17 @@
 /** Which question do I want answered, and how long will it take? */
-import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactElement, type ReactNode, useEffect, useRef } from 'react'
 import { rangeWords } from '../../analysis/numbers.ts'
 import type { GalleryEntry } from '../../scenarios/catalogue.ts'
 import { SECTIONS, type SectionName } from '../../scenarios/document/document.ts'
 import { Button } from '../button.tsx'
-import { fetchAhead, findScenario, gallery, loadSearchable } from '../library.ts'
+import { fetchAhead, findScenario, gallery } from '../library.ts'
 import { useAppStore } from '../store/context.ts'
 import { labLink, linkTo } from '../store/link.ts'
 import { openFile } from '../store/open-file.ts'
 import { ConfidenceSign } from '../story/numbers.tsx'
 import { Thumb } from '../thumbs/thumb.tsx'
 import { Home } from '../top-bar.tsx'
+import { leaveBy, useSearch } from './gallery-place.ts'
 import './gallery.css'
 
 const ABOUT: Readonly<Record<SectionName, string>> = {
@@ -49,9 +50,7 @@ function matches(entry: GalleryEntry, told: string, words: string): boolean {
 
 export function Gallery(): ReactElement {
   const store = useAppStore()
-  const [words, setWords] = useState('')
-  const told = useSearchable(words !== '')
-  const [filter, setFilter] = useState(0)
+  const [{ words, filter, told }, search] = useSearch()
   const keeps = FILTERS[filter]?.keeps ?? (() => true)
   const shown = gallery.filter(
     (entry) => keeps(entry) && matches(entry, told[entry.id] ?? '', words.trim()),
@@ -62,7 +61,7 @@ export function Gallery(): ReactElement {
       <header className="top gallery-top">
         <Home />
         <div className="grow" />
-        <Find words={words} setWords={setWords} />
+        <Find words={words} setWords={(typed) => search({ words: typed })} />
         <a className="btn" href={labLink()}>
           Lab
         </a>
@@ -91,7 +90,7 @@ export function Gallery(): ReactElement {
                 key={label}
                 look={i === filter ? 'solid' : 'line'}
                 aria-pressed={i === filter}
-                onClick={() => setFilter(i)}
+                onClick={() => search({ filter: i })}
               >
                 {i === 0 ? `All ${gallery.length}` : label}
               </Button>
@@ -111,15 +110,6 @@ export function Gallery(): ReactElement {
       </main>
     </div>
   )
-}
-
-/** What the stories say, once somebody searches; until then the cards' own words must do. */
-function useSearchable(wanted: boolean): Readonly<Record<string, string>> {
-  const [told, setTold] = useState<Readonly<Record<string, string>>>({})
-  useEffect(() => {
-    if (wanted) loadSearchable().then(setTold, () => undefined)
-  }, [wanted])
-  return told
 }
 
 /** A scenario's file, or a makefile, may be dropped anywhere on the gallery. */
@@ -250,6 +240,7 @@ function ScenarioLink({
   const ahead = (): void => fetchAhead(entry.id)
   return (
     <a
+      id={`${look}-${entry.id}`}
       className={look}
       href={linkTo(entry)}
       onPointerEnter={ahead}
@@ -257,6 +248,7 @@ function ScenarioLink({
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return
         event.preventDefault()
+        leaveBy(event.currentTarget)
         store.getState().open(entry.id)
       }}
     >
