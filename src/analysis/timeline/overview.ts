@@ -89,7 +89,8 @@ function merged(
       // All that is near the last one is in the cluster, so that a dense stretch is passed in leaps.
       for (let end = begin + 1; ; ) {
         const reach = Math.min(last + near, first + widest)
-        const beyond = reach > axis.width ? stop : firstFrom(points, list, end, axis.time(reach))
+        const far = reach > axis.width ? Number.POSITIVE_INFINITY : axis.time(reach)
+        const beyond = firstBeyond(list, end, (j) => time(j) >= far)
         next = Math.min(stop, beyond)
         if (next === end) break
         end = next
@@ -100,18 +101,6 @@ function merged(
     }
   }
   return withoutHidden(clusters, large)
-}
-
-/** The first of `list`, from `low` on, that is at or after `time`. */
-function firstFrom(points: Points, list: readonly number[], low: number, time: number): number {
-  let from = low
-  let to = list.length
-  while (from < to) {
-    const middle = (from + to) >>> 1
-    if ((points.time[list[middle] as number] as number) < time) from = middle + 1
-    else to = middle
-  }
-  return from
 }
 
 /** px round a count. */
