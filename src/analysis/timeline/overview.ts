@@ -79,7 +79,9 @@ function merged(
   const clusters: Cluster[] = []
   const time = (i: number): number => points.time[i] as number
   for (const [kind, list] of points.kinds) {
-    const { near, widest } = reachOf(kind)
+    const { near, widest: wanted } = reachOf(kind)
+    // A stretch narrower than its count would be joined with the next, and be twice as wide.
+    const widest = Math.max(wanted, 2 * halfWidth({ kind, count: list.length }, large) + 2 * AIR)
     const stop = firstBeyond(list, 0, (i) => time(i) > until)
     for (let next = 0; next < stop; ) {
       const begin = next
@@ -106,10 +108,10 @@ function merged(
 /** px round a count. */
 const AIR = 3
 /** px of a digit of a count, about. */
-const DIGIT = 6
+const DIGIT = 7
 
 /** px that it takes to either side: a count as many as its digits need. */
-function halfWidth({ kind, count }: Cluster, large: number): number {
+function halfWidth({ kind, count }: Pick<Cluster, 'kind' | 'count'>, large: number): number {
   if (strength(kind) >= strength(PointKind.loss)) return count > 1 ? 12 : 6
   if (count === 1) return 1.5
   return Math.max(8, (String(Math.min(count, 9999)).length * DIGIT * large) / 2 + 4)

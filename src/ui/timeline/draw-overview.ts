@@ -77,13 +77,13 @@ export function drawStrip(strip: Strip, view: TimelineView | null): void {
     pen.fillStyle = hatch(pen, p, 'veil', strip.ratio)
     pen.fillRect(x, y - 11, axis.width - x, 22)
   }
+  drawTears(strip, y)
+  pen.lineWidth = 1.25
+  for (const w of windows) box(pen, w.x0, w.x1, y, p, false)
+  // Last: a narrow window would strike through the very sign that it is about.
   strip.ticks.forEach((tick, i) => {
     drawTick(strip, tick, y, (strip.ticks[i + 1]?.x ?? axis.width + EDGE) - tick.x)
   })
-  drawTears(strip, y)
-  pen.strokeStyle = p.ink2
-  pen.lineWidth = 1.25
-  for (const w of windows) box(pen, w.x0, w.x1, y, p, false)
 }
 
 export function windowsOf(axis: Axis, view: TimelineView): { x0: number; x1: number }[] {
@@ -129,7 +129,7 @@ function drawTick(strip: Strip, tick: OverviewTick, y: number, room: number): vo
   }
   const marked = tick.kind !== PointKind.reply && tick.kind !== PointKind.request
   if (many && marked) {
-    pen.font = `600 ${p.tick - 1}px ${p.sans}`
+    pen.font = `600 ${p.tick}px ${p.sans}`
     pen.fillStyle = p.ink2
     pen.textAlign = 'left'
     pen.textBaseline = 'middle'
@@ -154,9 +154,9 @@ function drawCommitTick({ pen, palette: p }: Strip, x: number, y: number): void 
 function pill(strip: Strip, tick: OverviewTick, y: number): void {
   const { pen, palette: p } = strip
   const text = tick.count > 9999 ? `${Math.round(tick.count / 1000)}k` : String(tick.count)
-  pen.font = `600 ${p.tick - (text.length > 1 ? 1.5 : 0)}px ${p.sans}`
-  const half = Math.max(8, pen.measureText(text).width / 2 + 4)
-  const high = Math.max(8, p.tick * 0.68)
+  pen.font = `600 ${p.tick}px ${p.sans}`
+  const half = Math.max(8, pen.measureText(text).width / 2 + p.tick * 0.35)
+  const high = Math.max(8, p.tick * 0.6)
   const request = tick.kind === PointKind.request
   // Whole at the edges, too.
   const out = STRIP_MARGIN - half - 1
