@@ -52,45 +52,55 @@ function gather(
 }
 
 interface Listing {
+  readonly run: RunView | null
   readonly entries: readonly Entry[]
   /** The last record that has happened at the cursor. */
   readonly current: RecordIndex
 }
 
-function listing(state: Store): Listing {
+const NOTHING: Listing = { run: null, entries: [], current: -1 }
+
+/** `before` itself where it still holds, as it does while a run grows far beyond the cursor. */
+function listing(state: Store, before: Listing): Listing {
   const { run, layer, veilFrom } = state
-  if (!run) return { entries: [], current: -1 }
+  if (!run) return NOTHING
   const until = veilFrom ?? Number.POSITIVE_INFINITY
   const prefix = run.trace.prefix(state.cursor)
   const past = gather(run, prefix - 1, -1, layer, until).reverse()
-  const next = gather(run, prefix, 1, layer, until)
+  const records = [...past, ...gather(run, prefix, 1, layer, until)]
+  const current = past.at(-1) ?? -1
+  const listed = before.entries.map(({ index }) => index)
+  if (run === before.run && current === before.current && records.join() === listed.join())
+    return before
   const told = { trace: run.trace, setup: run.setup, interventions: run.interventions ?? [] }
-  const entries = [...past, ...next].map((index) => {
+  const entries = records.map((index) => {
     const when = `${(run.trace.time(index) / 1e6).toFixed(4)} ms`
     return { index, words: `${when}. ${recordWords(told, index)}` }
   })
-  return { entries, current: past.at(-1) ?? -1 }
+  return { run, entries, current }
 }
 
-const NOTHING: Listing = { entries: [], current: -1 }
-
-/** Follows the store at its own pace: four times a second is as fast as anyone is read to. */
-function useListing(store: StoreApi<Store>): Listing {
+/**
+ * Follows the store at its own pace: four times a second is as fast as anyone is read to. With it comes how to bring it
+ * up to date at once.
+ */
+function useListing(store: StoreApi<Store>): readonly [Listing, () => Listing] {
   // Fifty sentences are not what the reader waits for first.
-  const [list, setList] = useState<Listing>(NOTHING)
+  const [list, setList] = useState(NOTHING)
+  const latest = useRef(NOTHING)
+  const look = useCallback((): Listing => {
+    latest.current = listing(store.getState(), latest.current)
+    setList(latest.current)
+    return latest.current
+  }, [store])
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
-    let key = ''
-    const look = (): void => {
+    const due = (): void => {
       timer = undefined
-      const state = store.getState()
-      const now = `${state.run?.trace.length} ${state.cursor.time} ${state.cursor.ordinal} ${state.layer} ${state.veilFrom}`
-      if (now === key) return
-      key = now
-      setList(listing(state))
+      look()
     }
     const soon = (): void => {
-      timer ??= setTimeout(look, store.getState().playing ? 1000 : 250)
+      timer ??= setTimeout(due, store.getState().playing ? 1000 : 250)
     }
     soon()
     const stop = store.subscribe(soon)
@@ -98,12 +108,18 @@ function useListing(store: StoreApi<Store>): Listing {
       stop()
       clearTimeout(timer)
     }
-  }, [store])
-  return list
+  }, [store, look])
+  return [list, look]
+}
+
+/** The entry so many from the current one, or the last that way. */
+function entryBy({ entries, current }: Listing, by: number): Entry | undefined {
+  const at = entries.findIndex(({ index }) => index === current)
+  return entries[Math.max(0, Math.min(entries.length - 1, at + by))]
 }
 
 export function EventList({ store }: { readonly store: StoreApi<Store> }): ReactElement {
-  const { entries, current } = useListing(store)
+  const [{ entries, current }, look] = useListing(store)
   const two = useApp((s) => s.other !== null)
   const at = entries.findIndex((e) => e.index === current)
   const box = useRef<HTMLDivElement>(null)
@@ -112,19 +128,19 @@ export function EventList({ store }: { readonly store: StoreApi<Store> }): React
       document.getElementById(`tl-event-${current}`)?.scrollIntoView({ block: 'nearest' })
   }, [current])
   useEffect(show, [show])
-  const go = (to: number): void => {
-    const entry = entries[Math.max(0, Math.min(entries.length - 1, to))]
+  const go = (entry: Entry | undefined): void => {
     const { run, seek, select } = store.getState()
     if (!entry || !run) return
     seek(run.trace.cursorAfter(entry.index))
     select({ entity: run.trace.nameOf(run.trace.entity(entry.index)), record: entry.index })
+    look()
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     const by = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10 }[event.key]
     if (by === undefined) return
     event.preventDefault()
     event.stopPropagation()
-    go(at + by)
+    go(entryBy(look(), by))
   }
   return (
     <div
@@ -144,7 +160,7 @@ export function EventList({ store }: { readonly store: StoreApi<Store> }): React
           role="option"
           tabIndex={-1}
           aria-selected={i === at}
-          onClick={() => go(i)}
+          onClick={() => go(entry)}
           onKeyDown={onKeyDown}
         >
           {entry.words}

@@ -1,0 +1,27 @@
+// The run for who reads it and does not see it.
+import { expect, test } from './page.ts'
+
+test.beforeEach(async ({ app }) => {
+  await app.open()
+  await app.scenario(/Send, Receive, Reply/)
+})
+
+test('every press of an arrow goes on by one event, however fast they come', async ({ app }) => {
+  const list = app.page.getByRole('listbox', { name: 'Events' })
+  const chosen = list.getByRole('option', { selected: true })
+  await list.getByRole('option').first().dispatchEvent('click')
+  await expect(chosen).toHaveCount(1)
+  const [, , , fourth = 'none'] = await list.getByRole('option').allTextContents()
+  await list.focus()
+  for (let press = 0; press < 3; press++) await app.page.keyboard.press('ArrowDown')
+  await expect(chosen).toHaveText(fourth)
+})
+
+test('another run is told with its own times', async ({ app }) => {
+  const last = app.page.getByRole('listbox', { name: 'Events' }).getByRole('option').last()
+  const before = (await last.textContent()) ?? ''
+  const choice = app.page.getByRole('radio', { name: '8 MHz' })
+  if (!(await choice.isVisible())) await app.page.getByText(/^Switches/).click()
+  await choice.click({ force: true })
+  await expect(last).not.toHaveText(before)
+})
