@@ -51,8 +51,8 @@ function trimmed(value: number, places: number): string {
 }
 
 /** `2,500 m`, `0.4 m`: a place on a cable or its length. */
-export function metresWords(metres: number): string {
-  return `${trimmed(metres, 1)} m`
+export function metresWords(metres: number, decimals = 1): string {
+  return `${trimmed(metres, decimals)} m`
 }
 
 /** `1 frame`, `3 frames`. */

@@ -1,7 +1,9 @@
 /** The machine room with its cable lying: everything about where, for one instant. */
+
 import { metresWords } from '../../analysis/numbers.ts'
 import type { StageHost, StageModel } from '../../analysis/stage/stage-model.ts'
 import type { RunSetup } from '../../trace/setup.ts'
+import { cutWords } from './cut-words.ts'
 import { joinBranches } from './draw-branch.ts'
 import {
   type CableDrawing,
@@ -153,7 +155,7 @@ export function addCable(
 ): void {
   const says =
     model.cuts.length > 0
-      ? `The cable, cut at ${model.cuts.map((metre) => metresWords(metre)).join(', ')}`
+      ? `The cable, ${model.cuts.map((metre) => cutWords(metre, model.hosts)[0]).join('; ')}`
       : `The cable, ${metresWords(setup.cable.metres)}`
   scene.add(
     'cable',
@@ -176,7 +178,7 @@ export function addCable(
   }
   const repeaters = repeaterNodes(drawing, setup.cable.repeaters ?? [])
   scene.add('breaks', group('repeaters', { transform }, ...repeaters))
-  scene.add('breaks', group('cuts', { transform }, ...cutNodes(drawing, model.cuts)))
+  scene.add('breaks', group('cuts', { transform }, ...cutNodes(drawing, model.cuts, model.hosts)))
   scene.add('waves', group('overlaps', { transform }, ...overlapNodes(drawing, model.waves)))
   scene.add('fronts', group('stars', { transform }, ...starNodes(drawing, model)))
   for (const loss of model.lostOnWire) {

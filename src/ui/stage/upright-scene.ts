@@ -13,6 +13,7 @@ import { mostOf } from './most.ts'
 import { addCable } from './room-scene.ts'
 import { f, group, path, rect, type Scene, sign, timerRing, words } from './scene.ts'
 import { drawRowChips } from './upright-chips.ts'
+import { labelUpright } from './upright-labels.ts'
 import {
   isLow,
   type Joint,
@@ -75,7 +76,7 @@ export function drawUpright(scene: Scene, model: StageModel, setup: RunSetup): v
   const box = { x: cableX - 8 * u, y: top, w: 16 * u, h: length }
   const transform = `translate(${f(cableX)} ${f(top)}) rotate(90)`
   addCable(scene, model, setup, drawing, transform, box)
-  labelUpright(scene, model, drawing, box)
+  labelUpright(scene, model, tapOf)
 }
 
 /** Rows lower than this are small boxes, several in a row. */
@@ -156,31 +157,6 @@ function drawHostBox(scene: Scene, host: StageHost, box: Box): void {
   else if (host.cpu)
     parts.push(sign('cpu', 'cpu', signX, middle - 7 * u, 14 * u, `cpu-${host.cpu.owner}`))
   scene.add('cards', scene.thing(host.entity, 'host', hostWords(host), box, 4 * u, parts))
-}
-
-/** What the first signal is, where there is room between the rows. */
-function labelUpright(scene: Scene, model: StageModel, cable: CableDrawing, box: Box): void {
-  const wave = model.waves[0]
-  if (!wave) return
-  const u = scene.unit
-  const { frame } = scene.input
-  const lines = [wave.title, ...wave.detail.split(/(?<=\.) /)]
-  const widths = lines.map((line, i) => scene.width(line, i === 0 ? 'label' : 'note', i === 0))
-  const step = scene.input.sizes.note * 1.45
-  const x = frame.x + 80 * u
-  const from = box.y + wave.source * cable.scale
-  const h = step * lines.length + 4 * u
-  const candidates: Box[] = []
-  for (let far = 0; far < frame.h; far += 8 * u)
-    for (const y of [from + far, from - far - h])
-      candidates.push({ x, y, w: Math.max(...widths), h })
-  const place = scene.places.place(candidates)
-  if (!place) return
-  lines.forEach((line, i) => {
-    const style = i === 0 ? `t-lab i-${wave.hue}` : 't-note2 num'
-    const y = place.y + step * (i + 0.8)
-    scene.add('labels', words(`${wave.open} ${i}`, style, x, y, line))
-  })
 }
 
 function inset(box: Box, by: number): Box {
