@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { cutWords } from './cut-words.ts'
 import { cutNodes } from './draw-cable.ts'
 
+const CABLE = { unit: 1, length: 1000, thick: 16, scale: 2, nsPerMetre: 5 }
 const TAPS = [
   { name: 'S', metre: 400 },
   { name: 'A', metre: 20 },
@@ -19,10 +20,14 @@ test.each([
 })
 
 test('beside a tap a cut has no gap, which would hide the tap', () => {
-  const cable = { unit: 1, length: 1000, thick: 16, scale: 2, nsPerMetre: 5 }
-  const [beside, apart] = cutNodes(cable, [150.3, 300], TAPS).map(({ children }) =>
+  const [beside, apart] = cutNodes(CABLE, [150.3, 300], TAPS).map(({ children }) =>
     children?.map(({ key }) => key),
   )
   expect(beside).toEqual(['halo', 'slash'])
   expect(apart).toContain('gap')
+})
+
+test('among many taps it keeps its gap', () => {
+  const taps = Array.from({ length: 20 }, (_, i) => ({ metre: 25 * i }))
+  expect(cutNodes(CABLE, [150.3], taps)[0]?.children?.[0]?.key).toBe('gap')
 })

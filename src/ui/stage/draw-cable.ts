@@ -45,18 +45,22 @@ export function repeaterNodes(cable: CableDrawing, repeaters: readonly number[])
 /** Units from a cut within which its gap and terminators would lie over a tap. */
 const CUT_REACH = 20
 
-/** A cut, over cable and signals: a gap between two ends, each with a terminator; beside a tap, the slash alone. */
+/**
+ * A cut, over cable and signals: a gap between two ends, each with a terminator. Beside one of few taps it is the slash
+ * alone; among many leads that would be overlooked.
+ */
 export function cutNodes(
   cable: CableDrawing,
   cuts: readonly number[],
   taps: readonly { readonly metre: number }[],
 ): SvgNode[] {
   const { unit: u, thick, scale } = cable
+  const isSparse = taps.length * 4 * CUT_REACH * u < cable.length
   return cuts.map((metre) => {
     const x = metre * scale
     const line = `M${f(x - 3 * u)} ${f(17 * u)}L${f(x + 3 * u)} ${f(-17 * u)}`
     const slash = path('slash', 'cut', line)
-    if (taps.some((tap) => Math.abs(tap.metre * scale - x) < CUT_REACH * u))
+    if (isSparse && taps.some((tap) => Math.abs(tap.metre * scale - x) < CUT_REACH * u))
       return group(`cut ${metre}`, {}, path('halo', 'cut-halo', line), slash)
     const gap = 7 * u
     const box = { x: x - gap, y: -thick / 2 - u, w: 2 * gap, h: thick + 2 * u }

@@ -89,7 +89,7 @@ function findRoom(scene: Scene, model: StageModel, setup: RunSetup): Room {
 export function drawRoom(scene: Scene, model: StageModel, setup: RunSetup): void {
   const room = roomOf(scene, model, setup)
   const isAlone = room.form === 'rack' && model.hosts.length === 1
-  if (room.caption) drawCaption(scene, setup, isAlone)
+  if (room.caption) drawCaption(scene, model, setup, isAlone)
   if (room.form === 'tap') drawTaps(scene, model.hosts, room)
   else if (room.form === 'cell') drawCells(scene, model, room)
   else drawHosts(scene, model, room, isAlone)
@@ -117,11 +117,13 @@ function drawHosts(scene: Scene, model: StageModel, room: Room, isAlone: boolean
   })
 }
 
-function drawCaption(scene: Scene, setup: RunSetup, isAlone: boolean): void {
+function drawCaption(scene: Scene, model: StageModel, setup: RunSetup, isAlone: boolean): void {
   const { frame, unit: u } = { frame: scene.input.frame, unit: scene.unit }
   const kernels = setup.hosts.filter(({ station }) => !station)
   const processors = [...new Set(kernels.map(({ processorLabel }) => processorLabel))].join('; ')
-  const wire = `${setup.cable.label}, ${metresWords(setup.cable.metres)} of coax.`
+  // Among many machines there is no room for words beside a cut.
+  const cuts = model.cuts.map((metre) => `; ${cutWords(metre, model.hosts)[0]}`).join('')
+  const wire = `${setup.cable.label}, ${metresWords(setup.cable.metres)} of coax${cuts}.`
   const full = isAlone ? `${processors}.` : processors ? `${wire} ${processors}.` : wire
   const fits = (text: string): boolean => scene.width(text, 'note') < frame.w - 48 * u
   const text = fits(full) ? full : fits(wire) && !isAlone ? wire : ''

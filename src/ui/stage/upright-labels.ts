@@ -11,7 +11,7 @@ const LINE = 1.45
 export function labelUpright(scene: Scene, model: StageModel, at: (metre: number) => number): void {
   for (const metre of model.cuts) {
     const [text] = cutWords(metre, model.hosts)
-    const place = placeNear(scene, at(metre), scene.width(text, 'note', true), 1)
+    const place = placeNear(scene, at(midway(metre, model)), scene.width(text, 'note', true), 1)
     if (place)
       scene.add(
         'labels',
@@ -20,6 +20,14 @@ export function labelUpright(scene: Scene, model: StageModel, at: (metre: number
   }
   const [wave] = model.waves
   if (wave) labelWave(scene, wave, at(wave.source))
+}
+
+/** m: between the taps on either side of a cut, so that its words stand between their rows. */
+function midway(metre: number, { hosts }: StageModel): number {
+  const taps = hosts.map((host) => host.metre)
+  const before = Math.max(...taps.filter((tap) => tap < metre))
+  const next = Math.min(...taps.filter((tap) => tap >= metre))
+  return Number.isFinite(before + next) ? (before + next) / 2 : metre
 }
 
 function labelWave(scene: Scene, wave: StageWave, from: number): void {
