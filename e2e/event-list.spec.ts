@@ -25,3 +25,13 @@ test('another run is told with its own times', async ({ app }) => {
   await choice.click({ force: true })
   await expect(last).not.toHaveText(before)
 })
+
+test('where a question halts the run, that is said', async ({ app }) => {
+  const said = app.page.locator('[aria-live]', { hasText: 'The run waits here' })
+  await expect(said).toHaveCount(0)
+  await app.page.getByRole('listbox', { name: 'Events' }).focus()
+  for (let press = 0; press < 30; press++) await app.page.keyboard.press('ArrowDown')
+  await expect(said).toHaveCount(1)
+  await app.answer()
+  await expect(said).toHaveCount(0)
+})

@@ -1,6 +1,7 @@
 import { type ReactElement, useEffect, useState } from 'react'
 import { loadWords } from './parts.ts'
 import { useApp } from './store/context.ts'
+import { atVeil } from './store/moves.ts'
 
 type Words = Awaited<ReturnType<typeof loadWords>>
 
@@ -8,6 +9,7 @@ type Words = Awaited<ReturnType<typeof loadWords>>
 export function Spoken(): ReactElement {
   const spoken = useApp((s) => s.spoken)
   const of = useApp((s) => s.spokenOf)
+  const waits = useApp(atVeil)
   const [words, come] = useState<Words | null>(null)
   const isThere = useApp((s) => s.run !== null)
   useEffect(() => {
@@ -20,6 +22,7 @@ export function Spoken(): ReactElement {
   return (
     <p className="aside" aria-live="polite">
       {words && of ? `${spoken} ${words.recordWords(of.run, of.record)}` : spoken}
+      {waits ? ' The run waits here for your answer to the question in the story.' : null}
     </p>
   )
 }

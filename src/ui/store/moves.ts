@@ -140,7 +140,7 @@ export function askBetween(state: Store, limit: Cursor, direction: 1 | -1): Curs
 }
 
 /** What is asked at the start of the run is not on the screen before the story has begun. */
-function atVeil(state: Store): boolean {
+export function atVeil(state: Store): boolean {
   const { asking, veilFrom, cursor } = state
   return asking !== null && veilFrom !== null && cursor.time >= veilFrom && hasBegun(state)
 }
