@@ -2,9 +2,11 @@ import type { Page } from '@playwright/test'
 import { expect, test } from './page.ts'
 
 const wire = (page: Page) => page.getByRole('region', { name: 'Wire' })
-/** Where a view has its playhead, px from the left of the window. */
-const playhead = (page: Page, of: string): Promise<number> =>
-  page.locator(of).evaluate((node) => node.getBoundingClientRect().left)
+/** Where wire and timeline have their playheads, px from the left. Both at once: between two looks a frame may be drawn. */
+const playheads = (page: Page): Promise<number[]> =>
+  page
+    .locator('.wire-playhead, .tl-playhead')
+    .evaluateAll((nodes) => nodes.map((node) => node.getBoundingClientRect().left))
 
 test('a scenario may open with the wire, which tells what happens in it', async ({ app }) => {
   const { page } = app
@@ -44,10 +46,7 @@ test('steps in the same place as the timeline, through the same window', async (
   for (let i = 0; i < 9; i++) {
     await page.keyboard.press('ArrowRight')
     await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => done(null))))
-    const [one, other] = [
-      await playhead(page, '.wire-playhead'),
-      await playhead(page, '.tl-playhead'),
-    ]
+    const [one = Number.NaN, other = Number.NaN] = await playheads(page)
     expect(Math.abs(one - other)).toBeLessThan(0.6)
   }
 })
