@@ -35,3 +35,13 @@ test('where a question halts the run, that is said', async ({ app }) => {
   await app.answer()
   await expect(said).toHaveCount(0)
 })
+
+test('in the gallery no run is said to wait', async ({ app }) => {
+  const said = app.page.locator('[aria-live]', { hasText: 'The run waits here' })
+  await app.page.getByRole('listbox', { name: 'Events' }).focus()
+  for (let press = 0; press < 30; press++) await app.page.keyboard.press('ArrowDown')
+  await expect(said).toHaveCount(1)
+  await app.page.evaluate(() => location.assign('#'))
+  await expect(app.page.getByRole('searchbox')).toBeVisible()
+  await expect(said).toHaveCount(0)
+})

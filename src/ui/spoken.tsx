@@ -9,7 +9,7 @@ type Words = Awaited<ReturnType<typeof loadWords>>
 export function Spoken(): ReactElement {
   const spoken = useApp((s) => s.spoken)
   const of = useApp((s) => s.spokenOf)
-  const waits = useApp(atVeil)
+  const waits = useApp((s) => s.screen === 'scenario' && atVeil(s))
   const [words, come] = useState<Words | null>(null)
   const isThere = useApp((s) => s.run !== null)
   useEffect(() => {
