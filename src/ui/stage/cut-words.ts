@@ -13,10 +13,22 @@ export function cutWords(metre: number, taps: readonly Tap[]): readonly [string,
   return [short + among(metre, taps), short]
 }
 
+/** The last tap before a place, and the first at or after it. */
+export function tapsBeside(
+  metre: number,
+  taps: readonly Tap[],
+): readonly [before: Tap | null, next: Tap | null] {
+  let before: Tap | null = null
+  let next: Tap | null = null
+  for (const tap of taps) {
+    if (tap.metre < metre && (!before || tap.metre >= before.metre)) before = tap
+    if (tap.metre >= metre && (!next || tap.metre < next.metre)) next = tap
+  }
+  return [before, next]
+}
+
 function among(metre: number, taps: readonly Tap[]): string {
-  const inOrder = [...taps].sort((p, q) => p.metre - q.metre)
-  const before = inOrder.filter((tap) => tap.metre < metre).at(-1)
-  const next = inOrder.find((tap) => tap.metre >= metre)
+  const [before, next] = tapsBeside(metre, taps)
   if (next?.metre === metre) return `, at the tap of ${next.name}`
   if (before && next) return `, between ${before.name} and ${next.name}`
   const outermost = before ?? next

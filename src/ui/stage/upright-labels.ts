@@ -1,6 +1,6 @@
 /** Words about a cable that stands up, where there is room between the rows. */
 import type { StageModel, StageWave } from '../../analysis/stage/stage-model.ts'
-import { cutWords } from './cut-words.ts'
+import { cutWords, tapsBeside } from './cut-words.ts'
 import type { Box } from './label-places.ts'
 import { type Scene, words } from './scene.ts'
 
@@ -24,10 +24,8 @@ export function labelUpright(scene: Scene, model: StageModel, at: (metre: number
 
 /** m: between the taps on either side of a cut, so that its words stand between their rows. */
 function midway(metre: number, { hosts }: StageModel): number {
-  const taps = hosts.map((host) => host.metre)
-  const before = Math.max(...taps.filter((tap) => tap < metre))
-  const next = Math.min(...taps.filter((tap) => tap >= metre))
-  return Number.isFinite(before + next) ? (before + next) / 2 : metre
+  const [before, next] = tapsBeside(metre, hosts)
+  return before && next ? (before.metre + next.metre) / 2 : metre
 }
 
 function labelWave(scene: Scene, wave: StageWave, from: number): void {
