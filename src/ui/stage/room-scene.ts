@@ -123,10 +123,11 @@ function drawCaption(scene: Scene, model: StageModel, setup: RunSetup, isAlone: 
   const processors = [...new Set(kernels.map(({ processorLabel }) => processorLabel))].join('; ')
   // Among many machines there is no room for words beside a cut.
   const cuts = model.cuts.map((metre) => `; ${cutWords(metre, model.hosts)[0]}`).join('')
-  const wire = `${setup.cable.label}, ${metresWords(setup.cable.metres)} of coax${cuts}.`
+  const coax = `${setup.cable.label}, ${metresWords(setup.cable.metres)} of coax`
+  const wire = `${coax}${cuts}.`
   const full = isAlone ? `${processors}.` : processors ? `${wire} ${processors}.` : wire
   const fits = (text: string): boolean => scene.width(text, 'note') < frame.w - 48 * u
-  const text = fits(full) ? full : fits(wire) && !isAlone ? wire : ''
+  const text = (isAlone ? [full] : [full, wire, `${coax}.`]).find(fits)
   if (!text) return
   const [x, y] = [frame.x + 24 * u, frame.y + 26 * u]
   scene.add('ground', words('caption', 't-note', x, y, text))
