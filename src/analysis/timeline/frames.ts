@@ -53,6 +53,7 @@ export class FrameBook {
     const at = this.places.at(frame) ?? NONE
     return at === NONE ? 0 : (this.accepts[at] as number)
   }
+  /** May replace the columns by longer ones: to be asked before one of them is named. */
   private place(frame: EntityId): number {
     if (frame >= this.places.length)
       this.places.extend(Math.max(frame + 1, this.trace.entityCount), NONE)
@@ -77,10 +78,12 @@ export class FrameBook {
     return TYPES.get(this.trace.localName(frame).replace(/\.\d+$/, '')) ?? 0
   }
   typed(frame: EntityId, type: number): void {
-    this.types[this.place(frame)] = type
+    const at = this.place(frame)
+    this.types[at] = type
   }
   isReply(frame: EntityId): boolean {
-    return isAnswer(this.types[this.place(frame)] as number)
+    const at = this.place(frame)
+    return isAnswer(this.types[at] as number)
   }
   transmit(frame: EntityId, host: HostTrack, time: number): void {
     const at = this.place(frame)
@@ -89,7 +92,8 @@ export class FrameBook {
     this.to[at] = Number.POSITIVE_INFINITY
   }
   transmitted(frame: EntityId, time: number): void {
-    this.to[this.place(frame)] = time
+    const at = this.place(frame)
+    this.to[at] = time
   }
   accepted(frame: EntityId): void {
     const at = this.place(frame)
