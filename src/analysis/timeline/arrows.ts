@@ -43,7 +43,7 @@ export class Arrows {
 
   /**
    * Positions of arrows that touch [from, to], at most `most` of them: the lost and the wanted (by their records,
-   * in order) first, then every n-th of the others. Says how many there are, so that the picture can say what it
+   * in order) first, then one in n of the others. Says how many there are, so that the picture can say what it
    * leaves out.
    */
   inView(
@@ -53,32 +53,38 @@ export class Arrows {
     wanted: readonly RecordIndex[] = [],
   ): { shown: number[]; all: number } {
     const low = this.below(from)
-    const high = this.below(to + this.longest)
-    const all = high - low
+    const high = this.below(to)
+    const beyond = this.underWay(to)
+    const all = high - low + beyond.length
     const shown: number[] = []
-    const touches = (i: number): boolean => (this.leaves[i] as number) <= to
     if (all <= most) {
-      for (let i = low; i < high; i++) if (touches(i)) shown.push(i)
-      return { shown, all: shown.length }
+      for (let i = low; i < high; i++) shown.push(i)
+      return { shown: shown.concat(beyond), all }
     }
     // A sample is a shade: fewer than the most will do.
     const part = most * 0.4
-    const lost = firstBeyond(this.lost, 0, (i) => i >= low)
-    for (let n = lost; n < this.lost.length && n - lost < part; n++) {
-      const i = this.lost[n] as number
-      if (i >= high) break
-      shown.push(i)
-    }
-    const own = wanted.map((record) => this.of(record)).filter((i) => i >= low && i < high)
+    const touches = (i: number): boolean => i >= low && (this.leaves[i] as number) <= to
+    const own = new Set(wanted.map((record) => this.of(record)).filter(touches))
     const put = (i: number): void => {
-      if (this.kind[i] !== ArrowKind.lost && touches(i)) shown.push(i)
+      if (!own.has(i)) shown.push(i)
     }
-    for (const i of own) put(i)
-    const stride = Math.ceil(all / part)
-    // The same ones while the window moves.
-    for (let i = Math.ceil(low / stride) * stride; i < high; i += stride)
-      if (!own.includes(i)) put(i)
+    const lostBelow = (end: number): number => firstBeyond(this.lost, 0, (i) => i >= end)
+    shown.push(...own)
+    sample(lostBelow(low), lostBelow(high), part, (n) => put(this.lost[n] as number))
+    sample(low, low + all, part, (i) => {
+      if (i >= high) put(beyond[i - high] as number)
+      else if (this.kind[i] !== ArrowKind.lost) put(i)
+    })
     return { shown, all }
+  }
+
+  /** Positions of those that have left by `time` and have not arrived before it. */
+  private underWay(time: number): number[] {
+    const { leaves } = this
+    const found: number[] = []
+    const end = this.below(time + this.longest + 1)
+    for (let i = this.below(time); i < end; i++) if ((leaves[i] as number) <= time) found.push(i)
+    return found
   }
 
   /** The arrow that a record made, or -1: records come in order. */
@@ -113,5 +119,18 @@ export class Arrows {
     this.to = copied(new Uint32Array(size), this.to)
     this.record = copied(new Uint32Array(size), this.record)
     this.entity = copied(new Uint32Array(size), this.entity)
+  }
+}
+
+/**
+ * Visits about `most` of the positions in [low, high): one of every stretch, the same one while a window moves. Not the
+ * first of each, as traffic is periodic: every second arrow of an exchange is a reply.
+ */
+function sample(low: number, high: number, most: number, visit: (position: number) => void): void {
+  const stride = Math.max(1, Math.ceil((high - low) / most))
+  for (let first = low - (low % stride); first < high; first += stride) {
+    const mixed = Math.imul(first, 0x9e3779b9)
+    const position = first + ((Math.imul(mixed ^ (mixed >>> 15), 0x2c1b3c6d) >>> 12) % stride)
+    if (position >= low && position < high) visit(position)
   }
 }

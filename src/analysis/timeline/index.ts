@@ -31,6 +31,8 @@ export class TimelineIndex {
   /** Frames across machines, and messages (between processes, by whatever way). */
   readonly frameArrows = new Arrows()
   readonly messageArrows = new Arrows()
+  /** The messages that stayed within a machine, and so left no frame. */
+  readonly localArrows = new Arrows()
   readonly overview = new Points()
   readonly silence = new SilenceFinder()
   /** Records taken in so far. */
@@ -159,6 +161,8 @@ export class TimelineIndex {
     if (!failed && answer && client) {
       const ends = { from: answer.by, to: client.entity }
       this.messageArrows.push(ArrowKind.reply, answer.time, time, ends, i, exchange)
+      if (this.hostOf(answer.by) === client.host)
+        this.localArrows.push(ArrowKind.reply, answer.time, time, ends, i, exchange)
     }
   }
 
@@ -170,6 +174,8 @@ export class TimelineIndex {
     const leaves = this.sent.get(exchange) ?? time
     const ends = { from: client.entity, to: server.entity }
     this.messageArrows.push(ArrowKind.request, leaves, time, ends, i, exchange)
+    if (server.host === client.host)
+      this.localArrows.push(ArrowKind.request, leaves, time, ends, i, exchange)
   }
 
   private disk(i: RecordIndex, time: number): void {

@@ -35,15 +35,20 @@ export function drawArrows(scene: Scene, future: number): number {
   const wanted = scene.focus.find((f) => f.strong && f.future === future)?.entity ?? NONE
   const to = Math.min(scene.to, scene.until)
   const own = wanted === NONE ? [] : index.trace.recordsOf(wanted).slice(0, MOST_WANTED)
-  const { shown, all } = arrows.inView(scene.from, to, MOST_ARROWS / scene.indexes.length, own)
+  const most = MOST_ARROWS / scene.indexes.length
+  const across = arrows.inView(scene.from, to, most, own)
+  const local = frames ? index.localArrows.inView(scene.from, to, most, own) : { shown: [], all: 0 }
   heights.clear()
-  for (const i of shown) place(scene, index, future, arrows, i, batch)
-  if (frames) {
-    const local = index.messageArrows.inView(scene.from, to, 1000)
-    for (const i of local.shown) placeLocal(scene, index, future, i, batch)
-  }
-  paint(scene, batch, shown.length)
-  return shown.length < all ? Math.round(all / shown.length) : 1
+  for (const i of across.shown) place(scene, index, future, arrows, i, batch)
+  for (const i of local.shown) placeLocal(scene, index, future, i, batch)
+  // In a closed lane there is no room for those within a machine.
+  const within = batch.local.length + batch.localReply.length
+  paint(scene, batch, across.shown.length + within)
+  return Math.max(oneIn(across), within > 0 ? oneIn(local) : 1)
+}
+
+function oneIn({ shown, all }: ReturnType<Arrows['inView']>): number {
+  return shown.length < all ? Math.max(2, Math.round(all / shown.length)) : 1
 }
 
 /** Of the ends seen in this picture: arrows are thousands, ends are few. */
@@ -98,10 +103,10 @@ function placeLocal(
   i: number,
   batch: Batch,
 ): void {
-  const arrows = index.messageArrows
+  const arrows = index.localArrows
   const from = arrows.from[i] as number
   const to = arrows.to[i] as number
-  if (index.hostOf(from) !== index.hostOf(to) || (arrows.arrives[i] as number) > scene.until) return
+  if ((arrows.arrives[i] as number) > scene.until) return
   const y0 = y(scene, index, future, from)
   const y1 = y(scene, index, future, to)
   if (y0 === undefined || y1 === undefined || y0 === y1) return
@@ -121,8 +126,8 @@ const CROWD = 0.2
 function paint(scene: Scene, batch: Batch, count: number): void {
   const { pen, palette: p } = scene
   if (count > CROWD * scene.axis.width) {
-    shade(scene, [...batch.request, ...batch.many], p.request)
-    shade(scene, batch.reply, p.reply)
+    shade(scene, batch.request.concat(batch.many, batch.local), p.request)
+    shade(scene, batch.reply.concat(batch.localReply), p.reply)
     lines(pen, batch.lost, p.loss, p.stroke)
     return
   }
