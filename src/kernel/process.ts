@@ -151,7 +151,7 @@ export class Process {
   readonly received = new Map<Pid, Pending>()
   /** The exchange that it last Received and has not answered; the onlooker's. */
   private serving: EntityId = -1
-  readonly variables = new Map<string, { readonly entity: EntityId; value: number }>()
+  readonly variables = new Map<string, Variable>()
   private readonly sim: Simulation
 
   constructor(
@@ -225,4 +225,13 @@ export class Process {
   queueChanged(before: number): void {
     this.sim.change(this.entity, Field.queueLength, before, this.queue.length)
   }
+}
+
+/** What a program shows to the onlooker. */
+interface Variable {
+  readonly entity: EntityId
+  /** That of numbers or that of words, whichever was set last. */
+  readonly field: number
+  /** The last of each field. */
+  readonly values: Readonly<Record<number, number>>
 }

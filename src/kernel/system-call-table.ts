@@ -162,18 +162,21 @@ function destroy(kernel: Kernel, process: Process, call: DestroyCall): Outcome {
 // For the onlooker -----------------------------------------------------------------------------------
 function show(kernel: Kernel, process: Process, call: ShowCall): Outcome {
   const { sim } = kernel
-  const text = typeof call.value === 'string'
-  const field = text ? Field.text : Field.value
-  const value = typeof call.value === 'string' ? sim.string(call.value) : call.value | 0
-  const variable = process.variables.get(call.variable)
-  if (variable) {
-    sim.change(variable.entity, field, variable.value, value)
-    variable.value = value
-  } else {
-    const entity = sim.entity(EntityType.variable, process.entity, call.variable)
-    process.variables.set(call.variable, { entity, value })
-    sim.begin(entity, field, value)
-  }
+  // A record holds whole numbers of 32 bits; any other is shown in its digits.
+  const fits = call.value === (Number(call.value) | 0)
+  const field = fits ? Field.value : Field.text
+  const value = fits ? Number(call.value) : sim.string(String(call.value))
+  const was = process.variables.get(call.variable)
+  const entity = was?.entity ?? sim.entity(EntityType.variable, process.entity, call.variable)
+  const before = was?.values[field] ?? value
+  // From words back to the number that it had is a change of the variable, though of no field.
+  if (before === value && was?.field !== field) sim.begin(entity, field, value)
+  else sim.change(entity, field, before, value)
+  process.variables.set(call.variable, {
+    entity,
+    field,
+    values: { ...was?.values, [field]: value },
+  })
   return { result: undefined }
 }
 
