@@ -26,6 +26,7 @@ import { count, grouped, length, metresWords, moment } from './numbers.ts'
 import { servedBy } from './served.ts'
 import { acrossNs } from './signal.ts'
 import { runsFrom } from './timers.ts'
+import { heldBy } from './variables.ts'
 
 export function inspect(at: Looked, name: string, record?: RecordIndex): Inspection | null {
   const { trace } = at
@@ -151,14 +152,10 @@ function processBadge({ trace, prefix }: Looked, process: EntityId, state: strin
 
 function variableFacts(at: Looked, variable: EntityId): Fact[] {
   const { trace, prefix } = at
-  const text = trace.value(variable, Field.text, prefix)
-  const value = trace.value(variable, Field.value, prefix)
-  if (text === undefined && value === undefined) return []
-  const shown = text === undefined ? String(value) : trace.string(text)
-  const field = text === undefined ? Field.value : Field.text
-  return [
-    { term: trace.localName(variable), value: shown, mono: true, ...changed(at, variable, field) },
-  ]
+  const held = heldBy(trace, variable, prefix)
+  if (!held) return []
+  const term = trace.localName(variable)
+  return [{ term, value: held.words, mono: true, ...changed(at, variable, held.field) }]
 }
 
 function processorFact(at: Looked, { processor, processorLabel }: HostSetup): Fact {

@@ -12,6 +12,7 @@ import {
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { HostSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
+import { heldBy } from '../variables.ts'
 import { diskIndexOf, labelAt } from './disk-index.ts'
 
 export interface RackBlock {
@@ -146,12 +147,10 @@ export function memoryOf(trace: Trace, host: EntityId, prefix: number): readonly
     if (trace.typeOf(process) !== EntityType.process) continue
     for (const variable of trace.childrenOf(process)) {
       if (trace.typeOf(variable) !== EntityType.variable) continue
-      const text = trace.lastChange(variable, Field.text, prefix)
-      const value = trace.lastChange(variable, Field.value, prefix)
-      const last = text === NONE ? value : value === NONE ? text : Math.max(text, value)
-      if (last === NONE || isOver(trace, process, prefix)) continue
-      const words = last === text ? trace.string(trace.b(last)) : String(trace.b(last))
-      items.push({ entity: variable, name: trace.localName(variable), words, changedAt: last })
+      const held = heldBy(trace, variable, prefix)
+      if (!held || isOver(trace, process, prefix)) continue
+      const { words, changedAt } = held
+      items.push({ entity: variable, name: trace.localName(variable), words, changedAt })
     }
   }
   return items

@@ -7,6 +7,7 @@ import type { Trace } from '../../trace/trace.ts'
 import { blockName } from '../disk-words.ts'
 import { rackAt, rackRows } from '../disks/rack.ts'
 import { jobsAt, jobWords } from '../pool/queues.ts'
+import { heldBy } from '../variables.ts'
 import { branchAt, copyAt, locksAt } from './branches.ts'
 import { denotedAt } from './denoted.ts'
 import { interfaceAt } from './interfaces.ts'
@@ -214,15 +215,10 @@ function diskAt({ run, prefix }: Moment, { entity, name }: DiskSetup): StageDisk
 }
 
 function variableAt(trace: Trace, entity: EntityId, prefix: number): StageVariable[] {
-  const text = trace.lastChange(entity, Field.text, prefix)
-  const value = trace.lastChange(entity, Field.value, prefix)
-  const changedAt = text === NONE || (value !== NONE && value > text) ? value : text
-  if (changedAt === NONE) return []
-  const shown = changedAt === value ? String(trace.b(value)) : trace.string(trace.b(text))
-  const field = changedAt === value ? Field.value : Field.text
-  const first = trace.lastChange(entity, field, changedAt) === NONE
-  const name = trace.localName(entity)
-  return [{ entity, name, value: shown, changedAt: first ? -1 : changedAt }]
+  const held = heldBy(trace, entity, prefix)
+  if (!held) return []
+  const changedAt = heldBy(trace, entity, held.changedAt) ? held.changedAt : -1
+  return [{ entity, name: trace.localName(entity), value: held.words, changedAt }]
 }
 
 function alienAt(trace: Trace, entity: EntityId, prefix: number): StageAlien[] {

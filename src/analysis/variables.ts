@@ -1,0 +1,20 @@
+/** What a program’s variable shows: it has a field for numbers and one for words, and the later change counts. */
+import { Field } from '../trace/fields.ts'
+import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
+import type { Trace } from '../trace/trace.ts'
+
+interface Held {
+  readonly words: string
+  readonly field: number
+  readonly changedAt: RecordIndex
+}
+
+/** After the first `prefix` records; null before it is set. */
+export function heldBy(trace: Trace, variable: EntityId, prefix: number): Held | null {
+  const text = trace.lastChange(variable, Field.text, prefix)
+  const value = trace.lastChange(variable, Field.value, prefix)
+  if (text !== NONE && (value === NONE || text > value))
+    return { words: trace.string(trace.b(text)), field: Field.text, changedAt: text }
+  if (value === NONE) return null
+  return { words: String(trace.b(value)), field: Field.value, changedAt: value }
+}
