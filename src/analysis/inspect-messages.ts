@@ -1,6 +1,6 @@
 /** What the inspector says of frames and of message transactions. */
 import { EntityType } from '../trace/entities.ts'
-import { Field } from '../trace/fields.ts'
+import { CHANGE, Field } from '../trace/fields.ts'
 import {
   DamageReason,
   Kind,
@@ -13,7 +13,7 @@ import {
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import { readStrip } from './byte-strip.ts'
 import { filteredFacts, groupSendFacts } from './inspect-groups.ts'
-import { type Badge, changed, type Fact, type Look, type Looked, nothing } from './inspection.ts'
+import { type Badge, type Fact, type Look, type Looked, nothing } from './inspection.ts'
 import {
   capital,
   exchangeName,
@@ -143,13 +143,7 @@ export const lookExchange: Look = (at, exchange) => {
   // Of a Send to a group each member does its own, and the facts of the group say how many did.
   if (executed.length > 0 && groupOf(trace, exchange) === NONE)
     facts.push({ term: 'done', value: count(executed.length, 'time') })
-  const retries = trace.value(exchange, Field.retries, prefix)
-  if (retries)
-    facts.push({
-      term: 'sent again',
-      value: count(retries, 'time'),
-      ...changed(at, exchange, Field.retries),
-    })
+  facts.push(...retryFacts(at, records))
   const frames = trace.childrenOf(exchange).filter((id) => trace.typeOf(id) === EntityType.frame)
   const out = frames.filter((id) => trace.recordsOf(id, 0, prefix).length > 0)
   if (out.length > 0)
@@ -160,6 +154,17 @@ export const lookExchange: Look = (at, exchange) => {
     badge: exchangeBadge(at, close),
     facts,
   }
+}
+
+/** The kernel’s count begins again whenever it hears that the receiver is at work: each rise of it is one more time. */
+function retryFacts({ trace }: Looked, records: readonly RecordIndex[]): Fact[] {
+  const rises = records.filter(
+    (i) => trace.kind(i) === CHANGE + Field.retries && trace.b(i) > trace.a(i),
+  )
+  const since = rises.at(-1)
+  return since === undefined
+    ? []
+    : [{ term: 'asked again', value: count(rises.length, 'time'), since }]
 }
 
 function receiverName({ trace }: Looked, receiver: EntityId): string {
