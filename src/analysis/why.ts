@@ -183,6 +183,11 @@ export function whyChain(trace: Trace, index: RecordIndex): readonly Hop[] {
   })
 }
 
+/** Not so of the last hop of a chain that was too long to be followed to its end. */
+export function isFirstCause(trace: Trace, index: RecordIndex): boolean {
+  return ENDS.has(trace.kind(index)) || causeOf(trace, index) === NONE
+}
+
 /** All of a chain that would tell a reader something, and where it ends. */
 function toldBehind(trace: Trace, index: RecordIndex): readonly Told[] {
   const told: Told[] = [{ record: index, distance: 0 }]
@@ -217,7 +222,7 @@ function shownOf(trace: Trace, told: readonly Told[]): readonly Told[] {
   return [told[0] as Told, ...shown, told[told.length - 1] as Told]
 }
 
-/** How far back the last happening of a thing is looked for. */
+/** So many records are gone through, one by one, for the last happening of a thing. */
 const LOOKED_BACK = 20_000
 
 /**
@@ -225,6 +230,16 @@ const LOOKED_BACK = 20_000
  * that is not dull.
  */
 export function askableRecord(trace: Trace, entity: number, prefix: number): RecordIndex {
+  const lately = askableBefore(trace, entity, prefix)
+  if (lately !== NONE || prefix <= LOOKED_BACK) return lately
+  // It has long been still. What it did last is near the last record of its own or of a part.
+  let last = -1
+  for (const part of [entity, ...trace.childrenOf(entity)])
+    last = trace.recordsOf(part, last + 1, prefix).at(-1) ?? last
+  return askableBefore(trace, entity, Math.min(prefix, last + LOOKED_BACK / 2))
+}
+
+function askableBefore(trace: Trace, entity: number, prefix: number): RecordIndex {
   let dull = NONE
   for (let i = prefix - 1; i >= 0 && i >= prefix - LOOKED_BACK; i--) {
     if (!isPartOf(trace, trace.entity(i), entity) && !isPartOf(trace, happensAt(trace, i), entity))
@@ -232,8 +247,7 @@ export function askableRecord(trace: Trace, entity: number, prefix: number): Rec
     if (!isDull(trace, i)) return i
     if (dull === NONE) dull = i
   }
-  const own = trace.recordsOf(entity, 0, prefix)
-  return dull === NONE ? (own[own.length - 1] ?? NONE) : dull
+  return dull
 }
 
 function isPartOf(trace: Trace, part: number, whole: number): boolean {

@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useMemo, useRef } from 'react'
 import type { Inspection } from '../../analysis/inspection.ts'
 import { moment } from '../../analysis/numbers.ts'
-import { type Hop, whyChain } from '../../analysis/why.ts'
+import { type Hop, isFirstCause, whyChain } from '../../analysis/why.ts'
 import { recordSentence } from '../../analysis/words.ts'
 import { NONE } from '../../trace/record.ts'
 import { Bold } from '../bold.tsx'
@@ -25,14 +25,11 @@ export function Why({ run, inspection }: Props): ReactElement | null {
     if (records.join() !== known.join()) store.setState({ chain: records, link: null })
   }, [chain, store])
   if (chain.length === 0) return null
-  const steps = chain.length - 1
   return (
     <div className="why">
       <h3>
         {question}
-        <small>
-          {steps === 0 ? 'it is a first cause' : `its first cause is number ${chain.length}`}
-        </small>
+        <small>{endWords(run, chain)}</small>
       </h3>
       <ol className="chain">
         {chain.map((hop, i) => (
@@ -41,6 +38,12 @@ export function Why({ run, inspection }: Props): ReactElement | null {
       </ol>
     </div>
   )
+}
+
+function endWords({ trace }: RunView, chain: readonly Hop[]): string {
+  if (!isFirstCause(trace, (chain.at(-1) as Hop).record))
+    return `its causes go on behind number ${chain.length}`
+  return chain.length === 1 ? 'it is a first cause' : `its first cause is number ${chain.length}`
 }
 
 interface LinkProps {
