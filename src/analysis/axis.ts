@@ -165,9 +165,10 @@ export class SilenceFinder {
 
   /**
    * The end of a run is no activity, nor is a change that nothing draws, such as an old descriptor that is freed:
-   * the quiet that they close is simply not shown.
+   * the quiet that they close is simply not shown. Work that the end cuts short has lasted until then.
    */
   add(time: number, kind: number): void {
+    if (kind === Kind.runEnd && this.busy > 0) this.last = time
     if (kind === Kind.runEnd || kind === Kind.exercised || kind >= CHANGE) return
     if (Number.isNaN(this.first)) this.first = time
     else if (this.busy === 0 && time - this.last > this.shortest) this.keep(time)

@@ -40,6 +40,8 @@ export class TimelineIndex {
   private readonly byEntity = new Map<EntityId, HostTrack>()
   private readonly processes = new Map<EntityId, ProcessTrack>()
   private readonly opens = new Map<RecordIndex, OpenSpan>()
+  /** A user's burst shows on the process's own row as well. */
+  private readonly runs = new Map<RecordIndex, OpenSpan>()
   /** By timer: the record that set it. */
   private readonly running = new Map<EntityId, RecordIndex>()
   /** When the Sends that are still open began. */
@@ -218,7 +220,7 @@ export class TimelineIndex {
   /** What stopped with its process or its power leaves no record of its own. */
   private endWhere(time: number, ended: (open: OpenSpan) => boolean): void {
     // A disk says itself how it ended, be it by the power that its machine has lost.
-    for (const table of [this.opens, this.serving.open])
+    for (const table of [this.opens, this.runs, this.serving.open])
       for (const [key, open] of table)
         if (ended(open) && !isOfDisk(open)) {
           open.spans.close(open.slot, time)
@@ -277,6 +279,10 @@ export class TimelineIndex {
     const owner = this.trace.a(i)
     const kind = owner < 0 ? SpanKind.kernel : SpanKind.user
     this.open(host.cpu, kind, i, time, owner < 0 ? processor : owner, host, this.trace.b(i))
+    const process = owner < 0 ? undefined : this.processOf(owner)
+    if (!process) return
+    const slot = process.runs.open(time, kind, i, process.entity, this.trace.b(i))
+    this.runs.set(i, { spans: process.runs, slot, host })
   }
 
   // The wire ----------------------------------------------------------------------------------------
@@ -368,17 +374,10 @@ export class TimelineIndex {
     if (!open) return
     this.opens.delete(record)
     open.spans.close(open.slot, time)
-    if (open.spans.kind(open.slot) === SpanKind.user) this.run(open, time)
-  }
-
-  /** A user's burst shows on the process's own row as well. */
-  private run(open: OpenSpan, time: number): void {
-    const process = this.processOf(open.spans.entity(open.slot))
-    if (!process) return
-    const began = open.spans.start(open.slot)
-    const record = open.spans.record(open.slot)
-    const extra = open.spans.extra(open.slot)
-    process.runs.close(process.runs.open(began, SpanKind.user, record, process.entity, extra), time)
+    const run = this.runs.get(record)
+    if (!run) return
+    this.runs.delete(record)
+    run.spans.close(run.slot, time)
   }
 
   private point(kind: PointKind, i: RecordIndex, time: number, host: HostTrack | undefined): void {
