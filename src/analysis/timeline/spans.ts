@@ -69,6 +69,8 @@ export class Spans {
   /** Of each block of spans the latest end, and how many have none yet: long spans that began far to the left are found so. */
   private readonly latest: number[] = []
   private readonly unclosed: number[] = []
+  /** Of each block the ns of its longest closed span. */
+  private readonly longest: number[] = []
   private closed = 0
   private lastEnd = 0
   private readonly buckets = new Density()
@@ -114,6 +116,7 @@ export class Spans {
     page.entity[at] = entity
     page.extra[at] = extra
     const block = (slot / BLOCK) | 0
+    this.longest[block] ??= 0
     this.latest[block] ??= Number.NEGATIVE_INFINITY
     this.unclosed[block] = (this.unclosed[block] ?? 0) + 1
     return slot
@@ -128,6 +131,7 @@ export class Spans {
     }
     end[slot & IN_PAGE] = time
     this.latest[block] = Math.max(this.latest[block] as number, time)
+    this.longest[block] = Math.max(this.longest[block] as number, time - this.start(slot))
     this.lastEnd = Math.max(this.lastEnd, time)
     if (++this.closed % FILL_EVERY === 0) this.keepUp()
   }
@@ -167,14 +171,25 @@ export class Spans {
     return low
   }
 
-  /** Calls for every span that touches [from, to], in order of beginning. */
-  each(from: number, to: number, visit: (slot: number) => void): void {
+  /** Calls for every span that touches [from, to] and lasts `least` ns or more, in order of beginning. */
+  each(from: number, to: number, visit: (slot: number) => void, least = 0): void {
     const stop = this.after(to)
     for (let block = 0; block * BLOCK < stop; block++) {
       if (this.isOverBefore(block, from)) continue
+      if (this.unclosed[block] === 0 && (this.longest[block] as number) < least) continue
       const end = Math.min(stop, (block + 1) * BLOCK)
-      for (let i = block * BLOCK; i < end; i++) if (this.end(i) >= from) visit(i)
+      for (let i = block * BLOCK; i < end; i++)
+        if (this.end(i) >= from && (least === 0 || this.end(i) - this.start(i) >= least)) visit(i)
     }
+  }
+
+  /** The earliest span that has no end; buckets know nothing of those. */
+  firstOpen(): number | undefined {
+    const block = this.unclosed.findIndex((open) => open > 0)
+    if (block < 0) return undefined
+    let slot = block * BLOCK
+    while (this.end(slot) < Number.POSITIVE_INFINITY) slot++
+    return slot
   }
 
   any(from: number, to: number): boolean {

@@ -1,4 +1,5 @@
 /** Spans of one row: boxes with words, bars, wedges, hatches; buckets where spans are denser than pixels. */
+import type { PlacedSegment } from '../../analysis/axis.ts'
 import { type Fill, Level } from '../../analysis/timeline/density.ts'
 import { spanTexts } from '../../analysis/timeline/labels.ts'
 import type { Row } from '../../analysis/timeline/rows.ts'
@@ -19,8 +20,10 @@ export interface BarLook {
  * the seam beside it three: closer ones would stand on each other, and a row that is half idle would look busy.
  */
 const DENSE = 1 / 3
-/** So many for each pixel are looked at one by one; buckets answer for more, which may be wider than a pixel. */
+/** So many for each pixel are looked at one by one; buckets answer for more. */
 const COUNTABLE = 4
+/** px. A wider bucket would smear work over the pauses beside it; a narrower wedge is lost in a crowd. */
+const GRAIN = 2
 const RING_GAP = 2
 
 function fillOf(p: Palette, kind: number): string {
@@ -52,14 +55,18 @@ function strongOf(p: Palette, kind: number): string {
 }
 const BOXED: ReadonlySet<number> = new Set([SpanKind.send, SpanKind.serve, SpanKind.get])
 
+function isDense({ from, to, axis }: Scene, spans: Spans): boolean {
+  return spans.beginning(from, to) > DENSE * axis.width
+}
+
+/** ns of a GRAIN. */
+function grainOf({ from, to, x0, x1 }: PlacedSegment): number {
+  return (GRAIN * (to - from)) / (x1 - x0)
+}
+
 export function drawSpans(scene: Scene, row: Row, spans: Spans, look: BarLook): void {
   if (spans.count === 0) return
-  const many = spans.beginning(scene.from, scene.to) / scene.axis.width
-  if (many > DENSE) {
-    const fillAt = many > COUNTABLE ? fromBuckets(scene, spans) : fromSpans(scene, spans)
-    drawDensity(scene, row, look.height, fillAt)
-    return
-  }
+  if (isDense(scene, spans)) return drawDensity(scene, row, look.height, spans)
   const { axis, palette: p, pen } = scene
   const y = scene.top + row.y + (row.height - look.height) / 2
   let lastX = -1
@@ -236,11 +243,26 @@ function isFree(drawn: readonly Stretch[], next: number, x: number, width: numbe
 type FillAt = (x: number, into: Fill) => void
 const fill: Fill = { count: 0, kind: 0, share: 0 }
 
-function fromBuckets({ axis }: Scene, { density }: Spans): FillAt {
-  return (x, into) => density.fill(axis.time(x), axis.time(x + 1), into)
+function fillsOf(scene: Scene, s: PlacedSegment, spans: Spans): FillAt {
+  const isMany = spans.beginning(s.from, s.to) > COUNTABLE * (s.x1 - s.x0)
+  return isMany && spans.density.width <= grainOf(s)
+    ? fromBuckets(scene, spans)
+    : fromSpans(scene, s, spans)
 }
 
-function fromSpans({ axis, from, to, until }: Scene, spans: Spans): FillAt {
+function fromBuckets({ axis }: Scene, spans: Spans): FillAt {
+  const { density } = spans
+  const open = spans.firstOpen()
+  return (x, into) => {
+    const to = axis.time(x + 1)
+    density.fill(axis.time(x), to, into)
+    if (open === undefined || to <= spans.start(open)) return
+    into.kind = spans.kind(open)
+    into.share = 1
+  }
+}
+
+function fromSpans({ axis, until }: Scene, { from, to }: PlacedSegment, spans: Spans): FillAt {
   const columns = new Level(Math.ceil(axis.width) + 1)
   const end = Math.min(to, until)
   spans.each(from, end, (slot) => {
@@ -255,18 +277,22 @@ function fromSpans({ axis, from, to, until }: Scene, spans: Spans): FillAt {
 }
 
 /** One column for each pixel: the kind that fills most of it, stronger where fuller. */
-function drawDensity(scene: Scene, row: Row, height: number, fillAt: FillAt): void {
+function drawDensity(scene: Scene, row: Row, height: number, spans: Spans): void {
   const { axis, pen, palette: p } = scene
   const y = scene.top + row.y + (row.height - height) / 2
+  // A colour is read anew whenever the pen is given it.
+  let inked = 0
   for (const s of axis.segments) {
     const stop = Math.min(s.x1, axis.x(scene.until))
+    const fillAt = fillsOf(scene, s, spans)
     let begun = s.x0
-    let look = ''
+    let kind = 0
     let alpha = 0
     const flush = (x: number): void => {
       if (alpha > 0 && x > begun) {
         pen.globalAlpha = alpha
-        pen.fillStyle = look
+        if (kind !== inked) pen.fillStyle = strongOf(p, kind)
+        inked = kind
         pen.fillRect(begun, y, x - begun, height)
       }
       begun = x
@@ -274,11 +300,10 @@ function drawDensity(scene: Scene, row: Row, height: number, fillAt: FillAt): vo
     for (let x = s.x0; x < stop; x++) {
       fillAt(x, fill)
       const now = fill.kind === 0 ? 0 : Math.ceil(2 + fill.share * 6) / 8
-      const colour = strongOf(p, fill.kind)
-      if (now !== alpha || colour !== look) {
+      if (now !== alpha || fill.kind !== kind) {
         flush(x)
         alpha = now
-        look = colour
+        kind = fill.kind
       }
     }
     flush(stop)
@@ -288,11 +313,10 @@ function drawDensity(scene: Scene, row: Row, height: number, fillAt: FillAt): vo
 
 /** Wedges that thin under their Send: what is left of the time. */
 export function drawTimers(scene: Scene, row: Row, spans: Spans, y: number): void {
-  if (spans.beginning(scene.from, scene.to) > DENSE * scene.axis.width) return
   const { axis, pen, palette: p } = scene
   const height = 6
   pen.fillStyle = p.timer
-  spans.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
+  const wedge = (slot: number): void => {
     const start = spans.start(slot)
     const duration = Math.max(1, spans.extra(slot) * 1000)
     const end = Math.min(spans.end(slot), scene.until, start + duration)
@@ -311,7 +335,9 @@ export function drawTimers(scene: Scene, row: Row, spans: Spans, y: number): voi
     pen.fill()
     const focus = focusOn(scene, row, spans.entity(slot))
     if (focus) ring(scene, axis.x(t0), y, axis.x(t1) - axis.x(t0), height, focus.strong)
-  })
+  }
+  const least = isDense(scene, spans) ? Math.max(...axis.segments.map(grainOf)) : 0
+  spans.each(scene.from, Math.min(scene.to, scene.until), wedge, least)
 }
 
 export function drawDead(scene: Scene, row: Row): void {

@@ -8,7 +8,7 @@ import { eachPart, type Pane, type WireScene } from './wire-scene.ts'
 
 /** Bars in one picture at most. */
 const BARS_MOST = 6000
-/** Up to so many spans are counted one by one; beyond, the row has buckets. */
+/** Up to so many spans are counted one by one; beyond, buckets answer, unless they are wider than a column. */
 const COUNTED = 1000
 
 export function drawDense(scene: WireScene, pane: Pane): void {
@@ -43,7 +43,7 @@ function sharesOf(
 ): Float64Array {
   const shares = new Float64Array(columns)
   const end = Math.min(until, from + each * columns)
-  if (sends.count > COUNTED && sends.beginning(from, end) > COUNTED) {
+  if (sends.beginning(from, end) > COUNTED && sends.density.width <= each) {
     const fill = { count: 0, kind: 0, share: 0 }
     for (let c = 0; c < columns && from + c * each < end; c++)
       shares[c] = sends.density.fill(from + c * each, from + (c + 1) * each, fill).share
