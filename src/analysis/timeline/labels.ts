@@ -114,8 +114,8 @@ export function spanWords(index: TimelineIndex, spans: Spans, slot: number, unti
   const kind = spans.kind(slot)
   const start = spans.start(slot)
   const end = spans.end(slot)
-  const text = spanTexts(index, spans, slot, until)[0]
-  const what = text && text !== KIND_WORDS[kind] ? `${KIND_WORDS[kind]}: ${text}` : KIND_WORDS[kind]
+  const text = spanTexts(index, spans, slot, until)[0] || KIND_WORDS[kind]
+  const what = text.startsWith(KIND_WORDS[kind]) ? text : `${KIND_WORDS[kind]}: ${text}`
   const long = end <= until ? `, for ${durationWords(end - start)}` : ', not ended'
   return `${what}, at ${(start / 1e6).toFixed(3)} ms${long}`
 }
@@ -130,7 +130,7 @@ export const POINT_WORDS: Readonly<Record<PointKind, string>> = {
   [PointKind.collision]: 'collision',
   [PointKind.duplicate]: 'duplicate recognised',
   [PointKind.ignored]: 'packet ignored',
-  [PointKind.refused]: 'no answer',
+  [PointKind.refused]: 'request failed or turned away',
   [PointKind.violation]: 'promise broken',
   [PointKind.note]: 'note',
   [PointKind.slow]: 'speed changed',
