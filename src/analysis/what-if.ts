@@ -76,7 +76,7 @@ export function whatIf(place: Place, name: string): WhatIfMenu | null {
 function frameMenu({ trace, prefix, time, setup }: Place, frame: EntityId): WhatIfMenu {
   const target = trace.nameOf(frame)
   const vain = frameIsOver({ trace, prefix, time, setup }, frame)
-    ? 'it has already been on the cable and gone'
+    ? 'it has been on the cable and gone; step back first'
     : isLostAnyway(trace, frame)
       ? 'it is lost in this run as it is'
       : null
