@@ -1,5 +1,6 @@
 /** The promises about life and death, each broken by a kernel that leaves one thing out. */
 import { expect, test, vi } from 'vitest'
+import { Alien } from '../kernel/aliens.ts'
 import type { ScenarioDocument } from '../scenarios/document/document.ts'
 import { slowOrDead } from '../scenarios/slow-or-dead/document.ts'
 import type { Intervention } from '../trace/tuple.ts'
@@ -43,7 +44,17 @@ test('refused-not-done: a kernel that remembers nothing of a request whose serve
     },
   }
   expect(broken(slowOrDead, { serviceMs: 1 }, destroyed)).toEqual([])
-  expect(broken(forgetful, { serviceMs: 1 }, destroyed)).toEqual(['refused-not-done'])
+  // Where it is known to forget, its clients conclude nothing.
+  expect(broken(forgetful, { serviceMs: 1 }, destroyed)).toEqual([])
+  vi.spyOn(Alien.prototype, 'keepReply').mockImplementationOnce(function (
+    this: Alien,
+    _reply,
+    _ns,
+    free,
+  ) {
+    free(this)
+  })
+  expect(broken(slowOrDead, { serviceMs: 1 }, destroyed)).toEqual(['refused-not-done'])
 })
 
 test('no-orphans: a kernel that lets the work of a former life go on', () => {

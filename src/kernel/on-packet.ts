@@ -248,14 +248,18 @@ function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
     kernel.bindings.delete(logicalHostOf(packet.from))
     return finishSend(kernel, process, 'staleBinding', null)
   }
-  const refused = packet.argument === NackReason.noSuchProcess && isSure(awaiting, packet)
+  const refused = packet.argument === NackReason.noSuchProcess && isSure(kernel, awaiting, packet)
   finishSend(kernel, process, refused ? 'noSuchProcess' : 'serverLost', null)
 }
 
 /**
  * Whether "no such process" says that nothing was done: it answers the only copy there was, or comes from the same
- * life of the machine as would have had the others. What an earlier life did with them nobody can tell.
+ * life of the machine as would have had the others, and would still remember them. What an earlier life did with them
+ * nobody can tell. All kernels keep their aliens equally long.
  */
-function isSure(awaiting: Awaiting, packet: Packet): boolean {
-  return awaiting.asked === 1 || packet.boot === 1 || packet.boot === awaiting.serverBoot
+function isSure({ options, sim }: Kernel, awaiting: Awaiting, packet: Packet): boolean {
+  if (awaiting.asked === 1) return true
+  const remembers =
+    options.duplicateTable !== 'off' && sim.now - awaiting.beganNs < options.alienRetentionNs
+  return remembers && (packet.boot === 1 || packet.boot === awaiting.serverBoot)
 }

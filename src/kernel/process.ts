@@ -80,6 +80,7 @@ export interface Awaiting {
   readonly serverBoot: number
   /** Copies and enquiries sent so far. */
   asked: number
+  readonly beganNs: number
   /** When the receiver's machine was last heard of, or this began, ns. */
   heardNs: number
   /** Time to the next enquiry, ns. */

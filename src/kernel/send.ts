@@ -73,6 +73,7 @@ export function newAwaiting(
     giveUp,
     serverBoot: kernel.incarnations.get(logicalHostOf(to)) ?? 0,
     asked: 0,
+    beganNs: kernel.sim.now,
     heardNs: kernel.sim.now,
     intervalNs: kernel.options.enquireNs,
     train: null,
