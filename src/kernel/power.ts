@@ -31,9 +31,10 @@ export function boot(kernel: Kernel): RecordIndex {
   const begun = sim.cause
   for (const cast of kernel.casts) {
     sim.cause = begun
-    if (first && cast.startNs > sim.now)
+    if (!first && !cast.restarts) continue
+    if (cast.startNs > sim.now)
       sim.at(cast.startNs, start, { kernel, cast, incarnation: kernel.incarnation })
-    else if (first || cast.restarts) start({ kernel, cast, incarnation: kernel.incarnation })
+    else start({ kernel, cast, incarnation: kernel.incarnation })
   }
   return record
 }
