@@ -24,6 +24,7 @@ import { type Arrival, arrivalAt, type Cut, type Line, travelNs, type Wave } fro
 interface Reception {
   readonly wave: Wave
   readonly station: NetworkInterface
+  readonly delayedBy?: RecordIndex
 }
 
 /** What a cable may have beside its length. */
@@ -233,19 +234,23 @@ export class Cable {
     if (damage) return this.damage(reception, damage.reason, damage.because)
     if (this.hasBitError(wave, station))
       return this.damage(reception, DamageReason.bitError, wave.openRecord)
+    let late = reception
+    let lateNs = 0
     for (const trap of wave.traps) {
       if (trap.host !== null && trap.host !== station.name) continue
       if (trap.action === 'lose') return this.lose(reception, LossReason.intervention, trap.record)
       if (trap.action === 'corrupt')
         return this.damage(reception, DamageReason.corrupted, trap.record)
       if (trap.action === 'delay') {
-        this.sim.after(trap.delayNs, this.take, reception)
-        return
+        late = { wave, station, delayedBy: trap.record }
+        lateNs += trap.delayNs
+        continue
       }
       wave.pending++
       wave.copies++
-      this.sim.after(wave.planned - wave.begin, this.take, reception)
+      this.sim.after(lateNs + wave.planned - wave.begin, this.take, late)
     }
+    if (late !== reception) return void this.sim.after(lateNs, this.take, late)
     const { lossPercent = 0 } = this.options
     if (lossPercent > 0 && this.sim.random(`loss/${station.name}`).chance(lossPercent)) {
       return this.lose(reception, LossReason.rate, NONE)
@@ -261,11 +266,11 @@ export class Cable {
     return this.sim.random(`bit-errors/${station.name}`).bits() < spoiled * 0x100000000
   }
 
-  private readonly take = ({ wave, station }: Reception): void => {
+  private readonly take = ({ wave, station, delayedBy }: Reception): void => {
     if (!station.on) return this.lose({ wave, station }, LossReason.powerOff, NONE)
     const { cause } = this.sim
     const { front, tail } = this.arrival(wave, station, this.scratch)
-    const accepted = station.take(wave.frame, front, tail)
+    const accepted = station.take(wave.frame, front, tail, delayedBy)
     this.sim.cause = cause
     this.finish(wave, accepted)
   }
@@ -348,7 +353,7 @@ export class Cable {
         (wave.pending > 0 || wave.end === Number.POSITIVE_INFINITY) &&
         this.offer(trap, wave)
       )
-        return
+        break
     }
     this.traps.push(trap)
   }

@@ -286,7 +286,7 @@ export class NetworkInterface {
 
   // Receiving ---------------------------------------------------------------------------------------
   /** A whole frame has passed this tap: takes it into a buffer, or has none free. */
-  take(frame: Frame, front: number, tail: number): boolean {
+  take(frame: Frame, front: number, tail: number, because: RecordIndex = NONE): boolean {
     const full = this.used >= this.buffers && this.overrun !== 'kept'
     if (full || front < this.deafUntil || this.isShared()) {
       this.sim.emit(Kind.overrun, frame.entity, this.hostEntity, this.used, this.lastTaken)
@@ -295,7 +295,7 @@ export class NetworkInterface {
     }
     if (this.profile.recoveryNs > 0) this.deafUntil = tail + this.profile.recoveryNs
     this.used++
-    this.lastTaken = this.sim.emit(Kind.accepted, frame.entity, this.hostEntity, this.used)
+    this.lastTaken = this.sim.emit(Kind.accepted, frame.entity, this.hostEntity, this.used, because)
     this.sim.change(this.entity, Field.buffersUsed, this.used - 1, this.used)
     if (this.latencyNs > 0) this.sim.after(this.latencyNs, this.hand, { frame, epoch: this.epoch })
     else this.hand({ frame, epoch: this.epoch })
