@@ -90,7 +90,9 @@ const WORDS: Readonly<Record<string, Say>> = {
     `${whose(t, i)} lets ${count(Number(to), 'multicast address', 'multicast addresses')} through.`,
   text: (t, i, to) => `${whose(t, i)} becomes **“${to}”**.`,
   retries: (t, i, to) =>
-    `${exchangeName(t, t.entity(i))} has been sent again ${count(Number(to), 'time')}.`,
+    to === '0'
+      ? `The retries of ${exchangeName(t, t.entity(i))} are counted anew.`
+      : `${exchangeName(t, t.entity(i))} has asked again ${count(Number(to), 'time')} in a row.`,
   transmitQueue: (t, i, to) =>
     `${count(Number(to), 'frame')} wait${to === '1' ? 's' : ''} in ${hostName(t, t.entity(i))}’s interface.`,
   freeKB: (t, i, to) => `Of ${whose(t, i)}’s memory **${to} KB** are free.`,
@@ -129,7 +131,7 @@ const WORDS: Readonly<Record<string, Say>> = {
     `${whose(t, i)} ${to === 'yes' ? '**has the token**' : 'has the token no more'}.`,
   serving: (t, i) =>
     t.b(i) < 0
-      ? `${whose(t, i)} has nothing to answer.`
+      ? `${whose(t, i)} no longer serves ${exchangeName(t, t.a(i))}.`
       : `${whose(t, i)} now serves ${exchangeName(t, t.b(i))}.`,
 }
 

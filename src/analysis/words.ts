@@ -232,7 +232,7 @@ const SENTENCES: Readonly<Partial<Record<string, Say>> & Record<KindName, Say>> 
   burstOpen: ({ trace, entity, a, b }) =>
     `${hostName(trace, entity)}’s processor turns to “${trace.string(b)}”, for ${a < 0 ? 'the kernel' : processName(trace, a)}.`,
   burstClose: (told) =>
-    `${hostName(told.trace, told.entity)}’s processor ${['is done', 'is called away', 'loses its power'][told.a] ?? 'is done'} after ${spanLength(told)}.`,
+    `${hostName(told.trace, told.entity)}’s processor ${['is done', 'is called away', 'breaks its work off'][told.a] ?? 'is done'} after ${spanLength(told)}.`,
   // frames
   frameQueued: ({ trace, entity, a }) =>
     `${frameName(trace, entity)} waits in its interface, ${a} bytes.`,

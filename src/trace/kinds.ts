@@ -65,7 +65,7 @@ const table = {
   aliensFull: [54, 'point', 'packet'], // entity frame; a host: no free alien descriptor
   // processor ---------------------------------------------------------------------------------------
   burstOpen: [60, 'open', 'packet'], // entity processor; a process entity, -1 for the kernel; b string: the stage
-  burstClose: [61, 'close', 'packet'], // entity processor; a 0 done, 1 pre-empted, 2 lost with the power
+  burstClose: [61, 'close', 'packet'], // entity processor; a 0 done, 1 pre-empted, 2 lost with the power or its process
   // frames ------------------------------------------------------------------------------------------
   frameQueued: [70, 'open', 'frame'], // entity frame; a payload bytes; b bytes; span of its life in the sender's interface
   frameDone: [71, 'close', 'frame'], // entity frame; a FrameOutcome
