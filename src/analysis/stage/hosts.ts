@@ -165,8 +165,12 @@ class HostNow implements StageHost {
     return this.moment.index.on(this.entity, type)
   }
 
+  /** As the document names it, or as it began again with this boot. */
   private isCast(process: EntityId): boolean {
-    return this.host.processes.includes(this.moment.run.trace.localName(process))
+    const name = this.moment.run.trace.localName(process)
+    const mark = name.indexOf('#')
+    const isAgain = mark > 0 && Number(name.slice(mark + 1)) === this.valueOf(Field.incarnation, 1)
+    return this.host.processes.includes(isAgain ? name.slice(0, mark) : name)
   }
 
   private get running(): readonly StageTimer[] {
