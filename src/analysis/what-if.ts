@@ -1,7 +1,7 @@
 /** What can be done to a thing at the cursor, and why not when it would change nothing. */
 import { EntityType } from '../trace/entities.ts'
 import { Field } from '../trace/fields.ts'
-import { Kind, LossReason } from '../trace/kinds.ts'
+import { DamageReason, Kind, LossReason } from '../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
@@ -108,18 +108,22 @@ function isLostAnyway(trace: Trace, frame: EntityId): boolean {
   const its = trace.recordsOf(frame)
   const taken = its.some((i) => trace.kind(i) === Kind.accepted)
   const struck = (i: RecordIndex): boolean =>
-    trace.kind(i) === Kind.lost && trace.b(i) === LossReason.intervention
+    (trace.kind(i) === Kind.lost &&
+      (trace.b(i) === LossReason.intervention || trace.b(i) === LossReason.cut)) ||
+    (trace.kind(i) === Kind.damaged && trace.b(i) === DamageReason.corrupted)
   return !taken && its.some(struck)
 }
 
-/** A frame can still be caught until the tail of its last transmission has passed the far end. */
+/** A frame can still be caught until its last transmission has reached all that it is for, or passed the far end. */
 export function frameIsOver({ trace, setup, time, prefix }: Place, frame: EntityId): boolean {
   const across = acrossNs(setup.cable)
   const attempts = trace.childrenOf(frame).filter((id) => trace.typeOf(id) === EntityType.attempt)
   const last = attempts[attempts.length - 1]
   if (last === undefined)
     return trace.recordsOf(frame, 0, prefix).some((i) => trace.kind(i) === Kind.frameDone)
-  const close = trace.recordsOf(last).find((i) => trace.kind(i) === Kind.transmitClose)
+  const its = trace.recordsOf(last)
+  if (its.some((i) => trace.kind(i) === Kind.tally && trace.time(i) <= time)) return true
+  const close = its.find((i) => trace.kind(i) === Kind.transmitClose)
   return close !== undefined && trace.time(close) + across <= time
 }
 
