@@ -1,6 +1,7 @@
 /**
  * Where two runs part. Records are compared in order, by what they are about: an identity, never a number of the
- * table it happens to have in its run. The intervention's own record is not a difference, its effects are.
+ * table it happens to have in its run. The intervention's own record is not a difference, its effects are; nor
+ * is a checker's note that it had something to check.
  */
 
 import { type Reading, readingOf } from '../../trace/columns.ts'
@@ -53,7 +54,11 @@ class Comparison {
 
 function skip(trace: Trace, at: RecordIndex): RecordIndex {
   let i = at
-  while (i < trace.length && trace.kind(i) === Kind.intervention) i++
+  while (
+    i < trace.length &&
+    (trace.kind(i) === Kind.intervention || trace.kind(i) === Kind.exercised)
+  )
+    i++
   return i
 }
 
