@@ -87,7 +87,13 @@ function hostsReached({ trace }: Looked, records: readonly RecordIndex[]): Fact[
 }
 
 function frameBadge({ trace }: Looked, records: readonly RecordIndex[]): Badge | null {
+  // Of a broadcast, what bystanders ignore tells nothing while another machine has it.
+  const hostsOf = (kind: number) =>
+    records.filter((i) => trace.kind(i) === kind).map((i) => trace.a(i))
+  const ignoring = new Set(hostsOf(Kind.ignored))
+  const isHeeded = hostsOf(Kind.accepted).some((host) => !ignoring.has(host))
   for (const i of [...records].reverse()) {
+    if (isHeeded && ignoring.has(trace.a(i))) continue
     switch (trace.kind(i)) {
       case Kind.overrun:
         return { word: 'missed: overrun', tone: 'loss' }

@@ -86,14 +86,16 @@ export interface Copy {
 
 const copies = perTrace(() => new Map<EntityId, Copy>())
 
-/** The answers to one Send to a group come from many machines: each has its own, and its own copies. */
+/** The answers to a GetPid or a Send to a group come from many machines: each has its own, and its own copies. */
 export function copyOf(trace: Trace, frame: EntityId): Copy {
   const known = copies(trace).get(frame)
   if (known) return known
   const [, kind = '', number = '1'] = /^(.*)\.(\d+)$/.exec(trace.localName(frame)) ?? []
   const exchange = trace.parentOf(frame)
-  const toGroup = isAnswer(packetType(trace, frame)) && groupOf(trace, exchange) !== NONE
-  const sender = toGroup ? senderOf(trace, frame) : NONE
+  const type = packetType(trace, frame)
+  const ofMany =
+    type === PacketType.GETPID_REPLY || (isAnswer(type) && groupOf(trace, exchange) !== NONE)
+  const sender = ofMany ? senderOf(trace, frame) : NONE
   if (sender === NONE) return { sender, copy: Number(number) }
   const before = trace
     .childrenOf(exchange)
