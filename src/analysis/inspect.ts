@@ -115,7 +115,7 @@ const lookProcess: Look = (at, process) => {
       ...changed(at, process, Field.tokenHeld),
     })
   const queue = trace.value(process, Field.queueLength, prefix)
-  if (queue !== undefined)
+  if (queue !== undefined && state !== 'dead')
     facts.push({
       term: 'queue',
       value: count(queue, 'message'),
@@ -129,7 +129,7 @@ const lookProcess: Look = (at, process) => {
   for (const child of trace.childrenOf(process))
     if (trace.typeOf(child) === EntityType.variable) facts.push(...variableFacts(at, child))
   const note = known
-    ? 'That is what an onlooker knows. The kernel of the client knows only that it has no reply yet.'
+    ? 'That is what an onlooker knows. The client knows only that it has no reply yet.'
     : null
   return {
     ...nothing,
@@ -219,7 +219,8 @@ const lookHost: Look = (at, entity) => {
   const badge: Badge | null = on
     ? null
     : { word: failed ? 'processor failed' : 'no power', tone: 'loss' }
-  return { ...nothing, title: `${host.name}, ${host.roleLabel}`, badge, facts, costs: true }
+  const costs = at.setup.costs.filter(({ preset }) => preset === host.preset)
+  return { ...nothing, title: `${host.name}, ${host.roleLabel}`, badge, facts, costs }
 }
 
 const lookTimer: Look = (at, timer) => {

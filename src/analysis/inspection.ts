@@ -1,7 +1,7 @@
 /** The parts of what the inspector says, and how the state of a thing is read for it. */
 import { fieldInfo } from '../trace/fields.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import type { RunSetup } from '../trace/setup.ts'
+import type { CostRow, RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
 import type { Strip } from './byte-strip.ts'
 
@@ -23,7 +23,7 @@ export interface Inspection {
   readonly strip: Strip | null
   /** What only an onlooker knows, or what is to be said beside the facts. */
   readonly note: string | null
-  readonly costs: boolean
+  readonly costs: readonly CostRow[]
   /** Whose "why?" is asked, or NONE. */
   readonly record: RecordIndex
   readonly question: string
@@ -38,7 +38,7 @@ export interface Looked {
 
 export type Look = (at: Looked, entity: EntityId) => Omit<Inspection, 'record' | 'question'>
 
-export const nothing = { badge: null, strip: null, note: null, costs: false } as const
+export const nothing = { badge: null, strip: null, note: null, costs: [] } as const
 
 export function changed(
   { trace, prefix }: Looked,

@@ -57,6 +57,8 @@ export interface HostSetup {
   readonly metre: number
   readonly processor: EntityId
   readonly processorLabel: string
+  /** The `preset` of its rows among the run's costs; a bare station has none. */
+  readonly preset?: string
   readonly interface: EntityId
   readonly buffers: number
   readonly address: string

@@ -79,6 +79,7 @@ function describeHost(
       : {
           processor: machine.cpu.entity,
           processorLabel: machine.costs.label,
+          preset: machine.costs.name,
           processes: machine.casts.map((cast) => cast.name),
           ...(machine.disks.length > 0 ? { disks: machine.disks.map(describeDisk) } : {}),
         }

@@ -1,15 +1,15 @@
 /** What each stage costs, and where the number comes from. */
 import type { ReactElement } from 'react'
 import { length } from '../../analysis/numbers.ts'
-import type { RunSetup } from '../../trace/setup.ts'
+import type { CostRow } from '../../trace/setup.ts'
 
-export function CostCard({ setup }: { readonly setup: RunSetup }): ReactElement | null {
-  if (setup.costs.length === 0) return null
+export function CostCard({ costs }: { readonly costs: readonly CostRow[] }): ReactElement | null {
+  if (costs.length === 0) return null
   return (
     <details className="drawer costs">
       <summary>
         What it costs
-        <small>{setup.costs.length} stages, with their sources</small>
+        <small>{costs.length} stages, with their sources</small>
       </summary>
       <table className="measures">
         <thead>
@@ -21,7 +21,7 @@ export function CostCard({ setup }: { readonly setup: RunSetup }): ReactElement 
           </tr>
         </thead>
         <tbody>
-          {setup.costs.map((row) => (
+          {costs.map((row) => (
             <tr key={`${row.preset} ${row.stage}`} title={row.source}>
               <th scope="row">{row.stage}</th>
               <td className="cost-owner">{row.owner}</td>
@@ -35,11 +35,9 @@ export function CostCard({ setup }: { readonly setup: RunSetup }): ReactElement 
         </tbody>
       </table>
       <ul className="sources">
-        {[...new Set(setup.costs.map(({ preset, source }) => `${preset}: ${source}`))].map(
-          (each) => (
-            <li key={each}>{each}</li>
-          ),
-        )}
+        {[...new Set(costs.map(({ preset, source }) => `${preset}: ${source}`))].map((each) => (
+          <li key={each}>{each}</li>
+        ))}
       </ul>
     </details>
   )

@@ -92,7 +92,7 @@ export function Inspector(): ReactElement {
         <>
           <Body inspection={inspection} prefix={looked.prefix} />
           <Why run={run} inspection={inspection} />
-          {inspection.costs ? <CostCard setup={run.setup} /> : null}
+          <CostCard costs={inspection.costs} />
         </>
       ) : two ? null : (
         <Things />
