@@ -1,6 +1,9 @@
 import { existsSync } from 'node:fs'
 import { defineConfig } from '@playwright/test'
 import { BROWSER_FLAGS, SANDBOX } from './scripts/browser-flags.mjs'
+import { generateRegistry } from './scripts/registry.mjs'
+
+generateRegistry()
 
 const port = Number(process.env.ONE_MACHINE_PORT ?? 4791)
 const executablePath = [process.env.CHROMIUM_PATH, '/usr/bin/chromium'].find(

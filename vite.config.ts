@@ -10,6 +10,7 @@ import { editorData } from './scripts/vite/editor-data.ts'
 import { scenarioLibrary } from './scripts/vite/library.ts'
 import { manual } from './scripts/vite/manual.ts'
 import { offline } from './scripts/vite/offline.ts'
+import { registry } from './scripts/vite/registry.ts'
 import { singleFile } from './scripts/vite/single-file.ts'
 
 // Not for the development server, whose client needs inline scripts and a socket.
@@ -65,7 +66,11 @@ const alone = tests.filter((file) => USES_MOCKS.test(readFileSync(file, 'utf8'))
 
 // `npm run build` uses the mode "site"; a plain `vite build` writes only the page.
 export default defineConfig(({ mode }) => ({
-  ...page([contentPolicy, mode === 'site' && [singleFile(page()), manual(), offline()]]),
+  ...page([
+    registry(),
+    contentPolicy,
+    mode === 'site' && [singleFile(page()), manual(), offline()],
+  ]),
   test: {
     environment: 'node',
     projects: [

@@ -3,6 +3,9 @@
 import { chmodSync } from 'node:fs'
 import { isAbsolute, join, relative } from 'node:path'
 import { ensureInstalled, root, runTool } from './project.mjs'
+import { generateRegistry } from './registry.mjs'
+
+generateRegistry()
 
 const {
   npm_command: command = '',

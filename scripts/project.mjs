@@ -12,6 +12,7 @@ import {
 } from 'node:fs'
 import { basename, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { generateRegistry } from './registry.mjs'
 
 export const root = fileURLToPath(new URL('..', import.meta.url))
 export const cache = join(root, 'node_modules/.cache/one-machine')
@@ -35,6 +36,7 @@ export function run(command, args, options = {}) {
  * @param {import('node:child_process').SpawnSyncOptions} [options]
  */
 export function runTool(name, args, options) {
+  generateRegistry()
   /** @type {Record<string, string>} */
   const packages = { biome: '@biomejs/biome', playwright: '@playwright/test', tsc: 'typescript' }
   const folder = join(root, 'node_modules', packages[name] ?? name)
@@ -83,6 +85,7 @@ export function ensureInstalled() {
  * @returns {Promise<string>} the bundle's path
  */
 export async function bundle(entry, folders) {
+  generateRegistry()
   const hash = createHash('sha256').update(entry)
   const settings = [join(root, 'package-lock.json'), fileURLToPath(import.meta.url)]
   for (const file of [...folders.flatMap(filesUnder), ...settings]) {

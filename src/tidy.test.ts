@@ -87,7 +87,10 @@ function importErrors(file: string, text: string): string[] {
     }
     const target = resolve(file, name)
     if (isTest(target)) return false
-    return [own, ...rule.imports].some((allowed) => isIn(allowed, withoutExtension(target)))
+    const records = rule.imports.includes('trace') && !isIn('systems/*/records', own)
+    return [own, ...rule.imports, ...(records ? ['systems/*/records'] : [])].some((allowed) =>
+      isIn(allowed, withoutExtension(target)),
+    )
   }
   return importsOf(parse(file, text))
     .filter((each) => !isAllowed(each))
@@ -246,6 +249,8 @@ describe('the rules', () => {
     ['systems/ipc/scenarios/a.ts', "import '../model/b.ts'"],
     ['systems/ipc/view/a.ts', "import '../model/b.ts'"],
     ['systems/ipc/index.ts', ''],
+    ['systems/ipc/records.ts', "import '../make/records.ts'"],
+    ['systems/ipc/records.ts', "import './model/b.ts'"],
     ['share/a.ts', "import '../systems/ipc/scenarios/b.ts'"],
     ['ui/app/a.tsx', "import '../../kernel/b.ts'"],
     ['ui/app/a.tsx', "import '../../worker/session.ts'"],

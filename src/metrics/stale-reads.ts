@@ -1,7 +1,7 @@
 /** Stale reads from a client's cache or from a replica. */
 
+import { BY_FILE } from '../systems/replication/records.ts'
 import type { Metric } from '../trace/fold.ts'
-import { BY_FILE } from '../trace/kinds/replication.ts'
 import { Kind } from '../trace/kinds.ts'
 import { metricPerInstance } from '../trace/per-instance.ts'
 import type { EntityId } from '../trace/record.ts'

@@ -16,11 +16,16 @@ test.each([
 })
 
 test.each([
-  ['kinds', Object.keys(Kind)],
+  ['records', Object.keys(Kind)],
   ['datagrams', DATAGRAM_TYPES],
 ])('all %s are registered, under unique names', (table, registered) => {
-  const files = import.meta.glob<Record<string, object>>('../trace/kinds/*.ts', { eager: true })
-  const declared = Object.values(files).flatMap((file) => Object.keys(file[table] ?? {}))
+  const files = import.meta.glob<Record<string, object>>(
+    ['../trace/kinds/core.ts', '../systems/*/records.ts'],
+    { eager: true },
+  )
+  const declared = Object.values(files).flatMap((file) =>
+    Object.keys(file[table] ?? (table === 'records' && file.kinds) ?? {}),
+  )
   expect(declared.sort()).toEqual([...registered].sort())
 })
 

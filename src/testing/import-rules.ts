@@ -51,6 +51,7 @@ const page = {
 function systemRules(name: string, dependencies: readonly string[]): [string, Rule][] {
   const parser = name === 'make' ? makefile : []
   const folders: Record<string, Rule> = {
+    records: { imports: ['trace'] },
     model: {
       imports: [...machine, ...parser, ...dependencies.map((other) => `systems/${other}/model`)],
     },
@@ -67,9 +68,9 @@ function systemRules(name: string, dependencies: readonly string[]): [string, Ru
   return Object.entries(folders).map(([folder, rule]) => [`systems/${name}/${folder}`, rule])
 }
 
-/** The longest matching key is a file's rule. */
+/** The longest matching key is a file's rule. Code that may import `trace` may also import any system's records. */
 export const RULES: Readonly<Record<string, Rule>> = {
-  trace: { imports: [] },
+  trace: { imports: ['registry/generated/records'] },
   engine: { imports: ['trace'] },
   hardware: { imports: ['trace', 'engine'] },
   kernel: { imports: machine },
@@ -90,6 +91,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
     packages: [...page.packages, '@codemirror/*', '@lezer/highlight'],
   },
   registry: { imports: [...runner, 'systems'] },
+  'registry/generated/records': { imports: ['systems/*/records'] },
   'registry/analysis': { imports: ['analysis', 'systems/*/analysis'] },
   'registry/descriptions': { imports: ['systems/*/analysis'] },
   'registry/views': { imports: ['ui', 'systems/*/view'] },

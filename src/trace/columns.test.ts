@@ -1,10 +1,13 @@
 /** The comments beside the kinds say what `a` and `b` hold; whoever reads them as data must read the same. */
-import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { readingOf } from './columns.ts'
 import { kindInfo } from './kinds.ts'
 
-const TRACE = new URL('./kinds/', import.meta.url)
+const SOURCES = import.meta.glob(['./kinds/core.ts', '../systems/*/records.ts'], {
+  eager: true,
+  query: '?raw',
+  import: 'default',
+})
 const ROW = /^ {2}\w+: \[(\d+), .*\], \/\/ (.*)$/gm
 
 /** What a column holds, before anything is said about it: “process” of “a process that is gone”. */
@@ -21,10 +24,7 @@ function readingSaid(held: string): string {
 }
 
 test('a column that is an entity or a string is read as one', () => {
-  const files = readdirSync(TRACE)
-  const rows = files.flatMap((name) => [
-    ...readFileSync(new URL(name, TRACE), 'utf8').matchAll(ROW),
-  ])
+  const rows = Object.values(SOURCES).flatMap((source) => [...source.matchAll(ROW)])
   expect(rows.length).toBeGreaterThan(250)
   const columns = rows.flatMap(([, id, comment = '']) =>
     (['a', 'b'] as const).map((column) => {

@@ -1,4 +1,4 @@
-/** How a file in kinds/ declares its record kinds. */
+/** How a records file declares its record kinds. */
 import type { Layer } from './record.ts'
 
 /** `open` starts a span, `close` ends the one its `span` column names, `point` is an instant. */

@@ -1,41 +1,8 @@
-/** Every record kind, joined from kinds/. State changes are in fields.ts. */
+/** Every record kind, joined from kinds/core.ts and each system’s records.ts. State changes are in fields.ts. */
 
+import { RECORDS } from '../registry/generated/records.ts'
 import { type KindTable, NUMBER, type Reading, type Role } from './kind-table.ts'
-import { kinds as andrew } from './kinds/andrew.ts'
-import { kinds as apollo } from './kinds/apollo.ts'
-import { kinds as broadcast } from './kinds/broadcast.ts'
-import { kinds as bullet } from './kinds/bullet.ts'
-import { kinds as byzantine } from './kinds/byzantine.ts'
-import { kinds as capacity } from './kinds/capacity.ts'
-import { kinds as chorus } from './kinds/chorus.ts'
-import { kinds as circuits } from './kinds/circuits.ts'
 import { kinds as core } from './kinds/core.ts'
-import { kinds as eden } from './kinds/eden.ts'
-import { kinds as execution } from './kinds/execution.ts'
-import { kinds as files } from './kinds/files.ts'
-import { kinds as gateways } from './kinds/gateways.ts'
-import { kinds as groups } from './kinds/groups.ts'
-import { kinds as ipc } from './kinds/ipc.ts'
-import { kinds as make } from './kinds/make.ts'
-import { kinds as migration } from './kinds/migration.ts'
-import { kinds as multimedia } from './kinds/multimedia.ts'
-import { kinds as multiprocessor } from './kinds/multiprocessor.ts'
-import { kinds as naming } from './kinds/naming.ts'
-import { kinds as occam } from './kinds/occam.ts'
-import { kinds as optimistic } from './kinds/optimistic.ts'
-import { kinds as pipeline } from './kinds/pipeline.ts'
-import { kinds as replication } from './kinds/replication.ts'
-import { kinds as routing } from './kinds/routing.ts'
-import { kinds as rpc } from './kinds/rpc.ts'
-import { kinds as script } from './kinds/script.ts'
-import { kinds as security } from './kinds/security.ts'
-import { kinds as shell } from './kinds/shell.ts'
-import { kinds as storage } from './kinds/storage.ts'
-import { kinds as structure } from './kinds/structure.ts'
-import { kinds as threads } from './kinds/threads.ts'
-import { kinds as throughput } from './kinds/throughput.ts'
-import { kinds as transactions } from './kinds/transactions.ts'
-import { kinds as transfer } from './kinds/transfer.ts'
 import type { Layer } from './record.ts'
 
 export {
@@ -72,43 +39,7 @@ export {
   sendResultName,
 } from './send-results.ts'
 
-const table = {
-  ...broadcast,
-  ...bullet,
-  ...core,
-  ...security,
-  ...rpc,
-  ...circuits,
-  ...execution,
-  ...files,
-  ...capacity,
-  ...transfer,
-  ...andrew,
-  ...optimistic,
-  ...groups,
-  ...ipc,
-  ...make,
-  ...byzantine,
-  ...threads,
-  ...structure,
-  ...chorus,
-  ...eden,
-  ...migration,
-  ...multimedia,
-  ...apollo,
-  ...multiprocessor,
-  ...occam,
-  ...throughput,
-  ...naming,
-  ...routing,
-  ...gateways,
-  ...pipeline,
-  ...script,
-  ...shell,
-  ...replication,
-  ...storage,
-  ...transactions,
-}
+const table = { ...core, ...RECORDS }
 
 export interface KindInfo {
   readonly id: number

@@ -1,19 +1,4 @@
-import { datagrams as broadcast } from './kinds/broadcast.ts'
-import { datagrams as byzantine } from './kinds/byzantine.ts'
-import { datagrams as chorus } from './kinds/chorus.ts'
-import { datagrams as groups } from './kinds/groups.ts'
-import { datagrams as script } from './kinds/script.ts'
-import { datagrams as transactions } from './kinds/transactions.ts'
-
-/** One-way packets that the kernel only carries. Like all packet types they are numbered 1 to 255. */
-const datagrams = {
-  ...broadcast,
-  ...byzantine,
-  ...chorus,
-  ...groups,
-  ...script,
-  ...transactions,
-}
+import { DATAGRAMS } from '../registry/generated/records.ts'
 
 /** What a packet of the interkernel protocol, or of a protocol above it, is for: the number in its header. */
 export const PacketType = {
@@ -42,11 +27,12 @@ export const PacketType = {
   MOVE_PENDING: 118,
   /** Of another protocol, or relayed; the frame's name gives its type. */
   OTHER: 119,
-  ...datagrams,
+  // One-way packets that the kernel only carries. Like all packet types they are numbered 1 to 255.
+  ...DATAGRAMS,
 } as const
 export type PacketTypeName = keyof typeof PacketType
-export type DatagramType = keyof typeof datagrams
-export const DATAGRAM_TYPES = Object.keys(datagrams) as readonly DatagramType[]
+export type DatagramType = keyof typeof DATAGRAMS
+export const DATAGRAM_TYPES = Object.keys(DATAGRAMS) as readonly DatagramType[]
 /** By the number in the packet; numbers that no packet has are ''. */
 export const PACKET_NAMES: readonly string[] = namesByNumber(PacketType)
 

@@ -1,7 +1,7 @@
 /** Lines of a golden trace that are about logs, locks and transactions on several machines. */
 
+import { CommitRecord, DecidedBy, Vote } from '../../systems/transactions/records.ts'
 import { BRANCH_STATES } from '../../trace/fields.ts'
-import { CommitRecord, DecidedBy, Vote } from '../../trace/kinds/transactions.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { TraceRecord } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

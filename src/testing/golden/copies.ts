@@ -1,6 +1,6 @@
 /** Lines of a golden trace that are about copies of a file. */
 
-import { CopyFound } from '../../trace/kinds/replication.ts'
+import { CopyFound } from '../../systems/replication/records.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { TraceRecord } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

@@ -1,6 +1,6 @@
 /** Lines of a golden trace that are about pages of files. */
 
-import { PageRefusal } from '../../trace/kinds/files.ts'
+import { PageRefusal } from '../../systems/files/records.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { TraceRecord } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

@@ -1,6 +1,6 @@
 /** Lines of a golden trace that are about programs on other machines. */
-import { Exit } from '../../trace/kinds/execution.ts'
-import { MigrationEnd } from '../../trace/kinds/migration.ts'
+import { Exit } from '../../systems/execution/records.ts'
+import { MigrationEnd } from '../../systems/migration/records.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { TraceRecord } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

@@ -1,6 +1,6 @@
 /** Lines of a golden trace that are about blocks of disks and stable storage. */
-import { CleanupRule, StableResult } from '../../trace/kinds/storage.ts'
-import { RecoveryFound, TransactionEnd } from '../../trace/kinds/transactions.ts'
+import { CleanupRule, StableResult } from '../../systems/storage/records.ts'
+import { RecoveryFound, TransactionEnd } from '../../systems/transactions/records.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { EntityId, TraceRecord } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

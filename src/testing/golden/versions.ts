@@ -1,5 +1,5 @@
 /** Lines of a golden trace that are about files that never change, and their names. */
-import { DirectoryMode, VersionEnd, VersionRead } from '../../trace/kinds/bullet.ts'
+import { DirectoryMode, VersionEnd, VersionRead } from '../../systems/bullet/records.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { TraceRecord } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

@@ -1,6 +1,6 @@
 /** Lines of a golden trace that are about work of several writes. */
 
-import { WorkEnd } from '../../trace/kinds/transactions.ts'
+import { WorkEnd } from '../../systems/transactions/records.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { TraceRecord } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

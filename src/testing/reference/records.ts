@@ -30,7 +30,9 @@ function cellsOf(name: KindName, comment: string): readonly string[] {
 
 export function kindTables(system: string, kinds: readonly string[]): string {
   if (kinds.length === 0) return ''
-  const source = read(`src/trace/kinds/${system}.ts`)
+  const source = read(
+    system === 'core' ? 'src/trace/kinds/core.ts' : `src/systems/${system}/records.ts`,
+  )
   const groups = new Map<string, (readonly string[])[]>()
   for (const name of kinds) {
     const row = new RegExp(`^ {2}${name}: \\[(?:.*|\\n(?: {4}.*\\n)+ {2})\\], // (.*)$`, 'm').exec(

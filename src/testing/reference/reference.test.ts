@@ -5,6 +5,7 @@ import { read, updated } from '../../../scripts/pages.mjs'
 import { entries } from '../../registry/catalogue.ts'
 import { ALL_METRICS } from '../../registry/metrics.ts'
 import { WHOLE } from '../../registry/simulation.ts'
+import { kinds as core } from '../../trace/kinds/core.ts'
 import { DEPENDENCIES } from '../import-rules.ts'
 import { momentTable } from './moments.ts'
 import { fieldTable, kindTables } from './records.ts'
@@ -13,9 +14,9 @@ import { checkTable, metricTable, programTables } from './tables.ts'
 const indexes = import.meta.glob('../../systems/*/{model,checks,metrics,scenarios}/index.ts', {
   eager: true,
 })
-const kinds = import.meta.glob('../../trace/kinds/*.ts', { eager: true, import: 'kinds' })
+const records = import.meta.glob('../../systems/*/records.ts', { eager: true, import: 'records' })
 const recordsOf = (name) =>
-  kindTables(name, Object.keys(kinds[`../../trace/kinds/${name}.ts`] ?? {}))
+  kindTables(name, Object.keys(records[`../../systems/${name}/records.ts`] ?? {}))
 const expectSection = (page, name, text) => expect(updated(page, name, text)).toBe(text)
 
 const systems = Object.keys(DEPENDENCIES)
@@ -67,7 +68,7 @@ test('the shared reference is current', () => {
     return `- [${/^# (.*)/.exec(read(path))[1]}](../${path})\n`
   })
   expectSection('docs/mechanisms.md', 'systems', readmes.join(''))
-  expectSection('docs/records.md', 'kinds', `\n${recordsOf('core')}\n`)
+  expectSection('docs/records.md', 'kinds', `\n${kindTables('core', Object.keys(core))}\n`)
   expectSection('docs/records.md', 'changes', fieldTable())
   const shared = (key) =>
     Object.values(key === 'metrics' ? ALL_METRICS : WHOLE[key]).filter(

@@ -1,8 +1,8 @@
 import { processName } from '../../../analysis/names.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
-import { BENCHMARK_PHASES, CALL_TYPES } from '../../../trace/kinds/andrew.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import type { Trace } from '../../../trace/trace.ts'
+import { BENCHMARK_PHASES, CALL_TYPES } from '../records.ts'
 
 /** A sentence about a process and the path in column b. */
 export const aboutPath =

@@ -3,8 +3,8 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { count } from '../../../analysis/numbers.ts'
-import { BENCHMARK_PHASES } from '../../../trace/kinds/andrew.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { BENCHMARK_PHASES } from '../records.ts'
 import { messageName } from './messages.ts'
 
 const isShared = ({ text }: LessonRecord): boolean => text === '/notes'

@@ -1,9 +1,9 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { BENCHMARK_PHASES } from '../../../trace/kinds/andrew.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { BENCHMARK_PHASES } from '../records.ts'
 import { closeToOpen, wholeContents } from './reads.ts'
 
 const DONE = BENCHMARK_PHASES.indexOf('done')

@@ -1,9 +1,9 @@
 import type { Metric } from '../../../trace/fold.ts'
-import { BENCHMARK_PHASES, CALL_TYPES } from '../../../trace/kinds/andrew.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance, programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { LOAD_KINDS, ServerLoad } from '../../../trace/server-load.ts'
+import { BENCHMARK_PHASES, CALL_TYPES } from '../records.ts'
 
 const programs = ['andrew-benchmark', 'file-sharer']
 const DONE = BENCHMARK_PHASES.indexOf('done')

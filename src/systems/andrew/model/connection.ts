@@ -5,7 +5,6 @@ import type { Segment } from '../../../kernel/process/memory.ts'
 import type { Pid } from '../../../kernel/process/pid.ts'
 import { Send } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import { CALL_TYPES } from '../../../trace/kinds/andrew.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import {
   attempt,
@@ -13,6 +12,7 @@ import {
   FileError,
   type FileErrorCode,
 } from '../../files/model/file-client.ts'
+import { CALL_TYPES } from '../records.ts'
 import { PATH_MAX, Request, type Status, statusOf } from './protocol.ts'
 
 export interface DirectoryClient extends FileClient {

@@ -1,6 +1,6 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { BY_GROUP } from '../../../trace/kinds/broadcast.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
+import { BY_GROUP } from '../records.ts'
 import { heldByResilience } from './held-by-resilience.ts'
 import { majorityList } from './majority-list.ts'
 import { multicastsDelivered } from './multicasts-delivered.ts'

@@ -1,10 +1,10 @@
 /** Tracks the delivery log of each member. */
 
 import type { FoldContext } from '../../../trace/fold.ts'
-import { BY_GROUP } from '../../../trace/kinds/broadcast.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId, RecordIndex } from '../../../trace/record.ts'
+import { BY_GROUP } from '../records.ts'
 
 export interface MemberLogs {
   /** What each process delivered, in order: ids of strings. */

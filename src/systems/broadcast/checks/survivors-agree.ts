@@ -1,6 +1,6 @@
 import type { Checker, KnownLimit } from '../../../trace/fold.ts'
-import { LeaveReason } from '../../../trace/kinds/broadcast.ts'
 import { EndReason, Kind } from '../../../trace/kinds.ts'
+import { LeaveReason } from '../records.ts'
 import { GroupLimits, stoppedLimit } from './group-limits.ts'
 import { memberLogs } from './member-logs.ts'
 

@@ -1,10 +1,10 @@
 /** What an ordered group costs, and what became of its messages. */
 
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { BY_GROUP } from '../../../trace/kinds/broadcast.ts'
 import { DATAGRAM_TYPES, Kind, PacketType } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
+import { BY_GROUP } from '../records.ts'
 
 const NS_PER_MS = 1e6
 const TYPES: ReadonlySet<number> = new Set(DATAGRAM_TYPES.map((type) => PacketType[type]))

@@ -1,9 +1,9 @@
 /** What a token list costs and how long its messages take. */
 
 import type { Metric } from '../../../trace/fold.ts'
-import { BY_GROUP } from '../../../trace/kinds/broadcast.ts'
 import { Kind, PacketType } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
+import { BY_GROUP } from '../records.ts'
 
 const NS_PER_MS = 1e6
 

@@ -3,7 +3,7 @@
 import { processName } from '../../../analysis/names.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 import { versionWord } from '../../../analysis/version-name.ts'
-import { DirectoryMode, VersionEnd, VersionRead } from '../../../trace/kinds/bullet.ts'
+import { DirectoryMode, VersionEnd, VersionRead } from '../records.ts'
 
 const PROGRAMS = 16
 const part = (value: number) => `part ${(value % PROGRAMS) + 1}`

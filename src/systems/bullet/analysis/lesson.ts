@@ -2,9 +2,8 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
-
-import { DirectoryMode, VersionRead } from '../../../trace/kinds/bullet.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { DirectoryMode, VersionRead } from '../records.ts'
 
 type VersionLabel = (version: number) => string
 

@@ -1,6 +1,6 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { BY_DIRECTORY, BY_STORE } from '../../../trace/kinds/bullet.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
+import { BY_DIRECTORY, BY_STORE } from '../records.ts'
 import { bytesNeverChange } from './bytes-never-change.ts'
 import { fileOperationsFinish } from './file-operations-finish.ts'
 import { namesCommitted } from './names-committed.ts'

@@ -1,5 +1,5 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { VersionRead } from '../../../trace/kinds/bullet.ts'
+import { VersionRead } from '../records.ts'
 import { Saves, watchReads } from './saved-versions.ts'
 
 export const oneVersionARead: Checker = {

@@ -1,6 +1,6 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { VersionEnd } from '../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { VersionEnd } from '../records.ts'
 
 export const reachableKept: Checker = {
   id: 'reachable-kept',

@@ -1,7 +1,7 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { DirectoryMode } from '../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { DirectoryMode } from '../records.ts'
 import { watchDiskDamage } from './storage-limits.ts'
 
 interface Server {

@@ -1,9 +1,9 @@
 /** Evidence for the cases in which the file and directory servers guarantee nothing. */
 import { Faults } from '../../../checks/faults.ts'
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { DirectoryMode } from '../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { DirectoryMode } from '../records.ts'
 
 /** Whether a server runs on a disk that has decayed, been replaced, or torn a write and reported success. */
 export function watchDiskDamage(context: FoldContext): (server: EntityId) => KnownLimit | null {

@@ -1,10 +1,10 @@
 /** Metrics of directory updates. */
 
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { BY_DIRECTORY, DirectoryMode } from '../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { BY_DIRECTORY, DirectoryMode } from '../records.ts'
 
 const NS_PER_MS = 1e6
 

@@ -1,8 +1,8 @@
 /** Transfer times of reads, without the reader's pauses. */
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { VersionRead } from '../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { VersionRead } from '../records.ts'
 
 interface Reading {
   /** Total time of completed requests, ns. */

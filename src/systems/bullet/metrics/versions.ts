@@ -1,10 +1,10 @@
 /** Files that never change, and files that do: what a reader gets, and what it costs to keep copies consistent. */
 
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { BY_STORE, VersionEnd, VersionRead } from '../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { BY_STORE, VersionEnd, VersionRead } from '../records.ts'
 
 const NS_PER_MS = 1e6
 const PARTS = 16

@@ -9,8 +9,8 @@ import { Allocate, Delay, GetTime, Note, Show } from '../../../kernel/process/sy
 import { State } from '../../../kernel/process/things.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
 import { Field } from '../../../trace/fields.ts'
-import { VersionRead } from '../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { VersionRead } from '../records.ts'
 import { ask, overwritePart, readVersion, saveVersion } from './immutable-store/client.ts'
 import {
   PART_BYTES,

@@ -1,8 +1,8 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
-import { streamByte, streamHash } from '../../../trace/kinds/circuits.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { streamByte, streamHash } from '../records.ts'
 
 interface End {
   readonly isMessage: boolean

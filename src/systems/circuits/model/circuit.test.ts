@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { streamByte } from '../../../trace/kinds/circuits.ts'
+import { streamByte } from '../records.ts'
 import { Circuit } from './circuit.ts'
 
 test.each([1, 4, 32])(

@@ -3,7 +3,7 @@
 import { processName } from '../../../analysis/names.ts'
 import { count, moment } from '../../../analysis/numbers.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
-import { JobRefusal } from '../../../trace/kinds/execution.ts'
+import { JobRefusal } from '../records.ts'
 import { freeOf, loadOf } from './load-report.ts'
 
 const WHY: Readonly<Record<number, string>> = {

@@ -3,7 +3,7 @@
 import { hostName, processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
-import { Exit } from '../../../trace/kinds/execution.ts'
+import { Exit } from '../records.ts'
 
 /** Indexed by the last digit of a file number. */
 const NAMES = ['', 'rates', 'input', 'report']

@@ -3,7 +3,7 @@
 import { processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
-import { FilesRecovery } from '../../../trace/kinds/files.ts'
+import { FilesRecovery } from '../records.ts'
 
 const FILE = 0x10000
 /** File 0 is implied. */

@@ -1,11 +1,11 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, Emission, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { streamByte, streamHash } from '../../../trace/kinds/circuits.ts'
 import { Kind, PacketType } from '../../../trace/kinds.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { observeLeaks, observeRemoteExecutions } from '../../../trace/sites.ts'
+import { streamByte, streamHash } from '../../circuits/records.ts'
 
 const noBroadcastOutside: Checker = {
   id: 'no-broadcast-outside',

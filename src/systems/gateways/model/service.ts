@@ -17,8 +17,8 @@ import {
 } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
 import type { About } from '../../../kernel/v/exchange-names.ts'
-import { streamByte, streamHash } from '../../../trace/kinds/circuits.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { streamByte, streamHash } from '../../circuits/records.ts'
 
 export interface Call {
   readonly service: number

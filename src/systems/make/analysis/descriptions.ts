@@ -3,7 +3,7 @@
 import { hostName, processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { Descriptions, Told } from '../../../analysis/told.ts'
-import { NoMachine } from '../../../trace/kinds/make.ts'
+import { NoMachine } from '../records.ts'
 import { madeName } from './make-index.ts'
 
 const seconds = (ms: number) => `${Number((ms / 1000).toPrecision(3))} s`

@@ -5,9 +5,9 @@ import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { MigrationEnd } from '../../../trace/kinds/migration.ts'
 import { DestroyReason, MoveResult } from '../../../trace/kinds.ts'
 import { hostsOf } from '../../execution/analysis/load-table.ts'
+import { MigrationEnd } from '../records.ts'
 
 const roundName = ({ a }: LessonRecord): string => (a === 0 ? 'final copy' : `round ${a}`)
 const HANDOVER_REPLIES: Readonly<Record<string, string>> = { ok: 'RUNNING', refused: 'NOT TAKEN' }

@@ -3,11 +3,11 @@
 import { count, grouped, length } from '../../../analysis/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { CHANGE, Field } from '../../../trace/fields.ts'
-import { MigrationEnd } from '../../../trace/kinds/migration.ts'
 import { Kind, MoveResult } from '../../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
 import type { RunSetup } from '../../../trace/setup.ts'
 import type { Trace } from '../../../trace/trace.ts'
+import { MigrationEnd } from '../records.ts'
 
 const PAGE_BYTES = 1024
 /** The source crashed, so no MigrationEnd was recorded. */

@@ -1,9 +1,9 @@
 import { Faults } from '../../../checks/faults.ts'
 import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { MigrationEnd } from '../../../trace/kinds/migration.ts'
 import { DestroyReason, Kind } from '../../../trace/kinds.ts'
 import { Migrants } from '../../../trace/migrants.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
+import { MigrationEnd } from '../records.ts'
 
 const LATE_DUPLICATE: KnownLimit = {
   limit: 'duplicate-after-expiry',

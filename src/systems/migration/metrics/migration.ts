@@ -2,10 +2,10 @@
 
 import { CHANGE, Field, PROCESS_STATES } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { MigrationEnd } from '../../../trace/kinds/migration.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Migrants } from '../../../trace/migrants.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { MigrationEnd } from '../records.ts'
 
 const NS_PER_MS = 1e6
 const NS_PER_SECOND = 1e9

@@ -16,8 +16,8 @@ import {
   Send,
 } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import { MigrationEnd } from '../../../trace/kinds/migration.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { MigrationEnd } from '../records.ts'
 import { Request } from './protocol.ts'
 
 /** The source's policy when the handover times out. */

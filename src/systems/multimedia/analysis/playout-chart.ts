@@ -2,7 +2,7 @@
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { GanttBar, Now } from '../../../analysis/lesson/figure.ts'
-import { VIDEO_FRAME_NS } from '../../../trace/kinds/multimedia.ts'
+import { VIDEO_FRAME_NS } from '../records.ts'
 
 const ROWS = 8
 

@@ -1,9 +1,9 @@
 import { Faults } from '../../../checks/faults.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { VIDEO_FRAME_NS } from '../../../trace/kinds/multimedia.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { VIDEO_FRAME_NS } from '../records.ts'
 import { timingFaults } from './disturbances.ts'
 
 const TOLERANCE_NS = 2e6

@@ -1,9 +1,9 @@
 import { LARGEST, MEAN, recordMetrics } from '../../../metrics/record-metrics.ts'
 import { CHANGE, DISK_STATES, Field } from '../../../trace/fields.ts'
 import type { Emission, FoldContext, Metric } from '../../../trace/fold.ts'
-import { VIDEO_FRAME_NS } from '../../../trace/kinds/multimedia.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { VIDEO_FRAME_NS } from '../records.ts'
 
 const video = recordMetrics('media-player')
 const film = recordMetrics('film-server')

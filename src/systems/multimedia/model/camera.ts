@@ -9,8 +9,8 @@ import type {
 } from '../../../kernel/process/program-definition.ts'
 import { GetTime } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import { VIDEO_FRAME_NS } from '../../../trace/kinds/multimedia.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { VIDEO_FRAME_NS } from '../records.ts'
 import { VIDEO } from './extension.ts'
 
 const PACKET_BYTES = 1480

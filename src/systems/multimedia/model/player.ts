@@ -6,8 +6,8 @@ import type { Arguments, ProgramDefinition } from '../../../kernel/process/progr
 import { Compute, Delay, GetTime } from '../../../kernel/process/system-calls.ts'
 import { CreateSemaphore, Fork, P, SetPriority, V } from '../../../kernel/process/thread-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import { VIDEO_FRAME_NS } from '../../../trace/kinds/multimedia.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { VIDEO_FRAME_NS } from '../records.ts'
 import { isKeyFrame, VIDEO_ARGS } from './camera.ts'
 import { VIDEO } from './extension.ts'
 

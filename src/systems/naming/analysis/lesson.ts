@@ -3,8 +3,8 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { OpenResult } from '../../../trace/kinds/naming.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { OpenResult } from '../records.ts'
 
 function nameMessages(lesson: Lesson, hidden: readonly EntityId[]): void {
   lesson.nameMessages(({ type, program, request, code, value, exchange }) => {

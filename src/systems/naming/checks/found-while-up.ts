@@ -1,9 +1,9 @@
 import { Faults } from '../../../checks/faults.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
-import { OpenResult } from '../../../trace/kinds/naming.ts'
 import { Action, Kind, LossReason, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { OpenResult } from '../records.ts'
 import { namesHeld } from './names-held.ts'
 
 /** Whether a client's latest Send timed out on a running server, through repeated loss or a stalled host. */

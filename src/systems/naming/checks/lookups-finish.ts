@@ -1,7 +1,7 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { OpenResult } from '../../../trace/kinds/naming.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { OpenResult } from '../records.ts'
 
 export const lookupsFinish: Checker = livenessCheck({
   id: 'lookups-finish',

@@ -2,9 +2,9 @@
 
 import { EntityType } from '../../../trace/entities.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { OpenResult } from '../../../trace/kinds/naming.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { OpenResult } from '../records.ts'
 
 const NS_PER_MS = 1e6
 

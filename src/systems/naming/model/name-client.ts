@@ -14,8 +14,8 @@ import {
   Show,
 } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import { OpenResult } from '../../../trace/kinds/naming.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { OpenResult } from '../records.ts'
 import { NAME_SERVER, NAMES, namesIn } from './name-manager.ts'
 import { Request } from './protocol.ts'
 

@@ -1,7 +1,7 @@
 /** Draws the page trees of the two most recently active versions. */
 import type { LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Graph, Tone } from '../../../analysis/lesson/figure.ts'
-import { FAN_OUT } from '../../../trace/kinds/optimistic.ts'
+import { FAN_OUT } from '../records.ts'
 import { rangeName } from './descriptions.ts'
 
 export interface TreeState {

@@ -1,11 +1,11 @@
 import { type Access, serialize, type Transaction } from '../../../checks/history/serializable.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { ATTEMPT_ENDS } from '../../../trace/kinds/optimistic.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { hostOf, observeDamage, report, serverOf } from '../../files/checks/limits.ts'
+import { ATTEMPT_ENDS } from '../records.ts'
 
 function mirrorLoss(context: FoldContext): (host: string) => KnownLimit | null {
   const damaged = new Set<EntityId>()

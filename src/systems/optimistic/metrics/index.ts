@@ -1,8 +1,8 @@
 import type { Emission, FoldContext, Metric } from '../../../trace/fold.ts'
-import { ATTEMPT_ENDS } from '../../../trace/kinds/optimistic.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance, programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { ATTEMPT_ENDS } from '../records.ts'
 
 const programs = ['booking-clerk']
 

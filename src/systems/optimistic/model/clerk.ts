@@ -3,9 +3,9 @@ import type { Program, Step } from '../../../engine/program.ts'
 import type { Pid } from '../../../kernel/process/pid.ts'
 import { Delay, GetTime, Random } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import { ATTEMPT_ENDS, FAN_OUT } from '../../../trace/kinds/optimistic.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
+import { ATTEMPT_ENDS, FAN_OUT } from '../records.ts'
 import { call, Request } from './protocol.ts'
 
 export const WORKLOADS = [

@@ -2,9 +2,9 @@
 import type { Step } from '../../../engine/program.ts'
 import type { Pid } from '../../../kernel/process/pid.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import { FAN_OUT } from '../../../trace/kinds/optimistic.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FileError } from '../../files/model/file-client.ts'
+import { FAN_OUT } from '../records.ts'
 
 const [COPIED, READ, WRITTEN, SEARCHED, MODIFIED] = [1, 2, 4, 8, 16]
 

@@ -3,7 +3,7 @@
 import { hostName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
-import { CopyFound } from '../../../trace/kinds/replication.ts'
+import { CopyFound } from '../records.ts'
 
 const copies = (n: number) => (n === 1 ? '1 replica' : `${n} replicas`)
 const few = (a: number, b: number) =>

@@ -1,6 +1,6 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { BY_FILE } from '../../../trace/kinds/replication.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
+import { BY_FILE } from '../records.ts'
 import { linearizable } from './linearizable.ts'
 import { minorityRefuses } from './minority-refuses.ts'
 import { operationsFinish } from './operations-finish.ts'

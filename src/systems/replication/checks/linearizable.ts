@@ -1,8 +1,8 @@
 import { firstNonLinearizable } from '../../../checks/history/linearizable.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { CopyFound } from '../../../trace/kinds/replication.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { CopyFound } from '../records.ts'
 
 interface Operation {
   readonly kind: 'read' | 'write'

@@ -1,8 +1,8 @@
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { CopyFound } from '../../../trace/kinds/replication.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { CopyFound } from '../records.ts'
 
 /** A new disk, or a block that went bad, has forgotten: what is found on it then is where it begins again. */
 export const versionsMonotone: Checker = {

@@ -2,10 +2,10 @@
 
 import { EntityType } from '../../../trace/entities.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { BY_FILE } from '../../../trace/kinds/replication.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { BY_FILE } from '../records.ts'
 
 const NS_PER_MS = 1e6
 

@@ -3,8 +3,8 @@ import { splitLocalLanes } from '../../../analysis/lesson/defaults.ts'
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { formatValue, readValue } from '../../../trace/expression/syntax.ts'
-import { SHOWN_AS } from '../../../trace/kinds/script.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { SHOWN_AS } from '../records.ts'
 
 export function describeLesson(lesson: Lesson): void {
   splitLocalLanes(lesson)

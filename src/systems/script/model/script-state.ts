@@ -3,9 +3,9 @@ import type { Step } from '../../../engine/program.ts'
 import { Random } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
 import { formatValue } from '../../../trace/expression/syntax.ts'
-import { SHOWN_AS } from '../../../trace/kinds/script.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { ScriptOp, StateOp } from '../../../trace/script.ts'
+import { SHOWN_AS } from '../records.ts'
 import { keep, numberOf, type ScriptState } from './script-values.ts'
 
 export const isStateOp = (op: ScriptOp): op is StateOp =>

@@ -4,8 +4,8 @@ import { pageName } from '../../../analysis/disks/page-name.ts'
 import { processName, thingName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { Descriptions, Told } from '../../../analysis/told.ts'
-import { CleanupRule, StableResult } from '../../../trace/kinds/storage.ts'
 import { NONE } from '../../../trace/record.ts'
+import { CleanupRule, StableResult } from '../records.ts'
 
 const RULES: Readonly<Record<number, string>> = {
   [CleanupRule.nothing]: '**no repair** is needed',

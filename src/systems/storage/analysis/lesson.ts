@@ -2,9 +2,9 @@
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
-import { CleanupRule } from '../../../trace/kinds/storage.ts'
 import { DiskEnd } from '../../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
+import { CleanupRule } from '../records.ts'
 import { DiskHistory } from './disk-history.ts'
 
 const REPAIRS: Readonly<Record<number, string>> = {

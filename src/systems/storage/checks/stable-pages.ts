@@ -2,9 +2,9 @@
 
 import { type BlockState, CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { StableResult } from '../../../trace/kinds/storage.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { StableResult } from '../records.ts'
 import { watchBlockStates } from './block-states.ts'
 
 interface Copy {

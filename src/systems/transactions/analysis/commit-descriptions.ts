@@ -5,7 +5,7 @@ import { count } from '../../../analysis/numbers.ts'
 import { BRANCH_WORDS } from '../../../analysis/state-labels.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 import { BRANCH_STATES } from '../../../trace/fields.ts'
-import { CommitRecord, DecidedBy, Vote } from '../../../trace/kinds/transactions.ts'
+import { CommitRecord, DecidedBy, Vote } from '../records.ts'
 
 const branchWord = (state: number) => BRANCH_WORDS[BRANCH_STATES[state] ?? ''] ?? 'unknown here'
 

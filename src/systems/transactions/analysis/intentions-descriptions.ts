@@ -4,7 +4,7 @@ import { pageName } from '../../../analysis/disks/page-name.ts'
 import { processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { Descriptions, Told } from '../../../analysis/told.ts'
-import { RecoveryFound, TransactionEnd } from '../../../trace/kinds/transactions.ts'
+import { RecoveryFound, TransactionEnd } from '../records.ts'
 
 const server = ({ trace, entity }: Told): string => processName(trace, trace.parentOf(entity))
 const name = ({ trace, entity }: Told): string => trace.localName(entity)

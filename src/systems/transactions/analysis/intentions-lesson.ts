@@ -2,10 +2,10 @@
 
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import { type Chip, chipText } from '../../../analysis/lesson/figure.ts'
-import { RecoveryFound, TransactionEnd } from '../../../trace/kinds/transactions.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { DiskHistory } from '../../storage/analysis/disk-history.ts'
 import { type BlockChange, blockChanges } from '../../storage/analysis/lesson.ts'
+import { RecoveryFound, TransactionEnd } from '../records.ts'
 
 const REQUESTS: Readonly<Record<string, string>> = {
   'begin transaction': 'BEGIN',

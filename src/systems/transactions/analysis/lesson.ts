@@ -4,8 +4,8 @@ import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.
 import type { Chip, Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { BRANCH_STATES } from '../../../trace/fields.ts'
-import { DecidedBy, Vote } from '../../../trace/kinds/transactions.ts'
 import { SendResult } from '../../../trace/kinds.ts'
+import { DecidedBy, Vote } from '../records.ts'
 
 const MESSAGES: Readonly<Record<string, string>> = {
   'decision request': 'DECISION?',

@@ -1,7 +1,7 @@
 /** Descriptions of commit variants, client histories, nested transactions and recovery management. */
 import { hostName, processName } from '../../../analysis/names.ts'
 import type { Descriptions, Told } from '../../../analysis/told.ts'
-import { ClientOutcome } from '../../../trace/kinds/transactions.ts'
+import { ClientOutcome } from '../records.ts'
 
 const OUTCOMES = Object.keys(ClientOutcome)
 export const PROTOCOL_LABELS = [

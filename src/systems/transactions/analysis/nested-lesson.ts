@@ -4,8 +4,8 @@ import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.
 import type { Figure, Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { BRANCH_STATES } from '../../../trace/fields.ts'
-import { ClientOutcome } from '../../../trace/kinds/transactions.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { ClientOutcome } from '../records.ts'
 import { describeBranches, describeLogs, describeMessages, describePhases } from './lesson.ts'
 
 const parentOf = (path: string): string => path.replace(/\.\d+$/, '')

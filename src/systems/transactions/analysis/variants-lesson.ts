@@ -2,7 +2,7 @@
 
 import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
-import { CommitRecord, DecidedBy } from '../../../trace/kinds/transactions.ts'
+import { CommitRecord, DecidedBy } from '../records.ts'
 import { describeBranches, describeLogs, describeMessages } from './lesson.ts'
 
 const ONE_WAY: Readonly<Record<string, MessageStyle>> = {

@@ -1,8 +1,8 @@
 import type { Checker, FoldContext, KnownLimit, Verdict } from '../../../trace/fold.ts'
-import { WorkEnd } from '../../../trace/kinds/transactions.ts'
 import { Kind, SendResult } from '../../../trace/kinds.ts'
 import { instanceContexts } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { WorkEnd } from '../records.ts'
 import { watchTransactionOutcomes } from './transaction-outcome.ts'
 
 export const atomicOutcome: Checker = {

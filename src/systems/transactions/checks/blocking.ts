@@ -3,10 +3,10 @@
 import type { Faults } from '../../../checks/faults.ts'
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { CommitRecord } from '../../../trace/kinds/transactions.ts'
 import { DestroyReason, Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
+import { CommitRecord } from '../records.ts'
 import { LogFailures } from './log-failures.ts'
 
 const CLIENTS = [

@@ -1,8 +1,8 @@
 import { EntityType } from '../../../trace/entities.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { CommitRecord, DecidedBy, Vote } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { CommitRecord, DecidedBy, Vote } from '../records.ts'
 import { LogFailures } from './log-failures.ts'
 
 export const commitAfterPrepared: Checker = {

@@ -1,9 +1,9 @@
 import { EntityType } from '../../../trace/entities.ts'
 import { BRANCH_STATES } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { CommitRecord, DecidedBy } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { CommitRecord, DecidedBy } from '../records.ts'
 import { LogFailures } from './log-failures.ts'
 
 const COMMITTED = BRANCH_STATES.indexOf('committed')

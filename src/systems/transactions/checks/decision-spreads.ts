@@ -1,9 +1,9 @@
 import { Faults } from '../../../checks/faults.ts'
 import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { DecidedBy } from '../../../trace/kinds/transactions.ts'
 import { EndReason, Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { DecidedBy } from '../records.ts'
 import { Blocking } from './blocking.ts'
 
 const PREPARED = BRANCH_STATES.indexOf('prepared')

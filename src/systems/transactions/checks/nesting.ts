@@ -1,9 +1,9 @@
 /** Safety of nested transactions. */
 import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { ClientOutcome } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { ClientOutcome } from '../records.ts'
 import { lineage, topOf } from './paths.ts'
 
 export const noChildSurvives: Checker = {

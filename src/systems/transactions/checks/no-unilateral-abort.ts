@@ -1,7 +1,7 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Vote } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { Vote } from '../records.ts'
 import { LogFailures } from './log-failures.ts'
 
 /** Judged from earlier decisions, not from the reason that a site reports. */

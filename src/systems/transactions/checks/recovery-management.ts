@@ -3,9 +3,9 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker, KnownLimit } from '../../../trace/fold.ts'
-import { CommitRecord, Participation } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { CommitRecord, Participation } from '../records.ts'
 import { Blocking } from './blocking.ts'
 
 export const nothingBearsTheTid = livenessCheck({

@@ -1,5 +1,5 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { TransactionEnd } from '../../../trace/kinds/transactions.ts'
+import { TransactionEnd } from '../records.ts'
 import { watchTransactions } from './transactions.ts'
 
 export const replyAfterFlag: Checker = {

@@ -1,5 +1,5 @@
 import type { FoldContext, Verdict } from '../../../trace/fold.ts'
-import { TransactionEnd } from '../../../trace/kinds/transactions.ts'
+import { TransactionEnd } from '../records.ts'
 import { watchTransactions } from './transactions.ts'
 
 /** Compares the pages on disk whenever a transaction ends or is recovered. */

@@ -2,10 +2,10 @@
 import { EntityType } from '../../../trace/entities.ts'
 import { type BlockState, CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
-import { RecoveryFound, TransactionEnd } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { watchBlockStates } from '../../storage/checks/block-states.ts'
+import { RecoveryFound, TransactionEnd } from '../records.ts'
 
 interface Operation {
   readonly page: number

@@ -1,8 +1,8 @@
 // Feeds atomic-outcome every kind of audit result.
 import { expect, test } from 'vitest'
 import { FakeRun } from '../../../testing/fake-run.ts'
-import { WorkEnd } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { WorkEnd } from '../records.ts'
 import { atomicOutcome } from './atomic-outcome.ts'
 
 const BEFORE = [100, 100, 0]

@@ -2,9 +2,9 @@
 
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { ClientOutcome } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { ClientOutcome } from '../records.ts'
 import { counting } from './transactions.ts'
 
 export const meanMs = (nanos: readonly number[]): number | null =>

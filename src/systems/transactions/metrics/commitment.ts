@@ -2,9 +2,9 @@
 
 import { BRANCH_STATES, type BranchState, CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { datagrams } from '../../../trace/kinds/transactions.ts'
 import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { datagrams } from '../records.ts'
 
 const NS_PER_MS = 1e6
 const PREPARED = BRANCH_STATES.indexOf('prepared')

@@ -2,10 +2,10 @@
 
 import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { ClientOutcome } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
+import { ClientOutcome } from '../records.ts'
 import { meanMs } from './commit-costs.ts'
 
 /** Bookings that had already succeeded in an earlier attempt at the same trip. */

@@ -1,10 +1,10 @@
 /** Recovery metrics of an intentions list. */
 
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { RecoveryFound, TransactionEnd } from '../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
+import { RecoveryFound, TransactionEnd } from '../records.ts'
 
 const NS_PER_MS = 1e6
 

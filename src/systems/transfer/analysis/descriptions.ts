@@ -1,6 +1,6 @@
 import type { Descriptions } from '../../../analysis/told.ts'
-import { FOUND_STATES } from '../../../trace/kinds/transfer.ts'
 import { aboutPath } from '../../andrew/analysis/descriptions.ts'
+import { FOUND_STATES } from '../records.ts'
 
 export const descriptions = {
   sampleInstalled: aboutPath('has installed'),

@@ -1,9 +1,9 @@
 /** Three file services in the Lesson view. The owner's traffic is left out. */
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
-import { FOUND_STATES, SERVICES } from '../../../trace/kinds/transfer.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { messageName } from '../../andrew/analysis/messages.ts'
+import { FOUND_STATES, SERVICES } from '../records.ts'
 
 const TITLES = ['Pages', 'Whole file', 'Immutable file']
 const serviceOf = ({ text }: LessonRecord): number =>

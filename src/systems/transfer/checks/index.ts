@@ -1,9 +1,9 @@
 import type { Checker, Emission, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { FOUND_STATES } from '../../../trace/kinds/transfer.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance, programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { diskDamage, report } from '../../files/checks/limits.ts'
+import { FOUND_STATES } from '../records.ts'
 
 /** Whether the disk of the service that a record names has lost data. */
 function serviceDamage(context: FoldContext): (at: Emission) => KnownLimit | null {

@@ -1,7 +1,7 @@
 import type { Metric } from '../../../trace/fold.ts'
-import { FOUND_STATES } from '../../../trace/kinds/transfer.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { FOUND_STATES } from '../records.ts'
 
 const programs = ['sample-client']
 

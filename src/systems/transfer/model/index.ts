@@ -6,7 +6,6 @@ import type { Program, Step } from '../../../engine/program.ts'
 import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
 import { Allocate, Delay, GetTime, Note } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import { FOUND_STATES, SERVICES } from '../../../trace/kinds/transfer.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Afs2Client } from '../../andrew/model/afs2-client.ts'
 import { recorded, sleepUntil } from '../../andrew/model/application.ts'
@@ -21,6 +20,7 @@ import {
   readWhole,
   writeWhole,
 } from '../../files/model/file-client.ts'
+import { FOUND_STATES, SERVICES } from '../records.ts'
 import { BULLET_KB_MAX, bulletClient } from './bullet-client.ts'
 
 /** Seconds; far enough apart for the largest file. */

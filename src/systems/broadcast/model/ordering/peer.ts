@@ -5,8 +5,8 @@ import type { Pid } from '../../../../kernel/process/pid.ts'
 import { Timers } from '../../../../kernel/process/timers.ts'
 import { Emit, Transmit } from '../../../../kernel/v/datagram-calls.ts'
 import type { About } from '../../../../kernel/v/exchange-names.ts'
-import { LeaveReason } from '../../../../trace/kinds/broadcast.ts'
 import { type DatagramType, Kind } from '../../../../trace/kinds.ts'
+import { LeaveReason } from '../../records.ts'
 import { type GroupMessage, History, messageKey } from './history.ts'
 
 export class Peer<Timer extends string> extends Timers<Timer> {

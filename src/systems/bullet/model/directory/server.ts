@@ -20,8 +20,8 @@ import {
   Show,
 } from '../../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
-import { DirectoryMode } from '../../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { DirectoryMode } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { Outcome, ROOM_BYTES } from './courier.ts'
 import { isSame, type Row, rowsIn, rowsToBytes, type Swap, swapsIn, swapsLength } from './rows.ts'

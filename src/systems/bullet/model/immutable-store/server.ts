@@ -18,8 +18,8 @@ import {
   Send,
 } from '../../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
-import { VersionEnd } from '../../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { VersionEnd } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { type Layout, nameBlocks } from './disk-layout.ts'
 import { PART_BYTES, PARTS_MAX, partLength, partsOf, serverOf } from './identifiers.ts'

@@ -15,8 +15,8 @@ import {
   Show,
 } from '../../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
-import { VersionEnd } from '../../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { VersionEnd } from '../../records.ts'
 import { inodeOf, type Layout, readInode, slotBlock } from './disk-layout.ts'
 import {
   NUMBERS,

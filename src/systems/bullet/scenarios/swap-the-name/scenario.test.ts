@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { cutAt, enumerate } from '../../../../runner/cuts.ts'
 import { defaultTuple } from '../../../../runner/run.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
-import { DirectoryMode } from '../../../../trace/kinds/bullet.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import { DirectoryMode } from '../../records.ts'
 import { swapTheName } from './document.ts'
 
 type Switches = Readonly<Record<string, SwitchValue>>

@@ -1,9 +1,9 @@
 // What each term of the run server's formula does to a run, and what memory a processor has.
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
-import { JobRefusal } from '../../../../trace/kinds/execution.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { SwitchValue } from '../../../../trace/tuple.ts'
+import { JobRefusal } from '../../records.ts'
 import { processorPool } from './document.ts'
 
 type Switches = Readonly<Record<string, SwitchValue>>

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
-import { JobRefusal } from '../../../../trace/kinds/execution.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import { JobRefusal } from '../../records.ts'
 import { processorPool } from './document.ts'
 
 type Switches = Readonly<Record<string, SwitchValue>>

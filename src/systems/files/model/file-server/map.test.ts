@@ -1,9 +1,9 @@
 /** The map of a file server's disk over power cuts at any instant, a full disk, and what is not there. */
 import { describe, expect, test } from 'vitest'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
-import { PageRefusal } from '../../../../trace/kinds/files.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/tuple.ts'
+import { PageRefusal } from '../../records.ts'
 
 type Args = Record<string, string | number>
 interface Setting {

@@ -2,8 +2,8 @@
 import type { Step } from '../../../../engine/program.ts'
 import { DiskRead, DiskWrite, Note } from '../../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
-import { FilesRecovery } from '../../../../trace/kinds/files.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { FilesRecovery } from '../../records.ts'
 import {
   FILES_USUAL,
   firstDataBlock,

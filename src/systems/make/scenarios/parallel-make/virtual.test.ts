@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
 import { type Trial, trial } from '../../../../testing/trial.ts'
-import { NoMachine } from '../../../../trace/kinds/make.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import { NoMachine } from '../../records.ts'
 import { parallelMake } from './document.ts'
 
 type Switches = Readonly<Record<string, SwitchValue>>

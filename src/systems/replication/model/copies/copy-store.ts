@@ -6,9 +6,9 @@ import type { Step } from '../../../../engine/program.ts'
 import { DiskRead, DiskWrite, Show } from '../../../../kernel/process/system-calls.ts'
 import { Notice, State } from '../../../../kernel/process/things.ts'
 import { Field } from '../../../../trace/fields.ts'
-import { CopyFound } from '../../../../trace/kinds/replication.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { logBlock, readLogBlock } from '../../../storage/model/log/log-block.ts'
+import { CopyFound } from '../../records.ts'
 import { COPY, type Copy, ORIGINAL, type Version } from './copy.ts'
 
 const FIRST_BLOCK = 0

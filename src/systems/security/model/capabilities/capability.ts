@@ -1,7 +1,7 @@
 /** Amoeba's capability: port, object, rights and check, in 48, 24, 8 and 48 bits. */
 import { logicalHostOf, type Pid } from '../../../../kernel/process/pid.ts'
-import { hexOf } from '../../../../trace/kinds/rpc.ts'
 import { hex48, mix, oneWay } from '../../../../trace/one-way.ts'
+import { hexOf } from '../../../rpc/records.ts'
 import { bytesOf, seal, unseal, wordsOf } from '../toy-cipher.ts'
 
 export const Rights = { read: 1, write: 2, all: 0xff } as const

@@ -6,8 +6,8 @@ import type { Arguments } from '../../../../kernel/process/program-definition.ts
 import { GetTime } from '../../../../kernel/process/system-calls.ts'
 import { NEVER } from '../../../../kernel/process/timers.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
-import { hexOf } from '../../../../trace/kinds/rpc.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { hexOf } from '../../../rpc/records.ts'
 import { bytesOf } from '../toy-cipher.ts'
 import {
   answer,

@@ -7,8 +7,8 @@ import type { Arguments } from '../../../../kernel/process/program-definition.ts
 import { GetTime } from '../../../../kernel/process/system-calls.ts'
 import { NEVER } from '../../../../kernel/process/timers.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
-import { hexOf } from '../../../../trace/kinds/rpc.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { hexOf } from '../../../rpc/records.ts'
 import { bytesOf, seal, unseal, type Words } from '../toy-cipher.ts'
 
 const TYPES = ['GET-KEY', 'KEY', 'CALL', 'RESULT', 'CHALLENGE', 'RESPONSE'] as const

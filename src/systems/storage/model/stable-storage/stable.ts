@@ -3,8 +3,8 @@ import type { Step } from '../../../../engine/program.ts'
 import type { DiskAnswer } from '../../../../hardware/disk/disk.ts'
 import { CloseSpan, Mark, OpenSpan } from '../../../../kernel/process/observer-calls.ts'
 import { DiskWriteAll } from '../../../../kernel/process/system-calls.ts'
-import { CleanupRule, StableResult } from '../../../../trace/kinds/storage.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { CleanupRule, StableResult } from '../../records.ts'
 import { CarefulGet, CarefulPut, holds } from './careful.ts'
 
 export interface StableOptions {

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { cutEverywhere, enumerate } from '../../../../runner/cuts.ts'
 import { defaultTuple } from '../../../../runner/run.ts'
 import { records, trial } from '../../../../testing/trial.ts'
-import { CleanupRule } from '../../../../trace/kinds/storage.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import { CleanupRule } from '../../records.ts'
 import { stableStorage } from './document.ts'
 
 type Switches = Readonly<Record<string, SwitchValue>>

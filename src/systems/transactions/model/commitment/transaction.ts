@@ -2,10 +2,10 @@
 import type { Step } from '../../../../engine/program.ts'
 import { Notice, State, type Thing } from '../../../../kernel/process/things.ts'
 import { BRANCH_STATES, type BranchState, Field } from '../../../../trace/fields.ts'
-import { CommitRecord, type DecidedBy } from '../../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
+import { CommitRecord, type DecidedBy } from '../../records.ts'
 
 /** A transaction id: the coordinator's clock at its begin, ms. */
 export type Tid = number

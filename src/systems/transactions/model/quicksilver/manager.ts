@@ -11,15 +11,9 @@ import { Notice } from '../../../../kernel/process/things.ts'
 import { Fork, Join } from '../../../../kernel/process/thread-calls.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
 import { BRANCH_STATES } from '../../../../trace/fields.ts'
-import {
-  type ClientOutcome,
-  CommitRecord,
-  DecidedBy,
-  Participation,
-  Vote,
-} from '../../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'
+import { type ClientOutcome, CommitRecord, DecidedBy, Participation, Vote } from '../../records.ts'
 import { type CoordinatorOptions, TidSource } from '../commitment/coordinator.ts'
 import type { DecidedHow } from '../commitment/site.ts'
 import {

@@ -2,7 +2,7 @@
 
 import { logicalHostOf, NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
 import type { Arguments, ProgramDefinition } from '../../../../kernel/process/program-definition.ts'
-import { Participation } from '../../../../trace/kinds/transactions.ts'
+import { Participation } from '../../records.ts'
 import { numberArgument, wordArgument } from '../argument-specs.ts'
 import { idSpace } from '../commitment.ts'
 import { recoveryManager } from './manager.ts'

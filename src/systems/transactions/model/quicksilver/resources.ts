@@ -13,8 +13,8 @@ import {
   Show,
 } from '../../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
-import { Participation } from '../../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { Participation } from '../../records.ts'
 import { beginAt, endAt } from '../commitment/client-calls.ts'
 import type { Tid } from '../commitment/transaction.ts'
 import { Request } from '../protocol.ts'

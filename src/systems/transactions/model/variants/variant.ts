@@ -3,7 +3,7 @@
 import type { Step } from '../../../../engine/program.ts'
 import type { Pid } from '../../../../kernel/process/pid.ts'
 import { Transmit } from '../../../../kernel/v/datagram-calls.ts'
-import type { datagrams } from '../../../../trace/kinds/transactions.ts'
+import type { datagrams } from '../../records.ts'
 import type { Recipients } from '../commitment/ask-all.ts'
 import type { Tid } from '../commitment/transaction.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
-import { DecidedBy } from '../../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import { DecidedBy } from '../../records.ts'
 import { coordinatorInDoubt } from './document.ts'
 
 type Switches = Readonly<Record<string, SwitchValue>>

@@ -4,9 +4,9 @@ import { cutEverywhere, enumerate } from '../../../../runner/cuts.ts'
 import { defaultTuple } from '../../../../runner/run.ts'
 import { records, room, trial } from '../../../../testing/trial.ts'
 import { CHANGE, Field } from '../../../../trace/fields.ts'
-import { RecoveryFound } from '../../../../trace/kinds/transactions.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import { RecoveryFound } from '../../records.ts'
 import { intentionsList } from './document.ts'
 
 type Switches = Readonly<Record<string, SwitchValue>>
