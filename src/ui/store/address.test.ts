@@ -33,19 +33,49 @@ function playTo(time: number): void {
   vi.advanceTimersByTime(LONG_MS)
 }
 
+let listeners: Record<string, () => void>
+let entries: { state: unknown; hash: string }[]
+let at: number
+function go(by: number): void {
+  at += by
+  history.state = entries[at].state
+  location.hash = entries[at].hash
+  listeners.popstate()
+}
+function followLink(hash: string): void {
+  entries.splice(at + 1, entries.length, { state: null, hash })
+  go(1)
+}
+
 beforeEach(() => {
   vi.useFakeTimers()
   written = []
-  const write = (state: unknown, _title: string, url: string): void => {
-    written.push(url)
-    history.state = state
-    location.hash = url.slice(url.indexOf('#'))
+  listeners = {}
+  entries = [{ state: null, hash: '' }]
+  at = 0
+  const replaceState = (state: unknown, _title: string, url?: string): void => {
+    if (url !== undefined) {
+      written.push(url)
+      location.hash = url.slice(1)
+    }
+    globalThis.history.state = state
+    entries[at] = { state, hash: location.hash }
   }
-  const history = { state: null as unknown, pushState: write, replaceState: write }
-  const location = { pathname: '/', search: '', hash: '' }
-  vi.stubGlobal('location', location)
-  vi.stubGlobal('history', history)
-  vi.stubGlobal('addEventListener', () => {})
+  const pushState = (state: unknown, title: string, url: string): void => {
+    entries.length = ++at
+    replaceState(state, title, url)
+  }
+  const stored = new Map<string, string>()
+  vi.stubGlobal('location', { pathname: '/', search: '', hash: '' })
+  vi.stubGlobal('history', { state: null, pushState, replaceState })
+  vi.stubGlobal('addEventListener', (type, listener) => {
+    listeners[type] = listener
+  })
+  vi.stubGlobal('sessionStorage', {
+    getItem: (key) => stored.get(key) ?? null,
+    setItem: (key, value) => stored.set(key, value),
+    removeItem: (key) => stored.delete(key),
+  })
   vi.stubGlobal('requestAnimationFrame', () => 0)
   store = createAppStore(fixtureDocument, { view: 'details' })
 })
@@ -123,4 +153,46 @@ test('a refused write is repeated', () => {
   expect(written).toEqual([])
   vi.advanceTimersByTime(LONG_MS)
   expect(location.hash).toBe(linkOf(store.getState()))
+})
+
+const LEAVE_AND_RETURN = {
+  'a button': () => {
+    store.getState().openLab('')
+    go(-1)
+  },
+  'a link': () => {
+    followLink('#lab')
+    go(-1)
+  },
+  Back: () => {
+    go(-1)
+    go(1)
+  },
+  'a reload': () => {
+    listeners.pagehide()
+    vi.clearAllTimers()
+    store = createAppStore(fixtureDocument, { screen: 'opening' })
+    new Address(store, fixtureDocument).start()
+  },
+}
+test.each(Object.keys(LEAVE_AND_RETURN))('a change just before leaving by %s is kept', (how) => {
+  store = createAppStore(fixtureDocument)
+  open(false)
+  store.getState().setView('details')
+  const link = linkOf(store.getState())
+  expect(location.hash).not.toBe(link)
+  LEAVE_AND_RETURN[how]()
+  expect(location.hash).toBe(link)
+  expect(store.getState()).toMatchObject({ screen: 'scenario', view: 'details' })
+})
+
+test('a link that loads slowly is not overwritten by the run that still plays', async () => {
+  const slow = fixtureDocument('message-exchange') as ScenarioDocument
+  const loading = Promise.resolve(slow)
+  new Address(store, () => loading).start()
+  store.getState().openRun({ document, tuple: defaultTuple(document) })
+  followLink(linkOf({ ...store.getState(), document: slow, tuple: defaultTuple(slow) }))
+  playTo(1000)
+  await vi.advanceTimersByTimeAsync(0)
+  expect(store.getState().document).toBe(slow)
 })

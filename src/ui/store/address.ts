@@ -1,7 +1,7 @@
 /** Keeps the current link in the address bar. A new scenario, step or fault adds a history entry. */
 import type { StoreApi } from 'zustand/vanilla'
 import type { AppState, FindScenario, Store } from './app-state.ts'
-import { currentBeat, draftOf } from './asking.ts'
+import { currentBeat } from './asking.ts'
 import {
   EDITOR_LINK,
   labQueryIn,
@@ -17,15 +17,21 @@ import { rememberUnwritten, takeUnwritten } from './memory.ts'
 const REST_MS = 600
 const RETRY_MS = 2000
 
-/** Beside an address that this page wrote: the history keeps it over a reload, and no link brings it along. */
-const OWN = { own: true }
-const isOwn = (state: unknown): boolean =>
-  typeof state === 'object' && state !== null && 'own' in state && state.own === true
+/** The state of a history entry. The history keeps it over a reload, and no link brings it along. */
+interface Entry {
+  readonly id?: number
+  /** This page wrote the address. */
+  readonly own?: boolean
+}
+const currentEntry = (): Entry => history.state ?? {}
+const urlOf = (link: string): string => `${location.pathname}${location.search}${link}`
 
 export class Address {
   private readonly store: StoreApi<Store>
   private readonly find: FindScenario
   private timer: ReturnType<typeof setTimeout> | undefined
+  /** The id of the history entry that the store shows; null while a link is loading. */
+  private entry: number | null | undefined
   private lastWritten = 0
   /** To be written as soon as the run rests. */
   private isDue = false
@@ -40,25 +46,28 @@ export class Address {
   }
 
   start(): void {
-    const unwritten = takeUnwritten()
-    if (unwritten !== null) history.replaceState(OWN, '', unwritten)
     this.openHash()
     // One history move may fire both events.
-    let told = ''
+    let opened = ''
     addEventListener('popstate', () => {
-      told = location.hash
       this.openHash()
+      opened = location.hash
     })
     addEventListener('hashchange', () => {
-      if (location.hash !== told) this.openHash()
-      told = ''
+      if (location.hash !== opened) this.openHash()
+      opened = ''
     })
     this.store.subscribe((state, before) => this.follow(state, before))
-    // A reload just after typing must not lose the last words of a draft.
-    addEventListener('pagehide', () => {
-      const state = this.store.getState()
-      if (draftOf(state)) rememberUnwritten(linkOf(state))
-    })
+    addEventListener('pagehide', () => this.keepPending())
+  }
+
+  private get isPending(): boolean {
+    return this.timer !== undefined || this.isDue
+  }
+
+  /** An entry that has been left cannot be written, so its link is kept until the user returns. */
+  private keepPending(): void {
+    if (this.isPending && this.entry) rememberUnwritten(this.entry, linkOf(this.store.getState()))
   }
 
   private follow(state: Store, before: Store): void {
@@ -67,12 +76,8 @@ export class Address {
     if (this.opening) return
     if (this.isDue && !state.playing) this.later()
     if (!isOtherLink(state, before)) return
-    if (isAct(state, before)) {
-      // Back returns to the instant of the fault.
-      if (this.timer !== undefined || this.isDue) this.write('replace', before)
-      return this.write('push')
-    }
     const isPlace =
+      isAct(state, before) ||
       state.screen !== before.screen ||
       state.document !== before.document ||
       state.challenge !== before.challenge ||
@@ -83,8 +88,8 @@ export class Address {
         state.beats === before.beats &&
         currentBeat(state) !== currentBeat(before))
     if (!isPlace) return this.later()
-    // Back returns to the latest text of a draft.
-    if (draftOf(before) && this.timer !== undefined) this.write('replace', before)
+    // Back returns to the last state of the place that is left.
+    if (this.isPending) this.write('replace', before)
     this.write('push')
   }
 
@@ -98,26 +103,50 @@ export class Address {
     this.timer = setTimeout(() => this.write('replace'), wait)
   }
 
-  private write(how: 'push' | 'replace', state = this.store.getState()): void {
+  private cancelPending(): void {
     clearTimeout(this.timer)
     this.timer = undefined
     this.isDue = false
+  }
+
+  private write(how: 'push' | 'replace', state = this.store.getState()): void {
+    this.cancelPending()
+    // The browser has moved to an entry that the store does not show yet.
+    if (how === 'replace' && this.entry !== currentEntry().id) return
     this.lastWritten = performance.now()
-    const url = `${location.pathname}${location.search}${linkOf(state)}`
-    if (url === `${location.pathname}${location.search}${location.hash}`) return
+    const url = urlOf(linkOf(state))
+    // A page restored from the browser's cache has newer state than it kept.
+    if (how === 'replace') takeUnwritten(currentEntry().id)
+    if (url === urlOf(location.hash)) return
     try {
       // A frame shares its history with the page that embeds it.
-      if (how === 'push' && !state.embed) history.pushState(OWN, '', url)
-      else history.replaceState(OWN, '', url)
+      if (how === 'push' && !state.embed)
+        history.pushState({ id: Math.random(), own: true }, '', url)
+      else history.replaceState({ ...currentEntry(), own: true }, '', url)
     } catch {
       // WebKit refuses writes for a while after too many.
       this.timer = setTimeout(() => this.write('replace'), RETRY_MS)
     }
+    this.entry = currentEntry().id
+  }
+
+  /** Gives a new entry its id, and an old one the link that it missed. */
+  private enter(): void {
+    const { id } = currentEntry()
+    const link = takeUnwritten(id)
+    try {
+      if (!id) history.replaceState({ ...currentEntry(), id: Math.random() }, '')
+      else if (link !== null) history.replaceState({ id, own: true }, '', urlOf(link))
+    } catch {
+      // The address opens as it is.
+    }
+    this.entry = currentEntry().id
   }
 
   private openHash(): void {
-    clearTimeout(this.timer)
-    this.timer = undefined
+    this.keepPending()
+    this.cancelPending()
+    this.enter()
     const { hash } = location
     const { getState } = this.store
     if (hash.length < 2) {
@@ -128,10 +157,15 @@ export class Address {
     if (hash === EDITOR_LINK) return this.quietly(() => getState().openEditor())
     const lab = labQueryIn(hash)
     if (lab !== null) return this.quietly(() => getState().openLab(lab))
-    const read = readLink(hash, this.find, isOwn(history.state) ? 'ourselves' : 'anybody')
+    const read = readLink(hash, this.find, currentEntry().own ? 'ourselves' : 'anybody')
     if (!(read instanceof Promise)) return this.take(read)
-    // The user may have navigated away meanwhile.
-    read.then((its) => location.hash === hash && this.take(its))
+    this.entry = null
+    read.then((its) => {
+      // The user may have navigated away meanwhile.
+      if (location.hash !== hash) return
+      this.entry = currentEntry().id
+      this.take(its)
+    })
   }
 
   private take(read: Read): void {

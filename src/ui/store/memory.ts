@@ -22,22 +22,20 @@ export function rememberPresenting(presenting: boolean): void {
 
 const UNWRITTEN = 'one-machine.unwritten'
 
-/** The address lags behind the page, and cannot be changed once a reload has begun. */
-export function rememberUnwritten(link: string): void {
+/** Keeps the link of a history entry that was left before its address could be written. */
+export function rememberUnwritten(entry: number, link: string): void {
   try {
-    sessionStorage.setItem(UNWRITTEN, link)
+    sessionStorage.setItem(`${UNWRITTEN}.${entry}`, link)
   } catch {
     // The address is at most a second old.
   }
 }
 
-/** The link of the page that has just been reloaded. */
-export function takeUnwritten(): string | null {
+export function takeUnwritten(entry: number | undefined): string | null {
   try {
-    const link = sessionStorage.getItem(UNWRITTEN)
-    sessionStorage.removeItem(UNWRITTEN)
-    const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
-    return load?.type === 'reload' ? link : null
+    const link = sessionStorage.getItem(`${UNWRITTEN}.${entry}`)
+    sessionStorage.removeItem(`${UNWRITTEN}.${entry}`)
+    return link
   } catch {
     return null
   }
