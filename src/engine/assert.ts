@@ -1,7 +1,7 @@
-/** A broken promise inside the simulator: ends the run with a sentence, never with a dead worker. */
+/** An internal invariant is violated. The run ends with a message, and the worker survives. */
 export class AssertionFailure extends Error {}
 
-/** Bad input found while building a run: one clear sentence for the person who wrote it. */
+/** Invalid input found while building a run. The message is for the scenario's author. */
 export class BadInput extends Error {
   readonly place: string | null
   constructor(sentence: string, place: string | null = null) {
@@ -10,7 +10,7 @@ export class BadInput extends Error {
   }
 }
 
-/** A budget is used up: the run ends with a record that says so. */
+/** A limit was exceeded. The run ends with a record of the reason. */
 export class BudgetExceeded extends Error {
   readonly reason: number
   constructor(reason: number) {

@@ -2,14 +2,14 @@ import { type EntityType, joinName, EntityType as Types } from '../trace/entitie
 import { type EntityId, NONE } from '../trace/record.ts'
 
 /**
- * Who is who in a run. Numbers are given in order of appearance and mean nothing outside this run; names are
- * built only when somebody asks, because a run without recording makes millions of them for nobody.
+ * The entities of a run. Ids are assigned in order of creation and are meaningful only within the run. Names are built
+ * on demand, because an unrecorded run creates millions of entities whose names are never read.
  */
 export class EntityTable {
   count = 0
   private types = new Uint8Array(64)
   private parents = new Uint32Array(64)
-  /** 0 where the name has none. */
+  /** The number at the end of each name, or 0 for none. */
   private numbers = new Uint32Array(64)
   private readonly bases: string[] = []
   private readonly keep: boolean

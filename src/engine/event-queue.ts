@@ -1,9 +1,9 @@
 /**
- * A binary heap in typed arrays over the total order (time, sequence): no two events ever compare equal, so the
- * order of a run does not depend on the heap's history. Payloads live with the caller, by slot.
+ * A binary heap in typed arrays, ordered by (time, sequence). No two events compare equal, so the order of a run does
+ * not depend on the heap's history. The caller stores the payloads, by slot.
  *
- * Most events schedule the next one. So the place of an event that was taken stays empty until it is known
- * whether a newcomer fills it, which costs one way through the heap and not two.
+ * Most events schedule another, so `pop` leaves a hole at the root for the next `push` to fill. That takes one pass
+ * through the heap instead of two.
  */
 export class EventQueue {
   size = 0
@@ -11,7 +11,7 @@ export class EventQueue {
   private sequences = new Float64Array(64)
   private slots = new Int32Array(64)
   private sequence = 0
-  /** 1 while the place at the top is empty: the others stand below it. */
+  /** 1 while the root is empty, otherwise 0. */
   private hole = 0
 
   push(time: number, slot: number): void {
@@ -28,7 +28,7 @@ export class EventQueue {
     while (i > 0) {
       const parent = (i - 1) >>> 1
       const parentTime = times[parent] as number
-      // The newcomer has the largest sequence, so equal times never move it up.
+      // The new event has the highest sequence, so it stays below events with the same time.
       if (parentTime <= time) break
       times[i] = parentTime
       sequences[i] = sequences[parent] as number
@@ -40,7 +40,7 @@ export class EventQueue {
     slots[i] = slot
   }
 
-  /** Time of the earliest event; only while size > 0. */
+  /** The queue must not be empty. */
   peekTime(): number {
     if (this.hole === 1) this.fill()
     return this.times[0] as number
@@ -51,7 +51,7 @@ export class EventQueue {
     return this.slots[0] as number
   }
 
-  /** Takes the earliest event out and returns its slot; only while size > 0. */
+  /** Removes the earliest event and returns its slot. The queue must not be empty. */
   pop(): number {
     if (this.hole === 1) this.fill()
     this.hole = 1
@@ -59,7 +59,7 @@ export class EventQueue {
     return this.slots[0] as number
   }
 
-  /** The last one goes to the empty place at the top. */
+  /** Fills the hole at the root with the last event. */
   private fill(): void {
     this.hole = 0
     const last = this.size
@@ -71,7 +71,7 @@ export class EventQueue {
     )
   }
 
-  /** Puts an event at the top of a heap of `size`, and lets it sink to its place. */
+  /** Puts an event at the root of a heap of `size` events and sifts it down. */
   private sink(size: number, time: number, sequence: number, slot: number): void {
     const { times, sequences, slots } = this
     let i = 0

@@ -1,7 +1,4 @@
-/**
- * A rolling hash of what happened, the same at every recording level: two people whose fingerprints agree watch
- * the same run.
- */
+/** A rolling hash of a run's records. It is the same at every recording level, so users can compare runs by it. */
 export class Fingerprint {
   private hash = 0x2545f491
 
@@ -10,7 +7,7 @@ export class Fingerprint {
     this.hash = Math.imul(rotated ^ value, 0x9e3779b1)
   }
 
-  /** A time, which may need more than 32 bits. */
+  /** Mixes in a time, which may need more than 32 bits. */
   mixTime(time: number): void {
     this.mix(time | 0)
     if (time >= 0x80000000) this.mix(Math.floor(time / 0x100000000))

@@ -1,9 +1,9 @@
 /**
- * The natural logarithm from + − × ÷ alone: Math.log differs between browsers in its last digit, and a run must
- * not. Exponent and mantissa are parted by exact halving; ln m = 2 · atanh((m − 1) / (m + 1)) by its series.
+ * The natural logarithm from basic arithmetic only, because the last digit of Math.log differs between browsers. Exact
+ * halving separates the exponent from the mantissa m, and ln m = 2 · atanh((m − 1) / (m + 1)) is summed as a series.
  */
 
-/** ln x for x above 0, to about 1e-15 of its size. */
+/** Returns ln x for x > 0, with a relative error of about 1e-15. */
 export function naturalLog(x: number): number {
   let mantissa = x
   let exponent = 0

@@ -1,13 +1,13 @@
 /**
- * Programs above the system-call line are straight-line code: `const reply = yield* Send(server, message)`.
- * A system call is its own iterator, one flat yield, so that it costs no generator of its own and its result
- * has the right type. A runner drives them; a crash drops them without running any `finally`.
+ * Programs are generators that read as sequential code: `const reply = yield* Send(server, message)`. A system call is
+ * its own iterator and yields once, so it has a typed result without the cost of a generator. A crash drops a program
+ * without running its `finally` blocks.
  */
 import { EndReason } from '../trace/kinds.ts'
 import { BudgetExceeded } from './assert.ts'
 
 export abstract class SystemCall<Result> {
-  // Declared, not defined: every call of every program makes one, and a defined field costs it dearly.
+  // `declare` avoids a class field definition, which is measurably slow on this hot path.
   declare private asked: boolean
 
   constructor() {
@@ -25,33 +25,33 @@ export abstract class SystemCall<Result> {
   }
 }
 
-/** A part of a program: what it yields are system calls, what it gets back are their results. */
+/** A subroutine of a program. It yields system calls and is resumed with their results. */
 export type Step<Result = void> = Generator<SystemCall<unknown>, Result, unknown>
 
 /** A running program. */
 export type Program = Step
 
-/** A call either blocks its process (undefined) or has its result at once, in a box so that it may be undefined. */
+/** Undefined if the call blocks. An immediate result is boxed, because it may itself be undefined. */
 export type Outcome = { readonly result: unknown } | undefined
 
-/** What a program runs on: `place` is whatever the runner needs to know beside the process. */
+/** Executes a program's system calls. `place` is the runner's context, such as the kernel. */
 export interface Runner<
   Place,
   Running extends { readonly program: Program; readonly dead: boolean },
 > {
   carryOut(place: Place, process: Running, call: SystemCall<unknown>): Outcome
-  /** The program has come to its end. */
+  /** The program has returned. */
   ended(place: Place, process: Running): void
-  /** The program itself threw; what a call's carrying out throws passes through. */
+  /** The program threw. Errors from `carryOut` are not caught. */
   failed(place: Place, process: Running, error: unknown): void
 }
 
-/** Calls with immediate results that a program may make in a row: a loop that never blocks is ended, not endured. */
+/** The limit on consecutive non-blocking calls, which ends the run if a program loops forever. */
 const CALLS_AT_ONE_INSTANT_MAX = 100_000
 
 /**
- * Goes on with a program whose call has the result `first`, until a call blocks it, or it ends, or is dead. In a
- * loop, not by recursion, because a call with an immediate result would recurse.
+ * Resumes a program with the result `first`, and runs it until it blocks, ends or dies. A loop handles immediate
+ * results, because recursion would overflow the stack.
  */
 export function advance<
   Place,

@@ -1,6 +1,6 @@
 /**
- * Chance, repeatable: one named stream for each concern, so that a draw added to one moves no other. sfc32 in
- * integer arithmetic alone, because Math's transcendental functions differ between browsers.
+ * A seeded random stream. Each purpose has its own named stream, so an extra draw in one does not shift the others. The
+ * generator is sfc32, whose integer arithmetic is the same in every browser.
  */
 export class RandomStream {
   private a: number
@@ -28,7 +28,7 @@ export class RandomStream {
 
   /** An integer in [0, limit); `limit` from 1 to 2^32. Rejection keeps it exact. */
   below(limit: number): number {
-    // A power of two, as every backoff draws, divides 2^32: the same figure without a slow remainder.
+    // Backoff always draws below a power of two, where a mask gives the same result as the slow remainder.
     if ((limit & (limit - 1)) === 0) return (this.bits() & (limit - 1)) >>> 0
     const fair = 0x100000000 - (0x100000000 % limit)
     for (;;) {
@@ -43,7 +43,7 @@ export class RandomStream {
   }
 }
 
-/** FNV-1a over UTF-16 units, mixed once more: streams with like names share nothing. */
+/** FNV-1a over UTF-16 units, with a final mix so that similar names give unrelated streams. */
 export function hashText(text: string, seed: number): number {
   let hash = 0x811c9dc5 ^ seed
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)

@@ -1,6 +1,6 @@
 /**
- * The engine: a clock of integer nanoseconds, a queue in total order, and interventions that stand outside it.
- * It knows no operating system. What it emits is in emissions.ts.
+ * The discrete-event engine: a clock in integer nanoseconds, a totally ordered event queue, and interventions that wait
+ * outside the queue. It knows nothing about operating systems. Records are written in emissions.ts.
  */
 import { EndReason } from '../trace/kinds.ts'
 import { NONE, type RecordingLevel } from '../trace/record.ts'
@@ -11,22 +11,22 @@ import { EventQueue } from './event-queue.ts'
 import { RandomStream } from './random.ts'
 
 export type Handler<T> = (argument: T) => void
-/** A scheduled event, good for one cancel: slot and generation in one number. */
+/** Identifies a scheduled event for `cancel`. It packs a slot and a generation. */
 export type EventHandle = number
 export const NO_EVENT: EventHandle = -1
 
-/** Something done to the run from outside: compared by time before each event, never in the queue. */
+/** An injected action. It is kept out of the queue, so that adding one does not reorder other events. */
 export interface Outside {
   readonly time: number
-  /** Events of that instant already past; Infinity: after all of them. */
+  /** How many events of that instant run before it; Infinity means all of them. */
   readonly cut: number
   readonly act: () => void
 }
 
 export interface Limits {
-  /** ns; null to run until nothing is left to happen. */
+  /** The end time, or null to run until only housekeeping is left. */
   readonly untilNs: number | null
-  /** ns; where `untilNs` is null, the end although something is left. */
+  /** An upper bound on the end time, if `untilNs` is null. */
   readonly atMostNs?: number
   readonly eventsMax: number
   readonly eventsAtOneInstantMax: number
@@ -38,36 +38,36 @@ export const DEFAULT_LIMITS: Limits = {
 }
 
 const TIME_MAX = Number.MAX_SAFE_INTEGER
-/** Slots of events, at most. */
+/** The most events that can be scheduled at once. */
 const SLOTS_MAX = 0x1000000
 /**
- * A handle is a slot above a generation. So nearly all are too large for the small integers that V8 has a way of its own
- * for: if the first ones were not, all code that knows of them would be compiled anew in the middle of a run.
+ * The slot is the high part of a handle, so that handles exceed V8's small integers from the start. Otherwise the first
+ * large handle would deoptimise the code that uses them in the middle of a run.
  */
 const GENERATIONS = 0x20000000
 
-/** Events of one part of a run: so few that whoever runs it can stop right after a chunk of its trace is full. */
+/** Events for each call of `advance`. It is small, so that the caller can stop soon after a trace chunk fills. */
 const PART_EVENTS = 1 << 7
 
 export class Simulation extends Emissions {
   events = 0
-  /** Events of the present instant that have begun: what an intervention's `cut` counts. */
+  /** How many events have started at the current instant. */
   eventsHere = 0
-  /** The sentence of a failed assertion, when one ended the run. */
+  /** The message of the failed assertion that ended the run, if any. */
   failure: string | null = null
   private readonly queue = new EventQueue()
   private readonly seed: number
   private readonly streams = new Map<string, RandomStream>()
   private outside: Outside[] = []
-  /** Events to come that are not housekeeping. */
+  /** The number of scheduled events, excluding housekeeping. */
   private pending = 0
-  /** Events in the queue that have been taken back. */
+  /** The number of cancelled events that are still in the queue. */
   private cancelled = 0
-  // Scheduled events, by slot. A free slot, and one whose event was taken back, has no handler.
+  // Scheduled events, by slot. Free and cancelled slots have no handler.
   private readonly handlers: (Handler<never> | null)[] = []
   private readonly payloads: unknown[] = []
   private causes = new Uint32Array(64)
-  /** 1 for housekeeping, which keeps no run going. */
+  /** 1 for a housekeeping event. */
   private backgrounds = new Uint8Array(64)
   private generations = new Uint32Array(64)
   private freeSlots = new Int32Array(64)
@@ -78,7 +78,7 @@ export class Simulation extends Emissions {
     this.seed = seed
   }
 
-  /** The stream of a concern; always the same object for the same name. */
+  /** Returns the named stream, creating it on first use. */
   random(name: string): RandomStream {
     let stream = this.streams.get(name)
     if (!stream) {
@@ -93,7 +93,7 @@ export class Simulation extends Emissions {
     return this.enqueue(time, handler, argument, 0)
   }
 
-  /** Housekeeping: happens if the run gets that far, and keeps none going. */
+  /** Schedules housekeeping: an event that does not keep the run alive. */
   background<T>(delay: number, handler: Handler<T>, argument: T): EventHandle {
     return this.enqueue(Math.min(this.now + delay, TIME_MAX), handler, argument, 1)
   }
@@ -136,15 +136,15 @@ export class Simulation extends Emissions {
     this.freeSlots.set(freeSlots)
   }
 
-  /** A delay past the end of time ends there, and so never: a rate may be next to nothing. */
+  /** The time is clamped to TIME_MAX, which means never, because a tiny rate can give a huge delay. */
   after<T>(delay: number, handler: Handler<T>, argument: T): EventHandle {
     return this.at(Math.min(this.now + delay, TIME_MAX), handler, argument)
   }
 
-  /** Takes an event back; one that has happened already, or none, is left alone. */
+  /** Cancels an event. A stale handle or NO_EVENT is ignored. */
   cancel(handle: EventHandle): void {
     if (handle < 0) return
-    // Not by a remainder: of numbers beyond 2^31 it is a slow one.
+    // The remainder operator is slow for numbers above 2^31.
     const slot = Math.floor(handle / GENERATIONS)
     const generation = handle - slot * GENERATIONS
     if (this.generations[slot] !== generation || !this.handlers[slot]) return
@@ -159,7 +159,7 @@ export class Simulation extends Emissions {
     this.outside.sort((x, y) => x.time - y.time || x.cut - y.cut)
   }
 
-  /** Runs to the end that the limits or the model set, and says which it was. */
+  /** Runs to the end and returns the EndReason. */
   run(limits: Limits): number {
     for (;;) {
       const reason = this.advance(limits)
@@ -167,7 +167,9 @@ export class Simulation extends Emissions {
     }
   }
 
-  /** Runs on by one part; null where that was not the last. Where a part ends is nothing to the run. */
+  /**
+   * Runs one batch of events. Returns the EndReason, or null if the run continues. Batching does not affect the run.
+   */
   advance(limits: Limits): number | null {
     try {
       return this.loop(limits)
@@ -182,7 +184,7 @@ export class Simulation extends Emissions {
   private loop(limits: Limits): number | null {
     const { queue } = this
     const rest = this.events + PART_EVENTS
-    // What is put off to the end of time never comes.
+    // Events at TIME_MAX never run.
     const until = limits.untilNs ?? limits.atMostNs ?? TIME_MAX - 1
     for (;;) {
       if (this.events >= rest) return null
@@ -225,7 +227,7 @@ export class Simulation extends Emissions {
     return queue.size > 0 ? EndReason.time : EndReason.quiescent
   }
 
-  /** Cancelled events leave without moving the clock. */
+  /** Discards cancelled events without advancing the clock. */
   private dropCancelled(): void {
     const { queue } = this
     while (queue.size > 0 && !this.handlers[queue.peekSlot()]) {

@@ -30,7 +30,7 @@ export interface KernelConfig {
   readonly hardware: HostHardware
   readonly promiscuous: boolean
   readonly costs: ProcessorPreset
-  /** Cost of a switch within one address space; null for that of a full switch. */
+  /** The cost of a context switch within one address space, or null to charge a full switch. */
   readonly threadSwitchNs: number | null
   readonly options: KernelOptions
   readonly entries: Entries
@@ -46,7 +46,7 @@ export interface KernelConfig {
 /** Entry points. They are injected, so that the primitives can import the kernel without a cycle. */
 export interface Entries {
   readonly frameArrived: (kernel: Kernel, frame: Frame, device: NetDevice) => void
-  /** A packet that never left the host. */
+  /** Handles a packet that never left the host. */
   readonly loopedBack: (kernel: Kernel, frame: Frame) => void
   readonly ended: (kernel: Kernel, process: Process, reason: number) => void
   readonly booted: (kernel: Kernel) => void
@@ -76,30 +76,32 @@ export class Kernel {
   readonly aliens: AlienPool
   readonly casts: Cast[] = []
   readonly processes = new Map<number, Process>()
-  /** Environments of guests that are here, by their logical hosts; and how many this machine has made. */
+  /** The guest environments on this host, by logical host. */
   readonly environments = new Map<number, Environment>()
   environmentsMade = 0
   /** Logical hosts that have migrated away, and may still be in use there. */
   readonly emigrants = new Set<number>()
-  /** The last guest that had each process identifier. */
+  /** The last guest to use each process identifier. */
   readonly formerGuests = new Map<Pid, Process>()
-  /** How many guests of each name have been here: for the observer's names alone. */
+  /** How many guests of each name have run here. It keeps their entity names unique. */
   readonly guestNames = new Map<string, number>()
-  /** Groups with a member here, and no others. */
+  /** Only the groups that have a local member. */
   readonly groups = new Map<Pid, LocalGroup>()
-  /** SetPid's table: logical id → process, and who else may ask for it. */
+  /** SetPid's table: logical id → process and scope. */
   readonly names = new Map<number, { readonly pid: Pid; readonly scope: Scope }>()
   /** Logical host → station address, learned from packets; on a miss the packet is broadcast. */
   readonly addresses = new Map<number, number>()
-  /** Logical host → boot identity that this kernel bound to. */
+  /** Logical host → the boot number that this kernel is bound to. */
   readonly bindings = new Map<number, number>()
-  /** Logical host → its latest boot identity that was heard of. */
+  /** Logical host → the highest boot number seen. */
   readonly incarnations = new Map<number, number>()
-  /** Long datagrams that are not whole yet, by sender. */
+  /** Datagrams being reassembled, by sender. */
   readonly gathering = new Map<Pid, Gathering>()
-  /** For the trace alone: what services keep here. */
+  /** The objects that services on this host show in the trace. */
   readonly things: Things = new Map()
-  /** For the trace alone: who a process identifier denotes just now, anywhere. No kernel decides anything by it. */
+  /**
+   * A global map from process identifier to current entity. It is for the trace only: no protocol decision may use it.
+   */
   readonly observer: Map<Pid, EntityId>
   lastScheduled: Process | undefined
 
@@ -171,7 +173,7 @@ export class Kernel {
       : costOf(this.costs.switch)
   }
 
-  /** This kernel's own server, which answers for the local processes: no program has its local number. */
+  /** The kernel server, which answers control requests. No program has local identifier 0. */
   get server(): Pid {
     return pidOf(this.logicalHost, 0)
   }
@@ -187,12 +189,12 @@ export class Kernel {
     return guest !== undefined && !guest.elsewhere
   }
 
-  /** A guest stands in the table under its whole identifier: it keeps that wherever it goes. */
+  /** Guests are keyed by their full identifier, which they keep when they migrate. */
   process(pid: Pid): Process | undefined {
     return this.processes.get(logicalHostOf(pid) === this.logicalHost ? pid % 0x10000 : pid)
   }
 
-  /** Boot identity of a logical host: a guest's is made once and never starts again. */
+  /** The boot number of a process's logical host. A guest's logical host never reboots. */
   bootOf(pid: Pid): number {
     return logicalHostOf(pid) === this.logicalHost || isGroup(pid) ? this.incarnation : GUEST_BOOT
   }
@@ -202,9 +204,9 @@ export class Kernel {
     return undefined
   }
 
-  /** Station that holds a logical host: its address where it is known, else everybody's. */
+  /** The station address of a logical host, or the broadcast address if it is unknown. */
   addressOf(logicalHost: number): number {
-    // Of a machine's own logical host, and of no guest's, which may be anywhere.
+    // On the 3 Mb Ethernet a host's own number contains its address. A guest's is unreliable, because guests migrate.
     const isAddress = this.network.preset.addressBytes === 1 && logicalHost % 256 === 0
     if (isAddress) return logicalHost >>> 8
     return this.addresses.get(logicalHost) ?? this.network.preset.broadcast

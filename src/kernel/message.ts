@@ -1,16 +1,15 @@
 /**
- * A message of the V kernel: always 32 bytes. Words as the programs here use them: a request code, a value, and
- * 24 bytes of text, the last two words of which say what segment is granted, if any. Programs never share one:
- * what is sent is what was in it at the Send.
+ * A V message is always 32 bytes. Here it holds a request code, a value and 24 bytes of text. A segment grant replaces
+ * the last 8 bytes of the text. Messages are immutable, so passing one is equivalent to copying it.
  */
 export const MESSAGE_BYTES = 32
 const TEXT_BYTES = 24
 const GRANT_BYTES = 8
 
-/** What the receiver may do with one segment of the sender's memory until it has replied. */
+/** Gives the receiver access to one segment of the sender's memory until it replies. */
 export interface Grant {
   readonly rights: Rights
-  /** Address in the sender's memory, and bytes. */
+  /** The segment's address in the sender's memory. */
   readonly start: number
   readonly length: number
 }
@@ -46,7 +45,7 @@ export const COMMON_REQUESTS = {
   write: [5, 'write'],
   add: [6, 'add'],
   other: [7, 'message'],
-  /** A page of a file into, or out of, a granted segment; the value is the block. */
+  /** Transfers a file page through a granted segment. The value is the block number. */
   readPage: [10, 'read page'],
   writePage: [11, 'write page'],
   loadProgram: [12, 'load program'],
@@ -61,11 +60,11 @@ export const RESULTS = {
   noSuchPage: [266, 'no such page'],
   diskFull: [267, 'disk is full'],
   unreadable: [268, 'cannot be read'],
-  /** It concerns something that this life of the machine knows nothing of. */
+  /** The request refers to something that this incarnation of the host does not know. */
   unheardOf: [286, 'never heard of it'],
-  /** No more comes, and it was not the end. */
+  /** The stream broke off before its end. */
   cutOff: [288, 'cut off'],
-  /** It was tried and cannot be done. */
+  /** The operation was attempted and failed. */
   failed: [309, 'failed'],
   killed: [310, 'killed'],
 } as const satisfies Protocol
@@ -83,7 +82,7 @@ export function message(code: number, value = 0, text = '', grant: Grant | null 
   })
 }
 
-/** Writes a message's 32 bytes; characters beyond ASCII become question marks. */
+/** Writes a message's 32 bytes. Non-ASCII characters become question marks. */
 export function encodeMessage(from: Message, into: Uint8Array, at: number): void {
   const view = new DataView(into.buffer, into.byteOffset, into.byteLength)
   view.setUint32(at, from.code)

@@ -1,58 +1,58 @@
-/** What a scenario may turn in the kernel. Defaults marked X are design choices: no published value is known. */
+/** The kernel settings that a scenario can change. Defaults marked X are design choices with no published value. */
 export interface KernelOptions {
   /** Retransmission timer T, ns (X: 100 ms). */
   readonly retransmitNs: number
   /** Retransmissions before a Send fails, N (X: 5). */
   readonly retriesMax: number
-  /** How long an alien keeps its reply, ns (X: 1,000 ms; above (N + 1) · T, or a late copy is executed again). */
+  /** How long an alien caches its reply, ns (X: 1,000 ms). Below (N + 1) · T, a late duplicate is executed again. */
   readonly alienRetentionNs: number
   /** Alien descriptors in the fixed pool (X: 8). */
   readonly aliens: number
-  /** Recognising duplicates: not at all, until a reboot, or across it. */
+  /** Whether duplicates are filtered, and whether the filter survives a reboot. */
   readonly duplicateTable: 'off' | 'volatile' | 'kept'
   /** Whether a packet for another incarnation of this kernel is refused. */
   readonly binding: 'unchecked' | 'checked'
-  /** How a short message passes between two spaces of one machine. */
+  /** How a message passes between two address spaces on one host. */
   readonly localTransfer: 'memory' | 'registers'
   /**
-   * How a client's kernel learns that a silent server is at work: not at all; from the REPLY-PENDING that each
-   * copy of its request is answered with (V); from the ALIVE that answers its ENQUIRE (Amoeba).
+   * How a client's kernel learns that a slow server is alive: not at all, from the REPLY-PENDING that answers each
+   * retransmission (V), or from the ALIVE that answers an ENQUIRE (Amoeba).
    */
   readonly liveness: 'bare-timeout' | 'reply-pending' | 'probe'
   /** Interval between ENQUIREs until the request is acknowledged, ns (Amoeba: 1 s). */
   readonly enquireNs: number
   /** Interval between ENQUIREs after that, ns (Amoeba's crash timer: 20 s). */
   readonly probeNs: number
-  /** Silence after which a server that is probed counts as dead, ns (Amoeba: 220 s, with ten retries). */
+  /** How long a probed server may be silent before it counts as dead, ns (Amoeba: 220 s, with ten retries). */
   readonly silenceNs: number
-  /** Whether work for an earlier life of a client's machine is ended when the next one is heard of. */
+  /** Whether work for a crashed client is aborted once its host is seen to have rebooted. */
   readonly orphans: 'left' | 'exterminated'
-  /** Whether the first part of a readable segment goes along with its Send. */
+  /** Whether the first part of a readable segment is piggybacked on its Send. */
   readonly segments: 'on' | 'off'
-  /** Whether moves are held to what the message granted. */
+  /** Whether moves are checked against the message's grant. */
   readonly grantCheck: 'on' | 'off'
-  /** How data larger than a packet is sent, and what is sent again when some of it is missing. */
+  /** The protocol for data larger than a packet, and what it retransmits after a loss. */
   readonly bulk: 'blast' | 'window' | 'stop-and-wait'
   readonly onError: 'whole' | 'go-back-n' | 'selective'
-  /** Packets that may be under way unacknowledged, with `window`. */
+  /** The window size, if `bulk` is `window`. */
   readonly windowPackets: number
   /** Whether a restricted group keeps out other users. */
   readonly groupUsers: 'checked' | 'unchecked'
-  /** Which members a multicast is for: those of its group, or of any group with its address. */
+  /** Whether a multicast reaches only its own group, or every group that shares its address. */
   readonly groupMatch: 'identifier' | 'address'
   /** Whether a kernel without members answers a multicast with a NACK. */
   readonly groupNack: 'never' | 'always'
-  /** How often a kernel asks whether a group exists before it believes that none does (X: 2). */
+  /** How many unanswered queries make a kernel conclude that a group does not exist (X: 2). */
   readonly groupProbes: number
-  /** Numbers from which a new group's is drawn (X: all that the syntax has); fewer make two groups meet in one. */
+  /** The range of random group numbers (X: nearly all that fit). A small range provokes collisions. */
   readonly groupNumbers: number
-  /** What becomes of a reply to a Send that a later one has closed. */
+  /** What happens to a reply that arrives after the client's next Send. */
   readonly lateReplies: 'discarded' | 'accepted'
   /** Whether a process that ends leaves its groups. */
   readonly groupDead: 'removed' | 'kept'
   /** Replies to a group Send wait a random time up to this, ns (X: 0, no jitter). */
   readonly replyJitterNs: number
-  /** Whether guests' work goes behind that of the machine's own processes, or takes its turn with it. */
+  /** Whether guests have a lower priority than the host's own processes. */
   readonly guests: 'behind' | 'equal'
 }
 

@@ -1,11 +1,11 @@
 /**
- * A guest's registers and stack, as far as a program here has any: what its system calls have come back with. Run
- * again from the beginning with these results a program gets to where it was, on whatever machine.
+ * A generator cannot be copied, so migration replays it. The log of a guest's system call results stands in for its
+ * registers and stack: a fresh copy of the program that is given the same results reaches the same state.
  */
 import type { Program } from '../engine/program.ts'
 import { type Memory, Segment } from './process/memory.ts'
 
-/** The program, with each result kept as it is given. */
+/** Wraps a program so that each system call result is appended to `results`. */
 export function* recorded(program: Program, results: unknown[]): Program {
   try {
     let step = program.next()
@@ -19,7 +19,7 @@ export function* recorded(program: Program, results: unknown[]): Program {
   }
 }
 
-/** Brings a program that has not begun to where another copy of it was; its segments are then those of `memory`. */
+/** Replays the results into a fresh program. Segments are rebound to `memory`. */
 export function runAgain(program: Program, results: readonly unknown[], memory: Memory): void {
   program.next()
   for (const result of results) program.next(ofMemory(result, memory))

@@ -1,15 +1,15 @@
 /**
- * Amoeba on the 68020: fitted to its two published figures, a null call of 1.4 ms and 677 KB a second. How the time
- * divides among the stages is ours.
+ * Costs of Amoeba on the 68020, fitted to two published figures: a null call takes 1.4 ms, and throughput is 677 KB/s.
+ * The division among the stages is ours.
  */
 import { type Origin, type ProcessorPreset, stage } from './costs.ts'
 import { divided } from './survey-costs.ts'
 
-/** µs of a leg: half a null call, on the wire 64 bytes and their preamble. */
+/** One leg is half a null call. Its wire time is that of 64 bytes and a preamble. */
 const LEG_MICROS = 700
 const WIRE_MICROS = 57.6
 const SCHEDULING_MICROS = 240
-/** ns a byte at each end: 677 KB/s less what the wire takes. */
+/** The cost at each end that gives 677 KB/s when added to the wire time. */
 const NANOS_PER_BYTE = 338
 /** A local call takes 0.8 ms with 4 bytes and 7.1 ms with 30,000 (recalled). */
 const LOCAL_NANOS_PER_BYTE = (7_100_000 - 800_000) / 30_000

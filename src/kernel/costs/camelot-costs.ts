@@ -1,13 +1,13 @@
 /**
- * A machine of the Camelot measurements: 10 ms for a datagram from process to process, 1.5 ms for a message within
- * the machine. Remembered of Duchamp's figures (RT/Mach, 1989), not re-read; how the time divides is ours.
+ * Costs of the Camelot measurements: 10 ms for a datagram between processes and 1.5 ms for a local message. These are
+ * Duchamp's figures (RT/Mach, 1989), recalled and not checked. The division among the stages is ours.
  */
 import type { Origin, ProcessorPreset } from './costs.ts'
 import { divided } from './survey-costs.ts'
 
 const DATAGRAM_MICROS = 10_000
 const LOCAL_MICROS = 1500
-/** 64 bytes and their preamble on the wire. */
+/** The wire time of 64 bytes and a preamble. */
 const WIRE_MICROS = 57.6
 
 const FITTED: Origin = {

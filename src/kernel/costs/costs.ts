@@ -1,10 +1,10 @@
 /**
- * What the processors charge, one table of stages for each preset. Which work lies off the critical path is nowhere
- * published; it is calibrated here, in one place, against elapsed and processor times together.
+ * Processor costs, as one table of stages for each preset. No source says which work is off the critical path, so it is
+ * calibrated here against both elapsed and processor times.
  *
- * The SUN presets put V's published pieces together: half a local exchange for each of the two processes, the network
- * penalty P(n) for each packet, and 0.58 ms of protocol residue for each exchange (Cheriton and Zwaenepoel 1983). What
- * moves of data cost on top is fitted to MoveTo of 1 KB and to a page of 512 bytes, at 10 MHz.
+ * The SUN presets combine V's published figures (Cheriton and Zwaenepoel 1983): half a local exchange for each process,
+ * the network penalty P(n) for each packet, and a protocol residue of 0.58 ms for each exchange. The extra cost of data
+ * transfer is fitted to a 1 KB MoveTo and a 512-byte page access at 10 MHz.
  */
 import type { CostRow } from '../../trace/setup.ts'
 
@@ -23,37 +23,37 @@ export interface Stage extends Origin {
 export interface ProcessorPreset {
   readonly name: string
   readonly label: string
-  /** The trap of a Send, of a Reply, and the copying of a message between two spaces. */
+  /** The traps of Send and Reply, and copying a message between address spaces. */
   readonly send: Stage
   readonly reply: Stage
   readonly copyMessage: Stage
-  /** Getting a process that was made ready to run. */
+  /** A context switch. */
   readonly switch: Stage
   readonly protocolOut: Stage
   readonly protocolIn: Stage
   readonly toInterface: Stage
   readonly fromInterface: Stage
-  /** Work that keeps the processor busy while the exchange goes on without it. */
+  /** Processor work that overlaps with the rest of the exchange. */
   readonly afterSend: Stage
   readonly afterReply: Stage
-  /** The trap of a MoveTo or MoveFrom, and what the sender's kernel does for each packet of one. */
+  /** The trap of a MoveTo or MoveFrom, and the sending kernel's work for each of its packets. */
   readonly move: Stage
   readonly movePacket: Stage
-  /** Finding the place of a segment that came with a Send or a Reply. */
+  /** Handling a segment that is piggybacked on a Send or Reply. */
   readonly segment: Stage
-  /** Copying between two spaces of one machine. */
+  /** Copying between two address spaces on one host. */
   readonly copyBytes: Stage
-  /** Off the path, for each byte: at the kernel that moves and at the one whose process is moved to or from … */
+  /** Per-byte work off the critical path for a move, at the caller's kernel and at the other one. */
   readonly afterMove: Stage
   readonly afterMoved: Stage
-  /** … and for a segment that goes with a Send or a Reply, at the client's and at the server's. */
+  /** Per-byte work off the critical path for a piggybacked segment, at the client and at the server. */
   readonly afterSegment: Stage
   readonly afterSegmentReply: Stage
-  /** Whether a processor that sends a train of packets stands by its interface until each has left. */
+  /** Whether the processor busy-waits while each packet of a move is transmitted. */
   readonly standsBy: boolean
-  /** Of hardware at each end, which is no processor work. */
+  /** Hardware latency at each end, which uses no processor time. */
   readonly interface: Stage
-  /** Header and message, bytes on the wire. */
+  /** The size of a header and a message on the wire. */
   readonly packetBytes: number
 }
 
@@ -68,7 +68,7 @@ export function stage(
   return { name, nanos: Math.round(micros * 1000), nanosPerByte, onPath, source, tag }
 }
 
-/** Link overhead of a 3 Mb frame, µs: P(n) contains it, the wire model charges it, so the fixed part leaves it out. */
+/** The link overhead of a 3 Mb frame. P(n) includes it, but the wire model already charges it, so it is subtracted. */
 const LINK_OVERHEAD_MICROS = 49 * 0.34
 
 interface SunFigures {
@@ -76,7 +76,7 @@ interface SunFigures {
   readonly label: string
   /** Local Send-Receive-Reply, µs. */
   readonly localMicros: number
-  /** P(n) = slope · n + fixed, µs for each byte and µs. */
+  /** P(n) = slope · n + fixed, in µs for n bytes. */
   readonly slope: number
   readonly fixed: number
   readonly clientCpuMicros: number
@@ -84,10 +84,10 @@ interface SunFigures {
 }
 
 const RESIDUE_MICROS = 580
-/** Bytes that one packet carries beside header and message. */
+/** The most data that one packet carries in addition to its header and message. */
 export const SEGMENT_BYTES_MAX = 1024
 
-/** Published for 10 MHz (M+), and held against the local exchange of 0.77 ms, so that the 8 MHz processor follows. */
+/** Published times at 10 MHz, µs (recalled and cross-checked). Other clocks scale with their local exchange time. */
 const LOCAL_10 = 770
 const MOVE_LOCAL_10 = 950
 const MOVE_REMOTE_10 = 8000
@@ -137,10 +137,13 @@ function sun(figures: SunFigures): ProcessorPreset {
 
 /** P(n) at 10 MHz of a full data packet and of its acknowledgement, µs. */
 const MOVE_PENALTY_10 = 5.4 * (SEGMENT_BYTES_MAX + 2 * PACKET_BYTES) + 2 * 251
-/** Processor time of client and server for a MoveTo of 1 KB (3.17, 4.95 ms) and a page (2.54, 3.30 ms) less the path's, µs. */
+/**
+ * Off-path processor time, µs: the published client and server times for a 1 KB MoveTo (3.17 and 4.95 ms) and a page
+ * access (2.54 and 3.30 ms), less the work on the critical path.
+ */
 const OFF_PATH = { move: 2180, moved: 1100, segment: 340, segmentReply: 750 }
 
-/** Stages of the moves, µs for a local exchange of so many µs. */
+/** Derives the data transfer stages for a processor whose local exchange takes `localMicros`. */
 function moving(localMicros: number): MoveStages {
   const of10 = localMicros / LOCAL_10
   const trap = LOCAL_10 * 0.22
@@ -216,8 +219,8 @@ type MoveStages = Pick<
 >
 
 /**
- * The copy costs of 1985 and no protocol work: 1.35 ms to copy a packet of 1 KB in or out, 0.17 ms for an
- * acknowledgement, and a processor that stands by while its packet is on the cable (reported of Zwaenepoel 1985).
+ * The costs reported of Zwaenepoel 1985: copying takes 1.35 ms for a 1 KB packet and 0.17 ms for an acknowledgement,
+ * there is no protocol work, and the processor busy-waits during transmission.
  */
 function copyCostsOf1985(): ProcessorPreset {
   const base = sun({ ...SUN_10, name: 'sun85', label: 'SUN, copy costs of 1985' })
@@ -269,11 +272,11 @@ export const SUN_PRESETS: Readonly<Record<string, ProcessorPreset>> = {
   sun85: copyCostsOf1985(),
 }
 
-/** Bytes of an IP header, and how much dearer headers of that kind make an exchange (F: about a fifth). */
+/** The size of an IP header, and the share that such headers add to an exchange (published: about 20 %). */
 const IP_HEADER_BYTES = 20
 const IP_DEARER = 0.2
 
-/** The same machine with headers like IP's: longer packets, and the rest of the fifth in the protocol stages. */
+/** Adds IP-like headers. What the longer packets leave of the 20 % is charged to the protocol stages. */
 export function withIpHeaders(preset: ProcessorPreset): ProcessorPreset {
   const perByte = preset.toInterface.nanosPerByte + preset.fromInterface.nanosPerByte
   const wire = WIRE_MICROS_PER_BYTE * 1000

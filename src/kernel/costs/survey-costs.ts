@@ -1,7 +1,7 @@
-/** The survey's budget for one small message, and presets that divide a message's time as it does. */
+/** The cost budget for one small message in Mullender's 1988 survey, and presets that are divided the same way. */
 import { type Origin, type ProcessorPreset, type Stage, stage } from './costs.ts'
 
-/** What one message costs one way, µs: hardware, scheduling, protocol. */
+/** The one-way cost of a message. */
 export interface SurveyBudget {
   readonly hardwareMicros: number
   readonly schedulingMicros: number
@@ -20,7 +20,7 @@ const SURVEY: Origin = {
   tag: 'SEED †',
 }
 
-/** `wireNs`: what the wire itself takes for one packet. A part that is turned is the survey's no more. */
+/** `wireNs` is one packet's wire time. A figure that the user has changed is no longer attributed to the survey. */
 export function survey(budget: SurveyBudget, wireNs: number): ProcessorPreset {
   return divided(budget, wireNs, (part) =>
     budget[part] === SURVEY_BUDGET[part]
@@ -29,7 +29,7 @@ export function survey(budget: SurveyBudget, wireNs: number): ProcessorPreset {
   )
 }
 
-/** A machine whose messages cost so much, each part with the origin of its figure. */
+/** Builds a preset from a budget, labelling each stage with the origin of its figure. */
 export function divided(
   { hardwareMicros, schedulingMicros, protocolMicros }: SurveyBudget,
   wireNs: number,

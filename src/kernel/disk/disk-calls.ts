@@ -17,8 +17,8 @@ import {
 type DiskCall = DiskReadCall | DiskWriteCall
 
 /**
- * What the trap costs is not published: it is taken to be that of a Send. It does not stand behind bookkeeping: a
- * server that has replied and reads ahead has its disk at work while its kernel still cleans up.
+ * The trap's cost is not published, so that of a Send is assumed. It runs ahead of bookkeeping, so that a server's
+ * read-ahead overlaps with the kernel's work after a Reply.
  */
 export function diskAccess(
   kernel: Kernel,
@@ -47,7 +47,7 @@ function trapped({ kernel, process, call, disk }: Using): void {
   else disk.read(call.block, done)
 }
 
-/** One trap for all; the disks work side by side. */
+/** Writes to several disks in parallel, for the cost of one trap. */
 export function diskWriteAll(kernel: Kernel, process: Process, call: DiskWriteAllCall): Outcome {
   const writing = { kernel, process, call }
   kernel.cpu.urgent(costOf(kernel.costs.send), 'DiskWrite', trappedAll, writing)
@@ -79,7 +79,7 @@ function trappedAll({ kernel, process, call }: Writing): void {
   })
 }
 
-// For the observer -----------------------------------------------------------------------------------
+// Labels for the trace
 export function nameBlock(kernel: Kernel, { block, label, disk, role }: NameBlockCall): Outcome {
   kernel.disks[disk - 1]?.nameBlock(block, label, role)
   return { result: undefined }

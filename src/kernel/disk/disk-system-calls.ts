@@ -1,4 +1,4 @@
-/** The system calls by which programs use their machine's disks, and tell an observer what is on them. */
+/** System calls that access the host's disks and label their blocks for the trace. */
 import { SystemCall } from '../../engine/program.ts'
 import type { DiskAnswer } from '../../hardware/disk/disk.ts'
 import type { BlockRole } from '../../trace/fields.ts'
@@ -61,17 +61,17 @@ export class NameContentCall extends SystemCall<void> {
   }
 }
 /**
- * A block of one of this machine's disks, the first of which is 1: `good` with its bytes, `bad` where its checksum
- * is wrong, `absent` where there is no such disk or block, `lost` where the disk is broken. Blocks the caller.
+ * Reads a block and waits for it. Disks are numbered from 1. The result is `good` with the bytes, `bad` if the checksum
+ * is wrong, `absent` if there is no such disk or block, or `lost` if the disk has failed.
  */
 export function DiskRead(block: number, disk = 1): DiskReadCall {
   return new DiskReadCall(block, disk)
 }
-/** Writes a block, and comes back when it is on the platter: `good`, `absent` or `lost`. Blocks the caller. */
+/** Writes a block and waits until it is on the platter. The result is `good`, `absent` or `lost`. */
 export function DiskWrite(block: number, bytes: Uint8Array, disk = 1): DiskWriteCall {
   return new DiskWriteCall(block, bytes, disk)
 }
-/** Writes the same block of several disks at once, and comes back with all answers when the last is there. */
+/** Writes the same block to several disks in parallel and waits for all results. */
 export function DiskWriteAll(
   block: number,
   bytes: Uint8Array,
@@ -79,7 +79,7 @@ export function DiskWriteAll(
 ): DiskWriteAllCall {
   return new DiskWriteAllCall(block, bytes, disks)
 }
-/** For the observer: what the program keeps in a block. */
+/** Labels a block in the trace. */
 export function NameBlock(
   block: number,
   label: string,
@@ -88,7 +88,7 @@ export function NameBlock(
 ): NameBlockCall {
   return new NameBlockCall(block, label, disk, role)
 }
-/** For the observer: what such bytes say in a block that has a name, whenever they are there. */
+/** Gives the text that the trace shows whenever a labelled block holds these bytes. */
 export function NameContent(
   block: number,
   bytes: Uint8Array,

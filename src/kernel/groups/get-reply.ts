@@ -1,4 +1,4 @@
-/** GetReply: the further answers to a group Send, in the order in which they came, until the next Send. */
+/** GetReply returns the further replies to a group Send in order of arrival, until the next Send. */
 
 import type { Outcome } from '../../engine/program.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -19,7 +19,7 @@ export function getReply(kernel: Kernel, process: Process, call: GetReplyCall): 
   return undefined
 }
 
-/** A reply for a process that is blocked in GetReply. */
+/** Hands a reply to a process that is blocked in GetReply. */
 export function hand(kernel: Kernel, process: Process, reply: LateReply): void {
   const stage = kernel.costs.copyMessage
   process.become('ready')

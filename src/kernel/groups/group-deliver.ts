@@ -1,4 +1,4 @@
-/** A multicast SEND at a member's kernel: one alien, and a copy for each local member. */
+/** Handles a multicast SEND: one alien represents the sender, and each local member gets a copy. */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'

@@ -1,4 +1,4 @@
-/** A member's reply to a group Send, on the sender's machine. */
+/** Handles a member's reply to a group Send, on the sender's host. */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { EntityId } from '../../trace/record.ts'
@@ -34,7 +34,7 @@ export function groupReply(
   return 'taken'
 }
 
-/** A reply nobody waits for in Send: one of an open group transaction, or a stray. */
+/** Handles a REPLY packet for a process with an open group transaction. */
 export function onGroupReply(kernel: Kernel, process: Process, packet: Packet, frame: Frame): void {
   const reply = { from: packet.from, message: packet.message as Message }
   const became = groupReply(kernel, process, reply, packet.sequence, packet.exchange.entity)

@@ -1,4 +1,7 @@
-/** Group Send: one packet, delivered to each member. The first reply completes it; others queue for GetReply until the next Send. */
+/**
+ * A group Send is one packet that reaches every member. The first reply completes it, and later replies queue for
+ * GetReply until the next Send.
+ */
 import { NO_EVENT } from '../../engine/simulation.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { Message } from '../message.ts'
@@ -11,8 +14,7 @@ import { transmitRequest } from '../v/retransmit.ts'
 import { block, finishSend, type Trapped } from '../v/send.ts'
 import { frozenMembers, membersOf } from './groups.ts'
 
-// The sender's side ----------------------------------------------------------------------------------
-/** The trap is done: copies for the local members, and one packet for all others. */
+/** Delivers a copy to each local member and multicasts one packet to the rest. */
 export function sendToGroup({ kernel, process, awaiting }: Trapped): void {
   if (process.dead) return
   block(kernel, process, awaiting)

@@ -1,7 +1,7 @@
 /**
- * Process groups (the abstract of Cheriton and Zwaenepoel 1985, and what is recalled of V): each kernel knows its own
- * members and nobody holds the list. A group exists where some kernel answers for it; a kernel without members stays
- * silent, also about that.
+ * Process groups, after the abstract of Cheriton and Zwaenepoel 1985 and what is recalled of V. Each kernel knows only
+ * its local members, so there is no global membership list. A group exists if some kernel answers for it; a kernel
+ * without members stays silent.
  */
 import type { NetworkPreset } from '../../hardware/ethernet/network-presets.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -15,12 +15,12 @@ import type { Pending, Process } from '../process/process.ts'
 /** What one kernel knows of a group: its local members, and who may join. */
 export interface LocalGroup {
   readonly gid: Pid
-  /** User whom a joiner must share; 0: anybody. */
+  /** The only user who may join, or 0 if the group is unrestricted. */
   readonly user: number
   readonly members: Map<Process, EntityId>
 }
 
-/** The 10 Mb net's prefix 09-00-56-FF (F) before the 16 low bits of the group. */
+/** V's multicast prefix on the 10 Mb Ethernet, 09-00-56-FF (published). The group's low 16 bits follow it. */
 const MULTICAST_PREFIX = 0x090056ff0000
 
 /** The station address that a message to the group is sent to. */
@@ -34,7 +34,7 @@ export function multicastOf(preset: NetworkPreset, gid: Pid): number {
   return preset.addressBytes === 1 ? preset.broadcast : MULTICAST_PREFIX + (gid % 0x10000)
 }
 
-/** The observer's entity of a group; numbers that no document named are shown as such. */
+/** Returns a group's entity. A group that the document does not name is named after its number. */
 export function groupEntity(kernel: Kernel, gid: Pid): EntityId {
   const known = kernel.observer.get(gid)
   if (known !== undefined) return known
@@ -45,7 +45,7 @@ export function groupEntity(kernel: Kernel, gid: Pid): EntityId {
   return entity
 }
 
-/** Local members that a message to the group is for. */
+/** The local members that receive a message to the group. */
 export function membersOf(kernel: Kernel, gid: Pid): readonly Process[] {
   if (kernel.options.groupMatch === 'identifier')
     return [...(kernel.groups.get(gid)?.members.keys() ?? [])]
@@ -62,7 +62,7 @@ export function frozenMembers(kernel: Kernel, gid: Pid): readonly Process[] {
   return membersOf(kernel, gid).filter(here)
 }
 
-/** Puts a process into the local table; the interface opens for the group's address with its first member. */
+/** Adds a local member. The interface starts to accept the group's address with the first one. */
 export function addMember(
   kernel: Kernel,
   process: Process,
@@ -116,7 +116,7 @@ export function removeMember(
   return true
 }
 
-/** Copies that came through the group and wait in the queue are never received. */
+/** Discards the group's messages from the process's queue. */
 function forget(kernel: Kernel, process: Process, gid: Pid): void {
   const before = process.queue.length
   for (let i = before - 1; i >= 0; i--) {
@@ -138,7 +138,7 @@ function listen(kernel: Kernel, gid: Pid): void {
   if (!isLocalGroup(gid)) kernel.nic.join(groupAddress(kernel, gid))
 }
 
-/** Two groups may share an address: the interface closes with the last of them. */
+/** Groups may share an address, so the interface drops it only with the last of them. */
 function stopListening(kernel: Kernel, gid: Pid): void {
   if (isLocalGroup(gid)) return
   const address = groupAddress(kernel, gid)

@@ -1,6 +1,6 @@
 /**
- * CreateGroup, JoinGroup, LeaveGroup, QueryGroup. Where the local table does not decide, the kernel asks the
- * group itself, and takes silence after a few tries for “there is none”.
+ * CreateGroup, JoinGroup, LeaveGroup and QueryGroup. If the local table lacks the group, the kernel multicasts a query,
+ * and concludes after a few unanswered tries that the group does not exist.
  */
 import type { Outcome } from '../../engine/program.ts'
 import type { Frame } from '../../hardware/ethernet/frame.ts'
@@ -30,7 +30,7 @@ import type { Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
 import { addMember, groupEntity, removeMember } from './groups.ts'
 
-/** Numbers that CreateGroup tries before it gives up. */
+/** How many numbers CreateGroup tries before it gives up. */
 const TRIES = 8
 
 type Told = (known: GroupKnown) => void
@@ -126,7 +126,7 @@ export function queryGroup(kernel: Kernel, process: Process, call: QueryGroupCal
   return undefined
 }
 
-// Asking the group -----------------------------------------------------------------------------------
+// Group queries
 function askGroup(kernel: Kernel, process: Process, gid: Pid, told: Told): void {
   process.queries++
   process.told = told

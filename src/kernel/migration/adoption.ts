@@ -1,4 +1,4 @@
-/** A guest's copy is put up from the pages and the state that have come: frozen, and under the same identifiers. */
+/** Rebuilds a migrating guest from its pages and kernel state. The new copy is frozen and keeps its identifiers. */
 import { Field } from '../../trace/fields.ts'
 import { NONE } from '../../trace/record.ts'
 import { addMember } from '../groups/groups.ts'
@@ -20,7 +20,7 @@ import {
 } from './guest-state.ts'
 import type { GuestCall } from './migration-calls.ts'
 
-/** False where its state has not come, its logical host is here already, or this kernel has no aliens to spare. */
+/** Returns false if the state is missing, the logical host is already here, or there are too few free aliens. */
 export function adopt(kernel: Kernel, { room, state: number }: GuestCall): boolean {
   const state = stateNumber(kernel, number)
   const bytes = kernel.process(room.of)?.memory.view(room.start, room.count)
@@ -39,7 +39,7 @@ export function adopt(kernel: Kernel, { room, state: number }: GuestCall): boole
     runAgain(made.program, taken.results, memory)
     putUp(kernel, made, taken)
   }
-  // What the programs wrote when they ran again is behind the pages that came.
+  // The transferred pages overwrite whatever the replay wrote.
   memory.restore(bytes)
   for (const answered of state.answered) {
     kernel.sim.cause = cause
@@ -86,7 +86,7 @@ function putUp(kernel: Kernel, process: Process, taken: TakenProcess): void {
   kernel.sim.change(process.entity, Field.awaits, -1, exchange.entity)
 }
 
-/** Whoever waits for its answer is elsewhere now, or is served as if he were. */
+/** Restores a received request. Its sender is served through an alien, even if it is on this host. */
 function receivedBefore(kernel: Kernel, process: Process, held: Held): void {
   const pending = { ...pendingOf(kernel, process, held), taken: true }
   pending.alien?.become('received')
@@ -111,7 +111,7 @@ function pendingOf(kernel: Kernel, { pid }: Process, held: Held): Pending {
   }
 }
 
-/** Where another member here has the same request the answer is kept beside that one's. */
+/** Restores a cached reply. It shares the alien of any local group member that has the same request. */
 function answeredBefore(kernel: Kernel, answered: GuestState['answered'][number]): void {
   const { from, boot, sequence, reply } = answered
   const { aliens, options } = kernel
@@ -121,7 +121,7 @@ function answeredBefore(kernel: Kernel, answered: GuestState['answered'][number]
   alien?.keepReply(reply, options.alienRetentionNs, aliens.free)
 }
 
-/** Null where this kernel stands for a later Send of the same process. Several members of a group share one. */
+/** Returns null if the sender's alien already holds a later Send. Members of a group share one alien. */
 function alienFor(kernel: Kernel, sender: Sender, asked: Pid): Alien | null {
   const { from, boot, sequence, hops, exchange } = sender
   const known = kernel.aliens.of(from, boot)

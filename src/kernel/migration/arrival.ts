@@ -1,4 +1,4 @@
-/** The receiving end of a move: which packets are there, and which a sender should send again. */
+/** The receiving side of a move, which tracks the packets that have arrived. */
 import { SEGMENT_BYTES_MAX } from '../costs/costs.ts'
 import type { KernelOptions } from '../options.ts'
 import type { Pid } from '../process/pid.ts'
@@ -8,7 +8,7 @@ export function packetsOf(bytes: number): number {
   return Math.ceil(bytes / SEGMENT_BYTES_MAX)
 }
 
-/** Packets that one acknowledgement can speak of. */
+/** How many packets one acknowledgement's bitmap covers. */
 const HAVE_PACKETS = HAVE_BYTES * 8
 
 export class Arrival {
@@ -40,7 +40,7 @@ export class Arrival {
     return this.from === from && this.boot === boot && this.move === move
   }
 
-  /** True of a move that the same process asked for after the one of that number. */
+  /** Whether this is a later move by the same process. */
   isAfter(from: Pid, boot: number, move: number): boolean {
     return this.from === from && this.boot === boot && this.move > move
   }
@@ -49,7 +49,7 @@ export class Arrival {
     return this.next === this.packets
   }
 
-  /** Only a selective receiver keeps what comes out of order; it is in its place already. */
+  /** Only selective retransmission keeps packets that arrive out of order. */
   take(packet: number): 'new' | 'duplicate' | 'out-of-order' {
     if (this.there[packet] === 1) return 'duplicate'
     if (packet !== this.next && this.onError !== 'selective') return 'out-of-order'
@@ -58,13 +58,13 @@ export class Arrival {
     return 'new'
   }
 
-  /** All of it again, since some of it is missing: nothing that came counts. */
+  /** Discards all progress, for a full retransmission. */
   forget(): void {
     this.there.fill(0)
     this.next = 0
   }
 
-  /** A bit for each packet from the first missing one on. */
+  /** Returns a bitmap of the packets received, starting at the first missing one. */
   have(): Uint8Array {
     const bits = new Uint8Array(HAVE_BYTES)
     const until = Math.min(this.packets - this.next, HAVE_PACKETS)
@@ -75,7 +75,7 @@ export class Arrival {
   }
 }
 
-/** Packets from the first missing one on that a sender need not send again. */
+/** Tests a packet's bit in an acknowledgement's bitmap. */
 export function isThere(have: Uint8Array | null, fromMissing: number): boolean {
   if (!have || fromMissing < 0 || fromMissing >= HAVE_PACKETS) return false
   return (((have[fromMissing >> 3] as number) >> (fromMissing & 7)) & 1) === 1

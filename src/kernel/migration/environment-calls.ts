@@ -1,18 +1,17 @@
 /**
- * System calls of a program manager: guests' environments on this machine. In V they are requests to the kernel's own
- * server, which takes them from program managers alone.
+ * System calls with which a program manager creates and clears guest environments. In V they are requests to the kernel
+ * server, which accepts them only from program managers.
  */
 import { type Program, SystemCall } from '../../engine/program.ts'
 import type { Pid } from '../process/pid.ts'
 
-/** A process of a guest's program. All of one environment share its address space. */
+/** One process of a guest program. All processes of an environment share its address space. */
 export interface GuestProcess {
   readonly name: string
-  /** What is run, for the observer. */
+  /** The program's name in the trace. */
   readonly program: string
-  /** Whose it is. */
   readonly user: number
-  /** `first`: the first process of the environment, which the others may ask things of. */
+  /** `first` is the environment's first process, so that the others can send to it. */
   readonly create: (self: Pid, first: Pid) => Program
 }
 
@@ -31,11 +30,11 @@ export class ClearEnvironmentCall extends SystemCall<number> {
   }
 }
 
-/** A logical host of its own with these processes, which begin at once; comes back with the first of them. */
+/** Creates a logical host and starts the processes in it. Returns the first one's identifier. */
 export function MakeEnvironment(processes: readonly GuestProcess[]): MakeEnvironmentCall {
   return new MakeEnvironmentCall(processes)
 }
-/** Ends whatever is left of the environment of a guest and gives its memory back: how many processes that were. */
+/** Destroys a guest's environment and frees its memory. Returns the number of processes that were still alive. */
 export function ClearEnvironment(of: Pid): ClearEnvironmentCall {
   return new ClearEnvironmentCall(of)
 }

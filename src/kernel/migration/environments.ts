@@ -1,6 +1,6 @@
 /**
- * Guests' environments (Theimer, Lantz and Cheriton 1985): a program from elsewhere has a logical host of its own
- * here, so that its process identifiers say nothing of the machine, and an address space that all its processes share.
+ * Guest environments (Theimer, Lantz and Cheriton 1985). A remotely executed program gets its own logical host, so that
+ * its process identifiers do not depend on the machine, and one address space for all its processes.
  */
 import type { Outcome } from '../../engine/program.ts'
 import { DestroyReason, Kind } from '../../trace/kinds.ts'
@@ -21,23 +21,23 @@ import { FIRST_OF_GUESTS } from './rebinding.ts'
 export interface Environment {
   readonly logicalHost: number
   readonly memory: Memory
-  /** Those that have not ended. */
+  /** The processes that are still alive. */
   readonly processes: Set<Process>
-  /** It has come from another machine. */
+  /** It migrated here from another host. */
   readonly moved: boolean
-  /** It is frozen here, and something has come from it: it goes on elsewhere, and nothing more is for this copy. */
+  /** This copy is frozen, and a packet has shown that the new copy is running on another host. */
   elsewhere: boolean
-  /** Of processes next door: moves, and Sends to its groups, that wait while it is frozen. */
+  /** Local moves and group requests that are deferred while it is frozen. */
   readonly waiting: (() => void)[]
 }
 
-/** The observer's name for all of it: its first process. */
+/** The first process represents the environment in the trace. */
 export function firstOf({ processes }: Environment): EntityId {
   const [first] = processes
   return first ? first.entity : -1
 }
 
-/** Of a logical host that something has come from, over the cable. */
+/** A packet from a logical host that is frozen here shows that it has resumed elsewhere. */
 export function heardFrom({ environments }: Kernel, logicalHost: number): void {
   const environment = environments.get(logicalHost)
   if (!environment) return
@@ -45,10 +45,10 @@ export function heardFrom({ environments }: Kernel, logicalHost: number): void {
   if (first?.frozen) environment.elsewhere = true
 }
 
-/** Logical hosts that one machine can have given out at one time; they are used again in turn. */
+/** How many guest logical hosts one machine can allocate. The numbers are reused in rotation. */
 const EACH = 32
 
-/** A number that no other machine gives out: on the 3 Mb net its upper half must be the station's address. */
+/** Each machine allocates from its own range. On the 3 Mb Ethernet, the upper byte must be the station's address. */
 function freeLogicalHost(kernel: Kernel): number | null {
   const { logicalHost, environments, network } = kernel
   const base =
@@ -96,7 +96,7 @@ export function makeEnvironment(
   return { result: first }
 }
 
-/** A process of an environment, not begun yet. */
+/** Creates a guest process without starting it. */
 function guest(
   kernel: Kernel,
   environment: Environment,
@@ -120,7 +120,7 @@ function guest(
   return made
 }
 
-/** Puts a process of an environment on this machine; of one name the second is `#2`, as after a reboot. */
+/** Enters a guest process in this kernel's tables. A repeated name gets a suffix such as `#2`, as after a reboot. */
 export function place(
   kernel: Kernel,
   environment: Environment,
@@ -161,7 +161,7 @@ export function clearEnvironment(
   return { result: left.length }
 }
 
-/** What waits for it is done here, or asked of the copy that goes on elsewhere; or it waits for longer. */
+/** Retries the deferred operations. Each runs locally, goes to the new host or is deferred again. */
 export function waitersGoOn({ sim }: Kernel, { waiting }: Environment): void {
   const { cause } = sim
   for (const goesOn of waiting.splice(0)) {
@@ -171,7 +171,7 @@ export function waitersGoOn({ sim }: Kernel, { waiting }: Environment): void {
   sim.cause = cause
 }
 
-/** With the power the memory goes, and all that was in it. */
+/** Environments are lost in a crash. */
 export function forgetEnvironments(kernel: Kernel): void {
   kernel.environments.clear()
 }

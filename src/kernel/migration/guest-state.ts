@@ -1,6 +1,6 @@
 /**
- * What a kernel knows of an environment's processes, taken down while they are frozen and put up again elsewhere. On
- * the wire it is so many bytes; what stands in them is passed beside them, and used only where they have come.
+ * The kernel state of a migrating environment, captured while it is frozen. Only its size is simulated on the wire. The
+ * content is passed by reference, and used only once those bytes have arrived.
  */
 import { NO_EVENT, type Simulation } from '../../engine/simulation.ts'
 import type { GroupTransaction } from '../groups/group-transaction.ts'
@@ -14,7 +14,7 @@ import type { Delivered } from '../v/datagrams.ts'
 import type { Exchange } from '../v/exchange.ts'
 import type { Environment } from './environments.ts'
 
-/** Bytes of a process's descriptor, and of a message or an answer that goes with it (X). */
+/** The wire sizes of a process descriptor and of each message or reply (design choices). */
 const PROCESS_BYTES = 1024
 const MESSAGE_BYTES = 128
 
@@ -23,7 +23,7 @@ export interface TakenProcess {
   readonly pid: Pid
   readonly state: Process['state']
   readonly computing: boolean
-  /** Of its Compute or its Delay, ns. */
+  /** The remaining time of its Compute or Delay, ns. */
   readonly left: number
   readonly results: readonly unknown[]
   readonly counts: Pick<Process, 'sequence' | 'queries' | 'destroys' | 'moves' | 'transmitted'>
@@ -31,20 +31,20 @@ export interface TakenProcess {
   readonly awaiting: Awaiting | null
   readonly exchange: Exchange | null
   readonly kept: KeptAnswer | null
-  /** What has come of a move into its segment. */
+  /** The progress of a MoveTo into its segment. */
   readonly arrival: Process['arrival']
-  /** Received, and not answered. */
+  /** Requests that it has received and not answered. */
   readonly received: readonly Held[]
   readonly groups: readonly { readonly gid: Pid; readonly user: number }[]
-  /** Came for it as a member of a group, and it has not Received it: nobody would send that again. */
+  /** Queued group requests. They must migrate too, because their senders may not retransmit them. */
   readonly queued: readonly Held[]
   readonly datagrams: readonly Delivered[]
-  /** Of its last Send, to a group: answers that it may still fetch. */
+  /** Its last group Send, with the replies that it has not collected. */
   readonly transaction: GroupTransaction | null
-  /** Logical identifiers that it is registered under. */
+  /** The logical ids that it is registered under. */
   readonly names: readonly (readonly [logicalId: number, scope: Scope])[]
 }
-/** Whom an answer is for. */
+/** Identifies a request and where its reply goes. */
 export interface Sender {
   readonly from: Pid
   readonly boot: number
@@ -72,7 +72,7 @@ export function stateNumber(kernel: Kernel, number: number): GuestState | undefi
   return taken.get(kernel.sim)?.[number - 1]
 }
 
-/** Takes it down; its number, the bytes that it comes to, and the messages and answers in it. */
+/** Captures the state. Returns a handle, the size in bytes and the number of messages and replies. */
 export function takeDown(kernel: Kernel, environment: Environment, answers: boolean) {
   const processes = [...environment.processes].map((process) => processOf(kernel, process))
   const answered = answers ? answeredBy(kernel, environment.logicalHost) : []
@@ -132,20 +132,20 @@ function heldOf(kernel: Kernel, process: Process, pending: Pending): Held {
   return { from, boot, sequence, hops, exchange, message, firstPart, group }
 }
 
-/** How often it had been passed on when this process got it: a copy that comes to it as such is no new request. */
+/** The request's forwarding count at this process, so that the new host recognises a duplicate. */
 function hopsOf({ pid }: Process, { alien, sender, exchange, group }: Pending): number {
   if (!alien) return sender?.awaiting?.exchange === exchange ? sender.awaiting.argument : 0
   return alien.hops + (group === undefined && isPassedOn(alien, pid) ? 1 : 0)
 }
 
-/** Whoever was asked for it passed it on next door: its sender knows nothing of that. */
+/** Whether the addressee forwarded the request locally, which its sender does not know. */
 export function isPassedOn({ asked }: Alien, to: Pid): boolean {
   return asked !== NO_PROCESS && asked !== to
 }
 
 /**
- * Whoever next door has its requests serves it from here on as somebody elsewhere: an answer must not end at the copy that
- * is left behind, and the request that is sent again from elsewhere must not be a new one.
+ * Gives aliens to the migrating processes' requests at local servers. Otherwise a reply would go to the old copy, and a
+ * retransmission from the new host would be taken for a new request.
  */
 export function serveAsElsewhere(kernel: Kernel, environment: Environment): void {
   for (const server of kernel.processes.values()) {
@@ -161,7 +161,7 @@ function serveByAlien(kernel: Kernel, { processes }: Environment, pending: Pendi
   if (!sender || !processes.has(sender)) return
   const boot = kernel.bootOf(from)
   const known = kernel.aliens.of(from, boot)
-  // Several members of a group may have the same request of his.
+  // Several group members may hold the same request.
   const shared = pending.group !== undefined && known?.sequence === sequence
   if (known && known.sequence >= sequence && !shared) return
   const alien = known ?? kernel.aliens.allocate()
@@ -177,7 +177,7 @@ function serveByAlien(kernel: Kernel, { processes }: Environment, pending: Pendi
   pending.sender = null
 }
 
-/** What its processes have answered and their kernel still remembers. */
+/** The cached replies of the environment's processes. */
 function answeredBy(kernel: Kernel, logicalHost: number): Answered[] {
   return kernel.aliens.aliens.flatMap((alien) => {
     const { sender: from, boot, sequence, hops, exchange, asked } = alien
@@ -193,7 +193,10 @@ function repliesOf({ state, replies }: Alien, logicalHost: number): SavedReply[]
   return state === 'free' ? [] : replies.filter(({ from }) => logicalHostOf(from) === logicalHost)
 }
 
-/** A copy of what they have answered will come to where they are now, unless somebody else was asked for it, or as well. */
+/**
+ * Drops the cached replies of a departed environment, because duplicates now go to its new host. The reply to a request
+ * that was forwarded to it from another local process stays, because those duplicates still come here.
+ */
 export function forgetAnswers({ aliens }: Kernel, logicalHost: number): void {
   for (const alien of aliens.aliens) {
     const its = repliesOf(alien, logicalHost)

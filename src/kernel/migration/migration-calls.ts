@@ -1,35 +1,34 @@
 /**
- * System calls of a program manager that moves an environment to another machine, each one step of it: in what order
- * they are made, and which of them, is the program's. And what a guest does to its memory by words, so that a copy of
- * the program finds them wherever it is.
+ * System calls for the steps of a migration. The program manager chooses the steps and their order. Guests use Load and
+ * Store to access memory by address, which stays valid after a migration.
  */
 import { SystemCall } from '../../engine/program.ts'
 import type { Pid } from '../process/pid.ts'
 import { MoveCall } from '../process/system-calls.ts'
 
-/** A stretch of memory. */
+/** A range of memory. */
 export interface Run {
   readonly start: number
   readonly count: number
 }
-/** What a kernel knows of an environment's processes: a handle on it, and the bytes and messages that it comes to. */
+/** A handle on captured kernel state, and its size on the wire. */
 export interface TakenState {
   readonly number: number
   readonly bytes: number
 }
 
 interface Results {
-  /** Its pages, all marked; from now on those that are written are. */
+  /** Starts dirty tracking with every page dirty, and returns the page count. */
   readonly watch: number
   readonly takeDirty: readonly Run[]
   readonly countDirty: number
-  /** False where one of its processes is just in the hands of its kernel. */
+  /** Returns false if one of the processes is in a state that cannot be captured. */
   readonly freeze: boolean
   readonly thaw: undefined
   readonly takeState: TakenState
-  /** A frozen copy in the memory that a process here has filled; false where there is no room for it. */
+  /** Builds a frozen copy from an image in a local process's memory. Returns false if the kernel cannot accept it. */
   readonly adopt: boolean
-  /** It goes on elsewhere: this copy ends, and nobody is told. */
+  /** Deletes the old copy without failing the Sends that wait for it. */
   readonly remove: undefined
   readonly announce: undefined
 }
@@ -56,14 +55,14 @@ export function Guest<Op extends Exclude<GuestOp, 'adopt' | 'takeState'>>(
 ): GuestCall<Op> {
   return new GuestCall(op, guest, NOWHERE, 0)
 }
-/** What its kernel knows of it; `answers`: also what has been answered already, so that no copy of a request is new. */
+/** Captures the kernel state. With `answers` it includes cached replies, so that duplicates are still recognised. */
 export function TakeState(guest: Pid, answers: boolean): GuestCall<'takeState'> {
   return new GuestCall('takeState', guest, NOWHERE, answers ? 1 : 0)
 }
 export function Adopt(guest: Pid, room: GuestCall['room'], state: number): GuestCall<'adopt'> {
   return new GuestCall('adopt', guest, room, state)
 }
-/** MoveTo, out of the memory of a guest on this machine. */
+/** A MoveTo whose source is a local guest's memory. */
 export function CopyTo(
   guest: Pid,
   to: Pid,
@@ -90,11 +89,11 @@ export class StoreCall extends SystemCall<boolean> {
     this.value = value
   }
 }
-/** A word of the process's memory; 0 where it has none. */
+/** Reads a 32-bit word. An invalid address reads as 0. */
 export function Load(address: number): LoadCall {
   return new LoadCall(address)
 }
-/** False where it has no memory. */
+/** Writes a 32-bit word. Returns false if the address is invalid. */
 export function Store(address: number, value: number): StoreCall {
   return new StoreCall(address, value)
 }

@@ -1,6 +1,6 @@
 /**
- * The steps of moving an environment (Theimer, Lantz and Cheriton 1985), each at the kernel of the program manager
- * that asks for it.
+ * The steps of migrating an environment (Theimer, Lantz and Cheriton 1985). Each runs in the calling program manager's
+ * kernel.
  */
 
 import { contentHash } from '../../engine/content-hash.ts'
@@ -31,7 +31,7 @@ interface Step {
   readonly call: GuestCall
 }
 
-/** Of an environment that is not here nothing can be done. */
+/** Every step except `adopt` needs the environment to be on this host. */
 export function guestCall(kernel: Kernel, process: Process, call: GuestCall): Outcome {
   const { op, guest } = call
   if (op === 'adopt') return { result: adopt(kernel, call) }
@@ -63,7 +63,7 @@ function watch({ kernel, environment }: Step): number {
   return memory.dirtyPages()
 }
 
-/** Between two of its own steps: what a kernel has in its hands just now is neither here nor there. */
+/** Whether the process can be captured. Kernel work in progress on its behalf cannot migrate. */
 function isSettled({
   state,
   computing,
@@ -105,7 +105,7 @@ function takeState({ kernel, environment, call }: Step): { number: number; bytes
   return { number, bytes }
 }
 
-/** Goes on: each process with what it was about, as if no time had passed. */
+/** Unfreezes the environment. Each process continues as if no time had passed. */
 export function thaw(kernel: Kernel, environment: Environment, guest: number): void {
   const { sim } = kernel
   const { memory, moved } = environment
@@ -142,7 +142,7 @@ function goOn(kernel: Kernel, process: Process, guest: number): void {
   if (process.environment?.moved && guest > 0) transmitRequest(kernel, process, awaiting)
 }
 
-/** The other copy goes on; of this one nothing is told to anybody: who waits for it will ask again. */
+/** Deletes the old copy. Local clients retransmit to the new host at once, and remote ones after a timeout. */
 function remove({ kernel, environment }: Step): void {
   const { sim } = kernel
   const { cause } = sim
@@ -188,7 +188,10 @@ function removeCopy(kernel: Kernel, process: Process): void {
     if (pid === process.pid) kernel.names.delete(logicalId)
 }
 
-/** What it had of others' requests has gone along, or is asked for again; of one that was passed on here its sender is told. */
+/**
+ * Releases the alien of a request that the old copy held. If the request was forwarded locally, its sender gets a
+ * FORWARD, because it would otherwise keep retransmitting to this host.
+ */
 function leave(
   kernel: Kernel,
   { pid }: Process,

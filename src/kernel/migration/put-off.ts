@@ -1,4 +1,7 @@
-/** What is asked of a frozen process: nothing is taken in, and whoever asks is told to wait and asks again wherever it will be. */
+/**
+ * Defers a request to a frozen process. The request is dropped, and REPLY-PENDING or ALIVE keeps the sender
+ * retransmitting until the process resumes, here or on its new host.
+ */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { membersOf } from '../groups/groups.ts'
@@ -15,8 +18,8 @@ export function putOffFrozen(kernel: Kernel, packet: Packet, frame: Frame): void
 }
 
 /**
- * Of a group's members those that can be given what is for it. For the others whoever asks hears once that it must wait:
- * where nobody else answers it asks again, and else they have missed it, as one to whom it was lost.
+ * Splits a group's local members into awake and frozen ones, and defers the request once for all the frozen ones. If
+ * another member replies, the sender stops retransmitting and they miss the request, as if it had been lost.
  */
 export function putOffMembers(
   kernel: Kernel,
@@ -31,7 +34,7 @@ export function putOffMembers(
   return { awake, frozen }
 }
 
-/** The answer that there is none yet. */
+/** Tells the client's kernel that the server is alive but has not replied yet. */
 export function notYet(kernel: Kernel, packet: Packet, type: 'REPLY_PENDING' | 'ALIVE'): void {
   transmit(kernel, {
     type,

@@ -1,6 +1,6 @@
 /**
- * Where a logical host is: a hint, learned from packets. One that has moved says so once, by broadcast; a hint that
- * is out of date is dropped after copies without an answer, and the next copy asks everybody.
+ * A logical host's address is a hint, learned from its packets. After a migration the new host broadcasts it once. A
+ * kernel that misses this drops its stale hint after a few timeouts, and broadcasts the next retransmission.
  */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -11,12 +11,12 @@ import { Exchange } from '../v/exchange.ts'
 import type { Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
 
-/** Guests' logical hosts on the 10 Mb net are above the machines' own; on the 3 Mb net they share the upper half. */
+/** On the 10 Mb Ethernet, guests' logical hosts start here. On the 3 Mb one, they share their creator's upper byte. */
 export const FIRST_OF_GUESTS = 0x1000
-/** Copies without an answer after which a hint is taken for out of date (X). */
+/** The number of timeouts after which a hint is dropped (a design choice). */
 const COPIES = 2
 
-/** Told once to all, by the machine that has it now. */
+/** Broadcasts a guest's new location. */
 export function announce(kernel: Kernel, process: Process, guest: Pid): void {
   const exchange = new Exchange(kernel.sim, process.entity, 'here', logicalHostOf(guest))
   transmit(kernel, {
@@ -30,12 +30,12 @@ export function announce(kernel: Kernel, process: Process, guest: Pid): void {
   })
 }
 
-/** Any packet teaches where its sender is; this one is for nothing else. */
+/** The address has already been learned, as from any packet, so this only records the event. */
 export function onHere(kernel: Kernel, packet: Packet, _frame: Frame): void {
   kernel.sim.emit(Kind.rebound, kernel.host, logicalHostOf(packet.from), 0)
 }
 
-/** Before the next copy of a request: of a machine's own logical host the hint is never wrong. */
+/** Called before a retransmission. Only a guest's address can become stale. */
 export function doubtHint(kernel: Kernel, to: Pid, unanswered: number): void {
   const logicalHost = logicalHostOf(to)
   const short = kernel.network.preset.addressBytes === 1

@@ -22,9 +22,9 @@ export interface FrameFilter {
   readonly protocols?: readonly string[]
   /** The default is every interface. */
   readonly interfaces?: readonly number[]
-  /** Also frames that are addressed to other stations. */
+  /** Also accept frames that are addressed to other stations. */
   readonly promiscuous?: boolean
-  /** Received frames that may wait; the default is 64. */
+  /** The receive queue's capacity; the default is 64. */
   readonly queueMax?: number
 }
 

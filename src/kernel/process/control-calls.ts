@@ -1,6 +1,6 @@
 /**
- * Suspend, Resume, Destroy and QueryProcess as requests to the kernels' own servers: of one process, or of all members of a group
- * but the caller. As with Send, the first answer is what the call comes back with, and GetReply brings the others.
+ * Suspend, Resume, Destroy and QueryProcess are requests to the kernel servers. The target is one process, or every
+ * member of a group except the caller. As with Send, the call returns the first reply and GetReply returns the rest.
  */
 import { SystemCall } from '../../engine/program.ts'
 import type { ControlOp as Ops } from '../../trace/kinds.ts'
@@ -20,22 +20,22 @@ export class ControlCall extends SystemCall<Answer> {
 }
 
 /**
- * Stops a process, or a group's members. What it waits for may come meanwhile; it stays stopped. The answer is from a
- * kernel's server, its value the processes that were there; `noSuchProcess` where a process has ended, `noAnswer`
- * where no kernel with members was heard. Stopping what is stopped changes nothing.
+ * Suspends a process or a group's members. A process stays suspended even if the event that it awaits occurs, and
+ * suspending it again has no effect. The reply's value is the number of processes that the replying kernel found. The
+ * result is `noSuchProcess` if the process has ended, and `noAnswer` if no kernel replied.
  */
 export function Suspend(to: Pid): ControlCall {
   return new ControlCall('suspend', to)
 }
-/** Lets go on what is stopped, from wherever it has got to; nothing else changes. Answers as Suspend. */
+/** Resumes a suspended process or group. The result is as for Suspend. */
 export function Resume(to: Pid): ControlCall {
   return new ControlCall('resume', to)
 }
-/** Only asks whether it is there: answers as Suspend, and does nothing to it. */
+/** Tests whether a process or group exists. The result is as for Suspend. */
 export function QueryProcess(to: Pid): ControlCall {
   return new ControlCall('query', to)
 }
-/** Destroy that is answered as Suspend is: of a group each kernel's server says how many it has ended. */
+/** Destroy with a result as for Suspend: each kernel replies with the number of processes that it destroyed. */
 export function DestroyAll(to: Pid): ControlCall {
   return new ControlCall('destroy', to)
 }

@@ -1,4 +1,4 @@
-/** SUSPEND, RESUME and DESTROY at the far kernel: its own server does it to the local processes, and answers. */
+/** The remote side of process control: the kernel server applies the operation to its local processes and replies. */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
@@ -13,10 +13,7 @@ import { isGroup, logicalHostOf } from './pid.ts'
 
 const OPS = { SUSPEND: 'suspend', RESUME: 'resume', DESTROY: 'destroy', QUERY: 'query' } as const
 
-/**
- * A copy of what has been done is answered again and not done again: a Suspend that is late must not undo the Resume
- * after it. The alien remembers, as for a Send.
- */
+/** An alien filters duplicates, as for a Send. Otherwise a delayed Suspend could undo the Resume that followed it. */
 export function onControl(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { sim, host, aliens, options } = kernel
   const { from, boot, sequence, exchange, to } = packet

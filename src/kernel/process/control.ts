@@ -1,6 +1,6 @@
 /**
- * Suspend, Resume and Destroy of a process or a group, at the kernel that is asked: done at once to what is local,
- * and for the rest one packet to the kernels there. The first answer ends the call, as is recalled of V.
+ * The caller's side of process control. Local processes are handled at once, and one packet reaches the other kernels.
+ * The first reply completes the call (V's behaviour, as recalled).
  */
 import { NO_EVENT } from '../../engine/simulation.ts'
 import { DestroyReason, Kind, ControlOp as Op } from '../../trace/kinds.ts'
@@ -21,10 +21,10 @@ import { isGroup, isLocalGroup, type Pid } from './pid.ts'
 import type { Process } from './process.ts'
 import { switchTo } from './run-process.ts'
 
-/** In the argument of a DESTROY: by a REPLY, with a memory for copies. Without it, by a DESTROYED. */
+/** As a DESTROY's argument, asks for a cached REPLY instead of a DESTROYED packet. */
 export const ANSWERED_BY_REPLY = 1
 
-/** Names of the transactions: `A.shell/suspend2`. */
+/** Exchange names in the trace, as in `A.shell/suspend2`. */
 const NAMES = {
   suspend: 'suspend',
   resume: 'resume',
@@ -36,7 +36,7 @@ export function control(kernel: Kernel, process: Process, { op, to }: ControlCal
   ask(kernel, process, to, { op, tells: 'answer' })
 }
 
-/** Destroy of a group: the caller only learns whether anybody had a member. */
+/** Destroys a group's members. The caller learns only whether any kernel had one. */
 export function destroyGroup(kernel: Kernel, process: Process, gid: Pid): undefined {
   ask(kernel, process, gid, { op: 'destroy', tells: 'whether' })
 }
@@ -66,7 +66,7 @@ function ask(
   })
 }
 
-/** As a Send to a group: the members here but the caller, and one packet for all others. */
+/** As in a group Send, local members are handled directly and one multicast reaches the rest. */
 function toGroup({ kernel, process, awaiting }: Trapped): void {
   if (process.dead || !awaiting.control) return
   block(kernel, process, awaiting)
@@ -87,7 +87,7 @@ function toGroup({ kernel, process, awaiting }: Trapped): void {
   reachMembersHere(reach, asked.op)
 }
 
-/** As for a Send: those that are frozen once they go on, where nobody else has answered for the group by then. */
+/** Frozen members are handled when they resume, unless another reply has completed the call by then. */
 function reachMembersHere(reach: Reaching, op: ControlOp): void {
   const { kernel, process, awaiting } = reach
   const { to: gid, sequence, exchange } = awaiting
@@ -109,7 +109,7 @@ function toProcess({ kernel, process, awaiting }: Trapped): void {
   block(kernel, process, awaiting)
   if (!kernel.isLocal(awaiting.to)) return transmitRequest(kernel, process, awaiting)
   const victim = kernel.process(awaiting.to)
-  // As to another machine, for it may be on one before this can be done.
+  // A frozen target is treated as remote, because it may migrate first.
   if (victim?.frozen) return transmitRequest(kernel, process, awaiting)
   if (!victim || victim.dead) return finishSend(kernel, process, 'noSuchProcess', null)
   carryOut(kernel, awaiting.control.op, [victim], awaiting.exchange.entity)
@@ -120,7 +120,7 @@ export function done(processes: number): Message {
   return message(Result.ok, processes)
 }
 
-// What a kernel does with its own --------------------------------------------------------------------
+// Operations on local processes
 export function carryOut(
   kernel: Kernel,
   op: ControlOp,
@@ -145,7 +145,7 @@ function suspend(kernel: Kernel, process: Process): void {
   process.stop()
 }
 
-/** What it waited for may have come: then it is ready, and the processor switches to it. */
+/** If the awaited event occurred during the suspension, the process becomes ready and is scheduled. */
 function goOn(kernel: Kernel, process: Process): void {
   if (process.dead || !process.suspended) return
   const { held } = process

@@ -1,4 +1,4 @@
-/** Destroy of a process on another machine: a request to the kernel there, which confirms it or knows of none. */
+/** Destroy of a remote process is a request to its kernel, which answers DESTROYED or NACK. */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { DestroyReason, IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
@@ -26,7 +26,7 @@ export function destroyRemote(kernel: Kernel, process: Process, call: DestroyCal
   })
 }
 
-/** The other side. A second copy finds nothing any more, and is told so. */
+/** The target's side. There is no duplicate filter, so a retransmission finds no process and gets a NACK. */
 export function onDestroy(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (packet.argument === ANSWERED_BY_REPLY) return onControl(kernel, packet, frame)
   const victim = kernel.process(packet.to)
@@ -44,7 +44,7 @@ export function onDestroy(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (there) destroyProcess(kernel, victim, DestroyReason.destroyed)
 }
 
-/** DESTROYED, or the NACK that there was nothing: after a first copy that may have been what it did. */
+/** A NACK after a retransmission counts as success, because an earlier transmission may have destroyed the process. */
 export function onDestroyed(kernel: Kernel, packet: Packet, frame: Frame): void {
   const process = kernel.process(packet.to)
   const awaiting = process?.awaiting

@@ -1,4 +1,4 @@
-/** The end of a process: by its own exit, by Destroy, by a failure, or with the power of its host. */
+/** Ends a process after an exit, a Destroy, a failure or a crash of its host. */
 
 import { DestroyReason, Kind, LeaveReason } from '../../trace/kinds.ts'
 import { leaveAll } from '../groups/groups.ts'
@@ -9,8 +9,8 @@ import { NO_PROCESS } from './pid.ts'
 import type { Pending, Process } from './process.ts'
 
 /**
- * An exit returns from the program, so that its `finally` runs; a crash drops it. Local senders learn at once
- * that nobody will answer, remote ones from the NACK to their next copy.
+ * Destroy runs the program's `finally` blocks; a crash does not. Blocked local senders fail at once, and remote ones
+ * get a NACK for their next retransmission.
  */
 export function destroyProcess(kernel: Kernel, process: Process, reason: number): void {
   if (process.dead) return
@@ -20,7 +20,7 @@ export function destroyProcess(kernel: Kernel, process: Process, reason: number)
   process.held = null
   abandon(kernel, process, reason)
   const why = reason === DestroyReason.crash ? LeaveReason.crash : LeaveReason.destroyed
-  // The table is in the machine’s memory, and goes with its power.
+  // The group table is volatile, so a crash always clears it.
   if (kernel.options.groupDead === 'removed' || reason === DestroyReason.crash)
     leaveAll(kernel, process, why)
   process.become('dead')
@@ -46,7 +46,7 @@ export function destroyProcess(kernel: Kernel, process: Process, reason: number)
   process.received.clear()
 }
 
-/** Nothing was done of what nobody had Received; of the rest the kernel remembers that it cannot tell. */
+/** A request that was never received was certainly not executed. For a received one, the outcome is unknown. */
 function leaveUnanswered(kernel: Kernel, pending: Pending): void {
   const { alien, sender, taken, group } = pending
   const { alienRetentionNs, duplicateTable } = kernel.options
@@ -55,14 +55,14 @@ function leaveUnanswered(kernel: Kernel, pending: Pending): void {
     if (group === undefined && sender?.awaiting?.exchange === pending.exchange)
       finishSend(kernel, sender, taken ? 'serverLost' : 'noSuchProcess', null)
   } else if (group !== undefined) {
-    // The other members' answers are still out; a group is never told that one of it is gone.
+    // Other members may still reply, so the sender is not notified.
     if (alien.sequence === pending.sequence) alien.without(alienRetentionNs, kernel.aliens.free)
   } else if (taken && duplicateTable !== 'off' && alien.exchange === pending.exchange)
     alien.orphan(alienRetentionNs, kernel.aliens.free)
   else kernel.aliens.free(alien)
 }
 
-/** What it was itself waiting for ends with it. */
+/** Cancels the process's own Send or move. */
 function abandon(kernel: Kernel, process: Process, reason: number): void {
   const { awaiting } = process
   process.serves(-1)

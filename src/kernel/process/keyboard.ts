@@ -7,7 +7,7 @@ import type { Process } from './process.ts'
 import { blockOn, wake } from './run-process.ts'
 
 export interface TypedLine {
-  /** Counts the lines of the whole run, from 1. */
+  /** The line's number within the whole run, from 1. */
   readonly command: number
   readonly text: string
 }

@@ -1,14 +1,14 @@
 /**
- * A process's memory: one run of bytes from address 4,096 up, grown by Allocate. Nothing lies below it, so that an
- * address which was never set finds no byte.
+ * A process's memory is one contiguous range that Allocate extends. It starts at 4,096, so that a null address is
+ * invalid.
  */
 export const FIRST_ADDRESS = 0x1000
-/** What is copied, and marked as written, at a time, bytes: as much as one packet carries (X). */
+/** The unit of dirty tracking and copying. It equals one packet's data (a design choice). */
 export const PAGE_BYTES = 1024
-/** What one process may have, bytes; a design choice. */
+/** The memory limit of one process, in bytes (a design choice). */
 export const MEMORY_MAX = 16 * 1024 * 1024
 
-/** A stretch of a process's own memory, as Allocate gives it. */
+/** A range of a process's own memory, as returned by Allocate. */
 export class Segment {
   readonly start: number
   readonly length: number
@@ -20,9 +20,9 @@ export class Segment {
     this.length = length
   }
 
-  /** The bytes themselves: good until the next Allocate. */
+  /** A live view, valid until the next Allocate. */
   get bytes(): Uint8Array {
-    // Whoever has the bytes may write them: of a memory that is watched all these pages count as written.
+    // The caller may write through the view, so its pages count as dirty.
     this.memory.touch(this.start, this.length)
     return this.memory.view(this.start, this.length) as Uint8Array
   }
@@ -31,17 +31,17 @@ export class Segment {
 export class Memory {
   private bytes = new Uint8Array(0)
   private used = 0
-  /** A 1 for each page that has been written since it was last taken; null while nobody watches. */
+  /** One dirty flag for each page, or null while tracking is off. */
   private dirty: Uint8Array | null = null
   private marked = 0
-  /** Told how many pages are marked, before and after, whenever that changes. */
+  /** Called whenever the number of dirty pages changes. */
   wrote: ((before: number, after: number) => void) | null = null
 
   get size(): number {
     return this.used
   }
 
-  /** From now on pages that are written are marked; at first all of them are. */
+  /** Starts dirty tracking, with every page dirty. */
   watch(): void {
     this.dirty = new Uint8Array(Math.ceil(this.used / PAGE_BYTES)).fill(1)
     this.mark(this.dirty.length)
@@ -65,7 +65,7 @@ export class Memory {
     this.marked = pages
     if (before !== pages) this.wrote?.(before, pages)
   }
-  /** Stretches of pages that are marked, and the marks taken off. */
+  /** Returns the dirty ranges and marks them clean. */
   takeDirty(): { readonly start: number; readonly count: number }[] {
     const { dirty } = this
     const runs: { start: number; count: number }[] = []
@@ -82,7 +82,7 @@ export class Memory {
     return runs
   }
 
-  /** All of it, as it was elsewhere. */
+  /** Replaces the contents with a migrated image. */
   restore(bytes: Uint8Array): void {
     this.bytes = bytes.slice()
     this.used = bytes.length
@@ -91,7 +91,7 @@ export class Memory {
     return this.bytes.subarray(0, this.used)
   }
 
-  /** Zeros; null beyond what a process may have. */
+  /** Returns zeroed memory, or null if it would exceed the limit. */
   allocate(length: number): Segment | null {
     if (!Number.isSafeInteger(length) || length < 0 || this.used + length > MEMORY_MAX) return null
     const start = FIRST_ADDRESS + this.used
@@ -104,7 +104,7 @@ export class Memory {
     return new Segment(this, start, length)
   }
 
-  /** A word of a program's own; 0 where there is none. */
+  /** Reads a 32-bit word. An invalid address reads as 0. */
   load(address: number): number {
     const bytes = this.view(address, 4)
     return bytes ? new DataView(bytes.buffer, bytes.byteOffset).getInt32(0) : 0
@@ -117,7 +117,7 @@ export class Memory {
     return true
   }
 
-  /** The bytes at an address; null where some of them are not this process's. */
+  /** Returns a live view of a range, or null if any of it is invalid. */
   view(start: number, length: number): Uint8Array | null {
     const from = start - FIRST_ADDRESS
     if (!Number.isSafeInteger(from) || !Number.isSafeInteger(length)) return null

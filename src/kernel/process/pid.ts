@@ -1,6 +1,6 @@
 /**
- * A process identifier: flat and unique in the network, 32 bits, a logical host in the upper half and a local
- * identifier in the lower. On the 3 Mb net the logical host's top 8 bits are the station's Ethernet address.
+ * A process identifier is unique across the network. Its upper 16 bits are a logical host and its lower 16 bits a local
+ * identifier. On the 3 Mb Ethernet, the top 8 bits are the station's address.
  */
 export type Pid = number & { readonly brand: 'Pid' }
 export const NO_PROCESS = 0 as Pid
@@ -13,13 +13,13 @@ export function logicalHostOf(pid: Pid): number {
 }
 
 /**
- * A group identifier has the syntax of a process identifier and may stand wherever one may: the top bit of the
- * local part says that it is a group, the next that all members are on the logical host it names. The layout of
- * the bits is ours; that there is a group bit and a local form is recalled of V.
+ * A group identifier can be used wherever a process identifier can. The top bit of the local part marks a group, and
+ * the next bit marks one whose members are all on the named logical host. That V had a group bit and local groups is
+ * recalled; the bit layout is ours.
  */
 const GROUP_BIT = 0x8000
 const LOCAL_BIT = 0x4000
-/** Numbers that a group may have beside its host part; the first are well known and never drawn. */
+/** The range of group numbers. The first `STATIC_GROUPS` are well known and never drawn at random. */
 export const GROUP_NUMBERS = 0x4000
 export const STATIC_GROUPS = 256
 

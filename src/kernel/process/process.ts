@@ -30,33 +30,33 @@ export interface Cast {
   readonly create: (self: Pid) => Program
   readonly startNs: number
   readonly restarts: boolean
-  /** Whose it is: what a restricted group asks; 0: nobody's in particular. */
+  /** The owning user, which restricted groups check, or 0 for none. */
   readonly user: number
 }
 
-/** A message that waits to be received or answered. From here it came by its alien, or from a local process. */
+/** A request that awaits Receive or Reply. Under V it has an `alien` if it is remote and a `sender` if it is local. */
 export interface Pending {
   readonly from: Pid
   readonly message: Message
   readonly exchange: Exchange
-  /** Of the Send. */
+  /** The Send's sequence number. */
   readonly sequence: number
   alien: Alien | null
   sender: Process | null
   /** Set if it came by a transport other than V. */
   readonly responder?: Responder
-  /** The group that it was sent to, if it was. */
+  /** Set if it was sent to a group. */
   readonly group?: Pid
   readonly queuedRecord: RecordIndex
-  /** A program has Received it: from here on nobody can say that it was not carried out. */
+  /** A program has received it, so it may have been executed. */
   taken: boolean
-  /** Whoever sent it is no more, and its work has been ended. */
+  /** Its sender crashed, and the orphaned work was aborted. */
   abandoned: boolean
-  /** The first part of the sender's readable segment, where it came along. */
+  /** The piggybacked start of the sender's readable segment. */
   readonly firstPart: Uint8Array | null
 }
 
-/** How a Send of a frozen process has ended. */
+/** The result of a Send that completed while the sender was frozen. */
 export interface KeptAnswer {
   readonly result: SendResultName
   readonly message: Message | null
@@ -64,34 +64,34 @@ export interface KeptAnswer {
   readonly segment: Carried | null
 }
 
-/** What a process in awaiting-reply waits for. */
+/** The client kernel's state for one outstanding request. */
 export interface Awaiting {
   readonly kind: 'send' | 'getPid' | 'destroy' | 'group'
-  /** Asked of the kernels there, not of a process; and what the program is told in the end. */
+  /** Set for a process control request. `returns` selects the call's result: the whole answer or a boolean. */
   readonly control?: { readonly op: ControlOp; readonly tells: 'answer' | 'whether' }
   readonly sequence: number
-  /** Whom it waits for, and with what: a Forward changes both. */
+  /** The receiver, the message and the packet's argument. A Forward changes all three. */
   to: Pid
   message: Message | null
   argument: number
   readonly exchange: Exchange
-  /** Of what is for a group: done for its members on this machine, again with every copy that is sent. */
+  /** For a group request, delivers to the local members. It runs again at each retransmission. */
   here?: () => void
-  /** Ends it when nobody has answered the last copy. */
+  /** Called when the last retransmission times out. */
   readonly giveUp: () => void
-  /** Boot identity that the receiver's kernel was known by when this began; 0 where it was not. */
+  /** The server's boot number as known at the start, or 0 if unknown. */
   readonly serverBoot: number
-  /** Copies and enquiries sent so far. */
+  /** The number of transmissions and probes so far. */
   asked: number
   readonly beganNs: number
-  /** When the receiver's machine was last heard of, or this began, ns. */
+  /** When the server's host last answered, or else when the request was first sent. */
   heardNs: number
-  /** Time to the next enquiry, ns. */
+  /** The interval until the next probe. */
   intervalNs: number
-  /** The sending end of a MoveFrom, while its bytes are read from here. */
+  /** The outgoing transfer, while the server reads the segment with MoveFrom. */
   train: Train | null
   retries: number
-  /** Its timer, once a copy has gone out. */
+  /** Created at the first transmission. */
   patience: Patience | null
 }
 
@@ -100,41 +100,41 @@ export class Process {
   readonly pid: Pid
   readonly cast: Cast
   readonly program: Program
-  /** What it is doing or waiting for; a suspended process keeps it, though the trace says `suspended`. */
+  /** Suspending or freezing leaves this unchanged, although the trace shows `suspended` or `frozen`. */
   state: ProcessState = 'none'
   suspended = false
-  /** Its environment is being moved: it does nothing, and what comes for it is kept, or put off. */
+  /** Its environment is migrating, so it does not run and incoming requests are deferred. */
   frozen = false
-  /** The answer to its Send that came while it was frozen. */
+  /** The result of a Send that completed while it was frozen. */
   kept: KeptAnswer | null = null
-  /** When a Delay of its ends, ns. */
+  /** When its Delay ends, ns. */
   wakesAt = 0
-  /** Of its Compute or its Delay, while it is frozen, ns. */
+  /** The remaining time of its Compute or Delay while it is frozen. */
   leftNs = 0
-  /** What its program's system calls have come back with: of a guest alone, and enough to go on from elsewhere. */
+  /** For a guest, the log of system call results that migration replays. */
   readonly results: unknown[] = []
-  /** How a suspended process goes on, where what it waited for has come meanwhile. */
+  /** The continuation of a suspended process whose awaited event has occurred. */
   held: (() => void) | null = null
   sequence = 0
   queries = 0
   destroys = 0
-  /** How many spans of each name it has told of. */
+  /** How many spans of each name it has opened. */
   readonly spans = new Map<string, number>()
-  /** In a Compute that may be broken off. */
+  /** Whether it is in a Compute, which may be interrupted. */
   computing = false
   awaiting: Awaiting | null = null
-  /** Told when a question about a group is answered, or has been met by silence. */
+  /** Called when its group query is answered or times out. */
   told: ((known: GroupKnown) => void) | null = null
-  /** The last Send, if it was to a group: open for GetReply until the next. */
+  /** Its last Send, if that went to a group. It stays open for GetReply until the next Send. */
   transaction: GroupTransaction | null = null
-  /** Its places in groups, past ones included. */
+  /** The entities of its present and past group memberships. */
   readonly memberships = new Map<Pid, EntityId>()
-  /** Its transaction whose span is open: from the call until the program has the answer. */
+  /** The exchange whose span is open, from the call until the program has the result. */
   exchange: Exchange | null = null
-  /** A message on its way from the queue to the program, or a reply on its way out of it. */
+  /** The request that the kernel is processing in a Receive, Reply or Forward. */
   inHand: Pending | null = null
   wakeUp: EventHandle = NO_EVENT
-  /** Datagrams that wait to be taken, and whether it waits for one; how many it sent. */
+  /** Datagrams that have arrived and not been taken. */
   readonly datagrams: Delivered[] = []
   takesDatagram = false
   transmitted = 0
@@ -142,23 +142,23 @@ export class Process {
   /** For a thread, the process that it belongs to. */
   readonly leader: Process | null
   readonly threads = new Set<Process>()
-  /** Clean-up to run when it ends, also in a crash. */
+  /** Clean-up actions that run when it ends, even in a crash. */
   readonly onExit: (() => void)[] = []
-  /** The guests' environment that it belongs to; null for a process of the machine's own. */
+  /** A guest's environment, or null for one of the host's own processes. */
   readonly environment: Environment | null
-  /** Where a segment is to come with the next message. */
+  /** The buffer of a ReceiveWithSegment in progress. */
   inbox: { readonly start: number; readonly size: number } | null = null
-  /** Its MoveTo or MoveFrom under way, and how many there were. */
+  /** Its MoveTo or MoveFrom in progress. */
   move: Move | null = null
   moves = 0
-  /** What came, or comes, of a move into this process's segment. */
+  /** The state of the latest remote MoveTo into its segment. */
   arrival: Arrival | null = null
-  /** Whom it answered last, by pid: of use only to a kernel that does not check grants. */
+  /** The last answered request of each sender. It is kept only when grant checks are off. */
   readonly answered = new Map<Pid, Pending>()
   readonly queue: Pending[] = []
-  /** Senders that this process has received from and not answered, by pid. */
+  /** Requests that it has received and not answered, by sender. */
   readonly received = new Map<Pid, Pending>()
-  /** The exchange that it last Received and has not answered. */
+  /** The exchange that it received last and has not answered. */
   private serving: EntityId = -1
   readonly variables = new Map<string, Variable>()
   private readonly sim: Simulation
@@ -186,7 +186,7 @@ export class Process {
     this.program = environment ? recorded(program, this.results) : program
   }
 
-  /** The record of it, or NONE where nobody sees it change. */
+  /** Returns the record of the state change, or NONE if a suspension or freeze hides it. */
   become(state: ProcessState, because: RecordIndex = NONE): RecordIndex {
     const before = this.state
     this.state = state
@@ -195,7 +195,6 @@ export class Process {
     return this.show(this.frozen ? 'frozen' : 'suspended', state, because)
   }
 
-  /** Stops it, or lets it go on from wherever it is by now. */
   stop(): void {
     this.show(this.state, 'suspended', NONE)
     this.suspended = true
@@ -231,7 +230,7 @@ export class Process {
     this.sim.change(this.entity, Field.serving, this.serving, exchange)
     this.serving = exchange
   }
-  /** It has answered this one, or never will: of a server of many the last one stays as it is. */
+  /** Clears `serving`, unless the process has since received another request. */
   isDoneWith(exchange: EntityId): void {
     if (exchange === this.serving) this.serves(-1)
   }
@@ -241,11 +240,11 @@ export class Process {
   }
 }
 
-/** What a program shows to the observer. */
+/** A program variable that is shown in the trace. */
 interface Variable {
   readonly entity: EntityId
-  /** That of numbers or that of words, whichever was set last. */
+  /** The numeric or the text field, whichever was set last. */
   readonly field: number
-  /** The last of each field. */
+  /** The last value of each field. */
   readonly values: Readonly<Record<number, number>>
 }

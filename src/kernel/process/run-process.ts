@@ -1,10 +1,10 @@
-/** Driving programs: a process runs until its next system call, which the kernel's table carries out. */
+/** Runs each process's program up to its next system call, and dispatches the call to its handler. */
 import { advance, type Outcome, type Runner } from '../../engine/program.ts'
 import { DestroyReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Process } from './process.ts'
 
-/** Makes a process ready; it runs, with the call's result, when the processor has switched to it. */
+/** Makes a process ready. After the context switch it continues with `result`. */
 export function wake(kernel: Kernel, process: Process, result: unknown): void {
   if (process.dead) return
   process.become('ready')
@@ -14,7 +14,7 @@ export function wake(kernel: Kernel, process: Process, result: unknown): void {
   })
 }
 
-/** Switches the processor to a ready process, which `onward` then makes run; a suspended one waits with both. */
+/** Charges a context switch to a ready process, then calls `onward`. Both wait while the process is suspended. */
 export function switchTo(kernel: Kernel, process: Process, onward: () => void): void {
   if (process.suspended) process.held = onward
   else {
@@ -60,10 +60,10 @@ export function fail(kernel: Kernel, process: Process, message: string): undefin
   kernel.entries.ended(kernel, process, DestroyReason.failure)
 }
 
-/** Goes on with a running process whose call has its result. */
+/** Continues a running process with the result of its system call. */
 export function resume(kernel: Kernel, process: Process, result: unknown): void {
   if (process.suspended) {
-    // Stopped in the middle of a call: the switch back to it makes it run again.
+    // It was suspended during the call, so it continues after Resume.
     process.held = () => {
       process.become('running')
       resume(kernel, process, result)
@@ -71,19 +71,19 @@ export function resume(kernel: Kernel, process: Process, result: unknown): void 
   } else advance(RUNNER, kernel, process, result)
 }
 
-/** The end of a Compute. */
+/** Called when a Compute ends. */
 export function computed({ kernel, process }: { kernel: Kernel; process: Process }): void {
   process.computing = false
   resume(kernel, process, true)
 }
 
-/** Wakes a process that delays so much later. */
+/** Schedules the end of a Delay. */
 export function sleep(kernel: Kernel, process: Process, nanos: number): void {
   process.wakesAt = kernel.sim.now + nanos
   process.wakeUp = kernel.sim.after(nanos, delayed, { kernel, process })
 }
 
-/** What it does next, it does because its time is over: the change of state, which is recorded anyway, says so. */
+/** The state change becomes the cause of what follows, so the timeout needs no record of its own. */
 function delayed({ kernel, process }: { kernel: Kernel; process: Process }): void {
   if (process.dead) return
   kernel.sim.follow(process.become('ready'))
@@ -101,7 +101,7 @@ const RUNNER: Runner<Kernel, Process> = {
     fail(kernel, process, error instanceof Error ? error.message : 'The program failed.'),
 }
 
-/** A line that a program, or its failure, leaves for the observer. */
+/** Writes a program's note or failure message to the trace. */
 export function note(kernel: Kernel, process: Process, text: string): Outcome {
   kernel.sim.emit(Kind.note, process.entity, 0, kernel.sim.string(text))
   return { result: undefined }

@@ -1,6 +1,6 @@
 /**
- * The system calls, with the paper's names. A program writes `yield* Send(server, request)`; a call without
- * `yield*` does nothing at all, which a test forbids.
+ * The system calls, named as in the V papers. A program writes `yield* Send(server, request)`. A call without `yield*`
+ * has no effect, so a test rejects it.
  */
 import { SystemCall } from '../../engine/program.ts'
 import type { MoveResultName, SendResultName } from '../../trace/kinds.ts'
@@ -10,12 +10,12 @@ import type { Pid } from './pid.ts'
 
 export * from '../disk/disk-system-calls.ts'
 
-/** What Send comes back with: the reply, or why there is none. */
+/** The result of a Send: the reply, or why there is none. */
 export interface Answer {
   readonly result: SendResultName
-  /** The reply's message; null unless the result is `replied`. */
+  /** Null unless the result is `replied`. */
   readonly message: Message | null
-  /** Who replied: of a group, the first. */
+  /** The process that replied; for a group, the first to do so. */
   readonly from: Pid
 }
 export interface Received {
@@ -23,10 +23,10 @@ export interface Received {
   readonly message: Message
 }
 export interface ReceivedWithSegment extends Received {
-  /** Bytes of the sender's readable segment that came with the message. */
+  /** How many bytes of the sender's readable segment came with the message. */
   readonly count: number
 }
-/** Who may ask, and where is asked: this machine, the others, or both. */
+/** Where a name is visible or is looked up: on this host, on the others, or both. */
 export type Scope = 'local' | 'remote' | 'both'
 
 export class SendCall extends SystemCall<Answer> {
@@ -43,11 +43,11 @@ export interface LateReply {
   readonly from: Pid
   readonly message: Message
 }
-/** What a kernel heard of a group: whether anybody answers for it, the user whom a joiner must share (0: anybody). */
+/** The result of a group query. `user` is the only user who may join, or 0 if the group is unrestricted. */
 export interface GroupKnown {
   readonly exists: boolean
   readonly user: number
-  /** Frames that the asking took. */
+  /** How many frames the query took. */
   readonly frames: number
 }
 export type JoinResult = 'joined' | 'anotherUser' | 'noSuchGroup' | 'alreadyMember'
@@ -99,7 +99,7 @@ export class MoveCall extends SystemCall<MoveResultName> {
   readonly destination: number
   readonly source: number
   readonly count: number
-  /** A guest here whose memory is meant in place of the caller's own; 0: none. */
+  /** A local guest whose memory is used instead of the caller's, or 0. */
   readonly guest: Pid
   constructor(
     way: 'to' | 'from',
@@ -205,7 +205,7 @@ export class QueryGroupCall extends SystemCall<GroupKnown> {
     this.gid = gid
   }
 }
-/** Calls that cost nothing and tell the observer something: a variable's value, a line, an operation done. */
+/** Shows a variable's value in the trace, at no cost. */
 export class ShowCall extends SystemCall<void> {
   readonly variable: string
   readonly value: number | string
@@ -215,7 +215,6 @@ export class ShowCall extends SystemCall<void> {
     this.value = value
   }
 }
-/** A whole number from 0 to below `limit`, from a stream of the process's own. */
 export class RandomCall extends SystemCall<number> {
   readonly limit: number
   constructor(limit: number) {
@@ -243,25 +242,26 @@ export class ExecutedCall extends SystemCall<void> {
 export function Send(to: Pid, message: Message): SendCall {
   return new SendCall(to, message)
 }
-/** Blocks until somebody sends to this process; first come, first received. */
+/** Blocks until a message arrives. Messages are received in order of arrival. */
 export function Receive(): ReceiveCall {
   return new ReceiveCall()
 }
-/** Answers a process that is blocked on this one; never blocks. False where nobody waits for it. */
+/** Replies to a process that is blocked on the caller. Returns false if there is none. */
 export function Reply(message: Message, to: Pid): ReplyCall {
   return new ReplyCall(message, to)
 }
-/** `bytes` of memory of one's own, all zero. Costs nothing: what it took is not published. */
+/** Allocates zeroed memory. It takes no time, because no cost is published. */
 export function Allocate(bytes: number): AllocateCall {
   return new AllocateCall(bytes)
 }
-/** Receive, and let the first part of the sender's readable segment come to `start`, at most `size` bytes of it. */
+/** Like Receive, but also copies up to `size` bytes of the sender's readable segment to `start`. */
 export function ReceiveWithSegment(start: number, size: number): ReceiveWithSegmentCall {
   return new ReceiveWithSegmentCall(start, size)
 }
 /**
- * Reply, and put `count` bytes from `source` at `destination` in the sender's writable segment: one packet carries
- * both, so at most SEGMENT_BYTES_MAX. False where nobody waits or the segment is not granted; then nothing is sent.
+ * Like Reply, but also copies `count` bytes from `source` to `destination` in the sender's writable segment. One packet
+ * carries both, so the limit is SEGMENT_BYTES_MAX. Returns false and sends nothing if the sender is not waiting or has
+ * not granted the access.
  */
 export function ReplyWithSegment(
   message: Message,
@@ -272,19 +272,19 @@ export function ReplyWithSegment(
 ): ReplyWithSegmentCall {
   return new ReplyWithSegmentCall(message, to, destination, source, count)
 }
-/** Moves bytes into the writable segment of a process that is blocked on this one; comes back when they are there. */
+/** Copies bytes into the writable segment of a process that is blocked on the caller, and waits until they arrive. */
 export function MoveTo(to: Pid, destination: number, source: number, count: number): MoveCall {
   return new MoveCall('to', to, destination, source, count)
 }
-/** Moves bytes out of the readable segment of a process that is blocked on this one. */
+/** Copies bytes from the readable segment of a process that is blocked on the caller. */
 export function MoveFrom(from: Pid, destination: number, source: number, count: number): MoveCall {
   return new MoveCall('from', from, destination, source, count)
 }
-/** Passes a received message on, as if `from` had sent it to `to`, whose reply goes straight back. False where nobody waits. */
+/** Passes a received message on as if `from` had sent it to `to`. Returns false if `from` is not waiting. */
 export function Forward(message: Message, from: Pid, to: Pid): ForwardCall {
   return new ForwardCall(message, from, to)
 }
-/** The process registered for a logical id: here, and where the scope goes beyond, by broadcast. 0 where none answers. */
+/** Looks up a logical id locally and then, if the scope allows, by broadcast. Returns 0 if it is not found. */
 export function GetPid(logicalId: number, scope: Scope): GetPidCall {
   return new GetPidCall(logicalId, scope)
 }
@@ -292,13 +292,13 @@ export function SetPid(logicalId: number, scope: Scope): SetPidCall {
   return new SetPidCall(logicalId, scope)
 }
 /**
- * The next reply to the last group Send: at once if one is here, null when none comes within `timeoutNs` or the
- * last Send was to no group.
+ * Returns the next reply to the last group Send, or null if none arrives within `timeoutNs` or the last Send was not to
+ * a group.
  */
 export function GetReply(timeoutNs: number): GetReplyCall {
   return new GetReplyCall(timeoutNs)
 }
-/** A new group with the caller as its first member; 0 where every number it tried was taken. */
+/** Creates a group with the caller as its first member. Returns 0 if every number that it tried was taken. */
 export function CreateGroup(
   options: { readonly restricted?: boolean; readonly local?: boolean } = {},
 ): CreateGroupCall {
@@ -307,31 +307,31 @@ export function CreateGroup(
 export function JoinGroup(gid: Pid): JoinGroupCall {
   return new JoinGroupCall(gid)
 }
-/** False where the caller was no member. */
+/** Returns false if the caller was not a member. */
 export function LeaveGroup(gid: Pid): LeaveGroupCall {
   return new LeaveGroupCall(gid)
 }
 export function QueryGroup(gid: Pid): QueryGroupCall {
   return new QueryGroupCall(gid)
 }
-/** Keeps the processor for `nanos` of user work at full speed. False where it was broken off: whom it was for is no more. */
+/** Uses `nanos` of processor time at full speed. Returns false if the work was aborted as an orphan. */
 export function Compute(nanos: number): ComputeCall {
   return new ComputeCall(nanos)
 }
 export function Delay(nanos: number): DelayCall {
   return new DelayCall(nanos)
 }
-/** A whole number from 0 to below `limit`, 1 to 2^32: each process draws from a stream of its own. */
+/** Draws an integer in [0, limit) from the process's own random stream. `limit` is from 1 to 2^32. */
 export function Random(limit: number): RandomCall {
   return new RandomCall(limit)
 }
-/** The machine's clock, ns since the run began: all clocks agree here. */
+/** Returns the time since the run began, in ns. All hosts' clocks agree. */
 export function GetTime(): GetTimeCall {
   return new GetTimeCall()
 }
 /**
- * Ends a process, here or on another machine. False where there is none, or nobody answers for it. Of a group all
- * other members; true when one kernel has answered that it had some (DestroyAll tells more).
+ * Destroys a local or remote process. Returns false if it does not exist or its kernel does not answer. For a group,
+ * destroys all other members and returns true once one kernel reports any; DestroyAll gives more detail.
  */
 export function Destroy(pid: Pid): DestroyCall {
   return new DestroyCall(pid)
@@ -342,7 +342,7 @@ export function Show(variable: string, value: number | string): ShowCall {
 export function Note(text: string): NoteCall {
   return new NoteCall(text)
 }
-/** Marks that the operation which `from` asked for has been carried out. */
+/** Records that the request from `from` has been executed. */
 export function Executed(from: Pid): ExecutedCall {
   return new ExecutedCall(from)
 }

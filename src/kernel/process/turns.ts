@@ -1,13 +1,13 @@
-/** Processes of one priority share a processor because each computes in turns: the kernel does not break off a Compute. */
+/** By default the kernel does not preempt a Compute, so programs share a processor by computing in short turns. */
 import type { Step } from '../../engine/program.ts'
 import { Compute } from './system-calls.ts'
 
-/** What a program computes before the others of its machine get their turns, ns (X). */
+/** The length of a turn (a design choice). */
 export const TURN_NS = 10_000_000
-/** The same of a job that takes many seconds (X): fewer records, and a turn is still short beside it. */
+/** A longer turn for jobs that take many seconds, to produce fewer records (a design choice). */
 export const LONG_TURN_NS = 100_000_000
 
-/** Computes for `nanos` in all, in turns of `turnNs`. */
+/** Computes for `nanos` in total, in turns of `turnNs`. */
 export function* computeInTurns(nanos: number, turnNs: number = TURN_NS): Step<void> {
   for (let left = nanos; left > 0; left -= turnNs) yield* Compute(Math.min(left, turnNs))
 }

@@ -1,7 +1,7 @@
 /**
- * Alien descriptors: how a kernel stands in for a sender on another machine (Cheriton and Zwaenepoel 1983). They come
- * from a fixed pool; an answered one keeps its reply for a while, so that a copy of the request is answered and not
- * executed again.
+ * An alien descriptor represents a remote sender in the server's kernel (Cheriton and Zwaenepoel 1983). Aliens come
+ * from a fixed pool. Each caches its reply for a while, so that a duplicate request is answered without being executed
+ * again.
  */
 import { type EventHandle, NO_EVENT, type Simulation } from '../../engine/simulation.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -18,32 +18,32 @@ type AlienState = (typeof ALIEN_STATES)[number]
 export interface SavedReply {
   readonly message: Message
   readonly from: Pid
-  /** What goes with it into the sender's memory. */
+  /** Data to be written into the sender's memory. */
   readonly segment: Carried | null
 }
 
-/** Stands in for one sender until all that received from it have answered. */
+/** Represents one sender until every local receiver has replied. */
 export class Alien {
   readonly entity: EntityId
   state: AlienState = 'free'
   sender: Pid = NO_PROCESS
   sequence = 0
-  /** Boot identity of the sender's kernel: a machine that starts again counts its sequence from 1. */
+  /** The sender's boot number, needed because sequence numbers restart from 1 after a reboot. */
   boot = 0
   exchange: Exchange | null = null
-  /** Passed on to another machine: the message as it then was, and to whom. */
+  /** Set if the request was forwarded to another host. */
   forwarded: { readonly message: Message; readonly to: Pid; readonly from: Pid } | null = null
-  /** How often it had been passed on when it came here. */
+  /** How many times the request had been forwarded when it arrived. */
   hops = 0
-  /** One for each receiver that has answered; more than one receiver only where the Send was to a group. */
+  /** Cached replies. Only a group Send can have more than one. */
   readonly replies: SavedReply[] = []
-  /** Receivers whose answer is still out. */
+  /** The number of receivers that have not replied yet. */
   copies = 0
-  /** Whom the request was sent to: where that had it and passed it on next door, somebody else has it now. */
+  /** The request's addressee. After a local Forward, a different process holds the request. */
   asked: Pid = NO_PROCESS
-  /** Members of a group that were frozen when it came, and have not had it. */
+  /** Group members that were frozen when the request arrived and have not received it. */
   readonly putOff = new Set<Process>()
-  /** Its receiver had it and is no more: nobody can tell any longer whether the work was done. */
+  /** The receiver died holding the request, so it is unknown whether it was executed. */
   orphaned = false
   private readonly sim: Simulation
   private release: EventHandle = NO_EVENT
@@ -87,27 +87,27 @@ export class Alien {
     this.release = this.sim.background(retentionNs, free, this)
   }
 
-  /** Its message has gone to another machine: kept as long as a reply would be, for a copy that still comes here. */
+  /** Remembers a Forward to another host for the retention time, in case a duplicate arrives here. */
   passOn(to: NonNullable<Alien['forwarded']>, retentionNs: number, free: (alien: Alien) => void) {
     this.forwarded = to
     this.become('forwarded')
     this.release = this.sim.background(retentionNs, free, this)
   }
 
-  /** Its receiver is gone: what is known of the request stays as long as a reply would. */
+  /** Remembers for the retention time that the receiver died. */
   orphan(retentionNs: number, free: (alien: Alien) => void): void {
     this.orphaned = true
     this.release = this.sim.background(retentionNs, free, this)
   }
 
-  /** So many receivers more of what it stands for. */
+  /** Adds receivers of the same request. */
   alsoFor(receivers: number): void {
     this.sim.cancel(this.release)
     this.copies += receivers
     this.become('queued')
   }
 
-  /** A receiver that is no more will not answer; what the others have answered is kept as long as ever. */
+  /** Stops waiting for a receiver that is gone. Replies from the others stay cached. */
   without(retentionNs: number, free: (alien: Alien) => void): void {
     if (!this.countAnswer()) return
     if (this.replies.length === 0) return free(this)
@@ -115,7 +115,7 @@ export class Alien {
     this.release = this.sim.background(retentionNs, free, this)
   }
 
-  /** One receiver less to wait for, kept or not; true where it was the last. */
+  /** Counts one receiver as finished. Returns true if it was the last. */
   countAnswer(): boolean {
     this.copies--
     return this.copies <= 0
@@ -136,13 +136,13 @@ export class Alien {
   }
 }
 
-/** The fixed pool of one kernel. */
+/** One kernel's fixed pool of aliens. */
 export class AlienPool {
-  /** Those that were ever needed. */
+  /** Created on demand, because a run with hundreds of kernels uses few of them. */
   readonly aliens: Alien[] = []
   private readonly sim: Simulation
   private readonly kernel: EntityId
-  /** Of all there are: hundreds of kernels with a large pool each hardly use any. */
+  /** One entity for each slot of the pool. */
   private readonly entities: readonly EntityId[]
   private used = 0
 
@@ -158,7 +158,7 @@ export class AlienPool {
     return this.entities.length - this.used
   }
 
-  /** The descriptor of a sender in one life of its machine. */
+  /** Finds the alien for a sender in one incarnation of its host. */
   of(sender: Pid, boot: number): Alien | null {
     const stands = (alien: Alien) => alien.sender === sender && alien.boot === boot
     return this.aliens.find((alien) => alien.state !== 'free' && stands(alien)) ?? null
@@ -170,7 +170,6 @@ export class AlienPool {
     return alien
   }
 
-  /** One that was never needed before. */
   private next(): Alien | null {
     const entity = this.entities[this.aliens.length]
     if (entity === undefined) return null
@@ -185,7 +184,7 @@ export class AlienPool {
     this.count(-1)
   }
 
-  /** After a crash: everything goes, or the answers stay, and what was under way is remembered as long as they are. */
+  /** A crash frees every alien. With `keep`, cached replies survive and open requests become orphaned. */
   crash(keep: boolean, retentionNs: number): void {
     for (const alien of this.aliens) {
       if (alien.state === 'free') continue

@@ -1,6 +1,6 @@
 /**
- * A question to another kernel: GetPid, QueryGroup, and Destroy of a process elsewhere. The caller blocks as in a Send,
- * the question is retransmitted as a Send is, and the answer, or the silence after the last try, closes it.
+ * Requests to another kernel: GetPid, QueryGroup and remote Destroy. As in a Send, the caller blocks and the request is
+ * retransmitted until it is answered or the retries run out.
  */
 import { Kind } from '../../trace/kinds.ts'
 import { costOf } from '../costs/costs.ts'
@@ -13,16 +13,16 @@ import { block, closeExchange, newAwaiting, type Trapped, unblock } from './send
 
 interface Question {
   readonly kind: Exclude<Awaiting['kind'], 'send'>
-  /** The primitive that is called, as the papers name it. */
+  /** The primitive's name in the papers. */
   readonly call: string
-  /** What its exchange is called in the trace, and the how manieth of the process it is. */
+  /** The exchange's name and number in the trace. */
   readonly name: 'getpid' | 'query' | 'destroy'
   readonly number: number
   readonly to: Pid
-  /** The entity that is asked about, -1 when there is none; it may come into being by being asked about. */
+  /** Returns the target's entity, or -1. It is a function because calling it may create the entity. */
   readonly about: () => number
   readonly argument?: number
-  /** Nobody has answered the last try. */
+  /** Called when the last retransmission times out. */
   readonly giveUp: () => void
 }
 
@@ -42,7 +42,7 @@ function transmitQuestion({ kernel, process, awaiting }: Trapped): void {
   transmitRequest(kernel, process, awaiting)
 }
 
-/** The answer is there, or none will be: the process is no longer blocked by the question. */
+/** Stops the timer and closes the exchange. The caller then wakes the process. */
 export function closeQuestion(
   kernel: Kernel,
   process: Process,

@@ -1,4 +1,6 @@
-/** Packets of moves as they come in: copied straight to their place, acknowledged where the sender asks. */
+/**
+ * Handles the incoming packets of a MoveTo or MoveFrom. Data is copied straight to its destination, without buffering.
+ */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { ContentSide, IgnoreReason, Kind } from '../../trace/kinds.ts'
 import { costOf, SEGMENT_BYTES_MAX, type Stage } from '../costs/costs.ts'
@@ -31,7 +33,7 @@ export function onData(kernel: Kernel, packet: Packet, frame: Frame): void {
   workOff(kernel, kernel.costs.afterMoved, carried.data.length)
 }
 
-/** Moves are numbered anew in each life of a machine: what belongs to another one is not looked at. */
+/** Move numbers restart after a reboot, so packets from or for an earlier incarnation must be ignored. */
 function isOfAnotherLife(kernel: Kernel, packet: Packet, frame: Frame): boolean {
   const other =
     isForThePast(kernel, packet) || isFromThePast(kernel, logicalHostOf(packet.from), packet.boot)
@@ -39,12 +41,12 @@ function isOfAnotherLife(kernel: Kernel, packet: Packet, frame: Frame): boolean 
   return other
 }
 
-/** A late packet of a move that is over: another of the same process has begun since. */
+/** Ignores a late packet of a move that a newer one has superseded. */
 function ignoreOld(kernel: Kernel, frame: Frame): void {
   kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.oldSequence)
 }
 
-/** Nothing is read or written of who is frozen: whoever asks is told to wait, and asks again wherever it will be. */
+/** A frozen process's memory is not accessed. The mover gets MOVE_PENDING and retries, possibly at the new host. */
 function putOffMove(kernel: Kernel, packet: Packet, carried: Carried, frame: Frame): void {
   kernel.sim.emit(Kind.putOffFrozen, frame.entity, kernel.host)
   const asks = carried.asks || packet.type === 'MOVE_FROM'
@@ -83,14 +85,14 @@ function unwanted(kernel: Kernel, packet: Packet, frame: Frame, reason: number):
   if (packet.carried?.asks) nack(kernel, packet, reason)
 }
 
-/** The Send whose segment a packet is about, where its sender still waits for that one. */
+/** The Send that granted the packet's segment, if the process is still blocked in it. */
 function waitingFor(process: Process, packet: Packet): Awaiting | null {
   const { awaiting } = process
   if (awaiting?.kind !== 'send' || awaiting.sequence !== packet.sequence) return null
   return awaiting
 }
 
-// Into the segment of a process that waits for its reply --------------------------------------------
+// MoveTo, at the host of the blocked sender
 function dataForSegment(kernel: Kernel, process: Process, packet: Packet, frame: Frame): void {
   const carried = packet.carried as Carried
   const awaiting = waitingFor(process, packet)
@@ -134,7 +136,7 @@ function notTaken(kernel: Kernel, frame: Frame, took: 'duplicate' | 'out-of-orde
   else kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.outOfOrder)
 }
 
-/** Says which packet is missing first; a receiver that wants everything again says: the first. */
+/** Reports the first missing packet. Under full retransmission, any gap makes that packet 0. */
 function acknowledge(kernel: Kernel, packet: Packet, arrival: Arrival): void {
   const { bulk, onError } = kernel.options
   const carried = packet.carried as Carried
@@ -160,7 +162,7 @@ function acknowledge(kernel: Kernel, packet: Packet, arrival: Arrival): void {
   })
 }
 
-// For a MoveFrom of this machine's own process -------------------------------------------------------
+// MoveFrom, at the host of the caller
 function dataForMove(
   kernel: Kernel,
   process: Process,
@@ -204,7 +206,7 @@ export function onMoveAck(kernel: Kernel, packet: Packet, frame: Frame): void {
   train.heard(carried.offset, carried.have)
 }
 
-/** Bytes of a granted segment are wanted elsewhere: sent from here, by the kernel, while its process waits. */
+/** Serves a remote MoveFrom: the kernel sends the granted segment while its owner stays blocked. */
 export function onMoveFrom(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { carried } = packet
   if (!carried || isOfAnotherLife(kernel, packet, frame)) return

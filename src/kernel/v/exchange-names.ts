@@ -1,10 +1,10 @@
-/** Transactions that many machines take part in, by name: one entity for all their packets, whoever sends them. */
+/** Named exchanges, which give the packets of several hosts one parent entity in the trace. */
 import type { Simulation } from '../../engine/simulation.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Pid } from '../process/pid.ts'
 import { Exchange } from './exchange.ts'
 
-/** What a datagram is about, for the observer alone: `letter 3` of a process. */
+/** Names the exchange that a datagram belongs to, such as a process's third multicast. Only the trace uses it. */
 export interface About {
   readonly of: Pid
   readonly what: string

@@ -1,6 +1,6 @@
 /**
- * A message transaction as an observer sees it: one Send and all packets that belong to it. Both kernels hang
- * their records on it; neither decides anything by it.
+ * An exchange is one Send and all of its packets, as the trace shows them. Both kernels attach records to it, but no
+ * protocol decision may depend on it.
  */
 import type { Simulation } from '../../engine/simulation.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -28,7 +28,7 @@ export class Exchange {
   timers = 0
   moves = 0
   private readonly sim: Simulation
-  /** Whose it is: of a process that has moved, the copy that goes on. */
+  /** The sender's entity. After a migration it is that of the new copy. */
   process: EntityId
   private readonly copies = new Map<string, number>()
   private seen: Seen = 'none'
@@ -39,14 +39,14 @@ export class Exchange {
     this.entity = sim.entity(EntityType.exchange, process, base, number)
   }
 
-  /** The frame's identity: `SEND.2` is the second copy of the SEND. */
+  /** Creates a frame's entity: `SEND.2` is the second transmission of the SEND. */
   frame(type: string): EntityId {
     const copy = (this.copies.get(type) ?? 0) + 1
     this.copies.set(type, copy)
     return this.sim.entity(EntityType.frame, this.entity, prefixOf(type), copy)
   }
 
-  /** What an observer knows of the blocked sender, and its kernel does not. */
+  /** Records whether the sender is send-blocked or reply-blocked. This is a global view that its kernel lacks. */
   see(seen: Seen): void {
     this.sim.change(
       this.process,
@@ -56,7 +56,7 @@ export class Exchange {
     )
     this.seen = seen
   }
-  /** Its process goes on elsewhere. */
+  /** Transfers the exchange to a migrated sender's new copy. */
   movedTo(process: EntityId): void {
     const { seen } = this
     this.see('none')

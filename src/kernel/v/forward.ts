@@ -1,6 +1,6 @@
 /**
- * Forward: a received message goes on to another process, which replies to the sender as if it had been asked in the
- * first place. For a sender on another machine its own kernel is told, and sends there what it would have sent.
+ * Forward passes a received message to another process, which replies directly to the original sender. If the new
+ * receiver is on another host, the sender's kernel is notified and sends the request there itself.
  */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
@@ -24,7 +24,7 @@ export function forward(
   call: ForwardCall,
 ): { readonly result: boolean } | undefined {
   const pending = process.received.get(call.from)
-  // Of a group's message each member has its own: passing it on would take it from all of them.
+  // A group request cannot be forwarded, because that would redirect it away from the other members too.
   if (!pending || pending.group !== undefined) return { result: false }
   if (pending.responder) return fail(kernel, process, 'This transport does not support Forward.')
   process.received.delete(call.from)
@@ -57,7 +57,7 @@ function trapped({ kernel, process, pending, call }: Forwarding): void {
   resume(kernel, process, true)
 }
 
-/** Here or elsewhere, its sender being elsewhere. */
+/** Forwards a request that came from a remote sender. */
 function passOn(
   kernel: Kernel,
   process: Process,
@@ -65,7 +65,7 @@ function passOn(
   alien: Alien,
   { message, to }: ForwardCall,
 ): void {
-  // To one that is frozen as to one elsewhere, for there it may be before it has this.
+  // A frozen receiver is treated as remote, because it may migrate before it receives the request.
   if (!kernel.isLocal(to) || kernel.process(to)?.frozen) {
     const { alienRetentionNs } = kernel.options
     alien.passOn({ message, to, from: process.pid }, alienRetentionNs, kernel.aliens.free)
@@ -81,7 +81,7 @@ function passOn(
   deliver(kernel, target, { ...pending, message, queuedRecord, taken: false })
 }
 
-/** The FORWARD packet, for the first time or for a copy of a message that has gone on. */
+/** Sends FORWARD to the sender's kernel, either at the Forward or in answer to a duplicate request. */
 export function sendForward(kernel: Kernel, alien: Alien): void {
   const { forwarded, exchange } = alien
   if (!forwarded || !exchange) return
@@ -97,12 +97,12 @@ export function sendForward(kernel: Kernel, alien: Alien): void {
   })
 }
 
-/** The sender's kernel learns whom its process waits for now. */
+/** The sender's kernel redirects the Send to its new receiver. */
 export function onForward(kernel: Kernel, packet: Packet, frame: Frame): void {
   const process = kernel.process(packet.to)
   const awaiting = process?.awaiting
   const ours = awaiting?.kind === 'send' && awaiting.sequence === packet.sequence
-  // Whoever had it there may have passed it on next door before: it is the machine that was asked which counts.
+  // Compare hosts, not processes: the request may have been forwarded locally there first.
   const asked = awaiting && logicalHostOf(awaiting.to) === logicalHostOf(packet.from)
   if (!process || !awaiting || !ours || !packet.message || !asked) {
     kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
@@ -120,10 +120,10 @@ function redirect(
   to: Pid,
 ): void {
   awaiting.to = to
-  // What was granted stays granted: the segment is the sender's, not the forwarder's to give.
+  // The original grant stays, because only the sender can grant access to its memory.
   awaiting.message = Object.freeze({ ...message, grant: awaiting.message?.grant ?? null })
   awaiting.argument++
-  // Who has come here since may have brought it along.
+  // The receiver may have migrated here with the request, so it must pass the duplicate filter.
   const known = kernel.aliens.of(sender.pid, kernel.bootOf(sender.pid))
   const hasCome = known?.sequence === awaiting.sequence
   if (kernel.isLocal(to) && !hasCome) deliverNextDoor(kernel, sender, awaiting)

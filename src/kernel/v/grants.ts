@@ -1,4 +1,4 @@
-/** What a message grants, and what a kernel therefore lets be done: legal only between Receive and Reply. */
+/** Segment grants. A receiver may access the segment that a message grants only between Receive and Reply. */
 
 import { contentHash } from '../../engine/content-hash.ts'
 import { ContentSide, Kind, MoveRefusal, type MoveRefusalName } from '../../trace/kinds.ts'
@@ -11,14 +11,14 @@ import type { Pid } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
 import type { Carried } from './packets.ts'
 
-/** The bytes of one segment that are to be written, or read, on a Receiver's word. */
+/** An access to the sender's memory that a receiver requests. */
 export interface Wanted {
   readonly right: 'read' | 'write'
   readonly start: number
   readonly count: number
 }
 
-/** Null where the sender has granted it. */
+/** Returns why the grant forbids the access, or null if it allows it. */
 export function outsideGrant(grant: Grant | null, wanted: Wanted): MoveRefusalName | null {
   if (!grant) return 'noGrant'
   if ((RIGHTS[grant.rights] & RIGHTS[wanted.right]) === 0) return 'wrongRight'
@@ -27,20 +27,20 @@ export function outsideGrant(grant: Grant | null, wanted: Wanted): MoveRefusalNa
   return inside ? null : 'outsideSegment'
 }
 
-/** Whom a move is about: a message received and not answered, or, unchecked, the last one that was. */
+/** The unanswered request from `other`. With grant checks off, the last answered one also counts. */
 export function granter(kernel: Kernel, process: Process, other: Pid): Pending | null {
   const pending = process.received.get(other)
   if (pending) return pending
   return kernel.options.grantCheck === 'off' ? (process.answered.get(other) ?? null) : null
 }
 
-/** Where bytes of a move lie, or shall lie, on this machine. */
+/** The local end of a move. */
 export interface Place {
   readonly memory: Memory
   readonly here: number
 }
 
-/** Null where it may be done. */
+/** Returns why the move is refused, or null if it is allowed. */
 export function refusalOf(
   kernel: Kernel,
   pending: Pending | null,
@@ -66,7 +66,7 @@ export function emitGrant(kernel: Kernel, exchange: EntityId, grant: Grant): voi
   kernel.sim.emit(Kind.granted, exchange, grant.start, grant.length * 4 + RIGHTS[grant.rights])
 }
 
-/** Where a move, or a Reply's segment, lies at the sender. */
+/** Records which bytes of the sender's memory a move or a reply segment accesses. */
 export function emitRange(kernel: Kernel, entity: EntityId, wanted: Wanted): void {
   const bytes = wanted.count * 2 + (wanted.right === 'write' ? 1 : 0)
   kernel.sim.emit(Kind.moveRange, entity, wanted.start, bytes)
@@ -81,7 +81,7 @@ export function emitContent(
   kernel.sim.emit(Kind.content, entity, contentHash(bytes), side)
 }
 
-/** A Reply's segment, into the memory of the process that it answers; nothing where that is not granted. */
+/** Writes a reply's segment into the client's memory, if the grant allows it. */
 export function placeSegment(
   kernel: Kernel,
   process: Process,
@@ -100,7 +100,7 @@ export function placeSegment(
   emitContent(kernel, exchange, ContentSide.destination, place)
 }
 
-/** The first part of a readable segment, as much as one packet carries. */
+/** The start of a readable segment, which is piggybacked on the Send. It fills at most one packet. */
 export function firstPart(
   kernel: Kernel,
   process: Process,

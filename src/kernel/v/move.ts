@@ -1,4 +1,4 @@
-/** A MoveTo or MoveFrom under way, at the process that asked for it. */
+/** The caller's state of a MoveTo or MoveFrom in progress. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { Arrival } from '../migration/arrival.ts'
 import type { Memory } from '../process/memory.ts'
@@ -12,19 +12,19 @@ export interface Move {
   readonly openRecord: RecordIndex
   readonly number: number
   readonly exchange: Exchange
-  /** Of the Send that granted the segment. */
+  /** The sequence number of the Send that granted the segment. */
   readonly sequence: number
   readonly other: Pid
-  /** Of the process that asked, or of a guest that it moves. */
+  /** The caller's memory, or that of a guest that it is migrating. */
   readonly memory: Memory
-  /** In that memory, and in that of the other. */
+  /** The start addresses in `memory` and in the other process's memory. */
   readonly here: number
   readonly there: number
   readonly count: number
-  /** A MoveTo sends; a MoveFrom receives, and asks again when nothing more comes. */
+  /** A remote MoveTo has a `train`; a remote MoveFrom has an `arrival`. */
   train: Train | null
   arrival: Arrival | null
-  /** Decided, though its process may not know it yet. */
+  /** The result is decided, although the caller may not have resumed yet. */
   over: boolean
   patience: Patience | null
   retries: number

@@ -1,4 +1,4 @@
-/** MoveTo and MoveFrom, at the process that asks: checked, carried out next door or by a train of packets, ended. */
+/** The caller's side of MoveTo and MoveFrom: check the grant, then copy locally or transfer a train of packets. */
 import type { Outcome } from '../../engine/program.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { ContentSide, Kind, MoveResult, type MoveResultName } from '../../trace/kinds.ts'
@@ -102,7 +102,7 @@ function trapped(moving: Moving): void {
   if (process.dead) return
   if (made.count === 0) return close(moving, 'done')
   const to = wanted.right === 'write'
-  // A guest may write on what is being copied: what has arrived is told by the far end alone.
+  // A running guest may write to the pages during the copy, so only the destination records their content.
   if (to && made.memory === process.memory)
     emitContent(kernel, made.entity, ContentSide.source, ownBytes(made))
   if (pending.sender) return nextDoor(moving, pending.sender)
@@ -123,7 +123,7 @@ function ownBytes(made: Move): Uint8Array {
   return made.memory.view(made.here, made.count) as Uint8Array
 }
 
-// Next door ------------------------------------------------------------------------------------------
+// Local moves
 function nextDoor(moving: Moving, sender: Process): void {
   const { kernel, move: made } = moving
   if (sender.frozen && !sender.dead) return untilThawed(moving, sender)
@@ -136,7 +136,7 @@ function nextDoor(moving: Moving, sender: Process): void {
   )
 }
 
-/** Nothing is read or written of who is frozen: it is done where that goes on, here or elsewhere. */
+/** A frozen process's memory is not accessed, so the move waits until it resumes, here or on another host. */
 function untilThawed(moving: Moving, sender: Process): void {
   const { kernel, process, pending, move: made } = moving
   kernel.sim.emit(Kind.movePutOff, made.entity, kernel.host)
@@ -173,7 +173,7 @@ function copied(moving: Moving, sender: Process): void {
   close(moving, 'done')
 }
 
-// To another machine ---------------------------------------------------------------------------------
+// Remote moves
 function sendTrain(moving: Moving): void {
   const { kernel, process, move: made } = moving
   made.train = new Train({
@@ -195,7 +195,7 @@ function sendTrain(moving: Moving): void {
   made.train.start()
 }
 
-/** The MOVE_FROM packet, for the first time or for what is missing. */
+/** Sends MOVE_FROM, to start the transfer or to request the missing packets. */
 export function askForData(kernel: Kernel, process: Process, made: Move): void {
   const first = !made.arrival
   made.arrival ??= new Arrival(made.other, 0, made.number, made.count, kernel.options.onError)
@@ -224,7 +224,7 @@ export function askForData(kernel: Kernel, process: Process, made: Move): void {
   })
 }
 
-/** Work off the path is done ahead, while the packet that it is about is on its way. */
+/** The off-path work for the first packet is done in advance, while that packet is in transit. */
 function firstBytes({ count }: Move): number {
   return Math.min(count, SEGMENT_BYTES_MAX)
 }
@@ -237,8 +237,8 @@ function askAgain({ kernel, process, move: made }: Moving): void {
   askForData(kernel, process, made)
 }
 
-// The end of it --------------------------------------------------------------------------------------
-/** Ends a move whose process has the processor and goes on at once, unless it had to wait. */
+// Completion
+/** Ends a move. A caller that never blocked continues without a context switch. */
 function close({ kernel, process, move: made }: Moving, result: MoveResultName): void {
   if (process.move !== made) return
   if (process.state === 'moving') return finishMove(kernel, process, result)
@@ -246,7 +246,7 @@ function close({ kernel, process, move: made }: Moving, result: MoveResultName):
   resume(kernel, process, result)
 }
 
-/** Ends the move of a process that is blocked in it: its span closes when the program has the result. */
+/** Ends a move and wakes its blocked caller. The span closes when the program has the result. */
 export function finishMove(kernel: Kernel, process: Process, result: MoveResultName): void {
   const made = process.move
   if (!made || made.over || process.dead) return
@@ -265,12 +265,12 @@ function stopMove(made: Move): void {
   made.train?.stop()
 }
 
-/** Until something of it goes out nobody can refuse it: what says so is a late word on a move before it. */
+/** A NACK that arrives before the move has sent anything belongs to an earlier move. */
 function isAsked({ train, arrival }: Move): boolean {
   return train !== null || arrival !== null
 }
 
-/** The far kernel says that nobody there waits for this move: true where one was ended by it. */
+/** Fails the move that a NACK refers to. Returns false if there is no such move. */
 export function moveRefused(kernel: Kernel, packet: Packet): boolean {
   const process = kernel.process(packet.to)
   const made = process?.move
@@ -289,7 +289,7 @@ export function moveRefused(kernel: Kernel, packet: Packet): boolean {
   return true
 }
 
-/** Closes the span of a process's move, if it has one open. */
+/** Closes the span of the process's open move, if any. */
 export function endMove(kernel: Kernel, process: Process, result: MoveResultName): void {
   const { move: made } = process
   if (!made) return

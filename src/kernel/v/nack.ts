@@ -1,4 +1,4 @@
-/** NACK: what a kernel answers where nobody can. */
+/** Sends a negative acknowledgement: the packet's addressee cannot answer it. */
 import type { Kernel } from '../kernel.ts'
 import type { Packet } from './packets.ts'
 import { transmit } from './transmit.ts'

@@ -1,4 +1,4 @@
-/** SetPid and GetPid: a table in each kernel, and a broadcast where this one does not know. */
+/** SetPid and GetPid. Each kernel has a table of logical ids, and broadcasts a query on a miss. */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
@@ -19,7 +19,6 @@ export function setPid(
   return { result: undefined }
 }
 
-/** In this kernel's table. */
 export function register(
   kernel: Kernel,
   process: Process,
@@ -52,7 +51,7 @@ export function getPid(
   return undefined
 }
 
-/** A kernel answers only for what is registered with it, and open to all; the others stay silent. */
+/** A kernel answers only for ids in its own table that are visible remotely. Other kernels stay silent. */
 export function answerGetPid(kernel: Kernel, packet: Packet, frame: Frame): void {
   const entry = kernel.names.get(packet.argument)
   if (!entry || entry.scope === 'local')
@@ -81,7 +80,7 @@ export function gotPid(kernel: Kernel, packet: Packet, frame: Frame): void {
   ) {
     return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
   }
-  // Asking again is binding again: this is the incarnation that the answer came from.
+  // A new lookup rebinds to the incarnation that answered.
   kernel.bindings.set(logicalHostOf(packet.from), packet.boot)
   finishQuery(kernel, process, awaiting, packet.argument as Pid)
 }

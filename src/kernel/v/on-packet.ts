@@ -1,4 +1,4 @@
-/** What a kernel does with each kind of packet: one handler a kind, after the interface's buffer is free again. */
+/** Dispatches V's packets by type, and handles those of Send, Reply and their retransmission. */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import {
   DATAGRAM_TYPES,
@@ -48,13 +48,13 @@ export function onPacket(kernel: Kernel, frame: Frame): void {
   on[packet.type]?.(kernel, packet, frame)
 }
 
-/** From a process here to one here: nothing is learned from it. */
+/** Handles a packet between two local processes, which reveals nothing about addresses. */
 export function loopedBack(kernel: Kernel, frame: Frame): void {
   const packet = packetOf(frame)
   on[packet.type]?.(kernel, packet, frame)
 }
 
-/** Where a logical host is, from any packet of it; its boot identity only where none is bound yet. */
+/** Every packet reveals its sender's address and incarnation. An existing binding is left unchanged. */
 function learn(kernel: Kernel, frame: Frame, packet: Packet): void {
   const logicalHost = logicalHostOf(packet.from)
   kernel.addresses.set(logicalHost, frame.from)
@@ -97,7 +97,7 @@ const on: Readonly<Partial<Record<PacketTypeName, Handler>>> = {
   HERE: onHere,
 }
 
-/** The server's side of §1: the alien decides whether this is new, a duplicate under way, or one already answered. */
+/** The server's kernel uses the sender's alien to tell a new request from a duplicate. */
 function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (packet.boundTo !== 0 && packet.boundTo !== kernel.bootOf(packet.to))
     return nack(kernel, packet, NackReason.staleBinding)
@@ -148,7 +148,7 @@ function duplicate(kernel: Kernel, packet: Packet, frame: Frame, alien: Alien): 
   )
 }
 
-/** Amoeba's question, long after the request: are you at work on it? Where it never came it is asked for again. */
+/** Answers Amoeba's liveness probe. If the request never arrived, the NACK makes the client retransmit it. */
 function onEnquire(kernel: Kernel, packet: Packet): void {
   const alien = kernel.aliens.of(packet.from, packet.boot)
   if (alien?.sequence === packet.sequence) return answerAgain(kernel, packet, alien, 'ALIVE')
@@ -159,7 +159,7 @@ function onEnquire(kernel: Kernel, packet: Packet): void {
   nack(kernel, packet, gone ? NackReason.noSuchProcess : NackReason.requestUnknown)
 }
 
-/** To a request that has come before: its reply, that nobody can tell, or that it is under way. */
+/** Answers a duplicate or a probe from the alien's state, without delivering the request again. */
 function answerAgain(
   kernel: Kernel,
   packet: Packet,
@@ -173,8 +173,8 @@ function answerAgain(
   else if (underWay) notYet(kernel, packet, underWay)
 }
 
-// The client's side ----------------------------------------------------------------------------------
-/** The process that waits for this answer; of any other the packet is ignored. */
+// The client's side
+/** Finds the Send that the packet answers. If there is none, records the packet as ignored. */
 function whoWaits(
   kernel: Kernel,
   packet: Packet,
@@ -233,9 +233,9 @@ function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
 }
 
 /**
- * Whether "no such process" says that nothing was done: it answers the only copy there was, or comes from the same
- * life of the machine as would have had the others, and would still remember them. What an earlier life did with them
- * nobody can tell. All kernels keep their aliens equally long.
+ * Whether "no such process" proves that the request was not executed. It does if the request was sent only once, or if
+ * the server's kernel has not rebooted and would still remember an earlier transmission. This assumes that all kernels
+ * have the same retention time.
  */
 function isSure({ options, sim }: Kernel, awaiting: Awaiting, packet: Packet): boolean {
   if (awaiting.asked === 1) return true

@@ -1,6 +1,6 @@
 /**
- * Orphans: work for a client that is no more. A kernel learns of it from the first packet of the next life of the
- * client's machine, whose boot identity is higher; with extermination on it ends what it does for the one before.
+ * An orphan is work for a client that has crashed. The server's kernel detects the crash from the higher boot number in
+ * the first packet after the reboot. With extermination on, it then aborts that work.
  */
 import { Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
@@ -10,17 +10,17 @@ import { wake } from '../process/run-process.ts'
 import type { Alien } from './aliens.ts'
 import type { Packet } from './packets.ts'
 
-/** True where the packet comes from a life of its machine that is over. */
+/** Whether the boot number belongs to an earlier incarnation of the host. */
 export function isFromThePast(kernel: Kernel, logicalHost: number, boot: number): boolean {
   return boot < (kernel.incarnations.get(logicalHost) ?? 0)
 }
 
-/** True where the packet answers something of an earlier life of this machine. */
+/** Whether the packet is addressed to an earlier incarnation of this host. */
 export function isForThePast(kernel: Kernel, { boundTo, to }: Packet): boolean {
   return boundTo !== 0 && boundTo !== kernel.bootOf(to)
 }
 
-/** Any packet tells which life its machine is in. */
+/** Notes a host's boot number. A higher one than before may expose orphans. */
 export function heardOf(kernel: Kernel, logicalHost: number, boot: number): void {
   const known = kernel.incarnations.get(logicalHost) ?? 0
   if (boot <= known) return
@@ -42,7 +42,7 @@ function exterminate(kernel: Kernel, alien: Alien): void {
   kernel.aliens.free(alien)
 }
 
-/** Takes the request from a process: out of its queue, out of its hand, or from under its work. */
+/** Takes the request away from the process, whether it is queued, being copied or being served. */
 function drop(kernel: Kernel, process: Process, alien: Alien): boolean {
   const at = process.queue.findIndex((pending) => pending.alien === alien)
   if (at >= 0) {
@@ -62,7 +62,7 @@ function drop(kernel: Kernel, process: Process, alien: Alien): boolean {
   return false
 }
 
-/** A Compute for it ends at once, with false; whatever else the process waits for it goes on waiting for. */
+/** Interrupts a Compute for the request, which then returns false. Other blocking calls are unaffected. */
 function breakOff(kernel: Kernel, process: Process, pending: Pending): void {
   const latest = [...process.received.values()].at(-1)
   process.received.delete(pending.from)

@@ -1,6 +1,6 @@
 /**
- * Packets of the interkernel protocol: a 32-byte header and, where there is one, a message. Header and message
- * together are the 64 bytes of the published frame; the layout inside the header is ours.
+ * Packets of the interkernel protocol have a 32-byte header and an optional message. Together these make the published
+ * 64 bytes; the layout of the header is ours.
  */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import type { NetworkPreset } from '../../hardware/ethernet/network-presets.ts'
@@ -17,69 +17,69 @@ export const HEADER_BYTES = 32
 
 export interface Packet {
   readonly type: PacketTypeName
-  /** Logical host and boot identity of the sending kernel: the boot is what a binding remembers. */
+  /** The sending kernel's boot number, which is what a binding stores. */
   readonly boot: number
-  /** Boot identity that the sender believes the receiver to have; 0 where it knows or minds none. */
+  /** The boot number that the sender expects the receiver to have, or 0 for any. */
   readonly boundTo: number
   readonly sequence: number
   readonly from: Pid
   readonly to: Pid
-  /** GETPID: the logical id asked for. NACK: why. */
+  /** Depends on the type: the logical id in GETPID, the reason in NACK, the forwarding count in SEND. */
   readonly argument: number
   readonly message: Message | null
   readonly carried: Carried | null
-  /** Of a datagram: this frame’s part of it. */
+  /** This frame's fragment of a datagram. */
   readonly part: DatagramPart | null
-  /** The observer's handle on the transaction: for the trace alone, no kernel decides anything by it. */
+  /** For the trace only: no protocol decision may depend on it. */
   readonly exchange: Exchange
 }
 
 export interface DatagramPart {
   readonly datagram: Datagram
-  /** Of it in this frame. */
+  /** The size of this fragment. */
   readonly bytes: number
 }
 
 export const NackReason = {
   noSuchProcess: 0,
   staleBinding: 1,
-  /** An ENQUIRE after a request that has not come: it is to be sent again. */
+  /** Answers an ENQUIRE about a request that never arrived, so the client retransmits it. */
   requestUnknown: 2,
-  /** Nothing of that name to Destroy. */
+  /** The target of a Destroy does not exist. */
   nothingToDestroy: 3,
-  /** The receiver had the request when it ended: done or not, nobody knows. */
+  /** The receiver died holding the request, which may or may not have been executed. */
   serverLost: 4,
-  /** The process is there, but waits for nothing of that kind. */
+  /** The process exists, but is not blocked in a Send that allows this move. */
   notWaiting: 10,
 } as const
 
-/** Data beside header and message: a segment that goes with a Send or a Reply, or a packet of a move. */
+/** Bulk data in a packet: a segment piggybacked on a Send or Reply, or part of a move. */
 export interface Carried {
-  /** Number of the move at the process that asked for it; 0 for a segment. */
+  /** The caller's number for the move, or 0 for a piggybacked segment. */
   readonly move: number
-  /** DATA: where in the move its bytes begin. MOVE_ACK and MOVE_FROM: the first byte that is missing. */
+  /** In DATA, the byte offset within the move. In MOVE_ACK and MOVE_FROM, the index of the first missing packet. */
   readonly offset: number
-  /** Bytes of the whole move. */
+  /** The size of the whole move in bytes. */
   readonly total: number
-  /** Where the move begins: in the receiver's memory, or for a MOVE_FROM in that of the process it goes to. */
+  /** The move's start address in the memory of the process that granted the segment. */
   readonly address: number
-  /** Whether the sender waits for an acknowledgement of this packet. */
+  /** Whether the sender wants this packet acknowledged. */
   readonly asks: boolean
-  /** MOVE_ACK and MOVE_FROM: which packets from the missing one on are there already, a bit each. */
+  /** In MOVE_ACK and MOVE_FROM, a bitmap of the packets received, starting at the first missing one. */
   readonly have: Uint8Array | null
   readonly data: Uint8Array
-  /** The observer's handle on the move, as `exchange` below. */
+  /** The move's entity, for the trace only. */
   readonly entity: EntityId
 }
-/** A segment that goes with a message. */
+/** Wraps a segment that is piggybacked on a message. */
 export function segmentCarried(entity: EntityId, address: number, data: Uint8Array): Carried {
   return { move: 0, offset: 0, total: data.length, address, asks: false, have: null, data, entity }
 }
 export const NO_DATA = new Uint8Array(0)
-/** Bytes of `have`: what the 32 bytes of a message leave beside an address and a length. */
+/** The size of the `have` bitmap: a 32-byte message less an address and a length. */
 export const HAVE_BYTES = 24
 
-/** A packet's bytes as they pass on the wire, for the inspector; built only while a run is recorded. */
+/** Encodes a packet as it appears on the wire, for the inspector. Only recorded runs call this. */
 export function encodeFrame(
   packet: Packet,
   to: number,
@@ -111,7 +111,7 @@ export function encodeFrame(
   return bytes
 }
 
-/** The first frame of a datagram has its words and its text, the others have nothing to read. */
+/** Only a datagram's first fragment has readable content. */
 function encodePart(
   { datagram }: DatagramPart,
   argument: number,
@@ -125,7 +125,7 @@ function encodePart(
     view.setUint8(at + 4 * words.length + i, text.charCodeAt(i) % 128)
 }
 
-/** After a message only data; else what a move is about stands where the message would. */
+/** Data follows the message. In a packet without a message, the move's address and bitmap take its place. */
 function encodeCarried(
   packet: Packet,
   carried: Carried,
@@ -153,14 +153,14 @@ function putAddress(bytes: Uint8Array, at: number, address: number, length: numb
   }
 }
 
-/** What eight steps of CRC-32 make of each byte. */
+/** The CRC-32 lookup table. */
 const CRC = Uint32Array.from({ length: 256 }, (_, byte) => {
   let crc = byte
   for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0)
   return crc
 })
 
-/** CRC-32 as on the 10 Mb cable; its lower half on the 3 Mb one, whose polynomial we do not know. */
+/** Writes the 10 Mb Ethernet's CRC-32. The 3 Mb Ethernet gets its lower half, because we do not know its polynomial. */
 function putCheck(bytes: Uint8Array, from: number, to: number, length: number): void {
   let crc = 0xffffffff
   for (let i = from; i < to; i++) {
@@ -174,7 +174,7 @@ export function packetOf(frame: Frame): Packet {
   return frame.packet as Packet
 }
 
-// How the inspector reads the bytes ------------------------------------------------------------------
+// Layouts for the inspector
 export function byteFormats(
   preset: NetworkPreset,
   payloadBytes: number,
@@ -226,7 +226,7 @@ export function byteFormats(
     { name: 'datagram', fields: [...around, ...header, data, check] },
   ]
 }
-/** Places in the list above. */
+/** Indexes into the list that `byteFormats` returns. */
 export const Format = {
   message: 0,
   control: 1,

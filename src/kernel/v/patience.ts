@@ -1,4 +1,4 @@
-/** A timer on somebody else's packets: set, put off whenever something is heard, and run out when nothing was. */
+/** A retransmission timer that appears in the trace as a span of its exchange. */
 import { type EventHandle, NO_EVENT } from '../../engine/simulation.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -24,7 +24,7 @@ export class Patience {
     return this.event !== NO_EVENT
   }
 
-  /** Sets it, or begins it again. */
+  /** Starts the timer, or restarts it within the same span. */
   begin(durationNs = this.kernel.options.retransmitNs): void {
     const { sim } = this.kernel
     const { cause } = sim

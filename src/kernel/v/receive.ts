@@ -1,4 +1,4 @@
-/** Receive: messages wait in order of arrival; a process that has none waits for the first. */
+/** Receive takes the oldest queued message, or blocks until one arrives. */
 import { ContentSide, Kind } from '../../trace/kinds.ts'
 import { costOf } from '../costs/costs.ts'
 import type { Kernel } from '../kernel.ts'
@@ -24,7 +24,7 @@ export function receive(
   copyIn(kernel, process, first)
 }
 
-/** A message for a process: taken at once if it or one of its threads waits for one, else queued. */
+/** Hands a message to the process or one of its threads if one is blocked in Receive, and otherwise queues it. */
 export function deliver(kernel: Kernel, process: Process, pending: Pending): void {
   const receiver = isReceiving(process)
     ? process
@@ -49,8 +49,8 @@ interface Copy {
 }
 
 /**
- * Copy, then the scheduler: also for a message that was waiting, since a saturated server is published at one
- * exchange for each 1.79 ms of its processor (558 a second), the same as for a single client.
+ * Charges a copy and a context switch even if the message was already queued. The published rate of a saturated server
+ * (558 exchanges a second) implies the same 1.79 ms of processor time as with a single client.
  */
 function copyIn(kernel: Kernel, process: Process, pending: Pending): void {
   process.inHand = pending
@@ -76,7 +76,7 @@ function copied({ kernel, process, pending }: Copy): void {
   })
 }
 
-/** The program has the message: from here the sender is blocked on this process. */
+/** The program now has the message, so the sender is reply-blocked. */
 function received(kernel: Kernel, process: Process, pending: Pending): void {
   const { sim } = kernel
   if (pending.abandoned) {
@@ -87,7 +87,7 @@ function received(kernel: Kernel, process: Process, pending: Pending): void {
   process.inHand = null
   pending.taken = true
   const before = process.received.get(pending.from)
-  // Its sender has stopped waiting for the one before; the alien that now stands for the new one stays.
+  // The sender has given up on its previous request. Free that alien, unless the new request reuses it.
   if (before?.alien && before.alien !== pending.alien) kernel.aliens.free(before.alien)
   process.received.set(pending.from, pending)
   pending.alien?.become('received')
@@ -101,12 +101,12 @@ function received(kernel: Kernel, process: Process, pending: Pending): void {
   resume(kernel, process, Object.freeze(result))
 }
 
-/** How much of what came with a message its receiver has asked for. */
+/** How many piggybacked bytes the receiver has asked for. */
 function wantedOf({ inbox }: Process, { firstPart }: Pending): number {
   return inbox && firstPart ? Math.min(inbox.size, firstPart.length) : 0
 }
 
-/** The first part of the sender's segment goes where the receiver wants it; 0 where its own memory ends before. */
+/** Copies the piggybacked data to the receiver's buffer. Returns the byte count, or 0 if the buffer is invalid. */
 function takeFirstPart(kernel: Kernel, process: Process, pending: Pending): number {
   const { inbox } = process
   const count = wantedOf(process, pending)

@@ -1,4 +1,4 @@
-/** Reply: never blocks; the reply is the acknowledgement, and its alien keeps it for a while. */
+/** Reply never blocks under V. The reply doubles as the acknowledgement, and the alien caches it for a while. */
 import { ContentSide, Kind, type MoveRefusalName } from '../../trace/kinds.ts'
 import { costOf, SEGMENT_BYTES_MAX } from '../costs/costs.ts'
 import { groupReply } from '../groups/group-reply.ts'
@@ -101,7 +101,7 @@ function trapped({ kernel, process, pending, call, data }: Replying): void {
 interface Answering {
   readonly call: ReplyCall | ReplyWithSegmentCall
   readonly segment: Carried | null
-  /** Of a segment that came with the message or goes with its reply. */
+  /** The size of the segment that came with the request or goes with the reply. */
   readonly bytes: number
 }
 
@@ -113,7 +113,7 @@ function answerAlien(
 ): void {
   const { aliens, costs, options } = kernel
   const alien = pending.alien as Alien
-  // The sender's next Send has come meanwhile: nobody waits for this answer any more.
+  // The client has moved on to its next Send, so this reply is stale.
   if (alien.sequence !== pending.sequence && options.lateReplies === 'discarded') return
   const saved = { message: call.message, from: process.pid, segment }
   const afterData = { stage: costs.afterSegmentReply, bytes }
@@ -131,7 +131,7 @@ function answerAlien(
   else if (alien.countAnswer()) aliens.free(alien)
 }
 
-/** Whom a REPLY is for: an alien, or what it was when the reply was made. */
+/** The destination of a REPLY: an alien, or a snapshot of one. */
 type Addressee = Pick<Alien, 'sender' | 'sequence' | 'boot' | 'exchange'>
 type After = Pick<Outgoing, 'after' | 'afterData'>
 
@@ -151,7 +151,7 @@ function replyAfterJitter({
   if (kernel.on && kernel.incarnation === life) sendReply(kernel, to, saved, after)
 }
 
-/** The REPLY packet, for the first time or again from an alien that kept it. */
+/** Sends a REPLY, either new or from an alien's cache. */
 export function sendReply(
   kernel: Kernel,
   alien: Addressee,

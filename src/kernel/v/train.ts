@@ -1,7 +1,7 @@
 /**
- * The sending end of a move: packets of the largest size, straight out of the sender's memory, one in the
- * interface at a time. A blast asks for one acknowledgement, with its last packet; the rivals ask with each, and
- * have one packet or a window of them under way.
+ * The sending side of a move. Full-size packets are read straight from memory and given to the interface one at a time.
+ * The blast protocol has only the last packet acknowledged. Stop-and-wait and sliding window have every packet
+ * acknowledged.
  */
 import { frameBits } from '../../hardware/ethernet/network-presets.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -18,25 +18,25 @@ import { transmit } from './transmit.ts'
 export interface Load {
   readonly kernel: Kernel
   readonly exchange: Exchange
-  /** The move, and its number at the process that asked for it. */
+  /** The move's entity, and the caller's number for it. */
   readonly entity: EntityId
   readonly move: number
-  /** Of the Send that granted it. */
+  /** The sequence number of the Send that granted the segment. */
   readonly sequence: number
   readonly from: Pid
   readonly to: Pid
-  /** Life of the receiver's machine that asked for it; 0 where it did not ask. */
+  /** For a MoveFrom, the boot number of the caller's host; otherwise 0. */
   readonly boundTo: number
   readonly total: number
-  /** Where it begins in the receiver's memory. */
+  /** The start address in the granted segment. */
   readonly address: number
-  /** Work off the path for each byte of it. */
+  /** The per-byte processor cost off the critical path. */
   readonly after: Stage
-  /** The bytes at an offset, as they are at that moment. */
+  /** Reads the source memory at the time of transmission. */
   readonly bytes: (offset: number, count: number) => Uint8Array
-  /** Whether the receiver says that it has everything; otherwise the last packet out is the end of it. */
+  /** Whether the transfer waits for a final acknowledgement. If not, a blast ends with its last packet. */
   readonly acknowledged: boolean
-  /** Told once: all there, or nothing heard for too long. */
+  /** Called once, on success or when the retries run out. */
   readonly done: (arrived: boolean) => void
 }
 
@@ -45,12 +45,12 @@ export class Train {
   private readonly packets: number
   private readonly window: number
   private readonly patience: Patience
-  /** What is to be sent, in order. */
+  /** Indexes of the packets still to send. */
   private queue: number[]
-  /** Everything before it is there, as far as the sender knows. */
+  /** The first unacknowledged packet. */
   private base = 0
   private have: Uint8Array | null = null
-  /** The furthest that `base` has ever been: a round that sends everything again sets `base` back. */
+  /** The highest `base` so far, because a full retransmission resets `base`. */
   private furthest = 0
   private sentUpTo = 0
   private inInterface = false
@@ -74,7 +74,7 @@ export class Train {
     this.pump()
   }
 
-  /** All of it had gone out before, and some of it did not arrive. */
+  /** Continues a transfer that was sent in full but arrived with gaps. */
   resume(missing: number, have: Uint8Array | null): void {
     this.sentUpTo = this.packets
     this.base = missing
@@ -83,7 +83,7 @@ export class Train {
     this.again()
   }
 
-  /** Whom it is for is frozen: it is to be asked again, for as long as that lasts. */
+  /** The receiver is frozen, so the retry count and the timer start again. */
   putOff(): void {
     if (this.over) return
     this.retries = 0
@@ -94,14 +94,14 @@ export class Train {
     return !this.over
   }
 
-  /** Ends it without a word: the process it is for is gone, or no longer waits. */
+  /** Aborts the transfer without calling `done`. */
   stop(): void {
     this.over = true
     this.queue = []
     this.patience.stop()
   }
 
-  /** What the receiver says: the first packet that it misses, and which after it are there. */
+  /** Handles an acknowledgement: the first missing packet, and a bitmap of those received after it. */
   heard(missing: number, have: Uint8Array | null): void {
     if (this.over) return
     if (missing >= this.packets) return this.finish(true)
@@ -111,9 +111,9 @@ export class Train {
       this.retries = 0
     }
     if (this.blast) {
-      // While the train is on its way, an answer is to the one before.
+      // An acknowledgement that arrives during a blast belongs to the previous round.
       if (this.queue.length > 0 || this.inInterface) return
-      // Answered, and no further: a receiver too slow for the train would have it sent for ever.
+      // A round without progress counts as a retry. Otherwise a slow receiver would cause endless retransmission.
       if (!further && ++this.retries > this.load.kernel.options.retriesMax)
         return this.finish(false)
       this.patience.stop()
@@ -189,13 +189,13 @@ export class Train {
     this.retries++
     doubtHint(this.load.kernel, this.load.to, this.retries)
     if (!this.blast) return this.again()
-    // Asks again, with the packet that asked.
+    // Resend only the last packet, to prompt a new acknowledgement.
     this.queue = [this.packets - 1]
     this.resumed()
     this.pump()
   }
 
-  /** Some of it is missing: what is sent again is what the three ways of recovery differ in. */
+  /** Chooses what to retransmit: everything, everything from the first gap (go-back-n), or only the gaps. */
   private again(): void {
     const { onError, bulk } = this.load.kernel.options
     if (bulk === 'stop-and-wait') this.queue = range(this.base, this.packets)
@@ -223,7 +223,7 @@ export class Train {
   }
 }
 
-/** The processor watches its interface for as long as the packet is on the cable. */
+/** The processor busy-waits while the packet is on the cable. */
 function standBy({ cpu, network, costs }: Kernel, data: number): void {
   const bits = frameBits(network.preset, costs.packetBytes + data)
   cpu.kernel(Math.round(bits * network.preset.bitNs), 'stand by', () => {}, undefined)

@@ -1,4 +1,4 @@
-/** Handing packets to the interface, with what that costs the processor. */
+/** Builds V's packets, charges their processor cost and hands them to the interface. */
 
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { frameBits } from '../../hardware/ethernet/network-presets.ts'
@@ -30,20 +30,20 @@ export interface Outgoing {
   readonly carried?: Carried
   readonly part?: DatagramPart
   readonly exchange: Exchange
-  /** Station address; absent: where the receiver's logical host is. */
+  /** The station address. By default it is looked up from the receiver's logical host. */
   readonly address?: number
-  /** What the protocol costs; absent: as for a packet of an exchange. */
+  /** The protocol cost. The default is `protocolOut`. */
   readonly protocol?: Stage
-  /** Work that follows off the critical path, and what the data it is about adds to it. */
+  /** Processor work that follows off the critical path: a fixed part, and a part that depends on the data size. */
   readonly after?: Stage
   readonly afterData?: { readonly stage: Stage; readonly bytes: number }
   /** Called when the interface has the frame. */
   readonly handedOver?: () => void
-  /** Called when the interface is done with it. */
+  /** Called when the interface has sent the frame or given up. */
   readonly left?: () => void
 }
 
-/** Protocol, copy to the interface, and on its way; the kernel's jobs keep their order. */
+/** Charges the protocol and the copy to the interface, then queues the frame. Kernel jobs run in order. */
 export function transmit(kernel: Kernel, out: Outgoing): void {
   const { costs, cpu } = kernel
   const whole = out.message || out.carried
@@ -60,7 +60,7 @@ export function transmit(kernel: Kernel, out: Outgoing): void {
   if (rest > 0) cpu.bookkeeping(rest, stage.name)
 }
 
-/** Of two that wait for each other one has moved to the other's machine: the packet does not leave it. */
+/** After a migration both ends of a remote exchange can be on one host. Their packets are then looped back. */
 function staysHere(kernel: Kernel, out: Outgoing): boolean {
   return out.address === undefined && !isGroup(out.to) && kernel.isLocal(out.to)
 }
@@ -133,7 +133,7 @@ function formatOf({ message, carried, part }: Packet): number {
 
 const scratch = new Uint8Array(MESSAGE_BYTES)
 
-/** Keeps a message's 32 bytes in the trace. */
+/** Stores a message's 32 bytes in the trace and returns their index. */
 export function messageBytes(kernel: Kernel, message: Message): number {
   if (!kernel.sim.keepsBytes) return 0
   encodeMessage(message, scratch, 0)
