@@ -13,7 +13,7 @@ export interface HostHardware extends SchedulerOptions {
   readonly interfaces: readonly (DeviceOptions & { readonly channel: Channel })[]
 }
 
-/** What the hardware calls. */
+/** The hardware's callbacks into the kernel. */
 export interface OperatingSystem extends SchedulerListener, Listener {
   booted(): void
   processorsStopped(): void

@@ -1,4 +1,4 @@
-/** Disks by name: each with what its figures rest on. */
+/** Disk models, each with the source of its figures. */
 export interface DiskPreset {
   readonly name: string
   readonly label: string
@@ -7,12 +7,12 @@ export interface DiskPreset {
   readonly sectorsPerTrack: number
   readonly sectorBytes: number
   readonly rotationNs: number
-  /** ns of the controller before the arm moves. */
+  /** Controller overhead before the seek. */
   readonly controllerNs: number
-  /** Settling of an arm that has moved, ns, and its way, ns for each cylinder. */
+  /** A seek takes the settling time plus a time for each cylinder crossed. */
   readonly settleNs: number
   readonly nsPerCylinder: number
-  /** Every access takes just this long, wherever arm and platter are, ns; null where they decide. */
+  /** A constant access time, or null to simulate the seek and the rotation. */
   readonly accessNs: number | null
   readonly source: string
   /** Provenance code; see analysis/provenance.ts. */
@@ -23,7 +23,7 @@ const GEOMETRY = {
   heads: 10,
   sectorsPerTrack: 32,
   sectorBytes: 512,
-  // 3,600 revolutions a minute, which is the mains' 60 Hz.
+  // 3,600 revolutions a minute.
   rotationNs: 16_666_667,
 } as const
 

@@ -1,8 +1,7 @@
 /**
- * One disk: an arm, a platter that turns, and a queue of requests, one block each. Where the platter is follows
- * from the time, so that the same request at the same instant always takes as long. What a write leaves that the
- * power cuts short follows from where the head is: sectors it has passed are new, the one under it is neither old
- * nor new, and before the first nothing has been touched.
+ * A disk with an arm, a rotating platter and a queue of one-block requests. The platter's angle is a function of the
+ * time, so access times are deterministic. A power failure tears the write in progress: the sectors that the head has
+ * passed are new, the one under it is corrupt, and the rest are old.
  */
 import { contentHash } from '../../engine/content-hash.ts'
 import { exponential } from '../../engine/logarithm.ts'
@@ -15,11 +14,11 @@ import type { DiskPreset } from './disk-presets.ts'
 import { NamedBlocks } from './named-blocks.ts'
 import { Platter } from './platter.ts'
 
-/** `bad`: the checksum is wrong. `absent`: there is no such block or no such disk. `lost`: the disk is broken. */
+/** `bad`: the checksum is wrong. `absent`: there is no such block or disk. `lost`: the disk has failed. */
 export type DiskAnswer =
   | { readonly status: 'good'; readonly bytes: Uint8Array }
   | { readonly status: 'bad' | 'absent' | 'lost'; readonly bytes: null }
-/** Not told where the power goes first: whoever asked is gone as well. */
+/** Not called after a power failure, which also kills the requester. */
 type Done = (answer: DiskAnswer) => void
 
 export const ABSENT: DiskAnswer = { status: 'absent', bytes: null }
@@ -35,20 +34,20 @@ interface Request {
   readonly cause: RecordIndex
 }
 
-/** Which waiting request is served next. */
+/** Returns the index of the request to serve next. */
 export type Scheduling = (waiting: readonly { readonly block: number }[]) => number
 export const firstComeFirstServed: Scheduling = () => 0
 
 export interface DiskOptions {
   readonly blockBytes: number
-  /** `disk`, or `disk2` of several. */
+  /** `disk` by default; further disks are named like `disk2`. */
   readonly name?: string
   readonly schedule?: Scheduling
-  /** Blocks in use that go bad by themselves, of this disk, a day. */
+  /** The mean number of used blocks on this disk that decay in a day. */
   readonly decayPerDay?: number
-  /** Whether a block that is read is held against its checksum. */
+  /** Whether reads verify the checksum. */
   readonly checksums?: 'checked' | 'ignored'
-  /** When the power goes: `finished` has the energy of the spindle write the sector under the head to its end. */
+  /** With `finished`, the spindle's energy completes the current sector after a power failure. */
   readonly lastSector?: 'torn' | 'finished'
 }
 
@@ -59,9 +58,8 @@ export class Disk {
   readonly name: string
   readonly preset: DiskPreset
   readonly blockBytes: number
-  /** How many blocks it has. */
   readonly blocks: number
-  /** One more than the highest block that something was installed in. */
+  /** One more than the highest block of the initial image. */
   installed = 0
   private readonly sim: Simulation
   private readonly schedule: Scheduling
@@ -78,7 +76,7 @@ export class Disk {
   private isLost = false
   private readonly ignoresChecksums: boolean
   private spoiled: { readonly record: RecordIndex; readonly taken: () => void } | null = null
-  /** When the block's first bit came under the head, ns. */
+  /** When the current block's first bit reached the head, ns. */
   private transferFrom = 0
 
   constructor(sim: Simulation, host: EntityId, preset: DiskPreset, options: DiskOptions) {
@@ -99,21 +97,20 @@ export class Disk {
     if (decayPerDay > 0) this.awaitDecay(DAY_NS / decayPerDay)
   }
 
-  /** `done` gets the block's bytes, or why there are none. */
   read(block: number, done: Done): void {
     this.request(block, null, done)
   }
 
-  /** `done` gets what was written. Bytes beyond a block's length are left out, missing ones are zero. */
+  /** The bytes are truncated or zero-padded to one block. */
   write(block: number, bytes: Uint8Array, done: Done): void {
     const whole = new Uint8Array(this.blockBytes)
     whole.set(bytes.subarray(0, this.blockBytes))
     this.request(block, whole, done)
   }
 
-  /** What is on it when the run begins; it takes no time. */
+  /** Loads the disk's initial contents, in no simulated time. */
   install(image: ReadonlyMap<number, Uint8Array>): void {
-    // In one piece: of tens of thousands each has its price.
+    // One buffer for all blocks, because tens of thousands of small allocations are slow.
     const all = new Uint8Array(image.size * this.blockBytes)
     let from = 0
     for (const [block, bytes] of image) {
@@ -179,7 +176,7 @@ export class Disk {
     return Math.round(this.preset.rotationNs / this.preset.sectorsPerTrack)
   }
 
-  /** How long a block is under the head, ns: the last part of an access, and all of a very short one. */
+  /** The time that a block spends under the head. It cannot exceed a constant access time. */
   private get transferNs(): number {
     const transfer = this.sectorsPerBlock * this.sectorNs
     return Math.min(transfer, this.preset.accessNs ?? transfer)
@@ -206,7 +203,7 @@ export class Disk {
     this.cylinder = this.cylinderOf(block)
     if (bytes) this.writeBlock(block, bytes)
     else this.closeRequest(this.isReadable(block) ? DiskEnd.done : DiskEnd.badChecksum)
-    // Of a write the disk says only that it has been done: what came of it shows when it is read.
+    // A write always reports success. Damage shows only when the block is read.
     if (bytes || this.isReadable(block))
       done({ status: 'good', bytes: (bytes ?? this.platter.bytesOf(block)).slice() })
     else done(BAD)
@@ -217,7 +214,7 @@ export class Disk {
     return this.ignoresChecksums || this.platter.isGood(block)
   }
 
-  /** The head loses its place half-way where it was made to. */
+  /** An injected fault tears the write half-way. */
   private writeBlock(block: number, bytes: Uint8Array): void {
     const { spoiled } = this
     this.spoiled = null
@@ -232,7 +229,7 @@ export class Disk {
     this.closeRequest(DiskEnd.torn)
   }
 
-  /** The next write that comes to its end leaves a torn block, and the disk does not notice. */
+  /** Makes the next completed write tear its block silently. */
   spoilNextWrite(record: RecordIndex, taken: () => void): void {
     this.spoiled = { record, taken }
   }
@@ -245,24 +242,24 @@ export class Disk {
     this.named.look(block, this.platter)
   }
 
-  /** What stands on the platter, for the kernel's start and for an observer; it takes no time. */
+  /** Reads a block in no simulated time, for start-up and for the trace. */
   contentOf(block: number): Uint8Array {
     return this.platter.bytesOf(block)
   }
 
-  /** For the observer: what the program calls a block. From here on its state is in the trace. */
+  /** Labels a block. Its state is traced from then on. */
   nameBlock(block: number, label: string, role: BlockRole): void {
     if (this.has(block)) this.named.add(block, label, role, this.platter)
   }
 
-  /** For the observer: what such bytes say in a block that has a name. Behind them it is zero. */
+  /** Gives the text that the trace shows when a labelled block holds these bytes, zero-padded. */
   nameContent(block: number, bytes: Uint8Array, words: string): void {
     const whole = new Uint8Array(this.blockBytes)
     whole.set(bytes.subarray(0, this.blockBytes))
     this.named.explain(block, contentHash(whole), words)
   }
 
-  /** The platter keeps what is on it; the request under way is cut short, and all that wait are gone. */
+  /** Interrupts the current request and drops the queued ones. The platter keeps its contents. */
   powerOff(): void {
     const { sim } = this
     sim.cancel(this.next)
@@ -303,7 +300,7 @@ export class Disk {
     this.queueChanged(before)
   }
 
-  /** Its machine's memory is gone, its power is not: what it is about it ends, and it is asked for no more. */
+  /** The processor has failed but the power is on, so the current request completes and the queued ones are dropped. */
   hostStopped(): void {
     this.dropWaiting()
   }
@@ -312,7 +309,7 @@ export class Disk {
     if (this.state === 'off') this.become('idle')
   }
 
-  /** A block goes bad by itself. False where the disk has none such. */
+  /** Corrupts a block. Returns false if there is no such block or the disk has failed. */
   decay(block: number): boolean {
     if (!this.has(block) || this.isLost) return false
     this.platter.decay(block, block)
@@ -338,7 +335,7 @@ export class Disk {
     again()
   }
 
-  /** The disk is lost with all that is on it. False where it was already. */
+  /** Fails the disk and loses its contents. Returns false if it had already failed. */
   lose(): boolean {
     if (this.isLost) return false
     const { sim } = this
@@ -360,7 +357,7 @@ export class Disk {
     return true
   }
 
-  /** Another disk in its place, fresh from the factory: no block of it has a checksum until it is written. */
+  /** Installs an unformatted replacement, whose blocks are bad until they are written. */
   replace(): void {
     if (!this.isLost) this.lose()
     this.isLost = false

@@ -1,4 +1,4 @@
-/** Blocks that a program has named, as an observer sees them: what is in each, and whether it is good. */
+/** Traces the state and content of the blocks that a program has labelled. */
 import type { Simulation } from '../../engine/simulation.ts'
 import { EntityType } from '../../trace/entities.ts'
 import {
@@ -29,7 +29,7 @@ export class NamedBlocks {
     this.disk = disk
   }
 
-  /** A block that has its name already is left alone. */
+  /** Repeating a block's current label has no effect. */
   add(block: number, label: string, role: BlockRole, platter: Platter): void {
     const { sim } = this
     const known = this.blocks.get(block)
@@ -54,7 +54,7 @@ export class NamedBlocks {
     if (named) this.sim.emit(Kind.contentNamed, named.entity, content, this.sim.string(words))
   }
 
-  /** Tells what has become of a block, where it has a name. */
+  /** Records a block's current state, if it has a label. */
   look(block: number, platter: Platter): void {
     const named = this.blocks.get(block)
     if (named) this.become(named, stateOf(platter, block), platter.hashOf(block))

@@ -1,28 +1,28 @@
 /**
- * What is on a disk's surface: bytes, and with each block the checksum that its last writer left. A block is good
- * where the two agree. Nothing here takes time: when the head is where is the disk's business.
+ * A disk's contents: each block's bytes and the checksum that was last written with it. A block is good if the two
+ * match. Timing is in disk.ts.
  */
 import { contentHash } from '../../engine/content-hash.ts'
 
 interface Stored {
   readonly bytes: Uint8Array
-  /** Of the bytes that were meant to be there; null: of these. */
+  /** The stored checksum, or null if it is known to match the bytes. */
   readonly check: number | null
-  /** Of these bytes, once somebody has asked. */
+  /** The hash of the bytes, computed on demand. */
   hash: number | null
 }
 
-/** Why a block is bad: for an observer, since the disk itself only sees that it is. */
+/** Why a block is bad. Only the trace knows this; the disk sees just a wrong checksum. */
 export type Damage = 'torn' | 'decayed' | 'blank'
 
 export class Platter {
   private readonly blockBytes: number
   private readonly stored = new Map<number, Stored>()
   private readonly damaged = new Map<number, Damage>()
-  /** What a block holds that was never written. */
+  /** The content of every block that was never written. */
   private readonly untouched: Stored
 
-  /** A formatted surface is all zero, with checksums; one that is fresh from the factory has none. */
+  /** Every block starts as zeros, but only a formatted disk has valid checksums. */
   constructor(blockBytes: number, formatted: boolean) {
     this.blockBytes = blockBytes
     const bytes = new Uint8Array(blockBytes)
@@ -34,7 +34,7 @@ export class Platter {
     return this.stored.get(block) ?? this.untouched
   }
 
-  /** The bytes as they are, good or bad. */
+  /** Returns the bytes without verifying the checksum. */
   bytesOf(block: number): Uint8Array {
     return this.at(block).bytes
   }
@@ -44,14 +44,13 @@ export class Platter {
     return check === null || this.hashOf(block) === check
   }
 
-  /** Of the bytes as they are. */
   hashOf(block: number): number {
     const its = this.at(block)
     its.hash ??= contentHash(its.bytes)
     return its.hash
   }
 
-  /** What the next damage leaves as the checksum. */
+  /** The stored checksum, which damage leaves unchanged. */
   private checkOf(block: number): number {
     return this.at(block).check ?? this.hashOf(block)
   }
@@ -60,7 +59,7 @@ export class Platter {
     return this.isGood(block) ? null : (this.damaged.get(block) ?? 'blank')
   }
 
-  /** Blocks that were written, or damaged, at any time. */
+  /** The blocks that have ever been written or damaged. */
   get used(): readonly number[] {
     return [...this.stored.keys()]
   }
@@ -70,8 +69,8 @@ export class Platter {
   }
 
   /**
-   * A write that ended early: `passed` bytes from the start are new. With `underHead` the byte after them is
-   * neither old nor new. The checksum is the last thing to be written, so it is still the old one.
+   * Applies an interrupted write: the first `passed` bytes are new, and with `underHead` the next one is corrupt. The
+   * checksum is written last, so it is still the old one.
    */
   tear(block: number, bytes: Uint8Array, passed: number, underHead: boolean): void {
     const before = this.at(block)
@@ -82,7 +81,7 @@ export class Platter {
     this.damaged.set(block, 'torn')
   }
 
-  /** One byte of a block changes by itself. */
+  /** Corrupts one byte of a block. */
   decay(block: number, byte: number): void {
     const { bytes } = this.at(block)
     const check = this.checkOf(block)
@@ -93,7 +92,7 @@ export class Platter {
   }
 }
 
-/** Never back to what it was, however often the same byte is hit in a row. */
+/** Increments instead of flipping, so that a second hit on the same byte does not repair it. */
 function spoil(bytes: Uint8Array, at: number): void {
   bytes[at] = ((bytes[at] as number) + 1) % 256
 }

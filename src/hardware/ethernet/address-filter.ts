@@ -1,14 +1,14 @@
-/** Which frames an interface takes from the cable by their address: its own, everybody's, and those of its groups. */
+/** An interface's address filter, which accepts its own address, broadcasts and the groups that it has joined. */
 import type { InterfaceProfile } from './interface-profiles.ts'
 import type { NetworkPreset } from './network-presets.ts'
 
-/** On the 10 Mb cable a group address has the lowest bit of its first byte set; with 8 bits any may be a group's. */
+/** A 48-bit group address has the lowest bit of its first byte set. Any 8-bit address but broadcast may be a group. */
 export function isGroup(address: number, preset: NetworkPreset): boolean {
   if (preset.addressBytes === 1) return address !== preset.broadcast
   return Math.floor(address / 0x10000000000) % 2 === 1
 }
 
-/** The top six bits of the check over a 48-bit address, as the LANCE takes them: 0 to 63. */
+/** The LANCE's multicast hash: the top six bits of the address's CRC. */
 export function hashOf(address: number): number {
   let crc = 0xffffffff
   for (let byte = 5; byte >= 0; byte--) {
@@ -34,10 +34,10 @@ export class AddressFilter {
     this.profile = profile
   }
 
-  /** False where the hardware has no more room: the station must then do without, or listen to everything. */
+  /** Returns false if the hardware cannot filter another group address. */
   join(address: number): boolean {
     const { groups, listMax } = this.profile
-    // Heard by everybody anyway: where groups are reached by broadcast, there is nothing to let through.
+    // Broadcasts are always accepted, so a group that is reached by broadcast needs no entry.
     if (address === this.preset.broadcast) return true
     if (groups === 'none') return false
     if (groups === 'list' && !this.joined.has(address) && this.joined.size >= listMax) return false
@@ -51,18 +51,16 @@ export class AddressFilter {
     this.hashes = new Set([...this.joined].map(hashOf))
   }
 
-  /** How many group addresses it was told to let through. */
+  /** The number of group addresses joined. */
   get groups(): number {
     return this.joined.size
   }
 
-  /** Without power nothing is remembered. */
   clear(): void {
     this.joined.clear()
     this.hashes.clear()
   }
 
-  /** Whether the hardware takes it off the cable. */
   accepts(address: number): boolean {
     return this.promiscuous || this.matches(address)
   }

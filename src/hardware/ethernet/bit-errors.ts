@@ -1,9 +1,9 @@
-/** The chance that at least one of so many bits changes, 0 to 1. */
+/** The probability that at least one of `bits` bits is flipped. */
 export function damageChance(bitErrorRate: number, bits: number): number {
   return 1 - power(1 - bitErrorRate, bits)
 }
 
-/** By squaring: Math.pow differs between browsers. */
+/** Exponentiation by squaring, because Math.pow differs between browsers. */
 function power(base: number, exponent: number): number {
   let result = 1
   let square = base

@@ -1,7 +1,7 @@
-/** What a number of bits takes on a cable, ns: rounded once, because every attempt asks. */
+/** A cable's time constants in ns. They are computed once, because every transmission attempt uses them. */
 import type { NetworkPreset } from './network-presets.ts'
 
-/** A repeater's delay, and how much of it is saved right behind another frame (X; 802.3 allows 49 bits over a path). */
+/** A repeater's delay, and its reduction right after another frame (our choice; 802.3 allows 49 bits over a path). */
 const REPEATER_BITS = 20
 const SHRINKAGE_BITS = 12
 
@@ -10,9 +10,9 @@ export interface CableTimes {
   readonly slotNs: number
   readonly preambleNs: number
   readonly jamNs: number
-  /** Through a repeater for a frame with nothing right before it. */
+  /** A repeater's delay on a quiet cable. */
   readonly repeaterFullNs: number
-  /** Right behind another frame a repeater needs less of the preamble, and so the gap between the two shrinks. */
+  /** Its delay right after another frame, when it needs less preamble. This shrinks the interframe gap. */
   readonly repeaterShrunkNs: number
 }
 

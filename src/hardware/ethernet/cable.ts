@@ -1,9 +1,9 @@
 /**
- * The cable: taps at metres, signals that travel, and what each tap hears. Carrier is computed from the list of
- * waves; only stations that wait, collide or accept cost an event.
+ * An Ethernet cable, with taps at given positions and signals that propagate between them. Carrier is computed from the
+ * list of waves, so only stations that defer, collide or receive cost an event.
  *
- * Ties are the norm on a cable (waves chase the idle edge at the speed of the signal), so one rule decides them:
- * a wave that arrives on this very tick is not yet sensed.
+ * Ties are common, because a deferred frame follows the previous one's tail at the same speed. One rule resolves them:
+ * a wave that arrives at this very nanosecond is not yet sensed.
  */
 
 import type { Simulation } from '../../engine/simulation.ts'
@@ -27,11 +27,11 @@ interface Reception {
 }
 
 export interface CableOptions extends ChannelOptions {
-  /** Metres at which a repeater joins two segments, ascending. */
+  /** Repeater positions in metres, ascending. */
   readonly repeaters?: readonly number[]
-  /** How a station gets the cable: by its own backoff, or told by an oracle. */
+  /** Medium access: exponential backoff, or the idealised 1/Q rule of oracle-access.ts. */
   readonly access?: 'backoff' | 'oracle'
-  /** false: who has collided always waits one slot, and nobody draws. */
+  /** If false, every backoff is exactly one slot. */
   readonly randomBackoff?: boolean
 }
 
@@ -64,7 +64,7 @@ export class Cable extends Channel {
     this.times = timesOf(preset)
     const repeaterNs = this.times.repeaterFullNs
     this.acrossNs = travelNs(0, metres, this.line, repeaterNs)
-    // A slot must see both fronts of a collision and its jam to their end, however long the cable.
+    // A slot must cover a round trip and the jam, even on an overlong cable.
     const jam = this.bits(preset.preambleBits + preset.jamBits)
     const slotNs = Math.max(preset.contentionNs, 2 * this.acrossNs + jam)
     const travel = (from: number, to: number) => travelNs(from, to, this.line, repeaterNs)
@@ -82,8 +82,8 @@ export class Cable extends Channel {
 
   // Carrier -----------------------------------------------------------------------------------------
   /**
-   * When this tap has been, or will be, without carrier: the present or past instant at which the last wave's
-   * tail went by (−Infinity if none did), a future one, or Infinity while a station it hears is still sending.
+   * When carrier ends at this tap, which may be in the past or the future. Returns −Infinity if the tap has sensed no
+   * wave, and Infinity if it senses a station that is still sending.
    */
   idleFrom(station: NetworkInterface): number {
     const now = this.sim.now
@@ -95,7 +95,7 @@ export class Cable extends Channel {
     return last
   }
 
-  /** The station is told again when a wave it may be hearing ends. */
+  /** Notifies the station whenever a wave ends, until `stopWaiting`. */
   waitForIdle(station: NetworkInterface): void {
     this.waiting.add(station)
   }
@@ -145,13 +145,13 @@ export class Cable extends Channel {
     return this.sim.now - this.lastEnd <= 2 * gapNs ? repeaterShrunkNs : repeaterFullNs
   }
 
-  /** Both ends of a possible collision: who will still be sending when the other's front gets there? */
+  /** Schedules collision detection at each sender that is still sending when the other's signal arrives. */
   private expectCollision(wave: Wave, other: Wave): void {
     this.expectAt(wave, other)
     if (other.end === Number.POSITIVE_INFINITY) this.expectAt(other, wave)
   }
 
-  /** Only the first signal that comes while it sends matters to a station: one event, unless a nearer one begins. */
+  /** Only the earliest foreign signal matters, so a further event is scheduled only for an earlier one. */
   private expectAt(own: Wave, other: Wave): void {
     const station = this.stations[own.station] as NetworkInterface
     const { front, tail } = this.arrival(other, station, this.scratch)
@@ -168,12 +168,12 @@ export class Cable extends Channel {
     const { front, tail } = this.arrival(other, station, this.scratch)
     if (front <= this.sim.now && tail > this.sim.now) return station.collided(own, other)
     if (own.end !== Number.POSITIVE_INFINITY) return
-    // A cut, or a loss of power, kept that one away: the next may come.
+    // A partition or a power failure stopped that signal, so look for the next one.
     own.meetsAt = Number.POSITIVE_INFINITY
     for (const each of this.waves) if (each !== own) this.expectAt(own, each)
   }
 
-  /** The station stops sending: all of the frame is out, or a jam has been, or its power went. */
+  /** Ends a transmission: the frame is complete, the jam is over or the power has failed. */
   end(wave: Wave, whole: boolean, howEnded: number): void {
     const { sim } = this
     wave.end = sim.now
@@ -214,7 +214,7 @@ export class Cable extends Channel {
     this.deliver({ transmission: wave, station, front: arrival.front, tail: arrival.tail })
   }
 
-  /** What spoils a frame at this tap, if anything: another wave there meanwhile, or a cut that ends it early. */
+  /** Returns what damages a frame at this tap, if anything: an overlapping wave, or truncation by a partition. */
   private damageAt(
     wave: Wave,
     station: NetDevice,
@@ -235,7 +235,7 @@ export class Cable extends Channel {
     return whole ? null : { reason: DamageReason.cutShort, because: NONE }
   }
 
-  /** Forgets waves that nobody can hear any more and that overlapped nothing still under way. */
+  /** Discards waves that have left the cable and overlap no transmission in progress. */
   private prune(): void {
     const { waves } = this
     if (waves.length === 0) return
@@ -266,7 +266,7 @@ export class Cable extends Channel {
     return record
   }
 
-  /** Heals every cut; false where there was none. */
+  /** Heals every partition. Returns false if there was none. */
   heal(): boolean {
     let healed = false
     for (const cut of this.cuts) {

@@ -1,11 +1,11 @@
 import type { BytesId, EntityId, RecordIndex } from '../../trace/record.ts'
 
-/** What an interface is asked to send: one packet of a kernel, addressed to one station or to all. */
+/** A link-layer frame, which carries one packet. */
 export interface Frame {
   readonly entity: EntityId
   readonly to: number
   readonly from: number
-  /** The kernel's packet: nothing that the cable or an interface looks into. */
+  /** Opaque to the network and the interfaces. */
   readonly packet: unknown
   /** The type field; absent for V's interkernel protocol. */
   readonly protocol?: string
@@ -13,26 +13,26 @@ export interface Frame {
   readonly synchronous?: boolean
   readonly payloadBytes: number
   readonly bytes: BytesId
-  /** On the wire, preamble included. */
+  /** The length on the wire, including the preamble. */
   readonly bits: number
-  /** Attempts so far; the sixteenth collision abandons it. */
+  /** Transmission attempts so far. On an Ethernet the sixteenth collision abandons the frame. */
   attempts: number
   queuedRecord: RecordIndex
-  /** Told when the sending interface is done with it, sent or given up. */
+  /** Called when the sending interface has sent or abandoned the frame. */
   readonly left?: () => void
 }
 
-/** What may be done to frames from outside: armed at a time, it takes the first frame that matches. */
+/** An injected frame fault. Once armed, it hits the first frame that matches. */
 export interface FrameTrap {
   readonly action: 'lose' | 'corrupt' | 'delay' | 'duplicate'
-  /** Identity, `*` for any run of characters. */
+  /** Tests a frame's entity name against the fault's pattern. */
   readonly matches: (frameName: string) => boolean
-  /** Only at this station, or at all. */
+  /** The only receiver affected, or null for all. */
   readonly host: string | null
-  /** ns, for a delay. */
+  /** Used by `delay` only. */
   readonly delayNs: number
   readonly record: RecordIndex
   frame: EntityId | null
-  /** Told when it takes its frame. */
+  /** Called when the fault hits a frame. */
   readonly taken: () => void
 }

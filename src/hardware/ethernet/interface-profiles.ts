@@ -1,8 +1,8 @@
 /** Network interfaces of the period: their buffers, recovery times and multicast filters. */
 
 /**
- * How an interface picks out group addresses: an exact vector of all addresses, 64 hash bits, a list of exact
- * addresses, all of them, or none.
+ * How an interface filters multicast addresses: by a bit for each address, by a 64-bit hash table, by a list of exact
+ * addresses, by accepting all, or by accepting none.
  */
 export type GroupFilter = 'vector' | 'hash' | 'list' | 'all' | 'none'
 
@@ -12,11 +12,11 @@ export interface InterfaceProfile {
   /** Receive buffers, each for one frame. */
   readonly buffers: number
   readonly groups: GroupFilter
-  /** Group addresses that a list can hold. */
+  /** The capacity of a `list` filter. */
   readonly listMax: number
-  /** One buffer for both directions: deaf from a frame's arrival until it is emptied, and while one waits to go. */
+  /** One buffer serves both directions, so the interface cannot receive while it has a frame to send. */
   readonly sharedBuffer: boolean
-  /** ns after the end of a frame during which the beginning of the next is missed. */
+  /** How long after a frame's end the interface misses the start of the next one. */
   readonly recoveryNs: number
   readonly source: string
 }

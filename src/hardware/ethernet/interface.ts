@@ -1,7 +1,7 @@
 /**
- * An Ethernet interface: CSMA/CD.
- * Defer while there is carrier, wait the gap, then send whatever the cable does; on a collision finish the
- * preamble, jam, draw a backoff, and begin again; the sixteenth collision abandons the frame.
+ * An Ethernet interface with CSMA/CD. It defers while it senses carrier, waits for the interframe gap and sends. On a
+ * collision it finishes the preamble, jams, backs off for a random time and tries again. The sixteenth collision
+ * abandons the frame.
  */
 
 import type { RandomStream } from '../../engine/random.ts'
@@ -18,7 +18,7 @@ import type { Cable } from './cable.ts'
 import type { Frame } from './frame.ts'
 import type { Wave } from './wave.ts'
 
-/** A slot that somebody chose for a station's next backoff. */
+/** A backoff that the user has chosen. */
 interface Pin {
   readonly slots: number
   readonly record: RecordIndex
@@ -40,13 +40,13 @@ export class NetworkInterface extends NetDevice {
     this.cable = cable
   }
 
-  /** Chooses the slots of the next backoff that nobody has chosen yet, in place of its draw. */
+  /** Overrides the random draw of the next backoff that is not already pinned. */
   pin(slots: number, record: RecordIndex): void {
     this.pins.push({ slots, record })
   }
 
   // Sending -----------------------------------------------------------------------------------------
-  /** There is a frame to send: now if this tap is idle and was for a gap, else as soon as it is. */
+  /** Sends at once if the tap has been idle for an interframe gap, and otherwise defers. */
   protected contend(): void {
     if (this.cable.oracle) return this.ask()
     const idle = this.cable.idleFrom(this)
@@ -56,7 +56,7 @@ export class NetworkInterface extends NetDevice {
     this.lookForIdle()
   }
 
-  /** In place of carrier and backoff: the oracle says when. */
+  /** Waits for the oracle, which replaces carrier sense and backoff. */
   private ask(): void {
     this.become('deferring')
     this.deferRecord = this.sim.emit(Kind.deferOpen, (this.queue[0] as Frame).entity)
@@ -86,7 +86,7 @@ export class NetworkInterface extends NetDevice {
   }
 
   private readonly endDefer = (): void => {
-    // Whoever's signal ended before it: the frame goes because somebody here wanted it sent.
+    // The cause of the transmission is this station's request, not the end of another station's signal.
     this.sim.follow(this.deferRecord)
     this.sim.emit(Kind.deferClose, (this.queue[0] as Frame).entity, 0, 0, NONE, this.deferRecord)
     this.begin()
@@ -116,7 +116,7 @@ export class NetworkInterface extends NetDevice {
     if (this.wave !== own || this.state !== 'sending') return
     const { cable, sim } = this
     sim.cancel(this.next)
-    // Whichever of the two began later: what follows here is about this one.
+    // The cause is this station's own attempt, whichever of the two began later.
     sim.follow(own.openRecord)
     sim.emit(Kind.collision, own.attempt, own.frame.attempts, 0, other.openRecord, own.openRecord)
     this.become('jamming')

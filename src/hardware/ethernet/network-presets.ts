@@ -1,17 +1,15 @@
-/**
- * Cables as published. Times are whole nanoseconds: round(k · bit), never k · round(bit), hence a bit in ns.
- */
+/** Published Ethernet parameters. A bit time may be fractional, so durations are round(k · bit), not k · round(bit). */
 export interface NetworkPreset {
   readonly name: string
   readonly label: string
   readonly bitNs: number
-  /** Thick coax 4.33 ns/m. */
+  /** Propagation delay; 4.33 ns/m for thick coax. */
   readonly nsPerMetre: number
   readonly gapBits: number
   readonly slotBits: number
   readonly preambleBits: number
   readonly jamBits: number
-  /** Address, type and check bytes around a payload. */
+  /** The sizes of the fields around the payload. */
   readonly addressBytes: number
   readonly typeBytes: number
   readonly checkBytes: number
@@ -21,7 +19,7 @@ export interface NetworkPreset {
   readonly attemptsMax: number
   /** The backoff range doubles this many times. The Alto's microcode has an 8-bit mask; the 10 Mb/s standard says 10. */
   readonly backoffLimit: number
-  /** ns of a contention slot where an oracle tells stations how many want the cable. */
+  /** The contention slot under the 1/Q access rule. */
   readonly contentionNs: number
   readonly broadcast: number
   readonly source: string
@@ -89,18 +87,18 @@ export const NETWORK_PRESETS: Readonly<Record<string, NetworkPreset>> = {
   },
 }
 
-/** Bits on the wire for a payload, preamble included. */
+/** The length on the wire of a frame with this payload, including the preamble. */
 export function frameBits(preset: NetworkPreset, payloadBytes: number): number {
   const overhead = overheadBytes(preset)
   return preset.preambleBits + 8 * (overhead + Math.max(payloadBytes, preset.payloadMinBytes))
 }
 
-/** Bits on the wire for a frame counted from its first address byte to its check. */
+/** The same for a frame whose size already includes its header and checksum. */
 export function wireBits(preset: NetworkPreset, frameBytes: number): number {
   return preset.preambleBits + 8 * frameBytes
 }
 
-/** Addresses, type and check: what a frame has beside its payload. */
+/** The size of the addresses, the type field and the checksum. */
 export function overheadBytes(preset: NetworkPreset): number {
   return preset.framingBytes ?? 2 * preset.addressBytes + preset.typeBytes + preset.checkBytes
 }

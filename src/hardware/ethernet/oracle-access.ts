@@ -1,9 +1,9 @@
 /**
- * The access rule of the 1976 paper's arithmetic: contention slots of a fixed length, and an oracle that tells
- * every station how many want the cable, Q, so that each sends in a slot with probability 1/Q. No real station
- * could know Q; it is here to be compared with backoff.
+ * The access rule that Metcalfe and Boggs (1976) analyse. Time is divided into contention slots, and each of the Q
+ * waiting stations sends in a slot with probability 1/Q. No real station knows Q, so this serves only for comparison
+ * with backoff.
  *
- * Signals are real: a slot begins at each tap when the edge of the last frame has passed it.
+ * Signals still propagate: at each tap, a slot begins when the end of the last frame has passed.
  */
 import type { Simulation } from '../../engine/simulation.ts'
 import type { NetworkInterface } from './interface.ts'
@@ -14,7 +14,7 @@ export class OracleAccess {
   private readonly gapNs: number
   private readonly travelNs: (from: number, to: number) => number
   private readonly wanting = new Set<NetworkInterface>()
-  /** Sending alone in its frame; slots begin again at its end. */
+  /** The station that won the last slot. Contention resumes when its frame ends. */
   private sender: NetworkInterface | null = null
   private slotPending = false
   private edgeMetre = 0
@@ -33,7 +33,7 @@ export class OracleAccess {
 
   want(station: NetworkInterface): void {
     this.wanting.add(station)
-    // A lone sender can still collide, with a frame that a cut let through in an earlier slot.
+    // A winner can still collide with a frame from an earlier slot that a partition let through.
     if (this.sender === station) this.sender = null
     if (this.sender === null) this.nextSlot(0)
   }

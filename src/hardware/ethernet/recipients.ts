@@ -1,6 +1,6 @@
 /**
- * Who takes a frame off the cable by its address, found once for each address: most frames are for one station of
- * many, and asking them all costs more than all else that a frame does.
+ * Caches which stations accept each address. Most frames are for one station of many, and testing every filter would
+ * dominate the cost of a frame.
  */
 import type { NetDevice } from '../network/net-device.ts'
 
@@ -12,7 +12,7 @@ export class Recipients {
     this.stations = stations
   }
 
-  /** In the order of the taps' numbers; the sender too, where it takes frames for that address. */
+  /** The result is in station order, and may include the sender. */
   of(address: number): readonly NetDevice[] {
     let found = this.byAddress.get(address)
     if (!found) {
@@ -22,7 +22,7 @@ export class Recipients {
     return found
   }
 
-  /** A station came, or an interface listens to other addresses from now on. */
+  /** Call this when a station is attached or a filter changes. */
   changed(): void {
     this.byAddress.clear()
   }

@@ -1,6 +1,6 @@
 /**
- * A station without a kernel: frames come from a load source straight into its interface, and what it receives is
- * counted and thrown away. No processor and no program, so that hundreds of them can fill a cable.
+ * A load generator: a station that feeds frames straight into its interface and discards those that it receives. It
+ * runs no kernel or program, so hundreds of them are cheap to simulate.
  */
 import { exponential } from '../../engine/logarithm.ts'
 import type { RandomStream } from '../../engine/random.ts'
@@ -15,24 +15,24 @@ import type { Frame } from './frame.ts'
 import type { InterfaceProfile } from './interface-profiles.ts'
 import { overheadBytes, wireBits } from './network-presets.ts'
 
-/** What a station sends. Bytes count from the first address byte to the check. */
+/** A station's traffic. Frame sizes include the header and the checksum. */
 export interface Load {
-  /** `endless`: the next frame when the last has gone; `poisson`: whenever chance brings one. */
+  /** With `endless`, the next frame is ready when the last has been sent. With `poisson`, frames arrive at random. */
   readonly arrivals: 'endless' | 'poisson'
   readonly frameBytes: number
-  /** With this percentage a frame has `longBytes` in place of `frameBytes`. */
+  /** The percentage of frames that have `longBytes` instead of `frameBytes`. */
   readonly longPercent: number
   readonly longBytes: number
-  /** Filled up to this many bytes. */
+  /** The minimum frame size. */
   readonly padTo: number
-  /** ns of host time from a frame's end to the next being ready, for endless arrivals. */
+  /** For endless arrivals, the time from the end of one frame until the next is ready. */
   readonly turnaroundNs: number
-  /** ns between two arrivals, for Poisson ones. */
+  /** For Poisson arrivals, the mean interval. */
   readonly meanGapNs: number
-  /** Frames in all; 0 for no end. */
+  /** The total number of frames, or 0 for no limit. */
   readonly frames: number
   readonly startNs: number
-  /** Frames that may wait here; one more is refused. */
+  /** The queue's capacity. Further frames are dropped. */
   readonly queueMax: number
 }
 
@@ -52,7 +52,7 @@ export class Station {
   readonly processor: EntityId
   readonly nic: NetDevice
   readonly load: Load
-  /** Address that its frames go to: set when all stations are there. */
+  /** The destination address, which is set once all stations exist. */
   to: number
   incarnation = 0
   on = false
@@ -62,7 +62,7 @@ export class Station {
   private readonly sizes: RandomStream
   private made = 0
   private waiting = 0
-  /** What was on its way to the interface when the power went never comes. */
+  /** Incremented by each crash, to invalidate arrivals that were scheduled before it. */
   private epoch = 0
 
   constructor(sim: Simulation, cable: Channel, run: EntityId, options: StationOptions) {
@@ -84,7 +84,7 @@ export class Station {
     this.nic.listenToAll(options.promiscuous)
   }
 
-  /** First start, or the next after a loss of power: a source begins anew with what it has left to send. */
+  /** Boots or reboots the station, which continues with its remaining frames. */
   boot(): RecordIndex {
     const { sim, load } = this
     const first = this.incarnation === 0

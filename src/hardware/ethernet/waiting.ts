@@ -1,4 +1,4 @@
-/** Stations that hear a carrier and want it gone, in the order of their taps' numbers, whoever came to wait first. */
+/** The stations that wait for carrier to end. They are kept in station order, whenever they began to wait. */
 import type { NetworkInterface } from './interface.ts'
 
 export class Waiting {
@@ -22,7 +22,7 @@ export class Waiting {
     stations.pop()
   }
 
-  /** Each looks once; it may leave while it does. */
+  /** Makes each station sense the carrier once. A station may remove itself meanwhile. */
   wake(): void {
     const { stations } = this
     for (let i = 0; i < stations.length; ) {

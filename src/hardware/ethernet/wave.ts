@@ -1,6 +1,6 @@
 /**
- * A signal on the cable: a source, a beginning, an end. Where it is at any moment, and who hears it, is geometry
- * over the few waves that are alive, not an event at every tap.
+ * A wave is one signal on the cable. Its position at any time is computed from its source, start and end, which avoids
+ * an event at every tap.
  */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { Frame, FrameTrap } from './frame.ts'
@@ -13,45 +13,45 @@ export interface Wave {
   readonly begin: number
   /** Infinity while its station is sending. */
   end: number
-  /** Begin plus all its bits; a collision ends it before. */
+  /** When the last bit is due to be sent. A collision ends the wave earlier. */
   readonly planned: number
   whole: boolean
   readonly openRecord: RecordIndex
   readonly traps: FrameTrap[]
-  /** Receptions still to come, and what became of the others. */
+  /** Receptions: outstanding, successful and failed. */
   pending: number
   accepted: number
   others: number
-  /** Receptions that somebody made twice. */
+  /** Receptions added by an injected duplication. */
   copies: number
-  /** ns that each repeater on its way holds it back: fewer bits of preamble are lost right behind another frame. */
+  /** The delay in each repeater, which is shorter right after another frame. */
   readonly repeaterNs: number
-  /** When the first signal of another is expected at its sender's tap. */
+  /** When the first foreign signal is expected at the sender's tap. */
   meetsAt: number
 }
 
-/** Where a wave is at one tap: [front, tail), and whether all of it gets there. */
+/** A wave occupies a tap during [front, tail). `whole` says whether all of it arrives. */
 export interface Arrival {
   front: number
   tail: number
   whole: boolean
 }
 
-/** A cut: two terminated halves from `from` until it is healed. */
+/** A break at `metre` that splits the cable into two terminated halves during [from, until). */
 export interface Cut {
   readonly metre: number
   readonly from: number
   until: number
 }
 
-/** What the signals run on: the coax, where repeaters join its segments, and what has been cut. */
+/** The geometry of a cable. */
 export interface Line {
   readonly nsPerMetre: number
   readonly repeaters: readonly number[]
   readonly cuts: readonly Cut[]
 }
 
-/** Fills `into` with the arrival of `wave` at `metre`. Nothing crosses a cut while it is open. */
+/** Fills `into` with the arrival of `wave` at `metre`. No signal crosses an open partition. */
 export function arrivalAt(wave: Wave, metre: number, line: Line, into: Arrival): Arrival {
   const { cuts } = line
   const travel = travelNs(wave.metre, metre, line, wave.repeaterNs)
@@ -78,7 +78,7 @@ export function delayNs(from: number, to: number, nsPerMetre: number): number {
   return Math.round(Math.abs(from - to) * nsPerMetre)
 }
 
-/** Along the coax and through the repeaters between, each `repeaterNs`. */
+/** The propagation delay between two positions, including repeaters. */
 export function travelNs(from: number, to: number, line: Line, repeaterNs: number): number {
   const travel = delayNs(from, to, line.nsPerMetre)
   return line.repeaters.length === 0
@@ -86,7 +86,7 @@ export function travelNs(from: number, to: number, line: Line, repeaterNs: numbe
     : travel + repeaterNs * repeatersBetween(from, to, line.repeaters)
 }
 
-/** A repeater at a tap's own metre belongs to the farther segment. */
+/** A tap at a repeater's own position is on the higher-numbered segment. */
 export function repeatersBetween(from: number, to: number, repeaters: readonly number[]): number {
   let count = 0
   for (const metre of repeaters) if (from < metre !== to < metre) count++

@@ -84,7 +84,7 @@ export abstract class Channel {
   /** Creates the kind of device that this network needs. */
   abstract connect(host: DeviceOwner, options: DeviceOptions, listener: Listener): NetDevice
   abstract cut(metre: number): RecordIndex
-  /** Repairs every cut; false if there was none. */
+  /** Heals every partition. Returns false if there was none. */
   abstract heal(): boolean
   /** Transmissions that a fault can still affect. */
   protected abstract inFlight(): readonly Transmission[]

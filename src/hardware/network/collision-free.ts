@@ -1,4 +1,4 @@
-/** What lines and rings share: a frame is sent once and arrives after a fixed delay, unless the network is cut. */
+/** The base of lines and rings: a frame is sent once and arrives after a fixed delay, unless there is a partition. */
 import { type EventHandle, NO_EVENT } from '../../engine/simulation.ts'
 import { cutPlace } from '../../trace/cut-place.ts'
 import { EntityType } from '../../trace/entities.ts'

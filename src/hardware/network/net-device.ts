@@ -16,11 +16,11 @@ type State = (typeof NIC_STATES)[number]
 export interface Listener {
   /** A whole frame is in a buffer; the kernel must free it. */
   frameArrived(frame: Frame, device: NetDevice): void
-  /** A frame has left the interface: sent, given up, or lost with the power. */
+  /** A frame has left the interface: it was sent, abandoned or lost in a power failure. */
   frameLeft?(frame: Frame, outcome: number): void
 }
 
-/** A frame inside the hardware, between processor and cable. */
+/** A frame in transit between the processor and the network. */
 interface Passing {
   readonly frame: Frame
   readonly epoch: number
@@ -32,7 +32,7 @@ export interface DeviceOptions {
   readonly metre: number
   readonly address: number
   readonly buffers: number
-  /** ns that the hardware itself takes at each end, beside the wire; 0 where the processor does the copying. */
+  /** The hardware's own latency at each end. It is 0 if the processor does the copying. */
   readonly latencyNs: number
   readonly profile?: InterfaceProfile
 }
@@ -99,7 +99,7 @@ export abstract class NetDevice {
   protected abstract contend(): void
   /** Power was lost: stop sending. */
   protected abstract abort(): void
-  /** Called when a frame has left the queue, before the host is told. */
+  /** Called when a frame has left the queue, before the host is notified. */
   protected released(): void {}
 
   random(purpose: string): RandomStream {
@@ -118,7 +118,7 @@ export abstract class NetDevice {
     return this.filter.accepts(address)
   }
 
-  /** Takes frames for a group from now on; false where the hardware has no room for another address. */
+  /** Starts to accept a group address. Returns false if the filter cannot hold it. */
   join(address: number): boolean {
     return this.filtering(() => this.filter.join(address))
   }
@@ -133,7 +133,7 @@ export abstract class NetDevice {
     if (groups !== before) this.sim.change(this.entity, Field.multicasts, before, groups)
     return result
   }
-  /** Takes every frame that passes, whoever it is for. */
+  /** Turns promiscuous mode on or off. */
   listenToAll(promiscuous: boolean): void {
     this.filter.promiscuous = promiscuous
     this.channel.recipients.changed()
@@ -161,7 +161,7 @@ export abstract class NetDevice {
     if (this.state === 'quiet') this.contend()
   }
 
-  /** The frame leaves the interface, sent or not. */
+  /** Removes the first frame from the queue, sent or not, and starts on the next. */
   protected finish(outcome: number): void {
     const frame = this.queue.shift() as Frame
     this.sim.emit(Kind.frameDone, frame.entity, outcome, 0, NONE, frame.queuedRecord)
@@ -176,7 +176,7 @@ export abstract class NetDevice {
   }
 
   // Receiving ---------------------------------------------------------------------------------------
-  /** A whole frame has passed this tap: takes it into a buffer, or has none free. */
+  /** Stores a received frame in a buffer. Returns false on an overrun. */
   take(frame: Frame, front: number, tail: number, because: RecordIndex = NONE): boolean {
     const full = this.used >= this.buffers && this.overrun !== 'kept'
     if (full || front < this.deafUntil || this.isShared()) {
@@ -193,7 +193,7 @@ export abstract class NetDevice {
     return true
   }
 
-  /** The one buffer of both directions holds a frame that waits to go. */
+  /** Whether an outgoing frame occupies the only buffer. */
   private isShared(): boolean {
     return this.profile.sharedBuffer && this.queue.length > 0
   }

@@ -2,8 +2,8 @@
  * A token ring. Without a target token rotation time (TTRT) the holder sends one frame. With one it follows FDDI's
  * timed-token rule: synchronous frames up to its allocation, then others for as long as the token was early.
  *
- * Crashed stations are bypassed, and a cut stops the ring until it is healed. Token recovery and FDDI's second ring
- * are not modelled.
+ * Crashed stations are bypassed, and a partition stops the ring until it is healed. Token recovery and FDDI's second
+ * ring are not modelled.
  */
 import type { Simulation } from '../../engine/simulation.ts'
 import { Kind } from '../../trace/kinds.ts'

@@ -5,15 +5,15 @@ import { Field } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 
-/** Stands in place of a process for the kernel's own work. */
+/** Used instead of a process for the kernel's own work. */
 export const KERNEL: EntityId = -1
 
 export interface Job {
   readonly process: EntityId
   readonly stage: string
-  /** ns at full speed. */
+  /** The remaining work, ns at full speed. */
   remaining: number
-  /** ns of its time slice that the process has used. */
+  /** How much of its time slice the process has used, ns. */
   sliceUsed: number
   readonly done: (argument: never) => void
   readonly argument: unknown
