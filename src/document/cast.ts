@@ -1,4 +1,6 @@
 /** Who is on stage once the switches are set: repeated hosts and processes one by one, names called for. */
+
+import { NS_PER_MS } from '../trace/time-units.ts'
 import { constantsOf, withConstants } from './bind-expressions.ts'
 import type {
   BoundArgument,
@@ -20,10 +22,9 @@ import { trafficOf } from './traffic.ts'
 
 export const HOSTS_MAX = 1024
 export const PROCESSES_MAX = 4096
-const NANOS_PER_MS = 1_000_000
 
 export function toNanos(milliseconds: number): number {
-  return Math.round(milliseconds * NANOS_PER_MS)
+  return Math.round(milliseconds * NS_PER_MS)
 }
 
 export function decideOptions(

@@ -1,11 +1,12 @@
 /** The disk of a machine, once the switches are set. */
+
+import { NS_PER_MS } from '../trace/time-units.ts'
 import type { BoundDisk } from './bound.ts'
 import type { DiskPart, HostPart } from './document.ts'
 import { LIMITS } from './limits.ts'
 import { Refusal, shown } from './refusal.ts'
 import { decideNumber, decideText, type Values } from './switches.ts'
 
-const NANOS_PER_MS = 1_000_000
 /** Blocks of a disk with files: their numbers are 16 bits wide. */
 const BLOCKS_NUMBERED = 65_536
 /** A page of the V system. */
@@ -44,7 +45,7 @@ export function diskOf(
       ...(ignores(disk.checksums, values, `${at}: checksums`) ? { checksums: 'ignored' } : {}),
       ...(finishes(disk, values, `${at}: lastSector`) ? { lastSector: 'finished' as const } : {}),
       preset: decideText(disk.preset, values, `${at}: preset`),
-      accessNs: accessMs < 0 ? null : Math.round(accessMs * NANOS_PER_MS),
+      accessNs: accessMs < 0 ? null : Math.round(accessMs * NS_PER_MS),
       blockBytes: decideNumber(disk.blockBytes, values, {
         place: `${at}: blockBytes`,
         usual: PAGE_BYTES,

@@ -1,9 +1,9 @@
 /** The faults that a document places itself, as its switches stand. */
+
+import { NS_PER_MS } from '../trace/time-units.ts'
 import type { Intervention } from '../trace/tuple.ts'
 import type { ScenarioDocument } from './document.ts'
 import { holds, termValue, type Values, valuesOf } from './switches.ts'
-
-const NANOS_PER_MS = 1_000_000
 
 export function ownInterventions(
   document: ScenarioDocument,
@@ -19,6 +19,6 @@ export function placedFaults(document: ScenarioDocument, values: Values): readon
     const { timeMs, when = [], ...rest } = what
     if (!when.every((condition) => holds(condition, values))) return []
     const time = termValue(timeMs, values, `interventions[${i}]: timeMs`)
-    return [{ ...rest, time: Math.max(0, Math.round(time * NANOS_PER_MS)) }]
+    return [{ ...rest, time: Math.max(0, Math.round(time * NS_PER_MS)) }]
   })
 }

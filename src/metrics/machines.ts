@@ -3,10 +3,8 @@ import type { Metric } from '../trace/fold.ts'
 import { FrameOutcome, Kind } from '../trace/kinds.ts'
 import { frameNetworks } from '../trace/networks.ts'
 import type { EntityId } from '../trace/record.ts'
+import { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 import { Bursts } from './busy.ts'
-
-const NS_PER_MS = 1e6
-const NS_PER_MICROSECOND = 1e3
 
 /** How long the run was, in simulated time. */
 export const simulatedMs: Metric = {
@@ -85,7 +83,7 @@ export const frameMicros: Metric = {
       frames++
       total += time - since
     })
-    return () => (frames === 0 ? null : total / frames / NS_PER_MICROSECOND)
+    return () => (frames === 0 ? null : total / frames / NS_PER_US)
   },
 }
 

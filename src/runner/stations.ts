@@ -12,10 +12,10 @@ import { overheadBytes, wireBits } from '../hardware/ethernet/network-presets.ts
 import { type Load, Station } from '../hardware/ethernet/station.ts'
 import { travelNs } from '../hardware/ethernet/wave.ts'
 import type { Channel } from '../hardware/network/channel.ts'
+import { NS_PER_US } from '../trace/time-units.ts'
 import type { Building, Machine } from './machine-room.ts'
 import { tapsOf } from './networks.ts'
 
-const NANOS_PER_MICRO = 1000
 /** First frames that are not to begin together begin within this, ns. */
 const RANDOM_START_NS = 1_000_000
 
@@ -66,7 +66,7 @@ function loadOf(cable: Channel, traffic: BoundTraffic, host: BoundHost, startNs:
     longPercent,
     longBytes,
     padTo,
-    turnaroundNs: Math.round(traffic.turnaroundMicros * NANOS_PER_MICRO),
+    turnaroundNs: Math.round(traffic.turnaroundMicros * NS_PER_US),
     meanGapNs: (mean * 100) / Math.max(offeredPercent, 1e-6),
     frames: traffic.frames,
     startNs,

@@ -4,9 +4,9 @@ import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { DATAGRAM_TYPES, Kind, PacketType } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { BY_GROUP } from '../records.ts'
 
-const NS_PER_MS = 1e6
 const TYPES: ReadonlySet<number> = new Set(DATAGRAM_TYPES.map((type) => PacketType[type]))
 /** Bytes of a packet with a message’s name and none of the message. */
 const SHORT_BYTES = 60

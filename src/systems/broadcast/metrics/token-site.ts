@@ -3,9 +3,8 @@
 import type { Metric } from '../../../trace/fold.ts'
 import { Kind, PacketType } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { BY_GROUP } from '../records.ts'
-
-const NS_PER_MS = 1e6
 
 /** From a message’s broadcast until a site has delivered it: the mean over messages and sites. */
 export const deliveryDelayMs: Metric = {

@@ -4,9 +4,8 @@ import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { BY_DIRECTORY, DirectoryMode } from '../records.ts'
-
-const NS_PER_MS = 1e6
 
 function counting(name: string, kind: number): Metric {
   return {

@@ -4,9 +4,9 @@ import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { BY_STORE, VersionEnd, VersionRead } from '../records.ts'
 
-const NS_PER_MS = 1e6
 const PARTS = 16
 
 interface Read {

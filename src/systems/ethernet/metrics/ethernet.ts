@@ -1,8 +1,8 @@
 /** Metrics of throughput, delay and loss on the cable. */
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { type FrameLedger, ledgerOf } from './frame-ledger.ts'
 
-const NS_PER_MS = 1e6
 /** Bits in a nanosecond, as Mb/s. */
 const MBPS = 1000
 

@@ -3,8 +3,7 @@ import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const NS_PER_MS = 1e6
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 /** Mean time from a user's first query to its first choice. */
 const selectionMs: Metric = {

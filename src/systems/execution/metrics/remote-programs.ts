@@ -5,9 +5,8 @@ import type { Metric } from '../../../trace/fold.ts'
 import { foreignContext } from '../../../trace/foreign-context.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { updateOutcome } from '../../groups/metrics/groups.ts'
-
-const NS_PER_MS = 1e6
 
 /** Mean time to create and destroy an environment. */
 const setupMs: Metric = {

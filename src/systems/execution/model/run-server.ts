@@ -14,6 +14,7 @@ import {
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { Request } from './protocol.ts'
 import {
   encodeReport,
@@ -32,7 +33,6 @@ import {
 } from './run-server/suitability.ts'
 
 const NO_ANSWER = -1
-const NS_PER_MS = 1_000_000
 /** A record holds the load and the free KB in one number. */
 const LOAD_UNIT = 65_536
 

@@ -2,9 +2,8 @@ import { pauses } from '../../../checks/pauses.ts'
 import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_SECOND } from '../../../trace/time-units.ts'
 import { diskDamage, report } from './limits.ts'
-
-const NS_PER_SECOND = 1e9
 
 /** Why a server could not flush a block by its deadline. */
 function flushLimits(

@@ -1,8 +1,7 @@
 import type { Checker } from '../../../trace/fold.ts'
+import { NS_PER_SECOND } from '../../../trace/time-units.ts'
 import { cachedOpens } from './cached-opens.ts'
 import { report } from './limits.ts'
-
-const NS_PER_SECOND = 1e9
 
 export const staleWithinTimeout: Checker = {
   id: 'stale-within-timeout',

@@ -4,9 +4,8 @@ import { Bursts } from '../../../metrics/busy.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { FileSpan, fileServerHosts } from './file-span.ts'
-
-const NS_PER_MS = 1e6
 
 /** Collects a resource’s busy intervals. */
 type Gather = (

@@ -2,9 +2,8 @@
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { fileServerHosts } from './file-span.ts'
-
-const NS_PER_MS = 1e6
 
 /** A process that goes through its file as fast as it can. */
 interface Pass {

@@ -3,10 +3,9 @@
 import type { Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { wholeReadMs } from '../../bullet/metrics/versions.ts'
 import { FileSpan } from './file-span.ts'
-
-const NS_PER_MS = 1e6
 
 interface Kinds {
   readonly begun: number

@@ -6,10 +6,9 @@ import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { DestroyReason, IgnoreReason, Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { memberships, shownBy } from './members.ts'
 import { type Query, queriesOf } from './queries.ts'
-
-const NS_PER_MS = 1e6
 
 function overQueries(name: string, of: (query: Query) => number | null): Metric {
   return {

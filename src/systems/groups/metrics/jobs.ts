@@ -4,10 +4,9 @@ import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { ControlOp, Kind, PacketType } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS, NS_PER_SECOND } from '../../../trace/time-units.ts'
 
 const JOB = { 'job-operator': 'job', 'search-master': 'group', 'search-worker': 'group' }
-const NS_PER_MS = 1e6
-const NS_PER_SECOND = 1e9
 
 /** Search nodes expanded in completed tasks. */
 export const nodesExpanded: Metric = {

@@ -5,8 +5,7 @@ import { Sends } from '../../../metrics/sends.ts'
 import type { Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const NS_PER_MS = 1e6
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 /** Kernel stages on the critical path, excluding the context switch. */
 const PROTOCOL_STAGES = [

@@ -4,9 +4,7 @@ import { Sends } from '../../../metrics/sends.ts'
 import type { Metric } from '../../../trace/fold.ts'
 import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const NS_PER_MS = 1e6
-const NS_PER_SECOND = 1e9
+import { NS_PER_MS, NS_PER_SECOND } from '../../../trace/time-units.ts'
 
 /** Mean time of the Sends that were answered, by whatever name a scenario asks for it. */
 function meanTime(name: string): Metric {

@@ -4,8 +4,7 @@ import { Sends } from '../../../metrics/sends.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind, outcomeOf, PacketType, sendResultName } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const NS_PER_MS = 1e6
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 /** When each process ended, ns; a process that lives is not in it. */
 function deaths(context: FoldContext): ReadonlyMap<EntityId, number> {

@@ -4,8 +4,7 @@ import { Sends } from '../../../metrics/sends.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind, MoveResult, PacketType, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const NS_PER_MS = 1e6
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 /** Selects Sends by the access granted (1 read, 2 write), excluding those whose transfer failed. */
 function pageTime(name: string, right: number): Metric {

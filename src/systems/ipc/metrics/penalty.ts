@@ -6,8 +6,7 @@
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const NS_PER_MS = 1e6
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 class Penalties {
   /** Of the largest datagrams that have arrived so far. */

@@ -5,8 +5,7 @@ import { Sends } from '../../../metrics/sends.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const NS_PER_MS = 1e6
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 interface Cost {
   readonly clientNs: number

@@ -1,9 +1,8 @@
 import type { Checker } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { MadeFiles } from './made-files.ts'
-
-const NS_PER_MS = 1e6
 
 export const speedupBounded: Checker = {
   id: 'speedup-bounded',

@@ -3,9 +3,8 @@ import { CHANGE, Field, PROCESS_STATES } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { MS_PER_SECOND, NS_PER_SECOND } from '../../../trace/time-units.ts'
 
-const NS_PER_SECOND = 1e9
-const MS_PER_SECOND = 1000
 const RECEIVING = PROCESS_STATES.indexOf('receiving')
 
 export interface Make {

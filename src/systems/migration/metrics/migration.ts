@@ -5,10 +5,9 @@ import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Migrants } from '../../../trace/migrants.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS, NS_PER_SECOND } from '../../../trace/time-units.ts'
 import { MigrationEnd } from '../records.ts'
 
-const NS_PER_MS = 1e6
-const NS_PER_SECOND = 1e9
 /** Rounds are numbered from 1; this one is the copying while the program is frozen. */
 const LAST = 0
 

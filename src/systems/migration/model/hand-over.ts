@@ -17,6 +17,7 @@ import {
 } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { NS_PER_US } from '../../../trace/time-units.ts'
 import { MigrationEnd } from '../records.ts'
 import { Request } from './protocol.ts'
 
@@ -26,7 +27,6 @@ export const IN_DOUBT = ['asks', 'goes-on', 'gives-up'] as const
 /** Exponential backoff; our values. */
 const FIRST_PAUSE_NS = 125_000_000
 const PAUSE_MAX_NS = 2_000_000_000
-const NS_PER_MICRO = 1000
 
 /** Returns 0 on failure. */
 export function* ticketOf(taker: Pid): Step<number> {
@@ -78,7 +78,7 @@ export function* taker(itsRoom: Pid, kilobytes: number, announces: boolean): Pro
     const { from, message: request } = yield* Receive()
     if (request.code === Request.takeTicket) {
       // Derived from the clock, so unique across reboots.
-      const ticket = (Math.floor((yield* GetTime()) / NS_PER_MICRO) % 0x7fffffff) + 1
+      const ticket = (Math.floor((yield* GetTime()) / NS_PER_US) % 0x7fffffff) + 1
       tickets.set(ticket, 'given')
       yield* Reply(message(Result.ok, ticket), from)
       continue

@@ -26,6 +26,7 @@ import {
 import { computeInTurns } from '../../../kernel/process/turns.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { MigrationEnd } from '../records.ts'
 import { handOver, ticketOf } from './hand-over.ts'
 import { counting, SERVER_READ_BYTES, type Working, working } from './moving-guest.ts'
@@ -61,7 +62,6 @@ const FEW_PAGES = 3
 /** Attempts, 1 ms apart, to find every process at a safe point. */
 const FREEZE_TRIES = 2000
 const DISK_NS = 15_000_000
-const NS_PER_MS = 1_000_000
 
 /** One process that counts what it is sent, and one that computes. */
 function processesOf(work: Working): readonly GuestProcess[] {

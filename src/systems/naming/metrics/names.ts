@@ -4,9 +4,8 @@ import { EntityType } from '../../../trace/entities.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { OpenResult } from '../records.ts'
-
-const NS_PER_MS = 1e6
 
 interface Opening {
   readonly begun: number

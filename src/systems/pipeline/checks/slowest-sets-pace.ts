@@ -1,8 +1,7 @@
 import type { Checker } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const NS_PER_US = 1000
+import { NS_PER_US } from '../../../trace/time-units.ts'
 
 /** Applies only to fixed service times. */
 export const slowestSetsPace: Checker = {

@@ -3,9 +3,8 @@ import { CHANGE, Field, PROCESS_STATES } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS, NS_PER_SECOND } from '../../../trace/time-units.ts'
 
-const NS_PER_MS = 1e6
-const NS_PER_SECOND = 1e9
 const RUNNING = PROCESS_STATES.indexOf('running')
 
 interface Stream {

@@ -5,9 +5,8 @@ import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { BY_FILE } from '../records.ts'
-
-const NS_PER_MS = 1e6
 
 interface Operations {
   readonly begins: number

@@ -7,9 +7,10 @@ import type { ProgramDefinition } from '../../../kernel/process/program-definiti
 import { Delay, GetTime, JoinGroup } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { linesOf, toUtf8 } from './encoding.ts'
 import { Request } from './protocol.ts'
-import { MS, Rpc, replyError, replyOk } from './rpc.ts'
+import { Rpc, replyError, replyOk } from './rpc.ts'
 import { HostName } from './system-calls.ts'
 
 export interface PrintJob {
@@ -30,12 +31,12 @@ function* deviceServer(group: Pid, name: string, checksTickets: boolean): Progra
     const job = request.body as PrintJob | null
     if (code === Request.openPrintJob) {
       if (text !== name && text !== `${host}:${name}`) continue
-      last = Math.max(last + 1, Math.floor((yield* GetTime()) / MS))
+      last = Math.max(last + 1, Math.floor((yield* GetTime()) / NS_PER_MS))
       tickets.add(last)
       yield* replyOk(request, last)
     } else if (job && (tickets.delete(job.ticket) || !checksTickets)) {
       yield* Emit(Kind.printBegun, null, job.ticket, job.name)
-      yield* Delay((200 + 10 * linesOf(job.text).length) * MS)
+      yield* Delay((200 + 10 * linesOf(job.text).length) * NS_PER_MS)
       yield* Emit(Kind.printEnded, null, job.ticket, contentHash(toUtf8(job.text)))
       yield* replyOk(request)
     } else yield* replyError(request, 'unreachable')

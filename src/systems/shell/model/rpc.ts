@@ -17,13 +17,13 @@ import {
   ReplyWithSegment,
   Send,
 } from '../../../kernel/process/system-calls.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import type { FileErrorCode } from '../../files/model/file-client.ts'
 import { marshal, unmarshal } from './encoding.ts'
 import { Request } from './protocol.ts'
 import { LoadText, StoreText } from './system-calls.ts'
 
 export const BUFFER_BYTES = 64 * 1024
-export const MS = 1_000_000
 
 export interface Incoming extends Received {
   readonly body: unknown
@@ -132,7 +132,7 @@ export function* gather(
   if (!first.message) return []
   const replies = [{ from: first.from, message: first.message }]
   while (replies.length < enough) {
-    const next = yield* GetReply(60 * MS)
+    const next = yield* GetReply(60 * NS_PER_MS)
     if (!next) break
     replies.push(next)
   }

@@ -11,6 +11,7 @@ import { Delay, GetTime, Send } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { BUILTINS } from './builtins.ts'
 import { COMMANDS } from './commands/index.ts'
 import { marshal } from './encoding.ts'
@@ -19,7 +20,7 @@ import { failTransaction } from './files/transaction-server.ts'
 import { elapsedSince, INTERRUPTED, jobProcesses, jobText, waiterProcess } from './jobs/job.ts'
 import type { TaskResult } from './jobs/launch.ts'
 import { Request } from './protocol.ts'
-import { gather, MS, Rpc } from './rpc.ts'
+import { gather, Rpc } from './rpc.ts'
 import { display, SESSION_ARGUMENTS, type Session, sessionOf } from './session.ts'
 import {
   CommandError,
@@ -160,7 +161,7 @@ export class Shell {
     jobs.set(number, job)
     yield* this.print(`[${number}] ${job.text}`)
     // Lets the job get under way, so that a ps or kill typed ahead finds it.
-    yield* Delay(100 * MS)
+    yield* Delay(100 * NS_PER_MS)
     return 0
   }
 
@@ -206,7 +207,7 @@ function* runShell(session: Session, keepsHints: boolean, reportsErrors: boolean
     yield* Emit(Kind.commandBegun, null, command, text)
     let status = yield* shell.runLine(text)
     while (status !== 0 && !reportsErrors) {
-      yield* Delay(1000 * MS)
+      yield* Delay(1000 * NS_PER_MS)
       status = yield* shell.runLine(text)
     }
     yield* Emit(Kind.commandEnded, null, command, status)

@@ -17,8 +17,9 @@ import {
 } from '../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { Request } from './protocol.ts'
-import { MS, Rpc, replyOk } from './rpc.ts'
+import { Rpc, replyOk } from './rpc.ts'
 
 const STYLE = {
   type: 'word',
@@ -104,7 +105,7 @@ function* askForLines(terminal: Pid, asksAgain: boolean): Program {
   do {
     const line = yield* rpc.call<TypedLine>(terminal, Request.getLine, '', { replyBytes: 256 })
     if (line.ok) yield* Emit(Kind.lineConsumed, null, { process: terminal }, line.body.text)
-    else yield* Delay(500 * MS)
+    else yield* Delay(500 * NS_PER_MS)
   } while (asksAgain)
 }
 

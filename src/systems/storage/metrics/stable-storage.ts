@@ -4,10 +4,9 @@ import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { StableResult } from '../records.ts'
 import { firstHost } from './first-host.ts'
-
-const NS_PER_MS = 1e6
 
 interface Put {
   readonly host: EntityId

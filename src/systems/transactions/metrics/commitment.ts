@@ -4,9 +4,9 @@ import { BRANCH_STATES, type BranchState, CHANGE, Field } from '../../../trace/f
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { datagrams } from '../records.ts'
 
-const NS_PER_MS = 1e6
 const PREPARED = BRANCH_STATES.indexOf('prepared')
 const COORDINATOR = 'commit-coordinator'
 const WATCHER = 'commit-watcher'

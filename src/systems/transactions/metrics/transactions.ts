@@ -3,10 +3,9 @@
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
 import { RecoveryFound, TransactionEnd } from '../records.ts'
-
-const NS_PER_MS = 1e6
 
 export function counting(name: string, kind: number, counts: (a: number) => boolean): Metric {
   return {

@@ -3,9 +3,9 @@
 import type { Emission, FoldContext } from '../../../trace/fold.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
 
-const NS_PER_MS = 1e6
 /** In write order. */
 const ITEMS = ['debit', 'credit', 'log', 'receipt', 'index', 'counter']
 

@@ -3,15 +3,15 @@
 import { contentHash } from '../../../../engine/content-hash.ts'
 import { computeInTurns, LONG_TURN_NS } from '../../../../kernel/process/turns.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
+import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { writeWhole } from '../../../files/model/file-client.ts'
 import { toUtf8 } from '../encoding.ts'
 import { baseName, directoryOf } from '../files/store.ts'
-import { MS } from '../rpc.ts'
 import { CommandError, parseOptions } from '../syntax.ts'
 import { type Command, requireOperands } from './io.ts'
 
-const NS_PER_BYTE = 4 * MS
-const STARTUP_NS = 300 * MS
+const NS_PER_BYTE = 4 * NS_PER_MS
+const STARTUP_NS = 300 * NS_PER_MS
 
 export const compiler: Command = {
   *transact(io, args, files) {

@@ -6,6 +6,7 @@ import { logicalHostOf, NO_PROCESS, type Pid } from '../../../../kernel/process/
 import { Delay, Send } from '../../../../kernel/process/system-calls.ts'
 import { computeInTurns, LONG_TURN_NS } from '../../../../kernel/process/turns.ts'
 import { CLEAR_SCREEN } from '../../../../trace/terminal.ts'
+import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { MigrationEnd } from '../../../migration/records.ts'
 import { toUtf8 } from '../encoding.ts'
@@ -15,7 +16,7 @@ import { baseName, type Entry } from '../files/store.ts'
 import { findManager } from '../jobs/launch.ts'
 import type { TaskInfo } from '../jobs/manager.ts'
 import { Request } from '../protocol.ts'
-import { gather, MS, type Rpc } from '../rpc.ts'
+import { gather, type Rpc } from '../rpc.ts'
 import type { Session } from '../session.ts'
 import { CommandError, parseOptions } from '../syntax.ts'
 import { HostName } from '../system-calls.ts'
@@ -88,7 +89,7 @@ function* replicaState(rpc: Rpc, server: Pid, path: string): Step<string | null>
     })
     if (read.ok) return read.body.value.type === 'absent' ? NO_COPY : `v${read.body.value.version}`
     if (read.error !== 'locked') return read.error === 'missing' ? NO_COPY : null
-    yield* Delay(30 * MS)
+    yield* Delay(30 * NS_PER_MS)
   }
   return 'locked'
 }

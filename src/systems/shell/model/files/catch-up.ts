@@ -6,8 +6,9 @@ import type { Pid } from '../../../../kernel/process/pid.ts'
 import { Delay, Note } from '../../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { Request } from '../protocol.ts'
-import { BUFFER_BYTES, type CallResult, gather, MS, Rpc } from '../rpc.ts'
+import { BUFFER_BYTES, type CallResult, gather, Rpc } from '../rpc.ts'
 import type { ReplicaReply } from './quorum-store.ts'
 import type { Assignment } from './replica-site.ts'
 import { baseName, type Entry, type EntryVersion } from './store.ts'
@@ -47,7 +48,7 @@ export function* catchUpReplica(server: Pid, group: Pid, copies: number): Progra
   let files = 0
   for (let attempt = 0; attempt < ATTEMPTS && done.size < copies; attempt++) {
     // The first pause lets transactions that began without this server finish.
-    yield* Delay(300 * MS)
+    yield* Delay(300 * NS_PER_MS)
     for (const { from } of yield* gather(group, message(Request.locateServer), copies)) {
       const copied = done.has(from) ? null : yield* copyNewer(rpc, from, server)
       if (copied === null) continue
@@ -61,7 +62,7 @@ export function* catchUpReplica(server: Pid, group: Pid, copies: number): Progra
 function* assign(rpc: Rpc, server: Pid, assignment: Partial<Assignment>): Step<boolean> {
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     if ((yield* rpc.call(server, Request.assignReplica, assignment)).ok) return true
-    yield* Delay(300 * MS)
+    yield* Delay(300 * NS_PER_MS)
   }
   return false
 }

@@ -11,12 +11,13 @@ import type {
 import { GetTime } from '../../../../kernel/process/system-calls.ts'
 import { Fork } from '../../../../kernel/process/thread-calls.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
+import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { byteString } from '../../../files/model/byte-string.ts'
 import { coordinator } from '../../../transactions/model/commitment/coordinator.ts'
 import { participant } from '../../../transactions/model/commitment/participant.ts'
 import { watcher } from '../../../transactions/model/commitment/watcher.ts'
 import { joinLines, toUtf8 } from '../encoding.ts'
-import { MS, Rpc } from '../rpc.ts'
+import { Rpc } from '../rpc.ts'
 import { copiesOf, SESSION_ARGUMENTS, sessionOf } from '../session.ts'
 import { HostName } from '../system-calls.ts'
 import { catchUpReplica, moveFirstReplica, renameServer } from './catch-up.ts'
@@ -54,7 +55,7 @@ function* replicaServer(
 ): Program {
   const rpc = yield* Rpc.open()
   const name = yield* HostName()
-  const isReboot = (yield* GetTime()) > 50 * MS
+  const isReboot = (yield* GetTime()) > 50 * NS_PER_MS
   if (isReboot) yield* Fork('catch-up', () => catchUpReplica(self, options.group, copies))
   yield* participant(
     {
@@ -119,9 +120,9 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
         coordinator: NO_PROCESS,
         coordinatorOf: (tid) => coordinators[tid % coordinators.length] ?? NO_PROCESS,
         policy: 'cooperative',
-        patienceNs: 1500 * MS,
+        patienceNs: 1500 * NS_PER_MS,
         impatienceNs: 0,
-        againNs: 400 * MS,
+        againNs: 400 * NS_PER_MS,
         roundsMax: 3,
       })
     },

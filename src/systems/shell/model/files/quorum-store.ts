@@ -6,10 +6,11 @@ import type { Pid } from '../../../../kernel/process/pid.ts'
 import { Delay, type LateReply, Random, Send } from '../../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { FileError, type FileErrorCode } from '../../../files/model/file-client.ts'
 import { withSite } from '../../../transactions/model/commitment/transaction.ts'
 import { Request } from '../protocol.ts'
-import { gather, MS, type Rpc } from '../rpc.ts'
+import { gather, type Rpc } from '../rpc.ts'
 import type { Session } from '../session.ts'
 import { baseName, type Change, type Entry, type EntryVersion, type Store } from './store.ts'
 
@@ -207,5 +208,5 @@ function* backOffOrThrow(error: FileErrorCode, attempt: number, path: string): S
     noQuorum: 4,
   }
   if (attempt >= (limits[error] ?? 1)) throw new FileError(error, path)
-  yield* Delay((15 * attempt + (yield* Random(15 * attempt))) * MS)
+  yield* Delay((15 * attempt + (yield* Random(15 * attempt))) * NS_PER_MS)
 }

@@ -2,8 +2,8 @@
 
 import type { Step } from '../../../../engine/program.ts'
 import { GetTime } from '../../../../kernel/process/system-calls.ts'
+import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { FileError } from '../../../files/model/file-client.ts'
-import { MS } from '../rpc.ts'
 import {
   type Change,
   directoryOf,
@@ -51,7 +51,7 @@ export class Workspace implements Store {
 
   *put(path: string, type: Entry['type'], data = ''): Step {
     const { version } = yield* this.get(path)
-    const modifiedMs = Math.floor((yield* GetTime()) / MS)
+    const modifiedMs = Math.floor((yield* GetTime()) / NS_PER_MS)
     this.writes.set(path, { path, version: version + 1, type, data, modifiedMs })
   }
 
@@ -65,7 +65,7 @@ export class Workspace implements Store {
 
   /** Dates the writes from now, in their order. Otherwise make would miss an edit that is committed after a build. */
   *redate(): Step {
-    const nowMs = Math.floor((yield* GetTime()) / MS)
+    const nowMs = Math.floor((yield* GetTime()) / NS_PER_MS)
     const times = [...new Set([...this.writes.values()].map(({ modifiedMs }) => modifiedMs))].sort(
       (a, b) => a - b,
     )

@@ -9,8 +9,9 @@ import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
 import type { ProgramDefinition } from '../../../../kernel/process/program-definition.ts'
 import { Compute, GetTime, JoinGroup, SetPid } from '../../../../kernel/process/system-calls.ts'
 import { CreateSemaphore, Fork, P, V } from '../../../../kernel/process/thread-calls.ts'
+import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { Request } from '../protocol.ts'
-import { type Incoming, MS, Rpc, replyError, replyOk } from '../rpc.ts'
+import { type Incoming, Rpc, replyError, replyOk } from '../rpc.ts'
 import { HostName, RunsHere } from '../system-calls.ts'
 import { LOCAL_MANAGER, reportLoad, type Task } from './launch.ts'
 import { type MoveRequest, receiverProcesses, senderProcesses } from './migration.ts'
@@ -36,11 +37,11 @@ interface ManagerOptions {
 }
 
 const LOAD_MAX = 12
-const CREATE_NS = 20 * MS
+const CREATE_NS = 20 * NS_PER_MS
 /** An environment outlives its program, so that a lost exit status can still be retransmitted. */
-const LINGER_NS = 1000 * MS
+const LINGER_NS = 1000 * NS_PER_MS
 const LINGERING_MAX = 6
-const ABANDONED_NS = 30_000 * MS
+const ABANDONED_NS = 30_000 * NS_PER_MS
 
 class Manager {
   private readonly residents = new Map<Pid, Resident>()
@@ -109,7 +110,7 @@ class Manager {
   /** A slower or busier host answers later. */
   private *offer(request: Incoming, wanted: string): Step {
     if (wanted === '*' && this.options.isPool && this.load < LOAD_MAX)
-      yield* Compute((2 + 8 * this.load) * MS)
+      yield* Compute((2 + 8 * this.load) * NS_PER_MS)
     else if (wanted.toUpperCase() !== this.host.toUpperCase()) return
     yield* replyOk(request, this.load)
   }

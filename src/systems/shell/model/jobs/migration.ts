@@ -7,10 +7,11 @@ import type { Pid } from '../../../../kernel/process/pid.ts'
 import { Allocate, GetPid, Receive, Send } from '../../../../kernel/process/system-calls.ts'
 import { Emit } from '../../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { taker } from '../../../migration/model/hand-over.ts'
 import { type Moving, moveTo, room } from '../../../migration/model/mover.ts'
 import { Request } from '../protocol.ts'
-import { BUFFER_BYTES, MS, replyOk } from '../rpc.ts'
+import { BUFFER_BYTES, replyOk } from '../rpc.ts'
 import { LOCAL_MANAGER } from './launch.ts'
 import type { TaskInfo } from './manager.ts'
 
@@ -33,7 +34,7 @@ export const guestProcess = (name: string, create: GuestProcess['create']): Gues
 
 export function receiverProcesses(): GuestProcess[] {
   return [
-    guestProcess('receiver', () => room(20 * MS)),
+    guestProcess('receiver', () => room(20 * NS_PER_MS)),
     guestProcess('adopter', (_self, first) => taker(first, KILOBYTES, true)),
   ]
 }
@@ -45,14 +46,14 @@ export function senderProcesses(guest: Pid, receiver: Pid, command: number): Gue
     kilobytes: KILOBYTES,
     method: 'pre-copy',
     roundsMax: 3,
-    pauseNs: 10 * MS,
+    pauseNs: 10 * NS_PER_MS,
     oldCopy: 'deleted',
     // Destroying a program whose hand-over is in doubt lets its command end with an error.
     inDoubt: 'gives-up',
     rest: true,
     answers: true,
-    stateNs: 14 * MS,
-    eachNs: 9 * MS,
+    stateNs: 14 * NS_PER_MS,
+    eachNs: 9 * NS_PER_MS,
   }
   function* sender(): Program {
     const state = yield* Allocate(BUFFER_BYTES)
