@@ -245,6 +245,8 @@ describe('the rules', () => {
     ['runner/a.ts', "import '../systems/ipc/model/b.ts'"],
     ['runner/a.ts', "import '../testing/trial.ts'"],
     ['systems/ipc/model/a.ts', "import '../../make/model/b.ts'"],
+    ['systems/ipc/model/a.ts', "import '../../../kernel/process/system-calls.ts'"],
+    ['systems/ipc/model/a.ts', "import type { Step } from '../../../engine/program.ts'"],
     ['systems/ipc/checks/a.ts', "import '../model/b.ts'"],
     ['systems/ipc/scenarios/a.ts', "import '../model/b.ts'"],
     ['systems/ipc/view/a.ts', "import '../model/b.ts'"],
@@ -264,7 +266,8 @@ describe('the rules', () => {
 
   test.each([
     ['kernel/a.ts', "import '../hardware/b.ts'; import './c.ts'; import '../trace/d.ts'"],
-    ['systems/make/model/a.ts', "import '../../ipc/model/b.ts'; import '../../../kernel/b.ts'"],
+    ['systems/make/model/a.ts', "import '../../ipc/model/b.ts'; import '../../../kernel/api.ts'"],
+    ['systems/rpc/model/extension.ts', "import './b.ts'; import '../../../kernel/b.ts'"],
     ['share/a.ts', "import 'fflate'; import 'valibot'; import '../document/a.ts'"],
     ['ui/a.tsx', "import './a.css'; import 'd3-scale'; import '../worker/client.ts'"],
     ['worker/client.ts', "import url from './simulation.worker.ts?worker&url'"],

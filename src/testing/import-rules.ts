@@ -48,13 +48,21 @@ const page = {
   ],
 }
 
+/** Besides `model/extension`, these extend the kernel and so may import its internals. */
+const EXTENSION_PARTS: Readonly<Record<string, readonly string[]>> = {
+  routing: ['model/encapsulation'],
+  rpc: ['model/transport'],
+  shell: ['model/system-calls'],
+}
+
 function systemRules(name: string, dependencies: readonly string[]): [string, Rule][] {
   const parser = name === 'make' ? makefile : []
+  const models = [name, ...dependencies].map((each) => `systems/${each}/model`)
+  const extensions = ['model/extension', ...(EXTENSION_PARTS[name] ?? [])]
   const folders: Record<string, Rule> = {
     records: { imports: ['trace'] },
-    model: {
-      imports: [...machine, ...parser, ...dependencies.map((other) => `systems/${other}/model`)],
-    },
+    model: { imports: ['trace', 'kernel/api', ...parser, ...models] },
+    ...Object.fromEntries(extensions.map((path) => [path, { imports: [...machine, ...models] }])),
     // A check that shared code with the model would share its mistakes.
     checks: { imports: ['trace', 'checks', 'systems/*/checks'] },
     metrics: { imports: ['trace', 'metrics', 'systems/*/metrics'] },

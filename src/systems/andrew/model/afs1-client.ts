@@ -1,5 +1,5 @@
 /** The AFS prototype: whole files, named by path and validated at every open. */
-import type { Step } from '../../../engine/program.ts'
+import type { Step } from '../../../kernel/api.ts'
 import {
   bufferedFile,
   FileError,

@@ -1,10 +1,15 @@
 /** The AFS-2 cache manager, Venus: it resolves paths in cached directories and trusts a copy while it holds a callback. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { GetTime, JoinGroup, Receive, Reply } from '../../../kernel/process/system-calls.ts'
-import { Fork } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import {
+  Emit,
+  Fork,
+  GetTime,
+  JoinGroup,
+  message,
+  Receive,
+  Reply,
+  Result,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { byteString } from '../../files/model/byte-string.ts'
 import {

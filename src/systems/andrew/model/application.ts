@@ -1,7 +1,5 @@
 /** File calls as an application makes them, with the records that the checks judge. */
-import type { Step } from '../../../engine/program.ts'
-import { Delay, GetTime } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { Delay, Emit, GetTime, type Step } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import {
   attempt,

@@ -1,7 +1,5 @@
 /** The five phases of the Andrew benchmark, on a generated source tree. */
-import type { Step } from '../../../engine/program.ts'
-import { Compute, Delay } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { Compute, Delay, Emit, type Step } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { BENCHMARK_PHASES } from '../records.ts'

@@ -1,10 +1,6 @@
 /** The server's callback table. A break that cannot be delivered is retried until the callback expires. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Delay, GetTime, Send } from '../../../kernel/process/system-calls.ts'
-import { Fork } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import { Delay, Emit, Fork, GetTime, message, Send } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 import type { Vnode } from './volume.ts'

@@ -1,10 +1,6 @@
 /** A client's calls to a volume server. */
-import type { Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Message, Pid, Segment, Step } from '../../../kernel/api.ts'
+import { Emit, message, Result, Send } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import {
   attempt,

@@ -1,5 +1,5 @@
 /** File contents as blocks and digests. */
-import { contentHash } from '../../../engine/content-hash.ts'
+import { contentHash } from '../../../kernel/api.ts'
 import { BLOCK_BYTES } from './protocol.ts'
 
 export function blocksOf(bytes: Uint8Array): Uint8Array[] {

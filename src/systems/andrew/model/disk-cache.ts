@@ -1,9 +1,6 @@
 /** Whole files on a workstation's disk. They are written in the background, and recent ones stay in memory. */
 
-import { contentHash } from '../../../engine/content-hash.ts'
-import type { Step } from '../../../engine/program.ts'
-import { DiskRead, DiskWrite } from '../../../kernel/process/system-calls.ts'
-import { Fork } from '../../../kernel/process/thread-calls.ts'
+import { contentHash, DiskRead, DiskWrite, Fork, type Step } from '../../../kernel/api.ts'
 import { blocksOf } from './contents.ts'
 import { type Attributes, BLOCK_BYTES } from './protocol.ts'
 

@@ -1,6 +1,5 @@
 /** An NFS-like client: blocks on demand, attributes checked at every open, and synchronous writes. */
-import type { Step } from '../../../engine/program.ts'
-import { GetTime } from '../../../kernel/process/system-calls.ts'
+import { GetTime, type Step } from '../../../kernel/api.ts'
 import {
   FileError,
   type FileStatus,

@@ -1,21 +1,21 @@
 /** One threaded server for the AFS and NFS requests, so that the designs are compared on the same storage. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
+import type { Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   Compute,
+  CreateSemaphore,
+  Emit,
+  Fork,
   GetTime,
   MoveFrom,
   MoveTo,
+  message,
   Note,
   Receive,
   Reply,
+  Result,
   Send,
-} from '../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { Callbacks } from './callbacks.ts'

@@ -1,11 +1,7 @@
 /** A tree of files on one disk. An update writes its data to fresh blocks and commits with one log record. */
 
-import { contentHash } from '../../../engine/content-hash.ts'
-import type { Step } from '../../../engine/program.ts'
-import type { Semaphore } from '../../../kernel/process/semaphores.ts'
-import { DiskRead, DiskWrite, GetTime } from '../../../kernel/process/system-calls.ts'
-import { P, V } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Semaphore, Step } from '../../../kernel/api.ts'
+import { contentHash, DiskRead, DiskWrite, Emit, GetTime, P, V } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'

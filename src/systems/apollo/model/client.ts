@@ -1,15 +1,13 @@
 /** Scans a mapped object twice, adds to a counter on page 0, and reads the counter again. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { sleepUntil } from '../../../kernel/network/frame-port.ts'
-import { PAGE_BYTES } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
 import type {
   ArgumentSpec,
   Arguments,
+  Pid,
+  Program,
   ProgramDefinition,
-} from '../../../kernel/process/program-definition.ts'
-import { Allocate, Compute, Random } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  Step,
+} from '../../../kernel/api.ts'
+import { Allocate, Compute, Emit, PAGE_BYTES, Random, sleepUntil } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Mapping, MappingError } from './mapping.ts'
 import { PAGES_MAX } from './protocol.ts'

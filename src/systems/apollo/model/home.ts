@@ -1,18 +1,19 @@
 /** An object's home node: its pages on disk, its version stamp and its lock manager. */
-import type { Step } from '../../../engine/program.ts'
-import { DiskRead, DiskWrite } from '../../../kernel/disk/disk-system-calls.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { PAGE_BYTES } from '../../../kernel/process/memory.ts'
-import { logicalHostOf, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, ProgramDefinition, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  DiskRead,
+  DiskWrite,
+  Emit,
   GetTime,
+  logicalHostOf,
+  message,
+  PAGE_BYTES,
   ReceiveWithSegment,
   Reply,
   ReplyWithSegment,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  Result,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Code, PAGES_MAX } from './protocol.ts'
 

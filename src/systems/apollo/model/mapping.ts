@@ -1,11 +1,16 @@
 /** A mapped object: demand paging with LRU replacement, validated by version when it is locked. */
-import type { Step } from '../../../engine/program.ts'
-import { type Message, message, Result, type Rights } from '../../../kernel/message.ts'
-import { PAGE_BYTES, type Segment } from '../../../kernel/process/memory.ts'
-import { logicalHostOf, type Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { Compute, Delay, GetTime, Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Message, Pid, Rights, Segment, Step } from '../../../kernel/api.ts'
+import {
+  Compute,
+  Delay,
+  Emit,
+  GetTime,
+  logicalHostOf,
+  message,
+  PAGE_BYTES,
+  Result,
+  Send,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Code, PAGES_MAX } from './protocol.ts'
 

@@ -1,6 +1,6 @@
 /** Members of a group whose messages have one order, or none: program definitions. */
 
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Arguments, ProgramDefinition } from '../../../kernel/api.ts'
 import { orderedMember, type Schedule } from './ordering/ordered-member.ts'
 import { unorderedMember } from './ordering/unordered-member.ts'
 

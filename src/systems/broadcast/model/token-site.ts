@@ -1,6 +1,6 @@
 /** Sites of a token list: program definitions. */
 
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Arguments, ProgramDefinition } from '../../../kernel/api.ts'
 import type { Schedule } from './ordering/ordered-member.ts'
 import type { TokenOptions } from './token-site/options.ts'
 import { tokenSite } from './token-site/token-site.ts'

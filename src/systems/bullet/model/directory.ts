@@ -1,6 +1,5 @@
 /** The servers of a directory and their couriers: program definitions. */
-import { NO_PROCESS } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import { NO_PROCESS, type ProgramDefinition } from '../../../kernel/api.ts'
 import { courier } from './directory/courier.ts'
 import { directoryServer } from './directory/server.ts'
 

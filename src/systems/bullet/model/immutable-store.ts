@@ -1,9 +1,6 @@
 /** The server of files that never change and its workers: program definitions. */
-import type { Program } from '../../../engine/program.ts'
-import { message } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Delay } from '../../../kernel/process/system-calls.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Allocate, Delay, message } from '../../../kernel/api.ts'
 import { ask, copyVersions } from './immutable-store/client.ts'
 import { PART_BYTES, PARTS_MAX } from './immutable-store/identifiers.ts'
 import { immutableStore, Refused, sweepStore } from './immutable-store/server.ts'

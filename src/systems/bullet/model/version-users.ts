@@ -1,13 +1,16 @@
 /** A writer and caching readers of one named file. */
-import { contentHash } from '../../../engine/content-hash.ts'
-import type { Program, Step } from '../../../engine/program.ts'
-import { message } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Delay, GetTime, Note, Show } from '../../../kernel/process/system-calls.ts'
-import { State } from '../../../kernel/process/things.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Segment, Step } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  contentHash,
+  Delay,
+  Emit,
+  GetTime,
+  message,
+  Note,
+  Show,
+  State,
+} from '../../../kernel/api.ts'
 import { Field } from '../../../trace/fields.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { VersionRead } from '../records.ts'

@@ -1,9 +1,6 @@
 /** Runs an agreement algorithm in synchronous rounds. Each general sends in its own time slot. */
-import type { Program, Step } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { GetTime, Random } from '../../../kernel/process/system-calls.ts'
-import { Emit, ReceiveDatagram, Transmit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import { Emit, GetTime, Random, ReceiveDatagram, Transmit } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import {
   type Algorithm,

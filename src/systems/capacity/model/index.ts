@@ -1,13 +1,19 @@
 /** A workstation in a closed loop. */
 
-import { BadInput } from '../../../engine/assert.ts'
-import { exponential } from '../../../engine/logarithm.ts'
-import type { Program } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Delay, Note, Random, Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  BadInput,
+  Delay,
+  Emit,
+  exponential,
+  message,
+  Note,
+  Random,
+  Request,
+  Result,
+  Send,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { whyNot } from '../../ipc/model/page-requests.ts'
 

@@ -1,11 +1,17 @@
 /** An application thread sends to a name; its nucleus, the main thread, locates the port and caches the site. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { type Answer, Delay, Send } from '../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork, P, V } from '../../../kernel/process/thread-calls.ts'
-import { Emit, ReceiveDatagram } from '../../../kernel/v/datagram-calls.ts'
+import type { Answer, Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import {
+  CreateSemaphore,
+  Delay,
+  Emit,
+  Fork,
+  message,
+  P,
+  ReceiveDatagram,
+  Result,
+  Send,
+  V,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Code, MESSAGES_MAX } from './protocol.ts'
 

@@ -1,22 +1,23 @@
 /** A site's nucleus. It holds the site's member of the port group, and perhaps the migrating port P. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import type { Semaphore } from '../../../kernel/process/semaphores.ts'
+import type { Arguments, Pid, Program, Segment, Semaphore, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   Compute,
+  CreateSemaphore,
   Delay,
+  Emit,
+  Fork,
   GetTime,
   JoinGroup,
+  message,
+  P,
   ReceiveWithSegment,
   Reply,
+  Result,
   Send,
-} from '../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork, P, V } from '../../../kernel/process/thread-calls.ts'
-import { Emit, Transmit } from '../../../kernel/v/datagram-calls.ts'
+  Transmit,
+  V,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Code, MESSAGES_MAX } from './protocol.ts'
 

@@ -2,12 +2,8 @@
  * Runs one link at a time over an interface, inside the calling process, which must Listen for `circuit` frames.
  * Use the blocking calls, or `handle`, `flush` and `link.deadline` from an event loop.
  */
-import type { Step } from '../../../engine/program.ts'
-import { type ReceivedFrame, ReceiveFrame, SendFrame } from '../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { GetTime, Random } from '../../../kernel/process/system-calls.ts'
-import { NEVER } from '../../../kernel/process/timers.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, ReceivedFrame, Step } from '../../../kernel/api.ts'
+import { Emit, GetTime, NEVER, Random, ReceiveFrame, SendFrame } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Circuit } from './circuit.ts'
 import { CIRCUIT_FORMAT } from './extension.ts'

@@ -1,10 +1,6 @@
 /** A writer and a reader that run unchanged over a circuit or over messages. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { Listen } from '../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { NEVER } from '../../../kernel/process/timers.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import { Emit, Listen, NEVER } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { streamByte, streamHash } from '../records.ts'
 import { Channel } from './channel.ts'

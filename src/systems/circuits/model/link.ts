@@ -1,5 +1,5 @@
 /** One end of a reliable link: a sliding window with receiver credit. It does no I/O; see channel.ts. */
-import { NEVER } from '../../../kernel/process/timers.ts'
+import { NEVER } from '../../../kernel/api.ts'
 
 export const PACKET_TYPES = ['OPEN', 'ACCEPT', 'DATA', 'CLOSE', 'ACK', 'PROBE', 'RESET'] as const
 export const EMPTY = new Uint8Array(0)

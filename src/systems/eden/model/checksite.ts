@@ -1,17 +1,16 @@
 /** Keeps an object's passive representation on disk, and decides which node may activate it. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
+import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   DiskRead,
   DiskWrite,
+  Emit,
+  message,
   ReceiveWithSegment,
   Reply,
   ReplyWithSegment,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  Result,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 

@@ -1,10 +1,6 @@
 /** Invokes the mailbox by its capability. Delivery is idempotent, so any invocation may be retried elsewhere. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetTime, Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import { Delay, Emit, GetTime, message, Result, Send } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 

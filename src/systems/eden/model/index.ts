@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { ProgramDefinition } from '../../../kernel/api.ts'
 import { checksite } from './checksite.ts'
 import { client } from './client.ts'
 import { node } from './node.ts'

@@ -1,12 +1,16 @@
 /** Runs invocations of the mailbox one at a time, and activates it on demand. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import { QueryProcess } from '../../../kernel/process/control-calls.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Compute, Receive, Reply, Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  Compute,
+  Emit,
+  message,
+  QueryProcess,
+  Receive,
+  Reply,
+  Result,
+  Send,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 

@@ -1,10 +1,16 @@
 /** A shell command: runs a program locally, on a named host, or on any idle host (`@ *`). */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { logicalHostOf, NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Delay, Send, Show } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  Delay,
+  Emit,
+  logicalHostOf,
+  message,
+  NO_PROCESS,
+  Result,
+  Send,
+  Show,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Exit } from '../records.ts'
 import { CONTEXT_BYTES, type Context, fileOf, Name, userOf, writeContext } from './context.ts'

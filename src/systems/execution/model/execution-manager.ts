@@ -1,22 +1,26 @@
 /** The program manager for remote execution: creates an address space, starts the guest and cleans up after it. */
-import type { Program } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import { ClearEnvironment, MakeEnvironment } from '../../../kernel/migration/environment-calls.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
 import {
   Allocate,
+  ClearEnvironment,
   Compute,
+  computeInTurns,
   JoinGroup,
+  MakeEnvironment,
+  type Message,
+  message,
+  NO_PROCESS,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
   type Received,
   ReceiveWithSegment,
   Reply,
   ReplyWithSegment,
+  Result,
+  type Segment,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { computeInTurns } from '../../../kernel/process/turns.ts'
+} from '../../../kernel/api.ts'
 import { CONTEXT_BYTES, type Context, fileOf, Name, userOf } from './context.ts'
 import { guestProgram } from './guest-program.ts'
 import { beside } from './machine-owner.ts'

@@ -1,9 +1,6 @@
 /** The guest program: loads itself, receives its environment, and runs unaware of its host. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Allocate, Compute, Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import { Allocate, Compute, Emit, message, Result, Send } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Exit } from '../records.ts'
 import { CONTEXT_BYTES, type Context, Name, readContext } from './context.ts'

@@ -1,15 +1,6 @@
 /** A file server with sequential reads, appends and per-user access. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import {
-  Allocate,
-  Receive,
-  type Received,
-  Reply,
-  Show,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Program, ProgramDefinition, Received } from '../../../kernel/api.ts'
+import { Allocate, Emit, message, Receive, Reply, Result, Show } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { moveImage } from '../../ipc/model/move-image.ts'
 import { fillPages } from '../../ipc/model/page-content.ts'

@@ -1,19 +1,19 @@
 /** A workstation's name server, terminal, keyboard and owner. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
   Compute,
   Delay,
+  Emit,
   GetTime,
+  message,
+  NO_PROCESS,
   Receive,
   Reply,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { TURN_NS } from '../../../kernel/process/turns.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  TURN_NS,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { fileOf, userOf } from './context.ts'
 import { beside } from './machine-owner.ts'

@@ -1,10 +1,15 @@
 /** Finds a host by multicast or through the run server, and starts a program there. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { logicalHostOf, NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { type Answer, Delay, Send, Show } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Answer, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import {
+  Delay,
+  Emit,
+  logicalHostOf,
+  message,
+  NO_PROCESS,
+  Result,
+  Send,
+  Show,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 

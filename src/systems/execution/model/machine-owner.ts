@@ -1,10 +1,15 @@
 /** Background load from workstation owners. The workload is invented. */
-import type { Program } from '../../../engine/program.ts'
-import { message } from '../../../kernel/message.ts'
-import { logicalHostOf, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Compute, Delay, GetTime, Random, Send } from '../../../kernel/process/system-calls.ts'
-import { TURN_NS } from '../../../kernel/process/turns.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import {
+  Compute,
+  Delay,
+  GetTime,
+  logicalHostOf,
+  message,
+  Random,
+  Send,
+  TURN_NS,
+} from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 
 /** Owner programs per host, at the start of the run and at the query. */

@@ -1,20 +1,26 @@
 /** Job queues, workers, and users with Poisson arrivals and exponential service times. */
-import { exponential } from '../../../engine/logarithm.ts'
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ArgumentSpec, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
 import {
+  type ArgumentSpec,
   Compute,
+  computeInTurns,
   Delay,
+  Emit,
+  exponential,
   GetTime,
+  LONG_TURN_NS,
+  type Message,
+  message,
+  NO_PROCESS,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
   Random,
   Receive,
   Reply,
+  Result,
   Send,
-} from '../../../kernel/process/system-calls.ts'
-import { computeInTurns, LONG_TURN_NS } from '../../../kernel/process/turns.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  type Step,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { JobRefusal } from '../records.ts'
 import { jobNumber, programOf } from './job-number.ts'

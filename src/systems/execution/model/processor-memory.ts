@@ -1,7 +1,5 @@
 /** A processor's memory. Jobs share program text, which stays cached until evicted. */
-import type { Step } from '../../../engine/program.ts'
-import type { ArgumentSpec, Arguments } from '../../../kernel/process/program-definition.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { type ArgumentSpec, type Arguments, Emit, type Step } from '../../../kernel/api.ts'
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from './job-number.ts'

@@ -1,20 +1,19 @@
 /** The program manager for host selection. It waits for the CPU like any program, so a loaded host replies later. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { logicalHostOf, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition, Received } from '../../../kernel/api.ts'
 import {
   Compute,
+  computeInTurns,
+  Emit,
   GetTime,
   JoinGroup,
+  logicalHostOf,
+  message,
   Receive,
-  type Received,
   Reply,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { computeInTurns } from '../../../kernel/process/turns.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { beside } from './machine-owner.ts'

@@ -1,20 +1,20 @@
 /** Amoeba's run server: polls every host and places jobs from its load table. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Message, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
 import {
   Delay,
+  Emit,
   GetTime,
+  message,
+  NO_PROCESS,
+  NS_PER_MS,
   Random,
   Receive,
   Reply,
+  Result,
   Send,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { Request } from './protocol.ts'
 import {
   encodeReport,

@@ -1,15 +1,6 @@
 /** The programs of the client cache: user, callback handler and server. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import {
-  Allocate,
-  Delay,
-  GetTime,
-  Note,
-  Random,
-  Show,
-} from '../../../kernel/process/system-calls.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import { Allocate, Delay, GetTime, NO_PROCESS, Note, Random, Show } from '../../../kernel/api.ts'
 import { ClientCache, type Copy, POLICIES, type Policy } from './client-cache/cache.ts'
 import { receiveCallbacks } from './client-cache/callbacks.ts'
 import { cacheServer } from './client-cache/server.ts'

@@ -1,16 +1,6 @@
 /** Reads a file page by page, sequentially or at random. */
-import type { Program } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import {
-  Allocate,
-  Delay,
-  GetTime,
-  Note,
-  Random,
-  Show,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Allocate, Delay, Emit, GetTime, Note, Random, Show } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { pageNumber, readPage } from '../../ipc/model/page-requests.ts'
 

@@ -1,6 +1,5 @@
 /** Program definitions of the page file server and its flush daemon. */
-import { BadInput } from '../../../engine/assert.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import { type Arguments, BadInput, type ProgramDefinition } from '../../../kernel/api.ts'
 import { fileServer } from './file-server/server.ts'
 import { update } from './file-server/update.ts'
 

@@ -1,9 +1,6 @@
 /** File server clients: a random workload with locality, and a single write that is read back. */
-import type { Program, Step } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Delay, Note, Random, Show } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import { Allocate, Delay, Emit, Note, Random, Show } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { fillOwn, pageNumber, readPage, writePage } from '../../ipc/model/page-requests.ts'
 

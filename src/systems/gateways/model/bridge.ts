@@ -1,18 +1,19 @@
 /** A learning bridge between two interfaces, and a source of broadcast storms. */
-import type { Program } from '../../../engine/program.ts'
 import {
+  Delay,
+  Emit,
+  GetTime,
   type InterfaceInfo,
   Interfaces,
   Listen,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
   type ReceivedFrame,
   ReceiveFrame,
   RelayFrame,
   SendFrame,
-} from '../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetTime } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { CIRCUIT_FORMAT } from '../../circuits/model/extension.ts'
 

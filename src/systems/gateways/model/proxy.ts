@@ -1,12 +1,6 @@
 /** The two halves of an application gateway: a proxy stands in for remote servers, and an agent for remote clients. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import type { Semaphore } from '../../../kernel/process/semaphores.ts'
-import { Receive } from '../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork, P, V } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Semaphore, Step } from '../../../kernel/api.ts'
+import { CreateSemaphore, Emit, Fork, P, Receive, Result, V } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Link } from '../../circuits/model/link.ts'
 import {

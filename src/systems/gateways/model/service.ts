@@ -1,22 +1,27 @@
 /** A client and a server that know only the local protocol: locate, Send, MoveTo and Reply. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Request, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
 import {
+  type About,
   Allocate,
   Compute,
   Delay,
+  Emit,
   GetPid,
+  type Message,
   MoveTo,
+  message,
+  NO_PROCESS,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
   Receive,
   Reply,
+  Request,
+  Result,
+  type Segment,
   Send,
   SetPid,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import type { About } from '../../../kernel/v/exchange-names.ts'
+  type Step,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { streamByte, streamHash } from '../../circuits/records.ts'
 

@@ -1,18 +1,24 @@
 /** Carries records between two gateways over one virtual circuit, which stays open between calls. */
-import type { Program, Step } from '../../../engine/program.ts'
 import {
+  type Arguments,
+  CreateSemaphore,
+  Delay,
+  Fork,
+  GetTime,
   type InterfaceInfo,
   Interfaces,
   Listen,
+  NEVER,
+  P,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
   type ReceivedFrame,
   ReceiveFrame,
-} from '../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import type { Semaphore } from '../../../kernel/process/semaphores.ts'
-import { Delay, GetTime } from '../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork, P, V } from '../../../kernel/process/thread-calls.ts'
-import { NEVER } from '../../../kernel/process/timers.ts'
+  type Semaphore,
+  type Step,
+  V,
+} from '../../../kernel/api.ts'
 import { Channel } from '../../circuits/model/channel.ts'
 import { CIRCUIT_FORMAT } from '../../circuits/model/extension.ts'
 import { concatenate, EMPTY, type Link, type LinkPacket } from '../../circuits/model/link.ts'

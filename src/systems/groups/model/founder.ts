@@ -1,19 +1,20 @@
 /** A dynamically created group: joiners get its identifier from the founder. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
   CreateGroup,
   Delay,
   JoinGroup,
   LeaveGroup,
+  message,
+  NO_PROCESS,
   Note,
   Receive,
   Reply,
+  Request,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
+} from '../../../kernel/api.ts'
 
 interface FounderOptions {
   readonly restricted: boolean

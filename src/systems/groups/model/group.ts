@@ -1,20 +1,20 @@
 /** A group member, and a client that queries the group. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
   Compute,
   Delay,
   Executed,
   GetReply,
   JoinGroup,
+  message,
   Note,
   Receive,
   Reply,
+  Request,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
+} from '../../../kernel/api.ts'
 
 /** Replies to both multicast and unicast requests. */
 export function* member(group: Pid, serviceNs: number): Program {

@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { ProgramDefinition } from '../../../kernel/api.ts'
 import { founderProgram, joinerProgram } from './founder.ts'
 import { askerProgram, memberProgram } from './group.ts'
 import { jobOperatorProgram } from './job-operator.ts'

@@ -1,11 +1,19 @@
 /** Suspends, resumes and destroys a job. Reliability beyond the first acknowledgement is implemented here. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Request } from '../../../kernel/message.ts'
-import { DestroyAll, Resume, Suspend } from '../../../kernel/process/control-calls.ts'
-import { logicalHostOf, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetReply, GetTime, Send, Show } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import {
+  Delay,
+  DestroyAll,
+  Emit,
+  GetReply,
+  GetTime,
+  logicalHostOf,
+  message,
+  Request,
+  Resume,
+  Send,
+  Show,
+  Suspend,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
 export const RELIABILITY = ['1-reliable', 'all-reliable'] as const

@@ -1,9 +1,6 @@
 /** Queries n members by one multicast or by n unicasts. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetReply, Send, Show } from '../../../kernel/process/system-calls.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Delay, GetReply, message, Request, Send, Show } from '../../../kernel/api.ts'
 
 interface QueryOptions {
   readonly group: Pid

@@ -1,22 +1,21 @@
 /** A replica with a counter and an inaccurate clock. */
 
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
   Compute,
   Delay,
+  Emit,
   Executed,
   GetTime,
   JoinGroup,
+  message,
   Note,
   Random,
   Receive,
   Reply,
+  Result,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 

@@ -1,19 +1,18 @@
 /** Assigns search tasks, keeps the best tour, and reassigns the tasks of failed workers. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import { QueryProcess } from '../../../kernel/process/control-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Message, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
 import {
+  Emit,
   GetTime,
   JoinGroup,
+  message,
   Note,
+  QueryProcess,
   Random,
   Receive,
   Reply,
+  Result,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 import { BOUND_DIGITS, SHARE } from './search-worker.ts'

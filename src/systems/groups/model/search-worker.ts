@@ -1,18 +1,19 @@
 /** Requests tasks from the master, prunes with the best known tour, and may multicast improvements. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
 import {
   Compute,
   Delay,
+  Emit,
   JoinGroup,
+  message,
   Note,
   Receive,
+  ReceiveDatagram,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit, ReceiveDatagram, Transmit } from '../../../kernel/v/datagram-calls.ts'
+  Transmit,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 import { type CityMap, cityMap, GRID, isTourOf, SearchTask, type Tour } from './tour.ts'

@@ -1,9 +1,6 @@
 /** 0-, 1-, k- and all-reliable multicast, built on Send and GetReply. */
-import type { Program } from '../../../engine/program.ts'
-import { type Message, message } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetReply, GetTime, Send, Show } from '../../../kernel/process/system-calls.ts'
+import type { Message, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Delay, GetReply, GetTime, message, Send, Show } from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 import { NO_ANSWER } from './replica.ts'
 

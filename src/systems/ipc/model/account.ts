@@ -1,20 +1,21 @@
 /** An account server and its client. Adding reveals a repeated execution; setting is idempotent. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
   Compute,
   Delay,
   Executed,
   GetPid,
+  message,
+  NO_PROCESS,
   Note,
   Receive,
   Reply,
+  Request,
+  Result,
   Send,
   SetPid,
   Show,
-} from '../../../kernel/process/system-calls.ts'
+} from '../../../kernel/api.ts'
 import { resultWords } from '../../../trace/send-results.ts'
 
 const OPERATIONS = ['add', 'set'] as const

@@ -1,9 +1,6 @@
 /** Sends a series of requests to one server. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, Send, Show } from '../../../kernel/process/system-calls.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Delay, message, Request, Send, Show } from '../../../kernel/api.ts'
 
 const REQUESTS: Readonly<Record<string, number>> = {
   'are-you-alive': Request.areYouAlive,

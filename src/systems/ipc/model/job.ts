@@ -1,20 +1,20 @@
 /** A long job that takes effect halfway, for studying timeouts and orphans. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Answer, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
-  type Answer,
   Compute,
   Executed,
   GetPid,
+  message,
+  NO_PROCESS,
   Note,
   Receive,
   Reply,
+  Request,
+  Result,
   Send,
   SetPid,
   Show,
-} from '../../../kernel/process/system-calls.ts'
+} from '../../../kernel/api.ts'
 import { outcomeOf } from '../../../trace/kinds.ts'
 
 const CONCLUSIONS = {

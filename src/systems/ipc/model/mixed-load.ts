@@ -1,20 +1,20 @@
 /** The 1983 file server workload: page reads with occasional program loads. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Grant, message, Request, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Grant, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   Compute,
   Delay,
   Executed,
   MoveTo,
+  message,
   Note,
   Receive,
   Reply,
+  Request,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
+} from '../../../kernel/api.ts'
 import { resultWords } from '../../../trace/send-results.ts'
 import { fillPages } from './page-content.ts'
 import { sendPage } from './send-page.ts'

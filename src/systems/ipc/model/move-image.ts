@@ -1,8 +1,6 @@
 /** Loading a program into a client's segment, for every server that holds one. */
-import type { Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import { MoveTo, type Received } from '../../../kernel/process/system-calls.ts'
+import type { Message, Received, Segment, Step } from '../../../kernel/api.ts'
+import { MoveTo, message, Result } from '../../../kernel/api.ts'
 
 /** Moves `unit` bytes at a time. Returns the reply to send, and the reason if a transfer failed. */
 export function* moveImage(

@@ -1,9 +1,6 @@
 /** A workstation without a disk: reads or writes the pages of a file one by one. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Delay, Note, Send, Show } from '../../../kernel/process/system-calls.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Allocate, Delay, message, Note, Request, Result, Send, Show } from '../../../kernel/api.ts'
 import { fillPages } from './page-content.ts'
 import { whyNot } from './page-requests.ts'
 

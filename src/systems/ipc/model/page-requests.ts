@@ -1,11 +1,6 @@
 /** Remote page reads and writes, recorded for the consistency checks. */
-import { contentHash } from '../../../engine/content-hash.ts'
-import type { Step } from '../../../engine/program.ts'
-import { type Message, message, Request, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Message, Pid, Segment, Step } from '../../../kernel/api.ts'
+import { contentHash, Emit, message, Request, Result, Send } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { resultWords, type SendResultName } from '../../../trace/send-results.ts'
 

@@ -1,21 +1,21 @@
 /** Serves pages from memory, piggybacked or by a separate transfer. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { SEGMENT_BYTES_MAX } from '../../../kernel/costs/costs.ts'
-import { type Grant, message, Request, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Grant, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   Compute,
   Executed,
   MoveFrom,
   MoveTo,
+  message,
   Note,
   Receive,
   ReceiveWithSegment,
   Reply,
+  Request,
+  Result,
+  SEGMENT_BYTES_MAX,
   Show,
-} from '../../../kernel/process/system-calls.ts'
+} from '../../../kernel/api.ts'
 import { fillPages } from './page-content.ts'
 import { sendPage } from './send-page.ts'
 

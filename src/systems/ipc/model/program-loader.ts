@@ -1,17 +1,17 @@
 /** Program loading: the client grants a segment, and the server fills it with MoveTo. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
   Allocate,
   Executed,
+  message,
   Note,
   Receive,
   Reply,
+  Request,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
+} from '../../../kernel/api.ts'
 import { resultWords } from '../../../trace/send-results.ts'
 import { moveImage } from './move-image.ts'
 import { fillPages } from './page-content.ts'

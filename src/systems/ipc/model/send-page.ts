@@ -1,9 +1,14 @@
 /** The reply to a page read, shared by the servers that keep pages in memory and on disk. */
-import type { Step } from '../../../engine/program.ts'
-import { SEGMENT_BYTES_MAX } from '../../../kernel/costs/costs.ts'
-import { type Grant, message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Executed, MoveTo, Reply, ReplyWithSegment } from '../../../kernel/process/system-calls.ts'
+import type { Grant, Pid, Step } from '../../../kernel/api.ts'
+import {
+  Executed,
+  MoveTo,
+  message,
+  Reply,
+  ReplyWithSegment,
+  Result,
+  SEGMENT_BYTES_MAX,
+} from '../../../kernel/api.ts'
 
 /** With `segments` the end of the page is piggybacked on the reply; the rest is moved first. */
 export function* sendPage(

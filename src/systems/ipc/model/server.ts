@@ -1,8 +1,6 @@
 /** Receives, works for a while, replies: the shape of every server above the kernel. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Compute, Executed, Receive, Reply } from '../../../kernel/process/system-calls.ts'
+import type { Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Compute, Executed, message, Receive, Reply, Result } from '../../../kernel/api.ts'
 
 export function* server(serviceNs: number): Program {
   for (;;) {

@@ -1,13 +1,17 @@
 /** A worker: requests a job, reads its inputs, computes and writes the target. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import { CloseSpan, OpenSpan } from '../../../kernel/process/observer-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Note, Send, Show } from '../../../kernel/process/system-calls.ts'
-import { computeInTurns } from '../../../kernel/process/turns.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Segment, Step } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  CloseSpan,
+  computeInTurns,
+  Emit,
+  message,
+  Note,
+  OpenSpan,
+  Result,
+  Send,
+  Show,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { resultWords } from '../../../trace/send-results.ts'
 import { folded, sumOf } from './contents.ts'

@@ -1,9 +1,6 @@
 /** Reads and writes whole files page by page, with retries. */
-import { contentHash } from '../../../engine/content-hash.ts'
-import type { Step } from '../../../engine/program.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Delay, GetTime } from '../../../kernel/process/system-calls.ts'
+import type { Pid, Segment, Step } from '../../../kernel/api.ts'
+import { contentHash, Delay, GetTime } from '../../../kernel/api.ts'
 import { resultWords } from '../../../trace/send-results.ts'
 import { pageNumber, readPage, writePage } from '../../ipc/model/page-requests.ts'
 import { fillMade, folded, sumOf } from './contents.ts'

@@ -1,21 +1,24 @@
 /** A pool host's manager forwards each job to a free slot. Slots share the CPU and reply directly. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import { QueryProcess } from '../../../kernel/process/control-calls.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
 import {
   Allocate,
+  Emit,
   Forward,
+  LONG_TURN_NS,
+  type Message,
   MoveFrom,
+  message,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
+  QueryProcess,
   Receive,
   Reply,
+  Result,
+  type Segment,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { LONG_TURN_NS } from '../../../kernel/process/turns.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  type Step,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { beside } from '../../execution/model/machine-owner.ts'
 import { build } from './builder.ts'

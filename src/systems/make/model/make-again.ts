@@ -1,10 +1,6 @@
 /** Incremental rebuild from modification times. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Delay, Note, Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import { Allocate, Delay, Emit, message, Note, Result, Send } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 import { sumOf } from './contents.ts'

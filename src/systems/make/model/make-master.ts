@@ -1,22 +1,26 @@
 /** The master of a parallel make: assigns ready jobs on request and requeues those of failed workers. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { SEGMENT_BYTES_MAX } from '../../../kernel/costs/costs.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import { logicalHostOf, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
 import {
   Allocate,
   Compute,
+  Emit,
   GetTime,
+  logicalHostOf,
+  type Message,
   MoveTo,
+  message,
   Note,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
   Receive,
   Reply,
   ReplyWithSegment,
+  Result,
+  SEGMENT_BYTES_MAX,
+  type Segment,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  type Step,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 import { Board, type BoardRules, JOB_ORDERS, type JobOrder, type Out } from './board.ts'

@@ -1,10 +1,6 @@
 /** Failure detector: probes each busy worker and reports failures to the master. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { QueryProcess } from '../../../kernel/process/control-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, Send } from '../../../kernel/process/system-calls.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Delay, message, QueryProcess, Result, Send } from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 
 export function* makeWatcher(master: Pid, everyNs: number): Program {

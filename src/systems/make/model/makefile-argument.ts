@@ -1,6 +1,5 @@
 /** Parses the makefile in a program's arguments. */
-import { BadInput } from '../../../engine/assert.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
+import { type Arguments, BadInput } from '../../../kernel/api.ts'
 import { type MakeGraph, makeGraph } from '../makefile/graph.ts'
 import { MakefileError } from '../makefile/makefile-error.ts'
 

@@ -1,12 +1,17 @@
 /** A virtual processor runs one job at a time on a host chosen by the run server. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { QueryProcess } from '../../../kernel/process/control-calls.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Delay, GetTime, Send, Show } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Segment, Step } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  Delay,
+  Emit,
+  GetTime,
+  message,
+  NO_PROCESS,
+  QueryProcess,
+  Result,
+  Send,
+  Show,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { outcomeOf } from '../../../trace/send-results.ts'
 import { NoMachine } from '../records.ts'

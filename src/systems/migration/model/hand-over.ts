@@ -2,22 +2,22 @@
  * The handover. The destination issues a ticket whose outcome the source can query; a ticket reported unused is
  * never accepted later. Only a rebooted destination cannot answer.
  */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import { Adopt, Guest } from '../../../kernel/migration/migration-calls.ts'
-import { FIRST_ADDRESS } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
+import type { Answer, Message, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
-  type Answer,
+  Adopt,
   Delay,
+  Emit,
+  FIRST_ADDRESS,
   GetTime,
+  Guest,
+  message,
+  NS_PER_US,
   Receive,
   Reply,
+  Result,
   Send,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import { NS_PER_US } from '../../../trace/time-units.ts'
 import { MigrationEnd } from '../records.ts'
 import { Request } from './protocol.ts'
 

@@ -1,6 +1,6 @@
 /** Program definitions for migration. */
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Arguments, Pid, ProgramDefinition } from '../../../kernel/api.ts'
+import { NO_PROCESS } from '../../../kernel/api.ts'
 import { beside } from '../../execution/model/machine-owner.ts'
 import { IN_DOUBT, taker } from './hand-over.ts'
 import { mover, oldServer, returningOwner, room, steadyClient } from './mover.ts'

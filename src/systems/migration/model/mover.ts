@@ -2,31 +2,31 @@
  * Pre-copy migration (Theimer, Lantz and Cheriton 1985): copy dirty pages in rounds until they stop shrinking,
  * then freeze the program and transfer the rest with its kernel state.
  */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import {
-  ClearEnvironment,
-  type GuestProcess,
-  MakeEnvironment,
-} from '../../../kernel/migration/environment-calls.ts'
-import { CopyTo, Guest, type Run, TakeState } from '../../../kernel/migration/migration-calls.ts'
-import { FIRST_ADDRESS } from '../../../kernel/process/memory.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
+import type { GuestProcess, Pid, Program, Run, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  ClearEnvironment,
+  CopyTo,
+  computeInTurns,
   Delay,
+  Emit,
   Executed,
+  FIRST_ADDRESS,
   GetTime,
+  Guest,
+  MakeEnvironment,
   MoveTo,
+  message,
+  NO_PROCESS,
+  NS_PER_MS,
   Receive,
   Reply,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { computeInTurns } from '../../../kernel/process/turns.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  TakeState,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { MigrationEnd } from '../records.ts'
 import { handOver, ticketOf } from './hand-over.ts'
 import { counting, SERVER_READ_BYTES, type Working, working } from './moving-guest.ts'

@@ -1,20 +1,23 @@
 /** The migrating program: a worker that dirties pages and a counter that serves requests. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import { Load, Store } from '../../../kernel/migration/migration-calls.ts'
-import { FIRST_ADDRESS, PAGE_BYTES } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
 import {
   Allocate,
   Compute,
   Executed,
+  FIRST_ADDRESS,
   GetTime,
+  Load,
+  message,
+  PAGE_BYTES,
   Random,
   Receive,
   Reply,
+  Request,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
+  Store,
+} from '../../../kernel/api.ts'
 
 /** CPU time between writes. */
 const STEP_NS = 2_000_000

@@ -1,14 +1,13 @@
 /** A periodic source of video frames, each with its 40 ms of 64 kb/s speech. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { openPort } from '../../../kernel/network/frame-port.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
 import type {
   ArgumentSpec,
   Arguments,
+  Pid,
+  Program,
   ProgramDefinition,
-} from '../../../kernel/process/program-definition.ts'
-import { GetTime } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  Step,
+} from '../../../kernel/api.ts'
+import { Emit, GetTime, openPort } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 import { VIDEO } from './extension.ts'

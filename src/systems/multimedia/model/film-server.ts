@@ -1,16 +1,20 @@
 /** A file server for constant-rate streams: admission control and disk scheduling. */
-import type { Step } from '../../../engine/program.ts'
-import { DISK_PRESETS, type DiskPreset } from '../../../hardware/disk/disk-presets.ts'
-import { DiskRead } from '../../../kernel/disk/disk-system-calls.ts'
-import { type FramePort, openPort, type PortPacket } from '../../../kernel/network/frame-port.ts'
-import { logicalHostOf, type Pid } from '../../../kernel/process/pid.ts'
-import type {
-  ArgumentSpec,
-  Arguments,
-  ProgramDefinition,
-} from '../../../kernel/process/program-definition.ts'
-import { Random } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import {
+  type ArgumentSpec,
+  type Arguments,
+  DISK_PRESETS,
+  type DiskPreset,
+  DiskRead,
+  Emit,
+  type FramePort,
+  logicalHostOf,
+  openPort,
+  type Pid,
+  type PortPacket,
+  type ProgramDefinition,
+  Random,
+  type Step,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FILM } from './extension.ts'
 

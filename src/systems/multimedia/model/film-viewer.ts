@@ -1,14 +1,12 @@
 /** Double buffering: the next block is requested when the current one starts to play. */
-import type { Step } from '../../../engine/program.ts'
-import {
-  type FramePort,
-  openPort,
-  type PortPacket,
-  sleepUntil,
-} from '../../../kernel/network/frame-port.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetTime } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type {
+  Arguments,
+  FramePort,
+  PortPacket,
+  ProgramDefinition,
+  Step,
+} from '../../../kernel/api.ts'
+import { Delay, Emit, GetTime, openPort, sleepUntil } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FILM } from './extension.ts'
 import { FILM_ARGS, periodNs } from './film-server.ts'

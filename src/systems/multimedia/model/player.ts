@@ -1,11 +1,18 @@
 /** Reassembly, decoding and playout, as three threads. Only the decoder competes with batch work. */
-import type { Program } from '../../../engine/program.ts'
-import { openPort, type PortPacket, sleepUntil } from '../../../kernel/network/frame-port.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Compute, Delay, GetTime } from '../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork, P, SetPriority, V } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, PortPacket, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import {
+  Compute,
+  CreateSemaphore,
+  Delay,
+  Emit,
+  Fork,
+  GetTime,
+  openPort,
+  P,
+  SetPriority,
+  sleepUntil,
+  V,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 import { isKeyFrame, VIDEO_ARGS } from './camera.ts'

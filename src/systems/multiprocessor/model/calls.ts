@@ -1,11 +1,7 @@
 /** An empty remote call that fails over to the caller's next network. */
 
-import type { InterfaceInfo } from '../../../kernel/network/frame-calls.ts'
-import { openPort, type PortPacket } from '../../../kernel/network/frame-port.ts'
-import { logicalHostOf } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { GetTime } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { InterfaceInfo, PortPacket, ProgramDefinition } from '../../../kernel/api.ts'
+import { Emit, GetTime, logicalHostOf, openPort } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FORMAT } from './extension.ts'
 

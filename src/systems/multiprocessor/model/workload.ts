@@ -1,12 +1,16 @@
 /** Runs one thread per processor against the caches, or replays a list of accesses. */
 
-import { BadInput } from '../../../engine/assert.ts'
-import type { Program, Step } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Compute, Delay, GetTime } from '../../../kernel/process/system-calls.ts'
-import { Fork, Join, SetAffinity } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import {
+  BadInput,
+  Compute,
+  Delay,
+  Emit,
+  Fork,
+  GetTime,
+  Join,
+  SetAffinity,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { type MemoryAccess, SnoopingCaches } from './caches.ts'
 

@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { ProgramDefinition } from '../../../kernel/api.ts'
 import { nameClientProgram, nameServerProgram } from './name-client.ts'
 import { nameManagerProgram, nameMoverProgram } from './name-manager.ts'
 

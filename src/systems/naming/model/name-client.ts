@@ -1,19 +1,19 @@
 /** Opens names through cached hints, with a lookup on a miss or a stale entry. */
 
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
 import {
   Delay,
+  Emit,
   GetPid,
+  message,
+  NO_PROCESS,
   Receive,
   Reply,
+  Result,
   Send,
   SetPid,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { OpenResult } from '../records.ts'
 import { NAME_SERVER, NAMES, namesIn } from './name-manager.ts'

@@ -1,18 +1,18 @@
 /** Decentralised naming: each server answers lookups for its own names and ignores the rest. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
   Compute,
   Delay,
+  Emit,
   GetPid,
   JoinGroup,
+  message,
+  NO_PROCESS,
   Receive,
   Reply,
+  Result,
   Send,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 

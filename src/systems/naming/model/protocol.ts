@@ -1,4 +1,4 @@
-import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../kernel/message.ts'
+import { COMMON_REQUESTS, codesOf, type Protocol } from '../../../kernel/api.ts'
 
 export const protocol = {
   /** Names and their managers: the value is a name, or a set of them, a bit each. */

@@ -1,9 +1,5 @@
 /** Passes values round a ring, or multiplies two matrices on a torus by Cannon's algorithm. */
-import type { Program } from '../../../engine/program.ts'
-import { openPort } from '../../../kernel/network/frame-port.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { type Arguments, Emit, openPort, type Pid, type Program } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FORMAT } from './extension.ts'
 import { type Channel, type Occam, Transputer } from './transputer.ts'

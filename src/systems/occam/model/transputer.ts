@@ -1,9 +1,6 @@
 /** Schedules the Occam processes of one Transputer. A process is a generator, so SEQ is ordinary sequencing. */
-import type { Step } from '../../../engine/program.ts'
-import type { FramePort, PortPacket } from '../../../kernel/network/frame-port.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Compute } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { FramePort, Pid, PortPacket, Step } from '../../../kernel/api.ts'
+import { Compute, Emit } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
 type Operation =

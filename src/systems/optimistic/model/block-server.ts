@@ -1,9 +1,7 @@
 /** Write-once blocks on two disks. A block holds a page, or a link from a version to its successor. */
 
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import { DiskRead, DiskWrite, Note } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Message, Program, Step } from '../../../kernel/api.ts'
+import { DiskRead, DiskWrite, Emit, message, Note, Result } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 import { FileError } from '../../files/model/file-client.ts'

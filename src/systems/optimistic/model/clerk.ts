@@ -1,8 +1,6 @@
 /** Booking clerks. A page counts the seats sold on one flight. */
-import type { Program, Step } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Delay, GetTime, Random } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import { Delay, Emit, GetTime, Random } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { ATTEMPT_ENDS, FAN_OUT } from '../records.ts'

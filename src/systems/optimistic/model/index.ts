@@ -1,6 +1,4 @@
-import { BadInput } from '../../../engine/assert.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import { type Arguments, BadInput, type Pid, type ProgramDefinition } from '../../../kernel/api.ts'
 import { blockServer } from './block-server.ts'
 import { auditor, type ClerkOptions, clerk, WORKLOADS } from './clerk.ts'
 import { treeServer } from './tree-server.ts'

@@ -1,7 +1,5 @@
-import type { Step } from '../../../engine/program.ts'
-import { codesOf, type Message, message, type Protocol, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Send } from '../../../kernel/process/system-calls.ts'
+import type { Message, Pid, Protocol, Step } from '../../../kernel/api.ts'
+import { codesOf, message, Result, Send } from '../../../kernel/api.ts'
 import type { FileErrorCode } from '../../files/model/file-client.ts'
 import { FileError } from '../../files/model/file-client.ts'
 

@@ -1,7 +1,5 @@
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Receive, Reply } from '../../../kernel/process/system-calls.ts'
+import type { Message, Pid, Program, Step } from '../../../kernel/api.ts'
+import { message, Receive, Reply, Result } from '../../../kernel/api.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 
 /** A request loop that turns a FileError into a refusal. */

@@ -1,10 +1,6 @@
 /** The file server. It takes no locks, and a crash loses only uncommitted versions. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { GetTime } from '../../../kernel/process/system-calls.ts'
-import { Fork } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Message, Pid, Program, Step } from '../../../kernel/api.ts'
+import { Emit, Fork, GetTime, message, Result } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { call, Request } from './protocol.ts'

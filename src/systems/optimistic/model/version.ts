@@ -1,7 +1,5 @@
 /** An uncommitted version: a page tree that copies the paths it touches and shares the rest with its base. */
-import type { Step } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { Emit, type Pid, type Step } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { FAN_OUT } from '../records.ts'

@@ -2,22 +2,21 @@
  * A bounded buffer. End-of-stream and errors follow the data written before them. A watcher reports a failed
  * writer or reader, for which the other side would otherwise wait forever.
  */
-import type { Program, Step } from '../../../engine/program.ts'
-import { SEGMENT_BYTES_MAX } from '../../../kernel/costs/costs.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
+import type { Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   Destroy,
+  Emit,
   MoveFrom,
   MoveTo,
+  message,
   ReceiveWithSegment,
   Reply,
   ReplyWithSegment,
+  Result,
+  SEGMENT_BYTES_MAX,
   Show,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 

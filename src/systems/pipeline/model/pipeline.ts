@@ -1,16 +1,22 @@
 /** The stages of a pipeline: source, filters and sink. */
-import { contentHash } from '../../../engine/content-hash.ts'
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type {
-  ArgumentSpec,
-  Arguments,
-  ProgramDefinition,
-} from '../../../kernel/process/program-definition.ts'
-import { Allocate, Compute, Random, Send, Show } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import {
+  Allocate,
+  type ArgumentSpec,
+  type Arguments,
+  Compute,
+  contentHash,
+  Emit,
+  message,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
+  Random,
+  Result,
+  type Segment,
+  Send,
+  Show,
+  type Step,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { type Piping, pipe } from './pipe.ts'
 import { Request } from './protocol.ts'

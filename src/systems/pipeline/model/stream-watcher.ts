@@ -1,11 +1,6 @@
 /** Failure detector for a pipe: probes a writer or reader that has been inactive for a whole round. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { QueryProcess } from '../../../kernel/process/control-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import { Delay, Emit, message, QueryProcess, Result, Send } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { MISSED } from './pipe.ts'
 import { Request } from './protocol.ts'

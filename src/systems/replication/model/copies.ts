@@ -1,14 +1,12 @@
 /** The parts of a replicated file: program definitions. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
 import type {
   ArgumentSpec,
   Arguments,
+  Pid,
+  Program,
   ProgramDefinition,
-} from '../../../kernel/process/program-definition.ts'
-import { Delay, Send, Show } from '../../../kernel/process/system-calls.ts'
-import { Notice } from '../../../kernel/process/things.ts'
+} from '../../../kernel/api.ts'
+import { Delay, message, NO_PROCESS, Notice, Result, Send, Show } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FILE, type Scheme } from './copies/copy.ts'
 import { courier } from './copies/courier.ts'

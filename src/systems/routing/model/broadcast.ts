@@ -1,12 +1,13 @@
 /** Four ways to broadcast across gateways. None remembers a broadcast. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type InterfaceInfo, Interfaces } from '../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetTime } from '../../../kernel/process/system-calls.ts'
-import { Fork } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import type { About } from '../../../kernel/v/exchange-names.ts'
+import type {
+  About,
+  InterfaceInfo,
+  Pid,
+  Program,
+  ProgramDefinition,
+  Step,
+} from '../../../kernel/api.ts'
+import { Delay, Emit, Fork, GetTime, Interfaces } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Incoming } from './encapsulation.ts'
 import { GATEWAY_ARGS, Gateway, gatewayOptions } from './gateway.ts'

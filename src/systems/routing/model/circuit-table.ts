@@ -1,9 +1,5 @@
 /** A gateway's virtual circuits. Each hop has its own label, chosen by the end nearer the caller. */
-import type { Step } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Random } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import type { About } from '../../../kernel/v/exchange-names.ts'
+import { type About, Emit, type Pid, Random, type Step } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import {
   type CallPacket,

@@ -1,13 +1,7 @@
 /** Puts Pups and circuit packets into frames. */
-import type { Step } from '../../../engine/program.ts'
+import type { About, InterfaceInfo, ReceivedFrame, Step } from '../../../kernel/api.ts'
+import { packetFormat, SendFrame } from '../../../kernel/api.ts'
 import type { KernelExtension } from '../../../kernel/extension.ts'
-import {
-  type InterfaceInfo,
-  type ReceivedFrame,
-  SendFrame,
-} from '../../../kernel/network/frame-calls.ts'
-import { packetFormat } from '../../../kernel/network/packet-format.ts'
-import type { About } from '../../../kernel/v/exchange-names.ts'
 import { decodePup, encodePup, PUP_FORMAT, PUP_NAMES, type Pup, PupType } from './pup.ts'
 
 const CALL_TYPES = ['SETUP', 'ACCEPT', 'DATA', 'CLEAR', 'RESET'] as const

@@ -1,17 +1,14 @@
 /** A store-and-forward gateway: it exchanges routes, and forwards datagrams and circuits. */
-import type { Program, Step } from '../../../engine/program.ts'
-import {
-  type InterfaceInfo,
-  Interfaces,
-  Listen,
-  ReceiveFrame,
-} from '../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { GetTime } from '../../../kernel/process/system-calls.ts'
-import { NEVER } from '../../../kernel/process/timers.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
-import type { About } from '../../../kernel/v/exchange-names.ts'
+import type {
+  About,
+  Arguments,
+  InterfaceInfo,
+  Pid,
+  Program,
+  ProgramDefinition,
+  Step,
+} from '../../../kernel/api.ts'
+import { Emit, GetTime, Interfaces, Listen, NEVER, ReceiveFrame } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { CircuitTable } from './circuit-table.ts'
 import { type Hop, hostNumber, type Incoming, PROTOCOLS, sendPup, unpack } from './encapsulation.ts'

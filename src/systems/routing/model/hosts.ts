@@ -1,18 +1,20 @@
 /** The two ends of a transfer. Neither service retransmits. */
 
-import { BadInput } from '../../../engine/assert.ts'
-import type { Program, Step } from '../../../engine/program.ts'
 import {
+  BadInput,
+  Emit,
+  GetTime,
   type InterfaceInfo,
   Interfaces,
   Listen,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
+  Random,
   type ReceivedFrame,
   ReceiveFrame,
-} from '../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { GetTime, Random } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  type Step,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import {
   control,

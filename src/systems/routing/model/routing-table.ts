@@ -1,8 +1,5 @@
 /** Distance-vector routing (Bellman–Ford). An update names each route's next hop, which gives split horizon. */
-import type { Step } from '../../../engine/program.ts'
-import type { InterfaceInfo } from '../../../kernel/network/frame-calls.ts'
-import { NEVER } from '../../../kernel/process/timers.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { Emit, type InterfaceInfo, NEVER, type Step } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Hop } from './encapsulation.ts'
 import { HOPS_MAX } from './pup.ts'

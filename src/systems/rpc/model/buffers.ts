@@ -1,18 +1,15 @@
 /** Requests and replies that carry bytes, over any transport or locally. */
-import type { Step } from '../../../engine/program.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
+import type { Answer, Message, Pid, Received, Segment, Step } from '../../../kernel/api.ts'
 import {
-  type Answer,
   MoveFrom,
   MoveTo,
-  type Received,
+  message,
   ReceiveWithSegment,
   Reply,
   ReplyWithSegment,
+  Result,
   Send,
-} from '../../../kernel/process/system-calls.ts'
+} from '../../../kernel/api.ts'
 
 export interface Incoming extends Received {
   readonly data: Uint8Array

@@ -1,4 +1,4 @@
-import { codesOf, type Protocol } from '../../../kernel/message.ts'
+import { codesOf, type Protocol } from '../../../kernel/api.ts'
 
 export const protocol = {
   callProcedure: [2050, 'call'],

@@ -1,21 +1,21 @@
 /** A client and a server that do not know which transport carries their calls. */
-import { contentHash } from '../../../engine/content-hash.ts'
-import type { Program } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Arguments, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
   Allocate,
   Compute,
+  contentHash,
   Delay,
+  Emit,
   Executed,
   GetPid,
+  message,
+  NO_PROCESS,
   Receive,
   Reply,
+  Result,
   Send,
   SetPid,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { mix } from '../../../trace/one-way.ts'
 import { resultWords } from '../../../trace/send-results.ts'

@@ -1,10 +1,10 @@
 /** A Receive with a timeout, which V does not have. */
-import { type Step, SystemCall } from '../../../engine/program.ts'
+import { SystemCall } from '../../../engine/program.ts'
+import type { Received, Step } from '../../../kernel/api.ts'
 import { handle, type KernelExtension } from '../../../kernel/extension.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
 import type { Process } from '../../../kernel/process/process.ts'
 import { wake } from '../../../kernel/process/run-process.ts'
-import type { Received } from '../../../kernel/process/system-calls.ts'
 import { receive } from '../../../kernel/v/receive.ts'
 
 const RECHECK_NS = 1_000_000

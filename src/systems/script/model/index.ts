@@ -1,4 +1,4 @@
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { ProgramDefinition } from '../../../kernel/api.ts'
 import { scriptProgram } from './script.ts'
 
 export const programs: readonly ProgramDefinition[] = [scriptProgram]

@@ -1,18 +1,18 @@
 /** The operations of a script that are about memory: its segments, moves, and what goes with a message. */
-import type { Step } from '../../../engine/program.ts'
-import { SEGMENT_BYTES_MAX } from '../../../kernel/costs/costs.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
+import type { Pid, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   Forward,
   MoveFrom,
   MoveTo,
+  message,
+  NO_PROCESS,
   Note,
   ReceiveWithSegment,
   ReplyWithSegment,
-} from '../../../kernel/process/system-calls.ts'
+  Result,
+  SEGMENT_BYTES_MAX,
+} from '../../../kernel/api.ts'
 import type { ScriptOp, Stretch, Target } from '../../../trace/script.ts'
 import { keep, numberOf, type ScriptState, target, took, written } from './script-values.ts'
 

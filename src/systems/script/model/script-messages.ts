@@ -1,7 +1,6 @@
 /** One-way messages between scripts, carried by the kernel's datagrams. */
-import type { Step } from '../../../engine/program.ts'
-import { SEGMENT_BYTES_MAX } from '../../../kernel/costs/costs.ts'
-import { Emit, ReceiveDatagram, Transmit } from '../../../kernel/v/datagram-calls.ts'
+import type { Step } from '../../../kernel/api.ts'
+import { Emit, ReceiveDatagram, SEGMENT_BYTES_MAX, Transmit } from '../../../kernel/api.ts'
 import { asNumber } from '../../../trace/expression/evaluate.ts'
 import { formatValue, type Value } from '../../../trace/expression/syntax.ts'
 import { Kind } from '../../../trace/kinds.ts'

@@ -1,7 +1,5 @@
 /** The operations that set, save and display a script's variables. */
-import type { Step } from '../../../engine/program.ts'
-import { Random } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { Emit, Random, type Step } from '../../../kernel/api.ts'
 import { formatValue } from '../../../trace/expression/syntax.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { ScriptOp, StateOp } from '../../../trace/script.ts'

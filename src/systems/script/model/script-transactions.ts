@@ -1,5 +1,5 @@
 /** The operations of a script that belong to transactions: the same calls that every other program makes. */
-import type { Step } from '../../../engine/program.ts'
+import type { Step } from '../../../kernel/api.ts'
 import type { ScriptOp } from '../../../trace/script.ts'
 import {
   Abort,

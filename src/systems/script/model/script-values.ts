@@ -1,9 +1,6 @@
 /** What a script knows while it runs, and what its operands, targets and times come to. */
-import type { Step } from '../../../engine/program.ts'
-import { type Grant, type Message, message } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import { Show } from '../../../kernel/process/system-calls.ts'
+import type { Grant, Message, Pid, Segment, Step } from '../../../kernel/api.ts'
+import { message, NO_PROCESS, Show } from '../../../kernel/api.ts'
 import { asNumber as checkedNumber, describeValue } from '../../../trace/expression/evaluate.ts'
 import { ExpressionError, formatValue, type Value } from '../../../trace/expression/syntax.ts'
 import type { MessagePart, Operand, Target } from '../../../trace/script.ts'

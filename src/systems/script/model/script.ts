@@ -2,30 +2,37 @@
  * The program that a teacher writes as data: system calls in order, with loops and branches. The schema has
  * checked the list; what can still go wrong is said in a note, and the process ends.
  */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type Grant, Request, Result } from '../../../kernel/message.ts'
-import { type ControlCall, Resume, Suspend } from '../../../kernel/process/control-calls.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
 import {
+  type Arguments,
   Compute,
+  type ControlCall,
   CreateGroup,
   Delay,
   Destroy,
+  Emit,
   Executed,
   GetPid,
   GetReply,
   GetTime,
+  type Grant,
   JoinGroup,
   LeaveGroup,
+  NO_PROCESS,
   Note,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
   QueryGroup,
   Receive,
   Reply,
+  Request,
+  Result,
+  Resume,
   Send,
   SetPid,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  type Step,
+  Suspend,
+} from '../../../kernel/api.ts'
 import { asList, isTrue } from '../../../trace/expression/evaluate.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type {

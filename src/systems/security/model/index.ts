@@ -1,4 +1,4 @@
-import type { ArgumentSpec, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { ArgumentSpec, ProgramDefinition } from '../../../kernel/api.ts'
 import { fileServer } from './capabilities/server.ts'
 import { friend, intruder, owner } from './capabilities/users.ts'
 import { client } from './secure-rpc/client.ts'

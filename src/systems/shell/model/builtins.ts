@@ -1,6 +1,6 @@
 /** Commands that change the shell's own state, and so run in its process. */
 
-import type { Step } from '../../../engine/program.ts'
+import type { Step } from '../../../kernel/api.ts'
 import { resolvePath } from '../../../trace/terminal.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { type Ending, requireOperands } from './commands/io.ts'

@@ -1,13 +1,8 @@
 /** A printer, typesetter or tape drive. A job needs a ticket, so a request repeated after a reboot is not printed twice. */
 
-import { contentHash } from '../../../engine/content-hash.ts'
-import type { Program } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetTime, JoinGroup } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { contentHash, Delay, Emit, GetTime, JoinGroup, NS_PER_MS } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { linesOf, toUtf8 } from './encoding.ts'
 import { Request } from './protocol.ts'
 import { Rpc, replyError, replyOk } from './rpc.ts'

@@ -1,23 +1,20 @@
 /** Requests and replies too large for a 32-byte message. The body travels in a granted segment; `value` is its length. */
 
-import type { Step } from '../../../engine/program.ts'
-import { SEGMENT_BYTES_MAX } from '../../../kernel/costs/costs.ts'
-import { type Message, message, Result } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
+import type { LateReply, Message, Pid, Received, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   GetReply,
-  type LateReply,
   MoveFrom,
   MoveTo,
-  type Received,
+  message,
+  NS_PER_MS,
   ReceiveWithSegment,
   Reply,
   ReplyWithSegment,
+  Result,
+  SEGMENT_BYTES_MAX,
   Send,
-} from '../../../kernel/process/system-calls.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
+} from '../../../kernel/api.ts'
 import type { FileErrorCode } from '../../files/model/file-client.ts'
 import { marshal, unmarshal } from './encoding.ts'
 import { Request } from './protocol.ts'

@@ -1,9 +1,6 @@
 /** What a program inherits from its shell. It travels with the request to start the program, so the host makes no difference. */
-import type { Step } from '../../../engine/program.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ArgumentSpec, Arguments } from '../../../kernel/process/program-definition.ts'
-import { JoinGroup } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { ArgumentSpec, Arguments, Pid, Step } from '../../../kernel/api.ts'
+import { Emit, JoinGroup, NO_PROCESS } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Volume } from './files/quorum-store.ts'
 import { Request } from './protocol.ts'

@@ -1,17 +1,21 @@
 /** The shell: an ordinary process that asks its terminal server for lines and runs each job as a process group. */
 
-import type { Program, Step } from '../../../engine/program.ts'
-import { message } from '../../../kernel/message.ts'
-import { ClearEnvironment, MakeEnvironment } from '../../../kernel/migration/environment-calls.ts'
-import { DestroyAll } from '../../../kernel/process/control-calls.ts'
-import type { TypedLine } from '../../../kernel/process/keyboard.ts'
-import { groupOf, NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetTime, Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Step, TypedLine } from '../../../kernel/api.ts'
+import {
+  ClearEnvironment,
+  Delay,
+  DestroyAll,
+  Emit,
+  GetTime,
+  groupOf,
+  MakeEnvironment,
+  message,
+  NO_PROCESS,
+  NS_PER_MS,
+  Send,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { BUILTINS } from './builtins.ts'
 import { COMMANDS } from './commands/index.ts'
 import { marshal } from './encoding.ts'

@@ -1,9 +1,9 @@
 /** Local system calls that take no time. Memory is read through a call so that a migrated program can be replayed. */
 
 import { SystemCall } from '../../../engine/program.ts'
+import type { Pid } from '../../../kernel/api.ts'
 import { handle, type KernelExtension } from '../../../kernel/extension.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
 import type { Process } from '../../../kernel/process/process.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 

@@ -1,13 +1,14 @@
 /** The terminal server: it owns the keyboard and the screen, and programs on any host send it requests. */
 
-import type { Program, Step } from '../../../engine/program.ts'
-import { QueryProcess } from '../../../kernel/process/control-calls.ts'
-import { ReadKeyboard, type TypedLine } from '../../../kernel/process/keyboard.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Destroy, type Received } from '../../../kernel/process/system-calls.ts'
-import { Fork } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type {
+  Pid,
+  Program,
+  ProgramDefinition,
+  Received,
+  Step,
+  TypedLine,
+} from '../../../kernel/api.ts'
+import { Destroy, Emit, Fork, NO_PROCESS, QueryProcess, ReadKeyboard } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { INTERRUPT } from '../../../trace/terminal.ts'
 import { Request } from './protocol.ts'

@@ -1,23 +1,27 @@
 /** A user who types to programs on other hosts: through a terminal server, a login circuit, or with remotely drawn bitmaps. */
 
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { TypedLine } from '../../../kernel/process/keyboard.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
 import {
   Allocate,
+  type Arguments,
   Delay,
+  Emit,
   GetTime,
   MoveTo,
+  message,
+  NO_PROCESS,
+  NS_PER_MS,
+  type Pid,
+  type Program,
+  type ProgramDefinition,
   Receive,
   Reply,
+  Result,
+  type Segment,
   Send,
-} from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  type Step,
+  type TypedLine,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { Request } from './protocol.ts'
 import { Rpc, replyOk } from './rpc.ts'
 

@@ -1,20 +1,19 @@
 /** An account on stable storage: its server, a client and a periodic scrubber. */
 
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
 import {
   Delay,
   Executed,
   GetTime,
+  message,
   NameBlock,
   NameContent,
   Receive,
   Reply,
+  Result,
   Send,
   Show,
-} from '../../../kernel/process/system-calls.ts'
+} from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 import { READS_MAX } from './stable-storage/careful.ts'
 import { Cleanup, StableGet, type StableOptions, StablePut } from './stable-storage/stable.ts'

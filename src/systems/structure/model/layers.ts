@@ -1,10 +1,16 @@
 /** A client, relay daemons and a file service, with or without a host operating system beneath them. */
-import type { Program } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { Compute, GetTime, Receive, Reply, Send } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import {
+  Compute,
+  Emit,
+  GetTime,
+  message,
+  Receive,
+  Reply,
+  Request,
+  Result,
+  Send,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { LinkIntoKernel } from './extension.ts'
 

@@ -1,9 +1,5 @@
 /** Work and waiting, labelled in the trace. */
-import type { Program } from '../../../engine/program.ts'
-import type { Semaphore } from '../../../kernel/process/semaphores.ts'
-import { Compute } from '../../../kernel/process/system-calls.ts'
-import { P } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { Compute, Emit, P, type Program, type Semaphore } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
 export function* work(label: string, ms: number): Program {

@@ -1,9 +1,6 @@
 /** Three ways to synchronize one bounded buffer. */
-import type { Program, Step } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Semaphore } from '../../../kernel/process/semaphores.ts'
-import { CreateSemaphore, Fork, V } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, Semaphore, Step } from '../../../kernel/api.ts'
+import { CreateSemaphore, Emit, Fork, V } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { acquire } from './activity.ts'
 

@@ -1,10 +1,6 @@
 /** Producers pass the numbers from 1 up through a bounded buffer, and consumers add them up. */
-import type { Program, Step } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { Delay, Random } from '../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork, Join, V } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
+import { CreateSemaphore, Delay, Emit, Fork, Join, Random, V } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { acquire, work } from './activity.ts'
 import {

@@ -1,18 +1,21 @@
 /** A block server whose worker threads share a request queue and a cache table. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Request, Result } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
+import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  CreateSemaphore,
   Delay,
   DiskRead,
+  Emit,
   Executed,
+  Fork,
+  Join,
+  message,
   Receive,
   Reply,
+  Request,
+  Result,
   Send,
-} from '../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork, Join, V } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+  V,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { acquire, work } from './activity.ts'
 

@@ -1,9 +1,5 @@
 /** Implicit parallelism: the evaluator forks for the operands of any sum larger than the grain. */
-import type { Step } from '../../../engine/program.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { Compute } from '../../../kernel/process/system-calls.ts'
-import { Fork, Join } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { type Arguments, Compute, Emit, Fork, Join, type Step } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
 const LEAVES = 2048

@@ -1,11 +1,17 @@
 /** A go-back-N transfer in which each packet passes through protocol code, the interface and the wire. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { type FramePort, openPort, type PortPacket } from '../../../kernel/network/frame-port.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../kernel/process/program-definition.ts'
-import { Compute, Delay, GetTime } from '../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork, Join, P, V } from '../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, FramePort, Pid, PortPacket, Program, Step } from '../../../kernel/api.ts'
+import {
+  Compute,
+  CreateSemaphore,
+  Delay,
+  Emit,
+  Fork,
+  GetTime,
+  Join,
+  openPort,
+  P,
+  V,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FORMAT } from './extension.ts'
 

@@ -1,5 +1,5 @@
 /** Shorthands for program arguments. */
-import type { ArgumentSpec, Arguments } from '../../../kernel/process/program-definition.ts'
+import type { ArgumentSpec, Arguments } from '../../../kernel/api.ts'
 
 /** The first word is the default. */
 export const wordArgument = (

@@ -1,11 +1,7 @@
 /** Program definitions for two-phase commit. */
 
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type {
-  ArgumentSpec,
-  Arguments,
-  ProgramDefinition,
-} from '../../../kernel/process/program-definition.ts'
+import type { ArgumentSpec, Arguments, Pid, ProgramDefinition } from '../../../kernel/api.ts'
+import { NO_PROCESS } from '../../../kernel/api.ts'
 import { nanos } from './argument-specs.ts'
 import { type CoordinatorOptions, coordinator } from './commitment/coordinator.ts'
 import { participant } from './commitment/participant.ts'

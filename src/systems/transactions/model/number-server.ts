@@ -1,9 +1,6 @@
 /** Program definitions for the number server and its cache flusher. */
-import type { Program } from '../../../engine/program.ts'
-import { message } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, Send } from '../../../kernel/process/system-calls.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Delay, message, Send } from '../../../kernel/api.ts'
 import { numberServer } from './number-server/server.ts'
 import { Request } from './protocol.ts'
 

@@ -1,8 +1,5 @@
 /** A bank server and a client that transfers money in a transaction. */
-import type { Program } from '../../../engine/program.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Note, Show } from '../../../kernel/process/system-calls.ts'
+import { Note, type Pid, type Program, type ProgramDefinition, Show } from '../../../kernel/api.ts'
 import { Abort, Begin, Commit, Operate, ReadLabelled } from './intentions/interface.ts'
 import { type Account, INTENTIONS_MAX } from './intentions/pages.ts'
 import { transactionServer } from './intentions/server.ts'

@@ -1,9 +1,6 @@
 /** Clients of two-phase commit: one updates an item at every participant, the other only reads. */
-import type { Program } from '../../../engine/program.ts'
-import { message } from '../../../kernel/message.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, Note, Send, Show } from '../../../kernel/process/system-calls.ts'
+import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import { Delay, message, Note, Send, Show } from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 
 interface ClientOptions {

@@ -1,10 +1,16 @@
 /** A transfer that takes several writes, and an auditor that reads the result. */
-import type { Program, Step } from '../../../engine/program.ts'
-import { message, Result } from '../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Delay, GetPid, Note, Send, Show } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import {
+  Delay,
+  Emit,
+  GetPid,
+  message,
+  NO_PROCESS,
+  Note,
+  Result,
+  Send,
+  Show,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { WorkEnd } from '../records.ts'
 import { NEVER_WRITTEN } from './number-server/server.ts'

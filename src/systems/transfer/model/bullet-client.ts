@@ -1,9 +1,5 @@
 /** The file interface on a Bullet server, whose names are numbers: `/f1`, `/f2`, … */
-import type { Step } from '../../../engine/program.ts'
-import { message } from '../../../kernel/message.ts'
-import type { Segment } from '../../../kernel/process/memory.ts'
-import type { Pid } from '../../../kernel/process/pid.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import { Emit, message, type Pid, type Segment, type Step } from '../../../kernel/api.ts'
 import { Kind, SendResult } from '../../../trace/kinds.ts'
 import { openWhole } from '../../andrew/model/afs1-client.ts'
 import { unlessMissing } from '../../andrew/model/connection.ts'

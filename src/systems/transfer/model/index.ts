@@ -1,11 +1,7 @@
 /** The same reads and the same edit on each service. */
 
-import { BadInput } from '../../../engine/assert.ts'
-import { contentHash } from '../../../engine/content-hash.ts'
-import type { Program, Step } from '../../../engine/program.ts'
-import type { Arguments, ProgramDefinition } from '../../../kernel/process/program-definition.ts'
-import { Allocate, Delay, GetTime, Note } from '../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import { Allocate, BadInput, contentHash, Delay, Emit, GetTime, Note } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Afs2Client } from '../../andrew/model/afs2-client.ts'
 import { recorded, sleepUntil } from '../../andrew/model/application.ts'

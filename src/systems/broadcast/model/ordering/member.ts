@@ -1,9 +1,6 @@
 /** The state of one member of a sequencer group. */
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Emit, Log } from '../../../../kernel/v/datagram-calls.ts'
-import type { Datagram } from '../../../../kernel/v/datagrams.ts'
-import type { About } from '../../../../kernel/v/exchange-names.ts'
+import type { About, Datagram, Pid, Step } from '../../../../kernel/api.ts'
+import { Emit, Log } from '../../../../kernel/api.ts'
 import { type DatagramType, Kind } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from './history.ts'
 import { Peer } from './peer.ts'

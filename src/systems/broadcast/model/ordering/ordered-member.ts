@@ -1,10 +1,6 @@
 /** The main loop of a member in Amoeba's sequencer protocol. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { JoinGroup } from '../../../../kernel/process/system-calls.ts'
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit, ReceiveDatagram } from '../../../../kernel/v/datagram-calls.ts'
-import type { Delivered } from '../../../../kernel/v/datagrams.ts'
+import type { Delivered, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Emit, JoinGroup, NEVER, ReceiveDatagram } from '../../../../kernel/api.ts'
 import { type DatagramType, Kind } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from './history.ts'
 import { type Fields, Member, messageOf, type Ordering, parse } from './member.ts'

@@ -1,10 +1,6 @@
 /** What both protocols share: addressing, the history, and catching up after a missed view. */
 
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Timers } from '../../../../kernel/process/timers.ts'
-import { Emit, Transmit } from '../../../../kernel/v/datagram-calls.ts'
-import type { About } from '../../../../kernel/v/exchange-names.ts'
+import { type About, Emit, type Pid, type Step, Timers, Transmit } from '../../../../kernel/api.ts'
 import { type DatagramType, Kind } from '../../../../trace/kinds.ts'
 import { LeaveReason } from '../../records.ts'
 import { type GroupMessage, History, messageKey } from './history.ts'

@@ -3,11 +3,8 @@
  * becomes their sequencer. It needs a majority of the original group, so that any two elections share a voter.
  */
 
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
+import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
 
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Fields, Member } from './member.ts'
 

@@ -1,8 +1,5 @@
 /** What the sequencer does: gives numbers, waits for as many to hold a message as must, and sends again. */
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { GroupMessage } from './history.ts'
 import type { Member } from './member.ts'

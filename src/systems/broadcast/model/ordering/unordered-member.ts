@@ -1,8 +1,6 @@
 /** A member of a V group that multicasts without an order: everybody delivers as it comes, its own at once. */
-import type { Program } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { JoinGroup } from '../../../../kernel/process/system-calls.ts'
-import { Emit, Log, ReceiveDatagram, Transmit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program } from '../../../../kernel/api.ts'
+import { Emit, JoinGroup, Log, ReceiveDatagram, Transmit } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Schedule } from './ordered-member.ts'
 

@@ -1,7 +1,5 @@
 /** Gap detection, retransmission and probing. */
-import type { Step } from '../../../../engine/program.ts'
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { Emit, NEVER, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { messageKey } from '../ordering/history.ts'
 import type { Fields } from './fields.ts'

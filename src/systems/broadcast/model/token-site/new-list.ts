@@ -1,6 +1,5 @@
 /** Installs a new token list with the history of its first site. */
-import type { Step } from '../../../../engine/program.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { Emit, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { messageKey } from '../ordering/history.ts'
 import type { Site } from './site.ts'

@@ -1,9 +1,6 @@
 /** Reformation: a site that suspects another collects a majority. The site with the longest history gets the token. */
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
+import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
 
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { type Fields, indexesIn } from './fields.ts'
 import { enter } from './new-list.ts'

@@ -1,8 +1,5 @@
 /** The state of one site of a token list. */
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Emit, Log } from '../../../../kernel/v/datagram-calls.ts'
-import type { About } from '../../../../kernel/v/exchange-names.ts'
+import { type About, Emit, Log, type Pid, type Step } from '../../../../kernel/api.ts'
 import { CHANGE, Field } from '../../../../trace/fields.ts'
 import { type DatagramType, Kind } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from '../ordering/history.ts'

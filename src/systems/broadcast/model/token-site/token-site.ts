@@ -2,12 +2,8 @@
  * The main loop of a site in Chang and Maxemchuk's protocol (1984). One acknowledgement gives a message its
  * timestamp and passes the token.
  */
-import type { Program, Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { JoinGroup } from '../../../../kernel/process/system-calls.ts'
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit, ReceiveDatagram } from '../../../../kernel/v/datagram-calls.ts'
-import type { Delivered } from '../../../../kernel/v/datagrams.ts'
+import type { Delivered, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Emit, JoinGroup, NEVER, ReceiveDatagram } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Schedule } from '../ordering/ordered-member.ts'
 import { messageOf, parse } from './fields.ts'

@@ -1,8 +1,5 @@
 /** What the token site does: takes the token, acknowledges one message, and passes it on with the same packet. */
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from '../ordering/history.ts'
 import { suspect } from './reformation.ts'

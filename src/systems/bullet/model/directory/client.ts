@@ -1,9 +1,5 @@
 /** Names from a client's side: whichever of the servers answers will do. */
-import type { Step } from '../../../../engine/program.ts'
-import { message } from '../../../../kernel/message.ts'
-import type { Segment } from '../../../../kernel/process/memory.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Delay } from '../../../../kernel/process/system-calls.ts'
+import { Delay, message, type Pid, type Segment, type Step } from '../../../../kernel/api.ts'
 import { ask, type Got } from '../immutable-store/client.ts'
 import { Request } from '../protocol.ts'
 import { type Swap, swapsToBytes } from './rows.ts'

@@ -1,8 +1,6 @@
 /** Calls the partner on behalf of a directory server: two servers that called each other directly could deadlock. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Allocate, Delay, Receive, Reply, Send } from '../../../../kernel/process/system-calls.ts'
+import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Allocate, Delay, message, Receive, Reply, Result, Send } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 
 /** Room for all names of a directory. */

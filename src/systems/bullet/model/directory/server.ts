@@ -2,24 +2,24 @@
  * One of two directory servers, after Amoeba's SOAP. A swap is compared, stored by the partner, committed locally
  * and then acknowledged. After a timeout the server continues alone.
  */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Segment } from '../../../../kernel/process/memory.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import { tellRefusal } from '../../../../kernel/process/refusal.ts'
+import type { Message, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
 import {
   Allocate,
+  Emit,
   Executed,
   GetTime,
   MoveFrom,
   MoveTo,
+  message,
+  NO_PROCESS,
   Note,
   Receive,
   Reply,
+  Result,
   Send,
   Show,
-} from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+  tellRefusal,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { DirectoryMode } from '../../records.ts'
 import { Request } from '../protocol.ts'

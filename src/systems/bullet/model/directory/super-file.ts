@@ -2,15 +2,8 @@
  * A directory on disk: two commit blocks, written in turn, and one block per name. Writing the intention to a commit
  * block commits an update. The name blocks follow, and recovery redoes them.
  */
-import type { Step } from '../../../../engine/program.ts'
-import {
-  DiskRead,
-  DiskWrite,
-  NameBlock,
-  NameContent,
-  Show,
-} from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Step } from '../../../../kernel/api.ts'
+import { DiskRead, DiskWrite, Emit, NameBlock, NameContent, Show } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { versionName } from '../immutable-store/identifiers.ts'
 import { tellName } from '../immutable-store/names.ts'

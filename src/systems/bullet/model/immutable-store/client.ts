@@ -1,9 +1,6 @@
 /** Versions from a client's side: saved whole, in parts of what one request moves, and read whole. */
-import type { Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Segment } from '../../../../kernel/process/memory.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, Send } from '../../../../kernel/process/system-calls.ts'
+import type { Message, Pid, Segment, Step } from '../../../../kernel/api.ts'
+import { Delay, message, Result, Send } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { PART_BYTES, partLength, partsOf } from './identifiers.ts'
 import { called, SAFE } from './server.ts'

@@ -1,13 +1,6 @@
 /** A file server's name table. Two blocks are written in turn, so that a torn write leaves the previous table. */
-import type { Step } from '../../../../engine/program.ts'
-import {
-  DiskRead,
-  DiskWrite,
-  NameBlock,
-  NameContent,
-} from '../../../../kernel/process/system-calls.ts'
-import { State } from '../../../../kernel/process/things.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Step } from '../../../../kernel/api.ts'
+import { DiskRead, DiskWrite, Emit, NameBlock, NameContent, State } from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { type Names, NO_NAMES, nameBlocks, namesMax, namesOf, readNames } from './disk-layout.ts'

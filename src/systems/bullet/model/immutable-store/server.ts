@@ -1,23 +1,23 @@
 /** Serves immutable files: create, write, commit, read. For comparison, it can also allow overwriting. */
-import { contentHash } from '../../../../engine/content-hash.ts'
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Segment } from '../../../../kernel/process/memory.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import { tellRefusal } from '../../../../kernel/process/refusal.ts'
+import type { Message, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
 import {
   Allocate,
+  contentHash,
   Delay,
   DiskRead,
+  Emit,
   Executed,
   MoveFrom,
   MoveTo,
+  message,
+  NO_PROCESS,
   Note,
   Receive,
   Reply,
+  Result,
   Send,
-} from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+  tellRefusal,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { VersionEnd } from '../../records.ts'
 import { Request } from '../protocol.ts'

@@ -3,18 +3,18 @@
  * committed once, and never changed again. A version is on the disk when its inode is: its bytes are written first,
  * in one run of blocks, and the inode in one block after them.
  */
-import { contentHash } from '../../../../engine/content-hash.ts'
-import type { Step } from '../../../../engine/program.ts'
 import {
+  contentHash,
   DiskRead,
   DiskWrite,
+  Emit,
   GetTime,
   NameBlock,
   NameContent,
   Random,
   Show,
-} from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+  type Step,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { VersionEnd } from '../../records.ts'
 import { inodeOf, type Layout, readInode, slotBlock } from './disk-layout.ts'

@@ -1,11 +1,6 @@
 /** A client’s whole-file cache: fetch on open, store on close. The policy decides when a copy is validated. */
-import { contentHash } from '../../../../engine/content-hash.ts'
-import type { Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import type { Segment } from '../../../../kernel/process/memory.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { GetTime, Send } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Pid, Segment, Step } from '../../../../kernel/api.ts'
+import { contentHash, Emit, GetTime, message, Result, Send } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { fileAndVersion, HEADER_BYTES, versionIn, versionOf } from './versions.ts'

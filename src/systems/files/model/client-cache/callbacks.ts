@@ -1,9 +1,6 @@
 /** A workstation’s callbacks. This is a separate process, because invalidations arrive while the user is blocked. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { JoinGroup, Receive, Reply, Show } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Emit, JoinGroup, message, Receive, Reply, Result, Show } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { fileOf, versionOf } from './versions.ts'

@@ -1,22 +1,21 @@
 /** Serves whole files. A store is acknowledged once it is on disk and every invalidation is acknowledged or timed out. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Segment } from '../../../../kernel/process/memory.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { tellRefusal } from '../../../../kernel/process/refusal.ts'
+import type { Message, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
 import {
   Allocate,
+  Emit,
   Executed,
   GetReply,
   MoveFrom,
   MoveTo,
+  message,
   Note,
   Receive,
   Reply,
+  Result,
   Send,
   Show,
-} from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+  tellRefusal,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Files, type Refusal } from '../file-server/files.ts'
 import { Request } from '../protocol.ts'

@@ -1,13 +1,6 @@
 /** Disk blocks behind a write-through or delayed-write cache. */
-import type { Step } from '../../../../engine/program.ts'
-import {
-  DiskRead,
-  DiskWrite,
-  GetTime,
-  Note,
-  Show,
-} from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Step } from '../../../../kernel/api.ts'
+import { DiskRead, DiskWrite, Emit, GetTime, Note, Show } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { BlockCache, type CachedBlock } from './block-cache.ts'
 

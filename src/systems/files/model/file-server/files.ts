@@ -1,10 +1,6 @@
 /** Files as pages on the local disk, found through their inodes. */
 
-import type { Step } from '../../../../engine/program.ts'
-import { Result } from '../../../../kernel/message.ts'
-import type { Semaphore } from '../../../../kernel/process/semaphores.ts'
-import { DiskRead } from '../../../../kernel/process/system-calls.ts'
-import { P, V } from '../../../../kernel/process/thread-calls.ts'
+import { DiskRead, P, Result, type Semaphore, type Step, V } from '../../../../kernel/api.ts'
 import { CachedBlocks, type Caching } from './cached-blocks.ts'
 import { FileMap, type Recovery } from './map.ts'
 

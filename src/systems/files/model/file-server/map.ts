@@ -1,7 +1,5 @@
 /** The inode table. Each update is journalled first, so that a torn inode can be redone. */
-import type { Step } from '../../../../engine/program.ts'
-import { DiskRead, DiskWrite, Note } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { DiskRead, DiskWrite, Emit, Note, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { FilesRecovery } from '../../records.ts'
 import {

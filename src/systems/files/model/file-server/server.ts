@@ -1,22 +1,23 @@
 /** A file server that reads or writes one page per request. Several threads overlap processor, disk and network. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
+import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
 import {
   Allocate,
   Compute,
+  CreateSemaphore,
+  Emit,
   Executed,
+  Fork,
   GetTime,
   MoveFrom,
+  message,
   Note,
   Receive,
   ReceiveWithSegment,
   Reply,
+  Result,
   SetPid,
-} from '../../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork } from '../../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { sendPage } from '../../../ipc/model/send-page.ts'
 import { PageRefusal } from '../../records.ts'

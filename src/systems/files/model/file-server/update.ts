@@ -1,8 +1,15 @@
 /** The flush daemon. A server blocked in Receive cannot watch the clock, so this process prompts it. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, Note, Receive, Reply, Send } from '../../../../kernel/process/system-calls.ts'
+import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import {
+  Delay,
+  message,
+  NO_PROCESS,
+  Note,
+  Receive,
+  Reply,
+  Result,
+  Send,
+} from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import type { CachedBlocks } from './cached-blocks.ts'
 

@@ -1,8 +1,5 @@
 /** Sends a request to replicas in turn until enough have answered. */
-import type { Step } from '../../../../engine/program.ts'
-import { type Message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Send, Show } from '../../../../kernel/process/system-calls.ts'
+import { type Message, type Pid, Result, Send, Show, type Step } from '../../../../kernel/api.ts'
 import { type Copy, inMessage, ORIGINAL } from './copy.ts'
 
 export interface Asking {

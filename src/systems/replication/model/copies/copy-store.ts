@@ -2,9 +2,7 @@
  * A replica's copy on disk. Odd and even versions use different blocks. A version is written before it is
  * acknowledged.
  */
-import type { Step } from '../../../../engine/program.ts'
-import { DiskRead, DiskWrite, Show } from '../../../../kernel/process/system-calls.ts'
-import { Notice, State } from '../../../../kernel/process/things.ts'
+import { DiskRead, DiskWrite, Notice, Show, State, type Step } from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { logBlock, readLogBlock } from '../../../storage/model/log/log-block.ts'

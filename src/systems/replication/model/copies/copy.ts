@@ -1,9 +1,6 @@
 /** What servers, clients and the writer of a replicated file have in common: its versions, and what they are called. */
-import type { Step } from '../../../../engine/program.ts'
-import { type Message, message } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Reply } from '../../../../kernel/process/system-calls.ts'
-import type { Thing } from '../../../../kernel/process/things.ts'
+import type { Message, Pid, Step, Thing } from '../../../../kernel/api.ts'
+import { message, Reply } from '../../../../kernel/api.ts'
 
 /** 0 is the file as every server had it at the beginning; what the writer stores is numbered from 1. */
 export type Version = number

@@ -2,10 +2,8 @@
  * Makes remote calls for a replica: catch-up and lazy propagation. The writer reports the committed version between
  * two writes, so no write in progress can skip the recovering replica.
  */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, Note, Receive, Reply, Send } from '../../../../kernel/process/system-calls.ts'
+import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Delay, message, Note, Receive, Reply, Result, Send } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Copy, inMessage, type Version } from './copy.ts'
 import { ERRAND } from './replica.ts'

@@ -1,7 +1,5 @@
 /** Reads the newest version from a quorum; null if too few replicas answer. */
-import type { Step } from '../../../../engine/program.ts'
-import { message } from '../../../../kernel/message.ts'
-import { Notice } from '../../../../kernel/process/things.ts'
+import { message, Notice, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { type Asking, askCopies } from './ask-copies.ts'

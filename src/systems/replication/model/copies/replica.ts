@@ -1,9 +1,16 @@
 /** A replica. Its courier process makes all remote calls, so the replica never blocks on another machine. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Note, Receive, Reply, Send, Show } from '../../../../kernel/process/system-calls.ts'
-import { Notice, State } from '../../../../kernel/process/things.ts'
+import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import {
+  message,
+  Note,
+  Notice,
+  Receive,
+  Reply,
+  Result,
+  Send,
+  Show,
+  State,
+} from '../../../../kernel/api.ts'
 import { COPY_STATES, type CopyState, Field } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'

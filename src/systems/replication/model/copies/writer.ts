@@ -3,10 +3,8 @@
  * a writer has to that has only just come, and stores the next one on w of them. Of available copies it writes all
  * that answer; lazily, one.
  */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import { Receive, Reply, Show } from '../../../../kernel/process/system-calls.ts'
-import { Notice } from '../../../../kernel/process/things.ts'
+import type { Program, Step } from '../../../../kernel/api.ts'
+import { message, Notice, Receive, Reply, Result, Show } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { type Asking, askCopies } from './ask-copies.ts'

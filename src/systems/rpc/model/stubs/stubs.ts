@@ -1,12 +1,17 @@
 /** Generates the client and server stubs of a signature. */
-import { contentHash } from '../../../../engine/content-hash.ts'
-import type { Program, Step } from '../../../../engine/program.ts'
-import { hashText } from '../../../../engine/random.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import type { Segment } from '../../../../kernel/process/memory.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Compute, Executed, GetTime, Reply, Send } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
+import {
+  Compute,
+  contentHash,
+  Emit,
+  Executed,
+  GetTime,
+  hashText,
+  message,
+  Reply,
+  Result,
+  Send,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { resultWords } from '../../../../trace/send-results.ts'
 import { hexOf } from '../../records.ts'

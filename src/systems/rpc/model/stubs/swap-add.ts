@@ -1,9 +1,6 @@
 /** One procedure, called both locally and through generated stubs. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../../kernel/process/program-definition.ts'
-import { Allocate, Compute, Delay } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, ProgramDefinition, Step } from '../../../../kernel/api.ts'
+import { Allocate, Compute, Delay, Emit } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { parseSignature } from './signature.ts'
 import { clientStub, type StubContext, serverStub, type Variable } from './stubs.ts'

@@ -1,7 +1,7 @@
 /** The client's kernel: locates the server, sends the request, probes, and collects the reply. */
+
+import { logicalHostOf, type Message, type Pid } from '../../../../kernel/api.ts'
 import type { Kernel } from '../../../../kernel/kernel.ts'
-import type { Message } from '../../../../kernel/message.ts'
-import { logicalHostOf, type Pid } from '../../../../kernel/process/pid.ts'
 import type { Awaiting, Process } from '../../../../kernel/process/process.ts'
 import { placeSegment } from '../../../../kernel/v/grants.ts'
 import { segmentCarried } from '../../../../kernel/v/packets.ts'

@@ -1,7 +1,6 @@
 /** What distinguishes the two protocols, and their packets. */
-import type { Message } from '../../../../kernel/message.ts'
-import { type PacketFormat, packetFormat } from '../../../../kernel/network/packet-format.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
+import { type Message, type Pid, packetFormat } from '../../../../kernel/api.ts'
+import type { PacketFormat } from '../../../../kernel/network/packet-format.ts'
 import type { Exchange } from '../../../../kernel/v/exchange.ts'
 
 const SHARED_TYPES = {

@@ -1,8 +1,9 @@
 /** Amoeba's ports. A server listens with a secret get-port G; clients address the put-port F(G). */
 import { type Outcome, SystemCall } from '../../../../engine/program.ts'
+import { logicalHostOf, type Pid } from '../../../../kernel/api.ts'
 import { handle, type SystemCallEntry } from '../../../../kernel/extension.ts'
 import type { Kernel } from '../../../../kernel/kernel.ts'
-import { logicalHostOf, type Pid, pidOf } from '../../../../kernel/process/pid.ts'
+import { pidOf } from '../../../../kernel/process/pid.ts'
 import type { Process } from '../../../../kernel/process/process.ts'
 import { GetPidCall, SetPidCall } from '../../../../kernel/process/system-calls.ts'
 import { getPid, setPid } from '../../../../kernel/v/naming.ts'

@@ -1,9 +1,9 @@
 /** The server's kernel: filters duplicates by sequence number, and keeps each reply until it is acknowledged. */
 import { type EventHandle, NO_EVENT } from '../../../../engine/simulation.ts'
 import type { Frame } from '../../../../hardware/ethernet/frame.ts'
+import type { Pid } from '../../../../kernel/api.ts'
 import type { Kernel } from '../../../../kernel/kernel.ts'
 import { acceptRequest, type Responder } from '../../../../kernel/network/transport.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
 import type { Process } from '../../../../kernel/process/process.ts'
 import { resume, wake } from '../../../../kernel/process/run-process.ts'
 import type { SavedReply } from '../../../../kernel/v/aliens.ts'

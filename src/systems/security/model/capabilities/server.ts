@@ -1,10 +1,6 @@
 /** A file server that keeps one secret per file and no list of users. A file holds one number. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../../kernel/process/program-definition.ts'
-import { Allocate, Random, Reply } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Allocate, Emit, message, Random, Reply, Result } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { hex48, oneWay } from '../../../../trace/one-way.ts'
 import { type Incoming, receiveBytes, replyBytes } from '../../../rpc/model/buffers.ts'

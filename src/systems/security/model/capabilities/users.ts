@@ -1,12 +1,15 @@
 /** The owner shares a read-only capability with a friend and with Mallory, who wants more. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import { Listen, ReceiveFrame } from '../../../../kernel/network/frame-calls.ts'
-import type { Segment } from '../../../../kernel/process/memory.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../../kernel/process/program-definition.ts'
-import { Allocate, Delay, Reply } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
+import {
+  Allocate,
+  Delay,
+  Emit,
+  Listen,
+  message,
+  ReceiveFrame,
+  Reply,
+  Result,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { resultWords } from '../../../../trace/send-results.ts'
 import { receiveBytes, sendBytes } from '../../../rpc/model/buffers.ts'

@@ -1,11 +1,5 @@
-import type { Program, Step } from '../../../../engine/program.ts'
-import { hashText } from '../../../../engine/random.ts'
-import { Listen } from '../../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../../kernel/process/program-definition.ts'
-import { GetTime, Random } from '../../../../kernel/process/system-calls.ts'
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Emit, GetTime, hashText, Listen, NEVER, Random } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Words } from '../toy-cipher.ts'
 import {

@@ -1,11 +1,6 @@
 /** Eve has no keys. She hears every frame on the simulated cable, and can send any frame. */
-import type { Program } from '../../../../engine/program.ts'
-import { Listen } from '../../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../../kernel/process/program-definition.ts'
-import { GetTime } from '../../../../kernel/process/system-calls.ts'
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program } from '../../../../kernel/api.ts'
+import { Emit, GetTime, Listen, NEVER } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { hexOf } from '../../../rpc/records.ts'
 import { bytesOf } from '../toy-cipher.ts'

@@ -1,12 +1,14 @@
 /** Packets of the secure protocol. Anyone can read or forge a header; only sealed words are protected. */
-import type { Step } from '../../../../engine/program.ts'
-import { Interfaces, ReceiveFrame, SendFrame } from '../../../../kernel/network/frame-calls.ts'
-import { packetFormat } from '../../../../kernel/network/packet-format.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../../kernel/process/program-definition.ts'
-import { GetTime } from '../../../../kernel/process/system-calls.ts'
-import { NEVER } from '../../../../kernel/process/timers.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Step } from '../../../../kernel/api.ts'
+import {
+  Emit,
+  GetTime,
+  Interfaces,
+  NEVER,
+  packetFormat,
+  ReceiveFrame,
+  SendFrame,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { hexOf } from '../../../rpc/records.ts'
 import { bytesOf, seal, unseal, type Words } from '../toy-cipher.ts'

@@ -1,11 +1,6 @@
 /** The authentication service, and the server that executes payments. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { hashText } from '../../../../engine/random.ts'
-import { Listen } from '../../../../kernel/network/frame-calls.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import type { Arguments } from '../../../../kernel/process/program-definition.ts'
-import { Compute, Random } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Compute, Emit, hashText, Listen, Random } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { seal, unseal, type Words } from '../toy-cipher.ts'
 import {

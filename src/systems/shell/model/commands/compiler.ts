@@ -1,9 +1,7 @@
 /** A stand-in for the C compiler: it takes time in proportion to its input, and writes a checksum of every byte that it read. */
 
-import { contentHash } from '../../../../engine/content-hash.ts'
-import { computeInTurns, LONG_TURN_NS } from '../../../../kernel/process/turns.ts'
+import { computeInTurns, contentHash, LONG_TURN_NS, NS_PER_MS } from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { writeWhole } from '../../../files/model/file-client.ts'
 import { toUtf8 } from '../encoding.ts'
 import { baseName, directoryOf } from '../files/store.ts'

@@ -1,5 +1,5 @@
 /** Commands that list, copy and remove files. */
-import type { Step } from '../../../../engine/program.ts'
+import type { Step } from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
 import {

@@ -1,7 +1,6 @@
 /** What a command can use: its arguments, standard input and output, and the files. */
 
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
+import type { Pid, Step } from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
 import { FileError, readWhole } from '../../../files/model/file-client.ts'

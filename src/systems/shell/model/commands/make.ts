@@ -1,9 +1,7 @@
 /** Parallel make: the make service plans the build, and worker processes run each recipe on a pool processor. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import type { GuestProcess } from '../../../../kernel/migration/environment-calls.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Destroy } from '../../../../kernel/process/system-calls.ts'
+import type { GuestProcess, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Destroy } from '../../../../kernel/api.ts'
 import { Board } from '../../../make/model/board.ts'
 import type { MakeGraph } from '../../../make/model/project-graph.ts'
 import { graphOrError } from '../../../make/model/project-graph.ts'

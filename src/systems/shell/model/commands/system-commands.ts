@@ -1,12 +1,17 @@
 /** Commands about processes, replicas and devices. */
 
-import type { Step } from '../../../../engine/program.ts'
-import { message } from '../../../../kernel/message.ts'
-import { logicalHostOf, NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, Send } from '../../../../kernel/process/system-calls.ts'
-import { computeInTurns, LONG_TURN_NS } from '../../../../kernel/process/turns.ts'
+import type { Pid, Step } from '../../../../kernel/api.ts'
+import {
+  computeInTurns,
+  Delay,
+  LONG_TURN_NS,
+  logicalHostOf,
+  message,
+  NO_PROCESS,
+  NS_PER_MS,
+  Send,
+} from '../../../../kernel/api.ts'
 import { CLEAR_SCREEN } from '../../../../trace/terminal.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { MigrationEnd } from '../../../migration/records.ts'
 import { toUtf8 } from '../encoding.ts'

@@ -1,12 +1,8 @@
 /** Copies committed versions between servers: after a reboot, and when an administrator moves a replica. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, Note } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Delay, Emit, message, Note, NS_PER_MS } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { Request } from '../protocol.ts'
 import { BUFFER_BYTES, type CallResult, gather, Rpc } from '../rpc.ts'
 import type { ReplicaReply } from './quorum-store.ts'

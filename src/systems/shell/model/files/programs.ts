@@ -1,17 +1,14 @@
 /** The processes of the file service, as a document names them. */
 
-import { BadInput } from '../../../../engine/assert.ts'
-import type { Program } from '../../../../engine/program.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
 import type {
   ArgumentSpec,
   Arguments,
+  Pid,
+  Program,
   ProgramDefinition,
-} from '../../../../kernel/process/program-definition.ts'
-import { GetTime } from '../../../../kernel/process/system-calls.ts'
-import { Fork } from '../../../../kernel/process/thread-calls.ts'
+} from '../../../../kernel/api.ts'
+import { BadInput, Fork, GetTime, NO_PROCESS, NS_PER_MS } from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { byteString } from '../../../files/model/byte-string.ts'
 import { coordinator } from '../../../transactions/model/commitment/coordinator.ts'
 import { participant } from '../../../transactions/model/commitment/participant.ts'

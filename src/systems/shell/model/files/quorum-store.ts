@@ -1,12 +1,8 @@
 /** The client of the file servers: majority reads, and writes committed on a majority by two-phase commit (Gifford 1979). */
 
-import type { Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, type LateReply, Random, Send } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { LateReply, Pid, Step } from '../../../../kernel/api.ts'
+import { Delay, Emit, message, NS_PER_MS, Random, Result, Send } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { FileError, type FileErrorCode } from '../../../files/model/file-client.ts'
 import { withSite } from '../../../transactions/model/commitment/transaction.ts'
 import { Request } from '../protocol.ts'

@@ -1,9 +1,6 @@
 /** A file server is a two-phase-commit participant whose items are files. Their bytes are in its write-ahead log. */
 
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { JoinGroup, type Received } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { Emit, JoinGroup, type Pid, type Received, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import type { Log } from '../../../storage/model/log/log.ts'

@@ -1,6 +1,5 @@
 /** Holds the workspaces that a shell's `begin` opens, so that its programs see them from any host. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { Emit, type Program, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { Request } from '../protocol.ts'

@@ -1,8 +1,6 @@
 /** A transaction's private workspace: reads are remembered and writes are held back until it commits to its parent. */
 
-import type { Step } from '../../../../engine/program.ts'
-import { GetTime } from '../../../../kernel/process/system-calls.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
+import { GetTime, NS_PER_MS, type Step } from '../../../../kernel/api.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import {
   type Change,

@@ -1,13 +1,7 @@
 /** A job on its workstation: a leader, one process that waits for each stage, and the pipes between stages. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message } from '../../../../kernel/message.ts'
-import {
-  ClearEnvironment,
-  type GuestProcess,
-} from '../../../../kernel/migration/environment-calls.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import { GetTime, Send } from '../../../../kernel/process/system-calls.ts'
+import type { GuestProcess, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { ClearEnvironment, GetTime, message, NO_PROCESS, Send } from '../../../../kernel/api.ts'
 import { exitStatusOf, FAULT } from '../faults.ts'
 import { failTransaction } from '../files/transaction-server.ts'
 import { Request } from '../protocol.ts'

@@ -1,10 +1,7 @@
 /** The interface for starting programs, used by the shell, pipelines and make: choose a host, create the process, wait for it. */
 
-import type { Step } from '../../../../engine/program.ts'
-import { message } from '../../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import { GetPid, Send } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Pid, Step } from '../../../../kernel/api.ts'
+import { Emit, GetPid, message, NO_PROCESS, Send } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { SystemFault } from '../faults.ts'
 import type { Volume } from '../files/quorum-store.ts'

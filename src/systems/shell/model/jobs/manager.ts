@@ -1,15 +1,20 @@
 /** Each host's program manager: creates an environment per program, reports its load, and takes part in migration. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
+import type { Pid, Program, ProgramDefinition, Step } from '../../../../kernel/api.ts'
 import {
   ClearEnvironment,
+  Compute,
+  CreateSemaphore,
+  Fork,
+  GetTime,
+  JoinGroup,
   MakeEnvironment,
-} from '../../../../kernel/migration/environment-calls.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import type { ProgramDefinition } from '../../../../kernel/process/program-definition.ts'
-import { Compute, GetTime, JoinGroup, SetPid } from '../../../../kernel/process/system-calls.ts'
-import { CreateSemaphore, Fork, P, V } from '../../../../kernel/process/thread-calls.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
+  NO_PROCESS,
+  NS_PER_MS,
+  P,
+  SetPid,
+  V,
+} from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from '../rpc.ts'
 import { HostName, RunsHere } from '../system-calls.ts'

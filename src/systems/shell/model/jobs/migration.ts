@@ -1,13 +1,16 @@
 /** The helper processes that run the migration service's pre-copy protocol for one program. */
 
-import type { Program } from '../../../../engine/program.ts'
-import { message } from '../../../../kernel/message.ts'
-import type { GuestProcess } from '../../../../kernel/migration/environment-calls.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Allocate, GetPid, Receive, Send } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { GuestProcess, Pid, Program } from '../../../../kernel/api.ts'
+import {
+  Allocate,
+  Emit,
+  GetPid,
+  message,
+  NS_PER_MS,
+  Receive,
+  Send,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
 import { taker } from '../../../migration/model/hand-over.ts'
 import { type Moving, moveTo, room } from '../../../migration/model/mover.ts'
 import { Request } from '../protocol.ts'

@@ -1,8 +1,5 @@
 /** Text through the pipeline service's bounded buffer. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Send } from '../../../../kernel/process/system-calls.ts'
+import { message, type Pid, type Program, Result, Send, type Step } from '../../../../kernel/api.ts'
 import { pipe } from '../../../pipeline/model/pipe.ts'
 import { marshal, unmarshal } from '../encoding.ts'
 import { SystemFault } from '../faults.ts'

@@ -1,11 +1,7 @@
 /** The life of one program: wait for RUN, run the command with its redirections, report the exit status. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message } from '../../../../kernel/message.ts'
-import type { GuestProcess } from '../../../../kernel/migration/environment-calls.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { GetPid, Send } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { GuestProcess, Pid, Program, Step } from '../../../../kernel/api.ts'
+import { Emit, GetPid, message, Send } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { FileError, writeWhole } from '../../../files/model/file-client.ts'
 import { COMMANDS } from '../commands/index.ts'

@@ -1,10 +1,16 @@
 /** A write-ahead log. Appended records are volatile; a force makes its record and all earlier ones durable. */
 
-import type { Step } from '../../../../engine/program.ts'
-import type { Semaphore } from '../../../../kernel/process/semaphores.ts'
-import { Delay, DiskRead, DiskWrite } from '../../../../kernel/process/system-calls.ts'
-import { Notice, State, type Thing } from '../../../../kernel/process/things.ts'
-import { CreateSemaphore, P, V } from '../../../../kernel/process/thread-calls.ts'
+import type { Semaphore, Step, Thing } from '../../../../kernel/api.ts'
+import {
+  CreateSemaphore,
+  Delay,
+  DiskRead,
+  DiskWrite,
+  Notice,
+  P,
+  State,
+  V,
+} from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { fitting, type LogRecord, logBlock, readLogBlock } from './log-block.ts'

@@ -1,7 +1,5 @@
 /** Lampson and Sturgis's careful operations: verify each write, and retry a bad read. */
-import type { Step } from '../../../../engine/program.ts'
-import type { DiskAnswer } from '../../../../hardware/disk/disk.ts'
-import { DiskRead, DiskWrite } from '../../../../kernel/process/system-calls.ts'
+import { type DiskAnswer, DiskRead, DiskWrite, type Step } from '../../../../kernel/api.ts'
 
 /** Our choice: the paper gives no number. */
 export const READS_MAX = 3

@@ -1,8 +1,6 @@
 /** Lampson and Sturgis's stable storage: a page has a copy on each of two disks, written one after the other. */
-import type { Step } from '../../../../engine/program.ts'
-import type { DiskAnswer } from '../../../../hardware/disk/disk.ts'
-import { CloseSpan, Mark, OpenSpan } from '../../../../kernel/process/observer-calls.ts'
-import { DiskWriteAll } from '../../../../kernel/process/system-calls.ts'
+import type { DiskAnswer, Step } from '../../../../kernel/api.ts'
+import { CloseSpan, DiskWriteAll, Mark, OpenSpan } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { CleanupRule, StableResult } from '../../records.ts'
 import { CarefulGet, CarefulPut, holds } from './careful.ts'

@@ -1,8 +1,6 @@
 /** Sends a request to several participants, by unicast or multicast. Those that miss a multicast get a unicast. */
-import type { Step } from '../../../../engine/program.ts'
-import type { Message } from '../../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import { GetReply, GetTime, Send } from '../../../../kernel/process/system-calls.ts'
+import type { Message, Pid, Step } from '../../../../kernel/api.ts'
+import { GetReply, GetTime, NO_PROCESS, Send } from '../../../../kernel/api.ts'
 import { hasSite, type Sites, withoutSite, withSite } from './transaction.ts'
 
 export interface Recipients {

@@ -1,10 +1,7 @@
 /** The client's side of a distributed transaction. */
 
-import type { Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import { logicalHostOf, type Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, Send } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Message, Pid, Step } from '../../../../kernel/api.ts'
+import { Delay, Emit, logicalHostOf, message, Result, Send } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { ClientOutcome } from '../../records.ts'
 import { Request } from '../protocol.ts'

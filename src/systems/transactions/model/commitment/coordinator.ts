@@ -3,12 +3,18 @@
  * with no record has aborted, so aborts are not logged.
  */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { tellRefusal } from '../../../../kernel/process/refusal.ts'
-import { Delay, GetTime, Note, Receive, Reply } from '../../../../kernel/process/system-calls.ts'
-import { Notice } from '../../../../kernel/process/things.ts'
+import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import {
+  Delay,
+  GetTime,
+  message,
+  Note,
+  Notice,
+  Receive,
+  Reply,
+  Result,
+  tellRefusal,
+} from '../../../../kernel/api.ts'
 import { BRANCH_STATES } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'

@@ -1,7 +1,5 @@
 /** A participant's exclusive locks, with FIFO queues. */
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Notice, State, type Thing } from '../../../../kernel/process/things.ts'
+import { Notice, type Pid, State, type Step, type Thing } from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { branchOf, type Tid } from './transaction.ts'

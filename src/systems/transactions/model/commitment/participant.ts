@@ -1,9 +1,15 @@
 /** A participant in two-phase commit. It forces PREPARED before voting YES, and from then on may not abort alone. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import { JoinGroup, Note, Reply, Send } from '../../../../kernel/process/system-calls.ts'
-import { Notice } from '../../../../kernel/process/things.ts'
+import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import {
+  JoinGroup,
+  message,
+  NO_PROCESS,
+  Note,
+  Notice,
+  Reply,
+  Result,
+  Send,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { DecidedBy, Vote } from '../../records.ts'

@@ -1,9 +1,14 @@
 /** A participant's items, locks and transactions. */
-import type { Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import { tellRefusal } from '../../../../kernel/process/refusal.ts'
-import { Receive, type Received, Reply, Show } from '../../../../kernel/process/system-calls.ts'
-import { Notice } from '../../../../kernel/process/things.ts'
+import type { Received, Step } from '../../../../kernel/api.ts'
+import {
+  message,
+  Notice,
+  Receive,
+  Reply,
+  Result,
+  Show,
+  tellRefusal,
+} from '../../../../kernel/api.ts'
 import { BRANCH_STATES } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'

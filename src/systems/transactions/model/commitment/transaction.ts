@@ -1,6 +1,5 @@
 /** Transaction ids, site sets and log records, shared by the coordinator and the participants. */
-import type { Step } from '../../../../engine/program.ts'
-import { Notice, State, type Thing } from '../../../../kernel/process/things.ts'
+import { Notice, State, type Step, type Thing } from '../../../../kernel/api.ts'
 import { BRANCH_STATES, type BranchState, Field } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'

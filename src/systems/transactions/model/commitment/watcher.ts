@@ -1,9 +1,15 @@
 /** Runs a participant's timeouts and inquiries, so that the participant never blocks on another machine. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, GetTime, Receive, Reply, Send } from '../../../../kernel/process/system-calls.ts'
-import { Notice } from '../../../../kernel/process/things.ts'
+import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import {
+  Delay,
+  GetTime,
+  message,
+  Notice,
+  Receive,
+  Reply,
+  Result,
+  Send,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { ASK_AT_ONCE, LEARNED } from './participant.ts'

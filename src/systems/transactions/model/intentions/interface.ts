@@ -1,8 +1,5 @@
 /** The client interface of a transaction server: begin, operations, commit or abort. */
-import type { Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Send } from '../../../../kernel/process/system-calls.ts'
+import { type Message, message, type Pid, Result, Send, type Step } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 
 /** Ids start at 1, and after a restart at the boot time in ms. */

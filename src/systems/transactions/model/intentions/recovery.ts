@@ -1,7 +1,6 @@
 /** Crash recovery, and the commit steps that it may redo. */
-import type { Step } from '../../../../engine/program.ts'
-import { CloseSpan, Mark, OpenSpan, type Shown } from '../../../../kernel/process/observer-calls.ts'
-import { GetTime, Note, Show } from '../../../../kernel/process/system-calls.ts'
+import type { Shown, Step } from '../../../../kernel/api.ts'
+import { CloseSpan, GetTime, Mark, Note, OpenSpan, Show } from '../../../../kernel/api.ts'
 import { EntityType } from '../../../../trace/entities.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Cleanup, StableGet, StablePut } from '../../../storage/model/stable-storage/stable.ts'

@@ -2,12 +2,19 @@
  * A transaction server on stable storage: write the intentions list, set the commit flag, apply the list, clear the
  * flag.
  */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import { CloseSpan, Mark, OpenSpan, type Shown } from '../../../../kernel/process/observer-calls.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { tellRefusal } from '../../../../kernel/process/refusal.ts'
-import { Executed, Receive, Reply, Show } from '../../../../kernel/process/system-calls.ts'
+import type { Message, Pid, Program, Shown, Step } from '../../../../kernel/api.ts'
+import {
+  CloseSpan,
+  Executed,
+  Mark,
+  message,
+  OpenSpan,
+  Receive,
+  Reply,
+  Result,
+  Show,
+  tellRefusal,
+} from '../../../../kernel/api.ts'
 import { EntityType } from '../../../../trace/entities.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { StablePut } from '../../../storage/model/stable-storage/stable.ts'

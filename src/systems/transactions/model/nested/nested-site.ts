@@ -1,9 +1,7 @@
 /** A booking server with Moss's locking rules. A subtransaction is named by its path: `T50.2.1`. */
 
-import type { Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import { GetTime, Receive, type Received, Reply } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Message, Received, Step } from '../../../../kernel/api.ts'
+import { Emit, GetTime, message, Receive, Reply, Result } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'

@@ -1,10 +1,6 @@
 /** The programs of nested transactions. The top level commits through `commit-coordinator`. */
 
-import { NO_PROCESS } from '../../../../kernel/process/pid.ts'
-import type {
-  ArgumentSpec,
-  ProgramDefinition,
-} from '../../../../kernel/process/program-definition.ts'
+import { type ArgumentSpec, NO_PROCESS, type ProgramDefinition } from '../../../../kernel/api.ts'
 import { USUAL_PLACE } from '../../../storage/model/log/log.ts'
 import { numberArgument, wordArgument } from '../argument-specs.ts'
 import { participant } from '../commitment/participant.ts'

@@ -1,11 +1,16 @@
 /** Books a flight, a hotel and a car in one transaction, flat or nested. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, Send } from '../../../../kernel/process/system-calls.ts'
-import { Fork, Join } from '../../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Pid, Program, Step } from '../../../../kernel/api.ts'
+import {
+  Delay,
+  Emit,
+  Fork,
+  Join,
+  message,
+  NO_PROCESS,
+  Result,
+  Send,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { ClientOutcome } from '../../records.ts'
 import { beginAt, endAt, itemKey, sendLocking } from '../commitment/client-calls.ts'

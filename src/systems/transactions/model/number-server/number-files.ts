@@ -1,7 +1,5 @@
 /** Files that each hold one number, with a write-through or write-back cache and a one-sector journal. */
-import type { Step } from '../../../../engine/program.ts'
-import { DiskRead, DiskWrite, Show } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { DiskRead, DiskWrite, Emit, Show, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { type Label, readInode, readLabel } from '../../../files/model/file-server/inode.ts'
 import {

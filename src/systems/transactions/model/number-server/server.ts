@@ -1,15 +1,16 @@
 /** A server of numbers in files. A write inside a transaction is buffered until the commit. */
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import { tellRefusal } from '../../../../kernel/process/refusal.ts'
+import type { Message, Program, Step } from '../../../../kernel/api.ts'
 import {
   Executed,
+  message,
   Note,
   Receive,
   Reply,
+  Result,
   SetPid,
   Show,
-} from '../../../../kernel/process/system-calls.ts'
+  tellRefusal,
+} from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { INTENTIONS_MAX, type Intention } from './number-blocks.ts'
 import { type FileOptions, NumberFiles } from './number-files.ts'

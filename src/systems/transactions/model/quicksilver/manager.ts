@@ -3,13 +3,20 @@
  * and its subordinates, and passes the commit protocol down that tree.
  */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, Note, Receive, Reply, Send } from '../../../../kernel/process/system-calls.ts'
-import { Notice } from '../../../../kernel/process/things.ts'
-import { Fork, Join } from '../../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import {
+  Delay,
+  Emit,
+  Fork,
+  Join,
+  message,
+  Note,
+  Notice,
+  Receive,
+  Reply,
+  Result,
+  Send,
+} from '../../../../kernel/api.ts'
 import { BRANCH_STATES } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'

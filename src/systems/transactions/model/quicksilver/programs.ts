@@ -1,7 +1,7 @@
 /** The programs of QuickSilver's recovery management. */
 
-import { logicalHostOf, NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
-import type { Arguments, ProgramDefinition } from '../../../../kernel/process/program-definition.ts'
+import type { Arguments, Pid, ProgramDefinition } from '../../../../kernel/api.ts'
+import { logicalHostOf, NO_PROCESS } from '../../../../kernel/api.ts'
 import { Participation } from '../../records.ts'
 import { numberArgument, wordArgument } from '../argument-specs.ts'
 import { idSpace } from '../commitment.ts'

@@ -1,18 +1,18 @@
 /** Servers that tag what they hand out with a transaction id, and the client that owns the transaction. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
+import type { Pid, Program, Step } from '../../../../kernel/api.ts'
 import {
   Delay,
+  Emit,
   GetTime,
+  message,
   Note,
   Receive,
   Reply,
+  Result,
   Send,
   Show,
-} from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Participation } from '../../records.ts'
 import { beginAt, endAt } from '../commitment/client-calls.ts'

@@ -1,9 +1,6 @@
 /** Writes dirty pages to the data disk in the background, committed or not (steal, no force). */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { DiskRead, DiskWrite } from '../../../../kernel/process/system-calls.ts'
-import { Fork } from '../../../../kernel/process/thread-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { DiskRead, DiskWrite, Emit, Fork, type Program, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import { numberBlock, readNumber } from '../number-server/number-blocks.ts'

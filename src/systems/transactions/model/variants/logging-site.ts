@@ -1,9 +1,6 @@
 /** A participant's data under undo/redo logging. Each item is one page. */
 
-import type { Step } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import { Reply } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+import { Emit, message, Reply, Result, type Step } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'

@@ -1,15 +1,13 @@
 /** The programs that compare commit protocols. */
 
-import type { Program } from '../../../../engine/program.ts'
-import { message, Result } from '../../../../kernel/message.ts'
-import { NO_PROCESS, type Pid } from '../../../../kernel/process/pid.ts'
 import type {
   ArgumentSpec,
   Arguments,
+  Pid,
+  Program,
   ProgramDefinition,
-} from '../../../../kernel/process/program-definition.ts'
-import { Note } from '../../../../kernel/process/system-calls.ts'
-import { Emit } from '../../../../kernel/v/datagram-calls.ts'
+} from '../../../../kernel/api.ts'
+import { Emit, message, NO_PROCESS, Note, Result } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { USUAL_PLACE } from '../../../storage/model/log/log.ts'
 import { nanos, numberArgument, wordArgument } from '../argument-specs.ts'

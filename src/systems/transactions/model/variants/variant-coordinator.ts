@@ -1,10 +1,7 @@
 /** A multithreaded coordinator for every commit variant. It really forgets, so a wrong presumption does harm. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { Delay, Note } from '../../../../kernel/process/system-calls.ts'
-import { Notice } from '../../../../kernel/process/things.ts'
-import { Fork } from '../../../../kernel/process/thread-calls.ts'
-import { ReceiveDatagram } from '../../../../kernel/v/datagram-calls.ts'
+import type { Program, Step } from '../../../../kernel/api.ts'
+import { Delay, Fork, Note, Notice, ReceiveDatagram } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'

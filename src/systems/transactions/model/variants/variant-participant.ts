@@ -1,12 +1,18 @@
 /** A multithreaded participant for every commit variant. Threads let concurrent transactions share a log write. */
 
-import type { Program, Step } from '../../../../engine/program.ts'
-import { type Message, message } from '../../../../kernel/message.ts'
-import { logicalHostOf, type Pid } from '../../../../kernel/process/pid.ts'
-import { Delay, Note, Receive, Reply, Send } from '../../../../kernel/process/system-calls.ts'
-import { Notice } from '../../../../kernel/process/things.ts'
-import { Fork } from '../../../../kernel/process/thread-calls.ts'
-import { ReceiveDatagram } from '../../../../kernel/v/datagram-calls.ts'
+import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import {
+  Delay,
+  Fork,
+  logicalHostOf,
+  message,
+  Note,
+  Notice,
+  Receive,
+  ReceiveDatagram,
+  Reply,
+  Send,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { DecidedBy } from '../../records.ts'

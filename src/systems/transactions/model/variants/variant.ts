@@ -1,8 +1,6 @@
 /** How the commit protocols differ. */
 
-import type { Step } from '../../../../engine/program.ts'
-import type { Pid } from '../../../../kernel/process/pid.ts'
-import { Transmit } from '../../../../kernel/v/datagram-calls.ts'
+import { type Pid, type Step, Transmit } from '../../../../kernel/api.ts'
 import type { datagrams } from '../../records.ts'
 import type { Recipients } from '../commitment/ask-all.ts'
 import type { Tid } from '../commitment/transaction.ts'

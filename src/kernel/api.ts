@@ -1,0 +1,111 @@
+/** Everything that a program needs from the machine it runs on. Only kernel extensions import more. */
+export { BadInput } from '../engine/assert.ts'
+export { contentHash } from '../engine/content-hash.ts'
+export { exponential } from '../engine/logarithm.ts'
+export type { Program, Step } from '../engine/program.ts'
+export { hashText } from '../engine/random.ts'
+export type { DiskAnswer } from '../hardware/disk/disk.ts'
+export { DISK_PRESETS, type DiskPreset } from '../hardware/disk/disk-presets.ts'
+export { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
+export { SEGMENT_BYTES_MAX } from './costs/costs.ts'
+export {
+  DiskRead,
+  DiskWrite,
+  DiskWriteAll,
+  NameBlock,
+  NameContent,
+} from './disk/disk-system-calls.ts'
+export {
+  COMMON_REQUESTS,
+  codesOf,
+  type Grant,
+  type Message,
+  message,
+  type Protocol,
+  Request,
+  Result,
+  type Rights,
+} from './message.ts'
+export {
+  ClearEnvironment,
+  type GuestProcess,
+  MakeEnvironment,
+} from './migration/environment-calls.ts'
+export {
+  Adopt,
+  CopyTo,
+  Guest,
+  Load,
+  type Run,
+  Store,
+  TakeState,
+} from './migration/migration-calls.ts'
+export {
+  type InterfaceInfo,
+  Interfaces,
+  Listen,
+  type ReceivedFrame,
+  ReceiveFrame,
+  RelayFrame,
+  SendFrame,
+} from './network/frame-calls.ts'
+export { type FramePort, openPort, type PortPacket, sleepUntil } from './network/frame-port.ts'
+export { packetFormat } from './network/packet-format.ts'
+export {
+  type ControlCall,
+  DestroyAll,
+  QueryProcess,
+  Resume,
+  Suspend,
+} from './process/control-calls.ts'
+export { ReadKeyboard, type TypedLine } from './process/keyboard.ts'
+export { FIRST_ADDRESS, PAGE_BYTES, type Segment } from './process/memory.ts'
+export { CloseSpan, Mark, OpenSpan, type Shown } from './process/observer-calls.ts'
+export { groupOf, logicalHostOf, NO_PROCESS, type Pid } from './process/pid.ts'
+export type { ArgumentSpec, Arguments, ProgramDefinition } from './process/program-definition.ts'
+export { tellRefusal } from './process/refusal.ts'
+export type { Semaphore } from './process/semaphores.ts'
+export {
+  Allocate,
+  type Answer,
+  Compute,
+  CreateGroup,
+  Delay,
+  Destroy,
+  Executed,
+  Forward,
+  GetPid,
+  GetReply,
+  GetTime,
+  JoinGroup,
+  type LateReply,
+  LeaveGroup,
+  MoveFrom,
+  MoveTo,
+  Note,
+  QueryGroup,
+  Random,
+  Receive,
+  type Received,
+  ReceiveWithSegment,
+  Reply,
+  ReplyWithSegment,
+  Send,
+  SetPid,
+  Show,
+} from './process/system-calls.ts'
+export { Notice, State, type Thing } from './process/things.ts'
+export {
+  CreateSemaphore,
+  Fork,
+  Join,
+  P,
+  SetAffinity,
+  SetPriority,
+  V,
+} from './process/thread-calls.ts'
+export { NEVER, Timers } from './process/timers.ts'
+export { computeInTurns, LONG_TURN_NS, TURN_NS } from './process/turns.ts'
+export { Emit, Log, ReceiveDatagram, Transmit } from './v/datagram-calls.ts'
+export type { Datagram, Delivered } from './v/datagrams.ts'
+export type { About } from './v/exchange-names.ts'
