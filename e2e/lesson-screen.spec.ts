@@ -1,7 +1,6 @@
 // The Lesson view around its picture. The wording is read from the document.
 import { toldStory } from '../src/document/told.ts'
-import { libraryDocument } from '../src/registry/catalogue.ts'
-import { LECTURES } from '../src/registry/lectures.ts'
+import { lectures, libraryDocument } from '../src/registry/catalogue.ts'
 import { expect, test } from './page.ts'
 
 const lesson = libraryDocument('two-phase-commit')
@@ -145,7 +144,7 @@ test('a large presentation is full screen, stays awake and takes clicks where th
 })
 
 test('a remote runs on to the next lesson of a lecture', async ({ app, page }) => {
-  const { id, inClass, afterClass } = LECTURES.find((each) => each.inClass.includes(lesson.id))
+  const { id, inClass, afterClass } = lectures.find((each) => each.inClass.includes(lesson.id))
   const path = [...inClass, ...afterClass].filter(libraryDocument)
   await page.goto(`./?path=${id}`)
   await app.lesson(path[0])

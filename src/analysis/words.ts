@@ -3,7 +3,7 @@
  * **bold**, the only mark there is; `recordWords` is the same without.
  */
 
-import { DESCRIPTIONS } from '../registry/descriptions.ts'
+import { DESCRIPTIONS } from '../registry/generated/descriptions.ts'
 import { cutMetre } from '../trace/cut-place.ts'
 import { EntityType } from '../trace/entities.ts'
 import { CHANGE } from '../trace/fields.ts'

@@ -6,6 +6,8 @@ import type { Drawing } from './thumbnail.ts'
 export interface LibraryEntry {
   /** Sort key in the gallery. */
   readonly position: number
+  /** Its place in the course. The ids are in src/registry/lectures.ts; `position` is the sort key in the lecture. */
+  readonly lecture: { readonly id: string; readonly position: number; readonly afterClass?: true }
   readonly document: ScenarioDocument
   /** Search terms: textbook names, synonyms and abbreviations. Earlier ones rank higher. */
   readonly terms: readonly string[]

@@ -1,7 +1,5 @@
 /** What the systems add to the inspector and the stage. */
 import type { SystemAnalysis } from '../analysis/system-analysis.ts'
-import { analysis as execution } from '../systems/execution/analysis/index.ts'
-import { analysis as groups } from '../systems/groups/analysis/index.ts'
-import { analysis as transactions } from '../systems/transactions/analysis/index.ts'
+import { analysis } from './generated/analysis.ts'
 
-export const ANALYSES: readonly SystemAnalysis[] = [execution, groups, transactions]
+export const ANALYSES: readonly SystemAnalysis[] = Object.values(analysis)

@@ -11,89 +11,22 @@ import type { Figure, ScenarioDocument, SectionName } from '../document/document
 import type { GlossaryEntry, LibraryEntry } from '../document/library-entry.ts'
 import { otherProgram } from '../document/other-program.ts'
 import type { Drawing } from '../document/thumbnail.ts'
-import * as andrew from '../systems/andrew/scenarios/index.ts'
-import * as apollo from '../systems/apollo/scenarios/index.ts'
-import * as broadcast from '../systems/broadcast/scenarios/index.ts'
-import * as bullet from '../systems/bullet/scenarios/index.ts'
-import * as byzantine from '../systems/byzantine/scenarios/index.ts'
-import * as capacity from '../systems/capacity/scenarios/index.ts'
-import * as chorus from '../systems/chorus/scenarios/index.ts'
-import * as circuits from '../systems/circuits/scenarios/index.ts'
-import * as eden from '../systems/eden/scenarios/index.ts'
-import * as ethernet from '../systems/ethernet/scenarios/index.ts'
-import * as execution from '../systems/execution/scenarios/index.ts'
-import * as files from '../systems/files/scenarios/index.ts'
-import * as gateways from '../systems/gateways/scenarios/index.ts'
-import * as groups from '../systems/groups/scenarios/index.ts'
-import * as ipc from '../systems/ipc/scenarios/index.ts'
-import { serverMix } from '../systems/ipc/scenarios/measured/server-mix.ts'
-import * as make from '../systems/make/scenarios/index.ts'
-import * as migration from '../systems/migration/scenarios/index.ts'
-import * as multimedia from '../systems/multimedia/scenarios/index.ts'
-import * as multiprocessor from '../systems/multiprocessor/scenarios/index.ts'
-import * as naming from '../systems/naming/scenarios/index.ts'
-import * as occam from '../systems/occam/scenarios/index.ts'
-import * as optimistic from '../systems/optimistic/scenarios/index.ts'
-import * as pipeline from '../systems/pipeline/scenarios/index.ts'
-import * as replication from '../systems/replication/scenarios/index.ts'
-import * as routing from '../systems/routing/scenarios/index.ts'
-import * as rpc from '../systems/rpc/scenarios/index.ts'
-import * as security from '../systems/security/scenarios/index.ts'
-import * as shell from '../systems/shell/scenarios/index.ts'
-import * as storage from '../systems/storage/scenarios/index.ts'
-import * as structure from '../systems/structure/scenarios/index.ts'
-import * as threads from '../systems/threads/scenarios/index.ts'
-import * as throughput from '../systems/throughput/scenarios/index.ts'
-import * as transactions from '../systems/transactions/scenarios/index.ts'
-import * as transfer from '../systems/transfer/scenarios/index.ts'
-import { LECTURES, type Lecture } from './lectures.ts'
+import { rejectDuplicates } from './duplicates.ts'
+import { glossary as glossaries } from './generated/glossary.ts'
+import { MEASURED, scenarios } from './generated/scenarios.ts'
+import { LECTURE_TITLES } from './lectures.ts'
 
-const SYSTEMS = [
-  ethernet,
-  ipc,
-  security,
-  rpc,
-  circuits,
-  groups,
-  naming,
-  broadcast,
-  files,
-  capacity,
-  transfer,
-  andrew,
-  optimistic,
-  storage,
-  transactions,
-  replication,
-  bullet,
-  execution,
-  byzantine,
-  threads,
-  structure,
-  chorus,
-  eden,
-  migration,
-  multimedia,
-  apollo,
-  multiprocessor,
-  occam,
-  throughput,
-  make,
-  routing,
-  gateways,
-  pipeline,
-  shell,
-]
+rejectDuplicates('scenario id', scenarios, (own) => own.map(({ document }) => document.id))
 
 /** In the gallery's order. */
-export const entries: readonly LibraryEntry[] = SYSTEMS.flatMap(({ scenarios }) => scenarios).sort(
-  (a, b) => a.position - b.position,
-)
+export const entries: readonly LibraryEntry[] = Object.values(scenarios)
+  .flat()
+  .sort((a, b) => a.position - b.position)
 
 export const library: readonly ScenarioDocument[] = entries.map(({ document }) => document)
 
 /** Documents without a card: runs that published figures ask for, opened from the lab. */
-export const measured: readonly ScenarioDocument[] = [serverMix]
+export const measured: readonly ScenarioDocument[] = MEASURED
 
 export interface GalleryEntry {
   readonly id: string
@@ -157,11 +90,29 @@ export const gallery: readonly GalleryEntry[] = entries.map(({ document, thumbna
   }),
 }))
 
-export const glossary: readonly GlossaryEntry[] = SYSTEMS.flatMap((system) => system.glossary).sort(
-  (a, b) => (a.term.toLowerCase() < b.term.toLowerCase() ? -1 : 1),
-)
+export const glossary: readonly GlossaryEntry[] = Object.values(glossaries)
+  .flat()
+  .sort((a, b) => (a.term.toLowerCase() < b.term.toLowerCase() ? -1 : 1))
 
-export const lectures: readonly Lecture[] = LECTURES
+/** A path through the gallery. */
+export interface Lecture {
+  /** Appears in addresses as `?path=`. */
+  readonly id: string
+  readonly title: string
+  readonly inClass: readonly string[]
+  readonly afterClass: readonly string[]
+}
+
+export const lectures: readonly Lecture[] = Object.entries(LECTURE_TITLES).map(([id, title]) => {
+  const own = entries
+    .filter(({ lecture }) => lecture.id === id)
+    .sort((a, b) => a.lecture.position - b.lecture.position)
+  const ids = (isAfter: boolean) =>
+    own
+      .filter(({ lecture }) => Boolean(lecture.afterClass) === isAfter)
+      .map(({ document }) => document.id)
+  return { id, title, inClass: ids(false), afterClass: ids(true) }
+})
 
 /** What the gallery's search knows of a scenario. */
 export interface SearchRecord {

@@ -5,15 +5,18 @@ import { COMMON_METRICS } from '../metrics/common-metrics.ts'
 import type { Registry } from '../runner/registry.ts'
 import { diskImage } from '../systems/files/model/file-server/image.ts'
 import { CHECKERS } from './checkers.ts'
-import { KERNEL_EXTENSIONS } from './kernel.ts'
+import { rejectDuplicateDeclarations } from './declarations.ts'
+import { extension } from './generated/extension.ts'
 import { METRICS } from './metrics.ts'
 import { PROGRAMS } from './programs.ts'
 import { CODE_LABELS } from './protocols.ts'
 
+rejectDuplicateDeclarations()
+
 export const WHOLE: Registry = {
   codeLabels: CODE_LABELS,
   diskImage,
-  extensions: KERNEL_EXTENSIONS,
+  extensions: Object.values(extension),
   programs: PROGRAMS,
   checkers: CHECKERS,
   metrics: METRICS,

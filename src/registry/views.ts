@@ -1,24 +1,13 @@
 /** The systems' panels and dialogs. Their components load on demand. */
 
-import { panels as execution } from '../systems/execution/view/index.ts'
-import { panels as groups } from '../systems/groups/view/index.ts'
-import { panels as make } from '../systems/make/view/index.ts'
-import { panels as migration } from '../systems/migration/view/index.ts'
-import { terminalPanel } from '../systems/shell/view/index.ts'
-import { panels as transactions } from '../systems/transactions/view/index.ts'
 import type { Panel } from '../ui/inspector/panel.ts'
+import { lessonPanels, panels } from './generated/panels.ts'
 
-export const PANELS: readonly Panel[] = [
-  { ...terminalPanel, place: 'before' },
-  ...make,
-  ...migration,
-  ...execution,
-  ...transactions,
-  ...groups,
-]
+/** A later system builds on the earlier ones, so its panels come first. */
+export const PANELS: readonly Panel[] = Object.values(panels).reverse().flat()
 
 /** Interactive panels that the Lesson view shows under the story. */
-export const LESSON_PANELS: readonly Omit<Panel, 'place'>[] = [terminalPanel]
+export const LESSON_PANELS: readonly Omit<Panel, 'place'>[] = Object.values(lessonPanels).flat()
 
 export const loadMakefile = (): Promise<
   typeof import('../systems/make/view/makefile-dialog.tsx')

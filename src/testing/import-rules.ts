@@ -1,5 +1,5 @@
 /** Which folder may import which, types included. src/tidy.test.ts denies everything else. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readSystems } from '../../scripts/systems.mjs'
 
 interface Rule {
   /** Folders, or files without their extension, besides the folder itself. A star matches one name. */
@@ -7,16 +7,9 @@ interface Rule {
   readonly packages?: readonly string[]
 }
 
-const systems = new URL('../systems/', import.meta.url)
-
 /** For each system, the systems whose models its own model uses. */
 export const DEPENDENCIES: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
-  readdirSync(systems, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => [
-      name,
-      JSON.parse(readFileSync(new URL(`${name}/system.json`, systems), 'utf8')).dependencies,
-    ]),
+  readSystems().map(({ name, dependencies }) => [name, dependencies]),
 )
 
 const machine = ['trace', 'engine', 'hardware', 'kernel']
@@ -85,7 +78,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   document: { imports: ['trace', 'engine'], packages: ['valibot', 'leven'] },
   checks: { imports: ['trace'] },
   metrics: { imports: ['trace'] },
-  analysis: { imports: ['trace', 'registry/analysis', 'registry/descriptions'] },
+  analysis: { imports: ['trace', 'registry/analysis', 'registry/generated/descriptions'] },
   lab: { imports: ['trace', 'document', 'analysis'] },
   export: { imports: ['trace', 'analysis'], packages: ['fflate'] },
   swarm: { imports: ['trace', 'engine', 'document', 'analysis'] },
@@ -100,9 +93,10 @@ export const RULES: Readonly<Record<string, Rule>> = {
   },
   registry: { imports: [...runner, 'systems'] },
   'registry/generated/records': { imports: ['systems/*/records'] },
-  'registry/analysis': { imports: ['analysis', 'systems/*/analysis'] },
-  'registry/descriptions': { imports: ['systems/*/analysis'] },
-  'registry/views': { imports: ['ui', 'systems/*/view'] },
+  'registry/generated/analysis': { imports: ['systems/*/analysis'] },
+  'registry/generated/descriptions': { imports: ['systems/*/analysis'] },
+  'registry/analysis': { imports: ['analysis', 'registry/generated/analysis'] },
+  'registry/views': { imports: ['ui', 'systems/*/view', 'registry/generated/panels'] },
   'systems/make/makefile': { imports: [] },
   'systems/make/intake': { imports: ['trace', 'document', ...makefile] },
   ...Object.fromEntries(
@@ -119,6 +113,7 @@ export const NOT_IN_PAGE = [
   'systems/*/model',
   'systems/*/checks',
   'registry/catalogue.ts',
+  'registry/generated/scenarios.ts',
 ]
 export const PAGE = ['ui', 'systems/*/view', 'registry/views.ts']
 /** All other code must be deterministic. */

@@ -1,7 +1,7 @@
 import { DATAGRAMS } from '../registry/generated/records.ts'
 
-/** What a packet of the interkernel protocol, or of a protocol above it, is for: the number in its header. */
-export const PacketType = {
+/** The packets of the interkernel protocol. */
+export const KERNEL_PACKETS = {
   SEND: 1,
   REPLY: 2,
   REPLY_PENDING: 3,
@@ -27,9 +27,10 @@ export const PacketType = {
   MOVE_PENDING: 118,
   /** Of another protocol, or relayed; the frame's name gives its type. */
   OTHER: 119,
-  // One-way packets that the kernel only carries. Like all packet types they are numbered 1 to 255.
-  ...DATAGRAMS,
 } as const
+
+/** The number in a packet's header, 1 to 255. Datagrams are one-way packets that the kernel only carries. */
+export const PacketType = { ...KERNEL_PACKETS, ...DATAGRAMS } as const
 export type PacketTypeName = keyof typeof PacketType
 export type DatagramType = keyof typeof DATAGRAMS
 export const DATAGRAM_TYPES = Object.keys(DATAGRAMS) as readonly DatagramType[]

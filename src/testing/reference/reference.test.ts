@@ -2,7 +2,9 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { read, updated } from '../../../scripts/pages.mjs'
+import { readSystems } from '../../../scripts/systems.mjs'
 import { entries } from '../../registry/catalogue.ts'
+import { scenarios as scenariosOf } from '../../registry/generated/scenarios.ts'
 import { ALL_METRICS } from '../../registry/metrics.ts'
 import { WHOLE } from '../../registry/simulation.ts'
 import { kinds as core } from '../../trace/kinds/core.ts'
@@ -11,12 +13,15 @@ import { momentTable } from './moments.ts'
 import { fieldTable, kindTables } from './records.ts'
 import { checkTable, metricTable, programTables } from './tables.ts'
 
-const indexes = import.meta.glob('../../systems/*/{model,checks,metrics,scenarios}/index.ts', {
+const indexes = import.meta.glob('../../systems/*/{model,checks,metrics}/index.ts', {
   eager: true,
 })
 const records = import.meta.glob('../../systems/*/records.ts', { eager: true, import: 'records' })
 const recordsOf = (name) =>
   kindTables(name, Object.keys(records[`../../systems/${name}/records.ts`] ?? {}))
+const scenarioFolders = Object.fromEntries(
+  readSystems().map(({ name, scenarios }) => [name, scenarios]),
+)
 const expectSection = (page, name, text) => expect(updated(page, name, text)).toBe(text)
 
 const systems = Object.keys(DEPENDENCIES)
@@ -28,7 +33,7 @@ const systems = Object.keys(DEPENDENCIES)
       programs: index('model').programs ?? [],
       checkers: index('checks').checkers ?? [],
       metrics: index('metrics').metrics ?? [],
-      scenarios: index('scenarios').scenarios ?? [],
+      scenarios: entries.filter((entry) => scenariosOf[name]?.includes(entry)),
     }
   })
 
@@ -41,7 +46,7 @@ for (const { name, programs, checkers, metrics, scenarios } of systems) {
     for (const each of programs) expect(WHOLE.programs.get(each.name), each.name).toBe(each)
     for (const each of checkers) expect(WHOLE.checkers[each.id], each.id).toBe(each)
     for (const each of metrics) expect(ALL_METRICS, each.name).toContain(each)
-    for (const each of scenarios) expect(entries.includes(each), each.document.id).toBe(true)
+    expect(documents.map(({ id }) => id).sort()).toEqual(scenarioFolders[name].sort())
   })
 
   test(`${title} has a current reference`, () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { scenarios } from '../../../registry/generated/scenarios.ts'
 import { trialDoubled } from '../../../testing/doubled.ts'
-import { scenarios } from './index.ts'
 
-test.each(scenarios.map(({ document }) => document))(
+test.each(scenarios.files.map(({ document }) => document))(
   '$id: two instances give no false violation',
   (document) => {
     expect(trialDoubled(document, {}, { offsetMs: 1 }).summary.violations).toEqual([])

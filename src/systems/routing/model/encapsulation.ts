@@ -1,13 +1,11 @@
 /** Puts Pups and circuit packets into frames. */
 import type { About, InterfaceInfo, ReceivedFrame, Step } from '../../../kernel/api.ts'
 import { packetFormat, SendFrame } from '../../../kernel/api.ts'
-import type { KernelExtension } from '../../../kernel/extension.ts'
 import { decodePup, encodePup, PUP_FORMAT, PUP_NAMES, type Pup, PupType } from './pup.ts'
 
 const CALL_TYPES = ['SETUP', 'ACCEPT', 'DATA', 'CLEAR', 'RESET'] as const
-const CALL_FORMAT = packetFormat('switched-call', CALL_TYPES, { label: 2, sequence: 2 })
+export const CALL_FORMAT = packetFormat('switched-call', CALL_TYPES, { label: 2, sequence: 2 })
 export const PROTOCOLS = [PUP_FORMAT.name, CALL_FORMAT.name]
-export const extension: KernelExtension = { formats: [PUP_FORMAT, CALL_FORMAT] }
 
 export const NO_DATA = new Uint8Array(0)
 export const LABELS = 0x10000

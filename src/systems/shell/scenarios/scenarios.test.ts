@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
+import { scenarios } from '../../../registry/generated/scenarios.ts'
 import { trialDoubled } from '../../../testing/doubled.ts'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import { scenarios } from './index.ts'
 import { oneMachineImage } from './one-machine-image/document.ts'
 import { terminalAsServer } from './terminal-as-server/document.ts'
 
 const summaryOf = (document, switches) =>
   trial(document, { switches }, 'nothing', { checks: true }).summary
-const documents = scenarios.map(({ document }) => document)
+const documents = scenarios.shell.map(({ document }) => document)
 const REGIMES = ['distributed', 'network']
 
 test.each(documents)('$id runs at both ends of every range', (document) => {

@@ -9,6 +9,7 @@ const without = (omit: string): Pick<LibraryEntry['mutants'][number], 'args' | '
 
 export const entry: LibraryEntry = {
   position: 53,
+  lecture: { id: 'replication', position: 6, afterClass: true },
   document: andrewOrNfs,
   terms: [
     'AFS',

@@ -4,6 +4,7 @@ import { apolloStore } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 58,
+  lecture: { id: 'structure', position: 6, afterClass: true },
   document: apolloStore,
   terms: [
     'single-level store',

@@ -4,6 +4,7 @@ import { orderedMulticast } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 24,
+  lecture: { id: 'ordering', position: 3 },
   document: orderedMulticast,
   terms: [
     'total order',

@@ -4,6 +4,7 @@ import { tokenSite } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 26,
+  lecture: { id: 'ordering', position: 6, afterClass: true },
   document: tokenSite,
   terms: [
     'Chang–Maxemchuk',

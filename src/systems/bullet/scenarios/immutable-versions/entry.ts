@@ -4,6 +4,7 @@ import { immutableVersions } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 38,
+  lecture: { id: 'replication', position: 2 },
   document: immutableVersions,
   terms: [
     'immutable files',

@@ -4,6 +4,7 @@ import { swapTheName } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 39,
+  lecture: { id: 'replication', position: 3 },
   document: swapTheName,
   terms: [
     'atomic rename',

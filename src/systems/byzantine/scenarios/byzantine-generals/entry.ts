@@ -4,6 +4,7 @@ import { document } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 27,
+  lecture: { id: 'ordering', position: 4 },
   document,
   terms: [
     'Byzantine generals',

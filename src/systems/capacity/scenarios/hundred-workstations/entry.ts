@@ -4,6 +4,7 @@ import { hundredWorkstations } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 51,
+  lecture: { id: 'remote-files', position: 4 },
   document: hundredWorkstations,
   terms: [
     'scalability',

@@ -4,6 +4,7 @@ import { circuitOrMessages } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 11,
+  lecture: { id: 'ethernet', position: 4, afterClass: true },
   document: circuitOrMessages,
   terms: [
     'virtual circuit',

@@ -4,6 +4,7 @@ import { ethernetCollision } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 4,
+  lecture: { id: 'ethernet', position: 1 },
   document: ethernetCollision,
   terms: [
     'CSMA/CD',

@@ -4,6 +4,7 @@ import { ethernetUnderLoad } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 5,
+  lecture: { id: 'ethernet', position: 2 },
   document: ethernetUnderLoad,
   terms: [
     'Ethernet performance',

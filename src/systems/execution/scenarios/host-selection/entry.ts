@@ -4,6 +4,7 @@ import { hostSelection } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 23,
+  lecture: { id: 'ordering', position: 2 },
   document: hostSelection,
   terms: [
     'load balancing',

@@ -4,6 +4,7 @@ import { processorPool } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 42,
+  lecture: { id: 'parallelism', position: 3 },
   document: processorPool,
   terms: [
     'processor pool',

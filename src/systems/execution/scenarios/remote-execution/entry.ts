@@ -4,6 +4,7 @@ import { remoteExecution } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 43,
+  lecture: { id: 'parallelism', position: 5, afterClass: true },
   document: remoteExecution,
   terms: [
     'remote execution',

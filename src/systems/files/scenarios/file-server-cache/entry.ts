@@ -4,6 +4,7 @@ import { fileServerCache } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 49,
+  lecture: { id: 'recovery', position: 4, afterClass: true },
   document: fileServerCache,
   terms: [
     'caching',

@@ -4,6 +4,7 @@ import { remoteDiskBeatsLocal } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 10,
+  lecture: { id: 'remote-files', position: 3 },
   document: remoteDiskBeatsLocal,
   terms: [
     'diskless workstation',

@@ -4,6 +4,7 @@ import { staleCache } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 50,
+  lecture: { id: 'replication', position: 4 },
   document: staleCache,
   terms: [
     'cache consistency',

@@ -4,6 +4,7 @@ import { gatewayFirewall } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 60,
+  lecture: { id: 'internetworks', position: 2 },
   document: gatewayFirewall,
   terms: [
     'firewall',

@@ -4,6 +4,7 @@ import { protocolConversion } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 61,
+  lecture: { id: 'internetworks', position: 5, afterClass: true },
   document: protocolConversion,
   terms: [
     'protocol conversion',

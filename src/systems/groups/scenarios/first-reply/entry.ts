@@ -4,6 +4,7 @@ import { firstReply } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 18,
+  lecture: { id: 'groups', position: 2 },
   document: firstReply,
   terms: [
     'group Send',

@@ -4,6 +4,7 @@ import { jobAsAGroup } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 25,
+  lecture: { id: 'ordering', position: 5, afterClass: true },
   document: jobAsAGroup,
   terms: [
     'job control',

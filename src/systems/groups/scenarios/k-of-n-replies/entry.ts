@@ -4,6 +4,7 @@ import { kOfNReplies } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 19,
+  lecture: { id: 'groups', position: 3 },
   document: kOfNReplies,
   terms: [
     'reliable multicast',

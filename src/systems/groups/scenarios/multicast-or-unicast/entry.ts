@@ -4,6 +4,7 @@ import { multicastOrUnicast } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 17,
+  lecture: { id: 'groups', position: 1 },
   document: multicastOrUnicast,
   terms: [
     'multicast',

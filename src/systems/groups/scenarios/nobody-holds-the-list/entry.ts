@@ -4,6 +4,7 @@ import { nobodyHoldsTheList } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 21,
+  lecture: { id: 'groups', position: 5, afterClass: true },
   document: nobodyHoldsTheList,
   terms: [
     'group membership',

@@ -4,6 +4,7 @@ import { replyImplosion } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 20,
+  lecture: { id: 'groups', position: 4 },
   document: replyImplosion,
   terms: [
     'reply implosion',

@@ -5,6 +5,7 @@ import { lostReply } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 6,
+  lecture: { id: 'rpc', position: 1 },
   document: lostReply,
   terms: [
     'RPC',

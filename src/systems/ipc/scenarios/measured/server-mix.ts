@@ -1,7 +1,7 @@
 /** The request rate at which one file server saturates. */
 import type { ScenarioDocument } from '../../../../document/document.ts'
 
-export const serverMix: ScenarioDocument = {
+export const document: ScenarioDocument = {
   format: 1,
   id: 'server-mix',
   revision: 1,

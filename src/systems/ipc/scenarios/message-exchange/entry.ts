@@ -5,6 +5,7 @@ import { messageExchange } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 2,
+  lecture: { id: 'introduction', position: 3 },
   document: messageExchange,
   terms: [
     'message passing',

@@ -5,6 +5,7 @@ import { pageRead } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 8,
+  lecture: { id: 'remote-files', position: 1 },
   document: pageRead,
   terms: [
     'remote file access',

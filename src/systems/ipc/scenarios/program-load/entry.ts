@@ -5,6 +5,7 @@ import { programLoad } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 9,
+  lecture: { id: 'remote-files', position: 2 },
   document: programLoad,
   terms: [
     'bulk transfer',

@@ -5,6 +5,7 @@ import { slowOrDead } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 7,
+  lecture: { id: 'rpc', position: 2 },
   document: slowOrDead,
   terms: [
     'failure detection',

@@ -5,6 +5,7 @@ import { whereTheMillisecondGoes } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 3,
+  lecture: { id: 'introduction', position: 4 },
   document: whereTheMillisecondGoes,
   terms: [
     'RPC performance',

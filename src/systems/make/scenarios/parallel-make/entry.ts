@@ -4,6 +4,7 @@ import { parallelMake } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 41,
+  lecture: { id: 'parallelism', position: 2 },
   document: parallelMake,
   terms: [
     'parallel make',

@@ -4,6 +4,7 @@ import { processMigration } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 44,
+  lecture: { id: 'parallelism', position: 4 },
   document: processMigration,
   terms: [
     'process migration',

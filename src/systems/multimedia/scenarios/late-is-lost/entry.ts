@@ -11,6 +11,7 @@ const WAITING = {
 
 export const entry: LibraryEntry = {
   position: 63,
+  lecture: { id: 'internetworks', position: 4 },
   document: lateIsLost,
   terms: [
     'multimedia',

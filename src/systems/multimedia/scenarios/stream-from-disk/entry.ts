@@ -4,6 +4,7 @@ import { streamFromDisk } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 64,
+  lecture: { id: 'internetworks', position: 6, afterClass: true },
   document: streamFromDisk,
   terms: [
     'disk scheduling',

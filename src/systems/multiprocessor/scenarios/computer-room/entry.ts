@@ -4,6 +4,7 @@ import { computerRoom } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 62,
+  lecture: { id: 'internetworks', position: 3 },
   document: computerRoom,
   terms: [
     'multiprocessor',

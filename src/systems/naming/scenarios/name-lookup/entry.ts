@@ -4,6 +4,7 @@ import { nameLookup } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 22,
+  lecture: { id: 'ordering', position: 1 },
   document: nameLookup,
   terms: [
     'naming',

@@ -4,6 +4,7 @@ import { occamChannels } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 46,
+  lecture: { id: 'parallelism', position: 7, afterClass: true },
   document: occamChannels,
   terms: [
     'Occam',

@@ -4,6 +4,7 @@ import { optimisticPages } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 54,
+  lecture: { id: 'replication', position: 5, afterClass: true },
   document: optimisticPages,
   terms: [
     'optimistic concurrency control',

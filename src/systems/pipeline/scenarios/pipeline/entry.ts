@@ -4,6 +4,7 @@ import { pipeline } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 40,
+  lecture: { id: 'parallelism', position: 1 },
   document: pipeline,
   terms: [
     'pipeline',

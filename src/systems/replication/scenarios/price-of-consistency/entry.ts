@@ -4,6 +4,7 @@ import { priceOfConsistency } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 37,
+  lecture: { id: 'replication', position: 1 },
   document: priceOfConsistency,
   terms: [
     'replication',

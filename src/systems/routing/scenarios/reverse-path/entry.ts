@@ -4,6 +4,7 @@ import { reversePath } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 28,
+  lecture: { id: 'ordering', position: 7, afterClass: true },
   document: reversePath,
   terms: [
     'reverse path forwarding',

@@ -4,6 +4,7 @@ import { storeAndForward } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 59,
+  lecture: { id: 'internetworks', position: 1 },
   document: storeAndForward,
   terms: [
     'store-and-forward',

@@ -4,6 +4,7 @@ import { rpcStubs } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 14,
+  lecture: { id: 'rpc', position: 3 },
   document: rpcStubs,
   terms: [
     'stub',

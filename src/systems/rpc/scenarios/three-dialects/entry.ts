@@ -4,6 +4,7 @@ import { threeDialects } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 15,
+  lecture: { id: 'rpc', position: 4, afterClass: true },
   document: threeDialects,
   terms: [
     'request/response protocol',

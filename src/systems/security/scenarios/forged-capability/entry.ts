@@ -4,6 +4,7 @@ import { forgedCapability } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 55,
+  lecture: { id: 'structure', position: 3 },
   document: forgedCapability,
   terms: [
     'capability',

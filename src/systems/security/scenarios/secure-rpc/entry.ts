@@ -4,6 +4,7 @@ import { secureRpc } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 16,
+  lecture: { id: 'rpc', position: 5, afterClass: true },
   document: secureRpc,
   terms: [
     'authentication',

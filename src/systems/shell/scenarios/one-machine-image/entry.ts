@@ -3,6 +3,7 @@ import { around, arrow, box, drum } from '../../../../document/thumbnail.ts'
 import { oneMachineImage } from './document.ts'
 export const entry: LibraryEntry = {
   position: 1,
+  lecture: { id: 'introduction', position: 2 },
   document: oneMachineImage,
   terms: [
     'single-system image',

@@ -3,6 +3,7 @@ import { arrow, box, line } from '../../../../document/thumbnail.ts'
 import { terminalAsServer } from './document.ts'
 export const entry: LibraryEntry = {
   position: 13,
+  lecture: { id: 'remote-files', position: 5, afterClass: true },
   document: terminalAsServer,
   terms: [
     'terminal server',

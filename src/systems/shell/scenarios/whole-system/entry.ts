@@ -3,6 +3,7 @@ import { box, drum, line } from '../../../../document/thumbnail.ts'
 import { wholeSystem } from './document.ts'
 export const entry: LibraryEntry = {
   position: 0,
+  lecture: { id: 'introduction', position: 1 },
   document: wholeSystem,
   terms: [
     'distributed operating system',

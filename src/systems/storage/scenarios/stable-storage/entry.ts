@@ -4,6 +4,7 @@ import { stableStorage } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 30,
+  lecture: { id: 'recovery', position: 2 },
   document: stableStorage,
   terms: [
     'stable storage',

@@ -4,6 +4,7 @@ import { document } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 47,
+  lecture: { id: 'introduction', position: 5, afterClass: true },
   document,
   terms: [
     'microkernel',

@@ -4,6 +4,7 @@ import { document } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 45,
+  lecture: { id: 'parallelism', position: 6, afterClass: true },
   document,
   terms: [
     'monitor',

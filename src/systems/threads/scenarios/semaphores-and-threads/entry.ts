@@ -4,6 +4,7 @@ import { document } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 48,
+  lecture: { id: 'structure', position: 1 },
   document,
   terms: [
     'threads',

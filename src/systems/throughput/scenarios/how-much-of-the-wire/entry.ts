@@ -4,6 +4,7 @@ import { howMuchOfTheWire } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 12,
+  lecture: { id: 'ethernet', position: 3 },
   document: howMuchOfTheWire,
   terms: [
     'protocol overhead',

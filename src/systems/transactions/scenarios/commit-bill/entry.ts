@@ -3,6 +3,7 @@ import { box, drum } from '../../../../document/thumbnail.ts'
 import { commitBill } from './document.ts'
 export const entry: LibraryEntry = {
   position: 34,
+  lecture: { id: 'transactions', position: 4, afterClass: true },
   document: commitBill,
   terms: [
     'presumed commit',

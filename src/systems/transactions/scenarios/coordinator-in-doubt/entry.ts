@@ -4,6 +4,7 @@ import { coordinatorInDoubt } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 33,
+  lecture: { id: 'transactions', position: 2 },
   document: coordinatorInDoubt,
   terms: [
     'blocking',

@@ -4,6 +4,7 @@ import { halfDoneWork } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 29,
+  lecture: { id: 'recovery', position: 1 },
   document: halfDoneWork,
   terms: [
     'atomicity',

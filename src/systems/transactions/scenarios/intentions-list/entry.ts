@@ -4,6 +4,7 @@ import { intentionsList } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 31,
+  lecture: { id: 'recovery', position: 3 },
   document: intentionsList,
   terms: [
     'intentions list',

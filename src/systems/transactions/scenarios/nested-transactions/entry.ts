@@ -3,6 +3,7 @@ import { dot, FOUR, line, sign } from '../../../../document/thumbnail.ts'
 import { nestedTransactions } from './document.ts'
 export const entry: LibraryEntry = {
   position: 35,
+  lecture: { id: 'transactions', position: 3 },
   document: nestedTransactions,
   terms: [
     'nested transactions',

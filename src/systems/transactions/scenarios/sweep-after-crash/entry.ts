@@ -3,6 +3,7 @@ import { box, dot, FOUR, line, sign } from '../../../../document/thumbnail.ts'
 import { sweepAfterCrash } from './document.ts'
 export const entry: LibraryEntry = {
   position: 36,
+  lecture: { id: 'transactions', position: 5, afterClass: true },
   document: sweepAfterCrash,
   terms: [
     'QuickSilver',

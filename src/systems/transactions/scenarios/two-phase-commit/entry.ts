@@ -4,6 +4,7 @@ import { twoPhaseCommit } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 32,
+  lecture: { id: 'transactions', position: 1 },
   document: twoPhaseCommit,
   terms: [
     '2PC',

@@ -4,6 +4,7 @@ import { wholeFileOrPages } from './document.ts'
 
 export const entry: LibraryEntry = {
   position: 52,
+  lecture: { id: 'structure', position: 2 },
   document: wholeFileOrPages,
   terms: [
     'whole-file transfer',

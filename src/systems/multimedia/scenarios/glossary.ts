@@ -1,9 +1,4 @@
-import type { GlossaryEntry, LibraryEntry } from '../../../document/library-entry.ts'
-
-import { entry as lateIsLost } from './late-is-lost/entry.ts'
-import { entry as streamFromDisk } from './stream-from-disk/entry.ts'
-
-export const scenarios: readonly LibraryEntry[] = [lateIsLost, streamFromDisk]
+import type { GlossaryEntry } from '../../../document/library-entry.ts'
 
 export const glossary: readonly GlossaryEntry[] = [
   {

@@ -1,8 +1,4 @@
-import type { GlossaryEntry, LibraryEntry } from '../../../document/library-entry.ts'
-
-import { entry } from './apollo-store/entry.ts'
-
-export const scenarios: readonly LibraryEntry[] = [entry]
+import type { GlossaryEntry } from '../../../document/library-entry.ts'
 
 const lessons = ['apollo-store']
 export const glossary: readonly GlossaryEntry[] = [

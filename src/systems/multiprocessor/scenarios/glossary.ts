@@ -1,8 +1,4 @@
-import type { GlossaryEntry, LibraryEntry } from '../../../document/library-entry.ts'
-
-import { entry } from './computer-room/entry.ts'
-
-export const scenarios: readonly LibraryEntry[] = [entry]
+import type { GlossaryEntry } from '../../../document/library-entry.ts'
 
 const lessons = ['computer-room']
 export const glossary: readonly GlossaryEntry[] = [

@@ -1,0 +1,1 @@
+export { extension } from './system-calls.ts'
