@@ -4,8 +4,8 @@ export class AssertionFailure extends Error {}
 /** Invalid input found while building a run. The message is for the scenario's author. */
 export class BadInput extends Error {
   readonly place: string | null
-  constructor(sentence: string, place: string | null = null) {
-    super(sentence)
+  constructor(message: string, place: string | null = null) {
+    super(message)
     this.place = place
   }
 }

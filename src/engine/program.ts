@@ -8,10 +8,10 @@ import { BudgetExceeded } from './assert.ts'
 
 export abstract class SystemCall<Result> {
   // `declare` avoids a class field definition, which is measurably slow on this hot path.
-  declare private asked: boolean
+  declare private yielded: boolean
 
   constructor() {
-    this.asked = false
+    this.yielded = false
   }
 
   [Symbol.iterator](): Iterator<SystemCall<unknown>, Result, unknown> {
@@ -19,8 +19,8 @@ export abstract class SystemCall<Result> {
   }
 
   next(result?: unknown): IteratorResult<SystemCall<unknown>, Result> {
-    if (this.asked) return { value: result as Result, done: true }
-    this.asked = true
+    if (this.yielded) return { value: result as Result, done: true }
+    this.yielded = true
     return { value: this, done: false }
   }
 }
@@ -34,16 +34,16 @@ export type Program = Step
 /** Undefined if the call blocks. An immediate result is boxed, because it may itself be undefined. */
 export type Outcome = { readonly result: unknown } | undefined
 
-/** Executes a program's system calls. `place` is the runner's context, such as the kernel. */
+/** Executes a program's system calls. `context` is the runner's context, such as the kernel. */
 export interface Runner<
-  Place,
+  Context,
   Running extends { readonly program: Program; readonly dead: boolean },
 > {
-  carryOut(place: Place, process: Running, call: SystemCall<unknown>): Outcome
+  carryOut(context: Context, process: Running, call: SystemCall<unknown>): Outcome
   /** The program has returned. */
-  ended(place: Place, process: Running): void
+  ended(context: Context, process: Running): void
   /** The program threw. Errors from `carryOut` are not caught. */
-  failed(place: Place, process: Running, error: unknown): void
+  failed(context: Context, process: Running, error: unknown): void
 }
 
 /** The limit on consecutive non-blocking calls, which ends the run if a program loops forever. */
@@ -54,9 +54,9 @@ const CALLS_AT_ONE_INSTANT_MAX = 100_000
  * results, because recursion would overflow the stack.
  */
 export function advance<
-  Place,
+  Context,
   Running extends { readonly program: Program; readonly dead: boolean },
->(runner: Runner<Place, Running>, place: Place, process: Running, first: unknown): void {
+>(runner: Runner<Context, Running>, context: Context, process: Running, first: unknown): void {
   let result = first
   for (let calls = 0; ; calls++) {
     if (process.dead) return
@@ -65,10 +65,10 @@ export function advance<
     try {
       step = process.program.next(result)
     } catch (error) {
-      return runner.failed(place, process, error)
+      return runner.failed(context, process, error)
     }
-    if (step.done) return runner.ended(place, process)
-    const outcome = runner.carryOut(place, process, step.value)
+    if (step.done) return runner.ended(context, process)
+    const outcome = runner.carryOut(context, process, step.value)
     if (!outcome) return
     result = outcome.result
   }

@@ -20,7 +20,7 @@ type Step =
 
 interface Outside {
   readonly time: number
-  readonly cut: number
+  readonly afterEvents: number
   readonly steps: readonly Step[]
 }
 
@@ -50,7 +50,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 const outside: fc.Arbitrary<Outside> = fc.record({
   // Some at one instant, which the first may fill with events for the second.
   time: fc.oneof(fc.nat(30), fc.constantFrom(7, 23)),
-  cut: fc.oneof(fc.nat(4), fc.constant(Number.POSITIVE_INFINITY)),
+  afterEvents: fc.oneof(fc.nat(4), fc.constant(Number.POSITIVE_INFINITY)),
   steps: fc.array(step, { maxLength: 3 }),
 })
 
@@ -94,12 +94,12 @@ class Engine {
     }
     this.sim.fingerprintFromHere()
     this.entity = this.sim.entity(EntityType.process, 0, 'process')
-    for (const { time, cut, steps } of given.outside) {
+    for (const { time, afterEvents, steps } of given.outside) {
       const act = (): void => {
         this.log.push(`${this.sim.now}!`)
         this.carryOut(steps)
       }
-      this.sim.intervene({ time, cut, act })
+      this.sim.intervene({ time, afterEvents, act })
     }
     this.carryOut(BEGINNING)
   }
@@ -151,7 +151,7 @@ interface Listed {
 function oracle({ script, outside: given, limits }: Model): Run {
   const log: string[] = []
   const happenedAt = new Map<number, number>()
-  const waiting = [...given].sort((x, y) => x.time - y.time || x.cut - y.cut)
+  const waiting = [...given].sort((x, y) => x.time - y.time || x.afterEvents - y.afterEvents)
   let list: Listed[] = []
   let scheduled = 0
   let happened = 0
@@ -177,7 +177,7 @@ function oracle({ script, outside: given, limits }: Model): Run {
       first !== undefined &&
       (next === undefined ||
         first.time < next.time ||
-        (first.time === next.time && (happenedAt.get(first.time) ?? 0) >= first.cut))
+        (first.time === next.time && (happenedAt.get(first.time) ?? 0) >= first.afterEvents))
     if (isDue && first.time <= until) {
       waiting.shift()
       now = Math.max(now, first.time)

@@ -67,12 +67,12 @@ describe('budgets', () => {
 })
 
 describe('interventions', () => {
-  const order = (cut: number, time = 10) => {
+  const order = (afterEvents: number, time = 10) => {
     const sim = fresh()
     const happened: string[] = []
     for (const name of ['a', 'b', 'c']) sim.at(10, () => void happened.push(name), null)
     sim.at(20, () => void happened.push('d'), null)
-    sim.intervene({ time, cut, act: () => void happened.push('!') })
+    sim.intervene({ time, afterEvents, act: () => void happened.push('!') })
     sim.run(DEFAULT_LIMITS)
     return happened.join('')
   }
@@ -88,7 +88,7 @@ describe('interventions', () => {
     for (const time of [30, 10, 20])
       sim.intervene({
         time,
-        cut: Number.POSITIVE_INFINITY,
+        afterEvents: Number.POSITIVE_INFINITY,
         act: () => void happened.push(`${sim.now}`),
       })
     sim.run(DEFAULT_LIMITS)
@@ -102,8 +102,8 @@ describe('interventions', () => {
     const begin = (): void => {
       for (const name of ['d', 'e']) sim.at(10, say, name)
     }
-    sim.intervene({ time: 10, cut: 0, act: begin })
-    sim.intervene({ time: 10, cut: 1, act: () => say('!') })
+    sim.intervene({ time: 10, afterEvents: 0, act: begin })
+    sim.intervene({ time: 10, afterEvents: 1, act: () => say('!') })
     sim.run(DEFAULT_LIMITS)
     expect(happened.join('')).toBe('abcd!e')
   })

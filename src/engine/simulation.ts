@@ -16,10 +16,10 @@ export type EventHandle = number
 export const NO_EVENT: EventHandle = -1
 
 /** An injected action. It is kept out of the queue, so that adding one does not reorder other events. */
-export interface Outside {
+export interface Injection {
   readonly time: number
   /** How many events of that instant run before it; Infinity means all of them. */
-  readonly cut: number
+  readonly afterEvents: number
   readonly act: () => void
 }
 
@@ -47,7 +47,7 @@ const SLOTS_MAX = 0x1000000
 const GENERATIONS = 0x20000000
 
 /** Events for each call of `advance`. It is small, so that the caller can stop soon after a trace chunk fills. */
-const PART_EVENTS = 1 << 7
+const BATCH_EVENTS = 1 << 7
 
 export class Simulation extends Emissions {
   events = 0
@@ -58,7 +58,7 @@ export class Simulation extends Emissions {
   private readonly queue = new EventQueue()
   private readonly seed: number
   private readonly streams = new Map<string, RandomStream>()
-  private outside: Outside[] = []
+  private injections: Injection[] = []
   /** The number of scheduled events, excluding housekeeping. */
   private pending = 0
   /** The number of cancelled events that are still in the queue. */
@@ -154,9 +154,9 @@ export class Simulation extends Emissions {
     if (!this.backgrounds[slot]) this.pending--
   }
 
-  intervene(outside: Outside): void {
-    this.outside.push(outside)
-    this.outside.sort((x, y) => x.time - y.time || x.cut - y.cut)
+  intervene(injection: Injection): void {
+    this.injections.push(injection)
+    this.injections.sort((x, y) => x.time - y.time || x.afterEvents - y.afterEvents)
   }
 
   /** Runs to the end and returns the EndReason. */
@@ -183,32 +183,34 @@ export class Simulation extends Emissions {
 
   private loop(limits: Limits): number | null {
     const { queue } = this
-    const rest = this.events + PART_EVENTS
+    const rest = this.events + BATCH_EVENTS
     // Events at TIME_MAX never run.
     const until = limits.untilNs ?? limits.atMostNs ?? TIME_MAX - 1
     for (;;) {
       if (this.events >= rest) return null
       if (this.cancelled > 0) this.dropCancelled()
       const next = queue.size > 0 ? queue.peekTime() : Number.POSITIVE_INFINITY
-      const outside = this.outside[0]
+      const injection = this.injections[0]
       if (
-        outside &&
-        (outside.time < next ||
-          (outside.time === next && this.eventsHere >= outside.cut && next === this.now))
+        injection &&
+        (injection.time < next ||
+          (injection.time === next &&
+            this.eventsHere >= injection.afterEvents &&
+            next === this.now))
       ) {
-        if (outside.time > until) break
-        this.outside.shift()
-        if (outside.time > this.now) this.eventsHere = 0
-        this.now = Math.max(this.now, outside.time)
+        if (injection.time > until) break
+        this.injections.shift()
+        if (injection.time > this.now) this.eventsHere = 0
+        this.now = Math.max(this.now, injection.time)
         this.cause = NONE
-        outside.act()
+        injection.act()
         continue
       }
-      if (next > until || (limits.untilNs === null && this.pending === 0 && !outside)) break
+      if (next > until || (limits.untilNs === null && this.pending === 0 && !injection)) break
       if (next > this.now) {
         this.now = next
         this.eventsHere = 0
-        if (outside && outside.time === next && outside.cut === 0) continue
+        if (injection && injection.time === next && injection.afterEvents === 0) continue
       }
       const slot = queue.pop()
       const handler = this.handlers[slot]

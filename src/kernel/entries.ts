@@ -24,12 +24,12 @@ function booted(kernel: Kernel): void {
   const { cause } = sim
   for (const transport of new Set([V_TRANSPORT, config.transport]))
     kernel.endpoints.set(transport.dialect, transport.start(kernel, config.transportOptions))
-  for (const cast of kernel.casts) {
+  for (const spec of kernel.bootProcesses) {
     sim.cause = cause
-    if (incarnation > 1 && !cast.restarts) continue
+    if (incarnation > 1 && !spec.restarts) continue
     const start = (): void =>
-      launch(kernel, new Process(sim, kernel.host, cast, kernel.pidFor(cast), incarnation))
-    if (cast.startNs > sim.now) kernel.after(cast.startNs - sim.now, start)
+      launch(kernel, new Process(sim, kernel.host, spec, kernel.pidFor(spec), incarnation))
+    if (spec.startNs > sim.now) kernel.after(spec.startNs - sim.now, start)
     else start()
   }
 }

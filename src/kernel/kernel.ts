@@ -16,7 +16,7 @@ import type { Socket } from './network/sockets.ts'
 import type { Endpoint, Transport, TransportOptions } from './network/transport.ts'
 import type { KernelOptions } from './options.ts'
 import { isGroup, logicalHostOf, type Pid, pidOf } from './process/pid.ts'
-import type { Cast, Process } from './process/process.ts'
+import type { Process, ProcessSpec } from './process/process.ts'
 import type { Scope } from './process/system-calls.ts'
 import type { Things } from './process/things.ts'
 import { AlienPool } from './v/aliens.ts'
@@ -74,7 +74,7 @@ export class Kernel {
   readonly sockets = new Map<Process, Socket>()
   readonly extensionState = new Map<object, unknown>()
   readonly aliens: AlienPool
-  readonly casts: Cast[] = []
+  readonly bootProcesses: ProcessSpec[] = []
   readonly processes = new Map<number, Process>()
   /** The guest environments on this host, by logical host. */
   readonly environments = new Map<number, Environment>()
@@ -178,8 +178,8 @@ export class Kernel {
     return pidOf(this.logicalHost, 0)
   }
 
-  pidFor(cast: Cast): Pid {
-    return pidOf(this.logicalHost, cast.local)
+  pidFor(spec: ProcessSpec): Pid {
+    return pidOf(this.logicalHost, spec.local)
   }
 
   isLocal(pid: Pid): boolean {

@@ -73,11 +73,11 @@ export const Request = codesOf(COMMON_REQUESTS)
 export const Result = codesOf(RESULTS)
 
 export function message(code: number, value = 0, text = '', grant: Grant | null = null): Message {
-  const room = grant ? TEXT_BYTES - GRANT_BYTES : TEXT_BYTES
+  const capacity = grant ? TEXT_BYTES - GRANT_BYTES : TEXT_BYTES
   return Object.freeze({
     code,
     value: value | 0,
-    text: text.slice(0, room),
+    text: text.slice(0, capacity),
     grant: grant && Object.freeze({ ...grant }),
   })
 }

@@ -49,7 +49,7 @@ export class Interventions {
         : actionOf(sim, room, intervention, i, missing)
       sim.intervene({
         time,
-        cut,
+        afterEvents: cut,
         act: () => {
           const entity = sim.entity(EntityType.intervention, run, `${action}@`, i + 1)
           act(sim.emit(Kind.intervention, entity, Action[action as ActionName], Math.round(amount)))
@@ -59,8 +59,8 @@ export class Interventions {
   }
 
   private typing({ time, target, text = '' }: Intervention, index: number): Act {
-    const shells = this.room.kernels.filter(({ casts }) =>
-      casts.some(({ program }) => program === SHELL_PROGRAM),
+    const shells = this.room.kernels.filter(({ bootProcesses }) =>
+      bootProcesses.some(({ program }) => program === SHELL_PROGRAM),
     )
     const kernel = shells.find(({ name }) => name === target)
     if (!kernel)
@@ -136,7 +136,7 @@ function actionOf(
         )
     }
     case 'cut':
-      return cutNetwork(networkOf(room, what), what)
+      return partitionNetwork(networkOf(room, what), what)
     case 'heal': {
       const network = networkOf(room, what)
       return () => unless(network.heal(), () => {})
@@ -195,12 +195,12 @@ function networkOf({ networks, cable }: MachineRoom, { action, target }: Interve
   )
 }
 
-function cutNetwork(network: Channel, what: Intervention): Act {
+function partitionNetwork(network: Channel, what: Intervention): Act {
   const metre = what.amount ?? Number(what.target.split('@')[1])
   const name = network.name === MAIN_NETWORK ? 'the cable' : network.name
   if (!(metre >= 0 && metre <= network.metres))
     throw new BadInput(`A cut must be on ${name}, from 0 to ${network.metres} m.`)
-  return () => void network.cut(metre)
+  return () => void network.partition(metre)
 }
 
 function percentOf(what: Intervention): number {
@@ -266,15 +266,15 @@ function destroyTarget(
   const dot = what.target.indexOf('.')
   const kernel = room.kernelOf.get(what.target.slice(0, Math.max(0, dot)))
   const name = what.target.slice(dot + 1).split('#')[0] as string
-  if (kernel && !isCast(kernel, name) && isMade(room, name, 'wards'))
+  if (kernel && !isBootProcess(kernel, name) && isMade(room, name, 'wards'))
     throw new BadInput(
       `${what.target} is a guest: only its host’s program manager can destroy it, when its user interrupts it.`,
     )
-  if (!kernel || !(isCast(kernel, name) || isMade(room, name, 'guests'))) {
+  if (!kernel || !(isBootProcess(kernel, name) || isMade(room, name, 'guests'))) {
     throw new BadInput(`“destroy” names no process of this scenario: “${what.target}”.`)
   }
   return () => {
-    const process = [...kernel.processes.values()].find((candidate) => candidate.cast.name === name)
+    const process = [...kernel.processes.values()].find((candidate) => candidate.spec.name === name)
     unless(
       process !== undefined && !process.dead,
       () => process && destroyProcess(kernel, process, DestroyReason.destroyed),
@@ -282,16 +282,16 @@ function destroyTarget(
   }
 }
 
-function isCast({ casts }: Kernel, name: string): boolean {
+function isBootProcess({ bootProcesses }: Kernel, name: string): boolean {
   // Threads are named after their process: `server-worker2`.
-  return casts.some(
-    (cast) => cast.name === name || (name.startsWith(`${cast.name}-`) && /\d$/.test(name)),
+  return bootProcesses.some(
+    (spec) => spec.name === name || (name.startsWith(`${spec.name}-`) && /\d$/.test(name)),
   )
 }
 
 /** Of a program that another one makes as it runs, on whichever machine: whether it is there is seen when it is to end. */
 function isMade({ kernels, programs }: MachineRoom, name: string, as: 'guests' | 'wards'): boolean {
-  return kernels.some(({ casts }) =>
-    casts.some(({ program }) => programs.get(program)?.[as]?.includes(name)),
+  return kernels.some(({ bootProcesses }) =>
+    bootProcesses.some(({ program }) => programs.get(program)?.[as]?.includes(name)),
   )
 }

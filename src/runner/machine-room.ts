@@ -308,7 +308,7 @@ function cast(
   const self = pids.get(process.identity) as Pid
   // A first, discarded start shows bad arguments before the run and not in the middle of it.
   part.create(args, self)
-  kernel.casts.push({
+  kernel.bootProcesses.push({
     name: process.name,
     local: self % 0x10000,
     program: process.program,

@@ -127,7 +127,7 @@ function describeHost(host: BoundHost, machine: Machine): RunSetup['hosts'][numb
             : { dialect: machine.config.transport.dialect }),
           processorLabel: machine.costs.label,
           preset: machine.costs.name,
-          processes: machine.casts.map((cast) => cast.name),
+          processes: machine.bootProcesses.map((spec) => spec.name),
           ...(machine.disks.length > 0 ? { disks: machine.disks.map(describeDisk) } : {}),
         }
   return {

@@ -18,8 +18,8 @@ function build(decayPerDay = 0, seed = 1) {
   const disk = new Disk(sim, host, preset, { blockBytes: BLOCK, decayPerDay })
   const limits = { eventsMax: 1e6, eventsAtOneInstantMax: 1000 }
   const run = (untilNs: number | null = null) => sim.run({ ...limits, untilNs })
-  const at = (time: number, act: () => void, cut = Number.POSITIVE_INFINITY) =>
-    sim.intervene({ time, cut, act })
+  const at = (time: number, act: () => void, afterEvents = Number.POSITIVE_INFINITY) =>
+    sim.intervene({ time, afterEvents, act })
   const read = (block: number): DiskAnswer => {
     let answer: DiskAnswer | undefined
     disk.read(block, (given) => {
@@ -33,7 +33,7 @@ function build(decayPerDay = 0, seed = 1) {
 const filled = (value: number) => new Uint8Array(BLOCK).fill(value)
 
 /** Block 7 holds ones; a write of twos begins at 100 ms and is cut `afterNs` later. Its transfer is the end of it. */
-function cutWrite(afterNs: number, cut?: number) {
+function cutWrite(afterNs: number, afterEvents?: number) {
   const { disk, run, at, read, sim } = build()
   disk.write(7, filled(1), () => {})
   run(100_000_000)
@@ -41,7 +41,7 @@ function cutWrite(afterNs: number, cut?: number) {
   disk.write(7, filled(2), () => {
     told = true
   })
-  at(100_000_000 + afterNs, () => disk.powerOff(), cut)
+  at(100_000_000 + afterNs, () => disk.powerOff(), afterEvents)
   run()
   const content = disk.contentOf(7).slice()
   disk.powerOn()

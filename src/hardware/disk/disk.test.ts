@@ -117,8 +117,16 @@ test('a power cut loses what waits and what is under way; what was written stays
   const done: number[] = []
   for (const block of [1, 2, 3])
     disk.write(block, Uint8Array.of(block), () => void done.push(block))
-  sim.intervene({ time: 15_000_000, cut: Number.POSITIVE_INFINITY, act: () => disk.powerOff() })
-  sim.intervene({ time: 16_000_000, cut: Number.POSITIVE_INFINITY, act: () => disk.powerOn() })
+  sim.intervene({
+    time: 15_000_000,
+    afterEvents: Number.POSITIVE_INFINITY,
+    act: () => disk.powerOff(),
+  })
+  sim.intervene({
+    time: 16_000_000,
+    afterEvents: Number.POSITIVE_INFINITY,
+    act: () => disk.powerOn(),
+  })
   run(20_000_000)
   expect(done).toEqual([1])
   expect([1, 2, 3].map((block) => disk.contentOf(block)[0])).toEqual([1, 0, 0])

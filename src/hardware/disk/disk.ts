@@ -154,17 +154,18 @@ export class Disk {
     )
     const { accessNs, controllerNs } = this.preset
     this.become('seeking')
-    if (accessNs !== null) this.next = sim.after(accessNs - this.transferNs, this.under, undefined)
+    if (accessNs !== null)
+      this.next = sim.after(accessNs - this.transferNs, this.beginTransfer, undefined)
     else {
       const seekNs = this.seekNs(request.block)
-      this.next = sim.after(controllerNs + seekNs, this.arrived, undefined)
+      this.next = sim.after(controllerNs + seekNs, this.seekDone, undefined)
     }
     sim.cause = cause
   }
 
   private seekNs(block: number): number {
-    const way = Math.abs(this.cylinderOf(block) - this.cylinder)
-    return way === 0 ? 0 : this.preset.settleNs + way * this.preset.nsPerCylinder
+    const distance = Math.abs(this.cylinderOf(block) - this.cylinder)
+    return distance === 0 ? 0 : this.preset.settleNs + distance * this.preset.nsPerCylinder
   }
 
   private cylinderOf(block: number): number {
@@ -182,17 +183,21 @@ export class Disk {
     return Math.min(transfer, this.preset.accessNs ?? transfer)
   }
 
-  private readonly arrived = (): void => {
+  private readonly seekDone = (): void => {
     const { block } = this.current as Request
     const { rotationNs, sectorsPerTrack } = this.preset
     this.cylinder = this.cylinderOf(block)
     const start = ((block * this.sectorsPerBlock) % sectorsPerTrack) * this.sectorNs
     const under = this.sim.now % rotationNs
     this.become('rotating')
-    this.next = this.sim.after((start - under + rotationNs) % rotationNs, this.under, undefined)
+    this.next = this.sim.after(
+      (start - under + rotationNs) % rotationNs,
+      this.beginTransfer,
+      undefined,
+    )
   }
 
-  private readonly under = (): void => {
+  private readonly beginTransfer = (): void => {
     this.transferFrom = this.sim.now
     this.become('transferring')
     this.next = this.sim.after(this.transferNs, this.transferred, undefined)
@@ -239,7 +244,7 @@ export class Disk {
     this.current = null
     const hash = this.platter.hashOf(block)
     this.sim.emit(Kind.diskClose, this.entity, how, hash, NONE, this.openRecord)
-    this.named.look(block, this.platter)
+    this.named.update(block, this.platter)
   }
 
   /** Reads a block in no simulated time, for start-up and for the trace. */
@@ -253,10 +258,10 @@ export class Disk {
   }
 
   /** Gives the text that the trace shows when a labelled block holds these bytes, zero-padded. */
-  nameContent(block: number, bytes: Uint8Array, words: string): void {
+  nameContent(block: number, bytes: Uint8Array, text: string): void {
     const whole = new Uint8Array(this.blockBytes)
     whole.set(bytes.subarray(0, this.blockBytes))
-    this.named.explain(block, contentHash(whole), words)
+    this.named.explain(block, contentHash(whole), text)
   }
 
   /** Interrupts the current request and drops the queued ones. The platter keeps its contents. */
@@ -264,13 +269,13 @@ export class Disk {
     const { sim } = this
     sim.cancel(this.next)
     const cause = sim.cause
-    if (this.current) this.cutShort(this.current)
+    if (this.current) this.interrupt(this.current)
     sim.cause = cause
     this.dropWaiting()
     this.become('off')
   }
 
-  private cutShort({ block, bytes }: Request): void {
+  private interrupt({ block, bytes }: Request): void {
     const elapsed = this.sim.now - this.transferFrom
     if (!bytes || this.state !== 'transferring' || elapsed === 0)
       return this.closeRequest(DiskEnd.powerLost)
@@ -315,7 +320,7 @@ export class Disk {
     this.platter.decay(block, block)
     const hash = this.platter.hashOf(block)
     this.sim.emit(Kind.blockDecayed, this.entity, block, hash)
-    this.named.look(block, this.platter)
+    this.named.update(block, this.platter)
     return true
   }
 
@@ -365,7 +370,7 @@ export class Disk {
     this.cylinder = 0
     this.sim.emit(Kind.diskReplaced, this.entity)
     this.sim.change(this.entity, Field.diskHealth, 1, 0)
-    this.named.lookAtAll(this.platter)
+    this.named.updateAll(this.platter)
   }
 
   private queueChanged(before: number): void {

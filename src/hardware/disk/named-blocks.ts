@@ -49,19 +49,19 @@ export class NamedBlocks {
     sim.begin(named.entity, Field.blockContent, named.content)
   }
 
-  explain(block: number, content: number, words: string): void {
+  explain(block: number, content: number, text: string): void {
     const named = this.blocks.get(block)
-    if (named) this.sim.emit(Kind.contentNamed, named.entity, content, this.sim.string(words))
+    if (named) this.sim.emit(Kind.contentNamed, named.entity, content, this.sim.string(text))
   }
 
   /** Records a block's current state, if it has a label. */
-  look(block: number, platter: Platter): void {
+  update(block: number, platter: Platter): void {
     const named = this.blocks.get(block)
     if (named) this.become(named, stateOf(platter, block), platter.hashOf(block))
   }
 
-  lookAtAll(platter: Platter): void {
-    for (const block of this.blocks.keys()) this.look(block, platter)
+  updateAll(platter: Platter): void {
+    for (const block of this.blocks.keys()) this.update(block, platter)
   }
 
   lose(): void {

@@ -19,7 +19,7 @@ import { NetworkInterface } from './interface.ts'
 import type { NetworkPreset } from './network-presets.ts'
 import { OracleAccess } from './oracle-access.ts'
 import { Waiting } from './waiting.ts'
-import { type Arrival, arrivalAt, type Cut, type Line, travelNs, type Wave } from './wave.ts'
+import { type Arrival, arrivalAt, type Line, type Partition, travelNs, type Wave } from './wave.ts'
 
 interface Reception {
   readonly wave: Wave
@@ -43,7 +43,7 @@ export class Cable extends Channel {
   declare readonly stations: NetworkInterface[]
   private readonly waves: Wave[] = []
   private readonly waiting = new Waiting()
-  private readonly cuts: Cut[] = []
+  private readonly partitions: Partition[] = []
   private lastEnd = Number.NEGATIVE_INFINITY
   private readonly scratch: Arrival = { front: 0, tail: 0, whole: true }
   private readonly scratch2: Arrival = { front: 0, tail: 0, whole: true }
@@ -60,7 +60,7 @@ export class Cable extends Channel {
     super(sim, parent, preset, metres, options)
     this.options = options
     const { nsPerMetre } = preset
-    this.line = { nsPerMetre, repeaters: options.repeaters ?? [], cuts: this.cuts }
+    this.line = { nsPerMetre, repeaters: options.repeaters ?? [], partitions: this.partitions }
     this.times = timesOf(preset)
     const repeaterNs = this.times.repeaterFullNs
     this.acrossNs = travelNs(0, metres, this.line, repeaterNs)
@@ -259,8 +259,8 @@ export class Cable extends Channel {
     )
   }
 
-  cut(metre: number): RecordIndex {
-    this.cuts.push({ metre, from: this.sim.now, until: Number.POSITIVE_INFINITY })
+  partition(metre: number): RecordIndex {
+    this.partitions.push({ metre, from: this.sim.now, until: Number.POSITIVE_INFINITY })
     const record = this.sim.emit(Kind.cableCut, this.entity, ...cutPlace(metre))
     this.waiting.wake()
     return record
@@ -269,10 +269,10 @@ export class Cable extends Channel {
   /** Heals every partition. Returns false if there was none. */
   heal(): boolean {
     let healed = false
-    for (const cut of this.cuts) {
-      if (cut.until !== Number.POSITIVE_INFINITY) continue
-      cut.until = this.sim.now
-      this.sim.emit(Kind.cableHealed, this.entity, ...cutPlace(cut.metre))
+    for (const partition of this.partitions) {
+      if (partition.until !== Number.POSITIVE_INFINITY) continue
+      partition.until = this.sim.now
+      this.sim.emit(Kind.cableHealed, this.entity, ...cutPlace(partition.metre))
       healed = true
     }
     return healed

@@ -48,16 +48,16 @@ export class NetworkInterface extends NetDevice {
   // Sending -----------------------------------------------------------------------------------------
   /** Sends at once if the tap has been idle for an interframe gap, and otherwise defers. */
   protected contend(): void {
-    if (this.cable.oracle) return this.ask()
+    if (this.cable.oracle) return this.waitForOracle()
     const idle = this.cable.idleFrom(this)
     if (idle + this.cable.times.gapNs <= this.sim.now) return this.begin()
     this.become('deferring')
     this.deferRecord = this.sim.emit(Kind.deferOpen, (this.queue[0] as Frame).entity)
-    this.lookForIdle()
+    this.senseCarrier()
   }
 
   /** Waits for the oracle, which replaces carrier sense and backoff. */
-  private ask(): void {
+  private waitForOracle(): void {
     this.become('deferring')
     this.deferRecord = this.sim.emit(Kind.deferOpen, (this.queue[0] as Frame).entity)
     this.cable.oracle?.want(this)
@@ -67,7 +67,7 @@ export class NetworkInterface extends NetDevice {
   }
 
   /** Waits for the carrier to drop at this tap, then for the gap, and then sends regardless of carrier. */
-  readonly lookForIdle = (): void => {
+  readonly senseCarrier = (): void => {
     if (this.state !== 'deferring') return
     this.sim.cancel(this.next)
     const idle = this.cable.idleFrom(this)
@@ -77,7 +77,7 @@ export class NetworkInterface extends NetDevice {
     }
     if (idle > this.sim.now) {
       this.cable.waitForIdle(this)
-      this.next = this.sim.at(idle, this.lookForIdle, undefined)
+      this.next = this.sim.at(idle, this.senseCarrier, undefined)
       return
     }
     this.cable.stopWaiting(this)
@@ -135,7 +135,7 @@ export class NetworkInterface extends NetDevice {
     this.wave = null
     this.cable.end(own, false, 1)
     if (own.frame.attempts >= preset.attemptsMax) return this.finish(FrameOutcome.abandoned)
-    if (this.cable.oracle) return this.ask()
+    if (this.cable.oracle) return this.waitForOracle()
     this.backOff(own.frame)
   }
 

@@ -27,7 +27,7 @@ export class Waiting {
     const { stations } = this
     for (let i = 0; i < stations.length; ) {
       const station = stations[i] as NetworkInterface
-      station.lookForIdle()
+      station.senseCarrier()
       if (stations[i] === station) i++
     }
   }

@@ -38,7 +38,7 @@ export interface Arrival {
 }
 
 /** A break at `metre` that splits the cable into two terminated halves during [from, until). */
-export interface Cut {
+export interface Partition {
   readonly metre: number
   readonly from: number
   until: number
@@ -48,28 +48,28 @@ export interface Cut {
 export interface Line {
   readonly nsPerMetre: number
   readonly repeaters: readonly number[]
-  readonly cuts: readonly Cut[]
+  readonly partitions: readonly Partition[]
 }
 
 /** Fills `into` with the arrival of `wave` at `metre`. No signal crosses an open partition. */
 export function arrivalAt(wave: Wave, metre: number, line: Line, into: Arrival): Arrival {
-  const { cuts } = line
+  const { partitions } = line
   const travel = travelNs(wave.metre, metre, line, wave.repeaterNs)
   into.front = wave.begin + travel
   into.tail = wave.end + travel
   into.whole = wave.whole
-  for (let i = 0; i < cuts.length; i++) {
-    const cut = cuts[i] as Cut
-    if ((cut.metre - wave.metre) * (cut.metre - metre) > 0) continue
-    const toCut = travelNs(wave.metre, cut.metre, line, wave.repeaterNs)
-    const enters = wave.begin + toCut
-    const leaves = wave.end + toCut
-    if (enters >= cut.until || leaves <= cut.from) continue
+  for (let i = 0; i < partitions.length; i++) {
+    const partition = partitions[i] as Partition
+    if ((partition.metre - wave.metre) * (partition.metre - metre) > 0) continue
+    const toPartition = travelNs(wave.metre, partition.metre, line, wave.repeaterNs)
+    const enters = wave.begin + toPartition
+    const leaves = wave.end + toPartition
+    if (enters >= partition.until || leaves <= partition.from) continue
     into.whole = false
-    const rest = travelNs(cut.metre, metre, line, wave.repeaterNs)
-    if (enters < cut.from) into.tail = Math.min(into.tail, cut.from + rest)
-    else if (leaves <= cut.until) into.front = into.tail = Number.POSITIVE_INFINITY
-    else into.front = Math.max(into.front, cut.until + rest)
+    const rest = travelNs(partition.metre, metre, line, wave.repeaterNs)
+    if (enters < partition.from) into.tail = Math.min(into.tail, partition.from + rest)
+    else if (leaves <= partition.until) into.front = into.tail = Number.POSITIVE_INFINITY
+    else into.front = Math.max(into.front, partition.until + rest)
   }
   return into
 }

@@ -83,7 +83,7 @@ export abstract class Channel {
 
   /** Creates the kind of device that this network needs. */
   abstract connect(host: DeviceOwner, options: DeviceOptions, listener: Listener): NetDevice
-  abstract cut(metre: number): RecordIndex
+  abstract partition(metre: number): RecordIndex
   /** Heals every partition. Returns false if there was none. */
   abstract heal(): boolean
   /** Transmissions that a fault can still affect. */

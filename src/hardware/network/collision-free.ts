@@ -10,14 +10,14 @@ import { NetDevice } from './net-device.ts'
 
 export abstract class CollisionFreeChannel extends Channel {
   private readonly active = new Set<Transmission>()
-  private cuts: number[] = []
+  private partitions: number[] = []
   private healedAt = Number.NEGATIVE_INFINITY
 
   protected abstract delayNs(from: NetDevice, to: NetDevice): number
   protected abstract receivers(frame: Frame): readonly NetDevice[]
 
-  protected get isCut(): boolean {
-    return this.cuts.length > 0
+  protected get isPartitioned(): boolean {
+    return this.partitions.length > 0
   }
 
   begin(sender: NetDevice, frame: Frame): Transmission {
@@ -65,7 +65,7 @@ export abstract class CollisionFreeChannel extends Channel {
 
   private readonly receive = (reception: Reception): void => {
     const { transmission, station, front } = reception
-    if (this.isCut || this.healedAt > transmission.begin)
+    if (this.isPartitioned || this.healedAt > transmission.begin)
       this.lose(transmission, station, LossReason.cut)
     else if (!station.on || station.onSince > front)
       this.lose(transmission, station, LossReason.powerOff)
@@ -81,15 +81,16 @@ export abstract class CollisionFreeChannel extends Channel {
     return [...this.active]
   }
 
-  cut(metre: number): RecordIndex {
-    this.cuts.push(metre)
+  partition(metre: number): RecordIndex {
+    this.partitions.push(metre)
     return this.sim.emit(Kind.cableCut, this.entity, ...cutPlace(metre))
   }
 
   heal(): boolean {
-    if (!this.isCut) return false
-    for (const metre of this.cuts) this.sim.emit(Kind.cableHealed, this.entity, ...cutPlace(metre))
-    this.cuts = []
+    if (!this.isPartitioned) return false
+    for (const metre of this.partitions)
+      this.sim.emit(Kind.cableHealed, this.entity, ...cutPlace(metre))
+    this.partitions = []
     this.healedAt = this.sim.now
     return true
   }

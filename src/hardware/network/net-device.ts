@@ -179,26 +179,27 @@ export abstract class NetDevice {
   /** Stores a received frame in a buffer. Returns false on an overrun. */
   take(frame: Frame, front: number, tail: number, because: RecordIndex = NONE): boolean {
     const full = this.used >= this.buffers && this.overrun !== 'kept'
-    if (full || front < this.deafUntil || this.isShared()) {
+    if (full || front < this.deafUntil || this.isBufferBusy()) {
       this.sim.emit(Kind.overrun, frame.entity, this.hostEntity, this.used, this.lastTaken)
-      if (this.overrun === 'heard') this.hand({ frame, epoch: this.epoch })
+      if (this.overrun === 'heard') this.handToHost({ frame, epoch: this.epoch })
       return false
     }
     if (this.profile.recoveryNs > 0) this.deafUntil = tail + this.profile.recoveryNs
     this.used++
     this.lastTaken = this.sim.emit(Kind.accepted, frame.entity, this.hostEntity, this.used, because)
     this.sim.change(this.entity, Field.buffersUsed, this.used - 1, this.used)
-    if (this.latencyNs > 0) this.sim.after(this.latencyNs, this.hand, { frame, epoch: this.epoch })
-    else this.hand({ frame, epoch: this.epoch })
+    if (this.latencyNs > 0)
+      this.sim.after(this.latencyNs, this.handToHost, { frame, epoch: this.epoch })
+    else this.handToHost({ frame, epoch: this.epoch })
     return true
   }
 
   /** Whether an outgoing frame occupies the only buffer. */
-  private isShared(): boolean {
+  private isBufferBusy(): boolean {
     return this.profile.sharedBuffer && this.queue.length > 0
   }
 
-  private readonly hand = ({ frame, epoch }: Passing): void => {
+  private readonly handToHost = ({ frame, epoch }: Passing): void => {
     if (!this.on || epoch !== this.epoch) return
     this.sim.emit(Kind.handed, frame.entity, this.hostEntity)
     this.listener.frameArrived(frame, this)

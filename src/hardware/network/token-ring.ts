@@ -91,7 +91,7 @@ export class TokenRing extends CollisionFreeChannel {
 
   /** Computes where the idle token is by now, and resumes from there. */
   requestToken(): void {
-    if (this.idleSince === null || this.isCut) return
+    if (this.idleSince === null || this.isPartitioned) return
     const { latencyNs, sim } = this
     let time = sim.now - ((sim.now - this.idleSince) % latencyNs)
     while (time < sim.now) time += this.hop()
@@ -117,7 +117,7 @@ export class TokenRing extends CollisionFreeChannel {
     // After two unused rotations every station's timer has settled.
     const isIdle =
       this.idleHops++ > 2 * this.order.length && this.order.every(({ queued }) => queued === 0)
-    if (this.isCut || isIdle) {
+    if (this.isPartitioned || isIdle) {
       this.idleSince = now
       return
     }
@@ -135,7 +135,8 @@ export class TokenRing extends CollisionFreeChannel {
     const { station } = turn
     const synchronous = station.synchronousFrame(turn.synchronousNs)
     const maySend = synchronous >= 0 || (turn.asynchronousNs > 0 && station.queued > 0)
-    if (!maySend || this.isCut) return void this.sim.after(this.hop(), this.arrive, undefined)
+    if (!maySend || this.isPartitioned)
+      return void this.sim.after(this.hop(), this.arrive, undefined)
     this.idleHops = 0
     const took = station.sendQueued(Math.max(0, synchronous), turn)
     station.missedRotationNs = 0

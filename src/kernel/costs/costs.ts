@@ -50,7 +50,7 @@ export interface ProcessorPreset {
   readonly afterSegment: Stage
   readonly afterSegmentReply: Stage
   /** Whether the processor busy-waits while each packet of a move is transmitted. */
-  readonly standsBy: boolean
+  readonly busyWaits: boolean
   /** Hardware latency at each end, which uses no processor time. */
   readonly interface: Stage
   /** The size of a header and a message on the wire. */
@@ -201,7 +201,7 @@ function moving(localMicros: number): MoveStages {
       'M+ †',
       each(OFF_PATH.segmentReply, 512),
     ),
-    standsBy: false,
+    busyWaits: false,
   }
 }
 
@@ -215,7 +215,7 @@ type MoveStages = Pick<
   | 'afterMoved'
   | 'afterSegment'
   | 'afterSegmentReply'
-  | 'standsBy'
+  | 'busyWaits'
 >
 
 /**
@@ -244,7 +244,7 @@ function copyCostsOf1985(): ProcessorPreset {
     afterMoved: none('after packet in'),
     afterSegment: none('after page'),
     afterSegmentReply: none('after page reply'),
-    standsBy: true,
+    busyWaits: true,
   }
 }
 
@@ -274,7 +274,7 @@ export const SUN_PRESETS: Readonly<Record<string, ProcessorPreset>> = {
 
 /** The size of an IP header, and the share that such headers add to an exchange (published: about 20 %). */
 const IP_HEADER_BYTES = 20
-const IP_DEARER = 0.2
+const IP_OVERHEAD = 0.2
 
 /** Adds IP-like headers. What the longer packets leave of the 20 % is charged to the protocol stages. */
 export function withIpHeaders(preset: ProcessorPreset): ProcessorPreset {
@@ -285,8 +285,8 @@ export function withIpHeaders(preset: ProcessorPreset): ProcessorPreset {
   const local = 2 * (preset.send.nanos + preset.copyMessage.nanos + preset.switch.nanos)
   const exchange = local + RESIDUE_MICROS * 1000 + 2 * packet
   const longer = 2 * IP_HEADER_BYTES * (perByte + wire)
-  const each = Math.round((exchange * IP_DEARER - longer) / 4)
-  const dearer = (of: Stage): Stage => ({
+  const each = Math.round((exchange * IP_OVERHEAD - longer) / 4)
+  const withOverhead = (of: Stage): Stage => ({
     ...of,
     nanos: of.nanos + each,
     source: `${of.source}; with IP headers an exchange costs 20 % more`,
@@ -295,9 +295,9 @@ export function withIpHeaders(preset: ProcessorPreset): ProcessorPreset {
     ...preset,
     label: `${preset.label}, headers like IP’s`,
     packetBytes: preset.packetBytes + IP_HEADER_BYTES,
-    protocolOut: dearer(preset.protocolOut),
-    protocolIn: dearer(preset.protocolIn),
-    movePacket: dearer(preset.movePacket),
+    protocolOut: withOverhead(preset.protocolOut),
+    protocolIn: withOverhead(preset.protocolIn),
+    movePacket: withOverhead(preset.movePacket),
   }
 }
 

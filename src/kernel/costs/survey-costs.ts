@@ -73,6 +73,6 @@ export function divided(
     afterMoved: none('after packet in'),
     afterSegment: none('after page'),
     afterSegmentReply: none('after page reply'),
-    standsBy: false,
+    busyWaits: false,
   }
 }

@@ -79,14 +79,14 @@ function trappedAll({ kernel, process, call }: Writing): void {
   })
 }
 
-// Labels for the trace
+// Labels for the trace ----------------------------------------------------------------------------
 export function nameBlock(kernel: Kernel, { block, label, disk, role }: NameBlockCall): Outcome {
   kernel.disks[disk - 1]?.nameBlock(block, label, role)
   return { result: undefined }
 }
 
 export function nameContent(kernel: Kernel, call: NameContentCall): Outcome {
-  const { block, bytes, words, disk } = call
-  kernel.disks[disk - 1]?.nameContent(block, bytes, words)
+  const { block, bytes, text, disk } = call
+  kernel.disks[disk - 1]?.nameContent(block, bytes, text)
   return { result: undefined }
 }

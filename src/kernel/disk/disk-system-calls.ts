@@ -50,13 +50,13 @@ export class NameBlockCall extends SystemCall<void> {
 export class NameContentCall extends SystemCall<void> {
   readonly block: number
   readonly bytes: Uint8Array
-  readonly words: string
+  readonly text: string
   readonly disk: number
-  constructor(block: number, bytes: Uint8Array, words: string, disk: number) {
+  constructor(block: number, bytes: Uint8Array, text: string, disk: number) {
     super()
     this.block = block
     this.bytes = bytes.slice()
-    this.words = words
+    this.text = text
     this.disk = disk
   }
 }
@@ -92,8 +92,8 @@ export function NameBlock(
 export function NameContent(
   block: number,
   bytes: Uint8Array,
-  words: string,
+  text: string,
   disk = 1,
 ): NameContentCall {
-  return new NameContentCall(block, bytes, words, disk)
+  return new NameContentCall(block, bytes, text, disk)
 }

@@ -3,7 +3,7 @@ import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
-import { notYet, putOffMembers } from '../migration/put-off.ts'
+import { deferForGroup, sendPending } from '../migration/deferral.ts'
 import type { Process } from '../process/process.ts'
 import type { Alien } from '../v/aliens.ts'
 import { NackReason, type Packet } from '../v/packets.ts'
@@ -14,19 +14,20 @@ import { isWorkingOn } from './slow-members.ts'
 
 export function onGroupSend(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { sim } = kernel
-  const { awake, frozen } = putOffMembers(kernel, packet, frame)
-  if (awake.length + frozen.length === 0) return nobodyHere(kernel, packet, frame)
+  const { awake, frozen } = deferForGroup(kernel, packet, frame)
+  if (awake.length + frozen.length === 0) return noLocalMember(kernel, packet, frame)
   const known =
     kernel.options.duplicateTable === 'off' ? null : kernel.aliens.of(packet.from, packet.boot)
   if (known && packet.sequence < known.sequence)
     return void sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.oldSequence)
-  if (known && packet.sequence === known.sequence) return again(kernel, packet, frame, known, awake)
+  if (known && packet.sequence === known.sequence)
+    return onDuplicate(kernel, packet, frame, known, awake)
   if (awake.length === 0) return
   const alien = known ?? kernel.aliens.allocate()
   if (!alien) return void sim.emit(Kind.aliensFull, frame.entity, kernel.host)
   alien.take(packet.from, packet.boot, packet.sequence, packet.exchange, awake.length)
-  alien.asked = packet.to
-  for (const member of frozen) alien.putOff.add(member)
+  alien.addressee = packet.to
+  for (const member of frozen) alien.deferred.add(member)
   deliverTo(kernel, packet, alien, awake)
 }
 
@@ -57,7 +58,7 @@ function deliverTo(
   }
 }
 
-function nobodyHere(kernel: Kernel, packet: Packet, frame: Frame): void {
+function noLocalMember(kernel: Kernel, packet: Packet, frame: Frame): void {
   kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.noMember)
   if (kernel.options.groupNack === 'never') return
   const { sequence, from, to, exchange } = packet
@@ -76,7 +77,7 @@ function nobodyHere(kernel: Kernel, packet: Packet, frame: Frame): void {
  * A retransmission: cached replies are resent, slow members are reported alive, and members that were frozen when the
  * first copy arrived receive it now.
  */
-function again(
+function onDuplicate(
   kernel: Kernel,
   packet: Packet,
   frame: Frame,
@@ -90,11 +91,11 @@ function again(
   if (alien.replies.length === 0 && kernel.options.liveness !== 'bare-timeout') {
     const slow = awake.find((member) => isWorkingOn(member, packet.from, packet.sequence))
     const type = kernel.options.liveness === 'probe' ? 'ALIVE' : 'REPLY_PENDING'
-    if (slow) notYet(kernel, { ...packet, to: slow.pid }, type)
+    if (slow) sendPending(kernel, { ...packet, to: slow.pid }, type)
   }
-  const late = awake.filter((member) => alien.putOff.delete(member))
+  const late = awake.filter((member) => alien.deferred.delete(member))
   if (late.length === 0) return
   sim.cause = cause
-  alien.alsoFor(late.length)
+  alien.addReceivers(late.length)
   deliverTo(kernel, packet, alien, late)
 }

@@ -27,23 +27,23 @@ export function sendToGroup({ kernel, process, awaiting }: Trapped): void {
     replies: [],
     timer: NO_EVENT,
   }
-  const reach = { kernel, process, awaiting, heard: new Set<Process>() }
-  awaiting.here = () => void reachMembersHere(reach)
+  const delivery = { kernel, process, awaiting, delivered: new Set<Process>() }
+  awaiting.deliverToMembers = () => void deliverToLocalMembers(delivery)
   const { cause } = kernel.sim
-  const here = reachMembersHere(reach)
+  const here = deliverToLocalMembers(delivery)
   kernel.sim.cause = cause
   if (!isLocalGroup(gid) || !kernel.isLocal(gid)) transmitRequest(kernel, process, awaiting)
   else if (!here) finishSend(kernel, process, 'noSuchProcess', null)
 }
 
-export interface Reaching extends Trapped {
+export interface GroupDelivery extends Trapped {
   /** Local members that already have the message. */
-  readonly heard: Set<Process>
+  readonly delivered: Set<Process>
 }
 
 /** Delivers to local members that lack the message, deferring frozen ones. False if there is no local member. */
-function reachMembersHere(reach: Reaching): boolean {
-  const { kernel, process, awaiting, heard } = reach
+function deliverToLocalMembers(delivery: GroupDelivery): boolean {
+  const { kernel, process, awaiting, delivered } = delivery
   const gid = awaiting.to
   const known = kernel.aliens.of(process.pid, kernel.bootOf(process.pid))
   if (known?.sequence === awaiting.sequence) {
@@ -54,8 +54,8 @@ function reachMembersHere(reach: Reaching): boolean {
   const frozen = frozenMembers(kernel, gid)
   const awake = membersOf(kernel, gid).filter((member) => member !== process && !member.frozen)
   const { cause } = kernel.sim
-  for (const member of awake.filter((each) => !heard.has(each))) {
-    heard.add(member)
+  for (const member of awake.filter((each) => !delivered.has(each))) {
+    delivered.add(member)
     kernel.sim.cause = cause
     const queuedRecord = kernel.sim.emit(Kind.queued, awaiting.exchange.entity, member.entity)
     deliver(kernel, member, {
@@ -73,8 +73,8 @@ function reachMembersHere(reach: Reaching): boolean {
     })
   }
   kernel.sim.cause = cause
-  untilTheyGoOn(reach, frozen, () => {
-    const here = reachMembersHere(reach)
+  deferUntilResumed(delivery, frozen, () => {
+    const here = deliverToLocalMembers(delivery)
     if (!here && isLocalGroup(gid) && kernel.isLocal(gid))
       finishSend(kernel, process, 'noSuchProcess', null)
   })
@@ -82,27 +82,27 @@ function reachMembersHere(reach: Reaching): boolean {
 }
 
 /** Defers delivery until frozen local members resume, and retransmits if they resume on another host. */
-export function untilTheyGoOn(
-  { kernel, process, awaiting, heard }: Reaching,
+export function deferUntilResumed(
+  { kernel, process, awaiting, delivered }: GroupDelivery,
   frozen: readonly Process[],
   here: () => void,
 ): void {
-  const first = frozen.find((member) => !heard.has(member))
+  const first = frozen.find((member) => !delivered.has(member))
   const environment = first?.environment
   if (!first || !environment) return
-  heard.add(first)
+  delivered.add(first)
   const { sim } = kernel
   const { cause } = sim
   sim.emit(Kind.memberPutOff, awaiting.exchange.entity, first.entity)
   sim.cause = cause
-  const goesOn = () => {
+  const retry = () => {
     if (process.dead || process.awaiting !== awaiting) return
     const isHere = kernel.environments.get(environment.logicalHost) === environment
-    if (isHere && first.frozen) return void environment.waiting.push(goesOn)
-    heard.delete(first)
-    const asks = !isHere && !(isLocalGroup(awaiting.to) && kernel.isLocal(awaiting.to))
-    if (asks) transmitRequest(kernel, process, awaiting)
+    if (isHere && first.frozen) return void environment.deferred.push(retry)
+    delivered.delete(first)
+    const hasMigrated = !isHere && !(isLocalGroup(awaiting.to) && kernel.isLocal(awaiting.to))
+    if (hasMigrated) transmitRequest(kernel, process, awaiting)
     here()
   }
-  environment.waiting.push(goesOn)
+  environment.deferred.push(retry)
 }

@@ -124,7 +124,7 @@ function forget(kernel: Kernel, process: Process, gid: Pid): void {
     if (group !== gid) continue
     process.queue.splice(i, 1)
     if (alien?.sequence === sequence)
-      alien.without(kernel.options.alienRetentionNs, kernel.aliens.free)
+      alien.removeReceiver(kernel.options.alienRetentionNs, kernel.aliens.free)
   }
   if (process.queue.length < before) process.queueChanged(before)
 }

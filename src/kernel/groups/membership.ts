@@ -25,7 +25,7 @@ import type {
   LeaveGroupCall,
   QueryGroupCall,
 } from '../process/system-calls.ts'
-import { ask, closeQuestion } from '../v/asking.ts'
+import { closeKernelRequest, sendKernelRequest } from '../v/kernel-request.ts'
 import type { Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
 import { addMember, groupEntity, removeMember } from './groups.ts'
@@ -33,16 +33,16 @@ import { addMember, groupEntity, removeMember } from './groups.ts'
 /** How many numbers CreateGroup tries before it gives up. */
 const TRIES = 8
 
-type Told = (known: GroupKnown) => void
+type OnGroupAnswer = (known: GroupKnown) => void
 
 export function createGroup(kernel: Kernel, process: Process, call: CreateGroupCall): Outcome {
-  const user = call.restricted ? process.cast.user : 0
+  const user = call.restricted ? process.spec.user : 0
   if (!call.local) return tryNumber(kernel, process, user, 1)
   const numbers = Array.from({ length: GROUP_NUMBERS }, (_, i) => i)
   const host = logicalHostOf(process.pid)
   const free = numbers.find((n) => !kernel.groups.has(groupOf(host, n, true)))
   const gid = groupOf(host, free ?? 0, true)
-  found(kernel, process, gid, user)
+  create(kernel, process, gid, user)
   return { result: gid }
 }
 
@@ -53,9 +53,9 @@ function tryNumber(kernel: Kernel, process: Process, user: number, tries: number
   const taken = () =>
     tries < TRIES ? tryNumber(kernel, process, user, tries + 1) : { result: NO_PROCESS }
   if (kernel.groups.has(gid)) return taken()
-  askGroup(kernel, process, gid, ({ exists }) => {
+  probeGroup(kernel, process, gid, ({ exists }) => {
     if (!exists) {
-      found(kernel, process, gid, user)
+      create(kernel, process, gid, user)
       return wake(kernel, process, gid)
     }
     const outcome = taken()
@@ -64,7 +64,7 @@ function tryNumber(kernel: Kernel, process: Process, user: number, tries: number
   return undefined
 }
 
-function found(kernel: Kernel, process: Process, gid: Pid, user: number): void {
+function create(kernel: Kernel, process: Process, gid: Pid, user: number): void {
   kernel.sim.emit(Kind.groupCreated, groupEntity(kernel, gid), process.entity, user)
   addMember(kernel, process, gid, user, 0)
 }
@@ -79,7 +79,7 @@ export function joinGroup(kernel: Kernel, process: Process, call: JoinGroupCall)
   if (gid % 0x4000 < STATIC_GROUPS && !isLocalGroup(gid))
     return { result: admit(kernel, process, gid, 0, 0) }
   if (isLocalGroup(gid)) return { result: refuse(kernel, process, gid, JoinRefusal.noSuchGroup) }
-  askGroup(kernel, process, gid, ({ exists, user, frames }) => {
+  probeGroup(kernel, process, gid, ({ exists, user, frames }) => {
     const result = exists
       ? admit(kernel, process, gid, user, frames)
       : refuse(kernel, process, gid, JoinRefusal.noSuchGroup)
@@ -96,7 +96,7 @@ function admit(
   frames: number,
 ): JoinResult {
   const { options } = kernel
-  if (user !== 0 && user !== process.cast.user && options.groupUsers === 'checked')
+  if (user !== 0 && user !== process.spec.user && options.groupUsers === 'checked')
     return refuse(kernel, process, gid, JoinRefusal.anotherUser)
   addMember(kernel, process, gid, user, frames)
   return 'joined'
@@ -122,15 +122,20 @@ export function queryGroup(kernel: Kernel, process: Process, call: QueryGroupCal
   if (local) return { result: { exists: true, user: local.user, frames: 0 } }
   if (isLocalGroup(call.gid) && kernel.isLocal(call.gid))
     return { result: { exists: false, user: 0, frames: 0 } }
-  askGroup(kernel, process, call.gid, (known) => wake(kernel, process, known))
+  probeGroup(kernel, process, call.gid, (known) => wake(kernel, process, known))
   return undefined
 }
 
-// Group queries
-function askGroup(kernel: Kernel, process: Process, gid: Pid, told: Told): void {
+// Group queries -----------------------------------------------------------------------------------
+function probeGroup(
+  kernel: Kernel,
+  process: Process,
+  gid: Pid,
+  onGroupAnswer: OnGroupAnswer,
+): void {
   process.queries++
-  process.told = told
-  ask(kernel, process, {
+  process.onGroupAnswer = onGroupAnswer
+  sendKernelRequest(kernel, process, {
     kind: 'group',
     call: 'QueryGroup',
     name: 'query',
@@ -167,9 +172,9 @@ export function onGroupHere(kernel: Kernel, packet: Packet, frame: Frame): void 
 }
 
 function finish(kernel: Kernel, process: Process, exists: boolean, user: number): void {
-  const { awaiting, told } = process
-  if (!awaiting || !told) return
-  process.told = null
-  closeQuestion(kernel, process, awaiting, exists ? 'replied' : 'noAnswer')
-  told({ exists, user, frames: awaiting.retries + 1 + (exists ? 1 : 0) })
+  const { awaiting, onGroupAnswer } = process
+  if (!awaiting || !onGroupAnswer) return
+  process.onGroupAnswer = null
+  closeKernelRequest(kernel, process, awaiting, exists ? 'replied' : 'noAnswer')
+  onGroupAnswer({ exists, user, frames: awaiting.retries + 1 + (exists ? 1 : 0) })
 }

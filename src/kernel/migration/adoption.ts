@@ -6,44 +6,44 @@ import type { Kernel } from '../kernel.ts'
 import { Memory } from '../process/memory.ts'
 import { isGroup, type Pid } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
-import { runAgain } from '../recorded.ts'
 import type { Alien } from '../v/aliens.ts'
 import { register } from '../v/naming.ts'
 import { finishSend } from '../v/send.ts'
 import { place } from './environments.ts'
 import {
+  type CapturedProcess,
   type GuestState,
   type Held,
   type Sender,
   stateNumber,
-  type TakenProcess,
 } from './guest-state.ts'
 import type { GuestCall } from './migration-calls.ts'
+import { replay } from './replay.ts'
 
 /** Returns false if the state is missing, the logical host is already here, or there are too few free aliens. */
-export function adopt(kernel: Kernel, { room, state: number }: GuestCall): boolean {
+export function adopt(kernel: Kernel, { image, state: number }: GuestCall): boolean {
   const state = stateNumber(kernel, number)
-  const bytes = kernel.process(room.of)?.memory.view(room.start, room.count)
+  const bytes = kernel.process(image.of)?.memory.view(image.start, image.count)
   if (!state || !bytes || kernel.environments.has(state.logicalHost)) return false
   if (aliensWanted(state) > kernel.aliens.unused) return false
   const memory = new Memory()
   const { logicalHost } = state
   const processes = new Set<Process>()
-  const here = { moved: true, elsewhere: false, waiting: [] }
+  const here = { moved: true, elsewhere: false, deferred: [] }
   const environment = { logicalHost, memory, processes, ...here }
   kernel.environments.set(logicalHost, environment)
   const { cause } = kernel.sim
   for (const taken of state.processes) {
     kernel.sim.cause = cause
-    const made = place(kernel, environment, taken.cast, taken.pid)
-    runAgain(made.program, taken.results, memory)
-    putUp(kernel, made, taken)
+    const made = place(kernel, environment, taken.spec, taken.pid)
+    replay(made.program, taken.results, memory)
+    restoreProcess(kernel, made, taken)
   }
   // The transferred pages overwrite whatever the replay wrote.
   memory.restore(bytes)
   for (const answered of state.answered) {
     kernel.sim.cause = cause
-    answeredBefore(kernel, answered)
+    restoreReply(kernel, answered)
   }
   kernel.sim.cause = cause
   return true
@@ -56,7 +56,7 @@ function aliensWanted({ processes, answered }: GuestState): number {
   )
 }
 
-function putUp(kernel: Kernel, process: Process, taken: TakenProcess): void {
+function restoreProcess(kernel: Kernel, process: Process, taken: CapturedProcess): void {
   const { state, computing, left, counts, inbox, awaiting, exchange, kept, arrival } = taken
   process.freeze()
   process.state = state
@@ -68,7 +68,7 @@ function putUp(kernel: Kernel, process: Process, taken: TakenProcess): void {
   process.arrival = arrival
   for (const { gid, user } of taken.groups) addMember(kernel, process, gid, user, 0)
   for (const [logicalId, scope] of taken.names) register(kernel, process, logicalId, scope)
-  for (const held of taken.received) receivedBefore(kernel, process, held)
+  for (const held of taken.received) restoreReceived(kernel, process, held)
   for (const held of taken.queued) process.queue.push(pendingOf(kernel, process, held))
   if (process.queue.length > 0) process.queueChanged(0)
   process.datagrams.push(...taken.datagrams)
@@ -80,14 +80,14 @@ function putUp(kernel: Kernel, process: Process, taken: TakenProcess): void {
     giveUp: () => finishSend(kernel, process, 'noAnswer', null),
     retries: 0,
     train: null,
-    patience: null,
+    timeout: null,
   }
   exchange.movedTo(process.entity)
   kernel.sim.change(process.entity, Field.awaits, -1, exchange.entity)
 }
 
 /** Restores a received request. Its sender is served through an alien, even if it is on this host. */
-function receivedBefore(kernel: Kernel, process: Process, held: Held): void {
+function restoreReceived(kernel: Kernel, process: Process, held: Held): void {
   const pending = { ...pendingOf(kernel, process, held), taken: true }
   pending.alien?.become('received')
   process.received.set(held.from, pending)
@@ -112,7 +112,7 @@ function pendingOf(kernel: Kernel, { pid }: Process, held: Held): Pending {
 }
 
 /** Restores a cached reply. It shares the alien of any local group member that has the same request. */
-function answeredBefore(kernel: Kernel, answered: GuestState['answered'][number]): void {
+function restoreReply(kernel: Kernel, answered: GuestState['answered'][number]): void {
   const { from, boot, sequence, reply } = answered
   const { aliens, options } = kernel
   const known = aliens.of(from, boot)
@@ -122,16 +122,16 @@ function answeredBefore(kernel: Kernel, answered: GuestState['answered'][number]
 }
 
 /** Returns null if the sender's alien already holds a later Send. Members of a group share one alien. */
-function alienFor(kernel: Kernel, sender: Sender, asked: Pid): Alien | null {
+function alienFor(kernel: Kernel, sender: Sender, addressee: Pid): Alien | null {
   const { from, boot, sequence, hops, exchange } = sender
   const known = kernel.aliens.of(from, boot)
-  if (known && known.sequence === sequence && isGroup(asked)) {
-    known.alsoFor(1)
+  if (known && known.sequence === sequence && isGroup(addressee)) {
+    known.addReceivers(1)
     return known
   }
   if (known && known.sequence >= sequence) return null
   const alien = known ?? kernel.aliens.allocate()
   alien?.take(from, boot, sequence, exchange)
-  if (alien) Object.assign(alien, { hops, asked })
+  if (alien) Object.assign(alien, { hops, addressee })
   return alien
 }

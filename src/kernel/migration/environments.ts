@@ -28,7 +28,7 @@ export interface Environment {
   /** This copy is frozen, and a packet has shown that the new copy is running on another host. */
   elsewhere: boolean
   /** Local moves and group requests that are deferred while it is frozen. */
-  readonly waiting: (() => void)[]
+  readonly deferred: (() => void)[]
 }
 
 /** The first process represents the environment in the trace. */
@@ -38,7 +38,7 @@ export function firstOf({ processes }: Environment): EntityId {
 }
 
 /** A packet from a logical host that is frozen here shows that it has resumed elsewhere. */
-export function heardFrom({ environments }: Kernel, logicalHost: number): void {
+export function noteResumedElsewhere({ environments }: Kernel, logicalHost: number): void {
   const environment = environments.get(logicalHost)
   if (!environment) return
   const [first] = environment.processes
@@ -80,7 +80,7 @@ export function makeEnvironment(
     processes: new Set<Process>(),
     moved: false,
     elsewhere: false,
-    waiting: [],
+    deferred: [],
   }
   kernel.environments.set(logicalHost, environment)
   const first = pidOf(logicalHost, 1)
@@ -104,7 +104,7 @@ function guest(
   pid: Pid,
   first: Pid,
 ): Process {
-  const cast = {
+  const spec = {
     name,
     local: pid,
     program,
@@ -113,7 +113,7 @@ function guest(
     restarts: false,
     create: () => create(pid, first),
   }
-  const made = place(kernel, environment, cast, pid)
+  const made = place(kernel, environment, spec, pid)
   // Servers may still remember the previous owner of this identifier, and would discard lower numbers as duplicates.
   made.sequence = kernel.formerGuests.get(pid)?.sequence ?? 0
   kernel.formerGuests.set(pid, made)
@@ -124,18 +124,18 @@ function guest(
 export function place(
   kernel: Kernel,
   environment: Environment,
-  cast: Process['cast'],
+  spec: Process['spec'],
   pid: Pid,
 ): Process {
   const { sim, host, observer } = kernel
-  const life = (kernel.guestNames.get(cast.name) ?? 0) + 1
-  kernel.guestNames.set(cast.name, life)
-  const made = new Process(sim, host, cast, pid, life, environment)
+  const incarnation = (kernel.guestNames.get(spec.name) ?? 0) + 1
+  kernel.guestNames.set(spec.name, incarnation)
+  const made = new Process(sim, host, spec, pid, incarnation, environment)
   kernel.processes.set(pid, made)
   environment.processes.add(made)
   if (kernel.options.guests === 'behind') kernel.cpu.priorities.set(made.entity, -1)
   observer.set(pid, made.entity)
-  sim.emit(Kind.processCreated, made.entity, cast.user, sim.string(cast.program))
+  sim.emit(Kind.processCreated, made.entity, spec.user, sim.string(spec.program))
   return made
 }
 
@@ -156,17 +156,17 @@ export function clearEnvironment(
   }
   sim.cause = cause
   kernel.environments.delete(logicalHost)
-  waitersGoOn(kernel, environment)
+  retryDeferred(kernel, environment)
   sim.emit(Kind.environmentCleared, process.entity, logicalHost, left.length)
   return { result: left.length }
 }
 
 /** Retries the deferred operations. Each runs locally, goes to the new host or is deferred again. */
-export function waitersGoOn({ sim }: Kernel, { waiting }: Environment): void {
+export function retryDeferred({ sim }: Kernel, { deferred }: Environment): void {
   const { cause } = sim
-  for (const goesOn of waiting.splice(0)) {
+  for (const retry of deferred.splice(0)) {
     sim.cause = cause
-    goesOn()
+    retry()
   }
   sim.cause = cause
 }

@@ -7,7 +7,7 @@ import type { GroupTransaction } from '../groups/group-transaction.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
 import { isGroup, logicalHostOf, NO_PROCESS, type Pid } from '../process/pid.ts'
-import type { Awaiting, Cast, KeptAnswer, Pending, Process } from '../process/process.ts'
+import type { Awaiting, KeptAnswer, Pending, Process, ProcessSpec } from '../process/process.ts'
 import type { Scope } from '../process/system-calls.ts'
 import type { Alien, SavedReply } from '../v/aliens.ts'
 import type { Delivered } from '../v/datagrams.ts'
@@ -18,8 +18,8 @@ import type { Environment } from './environments.ts'
 const PROCESS_BYTES = 1024
 const MESSAGE_BYTES = 128
 
-export interface TakenProcess {
-  readonly cast: Cast
+export interface CapturedProcess {
+  readonly spec: ProcessSpec
   readonly pid: Pid
   readonly state: Process['state']
   readonly computing: boolean
@@ -62,7 +62,7 @@ interface Answered extends Sender {
 }
 export interface GuestState {
   readonly logicalHost: number
-  readonly processes: readonly TakenProcess[]
+  readonly processes: readonly CapturedProcess[]
   readonly answered: readonly Answered[]
 }
 
@@ -73,7 +73,7 @@ export function stateNumber(kernel: Kernel, number: number): GuestState | undefi
 }
 
 /** Captures the state. Returns a handle, the size in bytes and the number of messages and replies. */
-export function takeDown(kernel: Kernel, environment: Environment, answers: boolean) {
+export function captureState(kernel: Kernel, environment: Environment, answers: boolean) {
   const processes = [...environment.processes].map((process) => processOf(kernel, process))
   const answered = answers ? answeredBy(kernel, environment.logicalHost) : []
   const all = taken.get(kernel.sim) ?? []
@@ -86,12 +86,12 @@ export function takeDown(kernel: Kernel, environment: Environment, answers: bool
   return { number: all.length, bytes, messages }
 }
 
-function processOf(kernel: Kernel, process: Process): TakenProcess {
-  const { cast, pid, state, computing, inbox, awaiting, exchange, kept, arrival } = process
+function processOf(kernel: Kernel, process: Process): CapturedProcess {
+  const { spec, pid, state, computing, inbox, awaiting, exchange, kept, arrival } = process
   const { sequence, queries, destroys, moves, transmitted, transaction } = process
   const left = computing ? kernel.cpu.left(process.entity) : process.leftNs
   return {
-    cast,
+    spec,
     pid,
     state,
     computing,
@@ -116,7 +116,7 @@ function processOf(kernel: Kernel, process: Process): TakenProcess {
   }
 }
 
-function groupsOf(kernel: Kernel, process: Process): TakenProcess['groups'] {
+function groupsOf(kernel: Kernel, process: Process): CapturedProcess['groups'] {
   const its = [...kernel.groups.values()].filter(({ members }) => members.has(process))
   return its.map(({ gid, user }) => ({ gid, user }))
 }
@@ -135,28 +135,28 @@ function heldOf(kernel: Kernel, process: Process, pending: Pending): Held {
 /** The request's forwarding count at this process, so that the new host recognises a duplicate. */
 function hopsOf({ pid }: Process, { alien, sender, exchange, group }: Pending): number {
   if (!alien) return sender?.awaiting?.exchange === exchange ? sender.awaiting.argument : 0
-  return alien.hops + (group === undefined && isPassedOn(alien, pid) ? 1 : 0)
+  return alien.hops + (group === undefined && isForwarded(alien, pid) ? 1 : 0)
 }
 
 /** Whether the addressee forwarded the request locally, which its sender does not know. */
-export function isPassedOn({ asked }: Alien, to: Pid): boolean {
-  return asked !== NO_PROCESS && asked !== to
+export function isForwarded({ addressee }: Alien, to: Pid): boolean {
+  return addressee !== NO_PROCESS && addressee !== to
 }
 
 /**
  * Gives aliens to the migrating processes' requests at local servers. Otherwise a reply would go to the old copy, and a
  * retransmission from the new host would be taken for a new request.
  */
-export function serveAsElsewhere(kernel: Kernel, environment: Environment): void {
+export function attachAliens(kernel: Kernel, environment: Environment): void {
   for (const server of kernel.processes.values()) {
     if (server.environment === environment) continue
     const inHand = server.inHand ? [server.inHand] : []
     for (const pending of [...inHand, ...server.queue, ...server.received.values()])
-      serveByAlien(kernel, environment, pending)
+      attachAlien(kernel, environment, pending)
   }
 }
 
-function serveByAlien(kernel: Kernel, { processes }: Environment, pending: Pending): void {
+function attachAlien(kernel: Kernel, { processes }: Environment, pending: Pending): void {
   const { from, sender, sequence, exchange, taken: received } = pending
   if (!sender || !processes.has(sender)) return
   const boot = kernel.bootOf(from)
@@ -166,10 +166,10 @@ function serveByAlien(kernel: Kernel, { processes }: Environment, pending: Pendi
   if (known && known.sequence >= sequence && !shared) return
   const alien = known ?? kernel.aliens.allocate()
   if (!alien) return
-  if (shared) alien.alsoFor(1)
+  if (shared) alien.addReceivers(1)
   else {
     alien.take(from, boot, sequence, exchange)
-    alien.asked = sender.awaiting?.to ?? NO_PROCESS
+    alien.addressee = sender.awaiting?.to ?? NO_PROCESS
     alien.hops = sender.awaiting?.argument ?? 0
   }
   if (received) alien.become('received')
@@ -180,11 +180,11 @@ function serveByAlien(kernel: Kernel, { processes }: Environment, pending: Pendi
 /** The cached replies of the environment's processes. */
 function answeredBy(kernel: Kernel, logicalHost: number): Answered[] {
   return kernel.aliens.aliens.flatMap((alien) => {
-    const { sender: from, boot, sequence, hops, exchange, asked } = alien
+    const { sender: from, boot, sequence, hops, exchange, addressee } = alien
     if (!exchange) return []
     return repliesOf(alien, logicalHost).map((reply) => {
-      const passedOn = !isGroup(asked) && isPassedOn(alien, reply.from)
-      return { from, boot, sequence, hops: hops + (passedOn ? 1 : 0), exchange, reply }
+      const forwarded = !isGroup(addressee) && isForwarded(alien, reply.from)
+      return { from, boot, sequence, hops: hops + (forwarded ? 1 : 0), exchange, reply }
     })
   })
 }
@@ -201,8 +201,8 @@ export function forgetAnswers({ aliens }: Kernel, logicalHost: number): void {
   for (const alien of aliens.aliens) {
     const its = repliesOf(alien, logicalHost)
     if (its.length === 0) continue
-    const elsewhere = isGroup(alien.asked) || logicalHostOf(alien.asked) === logicalHost
-    if (!elsewhere && alien.asked !== NO_PROCESS) continue
+    const elsewhere = isGroup(alien.addressee) || logicalHostOf(alien.addressee) === logicalHost
+    if (!elsewhere && alien.addressee !== NO_PROCESS) continue
     for (const reply of its) alien.replies.splice(alien.replies.indexOf(reply), 1)
     if (alien.state === 'replied' && alien.replies.length === 0) aliens.free(alien)
   }

@@ -37,13 +37,13 @@ export type GuestOp = keyof Results
 export class GuestCall<Op extends GuestOp = GuestOp> extends SystemCall<Results[Op]> {
   readonly op: Op
   readonly guest: Pid
-  readonly room: Run & { readonly of: Pid }
+  readonly image: Run & { readonly of: Pid }
   readonly state: number
-  constructor(op: Op, guest: Pid, room: GuestCall['room'], state: number) {
+  constructor(op: Op, guest: Pid, image: GuestCall['image'], state: number) {
     super()
     this.op = op
     this.guest = guest
-    this.room = room
+    this.image = image
     this.state = state
   }
 }
@@ -59,8 +59,8 @@ export function Guest<Op extends Exclude<GuestOp, 'adopt' | 'takeState'>>(
 export function TakeState(guest: Pid, answers: boolean): GuestCall<'takeState'> {
   return new GuestCall('takeState', guest, NOWHERE, answers ? 1 : 0)
 }
-export function Adopt(guest: Pid, room: GuestCall['room'], state: number): GuestCall<'adopt'> {
-  return new GuestCall('adopt', guest, room, state)
+export function Adopt(guest: Pid, image: GuestCall['image'], state: number): GuestCall<'adopt'> {
+  return new GuestCall('adopt', guest, image, state)
 }
 /** A MoveTo whose source is a local guest's memory. */
 export function CopyTo(

@@ -19,8 +19,8 @@ import { receive } from '../v/receive.ts'
 import { transmitRequest } from '../v/retransmit.ts'
 import { finishSend } from '../v/send.ts'
 import { adopt } from './adoption.ts'
-import { type Environment, firstOf, noteEmigrant, waitersGoOn } from './environments.ts'
-import { forgetAnswers, isPassedOn, serveAsElsewhere, takeDown } from './guest-state.ts'
+import { type Environment, firstOf, noteEmigrant, retryDeferred } from './environments.ts'
+import { attachAliens, captureState, forgetAnswers, isForwarded } from './guest-state.ts'
 import type { GuestCall, GuestOp } from './migration-calls.ts'
 import { announce } from './rebinding.ts'
 
@@ -54,7 +54,7 @@ const STEPS: Readonly<Record<Exclude<GuestOp, 'adopt'>, (step: Step) => unknown>
 function watch({ kernel, environment }: Step): number {
   const { memory } = environment
   const first = firstOf(environment)
-  memory.wrote = (before, after) => {
+  memory.onDirtyChange = (before, after) => {
     const { cause } = kernel.sim
     kernel.sim.change(first, Field.pagesWritten, before, after)
     kernel.sim.cause = cause
@@ -98,10 +98,10 @@ function freeze({ kernel, environment, call }: Step): boolean {
 }
 
 function takeState({ kernel, environment, call }: Step): { number: number; bytes: number } {
-  const { number, bytes, messages } = takeDown(kernel, environment, call.state === 1)
+  const { number, bytes, messages } = captureState(kernel, environment, call.state === 1)
   kernel.sim.emit(Kind.stateTaken, firstOf(environment), bytes, messages)
-  serveAsElsewhere(kernel, environment)
-  waitersGoOn(kernel, environment)
+  attachAliens(kernel, environment)
+  retryDeferred(kernel, environment)
   return { number, bytes }
 }
 
@@ -115,13 +115,13 @@ export function thaw(kernel: Kernel, environment: Environment, guest: number): v
   const { cause } = sim
   for (const each of [...environment.processes]) {
     sim.cause = cause
-    if (each.frozen) goOn(kernel, each, guest)
+    if (each.frozen) resumeProcess(kernel, each, guest)
   }
   sim.cause = cause
-  waitersGoOn(kernel, environment)
+  retryDeferred(kernel, environment)
 }
 
-function goOn(kernel: Kernel, process: Process, guest: number): void {
+function resumeProcess(kernel: Kernel, process: Process, guest: number): void {
   const { state, awaiting, kept } = process
   process.thaw()
   process.kept = null
@@ -162,7 +162,7 @@ function remove({ kernel, environment }: Step): void {
     transmitRequest(kernel, each, awaiting)
   }
   sim.cause = cause
-  waitersGoOn(kernel, environment)
+  retryDeferred(kernel, environment)
 }
 
 function removeCopy(kernel: Kernel, process: Process): void {
@@ -171,7 +171,7 @@ function removeCopy(kernel: Kernel, process: Process): void {
   sim.emit(Kind.processDestroyed, process.entity, DestroyReason.moved)
   process.serves(-1)
   if (awaiting) {
-    awaiting.patience?.stop()
+    awaiting.timeout?.stop()
     process.awaiting = null
     sim.change(process.entity, Field.awaits, awaiting.exchange.entity, -1)
   }
@@ -182,7 +182,7 @@ function removeCopy(kernel: Kernel, process: Process): void {
   leaveAll(kernel, process, LeaveReason.left)
   process.become('dead')
   kernel.cpu.drop(process.entity)
-  kernel.processes.delete(process.cast.local)
+  kernel.processes.delete(process.spec.local)
   process.environment?.processes.delete(process)
   for (const [logicalId, { pid }] of kernel.names)
     if (pid === process.pid) kernel.names.delete(logicalId)
@@ -199,8 +199,12 @@ function leave(
 ): void {
   const { aliens, options } = kernel
   if (!alien || alien.sequence !== sequence) return
-  if (group !== undefined) return alien.without(options.alienRetentionNs, aliens.free)
-  if (!isPassedOn(alien, pid)) return aliens.free(alien)
-  alien.passOn({ message, to: pid, from: alien.asked }, options.alienRetentionNs, aliens.free)
+  if (group !== undefined) return alien.removeReceiver(options.alienRetentionNs, aliens.free)
+  if (!isForwarded(alien, pid)) return aliens.free(alien)
+  alien.forwardTo(
+    { message, to: pid, from: alien.addressee },
+    options.alienRetentionNs,
+    aliens.free,
+  )
   sendForward(kernel, alien)
 }

@@ -14,7 +14,7 @@ import { transmit } from '../v/transmit.ts'
 /** On the 10 Mb Ethernet, guests' logical hosts start here. On the 3 Mb one, they share their creator's upper byte. */
 export const FIRST_OF_GUESTS = 0x1000
 /** The number of timeouts after which a hint is dropped (a design choice). */
-const COPIES = 2
+const TIMEOUTS_MAX = 2
 
 /** Broadcasts a guest's new location. */
 export function announce(kernel: Kernel, process: Process, guest: Pid): void {
@@ -36,11 +36,11 @@ export function onHere(kernel: Kernel, packet: Packet, _frame: Frame): void {
 }
 
 /** Called before a retransmission. Only a guest's address can become stale. */
-export function doubtHint(kernel: Kernel, to: Pid, unanswered: number): void {
+export function dropStaleHint(kernel: Kernel, to: Pid, unanswered: number): void {
   const logicalHost = logicalHostOf(to)
   const short = kernel.network.preset.addressBytes === 1
   const mayMove = short ? logicalHost % 256 > 0 : logicalHost >= FIRST_OF_GUESTS
-  if (!mayMove || unanswered < COPIES || !kernel.addresses.delete(logicalHost)) return
+  if (!mayMove || unanswered < TIMEOUTS_MAX || !kernel.addresses.delete(logicalHost)) return
   const { cause } = kernel.sim
   kernel.sim.emit(Kind.rebound, kernel.host, logicalHost, 1)
   kernel.sim.cause = cause

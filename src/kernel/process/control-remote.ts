@@ -2,10 +2,10 @@
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
-import { putOffFrozen, putOffMembers } from '../migration/put-off.ts'
+import { deferForGroup, deferRequest } from '../migration/deferral.ts'
 import type { Alien } from '../v/aliens.ts'
 import { nack } from '../v/nack.ts'
-import { isFromThePast } from '../v/orphans.ts'
+import { isFromOldIncarnation } from '../v/orphans.ts'
 import { NackReason, type Packet } from '../v/packets.ts'
 import { sendReply } from '../v/reply.ts'
 import { carryOut, done } from './control.ts'
@@ -17,14 +17,14 @@ const OPS = { SUSPEND: 'suspend', RESUME: 'resume', DESTROY: 'destroy', QUERY: '
 export function onControl(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { sim, host, aliens, options } = kernel
   const { from, boot, sequence, exchange, to } = packet
-  if (isFromThePast(kernel, logicalHostOf(from), boot))
+  if (isFromOldIncarnation(kernel, logicalHostOf(from), boot))
     return void sim.emit(Kind.ignored, frame.entity, host, IgnoreReason.staleIncarnation)
   const known = options.duplicateTable === 'off' ? null : aliens.of(from, boot)
   if (known && sequence < known.sequence)
     return void sim.emit(Kind.ignored, frame.entity, host, IgnoreReason.oldSequence)
-  if (known?.sequence === sequence) return answeredAgain(kernel, frame, known)
-  if (!isGroup(to) && kernel.process(to)?.frozen) return putOffFrozen(kernel, packet, frame)
-  const members = isGroup(to) ? putOffMembers(kernel, packet, frame) : null
+  if (known?.sequence === sequence) return resendReplies(kernel, frame, known)
+  if (!isGroup(to) && kernel.process(to)?.frozen) return deferRequest(kernel, packet, frame)
+  const members = isGroup(to) ? deferForGroup(kernel, packet, frame) : null
   const victims = members?.awake ?? living(kernel, packet)
   if (victims.length === 0) {
     if (members && members.frozen.length > 0) return
@@ -49,7 +49,7 @@ function living(kernel: Kernel, { to }: Packet) {
   return process && !process.dead ? [process] : []
 }
 
-function answeredAgain(kernel: Kernel, frame: Frame, alien: Alien): void {
+function resendReplies(kernel: Kernel, frame: Frame, alien: Alien): void {
   kernel.sim.emit(Kind.duplicate, frame.entity, kernel.host)
   for (const reply of alien.replies) sendReply(kernel, alien, reply)
 }

@@ -7,7 +7,7 @@ import { DestroyReason, Kind, ControlOp as Op } from '../../trace/kinds.ts'
 import type { EntityId } from '../../trace/record.ts'
 import { costOf } from '../costs/costs.ts'
 import { groupReply } from '../groups/group-reply.ts'
-import { type Reaching, untilTheyGoOn } from '../groups/group-send.ts'
+import { deferUntilResumed, type GroupDelivery } from '../groups/group-send.ts'
 import { closeTransaction } from '../groups/group-transaction.ts'
 import { frozenMembers, groupEntity, membersOf } from '../groups/groups.ts'
 import type { Kernel } from '../kernel.ts'
@@ -33,33 +33,33 @@ const NAMES = {
 } as const
 
 export function control(kernel: Kernel, process: Process, { op, to }: ControlCall): undefined {
-  ask(kernel, process, to, { op, tells: 'answer' })
+  sendControl(kernel, process, to, { op, returns: 'answer' })
 }
 
 /** Destroys a group's members. The caller learns only whether any kernel had one. */
 export function destroyGroup(kernel: Kernel, process: Process, gid: Pid): undefined {
-  ask(kernel, process, gid, { op: 'destroy', tells: 'whether' })
+  sendControl(kernel, process, gid, { op: 'destroy', returns: 'boolean' })
 }
 
-function ask(
+function sendControl(
   kernel: Kernel,
   process: Process,
   to: Pid,
-  asked: { readonly op: ControlOp; readonly tells: 'answer' | 'whether' },
+  request: { readonly op: ControlOp; readonly returns: 'answer' | 'boolean' },
 ): void {
   const { sim } = kernel
   closeTransaction(kernel, process)
   const number = ++process.sequence
-  const exchange = new Exchange(sim, process.entity, NAMES[asked.op], number)
+  const exchange = new Exchange(sim, process.entity, NAMES[request.op], number)
   const target = isGroup(to) ? groupEntity(kernel, to) : (kernel.observer.get(to) ?? -1)
   exchange.openRecord = sim.emit(Kind.sendOpen, exchange.entity, target)
-  sim.emit(Kind.controlAsked, exchange.entity, target, Op[asked.op])
+  sim.emit(Kind.controlAsked, exchange.entity, target, Op[request.op])
   process.exchange = exchange
   const giveUp = () => finishSend(kernel, process, 'noAnswer', null)
   const made = newAwaiting(kernel, process, 'send', exchange, to, null, ANSWERED_BY_REPLY, giveUp)
-  const awaiting = { ...made, control: asked }
+  const awaiting = { ...made, control: request }
   const stage = kernel.costs.send
-  kernel.cpu.kernel(costOf(stage), NAMES[asked.op], isGroup(to) ? toGroup : toProcess, {
+  kernel.cpu.kernel(costOf(stage), NAMES[request.op], isGroup(to) ? toGroup : toProcess, {
     kernel,
     process,
     awaiting,
@@ -70,7 +70,7 @@ function ask(
 function toGroup({ kernel, process, awaiting }: Trapped): void {
   if (process.dead || !awaiting.control) return
   block(kernel, process, awaiting)
-  const { to: gid, sequence, exchange, control: asked } = awaiting
+  const { to: gid, sequence, exchange, control: request } = awaiting
   process.transaction = {
     sequence,
     gid,
@@ -82,20 +82,20 @@ function toGroup({ kernel, process, awaiting }: Trapped): void {
   const { cause } = kernel.sim
   if (!isLocalGroup(gid) || !kernel.isLocal(gid)) transmitRequest(kernel, process, awaiting)
   kernel.sim.cause = cause
-  const reach = { kernel, process, awaiting, heard: new Set<Process>() }
-  awaiting.here = () => reachMembersHere(reach, asked.op)
-  reachMembersHere(reach, asked.op)
+  const delivery = { kernel, process, awaiting, delivered: new Set<Process>() }
+  awaiting.deliverToMembers = () => deliverToLocalMembers(delivery, request.op)
+  deliverToLocalMembers(delivery, request.op)
 }
 
 /** Frozen members are handled when they resume, unless another reply has completed the call by then. */
-function reachMembersHere(reach: Reaching, op: ControlOp): void {
-  const { kernel, process, awaiting } = reach
+function deliverToLocalMembers(delivery: GroupDelivery, op: ControlOp): void {
+  const { kernel, process, awaiting } = delivery
   const { to: gid, sequence, exchange } = awaiting
   const known = kernel.aliens.of(process.pid, kernel.bootOf(process.pid))
   if (known?.sequence === sequence) return
   const frozen = frozenMembers(kernel, gid)
   const here = membersOf(kernel, gid).filter((member) => member !== process && !member.frozen)
-  untilTheyGoOn(reach, frozen, () => reachMembersHere(reach, op))
+  deferUntilResumed(delivery, frozen, () => deliverToLocalMembers(delivery, op))
   if (here.length > 0) {
     carryOut(kernel, op, here, exchange.entity)
     const answer = { from: kernel.server, message: done(here.length) }
@@ -120,7 +120,7 @@ export function done(processes: number): Message {
   return message(Result.ok, processes)
 }
 
-// Operations on local processes
+// Operations on local processes -------------------------------------------------------------------
 export function carryOut(
   kernel: Kernel,
   op: ControlOp,
@@ -133,7 +133,7 @@ export function carryOut(
     sim.cause = cause
     sim.emit(Kind.controlled, exchange, victim.entity, Op[op])
     if (op === 'suspend') suspend(kernel, victim)
-    else if (op === 'resume') goOn(kernel, victim)
+    else if (op === 'resume') resume(kernel, victim)
     else if (op === 'destroy') destroyProcess(kernel, victim, DestroyReason.destroyed)
   }
   sim.cause = cause
@@ -142,16 +142,16 @@ export function carryOut(
 function suspend(kernel: Kernel, process: Process): void {
   if (process.dead || process.suspended) return
   kernel.cpu.hold(process.entity)
-  process.stop()
+  process.suspend()
 }
 
 /** If the awaited event occurred during the suspension, the process becomes ready and is scheduled. */
-function goOn(kernel: Kernel, process: Process): void {
+function resume(kernel: Kernel, process: Process): void {
   if (process.dead || !process.suspended) return
   const { held } = process
   process.held = null
   if (held) process.state = 'ready'
-  process.goOn()
+  process.resume()
   kernel.cpu.release(process.entity)
   if (held) switchTo(kernel, process, held)
 }

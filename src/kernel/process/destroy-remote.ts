@@ -2,8 +2,8 @@
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { DestroyReason, IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
-import { putOffFrozen } from '../migration/put-off.ts'
-import { ask, closeQuestion } from '../v/asking.ts'
+import { deferRequest } from '../migration/deferral.ts'
+import { closeKernelRequest, sendKernelRequest } from '../v/kernel-request.ts'
 import { NackReason, type Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
 import { ANSWERED_BY_REPLY } from './control.ts'
@@ -15,7 +15,7 @@ import type { DestroyCall } from './system-calls.ts'
 
 export function destroyRemote(kernel: Kernel, process: Process, call: DestroyCall): undefined {
   process.destroys++
-  ask(kernel, process, {
+  sendKernelRequest(kernel, process, {
     kind: 'destroy',
     call: 'Destroy',
     name: 'destroy',
@@ -30,7 +30,7 @@ export function destroyRemote(kernel: Kernel, process: Process, call: DestroyCal
 export function onDestroy(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (packet.argument === ANSWERED_BY_REPLY) return onControl(kernel, packet, frame)
   const victim = kernel.process(packet.to)
-  if (victim?.frozen) return putOffFrozen(kernel, packet, frame)
+  if (victim?.frozen) return deferRequest(kernel, packet, frame)
   const there = victim !== undefined && !victim.dead
   const answer = { sequence: packet.sequence, from: packet.to, to: packet.from }
   transmit(kernel, {
@@ -51,7 +51,7 @@ export function onDestroyed(kernel: Kernel, packet: Packet, frame: Frame): void 
   const waits = awaiting?.kind === 'destroy' && awaiting.sequence === packet.sequence
   if (!process || !waits)
     return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
-  const gone = packet.type === 'DESTROYED' || awaiting.asked > 1
+  const gone = packet.type === 'DESTROYED' || awaiting.transmissions > 1
   finishDestroy(kernel, process, gone ? 'replied' : 'noSuchProcess')
 }
 
@@ -62,6 +62,6 @@ function finishDestroy(
 ): void {
   const { awaiting } = process
   if (!awaiting) return
-  closeQuestion(kernel, process, awaiting, result)
+  closeKernelRequest(kernel, process, awaiting, result)
   wake(kernel, process, result === 'replied')
 }

@@ -33,7 +33,7 @@ export function destroyProcess(kernel: Kernel, process: Process, reason: number)
       reason === DestroyReason.crash ? reason : DestroyReason.destroyed,
     )
   for (const cleanUp of process.onExit) cleanUp()
-  kernel.processes.delete(process.cast.local)
+  kernel.processes.delete(process.spec.local)
   process.environment?.processes.delete(process)
   for (const [logicalId, entry] of kernel.names)
     if (entry.pid === process.pid) kernel.names.delete(logicalId)
@@ -56,7 +56,8 @@ function leaveUnanswered(kernel: Kernel, pending: Pending): void {
       finishSend(kernel, sender, taken ? 'serverLost' : 'noSuchProcess', null)
   } else if (group !== undefined) {
     // Other members may still reply, so the sender is not notified.
-    if (alien.sequence === pending.sequence) alien.without(alienRetentionNs, kernel.aliens.free)
+    if (alien.sequence === pending.sequence)
+      alien.removeReceiver(alienRetentionNs, kernel.aliens.free)
   } else if (taken && duplicateTable !== 'off' && alien.exchange === pending.exchange)
     alien.orphan(alienRetentionNs, kernel.aliens.free)
   else kernel.aliens.free(alien)
@@ -67,7 +68,7 @@ function abandon(kernel: Kernel, process: Process, reason: number): void {
   const { awaiting } = process
   process.serves(-1)
   if (awaiting) {
-    awaiting.patience?.stop()
+    awaiting.timeout?.stop()
     unblock(kernel, process, awaiting)
   }
   endMove(kernel, process, reason === DestroyReason.crash ? 'crashed' : 'destroyed')

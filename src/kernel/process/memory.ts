@@ -35,7 +35,7 @@ export class Memory {
   private dirty: Uint8Array | null = null
   private marked = 0
   /** Called whenever the number of dirty pages changes. */
-  wrote: ((before: number, after: number) => void) | null = null
+  onDirtyChange: ((before: number, after: number) => void) | null = null
 
   get size(): number {
     return this.used
@@ -63,7 +63,7 @@ export class Memory {
   private mark(pages: number): void {
     const before = this.marked
     this.marked = pages
-    if (before !== pages) this.wrote?.(before, pages)
+    if (before !== pages) this.onDirtyChange?.(before, pages)
   }
   /** Returns the dirty ranges and marks them clean. */
   takeDirty(): { readonly start: number; readonly count: number }[] {

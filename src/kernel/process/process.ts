@@ -6,16 +6,16 @@ import type { SendResultName } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { GroupTransaction } from '../groups/group-transaction.ts'
 import type { Message } from '../message.ts'
-import type { Arrival } from '../migration/arrival.ts'
 import type { Environment } from '../migration/environments.ts'
+import { recorded } from '../migration/replay.ts'
 import type { Responder } from '../network/transport.ts'
-import { recorded } from '../recorded.ts'
 import type { Alien } from '../v/aliens.ts'
+import type { Arrival } from '../v/arrival.ts'
 import type { Delivered } from '../v/datagrams.ts'
 import type { Exchange } from '../v/exchange.ts'
 import type { Move } from '../v/move.ts'
 import type { Carried } from '../v/packets.ts'
-import type { Patience } from '../v/patience.ts'
+import type { Timeout } from '../v/timeout.ts'
 import type { Train } from '../v/train.ts'
 import type { ControlOp } from './control-calls.ts'
 import { Memory } from './memory.ts'
@@ -23,7 +23,7 @@ import type { Pid } from './pid.ts'
 import type { GroupKnown } from './system-calls.ts'
 
 /** A process that a host starts at boot, always under the same local identifier. */
-export interface Cast {
+export interface ProcessSpec {
   readonly name: string
   readonly local: number
   readonly program: string
@@ -68,7 +68,7 @@ export interface KeptAnswer {
 export interface Awaiting {
   readonly kind: 'send' | 'getPid' | 'destroy' | 'group'
   /** Set for a process control request. `returns` selects the call's result: the whole answer or a boolean. */
-  readonly control?: { readonly op: ControlOp; readonly tells: 'answer' | 'whether' }
+  readonly control?: { readonly op: ControlOp; readonly returns: 'answer' | 'boolean' }
   readonly sequence: number
   /** The receiver, the message and the packet's argument. A Forward changes all three. */
   to: Pid
@@ -76,13 +76,13 @@ export interface Awaiting {
   argument: number
   readonly exchange: Exchange
   /** For a group request, delivers to the local members. It runs again at each retransmission. */
-  here?: () => void
+  deliverToMembers?: () => void
   /** Called when the last retransmission times out. */
   readonly giveUp: () => void
   /** The server's boot number as known at the start, or 0 if unknown. */
   readonly serverBoot: number
   /** The number of transmissions and probes so far. */
-  asked: number
+  transmissions: number
   readonly beganNs: number
   /** When the server's host last answered, or else when the request was first sent. */
   heardNs: number
@@ -92,13 +92,13 @@ export interface Awaiting {
   train: Train | null
   retries: number
   /** Created at the first transmission. */
-  patience: Patience | null
+  timeout: Timeout | null
 }
 
 export class Process {
   readonly entity: EntityId
   readonly pid: Pid
-  readonly cast: Cast
+  readonly spec: ProcessSpec
   readonly program: Program
   /** Suspending or freezing leaves this unchanged, although the trace shows `suspended` or `frozen`. */
   state: ProcessState = 'none'
@@ -124,7 +124,7 @@ export class Process {
   computing = false
   awaiting: Awaiting | null = null
   /** Called when its group query is answered or times out. */
-  told: ((known: GroupKnown) => void) | null = null
+  onGroupAnswer: ((known: GroupKnown) => void) | null = null
   /** Its last Send, if that went to a group. It stays open for GetReply until the next Send. */
   transaction: GroupTransaction | null = null
   /** The entities of its present and past group memberships. */
@@ -166,7 +166,7 @@ export class Process {
   constructor(
     sim: Simulation,
     host: EntityId,
-    cast: Cast,
+    spec: ProcessSpec,
     pid: Pid,
     incarnation: number,
     environment: Environment | null = null,
@@ -176,13 +176,13 @@ export class Process {
     this.environment = environment
     this.leader = leader
     this.memory = (leader ?? environment)?.memory ?? new Memory()
-    this.cast = cast
+    this.spec = spec
     this.pid = pid
     this.entity =
       incarnation > 1
-        ? sim.entity(EntityType.process, host, `${cast.name}#`, incarnation)
-        : sim.entity(EntityType.process, host, cast.name)
-    const program = cast.create(pid)
+        ? sim.entity(EntityType.process, host, `${spec.name}#`, incarnation)
+        : sim.entity(EntityType.process, host, spec.name)
+    const program = spec.create(pid)
     this.program = environment ? recorded(program, this.results) : program
   }
 
@@ -195,11 +195,11 @@ export class Process {
     return this.show(this.frozen ? 'frozen' : 'suspended', state, because)
   }
 
-  stop(): void {
+  suspend(): void {
     this.show(this.state, 'suspended', NONE)
     this.suspended = true
   }
-  goOn(): void {
+  resume(): void {
     this.suspended = false
     this.show('suspended', this.state, NONE)
   }

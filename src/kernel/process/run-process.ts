@@ -41,10 +41,10 @@ function switched({ kernel, process, onward }: Switching): void {
 
 /** Enters a new process in the tables and schedules it. */
 export function launch(kernel: Kernel, process: Process): void {
-  const { cast, entity } = process
-  kernel.processes.set(cast.local, process)
+  const { spec, entity } = process
+  kernel.processes.set(spec.local, process)
   kernel.observer.set(process.pid, entity)
-  kernel.sim.emit(Kind.processCreated, entity, cast.user, kernel.sim.string(cast.program))
+  kernel.sim.emit(Kind.processCreated, entity, spec.user, kernel.sim.string(spec.program))
   wake(kernel, process, undefined)
 }
 

@@ -23,19 +23,19 @@ function fork(kernel: Kernel, parent: Process, { name, body }: ForkCall): Outcom
     return fail(kernel, parent, 'A guest cannot start threads, because they cannot migrate.')
   const counts = kernel.volatile(threadCounts)
   // Identifiers are not reused, so a stale one never denotes another thread.
-  const local = kernel.casts.length + ++counts.total
+  const local = kernel.bootProcesses.length + ++counts.total
   if (local >= LOCAL_END)
     return fail(kernel, parent, `${kernel.name} has run out of process identifiers.`)
   const leader = parent.leader ?? parent
-  const base = `${leader.cast.name}-${name}`
+  const base = `${leader.spec.name}-${name}`
   const number = (counts.byName.get(base) ?? 0) + 1
   counts.byName.set(base, number)
-  const cast = { ...leader.cast, name: `${base}${number}`, local, create: body, restarts: false }
+  const spec = { ...leader.spec, name: `${base}${number}`, local, create: body, restarts: false }
   const thread = new Process(
     kernel.sim,
     kernel.host,
-    cast,
-    kernel.pidFor(cast),
+    spec,
+    kernel.pidFor(spec),
     kernel.incarnation,
     null,
     leader,
@@ -54,7 +54,7 @@ function join(kernel: Kernel, process: Process, call: JoinCall): Outcome {
   thread.onExit.push(() => {
     if (kernel.on) wake(kernel, process, undefined)
   })
-  return blockOn(kernel, process, `thread ${thread.cast.name}`)
+  return blockOn(kernel, process, `thread ${thread.spec.name}`)
 }
 
 function setPriority({ cpu }: Kernel, process: Process, { priority }: SetPriorityCall): Outcome {

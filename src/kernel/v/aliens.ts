@@ -38,11 +38,11 @@ export class Alien {
   /** Cached replies. Only a group Send can have more than one. */
   readonly replies: SavedReply[] = []
   /** The number of receivers that have not replied yet. */
-  copies = 0
+  receivers = 0
   /** The request's addressee. After a local Forward, a different process holds the request. */
-  asked: Pid = NO_PROCESS
+  addressee: Pid = NO_PROCESS
   /** Group members that were frozen when the request arrived and have not received it. */
-  readonly putOff = new Set<Process>()
+  readonly deferred = new Set<Process>()
   /** The receiver died holding the request, so it is unknown whether it was executed. */
   orphaned = false
   private readonly sim: Simulation
@@ -53,7 +53,7 @@ export class Alien {
     this.entity = entity
   }
 
-  take(sender: Pid, boot: number, sequence: number, exchange: Exchange, copies = 1): void {
+  take(sender: Pid, boot: number, sequence: number, exchange: Exchange, receivers = 1): void {
     this.sim.cancel(this.release)
     const before = this.exchange?.entity ?? -1
     this.sender = sender
@@ -62,9 +62,9 @@ export class Alien {
     this.exchange = exchange
     this.forwarded = null
     this.replies.length = 0
-    this.copies = copies
-    this.asked = NO_PROCESS
-    if (this.putOff.size > 0) this.putOff.clear()
+    this.receivers = receivers
+    this.addressee = NO_PROCESS
+    if (this.deferred.size > 0) this.deferred.clear()
     this.orphaned = false
     this.sim.change(this.entity, Field.alienFor, before, exchange.entity)
     this.become('queued')
@@ -88,7 +88,11 @@ export class Alien {
   }
 
   /** Remembers a Forward to another host for the retention time, in case a duplicate arrives here. */
-  passOn(to: NonNullable<Alien['forwarded']>, retentionNs: number, free: (alien: Alien) => void) {
+  forwardTo(
+    to: NonNullable<Alien['forwarded']>,
+    retentionNs: number,
+    free: (alien: Alien) => void,
+  ) {
     this.forwarded = to
     this.become('forwarded')
     this.release = this.sim.background(retentionNs, free, this)
@@ -101,14 +105,14 @@ export class Alien {
   }
 
   /** Adds receivers of the same request. */
-  alsoFor(receivers: number): void {
+  addReceivers(receivers: number): void {
     this.sim.cancel(this.release)
-    this.copies += receivers
+    this.receivers += receivers
     this.become('queued')
   }
 
   /** Stops waiting for a receiver that is gone. Replies from the others stay cached. */
-  without(retentionNs: number, free: (alien: Alien) => void): void {
+  removeReceiver(retentionNs: number, free: (alien: Alien) => void): void {
     if (!this.countAnswer()) return
     if (this.replies.length === 0) return free(this)
     this.become('replied')
@@ -117,8 +121,8 @@ export class Alien {
 
   /** Counts one receiver as finished. Returns true if it was the last. */
   countAnswer(): boolean {
-    this.copies--
-    return this.copies <= 0
+    this.receivers--
+    return this.receivers <= 0
   }
 
   clear(): void {
@@ -127,9 +131,9 @@ export class Alien {
     this.exchange = null
     this.forwarded = null
     this.replies.length = 0
-    this.copies = 0
-    this.asked = NO_PROCESS
-    if (this.putOff.size > 0) this.putOff.clear()
+    this.receivers = 0
+    this.addressee = NO_PROCESS
+    if (this.deferred.size > 0) this.deferred.clear()
     this.sender = NO_PROCESS
     this.orphaned = false
     this.become('free')

@@ -5,38 +5,39 @@ import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { ContentSide, IgnoreReason, Kind } from '../../trace/kinds.ts'
 import { costOf, SEGMENT_BYTES_MAX, type Stage } from '../costs/costs.ts'
 import type { Kernel } from '../kernel.ts'
-import { Arrival } from '../migration/arrival.ts'
 import { logicalHostOf } from '../process/pid.ts'
 import type { Awaiting, Process } from '../process/process.ts'
+import { Arrival } from './arrival.ts'
 import { emitContent, outsideGrant } from './grants.ts'
 import type { Move } from './move.ts'
-import { askForData, finishMove } from './moves.ts'
+import { finishMove, requestData } from './moves.ts'
 import { nack } from './nack.ts'
-import { isForThePast, isFromThePast } from './orphans.ts'
+import { isForOldIncarnation, isFromOldIncarnation } from './orphans.ts'
 import { type Carried, NackReason, NO_DATA, type Packet } from './packets.ts'
-import { putOff } from './retransmit.ts'
+import { extendTimeout } from './retransmit.ts'
 import { Train } from './train.ts'
 import { transmit } from './transmit.ts'
 
 export function onData(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { carried } = packet
-  if (!carried || isOfAnotherLife(kernel, packet, frame)) return
+  if (!carried || isStale(kernel, packet, frame)) return
   const process = kernel.process(packet.to)
-  if (!process || process.dead) return unwanted(kernel, packet, frame, NackReason.noSuchProcess)
+  if (!process || process.dead) return reject(kernel, packet, frame, NackReason.noSuchProcess)
   const { move } = process
   if (move?.arrival?.is(packet.from, 0, carried.move)) {
     if (!move.over) return dataForMove(kernel, process, move, packet, frame)
-    return unwanted(kernel, packet, frame, NackReason.notWaiting)
+    return reject(kernel, packet, frame, NackReason.notWaiting)
   }
-  if (process.frozen) return putOffMove(kernel, packet, carried, frame)
+  if (process.frozen) return deferMove(kernel, packet, carried, frame)
   dataForSegment(kernel, process, packet, frame)
-  workOff(kernel, kernel.costs.afterMoved, carried.data.length)
+  chargeOffPath(kernel, kernel.costs.afterMoved, carried.data.length)
 }
 
 /** Move numbers restart after a reboot, so packets from or for an earlier incarnation must be ignored. */
-function isOfAnotherLife(kernel: Kernel, packet: Packet, frame: Frame): boolean {
+function isStale(kernel: Kernel, packet: Packet, frame: Frame): boolean {
   const other =
-    isForThePast(kernel, packet) || isFromThePast(kernel, logicalHostOf(packet.from), packet.boot)
+    isForOldIncarnation(kernel, packet) ||
+    isFromOldIncarnation(kernel, logicalHostOf(packet.from), packet.boot)
   if (other) kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.staleIncarnation)
   return other
 }
@@ -47,10 +48,10 @@ function ignoreOld(kernel: Kernel, frame: Frame): void {
 }
 
 /** A frozen process's memory is not accessed. The mover gets MOVE_PENDING and retries, possibly at the new host. */
-function putOffMove(kernel: Kernel, packet: Packet, carried: Carried, frame: Frame): void {
+function deferMove(kernel: Kernel, packet: Packet, carried: Carried, frame: Frame): void {
   kernel.sim.emit(Kind.putOffFrozen, frame.entity, kernel.host)
-  const asks = carried.asks || packet.type === 'MOVE_FROM'
-  if (!asks || kernel.options.liveness !== 'reply-pending') return
+  const wantsAck = carried.wantsAck || packet.type === 'MOVE_FROM'
+  if (!wantsAck || kernel.options.liveness !== 'reply-pending') return
   transmit(kernel, {
     type: 'MOVE_PENDING',
     sequence: packet.sequence,
@@ -58,31 +59,31 @@ function putOffMove(kernel: Kernel, packet: Packet, carried: Carried, frame: Fra
     to: packet.from,
     boundTo: packet.boot,
     message: null,
-    carried: { ...carried, asks: false, have: null, data: NO_DATA },
+    carried: { ...carried, wantsAck: false, bitmap: null, data: NO_DATA },
     exchange: packet.exchange,
   })
 }
 
 export function onMovePending(kernel: Kernel, packet: Packet, frame: Frame): void {
-  if (isOfAnotherLife(kernel, packet, frame)) return
+  if (isStale(kernel, packet, frame)) return
   const move = kernel.process(packet.to)?.move
   const its = move?.number === packet.carried?.move && move?.other === packet.from
   if (!move || move.over || !its)
     return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
   move.retries = 0
-  if (move.train) move.train.putOff()
-  else move.patience?.begin()
+  if (move.train) move.train.keepWaiting()
+  else move.timeout?.start()
 }
 
-function workOff(kernel: Kernel, stage: Stage, bytes: number): void {
+function chargeOffPath(kernel: Kernel, stage: Stage, bytes: number): void {
   const nanos = costOf(stage, bytes)
   if (nanos > 0) kernel.cpu.kernel(nanos, stage.name, () => {}, undefined)
 }
 
-function unwanted(kernel: Kernel, packet: Packet, frame: Frame, reason: number): void {
+function reject(kernel: Kernel, packet: Packet, frame: Frame, reason: number): void {
   const why = reason === NackReason.noSuchProcess ? 'noSuchProcess' : 'nobodyWaits'
   kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason[why])
-  if (packet.carried?.asks) nack(kernel, packet, reason)
+  if (packet.carried?.wantsAck) nack(kernel, packet, reason)
 }
 
 /** The Send that granted the packet's segment, if the process is still blocked in it. */
@@ -92,7 +93,7 @@ function waitingFor(process: Process, packet: Packet): Awaiting | null {
   return awaiting
 }
 
-// MoveTo, at the host of the blocked sender
+// MoveTo, at the host of the blocked sender -------------------------------------------------------
 function dataForSegment(kernel: Kernel, process: Process, packet: Packet, frame: Frame): void {
   const carried = packet.carried as Carried
   const awaiting = waitingFor(process, packet)
@@ -100,7 +101,7 @@ function dataForSegment(kernel: Kernel, process: Process, packet: Packet, frame:
   const wanted = { right: 'write', start: carried.address, count: carried.total } as const
   const allowed = awaiting && !outsideGrant(awaiting.message?.grant ?? null, wanted)
   const place = process.memory.view(carried.address + carried.offset, carried.data.length)
-  if (!place || (checked && !allowed)) return unwanted(kernel, packet, frame, NackReason.notWaiting)
+  if (!place || (checked && !allowed)) return reject(kernel, packet, frame, NackReason.notWaiting)
   if (process.arrival?.isAfter(packet.from, packet.boot, carried.move))
     return ignoreOld(kernel, frame)
   const arrival = arrivalOf(kernel, process, packet, carried)
@@ -114,8 +115,8 @@ function dataForSegment(kernel: Kernel, process: Process, packet: Packet, frame:
     sim.emit(Kind.segmentWritten, packet.exchange.entity, at, carried.data.length)
     if (arrival.complete) arrived(kernel, process, carried)
   } else notTaken(kernel, frame, took)
-  if (awaiting) putOff(kernel, awaiting)
-  if (carried.asks) acknowledge(kernel, packet, arrival)
+  if (awaiting) extendTimeout(kernel, awaiting)
+  if (carried.wantsAck) acknowledge(kernel, packet, arrival)
 }
 
 function arrivalOf(kernel: Kernel, process: Process, packet: Packet, carried: Carried): Arrival {
@@ -153,8 +154,8 @@ function acknowledge(kernel: Kernel, packet: Packet, arrival: Arrival): void {
       offset: arrival.next,
       total: carried.total,
       address: carried.address,
-      asks: false,
-      have: arrival.have(),
+      wantsAck: false,
+      bitmap: arrival.bitmap(),
       data: NO_DATA,
       entity: carried.entity,
     },
@@ -162,7 +163,7 @@ function acknowledge(kernel: Kernel, packet: Packet, arrival: Arrival): void {
   })
 }
 
-// MoveFrom, at the host of the caller
+// MoveFrom, at the host of the caller -------------------------------------------------------------
 function dataForMove(
   kernel: Kernel,
   process: Process,
@@ -180,39 +181,39 @@ function dataForMove(
     process.memory.touch(here, carried.data.length)
     kernel.sim.emit(Kind.placed, frame.entity, carried.offset, carried.data.length)
   } else notTaken(kernel, frame, took)
-  if (carried.asks) acknowledge(kernel, packet, arrival)
+  if (carried.wantsAck) acknowledge(kernel, packet, arrival)
   if (arrival.complete) {
     const all = process.memory.view(move.here, move.count)
     if (all) emitContent(kernel, move.entity, ContentSide.destination, all)
     return finishMove(kernel, process, 'done')
   }
-  move.patience?.begin()
+  move.timeout?.start()
   const left = carried.total - carried.offset - carried.data.length
-  workOff(kernel, kernel.costs.afterMove, Math.min(left, SEGMENT_BYTES_MAX))
-  if (carried.asks || left > 0) return
+  chargeOffPath(kernel, kernel.costs.afterMove, Math.min(left, SEGMENT_BYTES_MAX))
+  if (carried.wantsAck || left > 0) return
   if (kernel.options.onError === 'whole') arrival.forget()
-  askForData(kernel, process, move)
+  requestData(kernel, process, move)
 }
 
 export function onMoveAck(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { carried } = packet
-  if (isOfAnotherLife(kernel, packet, frame)) return
+  if (isStale(kernel, packet, frame)) return
   const process = kernel.process(packet.to)
   const { move } = process ?? {}
   const own = move && !move.over && move.number === carried?.move && move.other === packet.from
   const train = own && move.train ? move.train : process?.awaiting?.train
   if (!carried || !train || train.load.move !== carried.move)
     return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
-  train.heard(carried.offset, carried.have)
+  train.onAck(carried.offset, carried.bitmap)
 }
 
 /** Serves a remote MoveFrom: the kernel sends the granted segment while its owner stays blocked. */
 export function onMoveFrom(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { carried } = packet
-  if (!carried || isOfAnotherLife(kernel, packet, frame)) return
+  if (!carried || isStale(kernel, packet, frame)) return
   const process = kernel.process(packet.to)
   if (!process || process.dead) return nack(kernel, packet, NackReason.noSuchProcess)
-  if (process.frozen) return putOffMove(kernel, packet, carried, frame)
+  if (process.frozen) return deferMove(kernel, packet, carried, frame)
   const awaiting = waitingFor(process, packet)
   const wanted = { right: 'read', start: carried.address, count: carried.total } as const
   const checked = kernel.options.grantCheck === 'on'
@@ -220,19 +221,20 @@ export function onMoveFrom(kernel: Kernel, packet: Packet, frame: Frame): void {
   const bytes = process.memory.view(carried.address, carried.total)
   if (!awaiting || refused || !bytes) return nack(kernel, packet, NackReason.notWaiting)
   const { train } = awaiting
-  const asked = train?.load.to === packet.from && train.load.boundTo === packet.boot
-  if (asked && carried.move < train.load.move) return ignoreOld(kernel, frame)
-  putOff(kernel, awaiting)
-  const again = asked && train.load.move === carried.move
-  if (again && train.running) return void kernel.sim.emit(Kind.duplicate, frame.entity, kernel.host)
+  const sameCaller = train?.load.to === packet.from && train.load.boundTo === packet.boot
+  if (sameCaller && carried.move < train.load.move) return ignoreOld(kernel, frame)
+  extendTimeout(kernel, awaiting)
+  const sameMove = sameCaller && train.load.move === carried.move
+  if (sameMove && train.running)
+    return void kernel.sim.emit(Kind.duplicate, frame.entity, kernel.host)
   train?.stop()
-  if (!again) {
+  if (!sameMove) {
     const { entity } = packet.exchange
     kernel.sim.emit(Kind.segmentRead, entity, carried.address, carried.total)
     emitContent(kernel, carried.entity, ContentSide.source, bytes)
   }
   awaiting.train = trainBack(kernel, process, packet, carried)
-  if (again) awaiting.train.resume(carried.offset, carried.have)
+  if (sameMove) awaiting.train.resume(carried.offset, carried.bitmap)
   else awaiting.train.start()
 }
 

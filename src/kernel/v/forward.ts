@@ -15,7 +15,7 @@ import type { Alien } from './aliens.ts'
 import type { Packet } from './packets.ts'
 import { deliver } from './receive.ts'
 import { transmitRequest } from './retransmit.ts'
-import { deliverNextDoor } from './send.ts'
+import { deliverLocally } from './send.ts'
 import { transmit } from './transmit.ts'
 
 export function forward(
@@ -51,14 +51,14 @@ function trapped({ kernel, process, pending, call }: Forwarding): void {
   sim.emit(Kind.forwarded, exchange.entity, process.entity, to)
   process.isDoneWith(exchange.entity)
   if (exchange.open) exchange.see('send-blocked')
-  if (alien) passOn(kernel, process, pending, alien, call)
+  if (alien) forwardAlien(kernel, process, pending, alien, call)
   else if (sender?.awaiting?.exchange === exchange)
     redirect(kernel, sender, sender.awaiting, call.message, call.to)
   resume(kernel, process, true)
 }
 
 /** Forwards a request that came from a remote sender. */
-function passOn(
+function forwardAlien(
   kernel: Kernel,
   process: Process,
   pending: Pending,
@@ -68,7 +68,7 @@ function passOn(
   // A frozen receiver is treated as remote, because it may migrate before it receives the request.
   if (!kernel.isLocal(to) || kernel.process(to)?.frozen) {
     const { alienRetentionNs } = kernel.options
-    alien.passOn({ message, to, from: process.pid }, alienRetentionNs, kernel.aliens.free)
+    alien.forwardTo({ message, to, from: process.pid }, alienRetentionNs, kernel.aliens.free)
     return sendForward(kernel, alien)
   }
   const target = kernel.process(to)
@@ -103,12 +103,12 @@ export function onForward(kernel: Kernel, packet: Packet, frame: Frame): void {
   const awaiting = process?.awaiting
   const ours = awaiting?.kind === 'send' && awaiting.sequence === packet.sequence
   // Compare hosts, not processes: the request may have been forwarded locally there first.
-  const asked = awaiting && logicalHostOf(awaiting.to) === logicalHostOf(packet.from)
-  if (!process || !awaiting || !ours || !packet.message || !asked) {
+  const fromServerHost = awaiting && logicalHostOf(awaiting.to) === logicalHostOf(packet.from)
+  if (!process || !awaiting || !ours || !packet.message || !fromServerHost) {
     kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
     return
   }
-  awaiting.patience?.stop()
+  awaiting.timeout?.stop()
   redirect(kernel, process, awaiting, packet.message, packet.argument as Pid)
 }
 
@@ -125,7 +125,7 @@ function redirect(
   awaiting.argument++
   // The receiver may have migrated here with the request, so it must pass the duplicate filter.
   const known = kernel.aliens.of(sender.pid, kernel.bootOf(sender.pid))
-  const hasCome = known?.sequence === awaiting.sequence
-  if (kernel.isLocal(to) && !hasCome) deliverNextDoor(kernel, sender, awaiting)
+  const hasMigratedHere = known?.sequence === awaiting.sequence
+  if (kernel.isLocal(to) && !hasMigratedHere) deliverLocally(kernel, sender, awaiting)
   else transmitRequest(kernel, sender, awaiting)
 }

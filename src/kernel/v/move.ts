@@ -1,10 +1,10 @@
 /** The caller's state of a MoveTo or MoveFrom in progress. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
-import type { Arrival } from '../migration/arrival.ts'
 import type { Memory } from '../process/memory.ts'
 import type { Pid } from '../process/pid.ts'
+import type { Arrival } from './arrival.ts'
 import type { Exchange } from './exchange.ts'
-import type { Patience } from './patience.ts'
+import type { Timeout } from './timeout.ts'
 import type { Train } from './train.ts'
 
 export interface Move {
@@ -26,6 +26,6 @@ export interface Move {
   arrival: Arrival | null
   /** The result is decided, although the caller may not have resumed yet. */
   over: boolean
-  patience: Patience | null
+  timeout: Timeout | null
   retries: number
 }

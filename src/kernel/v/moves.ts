@@ -5,12 +5,12 @@ import { ContentSide, Kind, MoveResult, type MoveResultName } from '../../trace/
 import { NONE } from '../../trace/record.ts'
 import { costOf, SEGMENT_BYTES_MAX } from '../costs/costs.ts'
 import type { Kernel } from '../kernel.ts'
-import { Arrival } from '../migration/arrival.ts'
-import { doubtHint } from '../migration/rebinding.ts'
+import { dropStaleHint } from '../migration/rebinding.ts'
 import { logicalHostOf } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
 import { fail, resume, switchTo } from '../process/run-process.ts'
 import type { MoveCall } from '../process/system-calls.ts'
+import { Arrival } from './arrival.ts'
 import {
   emitContent,
   emitRange,
@@ -21,9 +21,9 @@ import {
   type Wanted,
 } from './grants.ts'
 import type { Move } from './move.ts'
-import { isForThePast } from './orphans.ts'
+import { isForOldIncarnation } from './orphans.ts'
 import { NackReason, NO_DATA, type Packet } from './packets.ts'
-import { Patience } from './patience.ts'
+import { Timeout } from './timeout.ts'
 import { Train } from './train.ts'
 import { transmit } from './transmit.ts'
 
@@ -76,7 +76,7 @@ function begin(
   const other = kernel.observer.get(pending.from) ?? -1
   const openRecord = sim.emit(Kind.moveOpen, entity, other, wanted.count)
   emitRange(kernel, entity, wanted)
-  const made: Move = {
+  const transfer: Move = {
     entity,
     openRecord,
     number: ++process.moves,
@@ -90,46 +90,46 @@ function begin(
     train: null,
     arrival: null,
     over: false,
-    patience: null,
+    timeout: null,
     retries: 0,
   }
-  process.move = made
-  return made
+  process.move = transfer
+  return transfer
 }
 
 function trapped(moving: Moving): void {
-  const { kernel, process, pending, move: made, wanted } = moving
+  const { kernel, process, pending, move: transfer, wanted } = moving
   if (process.dead) return
-  if (made.count === 0) return close(moving, 'done')
+  if (transfer.count === 0) return close(moving, 'done')
   const to = wanted.right === 'write'
   // A running guest may write to the pages during the copy, so only the destination records their content.
-  if (to && made.memory === process.memory)
-    emitContent(kernel, made.entity, ContentSide.source, ownBytes(made))
-  if (pending.sender) return nextDoor(moving, pending.sender)
+  if (to && transfer.memory === process.memory)
+    emitContent(kernel, transfer.entity, ContentSide.source, ownBytes(transfer))
+  if (pending.sender) return moveLocally(moving, pending.sender)
   process.become('moving')
-  overTheCable(moving)
+  moveRemotely(moving)
 }
 
-function overTheCable(moving: Moving): void {
-  const { kernel, process, move: made, wanted } = moving
+function moveRemotely(moving: Moving): void {
+  const { kernel, process, move: transfer, wanted } = moving
   if (wanted.right === 'write') sendTrain(moving)
   else {
-    made.patience = new Patience(kernel, made.exchange, () => askAgain(moving))
-    askForData(kernel, process, made)
+    transfer.timeout = new Timeout(kernel, transfer.exchange, () => onTimeout(moving))
+    requestData(kernel, process, transfer)
   }
 }
 
-function ownBytes(made: Move): Uint8Array {
-  return made.memory.view(made.here, made.count) as Uint8Array
+function ownBytes(transfer: Move): Uint8Array {
+  return transfer.memory.view(transfer.here, transfer.count) as Uint8Array
 }
 
-// Local moves
-function nextDoor(moving: Moving, sender: Process): void {
-  const { kernel, move: made } = moving
-  if (sender.frozen && !sender.dead) return untilThawed(moving, sender)
+// Local moves -------------------------------------------------------------------------------------
+function moveLocally(moving: Moving, sender: Process): void {
+  const { kernel, move: transfer } = moving
+  if (sender.frozen && !sender.dead) return deferUntilThawed(moving, sender)
   const { copyBytes } = kernel.costs
   kernel.cpu.kernel(
-    costOf(copyBytes, made.count),
+    costOf(copyBytes, transfer.count),
     copyBytes.name,
     () => copied(moving, sender),
     undefined,
@@ -137,89 +137,95 @@ function nextDoor(moving: Moving, sender: Process): void {
 }
 
 /** A frozen process's memory is not accessed, so the move waits until it resumes, here or on another host. */
-function untilThawed(moving: Moving, sender: Process): void {
-  const { kernel, process, pending, move: made } = moving
-  kernel.sim.emit(Kind.movePutOff, made.entity, kernel.host)
+function deferUntilThawed(moving: Moving, sender: Process): void {
+  const { kernel, process, pending, move: transfer } = moving
+  kernel.sim.emit(Kind.movePutOff, transfer.entity, kernel.host)
   if (process.state !== 'moving') process.become('moving')
-  sender.environment?.waiting.push(() => {
-    if (process.dead || made.over) return
-    if (pending.sender) nextDoor(moving, pending.sender)
-    else overTheCable(moving)
+  sender.environment?.deferred.push(() => {
+    if (process.dead || transfer.over) return
+    if (pending.sender) moveLocally(moving, pending.sender)
+    else moveRemotely(moving)
   })
 }
 
 function copied(moving: Moving, sender: Process): void {
-  const { kernel, process, pending, move: made, wanted } = moving
+  const { kernel, process, pending, move: transfer, wanted } = moving
   if (process.dead) return
-  if (sender.frozen) return untilThawed(moving, sender)
+  if (sender.frozen) return deferUntilThawed(moving, sender)
   const waits = sender.awaiting?.exchange === pending.exchange
   const unchecked = kernel.options.grantCheck === 'off' && !sender.dead
-  const theirs = waits || unchecked ? sender.memory.view(made.there, made.count) : null
+  const theirs = waits || unchecked ? sender.memory.view(transfer.there, transfer.count) : null
   if (!theirs) return close(moving, waits ? 'refused' : 'noSuchProcess')
-  const own = ownBytes(made)
+  const own = ownBytes(transfer)
   const { entity } = pending.exchange
   if (wanted.right === 'write') {
     theirs.set(own)
-    sender.memory.touch(made.there, made.count)
-    kernel.sim.emit(Kind.segmentWritten, entity, made.there, made.count)
-    emitContent(kernel, made.entity, ContentSide.destination, theirs)
+    sender.memory.touch(transfer.there, transfer.count)
+    kernel.sim.emit(Kind.segmentWritten, entity, transfer.there, transfer.count)
+    emitContent(kernel, transfer.entity, ContentSide.destination, theirs)
   } else {
-    kernel.sim.emit(Kind.segmentRead, entity, made.there, made.count)
-    emitContent(kernel, made.entity, ContentSide.source, theirs)
+    kernel.sim.emit(Kind.segmentRead, entity, transfer.there, transfer.count)
+    emitContent(kernel, transfer.entity, ContentSide.source, theirs)
     own.set(theirs)
-    process.memory.touch(made.here, made.count)
-    emitContent(kernel, made.entity, ContentSide.destination, own)
+    process.memory.touch(transfer.here, transfer.count)
+    emitContent(kernel, transfer.entity, ContentSide.destination, own)
   }
   close(moving, 'done')
 }
 
-// Remote moves
+// Remote moves ------------------------------------------------------------------------------------
 function sendTrain(moving: Moving): void {
-  const { kernel, process, move: made } = moving
-  made.train = new Train({
+  const { kernel, process, move: transfer } = moving
+  transfer.train = new Train({
     kernel,
-    exchange: made.exchange,
-    entity: made.entity,
-    move: made.number,
-    sequence: made.sequence,
+    exchange: transfer.exchange,
+    entity: transfer.entity,
+    move: transfer.number,
+    sequence: transfer.sequence,
     from: process.pid,
-    to: made.other,
+    to: transfer.other,
     boundTo: 0,
-    total: made.count,
-    address: made.there,
-    bytes: (offset, count) => made.memory.view(made.here + offset, count) as Uint8Array,
+    total: transfer.count,
+    address: transfer.there,
+    bytes: (offset, count) => transfer.memory.view(transfer.here + offset, count) as Uint8Array,
     acknowledged: true,
     after: kernel.costs.afterMove,
     done: (arrived) => finishMove(kernel, process, arrived ? 'done' : 'noAnswer'),
   })
-  made.train.start()
+  transfer.train.start()
 }
 
 /** Sends MOVE_FROM, to start the transfer or to request the missing packets. */
-export function askForData(kernel: Kernel, process: Process, made: Move): void {
-  const first = !made.arrival
-  made.arrival ??= new Arrival(made.other, 0, made.number, made.count, kernel.options.onError)
-  const { arrival } = made
+export function requestData(kernel: Kernel, process: Process, transfer: Move): void {
+  const first = !transfer.arrival
+  transfer.arrival ??= new Arrival(
+    transfer.other,
+    0,
+    transfer.number,
+    transfer.count,
+    kernel.options.onError,
+  )
+  const { arrival } = transfer
   transmit(kernel, {
     type: 'MOVE_FROM',
-    sequence: made.sequence,
+    sequence: transfer.sequence,
     from: process.pid,
-    to: made.other,
+    to: transfer.other,
     message: null,
     carried: {
-      move: made.number,
+      move: transfer.number,
       offset: arrival.next,
-      total: made.count,
-      address: made.there,
-      asks: false,
-      have: arrival.have(),
+      total: transfer.count,
+      address: transfer.there,
+      wantsAck: false,
+      bitmap: arrival.bitmap(),
       data: NO_DATA,
-      entity: made.entity,
+      entity: transfer.entity,
     },
-    exchange: made.exchange,
-    ...(first ? { afterData: { stage: kernel.costs.afterMove, bytes: firstBytes(made) } } : {}),
+    exchange: transfer.exchange,
+    ...(first ? { afterData: { stage: kernel.costs.afterMove, bytes: firstBytes(transfer) } } : {}),
     handedOver: () => {
-      if (!made.over) made.patience?.begin()
+      if (!transfer.over) transfer.timeout?.start()
     },
   })
 }
@@ -229,18 +235,18 @@ function firstBytes({ count }: Move): number {
   return Math.min(count, SEGMENT_BYTES_MAX)
 }
 
-function askAgain({ kernel, process, move: made }: Moving): void {
-  if (made.over) return
-  if (made.retries >= kernel.options.retriesMax) return finishMove(kernel, process, 'noAnswer')
-  made.retries++
-  doubtHint(kernel, made.other, made.retries)
-  askForData(kernel, process, made)
+function onTimeout({ kernel, process, move: transfer }: Moving): void {
+  if (transfer.over) return
+  if (transfer.retries >= kernel.options.retriesMax) return finishMove(kernel, process, 'noAnswer')
+  transfer.retries++
+  dropStaleHint(kernel, transfer.other, transfer.retries)
+  requestData(kernel, process, transfer)
 }
 
-// Completion
+// Completion --------------------------------------------------------------------------------------
 /** Ends a move. A caller that never blocked continues without a context switch. */
-function close({ kernel, process, move: made }: Moving, result: MoveResultName): void {
-  if (process.move !== made) return
+function close({ kernel, process, move: transfer }: Moving, result: MoveResultName): void {
+  if (process.move !== transfer) return
   if (process.state === 'moving') return finishMove(kernel, process, result)
   endMove(kernel, process, result)
   resume(kernel, process, result)
@@ -248,9 +254,9 @@ function close({ kernel, process, move: made }: Moving, result: MoveResultName):
 
 /** Ends a move and wakes its blocked caller. The span closes when the program has the result. */
 export function finishMove(kernel: Kernel, process: Process, result: MoveResultName): void {
-  const made = process.move
-  if (!made || made.over || process.dead) return
-  stopMove(made)
+  const transfer = process.move
+  if (!transfer || transfer.over || process.dead) return
+  stopMove(transfer)
   process.become('ready')
   switchTo(kernel, process, () => {
     process.become('running')
@@ -259,29 +265,29 @@ export function finishMove(kernel: Kernel, process: Process, result: MoveResultN
   })
 }
 
-function stopMove(made: Move): void {
-  made.over = true
-  made.patience?.stop()
-  made.train?.stop()
+function stopMove(transfer: Move): void {
+  transfer.over = true
+  transfer.timeout?.stop()
+  transfer.train?.stop()
 }
 
 /** A NACK that arrives before the move has sent anything belongs to an earlier move. */
-function isAsked({ train, arrival }: Move): boolean {
+function hasStarted({ train, arrival }: Move): boolean {
   return train !== null || arrival !== null
 }
 
 /** Fails the move that a NACK refers to. Returns false if there is no such move. */
 export function moveRefused(kernel: Kernel, packet: Packet): boolean {
   const process = kernel.process(packet.to)
-  const made = process?.move
+  const transfer = process?.move
   if (
     !process ||
-    !made ||
-    made.over ||
-    !isAsked(made) ||
-    isForThePast(kernel, packet) ||
-    made.other !== packet.from ||
-    made.sequence !== packet.sequence
+    !transfer ||
+    transfer.over ||
+    !hasStarted(transfer) ||
+    isForOldIncarnation(kernel, packet) ||
+    transfer.other !== packet.from ||
+    transfer.sequence !== packet.sequence
   )
     return false
   const waits = packet.argument === NackReason.notWaiting
@@ -291,10 +297,17 @@ export function moveRefused(kernel: Kernel, packet: Packet): boolean {
 
 /** Closes the span of the process's open move, if any. */
 export function endMove(kernel: Kernel, process: Process, result: MoveResultName): void {
-  const { move: made } = process
-  if (!made) return
+  const { move: transfer } = process
+  if (!transfer) return
   process.move = null
-  stopMove(made)
-  const moved = result === 'done' ? made.count : 0
-  kernel.sim.emit(Kind.moveClose, made.entity, MoveResult[result], moved, NONE, made.openRecord)
+  stopMove(transfer)
+  const moved = result === 'done' ? transfer.count : 0
+  kernel.sim.emit(
+    Kind.moveClose,
+    transfer.entity,
+    MoveResult[result],
+    moved,
+    NONE,
+    transfer.openRecord,
+  )
 }

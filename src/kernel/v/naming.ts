@@ -6,7 +6,7 @@ import { logicalHostOf, NO_PROCESS, type Pid } from '../process/pid.ts'
 import type { Awaiting, Process } from '../process/process.ts'
 import { wake } from '../process/run-process.ts'
 import type { GetPidCall, SetPidCall } from '../process/system-calls.ts'
-import { ask, closeQuestion } from './asking.ts'
+import { closeKernelRequest, sendKernelRequest } from './kernel-request.ts'
 import type { Packet } from './packets.ts'
 import { transmit } from './transmit.ts'
 
@@ -38,7 +38,7 @@ export function getPid(
   if (local && local.scope !== 'remote' && call.scope !== 'remote') return { result: local.pid }
   if (call.scope === 'local') return { result: NO_PROCESS }
   process.queries++
-  ask(kernel, process, {
+  sendKernelRequest(kernel, process, {
     kind: 'getPid',
     call: 'GetPid',
     name: 'getpid',
@@ -90,6 +90,6 @@ function queryFailed(kernel: Kernel, process: Process): void {
 }
 
 function finishQuery(kernel: Kernel, process: Process, awaiting: Awaiting, pid: Pid): void {
-  closeQuestion(kernel, process, awaiting, pid === NO_PROCESS ? 'noAnswer' : 'replied')
+  closeKernelRequest(kernel, process, awaiting, pid === NO_PROCESS ? 'noAnswer' : 'replied')
   wake(kernel, process, pid)
 }

@@ -13,8 +13,8 @@ import { onGroupReply } from '../groups/group-reply.ts'
 import { onGroupHere, onGroupQuery } from '../groups/membership.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
-import { heardFrom } from '../migration/environments.ts'
-import { notYet, putOffFrozen } from '../migration/put-off.ts'
+import { deferRequest, sendPending } from '../migration/deferral.ts'
+import { noteResumedElsewhere } from '../migration/environments.ts'
 import { onHere } from '../migration/rebinding.ts'
 import { onControl } from '../process/control-remote.ts'
 import { onDestroy, onDestroyed } from '../process/destroy-remote.ts'
@@ -28,7 +28,7 @@ import { placeSegment } from './grants.ts'
 import { moveRefused } from './moves.ts'
 import { nack } from './nack.ts'
 import { answerGetPid, gotPid } from './naming.ts'
-import { heardOf, isForThePast, isFromThePast } from './orphans.ts'
+import { isForOldIncarnation, isFromOldIncarnation, noteIncarnation } from './orphans.ts'
 import { NackReason, type Packet, packetOf } from './packets.ts'
 import { deliver } from './receive.ts'
 import { sendReply } from './reply.ts'
@@ -58,9 +58,9 @@ export function loopedBack(kernel: Kernel, frame: Frame): void {
 function learn(kernel: Kernel, frame: Frame, packet: Packet): void {
   const logicalHost = logicalHostOf(packet.from)
   kernel.addresses.set(logicalHost, frame.from)
-  heardFrom(kernel, logicalHost)
+  noteResumedElsewhere(kernel, logicalHost)
   if (!kernel.bindings.has(logicalHost)) kernel.bindings.set(logicalHost, packet.boot)
-  heardOf(kernel, logicalHost, packet.boot)
+  noteIncarnation(kernel, logicalHost, packet.boot)
 }
 
 function ignore(kernel: Kernel, frame: Frame, reason: number): void {
@@ -101,7 +101,7 @@ const on: Readonly<Partial<Record<PacketTypeName, Handler>>> = {
 function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (packet.boundTo !== 0 && packet.boundTo !== kernel.bootOf(packet.to))
     return nack(kernel, packet, NackReason.staleBinding)
-  if (isFromThePast(kernel, logicalHostOf(packet.from), packet.boot))
+  if (isFromOldIncarnation(kernel, logicalHostOf(packet.from), packet.boot))
     return ignore(kernel, frame, IgnoreReason.staleIncarnation)
   if (isGroup(packet.to)) return onGroupSend(kernel, packet, frame)
   const known =
@@ -112,16 +112,16 @@ function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (again) return duplicate(kernel, packet, frame, known)
   const target = kernel.process(packet.to)
   if (!target || target.dead) return nack(kernel, packet, NackReason.noSuchProcess)
-  if (target.frozen) return putOffFrozen(kernel, packet, frame)
+  if (target.frozen) return deferRequest(kernel, packet, frame)
   const alien = known ?? kernel.aliens.allocate()
   if (!alien) {
     kernel.sim.emit(Kind.aliensFull, frame.entity, kernel.host)
-    if (kernel.options.liveness === 'reply-pending') notYet(kernel, packet, 'REPLY_PENDING')
+    if (kernel.options.liveness === 'reply-pending') sendPending(kernel, packet, 'REPLY_PENDING')
     return
   }
   alien.take(packet.from, packet.boot, packet.sequence, packet.exchange)
   alien.hops = packet.argument
-  alien.asked = packet.to
+  alien.addressee = packet.to
   const queuedRecord = kernel.sim.emit(Kind.queued, packet.exchange.entity, target.entity)
   const message = packet.message as Message
   deliver(kernel, target, {
@@ -140,7 +140,7 @@ function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
 
 function duplicate(kernel: Kernel, packet: Packet, frame: Frame, alien: Alien): void {
   kernel.sim.emit(Kind.duplicate, frame.entity, kernel.host)
-  answerAgain(
+  answerFromAlien(
     kernel,
     packet,
     alien,
@@ -151,7 +151,7 @@ function duplicate(kernel: Kernel, packet: Packet, frame: Frame, alien: Alien): 
 /** Answers Amoeba's liveness probe. If the request never arrived, the NACK makes the client retransmit it. */
 function onEnquire(kernel: Kernel, packet: Packet): void {
   const alien = kernel.aliens.of(packet.from, packet.boot)
-  if (alien?.sequence === packet.sequence) return answerAgain(kernel, packet, alien, 'ALIVE')
+  if (alien?.sequence === packet.sequence) return answerFromAlien(kernel, packet, alien, 'ALIVE')
   if (packet.boundTo !== 0 && packet.boundTo !== kernel.bootOf(packet.to))
     return nack(kernel, packet, NackReason.staleBinding)
   const target = kernel.process(packet.to)
@@ -160,7 +160,7 @@ function onEnquire(kernel: Kernel, packet: Packet): void {
 }
 
 /** Answers a duplicate or a probe from the alien's state, without delivering the request again. */
-function answerAgain(
+function answerFromAlien(
   kernel: Kernel,
   packet: Packet,
   alien: Alien,
@@ -170,19 +170,19 @@ function answerAgain(
   if (reply) sendReply(kernel, alien, reply)
   else if (alien.forwarded) sendForward(kernel, alien)
   else if (alien.orphaned) nack(kernel, packet, NackReason.serverLost)
-  else if (underWay) notYet(kernel, packet, underWay)
+  else if (underWay) sendPending(kernel, packet, underWay)
 }
 
-// The client's side
+// The client's side -------------------------------------------------------------------------------
 /** Finds the Send that the packet answers. If there is none, records the packet as ignored. */
-function whoWaits(
+function findSend(
   kernel: Kernel,
   packet: Packet,
   frame: Frame,
 ): { readonly process: Process; readonly awaiting: Awaiting } | null {
   const process = kernel.process(packet.to)
   const awaiting = process?.awaiting
-  if (isForThePast(kernel, packet)) ignore(kernel, frame, IgnoreReason.staleIncarnation)
+  if (isForOldIncarnation(kernel, packet)) ignore(kernel, frame, IgnoreReason.staleIncarnation)
   else if (!process || awaiting?.kind !== 'send') ignore(kernel, frame, IgnoreReason.nobodyWaits)
   else if (awaiting.sequence !== packet.sequence) ignore(kernel, frame, IgnoreReason.oldSequence)
   else return { process, awaiting }
@@ -192,7 +192,7 @@ function whoWaits(
 function onReply(kernel: Kernel, packet: Packet, frame: Frame): void {
   const asker = kernel.process(packet.to)
   if (asker?.transaction) return onGroupReply(kernel, asker, packet, frame)
-  const found = whoWaits(kernel, packet, frame)
+  const found = findSend(kernel, packet, frame)
   if (!found) return
   const { process, awaiting } = found
   const { carried, message, from } = packet
@@ -212,14 +212,14 @@ function onPending(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { awaiting } = process ?? {}
   if (process && awaiting?.kind === 'destroy' && awaiting.sequence === packet.sequence)
     return keepWaiting(kernel, process, awaiting)
-  const found = whoWaits(kernel, packet, frame)
+  const found = findSend(kernel, packet, frame)
   if (found) keepWaiting(kernel, found.process, found.awaiting)
 }
 
 function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (packet.argument === NackReason.nothingToDestroy) return onDestroyed(kernel, packet, frame)
   if (moveRefused(kernel, packet)) return
-  const found = whoWaits(kernel, packet, frame)
+  const found = findSend(kernel, packet, frame)
   if (!found) return
   const { process, awaiting } = found
   if (packet.argument === NackReason.requestUnknown)
@@ -228,7 +228,8 @@ function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
     kernel.bindings.delete(logicalHostOf(packet.from))
     return finishSend(kernel, process, 'staleBinding', null)
   }
-  const refused = packet.argument === NackReason.noSuchProcess && isSure(kernel, awaiting, packet)
+  const refused =
+    packet.argument === NackReason.noSuchProcess && provesNotExecuted(kernel, awaiting, packet)
   finishSend(kernel, process, refused ? 'noSuchProcess' : 'serverLost', null)
 }
 
@@ -237,8 +238,8 @@ function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
  * the server's kernel has not rebooted and would still remember an earlier transmission. This assumes that all kernels
  * have the same retention time.
  */
-function isSure({ options, sim }: Kernel, awaiting: Awaiting, packet: Packet): boolean {
-  if (awaiting.asked === 1) return true
+function provesNotExecuted({ options, sim }: Kernel, awaiting: Awaiting, packet: Packet): boolean {
+  if (awaiting.transmissions === 1) return true
   const remembers =
     options.duplicateTable !== 'off' && sim.now - awaiting.beganNs < options.alienRetentionNs
   return remembers && (packet.boot === 1 || packet.boot === awaiting.serverBoot)

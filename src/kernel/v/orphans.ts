@@ -11,17 +11,17 @@ import type { Alien } from './aliens.ts'
 import type { Packet } from './packets.ts'
 
 /** Whether the boot number belongs to an earlier incarnation of the host. */
-export function isFromThePast(kernel: Kernel, logicalHost: number, boot: number): boolean {
+export function isFromOldIncarnation(kernel: Kernel, logicalHost: number, boot: number): boolean {
   return boot < (kernel.incarnations.get(logicalHost) ?? 0)
 }
 
 /** Whether the packet is addressed to an earlier incarnation of this host. */
-export function isForThePast(kernel: Kernel, { boundTo, to }: Packet): boolean {
+export function isForOldIncarnation(kernel: Kernel, { boundTo, to }: Packet): boolean {
   return boundTo !== 0 && boundTo !== kernel.bootOf(to)
 }
 
 /** Notes a host's boot number. A higher one than before may expose orphans. */
-export function heardOf(kernel: Kernel, logicalHost: number, boot: number): void {
+export function noteIncarnation(kernel: Kernel, logicalHost: number, boot: number): void {
   const known = kernel.incarnations.get(logicalHost) ?? 0
   if (boot <= known) return
   kernel.incarnations.set(logicalHost, boot)
@@ -56,14 +56,14 @@ function drop(kernel: Kernel, process: Process, alien: Alien): boolean {
   }
   for (const pending of process.received.values()) {
     if (pending.alien !== alien) continue
-    breakOff(kernel, process, pending)
+    abortWork(kernel, process, pending)
     return true
   }
   return false
 }
 
 /** Interrupts a Compute for the request, which then returns false. Other blocking calls are unaffected. */
-function breakOff(kernel: Kernel, process: Process, pending: Pending): void {
+function abortWork(kernel: Kernel, process: Process, pending: Pending): void {
   const latest = [...process.received.values()].at(-1)
   process.received.delete(pending.from)
   pending.abandoned = true

@@ -64,20 +64,29 @@ export interface Carried {
   /** The move's start address in the memory of the process that granted the segment. */
   readonly address: number
   /** Whether the sender wants this packet acknowledged. */
-  readonly asks: boolean
+  readonly wantsAck: boolean
   /** In MOVE_ACK and MOVE_FROM, a bitmap of the packets received, starting at the first missing one. */
-  readonly have: Uint8Array | null
+  readonly bitmap: Uint8Array | null
   readonly data: Uint8Array
   /** The move's entity, for the trace only. */
   readonly entity: EntityId
 }
 /** Wraps a segment that is piggybacked on a message. */
 export function segmentCarried(entity: EntityId, address: number, data: Uint8Array): Carried {
-  return { move: 0, offset: 0, total: data.length, address, asks: false, have: null, data, entity }
+  return {
+    move: 0,
+    offset: 0,
+    total: data.length,
+    address,
+    wantsAck: false,
+    bitmap: null,
+    data,
+    entity,
+  }
 }
 export const NO_DATA = new Uint8Array(0)
-/** The size of the `have` bitmap: a 32-byte message less an address and a length. */
-export const HAVE_BYTES = 24
+/** The size of the `bitmap` bitmap: a 32-byte message less an address and a length. */
+export const BITMAP_BYTES = 24
 
 /** Encodes a packet as it appears on the wire, for the inspector. Only recorded runs call this. */
 export function encodeFrame(
@@ -134,13 +143,13 @@ function encodeCarried(
   payloadBytes: number,
 ): void {
   const view = new DataView(bytes.buffer)
-  view.setUint8(head + 1, carried.asks ? 1 : 0)
+  view.setUint8(head + 1, carried.wantsAck ? 1 : 0)
   view.setUint16(head + 22, carried.move)
   view.setUint32(head + 24, carried.offset)
   view.setUint32(head + 28, carried.total)
   if (!packet.message) {
     view.setUint32(head + HEADER_BYTES, carried.address)
-    if (carried.have) bytes.set(carried.have, head + HEADER_BYTES + 8)
+    if (carried.bitmap) bytes.set(carried.bitmap, head + HEADER_BYTES + 8)
   }
   bytes.set(carried.data, head + payloadBytes - carried.data.length)
 }
@@ -174,7 +183,7 @@ export function packetOf(frame: Frame): Packet {
   return frame.packet as Packet
 }
 
-// Layouts for the inspector
+// Layouts for the inspector -----------------------------------------------------------------------
 export function byteFormats(
   preset: NetworkPreset,
   payloadBytes: number,
@@ -260,5 +269,5 @@ const granting = (codes: CodeLabels): readonly ByteField[] => [
 const MOVING: readonly ByteField[] = [
   { name: 'address', bytes: 4, part: 'message', as: 'number' },
   { name: 'unused', bytes: 4, part: 'message', as: 'hex' },
-  { name: 'have', bytes: HAVE_BYTES, part: 'message', as: 'hex' },
+  { name: 'have', bytes: BITMAP_BYTES, part: 'message', as: 'hex' },
 ]

@@ -27,8 +27,8 @@ export function reply(
   if (kernel.options.grantCheck === 'off') process.answered.set(call.to, pending)
   process.inHand = pending
   const data = dataOf(process, call)
-  const nextDoor = data && !pending.alien && !pending.responder
-  const copy = nextDoor ? costOf(costs.segment) + costOf(costs.copyBytes, data.length) : 0
+  const isLocal = data && !pending.alien && !pending.responder
+  const copy = isLocal ? costOf(costs.segment) + costOf(costs.copyBytes, data.length) : 0
   if (copy > 0) cpu.kernel(copy, costs.segment.name, () => {}, undefined)
   const done = { kernel, process, pending, call, data }
   cpu.kernel(costOf(costs.reply), costs.reply.name, trapped, done)
@@ -124,7 +124,13 @@ function answerAlien(
   if (jitter === 0) sendReply(kernel, to, saved, after)
   else {
     const draw = kernel.sim.random(`jitter/${kernel.name}`).below(jitter)
-    kernel.sim.after(draw, replyAfterJitter, { kernel, to, saved, after, life: kernel.incarnation })
+    kernel.sim.after(draw, replyAfterJitter, {
+      kernel,
+      to,
+      saved,
+      after,
+      incarnation: kernel.incarnation,
+    })
   }
   if (options.duplicateTable !== 'off')
     alien.keepReply(saved, options.alienRetentionNs, aliens.free)
@@ -140,15 +146,15 @@ function replyAfterJitter({
   to,
   saved,
   after,
-  life,
+  incarnation,
 }: {
   kernel: Kernel
   to: Addressee
   saved: SavedReply
   after: After
-  life: number
+  incarnation: number
 }): void {
-  if (kernel.on && kernel.incarnation === life) sendReply(kernel, to, saved, after)
+  if (kernel.on && kernel.incarnation === incarnation) sendReply(kernel, to, saved, after)
 }
 
 /** Sends a REPLY, either new or from an alien's cache. */

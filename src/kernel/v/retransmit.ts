@@ -8,12 +8,12 @@ import { SEGMENT_BYTES_MAX } from '../costs/costs.ts'
 import { frozenMembers, groupAddress, membersOf } from '../groups/groups.ts'
 import { isWorkingOn } from '../groups/slow-members.ts'
 import type { Kernel } from '../kernel.ts'
-import { doubtHint } from '../migration/rebinding.ts'
+import { dropStaleHint } from '../migration/rebinding.ts'
 import { isGroup, logicalHostOf } from '../process/pid.ts'
 import type { Awaiting, Process } from '../process/process.ts'
 import { firstPart } from './grants.ts'
 import { segmentCarried } from './packets.ts'
-import { Patience } from './patience.ts'
+import { Timeout } from './timeout.ts'
 import { type Outgoing, transmit } from './transmit.ts'
 
 const REQUESTS = {
@@ -41,8 +41,8 @@ export function transmitRequest(kernel: Kernel, process: Process, awaiting: Awai
     kernel.options.binding === 'checked' && !isGroup(awaiting.to)
       ? (kernel.bindings.get(logicalHostOf(awaiting.to)) ?? 0)
       : 0
-  const first = awaiting.asked === 0
-  ask(kernel, process, awaiting, {
+  const first = awaiting.transmissions === 0
+  transmitAndTime(kernel, process, awaiting, {
     type: awaiting.control ? CONTROLS[awaiting.control.op] : REQUESTS[awaiting.kind],
     argument: awaiting.argument,
     boundTo: query ? 0 : bound,
@@ -72,20 +72,20 @@ function segmentOf(
 
 /** Bound to the life of the receiver's machine that the request went to: another one knows nothing of it. */
 function enquire(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  ask(kernel, process, awaiting, {
+  transmitAndTime(kernel, process, awaiting, {
     type: 'ENQUIRE',
     boundTo: awaiting.serverBoot,
     message: null,
   })
 }
 
-function ask(
+function transmitAndTime(
   kernel: Kernel,
   process: Process,
   awaiting: Awaiting,
   what: Pick<Outgoing, 'type' | 'message'> & Partial<Outgoing>,
 ): void {
-  awaiting.asked++
+  awaiting.transmissions++
   transmit(kernel, {
     sequence: awaiting.sequence,
     from: process.pid,
@@ -93,7 +93,7 @@ function ask(
     exchange: awaiting.exchange,
     handedOver: () => {
       if (process.awaiting !== awaiting) return
-      if (awaiting.asked === 1) awaiting.heardNs = kernel.sim.now
+      if (awaiting.transmissions === 1) awaiting.heardNs = kernel.sim.now
       startTimer(kernel, process, awaiting)
     },
     ...what,
@@ -104,7 +104,7 @@ function probes(kernel: Kernel, awaiting: Awaiting): boolean {
   return kernel.options.liveness === 'probe' && awaiting.kind === 'send' && !isGroup(awaiting.to)
 }
 
-function patienceOf(kernel: Kernel, awaiting: Awaiting): number {
+function timeoutNs(kernel: Kernel, awaiting: Awaiting): number {
   const { sim, options } = kernel
   return probes(kernel, awaiting)
     ? Math.min(awaiting.intervalNs, awaiting.heardNs + options.silenceNs - sim.now)
@@ -113,20 +113,20 @@ function patienceOf(kernel: Kernel, awaiting: Awaiting): number {
 
 /** A new timer for what has just gone out, or for the word that the receiver is at work. */
 function startTimer(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  awaiting.patience ??= new Patience(kernel, awaiting.exchange, () =>
-    askAgain(kernel, process, awaiting),
+  awaiting.timeout ??= new Timeout(kernel, awaiting.exchange, () =>
+    onTimeout(kernel, process, awaiting),
   )
-  awaiting.patience.stop()
-  awaiting.patience.begin(patienceOf(kernel, awaiting))
+  awaiting.timeout.stop()
+  awaiting.timeout.start(timeoutNs(kernel, awaiting))
 }
 
-function askAgain(kernel: Kernel, process: Process, awaiting: Awaiting): void {
+function onTimeout(kernel: Kernel, process: Process, awaiting: Awaiting): void {
   if (isPendingLocally(kernel, process, awaiting)) countRetries(kernel, awaiting, 0)
   if (isExhausted(kernel, awaiting)) return awaiting.giveUp()
   countRetries(kernel, awaiting, awaiting.retries + 1)
-  doubtHint(kernel, awaiting.to, awaiting.retries)
+  dropStaleHint(kernel, awaiting.to, awaiting.retries)
   const { cause } = kernel.sim
-  awaiting.here?.()
+  awaiting.deliverToMembers?.()
   if (process.awaiting !== awaiting) return
   kernel.sim.cause = cause
   if (probes(kernel, awaiting)) enquire(kernel, process, awaiting)
@@ -168,9 +168,9 @@ function acknowledged(kernel: Kernel, awaiting: Awaiting): void {
 }
 
 /** Its segment is being moved to or from: the receiver is at work, and the same timer begins again. */
-export function putOff(kernel: Kernel, awaiting: Awaiting): void {
+export function extendTimeout(kernel: Kernel, awaiting: Awaiting): void {
   acknowledged(kernel, awaiting)
-  if (awaiting.patience?.isSet) awaiting.patience.begin(patienceOf(kernel, awaiting))
+  if (awaiting.timeout?.isSet) awaiting.timeout.start(timeoutNs(kernel, awaiting))
 }
 
 /** REPLY-PENDING or ALIVE: the receiver is there and at work; the count begins again. */

@@ -71,13 +71,13 @@ export function newAwaiting(
     exchange,
     giveUp,
     serverBoot: kernel.incarnations.get(logicalHostOf(to)) ?? 0,
-    asked: 0,
+    transmissions: 0,
     beganNs: kernel.sim.now,
     heardNs: kernel.sim.now,
     intervalNs: kernel.options.enquireNs,
     train: null,
     retries: 0,
-    patience: null,
+    timeout: null,
   }
 }
 
@@ -96,11 +96,11 @@ export function sendToProcess({ kernel, process, awaiting }: Trapped): void {
   const first = firstPart(kernel, process, awaiting.message?.grant ?? null)
   if (first) emitContent(kernel, awaiting.exchange.entity, ContentSide.sent, first)
   if (!kernel.isLocal(awaiting.to)) return kernel.transport.request(process, awaiting)
-  deliverNextDoor(kernel, process, awaiting)
+  deliverLocally(kernel, process, awaiting)
 }
 
 /** To a process on the same machine. */
-export function deliverNextDoor(kernel: Kernel, process: Process, awaiting: Awaiting): void {
+export function deliverLocally(kernel: Kernel, process: Process, awaiting: Awaiting): void {
   const target = kernel.process(awaiting.to)
   if (!target || target.dead) return finishSend(kernel, process, 'noSuchProcess', null)
   const queuedRecord = kernel.sim.emit(Kind.queued, awaiting.exchange.entity, target.entity)
@@ -136,7 +136,7 @@ export function finishSend(
 ): void {
   const awaiting = process.awaiting
   if (awaiting?.kind !== 'send') return
-  awaiting.patience?.stop()
+  awaiting.timeout?.stop()
   if (process.frozen) {
     process.kept = { result, message, from, segment: null }
     return
@@ -153,7 +153,7 @@ export function finishSend(
 
 /** The answer to a frozen process: it goes where the process goes. */
 export function keepAnswer(process: Process, answer: Omit<KeptAnswer, 'result'>): void {
-  process.awaiting?.patience?.stop()
+  process.awaiting?.timeout?.stop()
   process.kept = { result: 'replied', ...answer }
 }
 
@@ -170,8 +170,8 @@ function returnFromSend({ kernel, process, awaiting, answer }: Done): void {
   switchTo(kernel, process, () => {
     closeExchange(kernel, process, answer)
     process.become('running')
-    const whether = awaiting.control?.tells === 'whether'
-    resume(kernel, process, whether ? answer.result === 'replied' : answer)
+    const asBoolean = awaiting.control?.returns === 'boolean'
+    resume(kernel, process, asBoolean ? answer.result === 'replied' : answer)
   })
 }
 

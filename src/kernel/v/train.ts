@@ -8,11 +8,11 @@ import { Kind } from '../../trace/kinds.ts'
 import type { EntityId } from '../../trace/record.ts'
 import { SEGMENT_BYTES_MAX, type Stage } from '../costs/costs.ts'
 import type { Kernel } from '../kernel.ts'
-import { isThere, packetsOf } from '../migration/arrival.ts'
-import { doubtHint } from '../migration/rebinding.ts'
+import { dropStaleHint } from '../migration/rebinding.ts'
 import type { Pid } from '../process/pid.ts'
+import { isReceived, packetsOf } from './arrival.ts'
 import type { Exchange } from './exchange.ts'
-import { Patience } from './patience.ts'
+import { Timeout } from './timeout.ts'
 import { transmit } from './transmit.ts'
 
 export interface Load {
@@ -44,12 +44,12 @@ export class Train {
   readonly load: Load
   private readonly packets: number
   private readonly window: number
-  private readonly patience: Patience
+  private readonly timeout: Timeout
   /** Indexes of the packets still to send. */
   private queue: number[]
   /** The first unacknowledged packet. */
   private base = 0
-  private have: Uint8Array | null = null
+  private bitmap: Uint8Array | null = null
   /** The highest `base` so far, because a full retransmission resets `base`. */
   private furthest = 0
   private sentUpTo = 0
@@ -63,7 +63,7 @@ export class Train {
     this.packets = packetsOf(load.total)
     this.window = bulk === 'blast' ? this.packets : bulk === 'window' ? windowPackets : 1
     this.queue = range(0, this.packets)
-    this.patience = new Patience(load.kernel, load.exchange, () => this.ranOut())
+    this.timeout = new Timeout(load.kernel, load.exchange, () => this.timedOut())
   }
 
   private get blast(): boolean {
@@ -75,19 +75,19 @@ export class Train {
   }
 
   /** Continues a transfer that was sent in full but arrived with gaps. */
-  resume(missing: number, have: Uint8Array | null): void {
+  resume(missing: number, bitmap: Uint8Array | null): void {
     this.sentUpTo = this.packets
     this.base = missing
     this.furthest = missing
-    this.have = have
-    this.again()
+    this.bitmap = bitmap
+    this.retransmit()
   }
 
   /** The receiver is frozen, so the retry count and the timer start again. */
-  putOff(): void {
+  keepWaiting(): void {
     if (this.over) return
     this.retries = 0
-    this.patience.begin()
+    this.timeout.start()
   }
 
   get running(): boolean {
@@ -98,11 +98,11 @@ export class Train {
   stop(): void {
     this.over = true
     this.queue = []
-    this.patience.stop()
+    this.timeout.stop()
   }
 
   /** Handles an acknowledgement: the first missing packet, and a bitmap of those received after it. */
-  heard(missing: number, have: Uint8Array | null): void {
+  onAck(missing: number, bitmap: Uint8Array | null): void {
     if (this.over) return
     if (missing >= this.packets) return this.finish(true)
     const further = missing > this.furthest
@@ -116,17 +116,17 @@ export class Train {
       // A round without progress counts as a retry. Otherwise a slow receiver would cause endless retransmission.
       if (!further && ++this.retries > this.load.kernel.options.retriesMax)
         return this.finish(false)
-      this.patience.stop()
+      this.timeout.stop()
       this.base = missing
-      this.have = have
-      return this.again()
+      this.bitmap = bitmap
+      return this.retransmit()
     }
     if (missing > this.base) {
       this.base = missing
       this.queue = this.queue.filter((packet) => packet >= missing)
-      this.patience.begin()
+      this.timeout.start()
     }
-    if (missing === this.base) this.have = have
+    if (missing === this.base) this.bitmap = bitmap
     this.pump()
   }
 
@@ -145,7 +145,7 @@ export class Train {
     const offset = packet * SEGMENT_BYTES_MAX
     const count = Math.min(SEGMENT_BYTES_MAX, load.total - offset)
     const last = this.queue.length === 0
-    const asks = load.acknowledged ? last || !this.blast : !this.blast
+    const wantsAck = load.acknowledged ? last || !this.blast : !this.blast
     this.sentUpTo = Math.max(this.sentUpTo, packet + 1)
     this.inInterface = true
     transmit(kernel, {
@@ -160,8 +160,8 @@ export class Train {
         offset,
         total: load.total,
         address: load.address,
-        asks,
-        have: null,
+        wantsAck,
+        bitmap: null,
         data: load.bytes(offset, count).slice(),
         entity: load.entity,
       },
@@ -169,8 +169,8 @@ export class Train {
       protocol: costs.movePacket,
       afterData: { stage: load.after, bytes: count },
       handedOver: () => {
-        if (!this.over && asks) this.patience.begin()
-        if (costs.standsBy) standBy(kernel, count)
+        if (!this.over && wantsAck) this.timeout.start()
+        if (costs.busyWaits) busyWait(kernel, count)
       },
       left: () => this.hasLeft(),
     })
@@ -183,20 +183,20 @@ export class Train {
     this.pump()
   }
 
-  private ranOut(): void {
+  private timedOut(): void {
     if (this.over) return
     if (this.retries >= this.load.kernel.options.retriesMax) return this.finish(false)
     this.retries++
-    doubtHint(this.load.kernel, this.load.to, this.retries)
-    if (!this.blast) return this.again()
+    dropStaleHint(this.load.kernel, this.load.to, this.retries)
+    if (!this.blast) return this.retransmit()
     // Resend only the last packet, to prompt a new acknowledgement.
     this.queue = [this.packets - 1]
-    this.resumed()
+    this.traceRetransmission()
     this.pump()
   }
 
   /** Chooses what to retransmit: everything, everything from the first gap (go-back-n), or only the gaps. */
-  private again(): void {
+  private retransmit(): void {
     const { onError, bulk } = this.load.kernel.options
     if (bulk === 'stop-and-wait') this.queue = range(this.base, this.packets)
     else if (onError === 'whole') {
@@ -205,14 +205,14 @@ export class Train {
     } else if (onError === 'go-back-n') this.queue = range(this.base, this.packets)
     else {
       const missing = (packet: number) =>
-        packet >= this.sentUpTo || !isThere(this.have, packet - this.base)
+        packet >= this.sentUpTo || !isReceived(this.bitmap, packet - this.base)
       this.queue = range(this.base, this.packets).filter(missing)
     }
-    this.resumed()
+    this.traceRetransmission()
     this.pump()
   }
 
-  private resumed(): void {
+  private traceRetransmission(): void {
     const again = this.queue.filter((packet) => packet < this.sentUpTo).length
     this.load.kernel.sim.emit(Kind.resumed, this.load.entity, this.queue[0] ?? 0, again)
   }
@@ -224,7 +224,7 @@ export class Train {
 }
 
 /** The processor busy-waits while the packet is on the cable. */
-function standBy({ cpu, network, costs }: Kernel, data: number): void {
+function busyWait({ cpu, network, costs }: Kernel, data: number): void {
   const bits = frameBits(network.preset, costs.packetBytes + data)
   cpu.kernel(Math.round(bits * network.preset.bitNs), 'stand by', () => {}, undefined)
 }

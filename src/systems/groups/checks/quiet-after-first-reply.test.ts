@@ -1,21 +1,21 @@
 // No kernel option keeps a finished Send's timer running, so this mutant patches the timer itself.
 import { expect, onTestFinished, test } from 'vitest'
-import { Patience } from '../../../kernel/v/patience.ts'
 import { transmitRequest } from '../../../kernel/v/retransmit.ts'
+import { Timeout } from '../../../kernel/v/timeout.ts'
 import { trial } from '../../../testing/trial.ts'
 import { firstReply } from '../scenarios/first-reply/document.ts'
 
 test('quiet-after-first-reply catches a kernel that retransmits despite the reply', () => {
   const violated = () => trial(firstReply).summary.violations.map(({ check }) => check)
   expect(violated()).toEqual([])
-  const { begin } = Patience.prototype
+  const { start } = Timeout.prototype
   onTestFinished(() => {
-    Patience.prototype.begin = begin
+    Timeout.prototype.start = start
   })
-  Patience.prototype.begin = function (durationNs) {
-    begin.call(this, durationNs)
+  Timeout.prototype.start = function (durationNs) {
+    start.call(this, durationNs)
     const { kernel } = this
-    const sender = [...kernel.processes.values()].find((each) => each.awaiting?.patience === this)
+    const sender = [...kernel.processes.values()].find((each) => each.awaiting?.timeout === this)
     const { awaiting } = sender
     kernel.sim.after(durationNs, () => {
       if (sender.awaiting !== awaiting) transmitRequest(kernel, sender, awaiting)

@@ -27,7 +27,7 @@ function mutate(path: string, change: (original: Record<string, unknown>) => obj
 }
 afterEach(() => {
   vi.doUnmock('../../../kernel/v/grants.ts')
-  vi.doUnmock('../../../kernel/migration/arrival.ts')
+  vi.doUnmock('../../../kernel/v/arrival.ts')
   vi.doUnmock('../../../kernel/v/data-in.ts')
   vi.resetModules()
 })
@@ -59,7 +59,7 @@ describe('same-bytes', () => {
     expect(await broken('page-read', {})).toContain('same-bytes')
   })
   test('notices a receiver that counts packets and does not look which', async () => {
-    mutate('../../../kernel/migration/arrival.ts', ({ Arrival }) => ({
+    mutate('../../../kernel/v/arrival.ts', ({ Arrival }) => ({
       Arrival: class extends (Arrival as new (
         ...all: never[]
       ) => { next: number; packets: number }) {
@@ -84,7 +84,7 @@ describe('frames-per-page', () => {
 
 describe('one-acknowledgement', () => {
   test('notices a blast that asks with every packet', async () => {
-    mutate('../../../kernel/migration/arrival.ts', () => ({}))
+    mutate('../../../kernel/v/arrival.ts', () => ({}))
     vi.doMock('../../../kernel/options.ts', async (original: Original) => original())
     const { trial } = await import('../../../testing/trial.ts')
     const { libraryDocument } = await import('../../../registry/catalogue.ts')

@@ -5,8 +5,8 @@ import type { Kernel } from '../../../../kernel/kernel.ts'
 import type { Awaiting, Process } from '../../../../kernel/process/process.ts'
 import { placeSegment } from '../../../../kernel/v/grants.ts'
 import { segmentCarried } from '../../../../kernel/v/packets.ts'
-import { Patience } from '../../../../kernel/v/patience.ts'
 import { finishSend } from '../../../../kernel/v/send.ts'
+import { Timeout } from '../../../../kernel/v/timeout.ts'
 import { Kind, type SendResultName } from '../../../../trace/kinds.ts'
 import {
   type Body,
@@ -84,7 +84,7 @@ export class ClientSide {
     }
     this.calls.set(awaiting, call)
     if (kernel.config.transportOptions.callTimer !== 'off')
-      awaiting.patience = new Patience(kernel, exchange, () => this.timedOut(call))
+      awaiting.timeout = new Timeout(kernel, exchange, () => this.timedOut(call))
     const host = logicalHostOf(to)
     const location = this.dialect.locates
       ? this.portCache.get(to)
@@ -118,7 +118,7 @@ export class ClientSide {
     else if (role === 'notHere') this.refused(call)
     else if (role === 'alive' && this.kernel.options.liveness !== 'bare-timeout') {
       call.awaiting.retries = 0
-      call.awaiting.patience?.begin(this.dialect.probeNs(++call.probesAnswered))
+      call.awaiting.timeout?.start(this.dialect.probeNs(++call.probesAnswered))
     } else if (role === 'nak' || (role === 'more' && offset > call.offset)) {
       if (offset > call.offset) call.awaiting.retries = 0
       call.offset = offset
@@ -208,7 +208,7 @@ export class ClientSide {
     timeoutNs = this.dialect.retryNs,
   ): void {
     this.transmit(id, station ?? this.kernel.network.preset.broadcast, content, () => {
-      if (process.awaiting === awaiting) awaiting.patience?.begin(timeoutNs)
+      if (process.awaiting === awaiting) awaiting.timeout?.start(timeoutNs)
     })
   }
 }

@@ -2,8 +2,8 @@
  * A generator cannot be copied, so migration replays it. The log of a guest's system call results stands in for its
  * registers and stack: a fresh copy of the program that is given the same results reaches the same state.
  */
-import type { Program } from '../engine/program.ts'
-import { type Memory, Segment } from './process/memory.ts'
+import type { Program } from '../../engine/program.ts'
+import { type Memory, Segment } from '../process/memory.ts'
 
 /** Wraps a program so that each system call result is appended to `results`. */
 export function* recorded(program: Program, results: unknown[]): Program {
@@ -20,7 +20,7 @@ export function* recorded(program: Program, results: unknown[]): Program {
 }
 
 /** Replays the results into a fresh program. Segments are rebound to `memory`. */
-export function runAgain(program: Program, results: readonly unknown[], memory: Memory): void {
+export function replay(program: Program, results: readonly unknown[], memory: Memory): void {
   program.next()
   for (const result of results) program.next(ofMemory(result, memory))
 }

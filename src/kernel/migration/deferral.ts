@@ -10,18 +10,18 @@ import type { Process } from '../process/process.ts'
 import type { Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
 
-export function putOffFrozen(kernel: Kernel, packet: Packet, frame: Frame): void {
+export function deferRequest(kernel: Kernel, packet: Packet, frame: Frame): void {
   kernel.sim.emit(Kind.putOffFrozen, frame.entity, kernel.host)
   const { liveness } = kernel.options
-  if (liveness === 'reply-pending') notYet(kernel, packet, 'REPLY_PENDING')
-  else if (liveness === 'probe') notYet(kernel, packet, 'ALIVE')
+  if (liveness === 'reply-pending') sendPending(kernel, packet, 'REPLY_PENDING')
+  else if (liveness === 'probe') sendPending(kernel, packet, 'ALIVE')
 }
 
 /**
  * Splits a group's local members into awake and frozen ones, and defers the request once for all the frozen ones. If
  * another member replies, the sender stops retransmitting and they miss the request, as if it had been lost.
  */
-export function putOffMembers(
+export function deferForGroup(
   kernel: Kernel,
   packet: Packet,
   frame: Frame,
@@ -30,12 +30,12 @@ export function putOffMembers(
   const awake = members.filter((member) => !member.frozen)
   const frozen = members.filter((member) => member.frozen)
   const [first] = frozen
-  if (first) putOffFrozen(kernel, { ...packet, to: first.pid }, frame)
+  if (first) deferRequest(kernel, { ...packet, to: first.pid }, frame)
   return { awake, frozen }
 }
 
 /** Tells the client's kernel that the server is alive but has not replied yet. */
-export function notYet(kernel: Kernel, packet: Packet, type: 'REPLY_PENDING' | 'ALIVE'): void {
+export function sendPending(kernel: Kernel, packet: Packet, type: 'REPLY_PENDING' | 'ALIVE'): void {
   transmit(kernel, {
     type,
     sequence: packet.sequence,

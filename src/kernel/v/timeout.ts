@@ -6,18 +6,18 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Exchange } from './exchange.ts'
 
-export class Patience {
+export class Timeout {
   private readonly kernel: Kernel
   private readonly exchange: Exchange
-  private readonly ranOut: () => void
+  private readonly timedOut: () => void
   private event: EventHandle = NO_EVENT
   private entity: EntityId = NONE
   private record: RecordIndex = NONE
 
-  constructor(kernel: Kernel, exchange: Exchange, ranOut: () => void) {
+  constructor(kernel: Kernel, exchange: Exchange, timedOut: () => void) {
     this.kernel = kernel
     this.exchange = exchange
-    this.ranOut = ranOut
+    this.timedOut = timedOut
   }
 
   get isSet(): boolean {
@@ -25,7 +25,7 @@ export class Patience {
   }
 
   /** Starts the timer, or restarts it within the same span. */
-  begin(durationNs = this.kernel.options.retransmitNs): void {
+  start(durationNs = this.kernel.options.retransmitNs): void {
     const { sim } = this.kernel
     const { cause } = sim
     const micros = Math.round(durationNs / 1000)
@@ -57,7 +57,7 @@ export class Patience {
 
   private readonly fire = (): void => {
     this.end(1)
-    this.ranOut()
+    this.timedOut()
   }
 
   private end(fired: 0 | 1): void {

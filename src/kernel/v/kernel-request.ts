@@ -11,7 +11,7 @@ import { Exchange } from './exchange.ts'
 import { transmitRequest } from './retransmit.ts'
 import { block, closeExchange, newAwaiting, type Trapped, unblock } from './send.ts'
 
-interface Question {
+interface KernelRequest {
   readonly kind: Exclude<Awaiting['kind'], 'send'>
   /** The primitive's name in the papers. */
   readonly call: string
@@ -26,30 +26,30 @@ interface Question {
   readonly giveUp: () => void
 }
 
-export function ask(kernel: Kernel, process: Process, question: Question): void {
-  const { kind, name, number, to, about, argument = 0, giveUp } = question
+export function sendKernelRequest(kernel: Kernel, process: Process, request: KernelRequest): void {
+  const { kind, name, number, to, about, argument = 0, giveUp } = request
   const exchange = new Exchange(kernel.sim, process.entity, name, number)
   exchange.openRecord = kernel.sim.emit(Kind.sendOpen, exchange.entity, about())
   process.exchange = exchange
   const awaiting = newAwaiting(kernel, process, kind, exchange, to, null, argument, giveUp)
   const trapped: Trapped = { kernel, process, awaiting }
-  kernel.cpu.kernel(costOf(kernel.costs.send), question.call, transmitQuestion, trapped)
+  kernel.cpu.kernel(costOf(kernel.costs.send), request.call, blockAndTransmit, trapped)
 }
 
-function transmitQuestion({ kernel, process, awaiting }: Trapped): void {
+function blockAndTransmit({ kernel, process, awaiting }: Trapped): void {
   if (process.dead) return
   block(kernel, process, awaiting)
   transmitRequest(kernel, process, awaiting)
 }
 
 /** Stops the timer and closes the exchange. The caller then wakes the process. */
-export function closeQuestion(
+export function closeKernelRequest(
   kernel: Kernel,
   process: Process,
   awaiting: Awaiting,
   result: 'replied' | 'noSuchProcess' | 'noAnswer',
 ): void {
-  awaiting.patience?.stop()
+  awaiting.timeout?.stop()
   unblock(kernel, process, awaiting)
   closeExchange(kernel, process, { result, message: null, from: NO_PROCESS })
 }

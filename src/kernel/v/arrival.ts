@@ -2,14 +2,14 @@
 import { SEGMENT_BYTES_MAX } from '../costs/costs.ts'
 import type { KernelOptions } from '../options.ts'
 import type { Pid } from '../process/pid.ts'
-import { HAVE_BYTES } from '../v/packets.ts'
+import { BITMAP_BYTES } from './packets.ts'
 
 export function packetsOf(bytes: number): number {
   return Math.ceil(bytes / SEGMENT_BYTES_MAX)
 }
 
 /** How many packets one acknowledgement's bitmap covers. */
-const HAVE_PACKETS = HAVE_BYTES * 8
+const BITMAP_PACKETS = BITMAP_BYTES * 8
 
 export class Arrival {
   readonly from: Pid
@@ -18,7 +18,7 @@ export class Arrival {
   readonly packets: number
   /** The first packet that is missing. */
   next = 0
-  private readonly there: Uint8Array
+  private readonly received: Uint8Array
   private readonly onError: KernelOptions['onError']
 
   constructor(
@@ -32,7 +32,7 @@ export class Arrival {
     this.boot = boot
     this.move = move
     this.packets = packetsOf(total)
-    this.there = new Uint8Array(this.packets)
+    this.received = new Uint8Array(this.packets)
     this.onError = onError
   }
 
@@ -51,32 +51,33 @@ export class Arrival {
 
   /** Only selective retransmission keeps packets that arrive out of order. */
   take(packet: number): 'new' | 'duplicate' | 'out-of-order' {
-    if (this.there[packet] === 1) return 'duplicate'
+    if (this.received[packet] === 1) return 'duplicate'
     if (packet !== this.next && this.onError !== 'selective') return 'out-of-order'
-    this.there[packet] = 1
-    while (this.there[this.next] === 1) this.next++
+    this.received[packet] = 1
+    while (this.received[this.next] === 1) this.next++
     return 'new'
   }
 
   /** Discards all progress, for a full retransmission. */
   forget(): void {
-    this.there.fill(0)
+    this.received.fill(0)
     this.next = 0
   }
 
   /** Returns a bitmap of the packets received, starting at the first missing one. */
-  have(): Uint8Array {
-    const bits = new Uint8Array(HAVE_BYTES)
-    const until = Math.min(this.packets - this.next, HAVE_PACKETS)
+  bitmap(): Uint8Array {
+    const bits = new Uint8Array(BITMAP_BYTES)
+    const until = Math.min(this.packets - this.next, BITMAP_PACKETS)
     for (let i = 0; i < until; i++) {
-      if (this.there[this.next + i] === 1) bits[i >> 3] = (bits[i >> 3] as number) | (1 << (i & 7))
+      if (this.received[this.next + i] === 1)
+        bits[i >> 3] = (bits[i >> 3] as number) | (1 << (i & 7))
     }
     return bits
   }
 }
 
 /** Tests a packet's bit in an acknowledgement's bitmap. */
-export function isThere(have: Uint8Array | null, fromMissing: number): boolean {
-  if (!have || fromMissing < 0 || fromMissing >= HAVE_PACKETS) return false
-  return (((have[fromMissing >> 3] as number) >> (fromMissing & 7)) & 1) === 1
+export function isReceived(bitmap: Uint8Array | null, fromMissing: number): boolean {
+  if (!bitmap || fromMissing < 0 || fromMissing >= BITMAP_PACKETS) return false
+  return (((bitmap[fromMissing >> 3] as number) >> (fromMissing & 7)) & 1) === 1
 }
