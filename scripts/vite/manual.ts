@@ -13,6 +13,13 @@ pre { padding: .75rem; background: #8882; white-space: pre-wrap }
 table { display: block; overflow-x: auto; border-collapse: collapse }
 th, td { padding: .3rem .6rem; border: 1px solid #8886; text-align: left; vertical-align: top }`
 
+/** A renamed system's pages are also published under its former name, so that released addresses keep working. */
+const FORMER_NAMES = {
+  'file-server-capacity': 'capacity',
+  'kernel-structure': 'structure',
+  'whole-file-transfer': 'transfer',
+}
+
 const pageOf = (file: string): string => `manual/${file.replace(/\.md$/, '.html')}`
 
 function render(file: string, files: readonly string[]): string {
@@ -62,6 +69,10 @@ export function manual(): Plugin {
       for (const file of files) {
         const source = file.endsWith('.md') ? render(file, files) : readFileSync(file)
         this.emitFile({ type: 'asset', fileName: pageOf(file), source })
+        for (const [name, former] of Object.entries(FORMER_NAMES)) {
+          const alias = file.replace(`src/systems/${name}/`, `src/systems/${former}/`)
+          if (alias !== file) this.emitFile({ type: 'asset', fileName: pageOf(alias), source })
+        }
       }
     },
   }

@@ -40,7 +40,8 @@ export function kindTables(system: string, kinds: readonly string[]): string {
     )
     if (!row) throw new Error(`The kind ${name} needs a comment: // entity …; a …; b …`)
     const heading =
-      [...source.slice(0, row.index).matchAll(/^ {2}\/\/ (.+)$/gm)].at(-1)?.[1] ?? system
+      [...source.slice(0, row.index).matchAll(/^ {2}\/\/ (.+)$/gm)].at(-1)?.[1] ??
+      system.replaceAll('-', ' ')
     groups.set(heading, [...(groups.get(heading) ?? []), cellsOf(name as KindName, row[1])])
   }
   const head = ['Kind', 'About', '`a`', '`b`']

@@ -1,4 +1,4 @@
-/** Record kinds of systems/capacity. */
+/** Record kinds of systems/file-server-capacity. */
 import { ENTITY, type KindTable } from '../../trace/kind-table.ts'
 
 export const records = {

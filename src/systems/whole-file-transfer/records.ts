@@ -1,4 +1,4 @@
-/** Record kinds of systems/transfer. A path starts with its service, as in `pages:/f1`. */
+/** Record kinds of systems/whole-file-transfer. A path starts with its service, as in `pages:/f1`. */
 import { type KindTable, NUMBER, oneOf, STRING } from '../../trace/kind-table.ts'
 
 export const SERVICES = ['pages', 'whole-file', 'immutable'] as const

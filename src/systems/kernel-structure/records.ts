@@ -1,4 +1,4 @@
-/** Record kinds of systems/structure. */
+/** Record kinds of systems/kernel-structure. */
 import { type KindTable, NUMBER, STRING } from '../../trace/kind-table.ts'
 
 export const records = {
