@@ -1,63 +1,130 @@
-/** Short forms for writing scenario documents in TypeScript. */
-import type { Condition, MetricPart, Prediction, ScenarioDocument, Switch } from './document.ts'
-
-export type LessonFields = Pick<
+/** Short forms for writing scenario documents in TypeScript. Each returns the plain data of docs/scenario-format.md. */
+import type { SwitchValue } from '../trace/tuple.ts'
+import type {
+  Beat,
+  Comparator,
+  Condition,
+  Fact,
+  Figure,
+  MetricPart,
+  Prediction,
   ScenarioDocument,
-  'story' | 'predictions' | 'invariants' | 'suggestions' | 'outcomes' | 'takeaway'
->
-type Option = Prediction['choices'][number]
+  Switch,
+} from './document.ts'
 
-export function range(
+/** The teaching fields of a document. None of them affects a run. */
+export type Lesson = Pick<
+  ScenarioDocument,
+  'story' | 'predictions' | 'invariants' | 'suggestions' | 'outcomes' | 'takeaway' | 'challenges'
+>
+export type Outcome = NonNullable<Lesson['outcomes']>[number]
+type Answer = Prediction['choices'][number]
+type Values = Readonly<Record<string, SwitchValue>>
+
+interface ParameterOptions {
+  /** Tells a student what the parameter changes, in whole sentences. */
+  readonly description: string
+  /** See "Changing a released scenario" in docs/writing-lessons.md. */
+  readonly added?: readonly string[]
+}
+
+interface NumberOptions extends ParameterOptions {
+  readonly unit?: string
+  readonly step?: number
+}
+
+interface ChoiceOptions<Value extends string> extends ParameterOptions {
+  /** The label of each value. JavaScript lists keys that are whole numbers first, in ascending order. */
+  readonly values: Readonly<Record<Value, string>>
+  /** The first value, if absent. */
+  readonly default?: NoInfer<Value>
+  /** The value that selects the correct variant. */
+  readonly fix?: NoInfer<Value>
+}
+
+export function numberParameter(
   key: string,
   label: string,
   [min, initial, max]: readonly [min: number, initial: number, max: number],
-  unit = '',
-  step = 1,
+  { description, unit = '', step = 1, ...rest }: NumberOptions,
 ): Switch {
-  return { key, label, kind: 'number', min, max, step, default: initial, unit }
+  const range = { min, max, step, default: initial, unit }
+  return { key, label, says: description, kind: 'number', ...range, ...rest }
 }
 
-/** The first value is the default. */
-export function choice(
+export function choiceParameter<Value extends string>(
   key: string,
   label: string,
-  labels: Readonly<Record<string, string>>,
-  fix?: string,
+  { description, values: labels, ...rest }: ChoiceOptions<Value>,
 ): Switch {
-  const values = Object.entries(labels).map(([value, text]) => ({ value, label: text }))
-  return {
-    key,
-    label,
-    kind: 'choice',
-    values,
-    default: values[0]?.value ?? '',
-    ...(fix ? { fix } : {}),
-  }
+  const values = Object.entries<string>(labels).map(([value, text]) => ({ value, label: text }))
+  const first = values[0]?.value ?? ''
+  return { key, label, says: description, kind: 'choice', values, default: first, ...rest }
 }
 
-export const is = (
-  key: string,
-  value: string | number,
-  comparator: Condition['is'] = '=',
-): Condition => ({ switch: key, is: comparator, value })
+export const defaultsOf = (parameters: readonly Switch[]): Values =>
+  Object.fromEntries(parameters.map((each) => [each.key, each.default]))
 
-/** Binds arguments to the parameters of the same names. */
-export const bound = (...keys: string[]): Record<string, { switch: string }> =>
-  Object.fromEntries(keys.map((key) => [key, { switch: key }]))
+/** Stands for the value of a parameter, or for the entry that `map` has for that value. */
+export function parameter(key: string): { switch: string }
+export function parameter<const Map>(key: string, map: Map): { switch: string; map: Map }
+export function parameter(key: string, map?: unknown): { switch: string; map?: unknown } {
+  return map === undefined ? { switch: key } : { switch: key, map }
+}
 
-export const measure = (name: string, label: string, unit?: string): MetricPart => ({
-  name,
-  kind: 'run',
-  label,
-  ...(unit ? { unit } : {}),
-})
+/** Binds arguments or options to the parameters of the same names. */
+export const bound = <Key extends string>(...keys: Key[]): Record<Key, { switch: string }> =>
+  Object.fromEntries(keys.map((key) => [key, parameter(key)])) as Record<Key, { switch: string }>
 
-export const exactly = (text: string, value: number | string): Option => ({
-  text,
-  test: { is: '=', value },
-})
+const condition =
+  (comparator: Comparator) =>
+  (key: string, value: SwitchValue): Condition => ({ switch: key, is: comparator, value })
 
-export const between = (text: string, from: number, to: number): Option => ({
-  text,
-  test: { from, to },
-})
+// Conditions on the value of a parameter.
+export const is = condition('=')
+export const isNot = condition('!=')
+export const atLeast = condition('>=')
+export const atMost = condition('<=')
+export const above = condition('>')
+export const below = condition('<')
+
+export function metric(name: string, label: string, unit?: string): MetricPart {
+  return { name, kind: 'run', label, ...(unit === undefined ? {} : { unit }) }
+}
+
+export function metricIs(name: string, comparator: Comparator, value: number | string): Fact {
+  return { metric: name, is: comparator, value }
+}
+
+/** A published or derived value with which the metric `name` is compared. */
+export function referenceValue(
+  name: string,
+  value: number,
+  unit: string,
+  rest: Omit<Figure, 'metric' | 'value' | 'unit'>,
+): Figure {
+  return { metric: name, value, unit, ...rest }
+}
+
+export function step(id: string, title: string, rest: Omit<Beat, 'id' | 'title'>): Beat {
+  return { id, title, ...rest }
+}
+
+export function outcome(title: string, rest: Omit<Outcome, 'title'>): Outcome {
+  return { title, ...rest }
+}
+
+/** An answer that is correct if the question's metric compares so. */
+export function answer(text: string, comparator: Comparator, value: number | string): Answer {
+  return { text, test: { is: comparator, value } }
+}
+
+export function answerBetween(text: string, from: number, to: number): Answer {
+  return { text, test: { from, to } }
+}
+
+/** For a question whose wording assumes only parameter values. A premise has at most eight facts. */
+export function assuming(overrides: Values): Pick<Prediction, 'overrides' | 'premise'> {
+  const facts = Object.entries(overrides).map(([key, value]) => is(key, value))
+  return { overrides, premise: facts.slice(0, 8) }
+}

@@ -7,6 +7,7 @@ import {
   lectures,
   library,
   libraryDocument,
+  measured,
   searchable,
 } from './catalogue.ts'
 
@@ -64,4 +65,11 @@ test('glossary entries name existing lessons, and no lesson defines a term twice
 test('a document is data: written down and read again it is the same', () => {
   for (const document of library)
     expect(JSON.parse(JSON.stringify(document))).toStrictEqual(document)
+})
+
+test('every parameter has a description', () => {
+  const undescribed = [...library, ...measured].flatMap(({ id, switches }) =>
+    switches.filter(({ says = '' }) => !/\S \S.*\.$/.test(says)).map(({ key }) => `${id} ${key}`),
+  )
+  expect(undescribed).toEqual([])
 })

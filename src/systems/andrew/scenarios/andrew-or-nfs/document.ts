@@ -1,14 +1,11 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { choice, is, range } from '../../../files/scenarios/authoring.ts'
-import { lesson } from './story.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
+import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const DISK = { preset: 'arm', blockBytes: 4096 }
 const MACHINE = { processor: 'amoeba', buffers: 64, disk: DISK }
-const SHARED = {
-  group: { process: 'clients' },
-  design: { switch: 'design' },
-  callbackSeconds: { switch: 'callbackSeconds' },
-}
+const SHARED = { group: { process: 'clients' }, ...bound('design', 'callbackSeconds') }
 const CLIENT = { ...SHARED, server: { process: 'files' } }
 const PARTITION = { target: 'cable', when: [is('happens', 'partition')] }
 
@@ -33,29 +30,7 @@ export const andrewOrNfs: ScenarioDocument = {
   pair: 'design',
   asks: 'Which file system design still works when the users multiply, and why?',
   from: 'Howard et al. 1988: Scale and performance in a distributed file system.',
-  switches: [
-    choice(
-      'design',
-      'Design',
-      {
-        'afs-2': 'AFS-2: whole files, callbacks',
-        'afs-1': 'AFS-1: whole files, validate on open',
-        nfs: 'NFS: blocks, attribute checks',
-      },
-      { fix: 'afs-2' },
-    ),
-    range('loadUnits', 'Load units', [1, 1, 20], { says: 'Workstations that run the benchmark.' }),
-    range('files', 'Source files', [1, 7, 70], { says: 'The original benchmark has about 70.' }),
-    choice('cache', 'Client caches', { cold: 'cold', warm: 'warm' }),
-    choice('commonStart', 'Common start', { on: 'on', off: 'off' }),
-    choice('happens', 'Fault', {
-      nothing: 'none',
-      partition: 'R is partitioned from 20 s to 35 s',
-    }),
-    range('callbackSeconds', 'Callback lifetime', [5, 3600, 3600], { unit: 's' }),
-    range('serverSpeedup', 'Server speed', [1, 1, 4], { unit: '×' }),
-    choice('machine', 'Hardware', { sun3: 'Sun-3', rt: 'IBM RT, Sun-2 server', sun2: 'Sun-2' }),
-  ],
+  switches: parameters,
   network: { preset: 'eth10', metres: 400 },
   kernel: {
     dialect: 'v',
@@ -74,17 +49,17 @@ export const andrewOrNfs: ScenarioDocument = {
       name: 'S',
       role: 'file-server',
       metre: 100,
-      options: { speedup: { switch: 'machine', map: { sun3: 1, rt: 0.28, sun2: 0.28 } } },
+      options: { speedup: parameter('machine', { sun3: 1, rt: 0.28, sun2: 0.28 }) },
     },
     { ...MACHINE, name: 'E', role: 'editor', metre: 140 },
     {
       ...MACHINE,
       name: 'W',
-      count: { switch: 'loadUnits' },
+      count: parameter('loadUnits'),
       role: 'workstation',
       metre: 180,
       spacing: 10,
-      options: { speedup: { switch: 'machine', map: { sun3: 1, rt: 0.63, sun2: 0.457 } } },
+      options: { speedup: parameter('machine', { sun3: 1, rt: 0.63, sun2: 0.457 }) },
     },
   ],
   groups: [{ name: 'clients', number: 7 }],
@@ -96,11 +71,11 @@ export const andrewOrNfs: ScenarioDocument = {
       restarts: true,
       args: {
         ...SHARED,
-        files: { switch: 'files' },
-        homes: { switch: 'loadUnits' },
-        speedup: { switch: 'serverSpeedup' },
-        callMs: { switch: 'design', map: { 'afs-1': 44, 'afs-2': 85, nfs: 40 } },
-        perClientMs: { switch: 'design', map: { 'afs-1': 8.5, 'afs-2': 0, nfs: 0 } },
+        files: parameter('files'),
+        homes: parameter('loadUnits'),
+        speedup: parameter('serverSpeedup'),
+        callMs: parameter('design', { 'afs-1': 44, 'afs-2': 85, nfs: 40 }),
+        perClientMs: parameter('design', { 'afs-1': 8.5, 'afs-2': 0, nfs: 0 }),
       },
     },
     {
@@ -123,11 +98,9 @@ export const andrewOrNfs: ScenarioDocument = {
       args: {
         ...CLIENT,
         clients: { processes: 'benchmark' },
-        files: { switch: 'files' },
-        cache: { switch: 'cache' },
-        commonStart: { switch: 'commonStart' },
+        ...bound('files', 'cache', 'commonStart'),
         startSeconds: 80,
-        callMs: { switch: 'design', map: { 'afs-1': 190, 'afs-2': 112, nfs: 22 } },
+        callMs: parameter('design', { 'afs-1': 190, 'afs-2': 112, nfs: 22 }),
       },
     },
   ],
@@ -146,11 +119,11 @@ export const andrewOrNfs: ScenarioDocument = {
   ],
   swept: { files: [2] },
   metrics: [
-    { name: 'benchmarkSeconds', kind: 'run', label: 'Benchmark time', unit: 's' },
-    { name: 'serverCalls', kind: 'run', label: 'Server calls' },
-    { name: 'validationPercent', kind: 'run', label: 'Calls that only validate', unit: '%' },
-    { name: 'serverCpuPercent', kind: 'run', label: 'Server processor utilization', unit: '%' },
-    { name: 'staleReads', kind: 'run', label: 'Stale reads' },
+    metric('benchmarkSeconds', 'Benchmark time', 's'),
+    metric('serverCalls', 'Server calls'),
+    metric('validationPercent', 'Calls that only validate', '%'),
+    metric('serverCpuPercent', 'Server processor utilization', '%'),
+    metric('staleReads', 'Stale reads'),
     {
       name: 'slowdownRatio',
       kind: 'pair',
@@ -175,16 +148,15 @@ export const andrewOrNfs: ScenarioDocument = {
       },
     },
   ],
-  figures: TIMES.map(([design, machine, loadUnits, value]) => ({
-    metric: 'benchmarkSeconds',
-    value,
-    unit: 's',
-    source: 'Howard et al. 1988: benchmark time',
-    tag: machine === 'sun3' ? '[MEM] †' : '[MEM✓] †',
-    calibrated: true,
-    when: { design, machine, loadUnits, files: 70 },
-    tolerancePercent: 10,
-  })),
+  figures: TIMES.map(([design, machine, loadUnits, value]) =>
+    referenceValue('benchmarkSeconds', value, 's', {
+      source: 'Howard et al. 1988: benchmark time',
+      tag: machine === 'sun3' ? '[MEM] †' : '[MEM✓] †',
+      calibrated: true,
+      when: { design, machine, loadUnits, files: 70 },
+      tolerancePercent: 10,
+    }),
+  ),
   sweeps: [
     {
       id: 'load',

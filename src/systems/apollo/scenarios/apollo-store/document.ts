@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, measure, range } from '../../../../document/shorthand.ts'
+import { bound, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const NODES = ['A', 'B', 'C']
 
@@ -16,15 +17,7 @@ export const apolloStore: ScenarioDocument = {
   pair: 'locking',
   asks: 'What if a remote file were simply memory that faults?',
   from: 'S2 Introduction ¶6: Apollo Domain. S1: memory management.',
-  switches: [
-    choice('locking', 'Locking', { on: 'on', off: 'off' }, 'on'),
-    range('residentPages', 'Memory per node', [4, 64, 256], 'pages'),
-    range('readersPerObject', 'Readers', [1, 1, 3]),
-    choice('access', 'Access pattern', { sequential: 'sequential', random: 'random' }),
-    choice('home', 'Home node', { c: 'C', a: 'A' }),
-    range('pages', 'Object size', [2, 3, 128], 'KB'),
-    choice('updates', 'A and B update the object', { on: 'yes', off: 'no' }),
-  ],
+  switches: parameters,
   network: { preset: 'ring12', metres: 300 },
   kernel: { dialect: 'v' },
   hosts: NODES.map((name, i) => ({
@@ -36,7 +29,7 @@ export const apolloStore: ScenarioDocument = {
     disk: { preset: 'arm', blockBytes: 1024 },
   })),
   processes: [
-    { name: 'home', host: { switch: 'home', map: { c: 'C', a: 'A' } }, program: 'object-home' },
+    { name: 'home', host: parameter('home', { c: 'C', a: 'A' }), program: 'object-home' },
     ...NODES.map((host, i) => ({
       name: `client${i + 1}`,
       host,
@@ -54,11 +47,11 @@ export const apolloStore: ScenarioDocument = {
   checks: ['one-writer', 'locked-page-current', 'mappings-finish'],
   tolerates: [{ fault: 'lose', highestRatePercent: 10 }, { fault: 'duplicate' }],
   metrics: [
-    measure('pageFaults', 'Page faults'),
-    measure('remoteFaultMs', 'Remote page fault', 'ms'),
-    measure('clashesReported', 'Clashes reported'),
-    measure('staleReads', 'Stale reads'),
-    measure('storedCounter', 'Counter on disk'),
+    metric('pageFaults', 'Page faults'),
+    metric('remoteFaultMs', 'Remote page fault', 'ms'),
+    metric('clashesReported', 'Clashes reported'),
+    metric('staleReads', 'Stale reads'),
+    metric('storedCounter', 'Counter on disk'),
   ],
   ...lesson,
 }

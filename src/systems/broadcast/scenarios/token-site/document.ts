@@ -1,27 +1,23 @@
-/** One acknowledgement for all sites, which also orders and passes on the duty to acknowledge. */
-
 import type { Condition, PlacedFault, ScenarioDocument } from '../../../../document/document.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { predictions, story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 /** R1’s own message and its death, ms. */
 const FIRST_MS = 5
 const CRASH_MS = 12
 /** Between R1 and R2. */
 const CUT_METRE = 65
-
-const happens = (value: string): Condition => ({ switch: 'happens', is: '=', value })
-const CRASHES = happens('token-site-crashes')
+const CRASHES = is('happens', 'token-site-crashes')
 const lose = (timeMs: number, target: string, when: Condition): PlacedFault => ({
   timeMs,
   action: 'lose',
   target,
   when: [when],
 })
-const GUARDED: Condition = { switch: 'tokenGuard', is: '=', value: 'complete' }
-const RESILIENT: Condition = { switch: 'delivery', is: '=', value: 'resilient' }
-const MAJORITY: Condition = { switch: 'majority', is: '=', value: 'required' }
+const GUARDED = is('tokenGuard', 'complete')
+const RESILIENT = is('delivery', 'resilient')
+const MAJORITY = is('majority', 'required')
 const ALL = [GUARDED, RESILIENT, MAJORITY]
 
 export const tokenSite: ScenarioDocument = {
@@ -35,16 +31,16 @@ export const tokenSite: ScenarioDocument = {
   minutes: 5,
   asks: 'Can n sites acknowledge, order and pass on responsibility with one message?',
   from: 'S1 references: reliable broadcast protocols (Chang and Maxemchuk 1984).',
-  switches,
+  switches: parameters,
   constraints: [
     {
-      left: { sum: [{ switch: 'resilience' }, 1] },
+      left: { sum: [parameter('resilience'), 1] },
       is: '<=',
-      right: { switch: 'sites' },
+      right: parameter('sites'),
       says: 'Resilience L needs at least L + 1 sites.',
     },
   ],
-  network: { preset: 'eth10', metres: 500, lossPercent: { switch: 'lossPercent' } },
+  network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: { dialect: 'v' },
   hosts: [
     {
@@ -52,7 +48,7 @@ export const tokenSite: ScenarioDocument = {
       role: 'file-server',
       metre: 40,
       spacing: 50,
-      count: { switch: 'sites' },
+      count: parameter('sites'),
       processor: 'amoeba',
       buffers: 32,
     },
@@ -66,16 +62,14 @@ export const tokenSite: ScenarioDocument = {
       args: {
         group: { process: 'sites' },
         sites: { processes: 'site' },
-        resilience: { switch: 'resilience' },
-        delivery: { switch: 'delivery' },
-        tokenGuard: { switch: 'tokenGuard' },
-        majority: { switch: 'majority' },
-        letters: { switch: 'letters' },
-        perSecond: { switch: 'broadcastsPerSecond' },
-        firstLetter: {
-          switch: 'happens',
-          map: { nothing: 0, 'token-site-crashes': 1, 'ack-lost': 0, partition: 0 },
-        },
+        ...bound('resilience', 'delivery', 'tokenGuard', 'majority', 'letters'),
+        perSecond: parameter('broadcastsPerSecond'),
+        firstLetter: parameter('happens', {
+          nothing: 0,
+          'token-site-crashes': 1,
+          'ack-lost': 0,
+          partition: 0,
+        }),
         firstMs: FIRST_MS,
       },
     },
@@ -84,15 +78,15 @@ export const tokenSite: ScenarioDocument = {
     lose(0, 'R1.site/letter1/BROADCAST.1', CRASHES),
     lose(0, 'R1.site/letter1/TOKEN-ACK.1', CRASHES),
     { timeMs: CRASH_MS, action: 'crash', target: 'R1', when: [CRASHES] },
-    lose(0, '*/TOKEN-ACK.*', happens('ack-lost')),
+    lose(0, '*/TOKEN-ACK.*', is('happens', 'ack-lost')),
     {
       timeMs: 45,
       action: 'cut',
       target: 'cable',
       amount: CUT_METRE,
-      when: [happens('partition')],
+      when: [is('happens', 'partition')],
     },
-    { timeMs: 1500, action: 'heal', target: 'cable', when: [happens('partition')] },
+    { timeMs: 1500, action: 'heal', target: 'cable', when: [is('happens', 'partition')] },
   ],
   // A token that went to a site without all messages may go round for ever.
   until: { quiescent: true, atMostMs: 600_000 },
@@ -130,27 +124,15 @@ export const tokenSite: ScenarioDocument = {
     { name: 'new list', begins: { kind: 'installed' } },
   ],
   metrics: [
-    { name: 'framesPerBroadcast', kind: 'run', label: 'Frames per multicast' },
-    {
-      name: 'framesInAllPerBroadcast',
-      kind: 'run',
-      label: 'Frames per multicast, including overhead',
-    },
-    {
-      name: 'deliveryDelayMs',
-      kind: 'run',
-      label: 'Mean delivery latency',
-      unit: 'ms',
-    },
-    { name: 'nacks', kind: 'run', label: 'Negative acknowledgements' },
-    { name: 'reformations', kind: 'run', label: 'Reformations' },
-    { name: 'messagesLost', kind: 'run', label: 'Delivered messages that a survivor lacks' },
+    metric('framesPerBroadcast', 'Frames per multicast'),
+    metric('framesInAllPerBroadcast', 'Frames per multicast, including overhead'),
+    metric('deliveryDelayMs', 'Mean delivery latency', 'ms'),
+    metric('nacks', 'Negative acknowledgements'),
+    metric('reformations', 'Reformations'),
+    metric('messagesLost', 'Delivered messages that a survivor lacks'),
   ],
   figures: [
-    {
-      metric: 'framesPerBroadcast',
-      value: 2,
-      unit: '',
+    referenceValue('framesPerBroadcast', 2, '', {
       source:
         '“As few as one acknowledgment message per broadcast” (Chang and Maxemchuk 1984), and the message itself',
       tag: 'D',
@@ -158,19 +140,14 @@ export const tokenSite: ScenarioDocument = {
       when: { lossPercent: 0 },
       tolerancePercent: 0,
       note: 'With an acknowledgement from each receiver a message would take as many frames as there are sites.',
-    },
-    {
-      metric: 'framesPerBroadcast',
-      value: 3,
-      unit: '',
+    }),
+    referenceValue('framesPerBroadcast', 3, '', {
       source: 'At most three in quiet times: the next token site confirms (Chang and Maxemchuk)',
       tag: 'M',
       category: 'analytic',
       when: { lossPercent: 0, broadcastsPerSecond: 1 },
       note: 'With L above 1 the token must also be passed on without a message, L − 1 times.',
-    },
+    }),
   ],
-  story,
-  predictions,
   ...lesson,
 }

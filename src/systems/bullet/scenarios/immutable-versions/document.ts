@@ -1,14 +1,19 @@
-/** Why a thing that never changes is so easy to copy. */
-
 import type {
   Condition,
   PlacedFault,
   ScenarioDocument,
   Term,
 } from '../../../../document/document.ts'
+import {
+  above,
+  bound,
+  is,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { predictions, story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 const FIRST_SAVE_MS = 1000
 const FIRST_READ_MS = 4000
@@ -16,8 +21,8 @@ const FIRST_READ_MS = 4000
 const SECOND_READ_MS = 14_000
 const THIRD_READ_MS = 23_000
 const RESTART_MS = 500
-const isCut: readonly Condition[] = [{ switch: 'cutAtMs', is: '>', value: 0 }]
-const cutMs: Term = { switch: 'cutAtMs' }
+const isCut: readonly Condition[] = [above('cutAtMs', 0)]
+const cutMs = parameter('cutAtMs')
 const fault = (action: string, timeMs: Term): PlacedFault => ({
   timeMs,
   action,
@@ -25,11 +30,7 @@ const fault = (action: string, timeMs: Term): PlacedFault => ({
   when: isCut,
 })
 const FILES = { processes: 'files' }
-const file = {
-  servers: FILES,
-  fileKB: { switch: 'fileKB' },
-  files: { switch: 'files' },
-}
+const file = { servers: FILES, ...bound('fileKB', 'files') }
 
 export const immutableVersions: ScenarioDocument = {
   format: 1,
@@ -43,13 +44,13 @@ export const immutableVersions: ScenarioDocument = {
   pair: 'files',
   asks: 'Why are immutable files easy to replicate and cache?',
   from: 'S2 Fault tolerance ¶12: immutable objects. S2 Structure ¶6: versions with replacement. After Amoeba’s Bullet file server.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 400 },
   kernel: { dialect: 'v', options: { aliens: 32 } },
   hosts: [
     {
       name: 'F',
-      count: { switch: 'replicas' },
+      count: parameter('replicas'),
       role: 'file-server',
       metre: 20,
       spacing: 40,
@@ -75,8 +76,8 @@ export const immutableVersions: ScenarioDocument = {
       program: 'immutable-store',
       args: {
         servers: FILES,
-        ttlHours: { switch: 'ttlHours' },
-        changes: { switch: 'files', map: { immutable: 'until-committed', 'in-place': 'always' } },
+        ttlHours: parameter('ttlHours'),
+        changes: parameter('files', { immutable: 'until-committed', 'in-place': 'always' }),
       },
       restarts: true,
     },
@@ -91,7 +92,7 @@ export const immutableVersions: ScenarioDocument = {
       name: 'copier',
       host: 'F',
       program: 'store-copier',
-      args: { server: { process: 'files' }, servers: FILES, safe: { switch: 'replyAfterDisk' } },
+      args: { server: { process: 'files' }, servers: FILES, safe: parameter('replyAfterDisk') },
       restarts: true,
     },
     {
@@ -100,11 +101,11 @@ export const immutableVersions: ScenarioDocument = {
       program: 'version-writer',
       args: {
         ...file,
-        safe: { switch: 'replyAfterDisk' },
-        keepsBefore: { switch: 'oldVersion', map: { unnamed: 'off', named: 'on' } },
+        safe: parameter('replyAfterDisk'),
+        keepsBefore: parameter('oldVersion', { unnamed: 'off', named: 'on' }),
         firstMs: FIRST_SAVE_MS,
         secondMs: FIRST_READ_MS,
-        secondAfterMs: { switch: 'saveAfterMs' },
+        secondAfterMs: parameter('saveAfterMs'),
       },
     },
     {
@@ -123,11 +124,7 @@ export const immutableVersions: ScenarioDocument = {
       name: 'keeper',
       host: 'W',
       program: 'store-keeper',
-      args: {
-        names: { process: 'F1.files' },
-        servers: FILES,
-        hours: { switch: 'laterHours' },
-      },
+      args: { names: { process: 'F1.files' }, servers: FILES, hours: parameter('laterHours') },
     },
   ],
   interventions: [fault('crash', cutMs), fault('reboot', { sum: [cutMs, RESTART_MS] })],
@@ -141,9 +138,9 @@ export const immutableVersions: ScenarioDocument = {
     'version-operations-finish',
   ],
   promisedWhen: {
-    'bytes-never-change': [{ switch: 'files', is: '=', value: 'immutable' }],
-    'one-version-a-read': [{ switch: 'files', is: '=', value: 'immutable' }],
-    'saved-survives': [{ switch: 'replyAfterDisk', is: '=', value: 'on' }],
+    'bytes-never-change': [is('files', 'immutable')],
+    'one-version-a-read': [is('files', 'immutable')],
+    'saved-survives': [is('replyAfterDisk', 'on')],
   },
   tolerates: [
     { fault: 'lose', highestRatePercent: 5 },
@@ -163,35 +160,16 @@ export const immutableVersions: ScenarioDocument = {
     { name: 'saved again', begins: { kind: 'saveEnded', where: { a: 2 } } },
   ],
   metrics: [
-    {
-      name: 'versionsMixed',
-      kind: 'run',
-      label: 'Versions mixed in one read, at most',
-    },
-    { name: 'consistencyFrames', kind: 'run', label: 'Frames to validate or update copies' },
-    { name: 'versionsLive', kind: 'run', label: 'Stored versions' },
-    { name: 'recoveredState', kind: 'run', label: 'Version found at the last read' },
-    { name: 'readMs', kind: 'run', label: 'Read time, with pauses', unit: 'ms' },
-    { name: 'transferMs', kind: 'run', label: 'Read time, without pauses', unit: 'ms' },
-    {
-      name: 'transferKBps',
-      kind: 'run',
-      label: 'Read throughput (KB = 1,000 bytes)',
-      unit: 'KB/s',
-    },
-    { name: 'largestMoveBytes', kind: 'run', label: 'Largest transfer per request', unit: 'bytes' },
-    {
-      name: 'memoryAloneSeconds',
-      kind: 'run',
-      label: 'Longest time that a version was only in memory',
-      unit: 's',
-    },
-    {
-      name: 'collectedAfterHours',
-      kind: 'run',
-      label: 'Time until garbage collection',
-      unit: 'h',
-    },
+    metric('versionsMixed', 'Versions mixed in one read, at most'),
+    metric('consistencyFrames', 'Frames to validate or update copies'),
+    metric('versionsLive', 'Stored versions'),
+    metric('recoveredState', 'Version found at the last read'),
+    metric('readMs', 'Read time, with pauses', 'ms'),
+    metric('transferMs', 'Read time, without pauses', 'ms'),
+    metric('transferKBps', 'Read throughput (KB = 1,000 bytes)', 'KB/s'),
+    metric('largestMoveBytes', 'Largest transfer per request', 'bytes'),
+    metric('memoryAloneSeconds', 'Longest time that a version was only in memory', 's'),
+    metric('collectedAfterHours', 'Time until garbage collection', 'h'),
     {
       name: 'statesReachable',
       kind: 'sweep',
@@ -210,44 +188,32 @@ export const immutableVersions: ScenarioDocument = {
     set: { cutAtMs: 0, laterHours: 0, fileKB: 30 },
   },
   figures: [
-    {
-      metric: 'largestMoveBytes',
-      value: 29_768,
-      unit: 'bytes',
+    referenceValue('largestMoveBytes', 29_768, 'bytes', {
       source: 'Amoeba 5, bullet.h: what one request moves, 20 Ethernet packets',
       tag: '[SRC]',
       calibrated: true,
       tolerancePercent: 0,
       headline: true,
-    },
-    {
-      metric: 'memoryAloneSeconds',
-      value: 60,
-      unit: 's',
+    }),
+    referenceValue('memoryAloneSeconds', 60, 's', {
       source: 'Amoeba 5, bullet.h: a sweep every 60 s',
       tag: '[SRC]',
       calibrated: true,
       when: { replyAfterDisk: 'off' },
       tolerancePercent: 5,
-    },
-    {
-      metric: 'collectedAfterHours',
-      value: 24,
-      unit: 'h',
+    }),
+    referenceValue('collectedAfterHours', 24, 'h', {
       source: 'Amoeba 5, om.n: a time to live of 24, aged once an hour',
       tag: '[SRC]',
       calibrated: true,
       when: { laterHours: 26 },
       tolerancePercent: 5,
-    },
-    {
-      metric: 'consistencyFrames',
-      value: 0,
-      unit: '',
+    }),
+    referenceValue('consistencyFrames', 0, '', {
       source: 'An immutable copy needs no validation',
       tag: 'D',
       tolerancePercent: 0,
-    },
+    }),
   ],
   sweeps: [
     {
@@ -260,7 +226,5 @@ export const immutableVersions: ScenarioDocument = {
       note: 'No measurement is known of what a read during a save returned. A file of the mean size, 12 KB, needs only one request, so even one that is overwritten is read whole.',
     },
   ],
-  story,
-  predictions,
   ...lesson,
 }

@@ -1,5 +1,3 @@
-/** If files never change, where change lives, and what must be atomic there. */
-
 import type {
   Argument,
   Condition,
@@ -7,22 +5,20 @@ import type {
   ScenarioDocument,
   Term,
 } from '../../../../document/document.ts'
+import { above, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { predictions, story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 const TROUBLE_MS = 3900
 const RESTART_MS = 500
 const LAST_LOOK_MS = 12_000
 const METRES = 500
 const CUT_METRE = 215
-
-const is = (key: string, value: string): Condition => ({ switch: key, is: '=', value })
-const CRASHES: Condition = { switch: 'crashAtMs', is: '>', value: 0 }
-const CRASHES_AGAIN: Condition = { switch: 'crashAgainMs', is: '>', value: 0 }
-const crashMs: Term = { switch: 'crashAtMs' }
+const CRASHES = above('crashAtMs', 0)
+const CRASHES_AGAIN = above('crashAgainMs', 0)
+const crashMs = parameter('crashAtMs')
 const backMs: Term = { sum: [crashMs, RESTART_MS] }
-const againMs: Term = { sum: [backMs, { switch: 'crashAgainMs' }] }
+const againMs: Term = { sum: [backMs, parameter('crashAgainMs')] }
 const fault = (
   action: string,
   target: string,
@@ -31,7 +27,7 @@ const fault = (
   amount?: number,
 ): PlacedFault => ({ timeMs, action, target, when, ...(amount === undefined ? {} : { amount }) })
 const healMs: Term = {
-  sum: [TROUBLE_MS, 6000, { product: [{ switch: 'partnerTimeoutSeconds' }, 1500] }],
+  sum: [TROUBLE_MS, 6000, { product: [parameter('partnerTimeoutSeconds'), 1500] }],
 }
 
 const DIRECTORIES: Argument = { processes: 'names' }
@@ -52,13 +48,13 @@ export const swapTheName: ScenarioDocument = {
   pair: 'comparison',
   asks: 'How do you update a file atomically if files are immutable?',
   from: 'S2 Fault tolerance ¶12: a name mapped to another object, fault tolerance and atomicity gathered in one mapping service. After Amoeba’s directory server SOAP.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: METRES },
   kernel: { dialect: 'v', options: { aliens: 32 } },
   hosts: [
     {
       name: 'D',
-      count: { switch: 'servers' },
+      count: parameter('servers'),
       role: 'server',
       metre: 20,
       spacing: 470,
@@ -76,7 +72,7 @@ export const swapTheName: ScenarioDocument = {
     },
     {
       name: 'E',
-      count: { switch: 'editors' },
+      count: parameter('editors'),
       role: 'workstation',
       metre: 130,
       spacing: 112,
@@ -91,8 +87,8 @@ export const swapTheName: ScenarioDocument = {
       program: 'directory',
       args: {
         servers: DIRECTORIES,
-        compares: { switch: 'comparison' },
-        partnerTimeoutSeconds: { switch: 'partnerTimeoutSeconds' },
+        compares: parameter('comparison'),
+        partnerTimeoutSeconds: parameter('partnerTimeoutSeconds'),
       },
       restarts: true,
     },
@@ -131,8 +127,8 @@ export const swapTheName: ScenarioDocument = {
         ...common,
         readers: { processes: 'reader' },
         secondMs: LAST_LOOK_MS,
-        secondAfterSeconds: { switch: 'partnerTimeoutSeconds' },
-        times: { switch: 'partner', map: { there: 0, dies: 2, 'cut-off': 2 } },
+        secondAfterSeconds: parameter('partnerTimeoutSeconds'),
+        times: parameter('partner', { there: 0, dies: 2, 'cut-off': 2 }),
       },
     },
   ],
@@ -141,10 +137,7 @@ export const swapTheName: ScenarioDocument = {
     fault('reboot', 'D1', backMs, [CRASHES]),
     fault('crash', 'D1', againMs, [CRASHES, CRASHES_AGAIN]),
     fault('reboot', 'D1', { sum: [againMs, RESTART_MS] }, [CRASHES, CRASHES_AGAIN]),
-    fault('crash', 'D2', TROUBLE_MS, [
-      is('partner', 'dies'),
-      { switch: 'servers', is: '=', value: 2 },
-    ]),
+    fault('crash', 'D2', TROUBLE_MS, [is('partner', 'dies'), is('servers', 2)]),
     fault('cut', 'cable', TROUBLE_MS, [is('partner', 'cut-off')], CUT_METRE),
     fault('heal', 'cable', healMs, [is('partner', 'cut-off')]),
   ],
@@ -178,18 +171,13 @@ export const swapTheName: ScenarioDocument = {
     { name: 'reading', begins: { kind: 'versionReading' } },
   ],
   metrics: [
-    { name: 'lostUpdates', kind: 'run', label: 'Lost updates' },
-    { name: 'swapsRefused', kind: 'run', label: 'Swap conflicts' },
-    { name: 'rollForwards', kind: 'run', label: 'Intentions applied' },
-    { name: 'namesForked', kind: 'run', label: 'Names that diverged' },
-    { name: 'recoveredState', kind: 'run', label: 'Version that the name refers to' },
-    { name: 'updateMs', kind: 'run', label: 'Swap latency', unit: 'ms' },
-    {
-      name: 'oneCopySeconds',
-      kind: 'run',
-      label: 'Time until single-copy mode',
-      unit: 's',
-    },
+    metric('lostUpdates', 'Lost updates'),
+    metric('swapsRefused', 'Swap conflicts'),
+    metric('rollForwards', 'Intentions applied'),
+    metric('namesForked', 'Names that diverged'),
+    metric('recoveredState', 'Version that the name refers to'),
+    metric('updateMs', 'Swap latency', 'ms'),
+    metric('oneCopySeconds', 'Time until single-copy mode', 's'),
     {
       name: 'statesReachable',
       kind: 'sweep',
@@ -206,35 +194,26 @@ export const swapTheName: ScenarioDocument = {
     set: { crashAtMs: 0, crashAgainMs: 0, editors: 1 },
   },
   figures: [
-    {
-      metric: 'oneCopySeconds',
-      value: 30,
-      unit: 's',
+    referenceValue('oneCopySeconds', 30, 's', {
       source: 'Amoeba 5, soapsvr: a partner that cannot be reached for about 30 s',
       tag: '[SRC]',
       calibrated: true,
       when: { partner: 'dies' },
       tolerancePercent: 10,
       headline: true,
-    },
-    {
-      metric: 'lostUpdates',
-      value: 3,
-      unit: '',
+    }),
+    referenceValue('lostUpdates', 3, '', {
       source: 'Four editors change the same version, and all but the last update are lost',
       tag: 'D',
       when: { comparison: 'off', editors: 4 },
       tolerancePercent: 0,
-    },
-    {
-      metric: 'swapsRefused',
-      value: 6,
-      unit: '',
+    }),
+    referenceValue('swapsRefused', 6, '', {
       source: 'Of four that save together one gets through, then one of three, then one of two',
       tag: 'D',
       when: { editors: 4 },
       tolerancePercent: 0,
-    },
+    }),
   ],
   sweeps: [
     {
@@ -247,7 +226,5 @@ export const swapTheName: ScenarioDocument = {
       note: 'Exact counts of our own. No measurement is known of updates that a directory of the time refused.',
     },
   ],
-  story,
-  predictions,
   ...lesson,
 }

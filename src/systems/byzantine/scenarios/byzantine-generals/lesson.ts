@@ -1,4 +1,12 @@
-import { exactly, is, type LessonFields } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  atLeast,
+  is,
+  type Lesson,
+  metricIs,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const DECIDED = { kind: 'generalDecided', nth: -1 }
 const THREE = {
@@ -11,92 +19,71 @@ const THREE = {
   order: 'attack',
 }
 const VERDICTS = [
-  exactly('G2 attacks, as ordered', 'neither'),
-  exactly('G2 retreats, against its order', 'validity'),
+  answer('G2 attacks, as ordered', '=', 'neither'),
+  answer('G2 retreats, against its order', '=', 'validity'),
 ]
 
-export const lesson: LessonFields = {
-  invariants: ['interactive-consistency', 'generals-decide'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'The Byzantine generals problem', {
       at: { ms: 0 },
-      title: 'The Byzantine generals problem',
       text: 'A machine with a **Byzantine fault**, a traitor, may send anything. The loyal ones do not know who it is.\n\nAll loyal lieutenants must decide alike (**agreement**), and obey commander G1 if it is loyal (**validity**).',
       highlight: ['G*'],
-    },
-    {
-      id: 'order',
+    }),
+    step('order', 'Round 1: the commander’s order', {
       at: { kind: 'orderAccepted', where: { b: '1' }, nth: -1 },
-      title: 'Round 1: the commander’s order',
       text: 'G1 sends an order to each lieutenant.\n\nA lieutenant cannot simply obey: a traitorous commander could tell one to attack and another to retreat.',
       highlight: ['G1: *', 'G*: Order'],
-    },
-    {
-      id: 'relay',
+    }),
+    step('relay', 'Round 2: lieutenants relay the order', {
       at: { kind: 'orderAccepted', where: { b: '1,2' }, nth: -1 },
-      when: [is('m', 1, '>=')],
-      title: 'Round 2: lieutenants relay the order',
+      when: [atLeast('m', 1)],
       text: 'G2 tells the other lieutenants what the commander said. Each of them does the same in turn.',
       highlight: ['G2: *'],
-    },
-    {
-      id: 'lie',
+    }),
+    step('lie', 'The traitor lies', {
       at: { kind: 'orderAccepted', nth: -1 },
       when: Object.entries({ ...THREE, n: 4 }).map(([key, value]) => is(key, value)),
-      title: 'The traitor lies',
       text: 'G4 received ATTACK, but tells G2 that the order was RETREAT.\n\nThese are **oral messages**: G2 knows who sent each one, but cannot check what G4 was really told.',
       highlight: ['RETREAT', 'traitor'],
-    },
-    {
-      id: 'majority',
+    }),
+    step('majority', 'Each lieutenant takes the majority', {
       at: DECIDED,
       when: [is('algorithm', 'om')],
       figure: 'votes',
-      title: 'Each lieutenant takes the majority',
       text: 'Each row shows one loyal lieutenant’s votes and its decision. A tie or a missing message counts as RETREAT.\n\nFor m traitors, algorithm OM(m) settles each relayed vote by running OM(m − 1).',
       highlight: ['G2'],
-    },
-    {
-      id: 'signed',
+    }),
+    step('signed', 'Only correctly signed orders count', {
       at: DECIDED,
       when: [is('algorithm', 'sm')],
       figure: 'votes',
-      title: 'Only correctly signed orders count',
       text: 'A lieutenant rejects any order with a bad signature. If exactly one value remains, it obeys. Otherwise it retreats.',
       highlight: ['G2'],
-    },
-    {
-      id: 'three',
+    }),
+    step('three', 'Are three generals enough?', {
       at: DECIDED,
       figure: 'votes',
-      title: 'Are three generals enough?',
       text: 'Two loyal generals outnumber one traitor.',
       ask: 'three',
-    },
-    {
-      id: 'twin',
+    }),
+    step('twin', 'The commander may be the traitor', {
       at: DECIDED,
       figure: 'votes',
-      title: 'The commander may be the traitor',
       text: 'A tie still means RETREAT.',
       ask: 'twin',
-    },
-    {
-      id: 'signatures',
+    }),
+    step('signatures', 'Add signatures', {
       at: DECIDED,
-      title: 'Add signatures',
       text: 'With **signed messages**, a relayed order carries the commander’s signature.',
       ask: 'signatures',
-    },
-    {
-      id: 'cost',
+    }),
+    step('cost', 'The cost of recursion', {
       at: DECIDED,
-      title: 'The cost of recursion',
       text: 'Each further round relays every message to all who have not yet handled it.',
       figure: 'cost',
       ask: 'cost',
-    },
+    }),
   ],
   predictions: [
     {
@@ -119,8 +106,8 @@ export const lesson: LessonFields = {
       premise: [is('commander', 'traitor')],
       metric: 'violatedConditionState',
       choices: [
-        exactly('Yes: both see a tie', 'neither'),
-        exactly('No: each obeys G1', 'agreement'),
+        answer('Yes: both see a tie', '=', 'neither'),
+        answer('No: each obeys G1', '=', 'agreement'),
       ],
       reveal: { to: DECIDED, figure: 'votes', highlight: ['G2'] },
       because:
@@ -144,28 +131,27 @@ export const lesson: LessonFields = {
       overrides: { ...THREE, n: 7, m: 2, traitors: 2 },
       premise: [is('n', 7)],
       metric: 'messagesSent',
-      choices: [exactly('36', 36), exactly('66', 66), exactly('156', 156)],
+      choices: [answer('36', '=', 36), answer('66', '=', 66), answer('156', '=', 156)],
       reveal: { from: DECIDED, to: DECIDED, figure: 'cost' },
       because:
         'The three rounds take 6 + 6 × 5 + 6 × 5 × 4 messages. The cost grows exponentially with m.',
     },
   ],
+  invariants: ['interactive-consistency', 'generals-decide'],
   suggestions: [
     { label: 'Make the commander the traitor', set: { commander: 'traitor', traitors: 0 } },
     { label: 'Crash G3', action: 'crash', target: 'G3', at: { ms: 1 } },
     { label: 'Sign the messages', set: { algorithm: 'sm' } },
   ],
   outcomes: [
-    {
-      when: [{ metric: 'agreementViolations', is: '>', value: 0 }],
-      title: 'The loyal generals differ',
+    outcome('The loyal generals differ', {
+      when: [metricIs('agreementViolations', '>', 0)],
       text: 'A general that crashes, or whose message misses its round, counts as one more traitor. The algorithm tolerates only m of them, and with oral messages only if n > 3m.',
-    },
-    {
-      when: [{ metric: 'agreementViolations', is: '=', value: 0 }],
-      title: 'No two loyal generals differ',
+    }),
+    outcome('No two loyal generals differ', {
+      when: [metricIs('agreementViolations', '=', 0)],
       text: 'Rounds end on a timeout, so no surviving general waits forever for a missing message.',
-    },
+    }),
   ],
   takeaway: {
     text: 'Tolerating m traitors takes m + 1 rounds and **3m + 1** generals. Signatures reduce that to m + 2 generals, provided that messages arrive on time.',

@@ -1,4 +1,13 @@
-import { between, exactly, is, type LessonFields } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  is,
+  isNot,
+  type Lesson,
+  metricIs,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const USUAL = {
   migration: 'taken',
@@ -16,83 +25,66 @@ const MOVED = { kind: 'replied', entity: 'S1.nucleus/send1' }
 const THIRD = { kind: 'portQueued', nth: 3 }
 const DONE = { kind: 'portHandled', nth: -1 }
 
-export const lesson: LessonFields = {
-  invariants: ['port-in-one-actor', 'queue-migrates', 'port-messages-handled'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'Replacing a running server', {
       at: { ms: 0 },
-      title: 'Replacing a running server',
       text: 'How can S1 be replaced while C keeps sending?\n\nIn Chorus a client addresses a **port**, a named message queue, and never the process behind it. That process is called an **actor**.',
       highlight: ['S1'],
-    },
-    {
-      id: 'locate',
+    }),
+    step('locate', 'The kernel locates the port', {
       at: { kind: 'portLocated' },
-      when: [is('addressing', 'broadcast', '!=')],
-      title: 'The kernel locates the port',
+      when: [isNot('addressing', 'broadcast')],
       text: 'The name does not say where the port is. C’s kernel multicasts LOCATE and caches the answer as a **hint**.',
       highlight: ['LOCATE*', 'HERE', 'C: Hint'],
-    },
-    {
-      id: 'queue',
+    }),
+    step('queue', 'Messages queue at the port', {
       at: THIRD,
       when: [...PORT, is('call', 'send')],
-      title: 'Messages queue at the port',
       text: 'Sending is asynchronous: C does not wait for the actor. Messages that arrive while the actor is busy stay in P’s queue.',
       highlight: ['m2', 'm3', 'S1: Queue'],
-    },
-    {
-      id: 'migrate',
+    }),
+    step('migrate', 'The port migrates with its queue', {
       at: MOVED,
       when: [...PORT, is('migration', 'taken')],
-      title: 'The port migrates with its queue',
       text: 'S1 detaches P and sends it to S2, together with any queued messages. The port keeps its name.\n\nC is not told, so its hint is now stale.',
       highlight: ['MIGRATE P*', 'S2', 'C: Hint'],
-    },
-    {
-      id: 'relocate',
+    }),
+    step('relocate', 'The stale hint is corrected', {
       at: { kind: 'portQueued', entity: 'S2.nucleus', where: { b: 'sent' } },
       when: PORT,
-      title: 'The stale hint is corrected',
       text: 'S1 answers the next message with NOT HERE. C’s kernel locates P again and resends the message to S2. The application notices nothing.',
       highlight: ['NOT HERE', 'HERE', 'C: Hint'],
-    },
-    {
-      id: 'left',
+    }),
+    step('left', 'Migration without the queue', {
       at: DONE,
-      title: 'Migration without the queue',
       text: 'Chorus can also move a port without its messages.',
       highlight: ['S*: Received'],
       ask: 'left',
-    },
-    {
-      id: 'group',
+    }),
+    step('group', 'Port groups', {
       at: DONE,
-      title: 'Port groups',
       text: 'A **port group** G gives one name to ports on several equivalent servers.',
       figure: 'group',
       highlight: ['port group G'],
       ask: 'functional',
-    },
-    {
-      id: 'removal',
+    }),
+    step('removal', 'A member leaves', {
       at: DONE,
-      title: 'A member leaves',
       text: 'Associative mode asks for the group’s member on one particular site.',
       figure: 'group',
       highlight: ['port on S1'],
       ask: 'associative',
-    },
+    }),
   ],
   predictions: [
     {
       id: 'left',
       question: 'P migrates without its queue, which holds m2 and m3. What happens to them?',
       overrides: { ...USUAL, migration: 'left' },
-      premise: [{ metric: 'queueAtMove', is: '=', value: 2 }],
+      premise: [metricIs('queueAtMove', '=', 2)],
       metric: 'requestsLost',
-      choices: [exactly('They are still handled', 0), between('They are lost', 1, 200)],
+      choices: [answer('They are still handled', '=', 0), answerBetween('They are lost', 1, 200)],
       reveal: { from: THIRD, to: MOVED, highlight: ['*discarded', 'MIGRATE P'] },
       because:
         'S1 discards them. An asynchronous send expects no reply, so C never finds out and does not resend them.',
@@ -104,7 +96,7 @@ export const lesson: LessonFields = {
       overrides: { ...USUAL, addressing: 'functional' },
       premise: [is('members', 3)],
       metric: 'deliveriesPerMessage',
-      choices: [exactly('One', 1), exactly('All three', 3)],
+      choices: [answer('One', '=', 1), answer('All three', '=', 3)],
       reveal: { to: { kind: 'portReceived' }, figure: 'sequence', highlight: ['HERE', 'm1'] },
       because:
         'All three answer LOCATE, and C’s kernel picks the first. Only broadcast mode delivers to every member.',
@@ -117,8 +109,8 @@ export const lesson: LessonFields = {
       premise: [{ occurs: { kind: 'portDetached' } }],
       metric: 'requestsLost',
       choices: [
-        exactly('Another member gets them', 0),
-        between('They cannot be delivered', 1, 200),
+        answer('Another member gets them', '=', 0),
+        answerBetween('They cannot be delivered', 1, 200),
       ],
       reveal: {
         from: THIRD,
@@ -130,22 +122,21 @@ export const lesson: LessonFields = {
         'No member on S1 answers LOCATE. In functional mode, S2 or S3 would have taken over.',
     },
   ],
+  invariants: ['port-in-one-actor', 'queue-migrates', 'port-messages-handled'],
   suggestions: [
     { label: 'Crash S1 before the move', action: 'crash', target: 'S1', at: { ms: 28 } },
     { label: 'Crash S1 after the move', action: 'crash', target: 'S1', at: { ms: 42 } },
     { label: 'Broadcast to the group', set: { addressing: 'broadcast' } },
   ],
   outcomes: [
-    {
-      when: [{ metric: 'requestsLost', is: '>', value: 0 }],
-      title: 'Messages are lost',
+    outcome('Messages are lost', {
+      when: [metricIs('requestsLost', '>', 0)],
       text: 'Messages never handled: {metric:requestsLost}. A port and its queue exist only in one site’s memory, and Chorus does not guarantee delivery.',
-    },
-    {
-      when: [{ metric: 'requestsLost', is: '=', value: 0 }],
-      title: 'No message is lost',
+    }),
+    outcome('No message is lost', {
+      when: [metricIs('requestsLost', '=', 0)],
       text: 'Every message that C sent was handled by an actor.',
-    },
+    }),
   ],
   takeaway: {
     text: 'Clients that address a **port** need not know which server is behind it. Migration replaces a live server, and a **port group** outlives any one of its members.',

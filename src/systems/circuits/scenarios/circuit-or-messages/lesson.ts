@@ -1,4 +1,12 @@
-import { answer, atMost, is, type LessonParts, positive } from '../../../rpc/scenarios/parts.ts'
+import {
+  answer,
+  atMost,
+  is,
+  type Lesson,
+  metricIs,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const CIRCUIT = [is('transport', 'circuit')]
 const MESSAGE = [is('transport', 'message')]
@@ -14,21 +22,16 @@ const SIZES = {
   sleepMs: 0,
 }
 
-export const lesson: LessonParts = {
-  invariants: ['stream-prefix', 'links-end'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'Byte streams and messages', {
       at: { ms: 0 },
-      title: 'Byte streams and messages',
       text: 'A writes data of any size for B to read, but the network carries only small packets.\n\nA **virtual circuit** turns packets into a **byte stream**. A message transport delivers each write as a unit.',
       highlight: ['A', 'B'],
-    },
-    {
-      id: 'open',
+    }),
+    step('open', 'Connection set-up', {
       at: { kind: 'packetIn', entity: '*/ACCEPT.*' },
       when: CIRCUIT,
-      title: 'Connection set-up',
       text: 'OPEN and ACCEPT take {metric:setupMs} before any data moves.\n\nEach end reserves buffers for a **sliding window** of {switch:bufferPackets}: how far the other may run ahead. It also keeps each packet that it sends until that is acknowledged.',
       highlight: ['OPEN', 'ACCEPT', '*: Buffers'],
       suggestions: [
@@ -36,54 +39,43 @@ export const lesson: LessonParts = {
         { label: 'Use messages instead', set: { transport: 'message' } },
         { label: 'Crash the writer now', action: 'crash', target: 'A' },
       ],
-    },
-    {
-      id: 'writes',
+    }),
+    step('writes', 'Writes join one stream', {
       at: { kind: 'linkWritten', entity: 'A.*', nth: -1 },
       when: CIRCUIT,
-      title: 'Writes join one stream',
       text: 'The circuit copies each of A’s writes to the end of its send buffer. It does not record where one ends and the next begins.',
       figure: 'writes',
       highlight: ['A: Written'],
-    },
-    {
-      id: 'packets',
+    }),
+    step('packets', 'Segmentation', {
       at: LAST_PACKET,
       when: CIRCUIT,
-      title: 'Segmentation',
       text: 'The circuit fills each packet with whatever bytes are next. A write can span packets, and a packet can mix writes.\n\nFull packets are efficient, but assembling them takes an extra copy.',
       figure: 'packets',
       highlight: ['DATA #1'],
-    },
-    {
-      id: 'fragments',
+    }),
+    step('fragments', 'Fragmentation', {
       at: LAST_PACKET,
       when: MESSAGE,
-      title: 'Fragmentation',
       text: 'Messages need no set-up. A long one is split into fragments, but no packet mixes two writes, so short messages leave packets partly empty.',
       figure: 'packets',
       highlight: ['DATA #1'],
-    },
-    {
-      id: 'reads',
+    }),
+    step('reads', 'Reads do not match writes', {
       at: LAST_READ,
       when: CIRCUIT,
-      title: 'Reads do not match writes',
       text: 'A read returns whatever has arrived, up to {switch:readBytes}. The bytes are in order, but the boundaries are gone.\n\nA program that needs them must add its own **framing**.',
       figure: 'reads',
       highlight: ['read 1'],
-    },
-    {
-      id: 'whole',
+    }),
+    step('whole', 'One write, one read', {
       at: LAST_READ,
       when: MESSAGE,
-      title: 'One write, one read',
       text: 'B reassembles the fragments, and each read returns exactly one message.',
       figure: 'reads',
       highlight: ['read 1'],
-    },
-    {
-      id: 'window',
+    }),
+    step('window', 'The window controls the flow', {
       at: LAST_READ,
       when: [
         ...CIRCUIT,
@@ -91,40 +83,31 @@ export const lesson: LessonParts = {
         atMost('packetBytes', 512),
         atMost('bufferPackets', 2),
       ],
-      title: 'The window controls the flow',
       text: 'A stops after {switch:bufferPackets}. When B has read some data, its ACK slides the window forward and A continues. This **flow control** keeps a fast writer from overrunning a slow reader.',
       highlight: ['DATA #2', 'DATA #3'],
-    },
-    {
-      id: 'close',
+    }),
+    step('close', 'Closing frees the buffers', {
       at: { kind: 'linkState', entity: 'B.*', where: { b: 'closed' } },
       when: CIRCUIT,
-      title: 'Closing frees the buffers',
       text: 'Once the data is acknowledged, each end sends CLOSE, and a last ACK confirms it.\n\nThat makes five frames just to open and close the circuit.',
       highlight: ['CLOSE', '*: Buffers'],
-    },
-    {
-      id: 'boundaries',
+    }),
+    step('boundaries', 'The same writes as messages', {
       at: { kind: 'runEnd' },
-      title: 'The same writes as messages',
       text: 'A message transport fragments and reassembles each write separately.',
       figure: 'writes',
       ask: 'boundaries',
-    },
-    {
-      id: 'short',
+    }),
+    step('short', 'What does a short exchange cost?', {
       at: { kind: 'runEnd' },
-      title: 'What does a short exchange cost?',
       text: 'Messages need no connection, but must still be acknowledged.',
       ask: 'frames',
-    },
-    {
-      id: 'crash',
+    }),
+    step('crash', 'What if one end crashes?', {
       at: { kind: 'runEnd' },
-      title: 'What if one end crashes?',
       text: 'A circuit is state on two machines.',
       ask: 'half-open',
-    },
+    }),
   ],
   predictions: [
     {
@@ -134,8 +117,8 @@ export const lesson: LessonParts = {
       premise: [{ occurs: { kind: 'linkWritten', nth: 6 } }],
       metric: 'straddles',
       choices: [
-        { text: 'Yes: short writes share a packet', test: { is: '>', value: 0 } },
-        answer('No: each write starts a new packet', 0),
+        answer('Yes: short writes share a packet', '>', 0),
+        answer('No: each write starts a new packet', '=', 0),
       ],
       because:
         'Only the long w3 is split. Messages take more packets here, but need no stream buffer, and each read returns exactly one write.',
@@ -148,7 +131,7 @@ export const lesson: LessonParts = {
       overrides: { ...SIZES, transport: 'message', workload: 'question-and-answer' },
       premise: [{ occurs: { kind: 'linkRead', entity: 'A.*', where: { a: 100 } } }],
       metric: 'framesPerRequest',
-      choices: [answer('Three', 3), answer('Five', 5), answer('Seven as well', 7)],
+      choices: [answer('Three', '=', 3), answer('Five', '=', 5), answer('Seven as well', '=', 7)],
       because:
         'The request goes out at once. The reply acknowledges it, and one ACK acknowledges the reply. There is nothing to open or close.',
       reveal: { to: { kind: 'runEnd' }, highlight: ['DATA*', 'ACK'] },
@@ -157,12 +140,7 @@ export const lesson: LessonParts = {
       id: 'half-open',
       question:
         'In a remote login, A reboots while B waits for the next keystroke. B sends no keepalive probes. What happens to B’s buffers?',
-      overrides: {
-        ...SIZES,
-        transport: 'circuit',
-        workload: 'remote-login',
-        keepalive: 'off',
-      },
+      overrides: { ...SIZES, transport: 'circuit', workload: 'remote-login', keepalive: 'off' },
       interventions: [{ time: 50e6, action: 'reboot', target: 'A' }],
       premise: [
         { occurs: { kind: 'crash', entity: 'A', after: { kind: 'packetFilled' } } },
@@ -170,14 +148,15 @@ export const lesson: LessonParts = {
       ],
       metric: 'buffersHeld',
       choices: [
-        answer('They are freed: the circuit has ended', 0),
-        { text: 'B holds them forever', test: { is: '>', value: 0 } },
+        answer('They are freed: the circuit has ended', '=', 0),
+        answer('B holds them forever', '>', 0),
       ],
       because:
         'A has forgotten the circuit and will never send CLOSE. To B it looks merely idle, so the circuit stays **half-open**. With keepalive on, unanswered probes would end it.',
       reveal: { to: { kind: 'runEnd' }, highlight: ['B: Buffers', 'circuit open'] },
     },
   ],
+  invariants: ['stream-prefix', 'links-end'],
   suggestions: [
     { label: 'Use messages instead', when: CIRCUIT, set: { transport: 'message' } },
     {
@@ -189,27 +168,23 @@ export const lesson: LessonParts = {
     { label: 'Crash the writer now', action: 'crash', target: 'A' },
   ],
   outcomes: [
-    {
-      when: [positive('buffersHeld')],
-      title: 'The circuit is half-open',
+    outcome('The circuit is half-open', {
+      when: [metricIs('buffersHeld', '>', 0)],
       text: 'One end still holds buffers for a circuit that its peer no longer has. Without keepalive probes it never finds out.',
-    },
-    {
+    }),
+    outcome('The connection breaks', {
       when: [{ occurs: { kind: 'linkState', where: { b: 'broken' } } }],
-      title: 'The connection breaks',
       text: 'One end finds that its peer is silent or has lost its state. It reports an error and frees its buffers.',
       lesson: 'slow-or-dead',
-    },
-    {
+    }),
+    outcome('The transfer still completes', {
       when: [{ occurs: { kind: 'linkState', entity: 'A.*', where: { b: 'closed' } } }],
-      title: 'The transfer still completes',
       text: 'B acknowledges every byte. A lost packet is retransmitted, and later ones wait in B’s buffers so that the order is kept.',
-    },
-    {
+    }),
+    outcome('The writer is gone', {
       when: [{ occurs: { kind: 'crash', entity: 'A' } }],
-      title: 'The writer is gone',
       text: 'A crashed before it finished. B is left holding no buffers.',
-    },
+    }),
   ],
   takeaway: {
     text: 'A circuit suits long transfers: it fills its packets and pays for set-up once. Messages suit requests and replies: they keep their boundaries and need no connection.',

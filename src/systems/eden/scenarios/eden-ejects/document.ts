@@ -1,7 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, measure, range } from '../../../../document/shorthand.ts'
-import { challenge } from './challenge.ts'
+import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const nodes = { processes: 'node' }
 
@@ -16,29 +16,13 @@ export const document: ScenarioDocument = {
   minutes: 4,
   asks: 'What does an object still know after its machine has crashed?',
   from: 'Mullender 1988, Future directions: object orientation; Lazowska et al. 1981 (recalled).',
-  switches: [
-    choice('checkpoint', 'Checkpoint', {
-      every: 'every k deliveries',
-      each: 'after each delivery',
-      never: 'never',
-    }),
-    range('k', 'Deliveries per checkpoint, k', [1, 2, 10]),
-    range('checkpointMs', 'Disk write', [10, 100, 500], 'ms', 10),
-    range('hosts', 'Nodes', [2, 3, 5]),
-    range('deliveries', 'Deliveries', [1, 3, 60]),
-    range('moveAfter', 'Move after delivery (0: never)', [0, 0, 10]),
-    choice('failure', 'Failure at 3 s', {
-      crash: 'H1 crashes',
-      none: 'none',
-      partition: 'A and H1 are partitioned from the rest',
-    }),
-  ],
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   hosts: [
     { name: 'A', role: 'workstation', label: 'client', metre: 20, processor: 'survey' },
     {
       name: 'H',
-      count: { switch: 'hosts' },
+      count: parameter('hosts'),
       role: 'server',
       label: 'node',
       metre: 100,
@@ -51,7 +35,7 @@ export const document: ScenarioDocument = {
       label: 'checksite',
       metre: 400,
       processor: 'survey',
-      disk: { preset: 'constant', accessMs: { switch: 'checkpointMs' } },
+      disk: { preset: 'constant', accessMs: parameter('checkpointMs') },
     },
     { name: 'B', role: 'workstation', label: 'client', metre: 480, processor: 'survey' },
   ],
@@ -88,7 +72,6 @@ export const document: ScenarioDocument = {
       when: [is('failure', 'partition')],
     },
   ],
-  challenges: [challenge],
   until: { quiescent: true },
   checks: ['last-checkpoint', 'one-incarnation', 'capability-works'],
   tolerates: [
@@ -97,11 +80,11 @@ export const document: ScenarioDocument = {
     { fault: 'reboot' },
   ],
   metrics: [
-    measure('lettersRecovered', 'Messages recovered'),
-    measure('lettersLost', 'Acknowledged messages lost'),
-    measure('incarnations', 'Copies active at once'),
-    measure('reactivationMs', 'Time to reactivate', 'ms'),
-    measure('checkpoints', 'Checkpoints'),
+    metric('lettersRecovered', 'Messages recovered'),
+    metric('lettersLost', 'Acknowledged messages lost'),
+    metric('incarnations', 'Copies active at once'),
+    metric('reactivationMs', 'Time to reactivate', 'ms'),
+    metric('checkpoints', 'Checkpoints'),
   ],
   ...lesson,
 }

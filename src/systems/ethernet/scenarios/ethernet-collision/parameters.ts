@@ -1,93 +1,43 @@
 import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const switches: readonly Switch[] = [
-  {
-    key: 'backoff',
-    label: 'Random backoff',
-    says: 'Off: after a collision every station waits one slot. On: it waits a random number of slots, from a range that doubles.',
-    kind: 'choice',
-    values: [
-      { value: 'off', label: 'off' },
-      { value: 'on', label: 'on' },
-    ],
+export const parameters: readonly Switch[] = [
+  choiceParameter('backoff', 'Random backoff', {
+    description:
+      'Off: after a collision every station waits one slot. On: it waits a random number of slots, from a range that doubles.',
+    values: { off: 'off', on: 'on' },
     default: 'on',
     fix: 'on',
-  },
-  {
-    key: 'cableMetres',
-    label: 'Cable length',
-    says: 'The standard allows 2,500 m between two stations.',
-    kind: 'number',
-    min: 50,
-    max: 10_000,
-    step: 50,
-    default: 2500,
+  }),
+  numberParameter('cableMetres', 'Cable length', [50, 2500, 10_000], {
+    description: 'The standard allows 2,500 m between two stations.',
     unit: 'm',
-  },
-  {
-    key: 'frameBytes',
-    label: 'Frame size',
-    says: 'From the first byte of the address to the last of the checksum.',
-    kind: 'number',
-    min: 8,
-    max: 1518,
-    step: 1,
-    default: 64,
+    step: 50,
+  }),
+  numberParameter('frameBytes', 'Frame size', [8, 64, 1518], {
+    description: 'From the first byte of the address to the last of the checksum.',
     unit: 'bytes',
-  },
-  {
-    key: 'padding',
-    label: 'Padding',
-    says: 'Fills a frame of fewer than 64 bytes up to 64.',
-    kind: 'choice',
-    values: [
-      { value: 'off', label: 'off' },
-      { value: 'on', label: 'on' },
-    ],
+  }),
+  choiceParameter('padding', 'Padding', {
+    description: 'Fills a frame of fewer than 64 bytes up to 64.',
+    values: { off: 'off', on: 'on' },
     default: 'on',
     fix: 'on',
-  },
-  {
-    key: 'stations',
-    label: 'Stations',
-    says: 'Spread evenly from one end of the cable to the other.',
-    kind: 'number',
-    min: 2,
-    max: 6,
-    step: 1,
-    default: 2,
-    unit: '',
-  },
-  {
-    key: 'start',
-    label: 'Start times',
-    says: 'At the last moment: just before each could hear the first station.',
-    kind: 'choice',
-    values: [
-      { value: 'together', label: 'at once' },
-      { value: 'last-moment', label: 'at the last moment' },
-      { value: 'random', label: 'at random' },
-    ],
+  }),
+  numberParameter('stations', 'Stations', [2, 2, 6], {
+    description: 'Spread evenly from one end of the cable to the other.',
+  }),
+  choiceParameter('start', 'Start times', {
+    description: 'At the last moment: just before each could hear the first station.',
+    values: { together: 'at once', 'last-moment': 'at the last moment', random: 'at random' },
     default: 'last-moment',
-  },
-  {
-    key: 'frames',
-    label: 'Frames per station',
-    kind: 'number',
-    min: 1,
-    max: 200,
-    step: 1,
-    default: 1,
-    unit: '',
-  },
-  {
-    key: 'network',
-    label: 'Network',
-    kind: 'choice',
-    values: [
-      { value: 'eth10', label: '10 Mb/s' },
-      { value: 'eth3', label: '2.94 Mb/s' },
-    ],
-    default: 'eth10',
-  },
+  }),
+  numberParameter('frames', 'Frames per station', [1, 1, 200], {
+    description: 'Each station has this many frames to send.',
+  }),
+  choiceParameter('network', 'Network', {
+    description:
+      'The kind of Ethernet sets the bit rate, and with it how long a frame occupies the cable.',
+    values: { eth10: '10 Mb/s', eth3: '2.94 Mb/s' },
+  }),
 ]

@@ -1,123 +1,63 @@
 import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const switches: readonly Switch[] = [
-  {
-    key: 'stations',
-    label: 'Stations',
-    kind: 'number',
-    min: 2,
-    max: 256,
-    step: 1,
-    default: 24,
-    unit: '',
-  },
-  {
-    key: 'frameBytes',
-    label: 'Frame size',
-    says: 'From the first byte of the address to the last of the checksum. Above 1,518 bytes it is not a standard frame.',
-    kind: 'number',
-    min: 64,
-    max: 4000,
-    step: 1,
-    default: 1518,
+export const parameters: readonly Switch[] = [
+  numberParameter('stations', 'Stations', [2, 24, 256], {
+    description: 'This many stations compete for the cable.',
+  }),
+  numberParameter('frameBytes', 'Frame size', [64, 1518, 4000], {
+    description:
+      'From the first byte of the address to the last of the checksum. Above 1,518 bytes it is not a standard frame.',
     unit: 'bytes',
-  },
-  {
-    key: 'longFrames',
-    label: 'Long frames among short ones',
-    says: 'How many frames in eight have 1,536 bytes, as in the mixes measured in 1988.',
-    kind: 'number',
-    min: 0,
-    max: 8,
-    step: 1,
-    default: 0,
+  }),
+  numberParameter('longFrames', 'Long frames among short ones', [0, 0, 8], {
+    description: 'How many frames in eight have 1,536 bytes, as in the mixes measured in 1988.',
     unit: 'of 8',
-  },
-  {
-    key: 'arrivals',
-    label: 'Load',
-    says: 'Saturated: every station always has a frame. Poisson: frames arrive at random, at the offered load.',
-    kind: 'choice',
-    values: [
-      { value: 'endless', label: 'saturated' },
-      { value: 'poisson', label: 'Poisson arrivals' },
-    ],
-    default: 'endless',
-  },
-  {
-    key: 'offeredLoadPercent',
-    label: 'Offered load',
-    says: 'Total demand as a share of capacity, with Poisson arrivals.',
-    kind: 'number',
-    min: 5,
-    max: 400,
-    step: 5,
-    default: 50,
+  }),
+  choiceParameter('arrivals', 'Load', {
+    description:
+      'Saturated: every station always has a frame. Poisson: frames arrive at random, at the offered load.',
+    values: { endless: 'saturated', poisson: 'Poisson arrivals' },
+  }),
+  numberParameter('offeredLoadPercent', 'Offered load', [5, 50, 400], {
+    description: 'Total demand as a share of capacity, with Poisson arrivals.',
     unit: '%',
-  },
-  {
-    key: 'turnaroundMicros',
-    label: 'Host’s turnaround',
-    says: 'From the end of one frame until the station has the next one ready.',
-    kind: 'number',
-    min: 0,
-    max: 500,
-    step: 10,
-    default: 200,
+    step: 5,
+  }),
+  numberParameter('turnaroundMicros', 'Host’s turnaround', [0, 200, 500], {
+    description: 'From the end of one frame until the station has the next one ready.',
     unit: 'µs',
-  },
-  {
-    key: 'access',
-    label: 'Access',
-    says: 'The oracle of the 1976 paper tells each station how many want the cable. It cannot be built.',
-    kind: 'choice',
-    values: [
-      { value: 'backoff', label: 'backoff' },
-      { value: 'oracle', label: 'oracle, 1/Q' },
-    ],
-    default: 'backoff',
-  },
-  {
-    key: 'taps',
-    label: 'Station placement',
-    kind: 'choice',
-    values: [
-      { value: 'clusters', label: 'four clusters' },
-      { value: 'even', label: 'evenly' },
-      { value: 'one-far', label: 'one far from all others' },
-      { value: 'together', label: 'on one spot' },
-    ],
-    default: 'clusters',
-  },
-  {
-    key: 'network',
-    label: 'Network',
-    kind: 'choice',
-    values: [
-      { value: 'eth10', label: '10 Mb/s' },
-      { value: 'eth3', label: '2.94 Mb/s' },
-      { value: 'paper-1976', label: 'as computed in 1976' },
-    ],
-    default: 'eth10',
-  },
-  {
-    key: 'cableMetres',
-    label: 'Cable length',
-    kind: 'number',
-    min: 10,
-    max: 2500,
     step: 10,
-    default: 910,
+  }),
+  choiceParameter('access', 'Access', {
+    description:
+      'The oracle of the 1976 paper tells each station how many want the cable. It cannot be built.',
+    values: { backoff: 'backoff', oracle: 'oracle, 1/Q' },
+  }),
+  choiceParameter('taps', 'Station placement', {
+    description:
+      'The placement sets the distances between stations, and so how soon each hears another’s transmission.',
+    values: {
+      clusters: 'four clusters',
+      even: 'evenly',
+      'one-far': 'one far from all others',
+      together: 'on one spot',
+    },
+  }),
+  choiceParameter('network', 'Network', {
+    description:
+      'The stations use either 10 Mb/s Ethernet, the experimental Ethernet or the idealized network of the 1976 analysis.',
+    values: { eth10: '10 Mb/s', eth3: '2.94 Mb/s', 'paper-1976': 'as computed in 1976' },
+  }),
+  numberParameter('cableMetres', 'Cable length', [10, 910, 2500], {
+    description:
+      'On a longer cable a signal takes longer to reach the other stations, so collisions waste more time.',
     unit: 'm',
-  },
-  {
-    key: 'runMs',
-    label: 'Run duration',
-    kind: 'number',
-    min: 20,
-    max: 100_000,
     step: 10,
-    default: 400,
+  }),
+  numberParameter('runMs', 'Run duration', [20, 400, 100_000], {
+    description: 'The run lasts this long, and a longer one gives steadier averages.',
     unit: 'ms',
-  },
+    step: 10,
+  }),
 ]

@@ -1,15 +1,12 @@
-import type { Condition, ScenarioDocument, Term } from '../../../../document/document.ts'
+import type { ScenarioDocument, Term } from '../../../../document/document.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
-const policy = { switch: 'policy' } as const
-const askedSeconds = { switch: 'pollSeconds' } as const
+const policy = parameter('policy')
+const askedSeconds = parameter('pollSeconds')
 /** A time relative to the query. */
-const after = (ms: number): Term => ({
-  sum: [{ product: [1000, { switch: 'pollSeconds' }] }, ms],
-})
-const happens = (value: string): readonly Condition[] => [{ switch: 'happens', is: '=', value }]
+const after = (ms: number): Term => ({ sum: [{ product: [1000, parameter('pollSeconds')] }, ms] })
 
 export const hostSelection: ScenarioDocument = {
   format: 1,
@@ -23,7 +20,7 @@ export const hostSelection: ScenarioDocument = {
   pair: 'policy',
   asks: 'How does one query find an idle machine?',
   from: 'S1: applications of group communication. S2 Introduction ¶4–5: processors allocated for a time, explicit choice of machine. S2 Parallelism ¶7.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   kernel: { dialect: 'v', options: { aliens: 32, binding: 'checked' } },
   hosts: [
@@ -32,7 +29,7 @@ export const hostSelection: ScenarioDocument = {
       role: 'workstation',
       metre: 20,
       spacing: 5,
-      count: { switch: 'users' },
+      count: parameter('users'),
       processor: 'sun10',
       buffers: 32,
     },
@@ -42,7 +39,7 @@ export const hostSelection: ScenarioDocument = {
       role: 'workstation',
       metre: 80,
       spacing: 15,
-      count: { switch: 'hosts' },
+      count: parameter('hosts'),
       processor: 'sun10',
       buffers: 32,
     },
@@ -53,21 +50,17 @@ export const hostSelection: ScenarioDocument = {
       name: 'run',
       host: 'R',
       program: 'run-server',
-      args: {
-        managers: { processes: 'manager' },
-        placements: { switch: 'placements' },
-        equivPercent: { switch: 'equivPercent' },
-      },
+      args: { managers: { processes: 'manager' }, ...bound('placements', 'equivPercent') },
     },
     {
       name: 'poller',
       host: 'R',
       program: 'run-poller',
-      count: { switch: 'policy', map: { polled: 1, first: 0, delayed: 0 } },
+      count: parameter('policy', { polled: 1, first: 0, delayed: 0 }),
       args: {
         managers: { processes: 'manager' },
         server: { process: 'R.run' },
-        everySeconds: { switch: 'pollSeconds' },
+        everySeconds: parameter('pollSeconds'),
       },
       startMs: 20,
     },
@@ -80,15 +73,13 @@ export const hostSelection: ScenarioDocument = {
         group: { process: 'program-managers' },
         policy,
         environments: { processes: 'place' },
-        limit: { switch: 'limit' },
-        atStart: { switch: 'atStart' },
-        offer: { switch: 'offer' },
+        ...bound('limit', 'atStart', 'offer'),
       },
     },
     {
       name: 'place',
       host: 'H',
-      count: { switch: 'users' },
+      count: parameter('users'),
       program: 'environment',
       restarts: true,
       args: { managers: { processes: 'manager' } },
@@ -102,10 +93,12 @@ export const hostSelection: ScenarioDocument = {
         managers: { processes: 'manager' },
         owners: { processes: 'owner' },
         askedSeconds,
-        returns: {
-          switch: 'happens',
-          map: { nothing: 0, 'reply-lost': 0, 'owner-returns': 6, 'host-dies': 0 },
-        },
+        returns: parameter('happens', {
+          nothing: 0,
+          'reply-lost': 0,
+          'owner-returns': 6,
+          'host-dies': 0,
+        }),
         returnsMicros: 2500,
       },
     },
@@ -119,7 +112,7 @@ export const hostSelection: ScenarioDocument = {
         server: { process: 'R.run' },
         afterSeconds: askedSeconds,
         programMs: 200,
-        unsure: { switch: 'unsure' },
+        unsure: parameter('unsure'),
       },
     },
   ],
@@ -128,18 +121,15 @@ export const hostSelection: ScenarioDocument = {
       timeMs: after(0),
       action: 'lose',
       target: 'U1.user/send1/REPLY.1',
-      when: happens('reply-lost'),
+      when: [is('happens', 'reply-lost')],
     },
-    { timeMs: after(15), action: 'crash', target: 'H6', when: happens('host-dies') },
+    { timeMs: after(15), action: 'crash', target: 'H6', when: [is('happens', 'host-dies')] },
   ],
   until: { quiescent: true },
   checks: ['willing-host', 'starts-once', 'reserves-nothing', 'commands-finish'],
   promisedWhen: {
-    'starts-once': [{ switch: 'unsure', is: '=', value: 'told' }],
-    'reserves-nothing': [
-      { switch: 'offer', is: '=', value: 'nothing' },
-      { switch: 'unsure', is: '=', value: 'told' },
-    ],
+    'starts-once': [is('unsure', 'told')],
+    'reserves-nothing': [is('offer', 'nothing'), is('unsure', 'told')],
   },
   tolerates: [
     { fault: 'lose', highestRatePercent: 10 },
@@ -155,49 +145,34 @@ export const hostSelection: ScenarioDocument = {
     { name: 'program started', begins: { kind: 'programStarted' } },
   ],
   metrics: [
-    { name: 'selectionMs', kind: 'run', label: 'Selection time', unit: 'ms' },
-    { name: 'loadAtStart', kind: 'run', label: 'Load of the chosen host' },
-    { name: 'jobsOnBusiestHost', kind: 'run', label: 'Guest programs on the busiest host' },
-    { name: 'framesPerQuery', kind: 'run', label: 'Frames from query to start' },
-    { name: 'repliesDiscarded', kind: 'run', label: 'Replies discarded' },
-    {
-      name: 'environmentMs',
-      kind: 'run',
-      label: 'Environment creation and teardown',
-      unit: 'ms',
-    },
-    { name: 'usersTold', kind: 'run', label: 'Failed or uncertain starts' },
+    metric('selectionMs', 'Selection time', 'ms'),
+    metric('loadAtStart', 'Load of the chosen host'),
+    metric('jobsOnBusiestHost', 'Guest programs on the busiest host'),
+    metric('framesPerQuery', 'Frames from query to start'),
+    metric('repliesDiscarded', 'Replies discarded'),
+    metric('environmentMs', 'Environment creation and teardown', 'ms'),
+    metric('usersTold', 'Failed or uncertain starts'),
   ],
   figures: [
-    {
-      metric: 'selectionMs',
-      value: 23,
-      unit: 'ms',
+    referenceValue('selectionMs', 23, 'ms', {
       source: 'Theimer, Lantz and Cheriton 1985: first response to the query',
       tag: 'M',
       note: 'The model omits the work that V’s managers did before replying.',
-    },
-    {
-      metric: 'environmentMs',
+    }),
+    referenceValue('environmentMs', 40, 'ms', {
       category: 'test',
-      value: 40,
-      unit: 'ms',
       source: 'Theimer, Lantz and Cheriton 1985: an environment created and destroyed',
       tag: 'M',
       calibrated: true,
       tolerancePercent: 10,
       note: 'A parameter: 20 ms each for creation and teardown, plus two local messages.',
-    },
-    {
-      metric: 'framesPerQuery',
-      value: 9,
-      unit: '',
+    }),
+    referenceValue('framesPerQuery', 9, '', {
       source:
         'Counted: one query, a reply from each of six willing machines, a start and its reply',
       tag: 'D',
       tolerancePercent: 0,
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

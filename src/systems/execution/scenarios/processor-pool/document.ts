@@ -1,21 +1,28 @@
-import type { Condition, ProcessPart, ScenarioDocument } from '../../../../document/document.ts'
-import { FIGURES } from './figures.ts'
+import type { ProcessPart, ScenarioDocument } from '../../../../document/document.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
+const published = {
+  source: 'Amoeba’s run server, as its manual page (run.n) gives formula and defaults',
+  tag: '[SRC]',
+  calibrated: true,
+  tolerancePercent: 0,
+} as const
+
+/** Eight idle hosts, as in the sample listing, and too few jobs to overlap. */
+const IDLE = { pool: 8, users: 1, jobsPerMinute: 1, jobSeconds: 1, pollSeconds: 1 } as const
 /** Time of the selected event. */
 const HAPPENS_S = 60
 const RETURNS_S = 90
-const happens = (value: string): readonly Condition[] => [{ switch: 'happens', is: '=', value }]
 
-const atWorkstation = { switch: 'compute', map: { workstation: 1, pool: 0 } } as const
-const inPool = { switch: 'compute', map: { workstation: 0, pool: 1 } } as const
-const polled = { switch: 'processors', map: { private: 0, pooled: 1, 'one-queue': 0 } } as const
+const atWorkstation = parameter('compute', { workstation: 1, pool: 0 })
+const inPool = parameter('compute', { workstation: 0, pool: 1 })
+const polled = parameter('processors', { private: 0, pooled: 1, 'one-queue': 0 })
 
-const OF_A_JOB = { jobKB: { switch: 'jobKB' }, textKB: { switch: 'textKB' } } as const
-const MEMORY = { memoryKB: { switch: 'memoryKB' }, ...OF_A_JOB, room: { switch: 'room' } } as const
-const QUEUE = { free: { switch: 'freeProcessor' }, ...MEMORY } as const
+const OF_A_JOB = bound('jobKB', 'textKB')
+const MEMORY = { memoryKB: parameter('memoryKB'), ...OF_A_JOB, room: parameter('room') } as const
+const QUEUE = { free: parameter('freeProcessor'), ...MEMORY } as const
 
 const worker = (host: string, queues: string, own: boolean): ProcessPart => ({
   name: own ? 'local' : 'job',
@@ -26,14 +33,11 @@ const worker = (host: string, queues: string, own: boolean): ProcessPart => ({
   args: {
     queues: { processes: queues },
     central: { process: 'R.all' },
-    againSeconds: { switch: 'pollSeconds' },
+    againSeconds: parameter('pollSeconds'),
     ...MEMORY,
     order: own
       ? 'own'
-      : {
-          switch: 'processors',
-          map: { private: 'own', pooled: 'own', 'one-queue': 'central' },
-        },
+      : parameter('processors', { private: 'own', pooled: 'own', 'one-queue': 'central' }),
   },
 })
 
@@ -56,25 +60,20 @@ const user: ProcessPart = {
   program: 'pool-user',
   args: {
     users: { processes: 'user' },
-    compute: { switch: 'compute' },
-    processors: { switch: 'processors' },
+    ...bound('compute', 'processors'),
     own: { processes: 'own' },
     pool: { processes: 'queue' },
     server: { process: 'R.run' },
     central: { process: 'R.all' },
-    jobsPerMinute: { switch: 'jobsPerMinute' },
-    jobSeconds: { switch: 'jobSeconds' },
-    togetherSeconds: {
-      switch: 'happens',
-      map: {
-        nothing: 0,
-        together: HAPPENS_S,
-        'server-dies': 0,
-        'server-returns': 0,
-        'processor-dies': 0,
-      },
-    },
-    unsure: { switch: 'unsure' },
+    ...bound('jobsPerMinute', 'jobSeconds'),
+    togetherSeconds: parameter('happens', {
+      nothing: 0,
+      together: HAPPENS_S,
+      'server-dies': 0,
+      'server-returns': 0,
+      'processor-dies': 0,
+    }),
+    unsure: parameter('unsure'),
     ...OF_A_JOB,
   },
 }
@@ -85,11 +84,7 @@ const servers: readonly ProcessPart[] = [
     host: 'R',
     program: 'run-server',
     restarts: true,
-    args: {
-      managers: { processes: 'queue' },
-      placements: { switch: 'placements' },
-      equivPercent: { switch: 'equivPercent' },
-    },
+    args: { managers: { processes: 'queue' }, ...bound('placements', 'equivPercent') },
   },
   {
     name: 'all',
@@ -107,7 +102,7 @@ const servers: readonly ProcessPart[] = [
     args: {
       managers: { processes: 'queue' },
       server: { process: 'R.run' },
-      everySeconds: { switch: 'pollSeconds' },
+      everySeconds: parameter('pollSeconds'),
       rounds: 1_000_000,
     },
   },
@@ -125,16 +120,16 @@ export const processorPool: ScenarioDocument = {
   pair: 'processors',
   asks: 'With the same number of processors, should each user own one, or all share them?',
   from: 'S2 Introduction ¶3–4: personal computers, or a pool of processors beside workstations for windows and editor. S2 Parallelism ¶7.',
-  switches,
+  switches: parameters,
   constraints: [
     {
-      left: { sum: [{ switch: 'jobKB' }, { switch: 'textKB' }] },
+      left: { sum: [parameter('jobKB'), parameter('textKB')] },
       is: '<',
-      right: { switch: 'memoryKB' },
+      right: parameter('memoryKB'),
       says: 'A job and its program must be smaller than a processor’s memory, or the run server can never place it.',
     },
     {
-      left: { product: [{ switch: 'users' }, { switch: 'minutes' }] },
+      left: { product: [parameter('users'), parameter('minutes')] },
       is: '<=',
       right: 400,
       says: 'Users times minutes may be 400 at most: a longer run has more records than the page can hold.',
@@ -148,7 +143,7 @@ export const processorPool: ScenarioDocument = {
       role: 'workstation',
       metre: 15,
       spacing: 12,
-      count: { switch: 'users' },
+      count: parameter('users'),
       processor: 'survey',
       buffers: 32,
     },
@@ -158,7 +153,7 @@ export const processorPool: ScenarioDocument = {
       role: 'processor',
       metre: 262,
       spacing: 12,
-      count: { switch: 'pool' },
+      count: parameter('pool'),
       processor: 'survey',
       buffers: 32,
     },
@@ -175,28 +170,28 @@ export const processorPool: ScenarioDocument = {
       timeMs: HAPPENS_S * 1000,
       action: 'crash',
       target: 'R',
-      when: happens('server-dies'),
+      when: [is('happens', 'server-dies')],
     },
     {
       timeMs: HAPPENS_S * 1000,
       action: 'crash',
       target: 'R',
-      when: happens('server-returns'),
+      when: [is('happens', 'server-returns')],
     },
     {
       timeMs: RETURNS_S * 1000,
       action: 'reboot',
       target: 'R',
-      when: happens('server-returns'),
+      when: [is('happens', 'server-returns')],
     },
     {
       timeMs: HAPPENS_S * 1000,
       action: 'crash',
       target: 'P1',
-      when: happens('processor-dies'),
+      when: [is('happens', 'processor-dies')],
     },
   ],
-  until: { timeMs: { product: [60_000, { switch: 'minutes' }] } },
+  until: { timeMs: { product: [60_000, parameter('minutes')] } },
   checks: [
     'job-on-one-processor',
     'no-idle-while-queued',
@@ -204,9 +199,9 @@ export const processorPool: ScenarioDocument = {
     'jobs-finish',
   ],
   promisedWhen: {
-    'job-on-one-processor': [{ switch: 'unsure', is: '=', value: 'told' }],
-    'no-idle-while-queued': [{ switch: 'freeProcessor', is: '=', value: 'waits' }],
-    'memory-not-overcommitted': [{ switch: 'room', is: '=', value: 'looked-for' }],
+    'job-on-one-processor': [is('unsure', 'told')],
+    'no-idle-while-queued': [is('freeProcessor', 'waits')],
+    'memory-not-overcommitted': [is('room', 'looked-for')],
   },
   tolerates: [{ fault: 'lose', highestRatePercent: 10 }],
   swept: { memoryKB: [4096, 512, 1000] },
@@ -216,53 +211,18 @@ export const processorPool: ScenarioDocument = {
     { name: 'job submitted', begins: { kind: 'jobSubmitted' } },
   ],
   metrics: [
-    {
-      name: 'responseSeconds',
-      kind: 'run',
-      label: 'Mean response time (lower bound)',
-      unit: 's',
-    },
-    {
-      name: 'responseP95Seconds',
-      kind: 'run',
-      label: '95th-percentile response time (lower bound)',
-      unit: 's',
-    },
-    { name: 'jobsOpen', kind: 'run', label: 'Unfinished jobs' },
-    { name: 'keystrokeP95Ms', kind: 'run', label: '95th-percentile keystroke latency', unit: 'ms' },
-    {
-      name: 'idleWhileQueuedPercent',
-      kind: 'run',
-      label: 'Time with an idle processor and a waiting job',
-      unit: '%',
-    },
-    { name: 'jobsOnBusiestHost', kind: 'run', label: 'Jobs at the busiest processor' },
-    { name: 'jobsRefused', kind: 'run', label: 'Jobs rejected' },
-    {
-      name: 'programCachedPercent',
-      kind: 'run',
-      label: 'Program cache hit rate',
-      unit: '%',
-    },
-    {
-      name: 'busiestSharePercent',
-      kind: 'run',
-      label: 'Share of jobs at the most used processor',
-      unit: '%',
-    },
-    { name: 'fewestAsGood', kind: 'run', label: 'Fewest equivalent candidates' },
-    {
-      name: 'memoryCountedKB',
-      kind: 'run',
-      label: 'Largest memory term in a score',
-      unit: 'KB',
-    },
-    {
-      name: 'bestSuitability',
-      kind: 'run',
-      label: 'Highest suitability score',
-      unit: 'KIPS·KB',
-    },
+    metric('responseSeconds', 'Mean response time (lower bound)', 's'),
+    metric('responseP95Seconds', '95th-percentile response time (lower bound)', 's'),
+    metric('jobsOpen', 'Unfinished jobs'),
+    metric('keystrokeP95Ms', '95th-percentile keystroke latency', 'ms'),
+    metric('idleWhileQueuedPercent', 'Time with an idle processor and a waiting job', '%'),
+    metric('jobsOnBusiestHost', 'Jobs at the busiest processor'),
+    metric('jobsRefused', 'Jobs rejected'),
+    metric('programCachedPercent', 'Program cache hit rate', '%'),
+    metric('busiestSharePercent', 'Share of jobs at the most used processor', '%'),
+    metric('fewestAsGood', 'Fewest equivalent candidates'),
+    metric('memoryCountedKB', 'Largest memory term in a score', 'KB'),
+    metric('bestSuitability', 'Highest suitability score', 'KIPS·KB'),
     {
       name: 'privateOverShared',
       kind: 'pair',
@@ -271,7 +231,31 @@ export const processorPool: ScenarioDocument = {
       unit: '×',
     },
   ],
-  figures: FIGURES,
+  figures: [
+    referenceValue('bestSuitability', 6_144_000, 'KIPS·KB', {
+      ...published,
+      tag: 'D',
+      when: { ...IDLE, textKB: 0 },
+      note: 'The product for a host of the sample listing, idle: PREF 100 % of 3.0 MIPS, and MEMTRUNC 2,048 KB.',
+    }),
+    referenceValue('memoryCountedKB', 2048, 'KB', {
+      ...published,
+      when: { ...IDLE, textKB: 0, memoryKB: 8192 },
+      note: 'MEMTRUNC caps the 8,192 KB.',
+    }),
+    referenceValue('fewestAsGood', 8, '', {
+      ...published,
+      tag: 'D',
+      when: { ...IDLE, textKB: 26 },
+      note: 'EQUIVPERC 5 %: with 26 KB cached on one host, the others score 4.9 % lower.',
+    }),
+    referenceValue('fewestAsGood', 1, '', {
+      ...published,
+      tag: 'D',
+      when: { ...IDLE, textKB: 27 },
+      note: 'EQUIVPERC 5 %: with 27 KB cached on one host, the others score 5.1 % lower.',
+    }),
+  ],
   sweeps: [
     {
       id: 'response',
@@ -293,13 +277,7 @@ export const processorPool: ScenarioDocument = {
       id: 'news',
       title: 'Response time versus polling interval',
       x: { switch: 'pollSeconds', values: [1, 3, 10, 30] },
-      lines: [
-        {
-          switch: 'equivPercent',
-          values: [5, 50],
-          names: ['5 % margin', '50 % margin'],
-        },
-      ],
+      lines: [{ switch: 'equivPercent', values: [5, 50], names: ['5 % margin', '50 % margin'] }],
       metrics: ['responseSeconds', 'jobsOnBusiestHost'],
       seeds: 5,
       set: { users: 20, jobSeconds: 10 },
@@ -307,6 +285,5 @@ export const processorPool: ScenarioDocument = {
     },
   ],
   view: { lanesFirst: ['P', 'R'] },
-  story,
   ...lesson,
 }

@@ -1,7 +1,7 @@
-import type { Condition, ScenarioDocument } from '../../../../document/document.ts'
+import type { ScenarioDocument } from '../../../../document/document.ts'
+import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 /** One process on each workstation, in user order. */
 const everywhere = (here: string, there: string) =>
@@ -18,18 +18,15 @@ const options = {
   server,
   names,
   screens,
-  kilobytes: { switch: 'programKB' },
-  afterwards: { switch: 'afterwards' },
+  kilobytes: parameter('programKB'),
+  afterwards: parameter('afterwards'),
 } as const
 /** When a 100 KB program has written its second line. */
 const SECOND_LINE_MS = 474
 /** A value that depends on the event; 0 unless given. */
-const happening = (given: Readonly<Record<string, number>>) => ({
-  switch: 'happens',
-  map: { nothing: 0, 'guest-dies': 0, interrupt: 0, 'owner-returns': 0, ...given },
-})
+const happening = (given: Readonly<Record<string, number>>) =>
+  parameter('happens', { nothing: 0, 'guest-dies': 0, interrupt: 0, 'owner-returns': 0, ...given })
 const THEORY = 'Theimer, Lantz and Cheriton 1985'
-const happens = (value: string): readonly Condition[] => [{ switch: 'happens', is: '=', value }]
 
 export const remoteExecution: ScenarioDocument = {
   format: 1,
@@ -43,9 +40,9 @@ export const remoteExecution: ScenarioDocument = {
   pair: 'leftBehind',
   asks: 'What has to travel with a program so that it does not notice where it runs?',
   from: 'S1: process management, memory management, transparent boundaries. S2 Communication ¶11: the run-this-process request. S2 Introduction ¶5: local or remote chosen by hand.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 300 },
-  kernel: { dialect: 'v', options: { binding: 'checked', guests: { switch: 'guests' } } },
+  kernel: { dialect: 'v', options: { binding: 'checked', guests: parameter('guests') } },
   hosts: [
     { name: 'U', role: 'workstation', metre: 30, processor: 'sun10', buffers: 32 },
     {
@@ -69,29 +66,23 @@ export const remoteExecution: ScenarioDocument = {
       name: 'files',
       host: 'F',
       program: 'home-files',
-      args: { kilobytes: { switch: 'programKB' }, lines: 4 },
+      args: { kilobytes: parameter('programKB'), lines: 4 },
       restarts: true,
     },
-    {
-      name: 'programs',
-      host: 'U',
-      program: 'execution-manager',
-      args: options,
-      restarts: true,
-    },
+    { name: 'programs', host: 'U', program: 'execution-manager', args: options, restarts: true },
     { name: 'manager', host: 'G', program: 'execution-manager', args: options, restarts: true },
     {
       name: 'shell',
       host: 'U',
       program: 'command',
       args: {
-        place: { switch: 'place' },
+        place: parameter('place'),
         group,
         managers,
         server,
         names,
         screens,
-        leftBehind: { switch: 'leftBehind' },
+        leftBehind: parameter('leftBehind'),
         afterMs: 50,
       },
     },
@@ -100,31 +91,25 @@ export const remoteExecution: ScenarioDocument = {
       host: 'U',
       count: happening({ interrupt: 1 }),
       program: 'keyboard',
-      args: {
-        screens,
-        afterMs: SECOND_LINE_MS,
-      },
+      args: { screens, afterMs: SECOND_LINE_MS },
     },
     {
       name: 'owner',
       host: 'G',
       count: happening({ 'owner-returns': 1 }),
       program: 'home-owner',
-      args: {
-        fromMs: SECOND_LINE_MS,
-        untilMs: SECOND_LINE_MS + 200,
-      },
+      args: { fromMs: SECOND_LINE_MS, untilMs: SECOND_LINE_MS + 200 },
     },
   ],
   interventions: [
-    { timeMs: SECOND_LINE_MS, action: 'crash', target: 'G2', when: happens('guest-dies') },
+    { timeMs: SECOND_LINE_MS, action: 'crash', target: 'G2', when: [is('happens', 'guest-dies')] },
   ],
   until: { quiescent: true },
   checks: ['user-context', 'nothing-left', 'owner-first', 'commands-finish'],
   promisedWhen: {
-    'user-context': [{ switch: 'leftBehind', is: '=', value: 'nothing' }],
-    'nothing-left': [{ switch: 'afterwards', is: '=', value: 'cleared' }],
-    'owner-first': [{ switch: 'guests', is: '=', value: 'behind' }],
+    'user-context': [is('leftBehind', 'nothing')],
+    'nothing-left': [is('afterwards', 'cleared')],
+    'owner-first': [is('guests', 'behind')],
   },
   tolerates: [{ fault: 'lose', highestRatePercent: 10 }, { fault: 'crash' }],
   phases: [
@@ -135,53 +120,34 @@ export const remoteExecution: ScenarioDocument = {
     { name: 'ended', begins: { kind: 'programExited' } },
   ],
   metrics: [
-    { name: 'selectionMs', kind: 'run', label: 'Selection time', unit: 'ms' },
-    { name: 'setupMs', kind: 'run', label: 'Environment creation and teardown', unit: 'ms' },
-    { name: 'loadMs', kind: 'run', label: 'Load time', unit: 'ms' },
-    {
-      name: 'startMs',
-      kind: 'run',
-      label: 'Start-up latency',
-      unit: 'ms',
-    },
-    { name: 'foreignLookups', kind: 'run', label: 'Operations in the wrong environment' },
-    {
-      name: 'outcomeState',
-      kind: 'run',
-      label: 'Result and lines written',
-    },
+    metric('selectionMs', 'Selection time', 'ms'),
+    metric('setupMs', 'Environment creation and teardown', 'ms'),
+    metric('loadMs', 'Load time', 'ms'),
+    metric('startMs', 'Start-up latency', 'ms'),
+    metric('foreignLookups', 'Operations in the wrong environment'),
+    metric('outcomeState', 'Result and lines written'),
   ],
   figures: [
-    {
-      metric: 'selectionMs',
+    referenceValue('selectionMs', 23, 'ms', {
       category: 'test',
-      value: 23,
-      unit: 'ms',
       source: `${THEORY}: first response to the query`,
       tag: 'M',
       note: 'The model omits the work that V’s managers did before replying. The host selection scenario counts this measurement as a prediction.',
-    },
-    {
-      metric: 'setupMs',
+    }),
+    referenceValue('setupMs', 40, 'ms', {
       category: 'test',
-      value: 40,
-      unit: 'ms',
       source: `${THEORY}: an environment created and destroyed`,
       tag: 'M',
       calibrated: true,
       tolerancePercent: 10,
       note: 'A parameter: 20 ms each for creation and teardown.',
-    },
-    {
-      metric: 'loadMs',
-      value: 330,
-      unit: 'ms',
+    }),
+    referenceValue('loadMs', 330, 'ms', {
       source: `${THEORY}: 100 KB loaded`,
       tag: 'M',
       headline: true,
       tolerancePercent: 15,
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

@@ -5,7 +5,6 @@ import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
 import { remoteExecution } from './document.ts'
-import { story } from './story.ts'
 
 type Switches = Readonly<Record<string, SwitchValue>>
 const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}, lossPercent = 0) =>
@@ -61,7 +60,7 @@ describe('an incomplete environment', () => {
 })
 
 test('the story selects the name server that answered wrongly', () => {
-  const beat = story.find(({ id }) => id === 'stranger')
+  const beat = remoteExecution.story.find(({ id }) => id === 'stranger')
   const seeds = [1, 2, 3, 4, 5, 6].map((seed) => {
     const { trace } = run({ leftBehind: 'names' }, { seed })
     const [made] = records(trace, Kind.environmentMade)

@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { lesson } from './story.ts'
-import { switches } from './switches.ts'
+import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
+import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const FILE_KB = 64
 const WORK_FILES = 32
@@ -10,7 +11,10 @@ const START_MS = 1000
 const SIZES = Array.from({ length: 64 }, (_, i) => (i + 1) / 2)
 const bySize = (of: (kilobytes: number) => number) =>
   Object.fromEntries(SIZES.map((kilobytes) => [String(kilobytes), of(kilobytes)]))
-const BLOCK_BYTES = { switch: 'blockKB', map: bySize((kilobytes) => kilobytes * 1024) }
+const BLOCK_BYTES = parameter(
+  'blockKB',
+  bySize((kilobytes) => kilobytes * 1024),
+)
 
 const DEMANDS = {
   unit: 'ms',
@@ -18,14 +22,12 @@ const DEMANDS = {
   when: { machine: 'lazowska', cacheKB: 0, power: 'stays' },
 } as const
 
-const PROCESSOR = {
-  switch: 'machine',
-  map: { m68020: 'amoeba', sun10: 'sun10', lazowska: 'sun10' },
-}
+const PROCESSOR = parameter('machine', { m68020: 'amoeba', sun10: 'sun10', lazowska: 'sun10' })
 
 /** F reboots five seconds after S’s write. */
 const SAVED_MS = 9000
 const POWER_MS = SAVED_MS + 5100
+
 export const fileServerCache: ScenarioDocument = {
   format: 1,
   id: 'file-server-cache',
@@ -38,7 +40,7 @@ export const fileServerCache: ScenarioDocument = {
   pair: 'writes',
   asks: 'What does memory buy in a file server, and what does it put at risk?',
   from: 'S2 Structure ¶4: cheap memory, large caches, a widening gap between processor and disk. S2 Introduction ¶3. Citation: Cheriton et al. 1986.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 300 },
   kernel: { dialect: 'v', options: { aliens: 32, retransmitMs: 200 } },
   hosts: [
@@ -48,20 +50,20 @@ export const fileServerCache: ScenarioDocument = {
       metre: 20,
       processor: PROCESSOR,
       buffers: 16,
-      options: { speedup: { switch: 'cpuSpeedup' } },
+      options: { speedup: parameter('cpuSpeedup') },
       disk: {
-        preset: { switch: 'machine', map: { m68020: 'arm', sun10: 'arm', lazowska: 'lazowska' } },
+        preset: parameter('machine', { m68020: 'arm', sun10: 'arm', lazowska: 'lazowska' }),
         blockBytes: BLOCK_BYTES,
         files: WORK_FILES + 1,
-        filePages: {
-          switch: 'blockKB',
-          map: bySize((kilobytes) => Math.floor(FILE_KB / kilobytes)),
-        },
+        filePages: parameter(
+          'blockKB',
+          bySize((kilobytes) => Math.floor(FILE_KB / kilobytes)),
+        ),
       },
     },
     {
       name: 'C',
-      count: { switch: 'clients' },
+      count: parameter('clients'),
       role: 'diskless',
       label: 'client',
       metre: 60,
@@ -77,21 +79,19 @@ export const fileServerCache: ScenarioDocument = {
       host: 'F',
       program: 'file-server',
       args: {
-        cacheKB: { switch: 'cacheKB' },
+        cacheKB: parameter('cacheKB'),
         blockBytes: BLOCK_BYTES,
         // The published demands exclude prefetching.
-        readAhead: { switch: 'machine', map: { m68020: 'on', sun10: 'on', lazowska: 'off' } },
-        writes: { switch: 'writes' },
-        delaySeconds: { switch: 'delaySeconds' },
-        recovery: { switch: 'recovery' },
-        serviceMicros: { switch: 'machine', map: { m68020: 900, sun10: 3700, lazowska: 27_400 } },
+        readAhead: parameter('machine', { m68020: 'on', sun10: 'on', lazowska: 'off' }),
+        ...bound('writes', 'delaySeconds', 'recovery'),
+        serviceMicros: parameter('machine', { m68020: 900, sun10: 3700, lazowska: 27_400 }),
       },
       restarts: true,
     },
     {
       name: 'update',
       host: 'F',
-      count: { switch: 'writes', map: { through: 0, delayed: 1 } },
+      count: parameter('writes', { through: 0, delayed: 1 }),
       program: 'update',
       args: { server: { process: 'files' } },
       restarts: true,
@@ -104,12 +104,12 @@ export const fileServerCache: ScenarioDocument = {
       args: {
         server: { process: 'files' },
         workers: { processes: 'user' },
-        blockKB: { switch: 'blockKB' },
+        blockKB: parameter('blockKB'),
         files: WORK_FILES,
         fileKB: FILE_KB,
         requests: 100,
-        localityPercent: { switch: 'localityPercent' },
-        thinkMs: { switch: 'machine', map: { m68020: 0, sun10: 0, lazowska: 937.6 } },
+        localityPercent: parameter('localityPercent'),
+        thinkMs: parameter('machine', { m68020: 0, sun10: 0, lazowska: 937.6 }),
       },
     },
     {
@@ -117,21 +117,10 @@ export const fileServerCache: ScenarioDocument = {
       host: 'S',
       program: 'file-saver',
       startMs: SAVED_MS,
-      args: {
-        server: { process: 'files' },
-        file: WORK_FILES,
-        blockKB: { switch: 'blockKB' },
-      },
+      args: { server: { process: 'files' }, file: WORK_FILES, blockKB: parameter('blockKB') },
     },
   ],
-  interventions: [
-    {
-      timeMs: POWER_MS,
-      action: 'reboot',
-      target: 'F',
-      when: [{ switch: 'power', is: '=', value: 'cut' }],
-    },
-  ],
+  interventions: [{ timeMs: POWER_MS, action: 'reboot', target: 'F', when: [is('power', 'cut')] }],
   until: { quiescent: true },
   // Lets the cache fill.
   warmUpMs: 3000,
@@ -144,8 +133,8 @@ export const fileServerCache: ScenarioDocument = {
     'file-requests-finish',
   ],
   promisedWhen: {
-    'last-write-read': [{ switch: 'writes', is: '=', value: 'through' }],
-    'answered-survives': [{ switch: 'writes', is: '=', value: 'through' }],
+    'last-write-read': [is('writes', 'through')],
+    'answered-survives': [is('writes', 'through')],
   },
   tolerates: [
     { fault: 'lose', highestRatePercent: 5 },
@@ -169,27 +158,22 @@ export const fileServerCache: ScenarioDocument = {
     { name: 'requested', begins: { kind: 'writeBegun' } },
   ],
   metrics: [
-    { name: 'readMs', kind: 'run', label: 'Mean read time', unit: 'ms' },
+    metric('readMs', 'Mean read time', 'ms'),
     {
       name: 'doubledReadRatio',
       kind: 'pair',
       label: 'Read time relative to a 512 KB cache',
       pair: { metric: 'readMs', against: { cacheKB: 512 } },
     },
-    { name: 'writeMs', kind: 'run', label: 'Mean write time', unit: 'ms' },
-    { name: 'cacheHitPercent', kind: 'run', label: 'Cache hit ratio', unit: '%' },
-    { name: 'diskBusyPercent', kind: 'run', label: 'Disk utilization', unit: '%' },
-    {
-      name: 'serverCpuPercent',
-      kind: 'run',
-      label: 'Server processor utilization',
-      unit: '%',
-    },
-    { name: 'requestCpuMs', kind: 'run', label: 'Server processor time per request', unit: 'ms' },
-    { name: 'requestDiskMs', kind: 'run', label: 'Disk time per request', unit: 'ms' },
-    { name: 'requestWireMs', kind: 'run', label: 'Network time per request', unit: 'ms' },
-    { name: 'recoveryMs', kind: 'run', label: 'Recovery time', unit: 'ms' },
-    { name: 'bytesLost', kind: 'run', label: 'Acknowledged data lost', unit: 'bytes' },
+    metric('writeMs', 'Mean write time', 'ms'),
+    metric('cacheHitPercent', 'Cache hit ratio', '%'),
+    metric('diskBusyPercent', 'Disk utilization', '%'),
+    metric('serverCpuPercent', 'Server processor utilization', '%'),
+    metric('requestCpuMs', 'Server processor time per request', 'ms'),
+    metric('requestDiskMs', 'Disk time per request', 'ms'),
+    metric('requestWireMs', 'Network time per request', 'ms'),
+    metric('recoveryMs', 'Recovery time', 'ms'),
+    metric('bytesLost', 'Acknowledged data lost', 'bytes'),
   ],
   figures: [
     {

@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { lesson, PAGES } from './story.ts'
-import { switches } from './switches.ts'
+import { bound, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
+import { lesson, PAGES } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 /** A random page is seldom one that was read before. */
 const FILE_PAGES = 240
@@ -12,8 +13,8 @@ const PASSES = { cold: 1, warm: 2 }
 const reading = {
   pages: PAGES,
   filePages: FILE_PAGES,
-  access: { switch: 'access' },
-  passes: { switch: 'cache', map: PASSES },
+  access: parameter('access'),
+  passes: parameter('cache', PASSES),
 }
 
 export const remoteDiskBeatsLocal: ScenarioDocument = {
@@ -28,8 +29,8 @@ export const remoteDiskBeatsLocal: ScenarioDocument = {
   pair: 'readAhead',
   asks: 'When is a remote disk faster than a local one?',
   from: 'S2 Introduction ¶3: large central disks, remote and fast against local and slow. S2 Structure ¶4: the gap between processor and disk. Citation: Cheriton et al. 1986.',
-  switches,
-  network: { preset: { switch: 'network' }, metres: 400 },
+  switches: parameters,
+  network: { preset: parameter('network'), metres: 400 },
   kernel: { dialect: 'v', options: { aliens: 32 } },
   hosts: [
     {
@@ -39,7 +40,7 @@ export const remoteDiskBeatsLocal: ScenarioDocument = {
       processor: 'sun10',
       disk: {
         preset: 'constant',
-        accessMs: { switch: 'localDiskMs' },
+        accessMs: parameter('localDiskMs'),
         files: 1,
         filePages: FILE_PAGES,
       },
@@ -53,14 +54,14 @@ export const remoteDiskBeatsLocal: ScenarioDocument = {
       buffers: 16,
       disk: {
         preset: 'constant',
-        accessMs: { switch: 'remoteDiskMs' },
-        files: { switch: 'clients' },
+        accessMs: parameter('remoteDiskMs'),
+        files: parameter('clients'),
         filePages: FILE_PAGES,
       },
     },
     {
       name: 'N',
-      count: { switch: 'clients', map: NEIGHBOURS },
+      count: parameter('clients', NEIGHBOURS),
       role: 'diskless',
       metre: 170,
       spacing: 10,
@@ -72,14 +73,14 @@ export const remoteDiskBeatsLocal: ScenarioDocument = {
       name: 'box',
       host: 'W',
       program: 'file-server',
-      args: { readAhead: { switch: 'readAhead' }, cacheKB: { switch: 'cacheKB' } },
+      args: bound('readAhead', 'cacheKB'),
       restarts: true,
     },
     {
       name: 'files',
       host: 'F',
       program: 'file-server',
-      args: { readAhead: { switch: 'readAhead' }, cacheKB: { switch: 'cacheKB' } },
+      args: bound('readAhead', 'cacheKB'),
       restarts: true,
     },
     {
@@ -100,14 +101,14 @@ export const remoteDiskBeatsLocal: ScenarioDocument = {
       name: 'neighbour',
       host: 'N',
       program: 'file-reader',
-      startMs: { switch: 'neighboursAtMs' },
+      startMs: parameter('neighboursAtMs'),
       args: {
         ...reading,
         server: { process: 'files' },
         readers: { processes: 'neighbour' },
         firstFile: 1,
         passes: 100,
-        pagesPerSecond: { switch: 'neighbourPagesPerSecond' },
+        pagesPerSecond: parameter('neighbourPagesPerSecond'),
         forMs: 3000,
       },
     },
@@ -138,41 +139,32 @@ export const remoteDiskBeatsLocal: ScenarioDocument = {
     { name: 'disk idle', begins: { kind: 'diskClose' } },
   ],
   metrics: [
-    { name: 'pageMs', kind: 'run', label: 'Time per remote page', unit: 'ms' },
-    { name: 'localPageMs', kind: 'run', label: 'Time per local page', unit: 'ms' },
-    {
-      name: 'remoteToLocalRatio',
-      kind: 'run',
-      label: 'Remote time ÷ local time',
-    },
+    metric('pageMs', 'Time per remote page', 'ms'),
+    metric('localPageMs', 'Time per local page', 'ms'),
+    metric('remoteToLocalRatio', 'Remote time ÷ local time'),
     {
       name: 'crossoverClients',
       kind: 'sweep',
       label: 'Clients at which the local disk wins',
       finds: { switch: 'clients', metric: 'remoteToLocalRatio', above: 1 },
     },
-    { name: 'diskBusyPercent', kind: 'run', label: 'Server disk utilization', unit: '%' },
-    {
-      name: 'readAheadHits',
-      kind: 'run',
-      label: 'Read-ahead hits',
-    },
-    { name: 'cacheHitPercent', kind: 'run', label: 'Server cache hit ratio', unit: '%' },
-    { name: 'exchangeMs', kind: 'run', label: 'Mean time of a request, all clients', unit: 'ms' },
+    metric('diskBusyPercent', 'Server disk utilization', '%'),
+    metric('readAheadHits', 'Read-ahead hits'),
+    metric('cacheHitPercent', 'Server cache hit ratio', '%'),
+    metric('exchangeMs', 'Mean time of a request, all clients', 'ms'),
   ],
-  figures: ([20, 15, 10] as const).map((remoteDiskMs) => ({
-    metric: 'pageMs',
-    value: { 10: 12.02, 15: 17.13, 20: 22.22 }[remoteDiskMs],
-    unit: 'ms',
-    source:
-      'Cheriton and Zwaenepoel 1983: sequential file access, 10 MHz SUN, 3 Mb/s Ethernet, time for each page',
-    tag: 'M',
-    ...(remoteDiskMs === 20 ? { headline: true } : { when: { remoteDiskMs } }),
-    tolerancePercent: 5,
-    note:
-      remoteDiskMs === 10
-        ? 'Lecture notes on the paper say within 10 to 15 % of the disk’s own time: this row is 20 % over.'
-        : 'It agrees with lecture notes on the paper: within 10 to 15 % of the disk’s own time.',
-  })),
+  figures: ([20, 15, 10] as const).map((remoteDiskMs) =>
+    referenceValue('pageMs', { 10: 12.02, 15: 17.13, 20: 22.22 }[remoteDiskMs], 'ms', {
+      source:
+        'Cheriton and Zwaenepoel 1983: sequential file access, 10 MHz SUN, 3 Mb/s Ethernet, time for each page',
+      tag: 'M',
+      ...(remoteDiskMs === 20 ? { headline: true } : { when: { remoteDiskMs } }),
+      tolerancePercent: 5,
+      note:
+        remoteDiskMs === 10
+          ? 'Lecture notes on the paper say within 10 to 15 % of the disk’s own time: this row is 20 % over.'
+          : 'It agrees with lecture notes on the paper: within 10 to 15 % of the disk’s own time.',
+    }),
+  ),
   ...lesson,
 }

@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { lesson } from './story.ts'
-import { switches } from './switches.ts'
+import { bound, isNot, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
+import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const FILE_KB = 4
 /** A shared file, and two for each user of six. */
@@ -21,7 +22,7 @@ export const staleCache: ScenarioDocument = {
   pair: 'policy',
   asks: 'How does a workstation learn that its copy of a file is out of date?',
   from: 'S2 Structure ¶6: caching file systems with a proper degree of consistency. S2 Structure ¶5: whole files on open and close.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 300 },
   kernel: { dialect: 'v', options: { aliens: 32 } },
   hosts: [
@@ -35,7 +36,7 @@ export const staleCache: ScenarioDocument = {
     },
     {
       name: 'W',
-      count: { switch: 'workstations' },
+      count: parameter('workstations'),
       role: 'workstation',
       metre: 80,
       spacing: 30,
@@ -58,10 +59,7 @@ export const staleCache: ScenarioDocument = {
       program: 'cache-server',
       args: {
         group: { process: 'caches' },
-        restart: {
-          switch: 'restart',
-          map: { none: 'silent', silent: 'silent', announced: 'announced' },
-        },
+        restart: parameter('restart', { none: 'silent', silent: 'silent', announced: 'announced' }),
         fileKB: FILE_KB,
       },
       restarts: true,
@@ -74,24 +72,15 @@ export const staleCache: ScenarioDocument = {
         server: { process: 'files' },
         promises: { process: 'notes' },
         users: { processes: 'user' },
-        policy: { switch: 'policy' },
-        timeoutSeconds: { switch: 'timeoutSeconds' },
+        ...bound('policy', 'timeoutSeconds'),
         fileKB: FILE_KB,
-        opens: { switch: 'opens' },
-        opensPerMinute: { switch: 'opensPerMinute' },
-        sharedPercent: { switch: 'sharedPercent' },
-        savePercent: { switch: 'savePercent' },
+        ...bound('opens', 'opensPerMinute', 'sharedPercent', 'savePercent'),
       },
       restarts: true,
     },
   ],
   interventions: [
-    {
-      timeMs: 4000,
-      action: 'reboot',
-      target: 'F',
-      when: [{ switch: 'restart', is: '!=', value: 'none' }],
-    },
+    { timeMs: 4000, action: 'reboot', target: 'F', when: [isNot('restart', 'none')] },
   ],
   until: { quiescent: true },
   checks: [
@@ -104,11 +93,11 @@ export const staleCache: ScenarioDocument = {
   ],
   promisedWhen: {
     'current-at-open': [
-      { switch: 'policy', is: '!=', value: 'none' },
-      { switch: 'policy', is: '!=', value: 'time-out' },
-      { switch: 'restart', is: '!=', value: 'silent' },
+      isNot('policy', 'none'),
+      isNot('policy', 'time-out'),
+      isNot('restart', 'silent'),
     ],
-    'table-covers-belief': [{ switch: 'restart', is: '!=', value: 'silent' }],
+    'table-covers-belief': [isNot('restart', 'silent')],
   },
   tolerates: [
     { fault: 'lose', highestRatePercent: 5 },
@@ -128,31 +117,25 @@ export const staleCache: ScenarioDocument = {
     { name: 'saved', begins: { kind: 'fileSaved' } },
   ],
   metrics: [
-    { name: 'staleReads', kind: 'run', label: 'Stale reads' },
-    { name: 'validationFrames', kind: 'run', label: 'Validation frames' },
-    { name: 'callbacksBroken', kind: 'run', label: 'Invalidations' },
-    { name: 'openMs', kind: 'run', label: 'Mean open time', unit: 'ms' },
-    { name: 'filesOpened', kind: 'run', label: 'Opens' },
+    metric('staleReads', 'Stale reads'),
+    metric('validationFrames', 'Validation frames'),
+    metric('callbacksBroken', 'Invalidations'),
+    metric('openMs', 'Mean open time', 'ms'),
+    metric('filesOpened', 'Opens'),
   ],
   figures: [
-    {
-      metric: 'validationFrames',
-      value: 198,
-      unit: '',
+    referenceValue('validationFrames', 198, '', {
       source: 'A request and a reply for each of a hundred opens but the first',
       tag: 'D',
       when: { ...ALONE, policy: 'check-on-open', opens: 98 },
       tolerancePercent: 0,
-    },
-    {
-      metric: 'validationFrames',
-      value: 0,
-      unit: '',
+    }),
+    referenceValue('validationFrames', 0, '', {
       source: 'Thirty opens within a minute of the first',
       tag: 'D',
       when: { ...ALONE, policy: 'time-out', timeoutSeconds: 60, opens: 30 },
       tolerancePercent: 0,
-    },
+    }),
   ],
   ...lesson,
 }

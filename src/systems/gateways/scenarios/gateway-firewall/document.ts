@@ -1,8 +1,9 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { equals, host, measure } from '../../../routing/scenarios/parts.ts'
-import { FAR_HOSTS, SITE_2, SITES, WAN } from '../sites.ts'
+import { is, metric, parameter } from '../../../../document/shorthand.ts'
+import { host } from '../../../routing/scenarios/shared.ts'
+import { FAR_HOSTS, SITE_2, SITES, WAN } from '../shared.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 export const gatewayFirewall: ScenarioDocument = {
   ...SITES,
@@ -13,7 +14,7 @@ export const gatewayFirewall: ScenarioDocument = {
   minutes: 4,
   pair: 'outward',
   asks: 'What may pass between a private network and the world, in either direction?',
-  switches,
+  switches: parameters,
   networks: [SITE_2, { ...WAN, options: { delayMs: 10 } }],
   hosts: [
     { ...host('A', 'workstation', 'cable'), label: 'client' },
@@ -30,7 +31,7 @@ export const gatewayFirewall: ScenarioDocument = {
       program: 'site-client',
       startMs: 250,
       args: { service: 2 },
-      when: [equals('intruder', 'on')],
+      when: [is('intruder', 'on')],
     },
     { name: 'printer', host: 'N', program: 'site-server', args: { first: 9 }, restarts: true },
     {
@@ -38,27 +39,27 @@ export const gatewayFirewall: ScenarioDocument = {
       host: 'N',
       program: 'broadcast-storm',
       startMs: 420,
-      args: { perSecond: { switch: 'stormPerSecond' }, lastsMs: { switch: 'stormMs' } },
+      args: { perSecond: parameter('stormPerSecond'), lastsMs: parameter('stormMs') },
     },
     {
       name: 'proxy',
       host: 'G1',
       program: 'gateway-proxy',
-      args: { agent: { process: 'agent' }, services: 4, onReset: { switch: 'onReset' } },
+      args: { agent: { process: 'agent' }, services: 4, onReset: parameter('onReset') },
       restarts: true,
     },
     {
       name: 'agent',
       host: 'G2',
       program: 'gateway-agent',
-      args: { published: { switch: 'published' }, filter: { switch: 'inward' } },
+      args: { published: parameter('published'), filter: parameter('inward') },
       restarts: true,
     },
     ...['G1', 'G2'].map((name) => ({
       name: 'filter',
       host: name,
       program: 'learning-bridge',
-      args: { forwards: { switch: 'outward', map: { on: 'nothing', off: 'broadcasts' } } },
+      args: { forwards: parameter('outward', { on: 'nothing', off: 'broadcasts' }) },
       restarts: true,
     })),
     {
@@ -77,15 +78,15 @@ export const gatewayFirewall: ScenarioDocument = {
     'site-calls-finish',
   ],
   promisedWhen: {
-    'no-broadcast-outside': [equals('outward', 'on')],
-    'published-only': [equals('inward', 'on')],
-    'at-most-once-end-to-end': [equals('onReset', 'fail')],
+    'no-broadcast-outside': [is('outward', 'on')],
+    'published-only': [is('inward', 'on')],
+    'at-most-once-end-to-end': [is('onReset', 'fail')],
   },
   metrics: [
-    measure('wanBroadcasts', 'Broadcasts on the line'),
-    measure('intrusionsDelivered', 'Outside calls to private services'),
-    measure('wanBusyPercent', 'Line utilisation', '%'),
-    measure('duplicateExecutions', 'Duplicate executions'),
+    metric('wanBroadcasts', 'Broadcasts on the line', ''),
+    metric('intrusionsDelivered', 'Outside calls to private services', ''),
+    metric('wanBusyPercent', 'Line utilisation', '%'),
+    metric('duplicateExecutions', 'Duplicate executions', ''),
   ],
   ...lesson,
 }

@@ -1,101 +1,91 @@
-import type { Condition } from '../../../../document/document.ts'
-import { defaultsOf, equals, type Teaching } from '../../../routing/scenarios/parts.ts'
-import { FAILURES } from '../sites.ts'
-import { switches } from './switches.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  atMost,
+  defaultsOf,
+  is,
+  type Lesson,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
+import { FAILURES } from '../shared.ts'
+import { parameters } from './parameters.ts'
 
-const DEFAULTS = defaultsOf(switches)
+const DEFAULTS = defaultsOf(parameters)
 const FIRST_CALL = { kind: 'siteCallEnded', entity: 'A.client/call1' }
 const PROBE = { kind: 'siteCallEnded', entity: 'X.*' }
-const PRIVATE: Condition = { switch: 'published', is: '<=', value: 1 }
-const INTRUDER = equals('intruder', 'on')
-const STORM: Condition = { switch: 'stormPerSecond', is: '>=', value: 10 }
+const PRIVATE = atMost('published', 1)
+const INTRUDER = is('intruder', 'on')
+const STORM = atLeast('stormPerSecond', 10)
 
-export const lesson: Teaching = {
-  invariants: ['no-broadcast-outside', 'published-only', 'at-most-once-end-to-end'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'Firewalls', {
       at: { ms: 0 },
-      title: 'Firewalls',
       text: 'Two sites share a slow line. Server S offers four services, but only the **published** ones are meant for outsiders.\n\nGateways G1 and G2 must pass those calls and nothing else.',
       figure: 'topology',
       highlight: ['G1', 'G2', 'Published'],
-    },
-    {
-      id: 'proxy',
+    }),
+    step('proxy', 'A proxy stands in for the server', {
       at: { kind: 'received', entity: 'A.client/*' },
-      title: 'A proxy stands in for the server',
       text: 'A broadcasts LOCATE to find service 1. A **proxy** on G1 answers HERE, so A sends its REQUEST to G1 as if the server were local.',
       highlight: ['LOCATE', 'HERE', 'REQUEST'],
-    },
-    {
-      id: 'admitted',
+    }),
+    step('admitted', 'The far gateway repeats the request', {
       at: FIRST_CALL,
-      when: [{ switch: 'published', is: '>=', value: 1 }],
-      title: 'The far gateway repeats the request',
+      when: [atLeast('published', 1)],
       text: 'G1 sends the CALL over the line. Service 1 is published, so G2 **admits** it and calls S as a local client. The RESULT returns the same way.',
       highlight: ['CALL', '*admitted', 'execute', 'RESULT'],
-    },
-    {
-      id: 'denied',
+    }),
+    step('denied', 'The inbound filter', {
       at: PROBE,
-      when: [INTRUDER, equals('inward', 'on'), PRIVATE],
-      title: 'The inbound filter',
+      when: [INTRUDER, is('inward', 'on'), PRIVATE],
       text: 'Intruder X calls service 2, which is not published. G2 **denies** the call, and S never sees it.\n\nThe check belongs at G2, because a site cannot trust another site’s gateway.',
       highlight: ['X', '*denied', 'Published'],
-    },
-    {
-      id: 'intrusion',
+    }),
+    step('intrusion', 'The intruder gets in', {
       at: PROBE,
-      when: [INTRUDER, equals('inward', 'off'), PRIVATE],
-      title: 'The intruder gets in',
+      when: [INTRUDER, is('inward', 'off'), PRIVATE],
       text: 'G2 admits X’s call to service 2, which is not published. To S it looks like any local request.',
       highlight: ['X', '*admitted', 'execute'],
-    },
-    {
-      id: 'published',
+    }),
+    step('published', 'A published service is open to everyone', {
       at: PROBE,
-      when: [INTRUDER, { switch: 'published', is: '>=', value: 2 }],
-      title: 'A published service is open to everyone',
+      when: [INTRUDER, atLeast('published', 2)],
       text: 'Service 2 is published, so G2 admits X’s call too. The filter checks which service is called, not who calls it.',
       highlight: ['X', '*admitted', 'Published'],
-    },
-    {
-      id: 'storm',
+    }),
+    step('storm', 'The outbound filter', {
       at: { ms: 615 },
-      when: [equals('outward', 'on'), STORM],
-      title: 'The outbound filter',
+      when: [is('outward', 'on'), STORM],
       text: 'A fault on N causes a **broadcast storm**. G1 blocks every broadcast, as it did each LOCATE, so the line and the other site are unaffected.',
       highlight: ['BROADCAST', 'G1: Blocked'],
-    },
-    {
-      id: 'ask-storm',
+    }),
+    step('ask-storm', 'What if G1 forwards broadcasts?', {
       at: { ms: 620 },
-      title: 'What if G1 forwards broadcasts?',
       text: 'One broadcast occupies the line for 10 ms.',
       highlight: ['wan'],
       ask: 'storm',
-    },
-    {
-      id: 'ask-reboot',
+    }),
+    step('ask-reboot', 'What if a gateway reboots?', {
       at: { ms: 620 },
-      title: 'What if a gateway reboots?',
       text: 'Gateways keep calls only in memory, and S sees each request from G2 as new.',
       highlight: ['G2'],
       ask: 'reboot',
-    },
+    }),
   ],
   predictions: [
     {
       id: 'storm',
       question: 'N sends 100 broadcasts in 200 ms, and the filter is off. How many cross the line?',
       overrides: { ...DEFAULTS, outward: 'off' },
-      premise: [equals('outward', 'off'), equals('stormPerSecond', 500), equals('stormMs', 200)],
+      premise: [is('outward', 'off'), is('stormPerSecond', 500), is('stormMs', 200)],
       metric: 'wanBroadcasts',
       choices: [
-        { text: 'None', test: { is: '=', value: 0 } },
-        { text: 'Some: the line is saturated', test: { from: 1, to: 99 } },
-        { text: 'All of them', test: { is: '>=', value: 100 } },
+        answer('None', '=', 0),
+        answerBetween('Some: the line is saturated', 1, 99),
+        answer('All of them', '>=', 100),
       ],
       because:
         'The storm is five times what the line can carry. G1’s queue fills and overflows, and real calls wait behind it.',
@@ -113,14 +103,11 @@ export const lesson: Teaching = {
       overrides: { ...DEFAULTS, intruder: 'off', stormPerSecond: 0, onReset: 'retry' },
       interventions: [{ time: 95e6, action: 'reboot', target: 'G2' }],
       premise: [
-        equals('onReset', 'retry'),
+        is('onReset', 'retry'),
         { occurs: { kind: 'reboot', after: { kind: 'siteCallExecuted' } } },
       ],
       metric: 'duplicateExecutions',
-      choices: [
-        { text: 'Once: every hop filters duplicates', test: { is: '=', value: 0 } },
-        { text: 'Twice', test: { is: '>', value: 0 } },
-      ],
+      choices: [answer('Once: every hop filters duplicates', '=', 0), answer('Twice', '>', 0)],
       because:
         'No hop saw a duplicate, yet S executed the call twice. To keep at-most-once **end to end**, G1 must report an error instead, as it does by default.',
       reveal: {
@@ -130,13 +117,14 @@ export const lesson: Teaching = {
       },
     },
   ],
+  invariants: ['no-broadcast-outside', 'published-only', 'at-most-once-end-to-end'],
   suggestions: [
     { label: 'Turn the inbound filter off', set: { inward: 'off' } },
     { label: 'Publish service 2', set: { published: 2 } },
     { label: 'Crash G1', action: 'crash', target: 'G1', at: { ms: 95 } },
   ],
   outcomes: [
-    {
+    outcome('Local work continues', {
       when: [
         {
           occurs: {
@@ -148,15 +136,13 @@ export const lesson: Teaching = {
         },
         { never: { kind: 'reboot' } },
       ],
-      title: 'Local work continues',
       text: 'With a gateway down, no call can cross between the sites. A’s call to the local server N still succeeds.',
-    },
+    }),
     ...FAILURES,
-    {
+    outcome('What crossed the gateways', {
       when: [],
-      title: 'What crossed the gateways',
       text: 'Broadcasts on the line: {metric:wanBroadcasts}. Outside calls to private services: {metric:intrusionsDelivered}.',
-    },
+    }),
   ],
   takeaway: {
     text: 'A firewall filters both ways: broadcasts stay inside, and only calls to published services get in. Proxies hide the gateways from clients and servers.',

@@ -1,12 +1,12 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { equals, host, measure } from '../../../routing/scenarios/parts.ts'
-import { FAR_HOSTS, SITE_2, SITES, WAN } from '../sites.ts'
-import { challenge } from './challenge.ts'
+import { is, metric, parameter } from '../../../../document/shorthand.ts'
+import { host } from '../../../routing/scenarios/shared.ts'
+import { FAR_HOSTS, SITE_2, SITES, WAN } from '../shared.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
-const TRUNK = { windowPackets: { switch: 'windowPackets' }, delayMs: { switch: 'wanDelayMs' } }
-const CONVERTING = { restarts: true, when: [equals('gateway', 'convert')] }
+const TRUNK = { windowPackets: parameter('windowPackets'), delayMs: parameter('wanDelayMs') }
+const CONVERTING = { restarts: true, when: [is('gateway', 'convert')] }
 
 export const protocolConversion: ScenarioDocument = {
   ...SITES,
@@ -17,10 +17,10 @@ export const protocolConversion: ScenarioDocument = {
   minutes: 5,
   pair: 'gateway',
   asks: 'Can a protocol that is fast on a local network be used across a continent?',
-  switches,
+  switches: parameters,
   networks: [
     SITE_2,
-    { ...WAN, options: { delayMs: { switch: 'wanDelayMs' }, kbps: { switch: 'wanKbps' } } },
+    { ...WAN, options: { delayMs: parameter('wanDelayMs'), kbps: parameter('wanKbps') } },
   ],
   hosts: [{ ...host('A', 'workstation', 'cable'), label: 'client' }, ...FAR_HOSTS],
   processes: [
@@ -29,14 +29,14 @@ export const protocolConversion: ScenarioDocument = {
       host: 'A',
       program: 'site-client',
       startMs: 10,
-      args: { fileKB: { switch: 'fileKB' } },
+      args: { fileKB: parameter('fileKB') },
     },
     {
       ...CONVERTING,
       name: 'proxy',
       host: 'G1',
       program: 'gateway-proxy',
-      args: { ...TRUNK, agent: { process: 'agent' }, onReset: { switch: 'onReset' } },
+      args: { ...TRUNK, agent: { process: 'agent' }, onReset: parameter('onReset') },
     },
     {
       ...CONVERTING,
@@ -50,14 +50,11 @@ export const protocolConversion: ScenarioDocument = {
       host: name,
       program: 'learning-bridge',
       restarts: true,
-      when: [equals('gateway', 'bridge')],
+      when: [is('gateway', 'bridge')],
     })),
     { name: 'server', host: 'S', program: 'site-server', restarts: true },
   ],
-  interventions: [
-    { timeMs: 200, action: 'reboot', target: 'G2', when: [equals('failure', 'reboot')] },
-  ],
-  challenges: [challenge],
+  interventions: [{ timeMs: 200, action: 'reboot', target: 'G2', when: [is('failure', 'reboot')] }],
   until: { quiescent: true, atMostMs: 600_000 },
   checks: [
     'at-most-once-end-to-end',
@@ -65,13 +62,13 @@ export const protocolConversion: ScenarioDocument = {
     'rate-within-window',
     'site-calls-finish',
   ],
-  promisedWhen: { 'at-most-once-end-to-end': [equals('onReset', 'fail')] },
+  promisedWhen: { 'at-most-once-end-to-end': [is('onReset', 'fail')] },
   metrics: [
-    measure('transferMs', 'Transfer time', 'ms'),
-    measure('wanBusyPercent', 'Line utilisation', '%'),
-    measure('retransmissions', 'Retransmissions and probes'),
-    measure('executions', 'Executions'),
-    measure('duplicateExecutions', 'Duplicate executions'),
+    metric('transferMs', 'Transfer time', 'ms'),
+    metric('wanBusyPercent', 'Line utilisation', '%'),
+    metric('retransmissions', 'Retransmissions and probes', ''),
+    metric('executions', 'Executions', ''),
+    metric('duplicateExecutions', 'Duplicate executions', ''),
   ],
   ...lesson,
 }

@@ -1,113 +1,96 @@
-import { defaultsOf, equals, type Teaching } from '../../../routing/scenarios/parts.ts'
-import { FAILURES } from '../sites.ts'
-import { switches } from './switches.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  atMost,
+  defaultsOf,
+  is,
+  type Lesson,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
+import { FAILURES } from '../shared.ts'
+import { parameters } from './parameters.ts'
 
-const DEFAULTS = defaultsOf(switches)
-const CONVERT = [equals('gateway', 'convert'), equals('failure', 'none')]
-const BRIDGE = equals('gateway', 'bridge')
+const DEFAULTS = defaultsOf(parameters)
+const CONVERT = [is('gateway', 'convert'), is('failure', 'none')]
+const BRIDGE = is('gateway', 'bridge')
 const DONE = { kind: 'siteCallEnded' }
 const LAST_PACKET = 'G2.agent/link1/DATA.65'
 
-export const lesson: Teaching = {
-  invariants: ['at-most-once-end-to-end', 'remote-file-intact', 'site-calls-finish'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'A local protocol on a long line', {
       at: { ms: 0 },
-      title: 'A local protocol on a long line',
       text: 'A reads a file of {switch:fileKB} from S. Their protocol is **stop-and-wait**: send 1 KB, then wait for its ACK.\n\nThat is cheap on an Ethernet, but the line from G1 to G2 takes {switch:wanDelayMs} each way.',
       figure: 'topology',
       highlight: ['wan'],
-    },
-    {
-      id: 'ask-bridge',
+    }),
+    step('ask-bridge', 'First try: a bridge', {
       at: { ms: 1 },
-      title: 'First try: a bridge',
       text: 'A **bridge** copies frames unchanged, so every ACK must come from A.',
       figure: 'topology',
       highlight: ['G1', 'G2'],
       ask: 'bridge',
-    },
-    {
-      id: 'convert',
+    }),
+    step('convert', 'Convert the protocol at the gateways', {
       at: { kind: 'siteCallExecuted' },
       when: CONVERT,
-      title: 'Convert the protocol at the gateways',
       text: 'G1 takes A’s REQUEST as a **proxy**, opens a virtual circuit and sends a CALL. G2 turns that back into a local REQUEST. A and S need no changes.',
       highlight: ['REQUEST', 'OPEN', 'CALL'],
-    },
-    {
-      id: 'local',
+    }),
+    step('local', 'Acknowledgements stay local', {
       at: { kind: 'replied', entity: 'G2.*' },
       when: CONVERT,
-      title: 'Acknowledgements stay local',
       text: 'S still waits for an ACK after each DATA packet. But the ACK now comes from G2, on the same Ethernet.',
       highlight: ['S: DATA*', 'G2: ACK*'],
-    },
-    {
-      id: 'window',
+    }),
+    step('window', 'A sliding window on the line', {
       at: { kind: 'packetIn', entity: 'G2.agent/link1/DATA.1' },
       when: CONVERT,
-      title: 'A sliding window on the line',
       text: 'G2 may send {switch:windowPackets} before the first ACK returns. The line stays busy if this window covers the **bandwidth-delay product**: the line speed times the round-trip time.',
       highlight: ['G2: DATA'],
-    },
-    {
-      id: 'converted',
+    }),
+    step('converted', 'Each hop runs at its own speed', {
       at: DONE,
       when: CONVERT,
-      title: 'Each hop runs at its own speed',
       text: 'The file moves from S to G2, across the line, and from G1 to A, in **{metric:transferMs}**. Each hop has its own acknowledgements and timers.',
       figure: 'progress',
       highlight: ['A'],
-    },
-    {
-      id: 'bridged',
+    }),
+    step('bridged', 'One packet per round trip', {
       at: DONE,
       when: [BRIDGE],
-      title: 'One packet per round trip',
       text: 'S waits for A after every packet. If the round trip exceeds the local timeout of 100 ms, S also resends packets that were never lost.\n\nRetransmissions and probes: {metric:retransmissions}.',
       figure: 'progress',
       highlight: ['S'],
-    },
-    {
-      id: 'small-window',
+    }),
+    step('small-window', 'The window limits the rate', {
       at: DONE,
-      when: [...CONVERT, { switch: 'windowPackets', is: '<=', value: 4 }],
-      title: 'The window limits the rate',
+      when: [...CONVERT, atMost('windowPackets', 4)],
       text: 'G2 can send at most {switch:windowPackets} per round trip, however fast the line is. The line is busy for **{metric:wanBusyPercent}** of the time.',
       figure: 'progress',
       highlight: ['G2'],
-    },
-    {
-      id: 'collapse',
+    }),
+    step('collapse', 'Congestion collapse', {
       at: { ...DONE, where: { b: 'failed' } },
-      when: [
-        BRIDGE,
-        { switch: 'wanKbps', is: '<=', value: 80 },
-        { switch: 'fileKB', is: '>=', value: 64 },
-      ],
-      title: 'Congestion collapse',
+      when: [BRIDGE, atMost('wanKbps', 80), atLeast('fileKB', 64)],
       text: 'S resends faster than this line can carry the copies. They queue at G2 and delay each ACK further, until the retries run out and **the call fails**.',
       figure: 'progress',
       highlight: ['A', 'S'],
-    },
-    {
-      id: 'reboot',
+    }),
+    step('reboot', 'A reboot destroys the circuit', {
       at: DONE,
-      when: [equals('gateway', 'convert'), equals('failure', 'reboot')],
-      title: 'A reboot destroys the circuit',
+      when: [is('gateway', 'convert'), is('failure', 'reboot')],
       text: 'If G2 reboots during a call, G1 cannot tell whether S executed it. G1 must report an error or risk a second execution.\n\nExecutions in this run: {metric:executions}.',
       highlight: ['G2', 'Executions'],
-    },
-    {
-      id: 'ask-loss',
+    }),
+    step('ask-loss', 'What if the line loses a packet?', {
       at: DONE,
-      title: 'What if the line loses a packet?',
       text: 'A converting gateway keeps each packet until it is acknowledged.',
       highlight: ['wan'],
       ask: 'loss',
-    },
+    }),
   ],
   predictions: [
     {
@@ -115,13 +98,13 @@ export const lesson: Teaching = {
       question:
         'The line can carry 64 KB in a quarter of a second, and its round trip is 50 ms. How long does the bridged transfer take?',
       overrides: { ...DEFAULTS, gateway: 'bridge' },
-      premise: [BRIDGE, equals('wanDelayMs', 25), equals('fileKB', 64)],
+      premise: [BRIDGE, is('wanDelayMs', 25), is('fileKB', 64)],
       metric: 'transferMs',
       unit: 'ms',
       choices: [
-        { text: 'Under 1 s', test: { is: '<', value: 1000 } },
-        { text: '1 to 3 s', test: { from: 1000, to: 3000 } },
-        { text: 'Over 3 s', test: { is: '>', value: 3000 } },
+        answer('Under 1 s', '<', 1000),
+        answerBetween('1 to 3 s', 1000, 3000),
+        answer('Over 3 s', '>', 3000),
       ],
       because:
         'Each DATA packet waits for its ACK to cross the line. 64 round trips take at least 3.2 s, however fast the line is.',
@@ -143,10 +126,7 @@ export const lesson: Teaching = {
         { never: { kind: 'packetFilled', where: { a: 66 } } },
       ],
       metric: 'executions',
-      choices: [
-        { text: 'Once', test: { is: '=', value: 1 } },
-        { text: 'Twice', test: { is: '>', value: 1 } },
-      ],
+      choices: [answer('Once', '=', 1), answer('Twice', '>', 1)],
       because:
         'G2 times out and resends that one packet. S has already finished, and never learns of the loss.',
       reveal: {
@@ -156,6 +136,7 @@ export const lesson: Teaching = {
       },
     },
   ],
+  invariants: ['at-most-once-end-to-end', 'remote-file-intact', 'site-calls-finish'],
   suggestions: [
     { label: 'Bridge a 75 ms line', set: { gateway: 'bridge', wanDelayMs: 75 } },
     { label: 'Shrink the window', set: { windowPackets: 2 } },
@@ -163,11 +144,10 @@ export const lesson: Teaching = {
   ],
   outcomes: [
     ...FAILURES,
-    {
+    outcome('The file arrives', {
       when: [{ occurs: { ...DONE, where: { b: 'ok' } } }],
-      title: 'The file arrives',
       text: 'The transfer took {metric:transferMs}, and S executed the request once.',
-    },
+    }),
   ],
   takeaway: {
     text: 'Throughput is at most one window per round trip. Converting gateways let each network use a protocol that suits it, but they hold state that a crash destroys.',
@@ -175,4 +155,14 @@ export const lesson: Teaching = {
     omits:
       'Congestion control and adaptive timeouts. These gateways buffer a whole reply before forwarding it.',
   },
+  challenges: [
+    {
+      id: 'execute-twice',
+      goal: 'Make the server execute the request twice with one reboot.',
+      hint: 'Each hop filters its own duplicates, but this gateway retries when its connection is reset.',
+      set: { onReset: 'retry' },
+      budget: { faults: 1, actions: ['crash', 'reboot'] },
+      violates: ['at-most-once-end-to-end'],
+    },
+  ],
 }

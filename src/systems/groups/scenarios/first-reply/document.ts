@@ -1,8 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { challenge } from './challenge.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
 export const UPDATES = 20
 
@@ -17,14 +16,13 @@ export const firstReply: ScenarioDocument = {
   minutes: 5,
   asks: 'When a group Send succeeds, which members have received the message?',
   from: 'S1: operations on process groups, and group interprocess communication.',
-  switches,
-  network: { preset: 'eth10', metres: 500, lossPercent: { switch: 'lossPercent' } },
+  switches: parameters,
+  network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: {
     dialect: 'v',
     options: {
-      retransmitMs: { switch: 'retransmitMs' },
-      lateReplies: { switch: 'lateReplies' },
-      duplicateTable: { switch: 'duplicates' },
+      ...bound('retransmitMs', 'lateReplies'),
+      duplicateTable: parameter('duplicates'),
       // Filter entries must outlive the longest series of retransmissions.
       alienRetentionMs: 5000,
     },
@@ -36,7 +34,7 @@ export const firstReply: ScenarioDocument = {
       role: 'file-server',
       metre: 60,
       spacing: 20,
-      count: { switch: 'members' },
+      count: parameter('members'),
       processor: 'sun10',
     },
   ],
@@ -46,7 +44,7 @@ export const firstReply: ScenarioDocument = {
       name: 'server',
       host: 'S',
       program: 'replica',
-      args: { group: { process: 'file-servers' }, spreadMs: { switch: 'serviceSpreadMs' } },
+      args: { group: { process: 'file-servers' }, spreadMs: parameter('serviceSpreadMs') },
     },
     {
       name: 'client',
@@ -57,12 +55,11 @@ export const firstReply: ScenarioDocument = {
         members: { processes: 'server' },
         sureOf: '1',
         updates: UPDATES,
-        periodMs: { switch: 'nextSendMs' },
+        periodMs: parameter('nextSendMs'),
       },
       startMs: 2,
     },
   ],
-  challenges: [challenge],
   until: { quiescent: true },
   checks: [
     'quiet-after-first-reply',
@@ -73,8 +70,8 @@ export const firstReply: ScenarioDocument = {
     'queries-finish',
   ],
   promisedWhen: {
-    'late-reply-discarded': [{ switch: 'lateReplies', is: '=', value: 'discarded' }],
-    'member-at-most-once': [{ switch: 'duplicates', is: '=', value: 'volatile' }],
+    'late-reply-discarded': [is('lateReplies', 'discarded')],
+    'member-at-most-once': [is('duplicates', 'volatile')],
   },
   tolerates: [
     { fault: 'lose', highestRatePercent: 40 },
@@ -91,47 +88,32 @@ export const firstReply: ScenarioDocument = {
     { name: 'reply queued', begins: { kind: 'replyQueued' } },
   ],
   metrics: [
-    { name: 'firstReplyMs', kind: 'run', label: 'Time to the first reply', unit: 'ms' },
-    {
-      name: 'membersMissedPercent',
-      kind: 'run',
-      label: 'Updates missed by replicas',
-      unit: '%',
-    },
-    { name: 'retransmissions', kind: 'run', label: 'Retransmissions' },
-    { name: 'repliesDiscarded', kind: 'run', label: 'Replies discarded' },
-    { name: 'memberState', kind: 'run', label: 'Lowest replica counter' },
+    metric('firstReplyMs', 'Time to the first reply', 'ms'),
+    metric('membersMissedPercent', 'Updates missed by replicas', '%'),
+    metric('retransmissions', 'Retransmissions'),
+    metric('repliesDiscarded', 'Replies discarded'),
+    metric('memberState', 'Lowest replica counter'),
   ],
   figures: [
-    {
-      metric: 'membersMissedPercent',
-      value: 20,
-      unit: '%',
+    referenceValue('membersMissedPercent', 20, '%', {
       source:
         'A replica misses an update with the loss probability, since the first reply stops retransmission',
       tag: 'D',
       tolerancePercent: 40,
       note: 'Binomial: 12 to 28 of 100 deliveries in 95% of runs.',
-    },
-    {
-      metric: 'membersMissedPercent',
-      value: 0,
-      unit: '%',
+    }),
+    referenceValue('membersMissedPercent', 0, '%', {
       source: 'Without loss every member receives the multicast',
       tag: 'D',
       when: { lossPercent: 0 },
       tolerancePercent: 0,
-    },
-    {
-      metric: 'memberState',
-      value: UPDATES,
-      unit: '',
+    }),
+    referenceValue('memberState', UPDATES, '', {
       source: 'Without loss every replica counts every update',
       tag: 'D',
       when: { lossPercent: 0 },
       tolerancePercent: 0,
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

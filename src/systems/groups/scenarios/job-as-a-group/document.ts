@@ -1,10 +1,10 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
 const JOB = { process: 'job' }
-const SHARE = { switch: 'share' }
+const SHARE = parameter('share')
 const worker = {
   program: 'search-worker',
   args: { group: JOB, master: { process: 'master' }, share: SHARE },
@@ -22,8 +22,8 @@ export const jobAsAGroup: ScenarioDocument = {
   minutes: 5,
   asks: 'How can one operation suspend or terminate a job that runs on many machines?',
   from: 'S1: a group that executes a job, a group that executes a distributed parallel computation, process management.',
-  switches,
-  network: { preset: 'eth10', metres: 500, lossPercent: { switch: 'lossPercent' } },
+  switches: parameters,
+  network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: { dialect: 'v', options: { aliens: 32 } },
   hosts: [
     { name: 'O', role: 'workstation', metre: 20, processor: 'sun10', buffers: 32 },
@@ -32,7 +32,7 @@ export const jobAsAGroup: ScenarioDocument = {
       role: 'workstation',
       metre: 60,
       spacing: 30,
-      count: { switch: 'workers' },
+      count: parameter('workers'),
       processor: 'sun10',
       buffers: 16,
     },
@@ -44,14 +44,14 @@ export const jobAsAGroup: ScenarioDocument = {
       name: 'master',
       host: 'W1',
       program: 'search-master',
-      args: { group: JOB, share: SHARE, ends: { switch: 'ends' } },
+      args: { group: JOB, share: SHARE, ends: parameter('ends') },
     },
     { ...worker, name: 'worker', host: 'W', startMs: 5 },
     {
       ...worker,
       name: 'late',
       host: 'X',
-      count: { switch: 'extra', map: { no: 0, 'mid-search': 1 } },
+      count: parameter('extra', { no: 0, 'mid-search': 1 }),
       startMs: 150,
     },
     {
@@ -63,9 +63,8 @@ export const jobAsAGroup: ScenarioDocument = {
         master: { process: 'master' },
         members: { processes: 'worker' },
         late: { processes: 'late' },
-        sure: { switch: 'destroy' },
-        suspendAtMs: { switch: 'suspendAtMs' },
-        destroyAtMs: { switch: 'destroyAtMs' },
+        sure: parameter('destroy'),
+        ...bound('suspendAtMs', 'destroyAtMs'),
       },
       startMs: 10,
     },
@@ -74,8 +73,8 @@ export const jobAsAGroup: ScenarioDocument = {
   until: { quiescent: true, atMostMs: 20_000 },
   checks: ['same-optimum', 'job-gone', 'job-finishes'],
   promisedWhen: {
-    'same-optimum': [{ switch: 'ends', is: '=', value: 'all-parts' }],
-    'job-gone': [{ switch: 'destroy', is: '=', value: 'all-reliable' }],
+    'same-optimum': [is('ends', 'all-parts')],
+    'job-gone': [is('destroy', 'all-reliable')],
   },
   tolerates: [
     { fault: 'lose', highestRatePercent: 20 },
@@ -93,7 +92,7 @@ export const jobAsAGroup: ScenarioDocument = {
     { name: 'resume requested', begins: { kind: 'controlAsked', entity: 'O.operator/resume*' } },
   ],
   metrics: [
-    { name: 'nodesExpanded', kind: 'run', label: 'Search nodes expanded' },
+    metric('nodesExpanded', 'Search nodes expanded'),
     {
       name: 'speedupRatio',
       kind: 'pair',
@@ -101,36 +100,24 @@ export const jobAsAGroup: ScenarioDocument = {
       label: 'Speedup over one worker',
       unit: 'times',
     },
-    { name: 'searchMs', kind: 'run', label: 'Search time, excluding suspension', unit: 'ms' },
-    { name: 'boundFrames', kind: 'run', label: 'BOUND multicasts' },
-    { name: 'processesAlive', kind: 'run', label: 'Processes of the job alive at the end' },
-    {
-      name: 'stopMs',
-      kind: 'run',
-      label: 'Time from DESTROY to the last termination',
-      unit: 'ms',
-    },
+    metric('searchMs', 'Search time, excluding suspension', 'ms'),
+    metric('boundFrames', 'BOUND multicasts'),
+    metric('processesAlive', 'Processes of the job alive at the end'),
+    metric('stopMs', 'Time from DESTROY to the last termination', 'ms'),
   ],
   figures: [
-    {
-      metric: 'processesAlive',
-      value: 0,
-      unit: '',
+    referenceValue('processesAlive', 0, '', {
       source: 'Without loss one DESTROY reaches every process',
       tag: 'D',
       when: calm,
       tolerancePercent: 0,
-    },
-    {
-      metric: 'boundFrames',
-      value: 0,
-      unit: '',
+    }),
+    referenceValue('boundFrames', 0, '', {
       source: 'Bounds are not shared',
       tag: 'D',
       when: { ...calm, share: 'never' },
       tolerancePercent: 0,
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

@@ -1,9 +1,8 @@
-import type { Condition, ScenarioDocument } from '../../../../document/document.ts'
+import type { ScenarioDocument } from '../../../../document/document.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
-const is = (key: string, value: string): Condition => ({ switch: key, is: '=', value })
 const noLoss = { lossPercent: 0 }
 
 export const kOfNReplies: ScenarioDocument = {
@@ -17,8 +16,8 @@ export const kOfNReplies: ScenarioDocument = {
   minutes: 5,
   asks: 'How can an application make a best-effort multicast as reliable as it needs?',
   from: 'S1: group interprocess communication, and experience with applications of it.',
-  switches,
-  network: { preset: 'eth10', metres: 500, lossPercent: { switch: 'lossPercent' } },
+  switches: parameters,
+  network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: { dialect: 'v', options: { alienRetentionMs: 5000 } },
   hosts: [
     { name: 'A', role: 'workstation', metre: 20, processor: 'sun10', buffers: 32 },
@@ -27,7 +26,7 @@ export const kOfNReplies: ScenarioDocument = {
       role: 'server',
       metre: 60,
       spacing: 20,
-      count: { switch: 'members' },
+      count: parameter('members'),
       processor: 'sun10',
     },
   ],
@@ -41,8 +40,8 @@ export const kOfNReplies: ScenarioDocument = {
         group: { process: 'replicas' },
         serviceMicros: 500,
         spreadMs: 5,
-        resend: { switch: 'resend' },
-        clockSpreadMs: { switch: 'about', map: { counter: 0, time: 50 } },
+        resend: parameter('resend'),
+        clockSpreadMs: parameter('about', { counter: 0, time: 50 }),
       },
     },
     {
@@ -50,7 +49,7 @@ export const kOfNReplies: ScenarioDocument = {
       host: 'A',
       program: 'echo',
       args: { group: { process: 'replicas' } },
-      count: { switch: 'class', map: { 0: 1, 1: 0, k: 0, all: 0 } },
+      count: parameter('class', { 0: 1, 1: 0, k: 0, all: 0 }),
     },
     {
       name: 'client',
@@ -59,14 +58,11 @@ export const kOfNReplies: ScenarioDocument = {
       args: {
         group: { process: 'replicas' },
         members: { processes: 'replica' },
-        sureOf: { switch: 'class' },
-        about: { switch: 'about' },
-        k: { switch: 'k' },
-        deadlineMs: { switch: 'deadlineMs' },
-        counts: { switch: 'counts' },
+        sureOf: parameter('class'),
+        ...bound('about', 'k', 'deadlineMs', 'counts'),
         rounds: 3,
         updates: 4,
-        periodMs: { switch: 'updatePeriodMs' },
+        periodMs: parameter('updatePeriodMs'),
       },
       startMs: 2,
     },
@@ -100,58 +96,40 @@ export const kOfNReplies: ScenarioDocument = {
     { name: 'next reply received', begins: { kind: 'gotReply' } },
   ],
   metrics: [
-    { name: 'repliesCollected', kind: 'run', label: 'Replies collected per update' },
-    { name: 'framesPerQuery', kind: 'run', label: 'Frames per update' },
-    {
-      name: 'kReachedMs',
-      kind: 'run',
-      label: 'Time to k replies for the first update',
-      unit: 'ms',
-    },
-    { name: 'timeouts', kind: 'run', label: 'GetReply timeouts' },
-    { name: 'duplicateUpdates', kind: 'run', label: 'Updates applied more than once' },
-    { name: 'memberState', kind: 'run', label: 'Lowest replica counter' },
-    { name: 'clockErrorMs', kind: 'run', label: 'Clock error after synchronisation', unit: 'ms' },
-    { name: 'outcomeState', kind: 'run', label: 'Result of the last update' },
+    metric('repliesCollected', 'Replies collected per update'),
+    metric('framesPerQuery', 'Frames per update'),
+    metric('kReachedMs', 'Time to k replies for the first update', 'ms'),
+    metric('timeouts', 'GetReply timeouts'),
+    metric('duplicateUpdates', 'Updates applied more than once'),
+    metric('memberState', 'Lowest replica counter'),
+    metric('clockErrorMs', 'Clock error after synchronisation', 'ms'),
+    metric('outcomeState', 'Result of the last update'),
   ],
   figures: [
-    {
-      metric: 'framesPerQuery',
-      value: 9,
-      unit: '',
+    referenceValue('framesPerQuery', 9, '', {
       source: 'Counted: one SEND and eight REPLYs, however few the client waits for',
       tag: 'D',
       when: { ...noLoss, class: 'k' },
       tolerancePercent: 0,
-    },
-    {
-      metric: 'framesPerQuery',
-      value: 1,
-      unit: '',
+    }),
+    referenceValue('framesPerQuery', 1, '', {
       source: 'One multicast, with no reply and no retransmission',
       tag: 'D',
       when: { class: '0' },
       tolerancePercent: 0,
-    },
-    {
-      metric: 'repliesCollected',
-      value: 8,
-      unit: '',
+    }),
+    referenceValue('repliesCollected', 8, '', {
       source: 'Without loss all eight replicas reply',
       tag: 'D',
       when: { ...noLoss, class: 'all' },
       tolerancePercent: 0,
-    },
-    {
-      metric: 'framesPerQuery',
-      value: 9,
-      unit: '',
+    }),
+    referenceValue('framesPerQuery', 9, '', {
       source: 'Counted: asking eight clocks for the time takes no more frames than an update',
       tag: 'D',
       when: { ...noLoss, about: 'time' },
       tolerancePercent: 0,
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

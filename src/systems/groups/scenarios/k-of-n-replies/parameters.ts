@@ -1,83 +1,51 @@
 import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-const number = (
-  key: string,
-  label: string,
-  [min, max, usual, step]: readonly [number, number, number, number],
-  unit: string,
-  says: string,
-): Switch => ({ key, label, says, kind: 'number', min, max, step, default: usual, unit })
-
-export const switches: readonly Switch[] = [
-  {
-    key: 'about',
-    label: 'Application',
-    says: 'Update a counter, or synchronise clocks that are off by up to 50 ms. The client takes the median time, or announces its own if it waits for no reply.',
-    kind: 'choice',
-    values: [
-      { value: 'counter', label: 'replicated counter' },
-      { value: 'time', label: 'clock synchronisation' },
-    ],
-    default: 'counter',
-  },
-  {
-    key: 'class',
-    label: 'Replies required',
-    says: 'The kernel waits for one reply; the client implements the other levels.',
-    kind: 'choice',
-    values: [
-      { value: '0', label: 'none (0-reliable)' },
-      { value: '1', label: 'one (1-reliable)' },
-      { value: 'k', label: 'k (k-reliable)' },
-      { value: 'all', label: 'all (all-reliable)' },
-    ],
+export const parameters: readonly Switch[] = [
+  choiceParameter('about', 'Application', {
+    description:
+      'Update a counter, or synchronise clocks that are off by up to 50 ms. The client takes the median time, or announces its own if it waits for no reply.',
+    values: { counter: 'replicated counter', time: 'clock synchronisation' },
+  }),
+  choiceParameter('class', 'Replies required', {
+    description: 'The kernel waits for one reply; the client implements the other levels.',
+    values: {
+      '0': 'none (0-reliable)',
+      '1': 'one (1-reliable)',
+      k: 'k (k-reliable)',
+      all: 'all (all-reliable)',
+    },
     default: 'k',
-  },
-  number('k', 'k', [1, 8, 5, 1], '', 'Number of different replicas that must reply.'),
-  number('members', 'Replicas', [1, 16, 8, 1], '', 'Machines with a replica of the counter.'),
-  number(
-    'deadlineMs',
-    'Deadline',
-    [5, 500, 50, 5],
-    'ms',
-    'Time allowed for the replies to one Send. The client then multicasts again (three attempts) or unicasts to the missing replicas.',
-  ),
-  number(
-    'lossPercent',
-    'Frame loss',
-    [0, 30, 10, 1],
-    '%',
-    'Probability that an interface loses a frame, independently of the others.',
-  ),
-  {
-    key: 'resend',
-    label: 'Resent updates',
-    says: 'Whether a replica recognises a resent update by its number.',
-    kind: 'choice',
-    values: [
-      { value: 'idempotent', label: 'ignored (idempotent)' },
-      { value: 'not', label: 'applied again' },
-    ],
-    default: 'idempotent',
+  }),
+  numberParameter('k', 'k', [1, 5, 8], {
+    description: 'Number of different replicas that must reply.',
+  }),
+  numberParameter('members', 'Replicas', [1, 8, 16], {
+    description: 'Machines with a replica of the counter.',
+  }),
+  numberParameter('deadlineMs', 'Deadline', [5, 50, 500], {
+    description:
+      'Time allowed for the replies to one Send. The client then multicasts again (three attempts) or unicasts to the missing replicas.',
+    unit: 'ms',
+    step: 5,
+  }),
+  numberParameter('lossPercent', 'Frame loss', [0, 10, 30], {
+    description: 'Probability that an interface loses a frame, independently of the others.',
+    unit: '%',
+  }),
+  choiceParameter('resend', 'Resent updates', {
+    description: 'Whether a replica recognises a resent update by its number.',
+    values: { idempotent: 'ignored (idempotent)', not: 'applied again' },
     fix: 'idempotent',
-  },
-  {
-    key: 'counts',
-    label: 'Client counts',
-    says: 'Counting replies is faulty: after a resend, one replica can count twice.',
-    kind: 'choice',
-    values: [
-      { value: 'members', label: 'distinct replicas' },
-      { value: 'replies', label: 'all replies' },
-    ],
-    default: 'members',
+  }),
+  choiceParameter('counts', 'Client counts', {
+    description: 'Counting replies is faulty: after a resend, one replica can count twice.',
+    values: { members: 'distinct replicas', replies: 'all replies' },
     fix: 'members',
-  },
-  number(
-    'updatePeriodMs',
-    'Time between updates',
-    [20, 1000, 100, 10],
-    'ms',
-    'From the end of one update to the start of the next.',
-  ),
+  }),
+  numberParameter('updatePeriodMs', 'Time between updates', [20, 100, 1000], {
+    description: 'From the end of one update to the start of the next.',
+    unit: 'ms',
+    step: 10,
+  }),
 ]

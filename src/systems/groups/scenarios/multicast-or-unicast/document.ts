@@ -1,24 +1,26 @@
 import type { HostPart, ProcessPart, ScenarioDocument } from '../../../../document/document.ts'
+import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
 const BYSTANDERS_MAX = 32
 /** One bystander's group hashes to the same filter bucket as the queried group. */
-const split = (of: (bystanders: number) => number) => ({
-  switch: 'bystanders',
-  map: Object.fromEntries(Array.from({ length: BYSTANDERS_MAX + 1 }, (_, n) => [n, of(n)])),
-})
-const from = (least: number) => ({
-  switch: 'idsSharing16Bits',
-  map: Object.fromEntries([0, 1, 2, 3, 4].map((n) => [n, n >= least ? 1 : 0])),
-})
+const split = (of: (bystanders: number) => number) =>
+  parameter(
+    'bystanders',
+    Object.fromEntries(Array.from({ length: BYSTANDERS_MAX + 1 }, (_, n) => [n, of(n)])),
+  )
+const from = (least: number) =>
+  parameter(
+    'idsSharing16Bits',
+    Object.fromEntries([0, 1, 2, 3, 4].map((n) => [n, n >= least ? 1 : 0])),
+  )
 const TWINS = ['T', 'U', 'V', 'W']
 
 const machine = { processor: 'sun10', buffers: 64 }
 const filtered = {
   ...machine,
-  interface: { switch: 'filter', map: { exact: 'plain', hash: 'lance', none: '3c400' } },
+  interface: parameter('filter', { exact: 'plain', hash: 'lance', none: '3c400' }),
 }
 
 const twinHosts: readonly HostPart[] = TWINS.map((name, i) => ({
@@ -47,15 +49,15 @@ export const multicastOrUnicast: ScenarioDocument = {
   pair: 'transport',
   asks: 'What does multicast save over unicast, and what does it cost other machines?',
   from: 'S1: group interprocess communication as an abstraction of network multicast; implementation and performance.',
-  switches,
-  network: { preset: { switch: 'network' }, metres: 500 },
+  switches: parameters,
+  network: { preset: parameter('network'), metres: 500 },
   kernel: {
     dialect: 'v',
-    options: { groupMatch: { switch: 'match' }, groupNack: { switch: 'nack' } },
+    options: { groupMatch: parameter('match'), groupNack: parameter('nack') },
   },
   hosts: [
     { name: 'A', role: 'workstation', metre: 10, ...filtered },
-    { name: 'M', role: 'server', metre: 20, spacing: 5, count: { switch: 'members' }, ...filtered },
+    { name: 'M', role: 'server', metre: 20, spacing: 5, count: parameter('members'), ...filtered },
     {
       name: 'B',
       role: 'workstation',
@@ -91,7 +93,7 @@ export const multicastOrUnicast: ScenarioDocument = {
       args: {
         group: { process: 'servers' },
         members: { processes: 'member' },
-        transport: { switch: 'transport' },
+        transport: parameter('transport'),
         patienceMs: 50,
         thinkMs: 40,
       },
@@ -107,8 +109,8 @@ export const multicastOrUnicast: ScenarioDocument = {
     'queries-finish',
   ],
   promisedWhen: {
-    'members-only': [{ switch: 'match', is: '=', value: 'identifier' }],
-    'no-nack-to-group': [{ switch: 'nack', is: '=', value: 'never' }],
+    'members-only': [is('match', 'identifier')],
+    'no-nack-to-group': [is('nack', 'never')],
   },
   tolerates: [
     { fault: 'lose', highestRatePercent: 20 },
@@ -124,56 +126,38 @@ export const multicastOrUnicast: ScenarioDocument = {
     { name: 'reply received', begins: { kind: 'sendClose' } },
   ],
   metrics: [
-    { name: 'framesPerQuery', kind: 'run', label: 'Frames per query, including replies' },
-    {
-      name: 'bystanderCpuMs',
-      kind: 'run',
-      label: 'CPU time per bystander',
-      unit: 'ms',
-    },
-    { name: 'softwareFiltered', kind: 'run', label: 'Frames discarded in software' },
-    { name: 'firstReplyMs', kind: 'run', label: 'Time to the first reply', unit: 'ms' },
-    { name: 'allRepliesMs', kind: 'run', label: 'Time to the last reply', unit: 'ms' },
+    metric('framesPerQuery', 'Frames per query, including replies'),
+    metric('bystanderCpuMs', 'CPU time per bystander', 'ms'),
+    metric('softwareFiltered', 'Frames discarded in software'),
+    metric('firstReplyMs', 'Time to the first reply', 'ms'),
+    metric('allRepliesMs', 'Time to the last reply', 'ms'),
   ],
   figures: [
-    {
-      metric: 'framesPerQuery',
-      value: 9,
-      unit: '',
+    referenceValue('framesPerQuery', 9, '', {
       source: 'One multicast query and eight replies',
       tag: 'D',
       tolerancePercent: 0,
       note: 'Exact without loss. We have no published timing for a group Send; all times come from the model.',
-    },
-    {
-      metric: 'framesPerQuery',
-      value: 16,
-      unit: '',
+    }),
+    referenceValue('framesPerQuery', 16, '', {
       source: 'Counted: a SEND and a REPLY for each of eight members',
       tag: 'D',
       when: { transport: 'unicast' },
       tolerancePercent: 0,
-    },
-    {
-      metric: 'softwareFiltered',
-      value: 1,
-      unit: '',
+    }),
+    referenceValue('softwareFiltered', 1, '', {
       source:
         'The LANCE hashes addresses into 64 buckets; one bystander’s group is chosen to collide',
       tag: 'D',
       when: { filter: 'hash' },
       tolerancePercent: 0,
-    },
-    {
-      metric: 'softwareFiltered',
-      value: 8,
-      unit: '',
+    }),
+    referenceValue('softwareFiltered', 8, '', {
       source: 'An interface without a filter accepts either all multicasts or none',
       tag: 'D',
       when: { filter: 'none' },
       tolerancePercent: 0,
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

@@ -1,7 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
 const machine = { role: 'workstation', processor: 'sun10' }
 const founder = { process: 'founder' }
@@ -17,14 +17,14 @@ export const nobodyHoldsTheList: ScenarioDocument = {
   minutes: 4,
   asks: 'Where is the membership of a group kept?',
   from: 'S1: logical groups such as file servers, a job or a computation; process groups and process management.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   kernel: {
     dialect: 'v',
     options: {
-      groupNumbers: { switch: 'numbers' },
-      groupUsers: { switch: 'users' },
-      groupDead: { switch: 'ended' },
+      groupNumbers: parameter('numbers'),
+      groupUsers: parameter('users'),
+      groupDead: parameter('ended'),
     },
   },
   hosts: [
@@ -39,7 +39,7 @@ export const nobodyHoldsTheList: ScenarioDocument = {
       host: 'A',
       program: 'founder',
       user: 'ann',
-      args: { group: { switch: 'group' }, place: { switch: 'place' }, list: { switch: 'list' } },
+      args: bound('group', 'place', 'list'),
     },
     {
       name: 'worker',
@@ -55,7 +55,7 @@ export const nobodyHoldsTheList: ScenarioDocument = {
       host: 'C',
       program: 'joiner',
       user: 'ann',
-      args: { founder, rate: { switch: 'joinRate' } },
+      args: { founder, rate: parameter('joinRate') },
       startMs: 800,
     },
     { name: 'guest', host: 'C', program: 'joiner', user: 'bob', args: { founder }, startMs: 900 },
@@ -69,19 +69,14 @@ export const nobodyHoldsTheList: ScenarioDocument = {
     },
   ],
   interventions: [
-    {
-      timeMs: 1300,
-      action: 'destroy',
-      target: 'C.helper',
-      when: [{ switch: 'ended', is: '=', value: 'kept' }],
-    },
+    { timeMs: 1300, action: 'destroy', target: 'C.helper', when: [is('ended', 'kept')] },
     { time: 1_400_000_000, action: 'crash', target: 'B' },
   ],
   until: { quiescent: true },
   checks: ['union-is-truth', 'same-user', 'joins-finish'],
   promisedWhen: {
-    'same-user': [{ switch: 'users', is: '=', value: 'checked' }],
-    'union-is-truth': [{ switch: 'ended', is: '=', value: 'removed' }],
+    'same-user': [is('users', 'checked')],
+    'union-is-truth': [is('ended', 'removed')],
   },
   tolerates: [
     { fault: 'crash' },
@@ -98,30 +93,23 @@ export const nobodyHoldsTheList: ScenarioDocument = {
     { name: 'left', begins: { kind: 'left' } },
   ],
   metrics: [
-    { name: 'membershipFrames', kind: 'run', label: 'Membership frames after the crash' },
-    { name: 'groupsPerId', kind: 'run', label: 'Groups sharing one identifier' },
-    { name: 'deniedJoins', kind: 'run', label: 'Joins refused' },
-    { name: 'staleListEntries', kind: 'run', label: 'Stale entries in the founder’s list' },
+    metric('membershipFrames', 'Membership frames after the crash'),
+    metric('groupsPerId', 'Groups sharing one identifier'),
+    metric('deniedJoins', 'Joins refused'),
+    metric('staleListEntries', 'Stale entries in the founder’s list'),
   ],
   figures: [
-    {
-      metric: 'membershipFrames',
-      value: 0,
-      unit: '',
+    referenceValue('membershipFrames', 0, '', {
       source: 'As recalled: each kernel knows only its own members, so a crash needs no messages',
       tag: 'D',
       tolerancePercent: 0,
       note: 'Exact. We have no published cost for membership.',
-    },
-    {
-      metric: 'staleListEntries',
-      value: 2,
-      unit: '',
+    }),
+    referenceValue('staleListEntries', 2, '', {
       source: 'Two members crash with their host, and the founder is not notified',
       tag: 'D',
       tolerancePercent: 0,
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

@@ -1,24 +1,20 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import { metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
-const lost = (value: number, members: number, rest: object = {}) => ({
-  metric: 'repliesLostPercent',
-  value,
-  unit: '%',
-  source: 'Our separate, simpler simulation that drains one frame every 0.5 ms',
-  tag: 'S',
-  when: { members, ...rest },
-})
-const drains = (value: number, members: number) => ({
-  metric: 'wireDrainMs',
-  value,
-  unit: 'ms',
-  source: 'Our separate simulation of 64-byte replies that are all ready at once',
-  tag: 'S',
-  when: { members },
-})
+const lost = (value: number, members: number, rest: object = {}) =>
+  referenceValue('repliesLostPercent', value, '%', {
+    source: 'Our separate, simpler simulation that drains one frame every 0.5 ms',
+    tag: 'S',
+    when: { members, ...rest },
+  })
+const drains = (value: number, members: number) =>
+  referenceValue('wireDrainMs', value, 'ms', {
+    source: 'Our separate simulation of 64-byte replies that are all ready at once',
+    tag: 'S',
+    when: { members },
+  })
 
 export const replyImplosion: ScenarioDocument = {
   format: 1,
@@ -32,11 +28,11 @@ export const replyImplosion: ScenarioDocument = {
   pair: 'jitter',
   asks: 'The network delivers every reply, so why are half of them lost?',
   from: 'S1: implementation and performance of process groups.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   kernel: {
     dialect: 'v',
-    options: { replyJitter: { switch: 'jitter' }, replyJitterMs: { switch: 'replyJitterMs' } },
+    options: { replyJitter: parameter('jitter'), replyJitterMs: parameter('replyJitterMs') },
   },
   hosts: [
     {
@@ -44,15 +40,15 @@ export const replyImplosion: ScenarioDocument = {
       role: 'workstation',
       metre: 10,
       processor: 'sun10',
-      buffers: { switch: 'nicBuffers' },
-      options: { drainMicros: { switch: 'drainMicros' } },
+      buffers: parameter('nicBuffers'),
+      options: { drainMicros: parameter('drainMicros') },
     },
     {
       name: 'M',
       role: 'server',
       metre: 20,
       spacing: 5,
-      count: { switch: 'members' },
+      count: parameter('members'),
       processor: 'sun10',
     },
   ],
@@ -63,7 +59,7 @@ export const replyImplosion: ScenarioDocument = {
       name: 'client',
       host: 'A',
       program: 'asker',
-      args: { group: { process: 'servers' }, replies: { switch: 'members' }, timeoutMs: 100 },
+      args: { group: { process: 'servers' }, replies: parameter('members'), timeoutMs: 100 },
       startMs: 2,
     },
   ],
@@ -90,23 +86,13 @@ export const replyImplosion: ScenarioDocument = {
     { name: 'Send complete', begins: { kind: 'sendClose' } },
   ],
   metrics: [
-    {
-      name: 'repliesLostPercent',
-      kind: 'run',
-      label: 'Share of replies lost to overruns',
-      unit: '%',
-    },
-    { name: 'repliesLost', kind: 'run', label: 'Replies lost at the interface' },
-    {
-      name: 'wireDrainMs',
-      kind: 'run',
-      label: 'Time to transmit all replies',
-      unit: 'ms',
-    },
-    { name: 'bufferPeak', kind: 'run', label: 'Peak buffer use' },
-    { name: 'firstReplyMs', kind: 'run', label: 'Time to the first reply', unit: 'ms' },
-    { name: 'kthReplyMs', kind: 'run', label: 'Time to the k-th reply', unit: 'ms' },
-    { name: 'allRepliesMs', kind: 'run', label: 'Time to the last reply received', unit: 'ms' },
+    metric('repliesLostPercent', 'Share of replies lost to overruns', '%'),
+    metric('repliesLost', 'Replies lost at the interface'),
+    metric('wireDrainMs', 'Time to transmit all replies', 'ms'),
+    metric('bufferPeak', 'Peak buffer use'),
+    metric('firstReplyMs', 'Time to the first reply', 'ms'),
+    metric('kthReplyMs', 'Time to the k-th reply', 'ms'),
+    metric('allRepliesMs', 'Time to the last reply received', 'ms'),
   ],
   figures: [
     lost(44, 4),
@@ -138,6 +124,5 @@ export const replyImplosion: ScenarioDocument = {
       note: 'We have no published timing for a group Send, so compare shapes only. Lost replies are not counted; k is 4.',
     },
   ],
-  story,
   ...lesson,
 }

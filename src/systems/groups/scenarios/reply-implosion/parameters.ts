@@ -1,71 +1,31 @@
 import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const switches: readonly Switch[] = [
-  {
-    key: 'jitter',
-    label: 'Jitter',
-    says: 'Whether each member’s kernel waits a random time before it replies.',
-    kind: 'choice',
-    values: [
-      { value: 'off', label: 'off' },
-      { value: 'on', label: 'on' },
-    ],
-    default: 'off',
+export const parameters: readonly Switch[] = [
+  choiceParameter('jitter', 'Jitter', {
+    description: 'Whether each member’s kernel waits a random time before it replies.',
+    values: { off: 'off', on: 'on' },
     fix: 'on',
-  },
-  {
-    key: 'replyJitterMs',
-    label: 'Maximum jitter',
-    says: 'With jitter on, each reply is delayed by a random time up to this.',
-    kind: 'number',
-    min: 0,
-    max: 50,
-    step: 1,
-    default: 10,
+  }),
+  numberParameter('replyJitterMs', 'Maximum jitter', [0, 10, 50], {
+    description: 'With jitter on, each reply is delayed by a random time up to this.',
     unit: 'ms',
-  },
-  {
-    key: 'members',
-    label: 'Members',
-    says: 'Machines that reply to the query.',
-    kind: 'number',
-    min: 4,
-    max: 64,
-    step: 1,
-    default: 16,
-    unit: '',
-  },
-  {
-    key: 'nicBuffers',
-    label: 'Receive buffers',
-    says: 'Frames that the client’s interface can hold until its processor has fetched them.',
-    kind: 'number',
-    min: 1,
-    max: 32,
-    step: 1,
-    default: 2,
-    unit: '',
-  },
-  {
-    key: 'drainMicros',
-    label: 'Receive time per frame',
-    says: 'CPU time that A’s kernel needs to copy and process one frame. This is our estimate.',
-    kind: 'number',
-    min: 100,
-    max: 2000,
-    step: 50,
-    default: 500,
+  }),
+  numberParameter('members', 'Members', [4, 16, 64], {
+    description: 'Machines that reply to the query.',
+  }),
+  numberParameter('nicBuffers', 'Receive buffers', [1, 2, 32], {
+    description:
+      'Frames that the client’s interface can hold until its processor has fetched them.',
+  }),
+  numberParameter('drainMicros', 'Receive time per frame', [100, 500, 2000], {
+    description:
+      'CPU time that A’s kernel needs to copy and process one frame. This is our estimate.',
     unit: 'µs',
-  },
-  {
-    key: 'k',
-    label: 'The k-th reply',
-    says: 'Which reply the metric “time to the k-th reply” waits for. It does not change the run.',
-    kind: 'number',
-    min: 1,
-    max: 64,
-    step: 1,
-    default: 4,
-    unit: '',
-  },
+    step: 50,
+  }),
+  numberParameter('k', 'The k-th reply', [1, 4, 64], {
+    description:
+      'Which reply the metric “time to the k-th reply” waits for. It does not change the run.',
+  }),
 ]

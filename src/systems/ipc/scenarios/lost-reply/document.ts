@@ -1,8 +1,15 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { challenge } from './challenge.ts'
+import {
+  above,
+  atMost,
+  bound,
+  is,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
 export const lostReply: ScenarioDocument = {
   format: 1,
@@ -16,17 +23,11 @@ export const lostReply: ScenarioDocument = {
   pair: 'duplicateTable',
   asks: 'If the reply is lost, how many times is the request executed?',
   from: 'S2 Communication ¶10: request/response protocols. S2 Fault tolerance ¶4: at which point was the work interrupted? S1: the implementation of the kernel’s messages.',
-  switches,
-  network: { preset: 'eth3', metres: 200, lossPercent: { switch: 'lossPercent' } },
+  switches: parameters,
+  network: { preset: 'eth3', metres: 200, lossPercent: parameter('lossPercent') },
   kernel: {
     dialect: 'v',
-    options: {
-      duplicateTable: { switch: 'duplicateTable' },
-      binding: { switch: 'binding' },
-      retransmitMs: { switch: 'retransmitMs' },
-      retriesMax: { switch: 'retriesMax' },
-      alienRetentionMs: { switch: 'alienRetentionMs' },
-    },
+    options: bound('duplicateTable', 'binding', 'retransmitMs', 'retriesMax', 'alienRetentionMs'),
   },
   hosts: [
     { name: 'A', role: 'workstation', metre: 50, processor: 'sun10' },
@@ -39,7 +40,7 @@ export const lostReply: ScenarioDocument = {
       program: 'account-server',
       args: {
         logicalId: 7,
-        operation: { switch: 'operation', map: { not: 'add', idempotent: 'set' } },
+        operation: parameter('operation', { not: 'add', idempotent: 'set' }),
         serviceMicros: 500,
         balance: 100,
       },
@@ -51,24 +52,23 @@ export const lostReply: ScenarioDocument = {
       program: 'account-client',
       args: {
         logicalId: 7,
-        operation: { switch: 'operation', map: { not: 'add', idempotent: 'set' } },
-        amount: { switch: 'operation', map: { not: 5, idempotent: 105 } },
-        requests: { switch: 'requests' },
+        operation: parameter('operation', { not: 'add', idempotent: 'set' }),
+        amount: parameter('operation', { not: 5, idempotent: 105 }),
+        requests: parameter('requests'),
         thinkMs: 10,
       },
     },
   ],
   interventions: [{ time: 0, action: 'lose', target: 'A.client/send1/REPLY.1' }],
-  challenges: [challenge],
   until: { quiescent: true },
   checks: ['executed-at-most-once', 'sequence-matches', 'requests-finish'],
   // Together these imply alienRetentionMs > (retriesMax + 1) × retransmitMs.
   promisedWhen: {
     'executed-at-most-once': [
-      { switch: 'duplicateTable', is: '=', value: 'kept' },
-      { switch: 'alienRetentionMs', is: '>', value: 600 },
-      { switch: 'retriesMax', is: '<=', value: 5 },
-      { switch: 'retransmitMs', is: '<=', value: 100 },
+      is('duplicateTable', 'kept'),
+      above('alienRetentionMs', 600),
+      atMost('retriesMax', 5),
+      atMost('retransmitMs', 100),
     ],
   },
   tolerates: [
@@ -79,35 +79,28 @@ export const lostReply: ScenarioDocument = {
     { fault: 'delay', longestMs: 100 },
   ],
   metrics: [
-    { name: 'executions', kind: 'run', label: 'Executions of one request (maximum)' },
-    { name: 'duplicatesSuppressed', kind: 'run', label: 'Duplicates filtered' },
-    { name: 'retransmissions', kind: 'run', label: 'Retransmissions' },
-    { name: 'sendFailures', kind: 'run', label: 'Failed calls' },
-    { name: 'framesPerExchange', kind: 'run', label: 'Frames per exchange' },
-    { name: 'exchangeMs', kind: 'run', label: 'Mean round-trip time', unit: 'ms' },
+    metric('executions', 'Executions of one request (maximum)'),
+    metric('duplicatesSuppressed', 'Duplicates filtered'),
+    metric('retransmissions', 'Retransmissions'),
+    metric('sendFailures', 'Failed calls'),
+    metric('framesPerExchange', 'Frames per exchange'),
+    metric('exchangeMs', 'Mean round-trip time', 'ms'),
   ],
   figures: [
-    {
-      metric: 'executions',
-      value: 1,
-      unit: '',
+    referenceValue('executions', 1, '', {
       source: 'Protocol rule: a duplicate is answered with the saved reply',
       tag: 'D',
       tolerancePercent: 0,
       note: 'Exact. No timer values are published: those here are ours.',
-    },
-    {
-      metric: 'executions',
-      value: 2,
-      unit: '',
+    }),
+    referenceValue('executions', 2, '', {
       source: 'Protocol rule: a duplicate is executed if its filter entry has expired',
       tag: 'D',
       when: { alienRetentionMs: 20 },
       tolerancePercent: 0,
       note: 'Exact. No timer values are published: those here are ours.',
-    },
+    }),
   ],
   cuts: { target: 'S', action: 'crash', restartMs: 50, outcome: 'executions' },
-  story,
   ...lesson,
 }

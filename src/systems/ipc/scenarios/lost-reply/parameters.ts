@@ -1,94 +1,42 @@
 import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const switches: readonly Switch[] = [
-  {
-    key: 'duplicateTable',
-    label: 'Duplicate filter',
-    says: 'What the server’s kernel remembers about requests that it has already answered.',
-    kind: 'choice',
-    values: [
-      { value: 'off', label: 'off' },
-      { value: 'volatile', label: 'lost in a reboot' },
-      { value: 'kept', label: 'kept across a reboot' },
-    ],
+export const parameters: readonly Switch[] = [
+  choiceParameter('duplicateTable', 'Duplicate filter', {
+    description: 'What the server’s kernel remembers about requests that it has already answered.',
+    values: { off: 'off', volatile: 'lost in a reboot', kept: 'kept across a reboot' },
     default: 'kept',
     fix: 'kept',
-  },
-  {
-    key: 'operation',
-    label: 'Operation',
-    says: 'Adding 5 twice adds 10. Setting the balance to 105 twice is the same as setting it once.',
-    kind: 'choice',
-    values: [
-      { value: 'not', label: 'add 5' },
-      { value: 'idempotent', label: 'set to 105 (idempotent)' },
-    ],
-    default: 'not',
-  },
-  {
-    key: 'binding',
-    label: 'Binding',
-    says: 'Whether the server’s kernel refuses a request from a client that found the server before its last reboot.',
-    kind: 'choice',
-    values: [
-      { value: 'unchecked', label: 'not checked' },
-      { value: 'checked', label: 'checked' },
-    ],
-    default: 'unchecked',
-  },
-  {
-    key: 'lossPercent',
-    label: 'Frame loss',
-    says: 'Share of all frames that are lost, besides the one REPLY that is always lost.',
-    kind: 'number',
-    min: 0,
-    max: 30,
-    step: 1,
-    default: 0,
+  }),
+  choiceParameter('operation', 'Operation', {
+    description:
+      'Adding 5 twice adds 10. Setting the balance to 105 twice is the same as setting it once.',
+    values: { not: 'add 5', idempotent: 'set to 105 (idempotent)' },
+  }),
+  choiceParameter('binding', 'Binding', {
+    description:
+      'Whether the server’s kernel refuses a request from a client that found the server before its last reboot.',
+    values: { unchecked: 'not checked', checked: 'checked' },
+  }),
+  numberParameter('lossPercent', 'Frame loss', [0, 0, 30], {
+    description: 'Share of all frames that are lost, besides the one REPLY that is always lost.',
     unit: '%',
-  },
-  {
-    key: 'retransmitMs',
-    label: 'Retransmission timeout',
-    says: 'How long the client’s kernel waits before it retransmits its request.',
-    kind: 'number',
-    min: 20,
-    max: 500,
-    step: 10,
-    default: 100,
+  }),
+  numberParameter('retransmitMs', 'Retransmission timeout', [20, 100, 500], {
+    description: 'How long the client’s kernel waits before it retransmits its request.',
     unit: 'ms',
-  },
-  {
-    key: 'retriesMax',
-    label: 'Retries',
-    says: 'Retransmissions before the Send fails.',
-    kind: 'number',
-    min: 1,
-    max: 10,
-    step: 1,
-    default: 5,
-    unit: '',
-  },
-  {
-    key: 'alienRetentionMs',
-    label: 'Filter retention',
-    says: 'How long S keeps a reply. At-most-once needs more than (retries + 1) × the timeout.',
-    kind: 'number',
-    min: 0,
-    max: 2000,
     step: 10,
-    default: 1000,
+  }),
+  numberParameter('retriesMax', 'Retries', [1, 5, 10], {
+    description: 'Retransmissions before the Send fails.',
+  }),
+  numberParameter('alienRetentionMs', 'Filter retention', [0, 1000, 2000], {
+    description:
+      'How long S keeps a reply. At-most-once needs more than (retries + 1) × the timeout.',
     unit: 'ms',
-  },
-  {
-    key: 'requests',
-    label: 'Requests',
-    says: 'How many requests the client makes. The story is about the first.',
-    kind: 'number',
-    min: 1,
-    max: 50,
-    step: 1,
-    default: 1,
-    unit: '',
-  },
+    step: 10,
+  }),
+  numberParameter('requests', 'Requests', [1, 1, 50], {
+    description: 'How many requests the client makes. The story is about the first.',
+  }),
 ]

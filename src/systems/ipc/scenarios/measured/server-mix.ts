@@ -1,5 +1,12 @@
 /** The request rate at which one file server saturates. */
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import {
+  metric,
+  numberParameter,
+  parameter,
+  referenceValue,
+  step,
+} from '../../../../document/shorthand.ts'
 
 export const document: ScenarioDocument = {
   format: 1,
@@ -12,59 +19,34 @@ export const document: ScenarioDocument = {
   asks: 'Nine requests in ten are for a page, one is for a program. When is the server full?',
   from: 'Measurements of the V kernel; a document of the lab.',
   switches: [
-    {
-      key: 'workstations',
-      label: 'Workstations',
-      says: 'Each sends its next request as soon as it has a reply.',
-      kind: 'number',
-      min: 1,
-      max: 16,
-      step: 1,
-      default: 6,
-      unit: '',
-    },
-    {
-      key: 'pauseMs',
-      label: 'Pause',
-      says: 'How long a workstation works between two requests.',
-      kind: 'number',
-      min: 0,
-      max: 1000,
-      step: 10,
-      default: 0,
+    numberParameter('workstations', 'Workstations', [1, 6, 16], {
+      description: 'Each sends its next request as soon as it has a reply.',
+    }),
+    numberParameter('pauseMs', 'Pause', [0, 0, 1000], {
+      description: 'How long a workstation works between two requests.',
       unit: 'ms',
-    },
-    {
-      key: 'retransmitMs',
-      label: 'Retransmission timer',
-      says: 'How long a workstation waits before it retransmits: each copy costs the server a REPLY-PENDING.',
-      kind: 'number',
-      min: 20,
-      max: 2000,
+      step: 10,
+    }),
+    numberParameter('retransmitMs', 'Retransmission timer', [20, 100, 2000], {
+      description:
+        'How long a workstation waits before it retransmits: each copy costs the server a REPLY-PENDING.',
+      unit: 'ms',
       step: 20,
-      default: 100,
-      unit: 'ms',
-    },
-    {
-      key: 'pageMicros',
-      label: 'File system, a page',
-      says: 'What the server’s file system adds to the kernel’s work for a page.',
-      kind: 'number',
-      min: 0,
-      max: 20_000,
-      step: 10,
-      // 7 ms in all, less the 3.28 ms of processor time that the kernel takes for a page.
-      default: 3720,
+    }),
+    // The default is 7 ms in all, less the 3.28 ms of processor time that the kernel takes for a page.
+    numberParameter('pageMicros', 'File system, a page', [0, 3720, 20_000], {
+      description: 'What the server’s file system adds to the kernel’s work for a page.',
       unit: 'µs',
-    },
+      step: 10,
+    }),
   ],
   network: { preset: 'eth3', metres: 400 },
-  kernel: { dialect: 'v', options: { aliens: 32, retransmitMs: { switch: 'retransmitMs' } } },
+  kernel: { dialect: 'v', options: { aliens: 32, retransmitMs: parameter('retransmitMs') } },
   hosts: [
     { name: 'F', role: 'file-server', metre: 20, processor: 'sun10', buffers: 16 },
     {
       name: 'W',
-      count: { switch: 'workstations' },
+      count: parameter('workstations'),
       role: 'diskless',
       metre: 60,
       spacing: 20,
@@ -77,7 +59,7 @@ export const document: ScenarioDocument = {
       name: 'server',
       host: 'F',
       program: 'mixed-server',
-      args: { pageMicros: { switch: 'pageMicros' } },
+      args: { pageMicros: parameter('pageMicros') },
       restarts: true,
     },
     {
@@ -90,48 +72,39 @@ export const document: ScenarioDocument = {
   until: { quiescent: true },
   checks: ['segment-bounds', 'same-bytes', 'executed-at-most-once'],
   metrics: [
-    { name: 'exchangesPerSecond', kind: 'run', label: 'Requests per second', unit: '/s' },
-    { name: 'serverCpuMs', kind: 'run', label: 'Server processor time per request', unit: 'ms' },
-    { name: 'exchangeMs', kind: 'run', label: 'Mean response time', unit: 'ms' },
+    metric('exchangesPerSecond', 'Requests per second', '/s'),
+    metric('serverCpuMs', 'Server processor time per request', 'ms'),
+    metric('exchangeMs', 'Mean response time', 'ms'),
   ],
   figures: [
-    {
-      metric: 'exchangesPerSecond',
-      value: 28,
-      unit: '/s',
+    referenceValue('exchangesPerSecond', 28, '/s', {
       source: 'Cheriton and Zwaenepoel 1983, in lecture notes: about 28 requests a second',
       tag: 'F',
       category: 'analytic',
       headline: true,
       tolerancePercent: 5,
       note: 'The paper’s estimate: 90 % of requests at 7 ms and 10 % at 300 ms (both recalled). Our server waits 326 ms for each transfer and also answers retransmissions.',
-    },
+    }),
   ],
   story: [
-    {
-      id: 'asked',
+    step('asked', 'All workstations send requests', {
       at: { kind: 'sendOpen', entity: 'W1.user/send1' },
-      title: 'All workstations send requests',
       text: 'Each of {switch:workstations} workstations reads nine pages, then loads a program of 64 KB. The server has one process.',
       look: ['F.server'],
       layer: 'message',
-    },
-    {
-      id: 'first-load',
+    }),
+    step('first-load', 'A program load blocks the server', {
       at: { kind: 'moveOpen', entity: 'W1.user/send10/move1' },
-      title: 'A program load blocks the server',
       text: 'The transfer takes as long as forty page reads, and all other requests queue behind it.',
       look: ['F.server'],
       layer: 'message',
-    },
-    {
-      id: 'end',
+    }),
+    step('end', 'The server is saturated', {
       at: { kind: 'runEnd' },
-      title: 'The server is saturated',
       text: '**{metric:exchangesPerSecond}** requests a second, however many ask. Each costs {metric:serverCpuMs} of its processor on the average.',
       look: ['F.server'],
       layer: 'message',
-    },
+    }),
   ],
   predictions: [],
 }

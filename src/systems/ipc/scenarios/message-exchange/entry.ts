@@ -1,6 +1,6 @@
 import type { LibraryEntry } from '../../../../document/library-entry.ts'
 import { arrow, box, line } from '../../../../document/thumbnail.ts'
-import { withoutTimeout } from '../common.ts'
+import { withoutTimeout } from '../shared.ts'
 import { messageExchange } from './document.ts'
 
 export const entry: LibraryEntry = {

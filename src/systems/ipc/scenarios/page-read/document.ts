@@ -1,7 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
 const NOTES = 'Cheriton and Zwaenepoel 1983, from lecture notes'
 const RECALLED = 'Cheriton and Zwaenepoel 1983, 10 MHz, 3 Mb/s'
@@ -18,28 +18,21 @@ export const pageRead: ScenarioDocument = {
   pair: 'segments',
   asks: 'Why does it matter which packet carries the page?',
   from: 'S1: memory management and performance of the kernel. S2 Introduction ¶3: the remote disk. Citation: Cheriton et al. 1986.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth3', metres: 200 },
-  kernel: {
-    dialect: 'v',
-    options: {
-      segments: { switch: 'segments' },
-      grantCheck: { switch: 'grantCheck' },
-      headers: { switch: 'headers' },
-    },
-  },
+  kernel: { dialect: 'v', options: bound('segments', 'grantCheck', 'headers') },
   hosts: [
     {
       name: 'W',
       role: 'diskless',
       metre: 50,
-      processor: { switch: 'clock', map: { 8: 'sun8', 10: 'sun10' } },
+      processor: parameter('clock', { 8: 'sun8', 10: 'sun10' }),
     },
     {
       name: 'F',
       role: 'file-server',
       metre: 150,
-      processor: { switch: 'clock', map: { 8: 'sun8', 10: 'sun10' } },
+      processor: parameter('clock', { 8: 'sun8', 10: 'sun10' }),
     },
   ],
   processes: [
@@ -47,12 +40,7 @@ export const pageRead: ScenarioDocument = {
       name: 'server',
       host: 'F',
       program: 'page-server',
-      args: {
-        pageBytes: { switch: 'pageBytes' },
-        segments: { switch: 'segments' },
-        trespass: { switch: 'trespass' },
-        trespassAt: 2,
-      },
+      args: { ...bound('pageBytes', 'segments', 'trespass'), trespassAt: 2 },
       restarts: true,
     },
     {
@@ -61,9 +49,9 @@ export const pageRead: ScenarioDocument = {
       program: 'page-client',
       args: {
         server: { process: 'server' },
-        direction: { switch: 'direction' },
+        direction: parameter('direction'),
         pages: 4,
-        pageBytes: { switch: 'pageBytes' },
+        pageBytes: parameter('pageBytes'),
         thinkMicros: 2000,
       },
     },
@@ -71,89 +59,67 @@ export const pageRead: ScenarioDocument = {
   until: { quiescent: true },
   checks: ['segment-bounds', 'same-bytes', 'frames-per-page', 'requests-finish'],
   promisedWhen: {
-    'segment-bounds': [{ switch: 'grantCheck', is: '=', value: 'on' }],
-    'frames-per-page': [{ switch: 'grantCheck', is: '=', value: 'on' }],
+    'segment-bounds': [is('grantCheck', 'on')],
+    'frames-per-page': [is('grantCheck', 'on')],
   },
   tolerates: [{ fault: 'lose', highestRatePercent: 10 }],
   metrics: [
-    { name: 'pageReadMs', kind: 'run', label: 'Page read time', unit: 'ms' },
-    { name: 'pageWriteMs', kind: 'run', label: 'Page write time', unit: 'ms' },
-    { name: 'framesPerPage', kind: 'run', label: 'Frames per page' },
-    { name: 'wireSharePercent', kind: 'run', label: 'Share of time spent transmitting', unit: '%' },
-    { name: 'clientCpuMs', kind: 'run', label: 'Client processor time per page', unit: 'ms' },
-    { name: 'serverCpuMs', kind: 'run', label: 'Server processor time per page', unit: 'ms' },
-    { name: 'penaltyMs', kind: 'run', label: 'Network penalty per page', unit: 'ms' },
-    { name: 'movesRefused', kind: 'run', label: 'Transfers denied' },
-    { name: 'retransmissions', kind: 'run', label: 'Retransmitted requests' },
+    metric('pageReadMs', 'Page read time', 'ms'),
+    metric('pageWriteMs', 'Page write time', 'ms'),
+    metric('framesPerPage', 'Frames per page'),
+    metric('wireSharePercent', 'Share of time spent transmitting', '%'),
+    metric('clientCpuMs', 'Client processor time per page', 'ms'),
+    metric('serverCpuMs', 'Server processor time per page', 'ms'),
+    metric('penaltyMs', 'Network penalty per page', 'ms'),
+    metric('movesRefused', 'Transfers denied'),
+    metric('retransmissions', 'Retransmitted requests'),
   ],
   figures: [
-    {
-      metric: 'pageReadMs',
-      value: 5.56,
-      unit: 'ms',
+    referenceValue('pageReadMs', 5.56, 'ms', {
       source: RECALLED,
       tag: 'M+',
       headline: true,
       tolerancePercent: 8,
       note: 'Predicted from the costs of a local page and of a MoveTo. Lecture notes on the paper say 5.5 to 5.7 ms.',
-    },
-    {
-      metric: 'pageWriteMs',
-      value: 5.6,
-      unit: 'ms',
+    }),
+    referenceValue('pageWriteMs', 5.6, 'ms', {
       source: RECALLED,
       tag: 'M+',
       when: { direction: 'write' },
       tolerancePercent: 8,
-    },
-    {
-      metric: 'pageReadMs',
-      value: 8.1,
-      unit: 'ms',
+    }),
+    referenceValue('pageReadMs', 8.1, 'ms', {
       source: NOTES,
       tag: 'F',
       when: { segments: 'off' },
       tolerancePercent: 15,
-    },
-    {
-      metric: 'framesPerPage',
-      value: 2,
-      unit: '',
+    }),
+    referenceValue('framesPerPage', 2, '', {
       source: NOTES,
       tag: 'F',
       tolerancePercent: 0,
       note: 'Exact.',
-    },
-    {
-      metric: 'framesPerPage',
-      value: 4,
-      unit: '',
+    }),
+    referenceValue('framesPerPage', 4, '', {
       source: NOTES,
       tag: 'F',
       when: { segments: 'off' },
       tolerancePercent: 0,
       note: 'Exact.',
-    },
-    {
-      metric: 'clientCpuMs',
-      value: 2.5,
-      unit: 'ms',
+    }),
+    referenceValue('clientCpuMs', 2.5, 'ms', {
       source: RECALLED,
       tag: 'M+ †',
       calibrated: true,
       tolerancePercent: 12,
       note: 'Includes the context switch after the pause between pages.',
-    },
-    {
-      metric: 'serverCpuMs',
-      value: 3.28,
-      unit: 'ms',
+    }),
+    referenceValue('serverCpuMs', 3.28, 'ms', {
       source: RECALLED,
       tag: 'M+ †',
       calibrated: true,
       tolerancePercent: 8,
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

@@ -1,6 +1,6 @@
 import type { LibraryEntry } from '../../../../document/library-entry.ts'
 import { arrow, box, LINES, line } from '../../../../document/thumbnail.ts'
-import { withoutTimeout } from '../common.ts'
+import { withoutTimeout } from '../shared.ts'
 import { pageRead } from './document.ts'
 
 export const entry: LibraryEntry = {

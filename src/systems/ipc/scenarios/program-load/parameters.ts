@@ -1,94 +1,48 @@
 import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const switches: readonly Switch[] = [
-  {
-    key: 'protocol',
-    label: 'Protocol',
-    says: 'How many packets F may send before it must wait for an acknowledgement.',
-    kind: 'choice',
-    values: [
-      { value: 'stop-and-wait', label: 'stop-and-wait: one' },
-      { value: 'window', label: 'sliding window: a few' },
-      { value: 'blast', label: 'blast: all of them' },
-    ],
+export const parameters: readonly Switch[] = [
+  choiceParameter('protocol', 'Protocol', {
+    description: 'How many packets F may send before it must wait for an acknowledgement.',
+    values: {
+      'stop-and-wait': 'stop-and-wait: one',
+      window: 'sliding window: a few',
+      blast: 'blast: all of them',
+    },
     default: 'blast',
-  },
-  {
-    key: 'network',
-    label: 'Network',
-    says: 'The bit rate, and the packet costs of a workstation of that year.',
-    kind: 'choice',
-    values: [
-      { value: 'eth3', label: '3 Mb/s, SUN of 1983' },
-      { value: 'eth10', label: '10 Mb/s, copy costs of 1985' },
-    ],
-    default: 'eth3',
-  },
-  {
-    key: 'transferKB',
-    label: 'Program size',
-    says: 'How large the program is.',
-    kind: 'number',
-    min: 1,
-    max: 256,
-    step: 1,
-    default: 64,
+  }),
+  choiceParameter('network', 'Network', {
+    description: 'The bit rate, and the packet costs of a workstation of that year.',
+    values: { eth3: '3 Mb/s, SUN of 1983', eth10: '10 Mb/s, copy costs of 1985' },
+  }),
+  numberParameter('transferKB', 'Program size', [1, 64, 256], {
+    description: 'How large the program is.',
     unit: 'KB',
-  },
-  {
-    key: 'unitKB',
-    label: 'Transfer size',
-    says: 'How much of the program the server moves with one MoveTo.',
-    kind: 'number',
-    min: 1,
-    max: 64,
-    step: 1,
-    default: 64,
+  }),
+  numberParameter('unitKB', 'Transfer size', [1, 64, 64], {
+    description: 'How much of the program the server moves with one MoveTo.',
     unit: 'KB',
-  },
-  {
-    key: 'windowPackets',
-    label: 'Window',
-    says: 'With the window protocol: how many packets may be on their way at once.',
-    kind: 'number',
-    min: 2,
-    max: 16,
-    step: 1,
-    default: 4,
+  }),
+  numberParameter('windowPackets', 'Window', [2, 4, 16], {
+    description: 'With the window protocol: how many packets may be on their way at once.',
     unit: 'packets',
-  },
-  {
-    key: 'lossPercent',
-    label: 'Frame loss',
-    says: 'Share of all frames that the receiver misses.',
-    kind: 'number',
-    min: 0,
-    max: 10,
-    step: 0.5,
-    default: 0,
+  }),
+  numberParameter('lossPercent', 'Frame loss', [0, 0, 10], {
+    description: 'Share of all frames that the receiver misses.',
     unit: '%',
-  },
-  {
-    key: 'onError',
-    label: 'Loss recovery',
-    says: 'What F retransmits when some packets are missing.',
-    kind: 'choice',
-    values: [
-      { value: 'whole', label: 'retransmit everything' },
-      { value: 'go-back-n', label: 'go-back-N' },
-      { value: 'selective', label: 'selective retransmission' },
-    ],
+    step: 0.5,
+  }),
+  choiceParameter('onError', 'Loss recovery', {
+    description: 'What F retransmits when some packets are missing.',
+    values: {
+      whole: 'retransmit everything',
+      'go-back-n': 'go-back-N',
+      selective: 'selective retransmission',
+    },
     default: 'go-back-n',
-  },
-  {
-    key: 'nicBuffers',
-    label: 'Receive buffers',
-    says: 'Frames that W’s interface can hold until W’s processor has copied them. They matter only if W is slower than F: try W at half speed.',
-    kind: 'number',
-    min: 1,
-    max: 32,
-    step: 1,
-    default: 8,
-    unit: '',
-  },
+  }),
+  numberParameter('nicBuffers', 'Receive buffers', [1, 8, 32], {
+    description:
+      'Frames that W’s interface can hold until W’s processor has copied them. They matter only if W is slower than F: try W at half speed.',
+  }),
 ]

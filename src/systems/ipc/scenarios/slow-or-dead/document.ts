@@ -1,7 +1,7 @@
 import type { PlacedFault, ScenarioDocument } from '../../../../document/document.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
 /** When S starts the job, whatever the parameters. */
 const BEGINS_MS = 3.255
@@ -12,10 +12,10 @@ const faultFor = (
   action: 'crash' | 'reboot',
   target: string,
 ): PlacedFault => ({
-  timeMs: { sum: [BEGINS_MS, { product: [share, { switch: 'serviceMs' }] }] },
+  timeMs: { sum: [BEGINS_MS, { product: [share, parameter('serviceMs')] }] },
   action,
   target,
-  when: [{ switch: 'world', is: '=', value: world }],
+  when: [is('world', world)],
 })
 
 export const slowOrDead: ScenarioDocument = {
@@ -30,14 +30,12 @@ export const slowOrDead: ScenarioDocument = {
   pair: 'orphanExtermination',
   asks: 'When may a client believe that its server has crashed, and what may it then conclude?',
   from: 'S2 Communication ¶11: the are-you-alive request. S2 Fault tolerance ¶4: half-done work.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth3', metres: 200 },
   kernel: {
     dialect: 'v',
     options: {
-      liveness: { switch: 'liveness' },
-      retriesMax: { switch: 'retriesMax' },
-      orphanExtermination: { switch: 'orphanExtermination' },
+      ...bound('liveness', 'retriesMax', 'orphanExtermination'),
       retransmitMs: 100,
       enquireMs: 1000,
       probeMs: 20_000,
@@ -53,7 +51,7 @@ export const slowOrDead: ScenarioDocument = {
       name: 'server',
       host: 'S',
       program: 'job-server',
-      args: { logicalId: 9, serviceMs: { switch: 'serviceMs' } },
+      args: { logicalId: 9, serviceMs: parameter('serviceMs') },
       restarts: true,
     },
     { name: 'printer', host: 'S', program: 'script', args: { do: [{ exit: true }] } },
@@ -72,27 +70,19 @@ export const slowOrDead: ScenarioDocument = {
   ],
   until: { quiescent: true },
   checks: ['refused-not-done', 'answering-is-alive', 'no-orphans', 'requests-finish'],
-  promisedWhen: { 'no-orphans': [{ switch: 'orphanExtermination', is: '=', value: 'on' }] },
+  promisedWhen: { 'no-orphans': [is('orphanExtermination', 'on')] },
   tolerates: [{ fault: 'lose', highestRatePercent: 10 }, { fault: 'crash' }, { fault: 'reboot' }],
   metrics: [
-    { name: 'clientOutcomeState', kind: 'run', label: 'Outcome known to the client' },
-    { name: 'executions', kind: 'run', label: 'Executions of one request (maximum)' },
-    { name: 'falseSuspicions', kind: 'run', label: 'False suspicions' },
-    {
-      name: 'detectionMs',
-      kind: 'run',
-      label: 'Detection time',
-      unit: 'ms',
-    },
-    { name: 'replyPendingFrames', kind: 'run', label: 'REPLY-PENDING frames' },
-    { name: 'orphanCpuMs', kind: 'run', label: 'Processor time used by orphans', unit: 'ms' },
-    { name: 'retransmissions', kind: 'run', label: 'Retransmitted requests' },
+    metric('clientOutcomeState', 'Outcome known to the client'),
+    metric('executions', 'Executions of one request (maximum)'),
+    metric('falseSuspicions', 'False suspicions'),
+    metric('detectionMs', 'Detection time', 'ms'),
+    metric('replyPendingFrames', 'REPLY-PENDING frames'),
+    metric('orphanCpuMs', 'Processor time used by orphans', 'ms'),
+    metric('retransmissions', 'Retransmitted requests'),
   ],
   figures: [
-    {
-      metric: 'detectionMs',
-      value: 220_000,
-      unit: 'ms',
+    referenceValue('detectionMs', 220_000, 'ms', {
       source: 'Amoeba’s FLIP remote procedure calls (flrpc.c): an enquiry every 20 s, ten retries',
       tag: '[SRC]',
       calibrated: true,
@@ -100,28 +90,21 @@ export const slowOrDead: ScenarioDocument = {
       when: { liveness: 'probe', world: 'dead-after', retriesMax: 10 },
       tolerancePercent: 3,
       note: 'Measured from the crash, half a second after the last ALIVE. A request that was never acknowledged fails after about 11 s.',
-    },
-    {
-      metric: 'executions',
-      value: 1,
-      unit: '',
+    }),
+    referenceValue('executions', 1, '', {
       source: 'Protocol rule: a client keeps waiting while the server’s kernel responds',
       tag: 'D',
       when: { liveness: 'probe' },
       tolerancePercent: 0,
       note: 'Exact. V’s own timer values are not published: those here are ours.',
-    },
-    {
-      metric: 'orphanCpuMs',
-      value: 1000,
-      unit: 'ms',
+    }),
+    referenceValue('orphanCpuMs', 1000, 'ms', {
       source: 'Half of the job is left when the client dies, and nobody ends it',
       tag: 'D',
       when: { world: 'client-dies', liveness: 'reply-pending', orphanExtermination: 'off' },
       tolerancePercent: 1,
-    },
+    }),
   ],
   cuts: { target: 'S', action: 'crash', outcome: 'executions', set: { world: 'slow' } },
-  story,
   ...lesson,
 }

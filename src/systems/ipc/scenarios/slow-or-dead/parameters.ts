@@ -1,63 +1,39 @@
 import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const switches: readonly Switch[] = [
-  {
-    key: 'world',
-    label: 'Failure',
-    says: 'S crashes a quarter or three quarters of the way through the job; A reboots halfway.',
-    kind: 'choice',
-    values: [
-      { value: 'slow', label: 'none: S is slow' },
-      { value: 'dead-before', label: 'S crashes before the job takes effect' },
-      { value: 'dead-after', label: 'S crashes after the job takes effect' },
-      { value: 'client-dies', label: 'A reboots' },
-    ],
-    default: 'slow',
-  },
-  {
-    key: 'liveness',
-    label: 'Failure detector',
-    says: 'How A’s kernel learns that a silent server is working: not at all, from an answer to each copy of the request, or by asking.',
-    kind: 'choice',
-    values: [
-      { value: 'bare-timeout', label: 'timeout only' },
-      { value: 'reply-pending', label: 'REPLY-PENDING (V)' },
-      { value: 'probe', label: 'ENQUIRE and ALIVE (Amoeba)' },
-    ],
-    default: 'bare-timeout',
-  },
-  {
-    key: 'serviceMs',
-    label: 'Job duration',
-    says: 'Processor time on S. The job takes effect half-way through.',
-    kind: 'number',
-    min: 1,
-    max: 5000,
-    step: 1,
-    default: 2000,
+export const parameters: readonly Switch[] = [
+  choiceParameter('world', 'Failure', {
+    description:
+      'S crashes a quarter or three quarters of the way through the job; A reboots halfway.',
+    values: {
+      slow: 'none: S is slow',
+      'dead-before': 'S crashes before the job takes effect',
+      'dead-after': 'S crashes after the job takes effect',
+      'client-dies': 'A reboots',
+    },
+  }),
+  choiceParameter('liveness', 'Failure detector', {
+    description:
+      'How A’s kernel learns that a silent server is working: not at all, from an answer to each copy of the request, or by asking.',
+    values: {
+      'bare-timeout': 'timeout only',
+      'reply-pending': 'REPLY-PENDING (V)',
+      probe: 'ENQUIRE and ALIVE (Amoeba)',
+    },
+  }),
+  numberParameter('serviceMs', 'Job duration', [1, 2000, 5000], {
+    description: 'Processor time on S. The job takes effect half-way through.',
     unit: 'ms',
-  },
-  {
-    key: 'retriesMax',
-    label: 'Retries',
-    says: 'Consecutive unanswered retransmissions or probes before the Send fails. Amoeba allowed 10.',
-    kind: 'number',
-    min: 1,
-    max: 10,
-    step: 1,
-    default: 5,
-    unit: '',
-  },
-  {
-    key: 'orphanExtermination',
-    label: 'Orphan extermination',
-    says: 'Work whose client has died is an orphan. Whether S stops it when it hears that the client has restarted.',
-    kind: 'choice',
-    values: [
-      { value: 'off', label: 'off' },
-      { value: 'on', label: 'on' },
-    ],
+  }),
+  numberParameter('retriesMax', 'Retries', [1, 5, 10], {
+    description:
+      'Consecutive unanswered retransmissions or probes before the Send fails. Amoeba allowed 10.',
+  }),
+  choiceParameter('orphanExtermination', 'Orphan extermination', {
+    description:
+      'Work whose client has died is an orphan. Whether S stops it when it hears that the client has restarted.',
+    values: { off: 'off', on: 'on' },
     default: 'on',
     fix: 'on',
-  },
+  }),
 ]

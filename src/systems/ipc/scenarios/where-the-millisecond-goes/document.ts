@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import { bound, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
 const SURVEY = 'Mullender 1988, Communication'
 
@@ -15,78 +16,22 @@ export const whereTheMillisecondGoes: ScenarioDocument = {
   minutes: 4,
   asks: 'Which part of a remote call decides its speed?',
   from: 'S2 Communication ¶7, ¶9: time in the hardware, in scheduling and in the protocol; few instructions fit; over a thousand small messages a second.',
-  switches: [
-    {
-      key: 'protocolMicros',
-      label: 'Protocol',
-      says: 'Time in the message-passing routines of both kernels, for one message.',
-      kind: 'number',
-      min: 50,
-      max: 4000,
-      step: 10,
-      default: 250,
-      unit: 'µs',
-    },
-    {
-      key: 'schedulingMicros',
-      label: 'Scheduling',
-      says: 'Time to get the receiving process to run: 250 µs for a light-weight process; for a heavy-weight one we assume 2,500 µs.',
-      kind: 'number',
-      min: 20,
-      max: 2500,
-      step: 10,
-      default: 250,
-      unit: 'µs',
-    },
-    {
-      key: 'hardwareMicros',
-      label: 'Hardware',
-      says: 'Time in both interfaces and on the cable. This cable needs 100.8 µs for 100 bytes; less than that would need a faster one.',
-      kind: 'number',
-      min: 0,
-      max: 400,
-      step: 10,
-      default: 200,
-      unit: 'µs',
-    },
-    {
-      key: 'mips',
-      label: 'Processor',
-      says: 'Converts the protocol’s time into a number of instructions. It changes no time.',
-      kind: 'number',
-      min: 0.5,
-      max: 20,
-      step: 0.5,
-      default: 1,
-      unit: 'MIPS',
-    },
-  ],
+  switches: parameters,
   network: {
     preset: 'eth10',
     metres: 200,
-    options: { hardwareMicros: { switch: 'hardwareMicros' } },
+    options: { hardwareMicros: parameter('hardwareMicros') },
   },
   kernel: {
     dialect: 'v',
-    options: {
-      hardwareMicros: { switch: 'hardwareMicros' },
-      schedulingMicros: { switch: 'schedulingMicros' },
-      protocolMicros: { switch: 'protocolMicros' },
-      mips: { switch: 'mips' },
-    },
+    options: bound('hardwareMicros', 'schedulingMicros', 'protocolMicros', 'mips'),
   },
   hosts: [
     { name: 'A', role: 'workstation', metre: 50, processor: 'survey' },
     { name: 'S', role: 'server', metre: 150, processor: 'survey' },
   ],
   processes: [
-    {
-      name: 'server',
-      host: 'S',
-      program: 'server',
-      args: { serviceMicros: 0 },
-      restarts: true,
-    },
+    { name: 'server', host: 'S', program: 'server', args: { serviceMicros: 0 }, restarts: true },
     {
       name: 'client',
       host: 'A',
@@ -103,67 +48,51 @@ export const whereTheMillisecondGoes: ScenarioDocument = {
   checks: ['one-outstanding', 'requests-finish'],
   tolerates: [{ fault: 'lose', highestRatePercent: 20 }],
   metrics: [
-    { name: 'nullRpcMs', kind: 'run', label: 'Null RPC time', unit: 'ms' },
-    { name: 'hardwareMs', kind: 'run', label: 'Hardware, both ways', unit: 'ms' },
-    { name: 'schedulingMs', kind: 'run', label: 'Scheduling, both ways', unit: 'ms' },
-    { name: 'protocolMs', kind: 'run', label: 'Protocol, both ways', unit: 'ms' },
-    { name: 'frameMicros', kind: 'run', label: 'Frame transmission time', unit: 'µs' },
-    { name: 'messagesPerSecond', kind: 'run', label: 'One-way messages per second', unit: '/s' },
-    { name: 'instructionsInBudget', kind: 'run', label: 'Protocol instructions per message' },
-    { name: 'retransmissions', kind: 'run', label: 'Retransmitted requests' },
+    metric('nullRpcMs', 'Null RPC time', 'ms'),
+    metric('hardwareMs', 'Hardware, both ways', 'ms'),
+    metric('schedulingMs', 'Scheduling, both ways', 'ms'),
+    metric('protocolMs', 'Protocol, both ways', 'ms'),
+    metric('frameMicros', 'Frame transmission time', 'µs'),
+    metric('messagesPerSecond', 'One-way messages per second', '/s'),
+    metric('instructionsInBudget', 'Protocol instructions per message'),
+    metric('retransmissions', 'Retransmitted requests'),
   ],
   figures: [
-    {
-      metric: 'nullRpcMs',
+    referenceValue('nullRpcMs', 1.4, 'ms', {
       category: 'test',
-      value: 1.4,
-      unit: 'ms',
       source: `${SURVEY} ¶7: two legs of 200 + 250 + 250 µs`,
       tag: '[SEED]',
       calibrated: true,
       tolerancePercent: 1,
       note: 'The same as the null call of Amoeba, 1.4 ms, in the abstract of its authors’ paper.',
-    },
-    {
-      metric: 'hardwareMs',
+    }),
+    referenceValue('hardwareMs', 0.4, 'ms', {
       category: 'test',
-      value: 0.4,
-      unit: 'ms',
       source: `${SURVEY} ¶7: 200 µs in the Ethernet hardware, each way`,
       tag: '[SEED]',
       calibrated: true,
       tolerancePercent: 1,
-    },
-    {
-      metric: 'schedulingMs',
+    }),
+    referenceValue('schedulingMs', 0.5, 'ms', {
       category: 'test',
-      value: 0.5,
-      unit: 'ms',
       source: `${SURVEY} ¶7: 250 µs to schedule the receiving process, each way`,
       tag: '[SEED]',
       calibrated: true,
       tolerancePercent: 1,
-    },
-    {
-      metric: 'protocolMs',
+    }),
+    referenceValue('protocolMs', 0.5, 'ms', {
       category: 'test',
-      value: 0.5,
-      unit: 'ms',
       source: `${SURVEY} ¶7: 250 µs in protocol and buffer management, each way`,
       tag: '[SEED]',
       calibrated: true,
       tolerancePercent: 1,
-    },
-    {
-      metric: 'messagesPerSecond',
-      value: 1428,
-      unit: '/s',
+    }),
+    referenceValue('messagesPerSecond', 1428, '/s', {
       source: `${SURVEY} ¶9: over 1,000 small messages a second`,
       tag: '[DER]',
       tolerancePercent: 1,
       note: 'One over a leg of 700 µs; the survey says only “more than 1,000”.',
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

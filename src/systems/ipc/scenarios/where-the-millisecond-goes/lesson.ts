@@ -1,24 +1,81 @@
-import { failedSends, type LessonParts, OTHER_OUTCOMES } from '../common.ts'
+import {
+  answer,
+  answerBetween,
+  type Lesson,
+  metricIs,
+  step,
+} from '../../../../document/shorthand.ts'
+import { failedSends, OTHER_OUTCOMES } from '../shared.ts'
 
+const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { a: 'replied' } }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
 
-export const lesson: LessonParts = {
-  invariants: ['one-outstanding', 'requests-finish'],
+export const lesson: Lesson = {
+  story: [
+    step('request', 'What makes a remote call slow?', {
+      at: { ms: 0 },
+      text: 'Client A makes a **null RPC**: server S does no work and replies at once. All of its latency is therefore overhead.\n\nWe follow one 100-byte request to see where the time goes.',
+      highlight: ['A', 'S'],
+      look: ['A.client'],
+      layer: 'message',
+    }),
+    step('protocol', 'Protocol processing', {
+      at: { kind: 'packetOut', entity: 'A.client/send1/SEND.1' },
+      text: 'A’s kernel builds the packet. The **protocol** costs {switch:protocolMicros} per message, half at each end. At {switch:mips} that is only {metric:instructionsInBudget} instructions.',
+      figure: 'timing',
+      highlight: ['protocol'],
+      look: ['A/cpu'],
+      layer: 'packet',
+    }),
+    step('wire', 'Network hardware', {
+      at: { kind: 'change:buffersUsed', entity: 'S/interface', where: { b: 0 } },
+      text: 'The **hardware** takes {switch:hardwareMicros} to carry the packet to S. Transmission accounts for {metric:frameMicros} of that, and the two network interfaces for the rest.',
+      figure: 'timing',
+      highlight: ['hardware'],
+      look: ['cable'],
+      layer: 'frame',
+    }),
+    step('scheduling', 'Scheduling the server', {
+      at: { kind: 'received', entity: 'A.client/send1' },
+      text: 'S’s kernel runs its half of the protocol, then wakes the server process. This **scheduling**, a context switch, costs {switch:schedulingMicros}.',
+      figure: 'timing',
+      highlight: ['scheduling'],
+      look: ['S.server'],
+      layer: 'packet',
+    }),
+    step('leg', 'The request has arrived', {
+      at: { kind: 'received', entity: 'A.client/send1' },
+      text: 'The bars add up the three costs so far.',
+      figure: 'latency',
+      highlight: ['total'],
+      look: ['S.server'],
+      layer: 'message',
+      ask: 'null-call',
+    }),
+    step('answer', 'The whole budget', {
+      at: REPLIED,
+      text: 'The round trip takes **{metric:nullRpcMs}**, of which the hardware takes {metric:hardwareMs}.',
+      figure: 'latency',
+      highlight: ['hardware'],
+      look: ['A.client'],
+      layer: 'transaction',
+      ask: 'free-wire',
+    }),
+  ],
   predictions: [
     {
       id: 'null-call',
       question: 'The server replies at once. How long does the whole call take?',
-      premise: [{ metric: 'retransmissions', is: '=', value: 0 }],
+      premise: [metricIs('retransmissions', '=', 0)],
       reveal: { from: { kind: 'received' }, to: RETURNED, figure: 'timing' },
       metric: 'nullRpcMs',
       unit: 'ms',
       choices: [
-        { text: 'Up to 0.8 ms', test: { is: '<=', value: 0.8 } },
-        { text: '0.8 to 1.2 ms', test: { from: 0.800001, to: 1.2 } },
-        { text: '1.2 to 2 ms', test: { from: 1.200001, to: 2 } },
-        { text: 'More than 2 ms', test: { is: '>', value: 2 } },
+        answer('Up to 0.8 ms', '<=', 0.8),
+        answerBetween('0.8 to 1.2 ms', 0.800001, 1.2),
+        answerBetween('1.2 to 2 ms', 1.200001, 2),
+        answer('More than 2 ms', '>', 2),
       ],
-
       because:
         'The reply pays the same three costs on its way back, and none of them overlap. The round-trip time is twice the one-way time.',
     },
@@ -27,20 +84,20 @@ export const lesson: LessonParts = {
       question:
         'Protocol and scheduling each cost 250 µs per message, and a call takes 1.4 ms. What would an infinitely fast network do to that?',
       overrides: { hardwareMicros: 0, protocolMicros: 250, schedulingMicros: 250 },
-      premise: [{ metric: 'hardwareMs', is: '<', value: 0.01 }],
+      premise: [metricIs('hardwareMs', '<', 0.01)],
       reveal: { to: RETURNED, figure: 'latency', highlight: ['total'] },
       metric: 'nullRpcMs',
       unit: 'ms',
       choices: [
-        { text: 'Remove nearly all of it', test: { is: '<', value: 0.4 } },
-        { text: 'Halve it', test: { from: 0.4, to: 0.9 } },
-        { text: 'Save less than a third', test: { is: '>', value: 0.9 } },
+        answer('Remove nearly all of it', '<', 0.4),
+        answerBetween('Halve it', 0.4, 0.9),
+        answer('Save less than a third', '>', 0.9),
       ],
-
       because:
         'Protocol and scheduling still take 1 ms. A faster network can save only the hardware’s share.',
     },
   ],
+  invariants: ['one-outstanding', 'requests-finish'],
   suggestions: [
     { label: 'Use heavyweight processes', set: { schedulingMicros: 2500 } },
     {

@@ -1,6 +1,15 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, measure, range } from '../../../../document/shorthand.ts'
+import {
+  atLeast,
+  below,
+  bound,
+  is,
+  isNot,
+  metric,
+  parameter,
+} from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 /** Each daemon, with its host and the number of legs from which it is on the route. */
 const DAEMONS = [
@@ -29,22 +38,7 @@ export const document: ScenarioDocument = {
   minutes: 6,
   asks: 'What does it cost to build a distributed system on top of another operating system?',
   from: 'Mullender 1988, Structure: systems on top of Unix, on bare hardware, and with small kernels.',
-  switches: [
-    choice('build', 'Kernel structure', {
-      hosted: 'hosted on Unix',
-      monolithic: 'monolithic kernel',
-      microkernel: 'microkernel',
-    }),
-    range('legsPerInvocation', 'Messages per read (hosted)', [2, 14, 14], '', 2),
-    range('hostSwitchMicros', 'Unix process switch', [250, 1000, 5000], 'µs', 50),
-    range('copyMicrosPerKB', 'Pipe copy', [0, 250, 2000], 'µs/KB', 50),
-    {
-      ...range('layersRemoved', 'Layers removed', [0, 0, 4]),
-      says: 'In order: pipe copies, system calls, process switches, daemons.',
-    },
-    range('slowDaemonMs', 'Extra work in the first daemon', [0, 0, 50], 'ms'),
-    range('requests', 'Reads', [1, 1, 50]),
-  ],
+  switches: parameters,
   network: { preset: 'eth10', metres: 200 },
   hosts: [
     { name: 'A', role: 'workstation', metre: 50, processor: 'survey' },
@@ -55,10 +49,7 @@ export const document: ScenarioDocument = {
       metre: 150,
       processor: 'survey',
       options: {
-        threadSwitchMicros: {
-          switch: 'build',
-          map: { hosted: 250, microkernel: 250, monolithic: 0 },
-        },
+        threadSwitchMicros: parameter('build', { hosted: 250, microkernel: 250, monolithic: 0 }),
       },
     },
   ],
@@ -76,11 +67,7 @@ export const document: ScenarioDocument = {
       program: 'relay-daemon',
       restarts: true,
       args: { ...ROUTE, ...bound('slowDaemonMs') },
-      when: [
-        is('build', 'hosted'),
-        is('layersRemoved', 4, '<'),
-        is('legsPerInvocation', legs, '>='),
-      ],
+      when: [is('build', 'hosted'), below('layersRemoved', 4), atLeast('legsPerInvocation', legs)],
     })),
     ...['mail', 'print'].map((name) => ({
       name,
@@ -92,13 +79,13 @@ export const document: ScenarioDocument = {
   ],
   until: { quiescent: true },
   checks: ['same-answer', 'fault-isolation', 'requests-finish'],
-  promisedWhen: { 'fault-isolation': [is('build', 'monolithic', '!=')] },
+  promisedWhen: { 'fault-isolation': [isNot('build', 'monolithic')] },
   tolerates: [{ fault: 'lose', highestRatePercent: 20 }, { fault: 'reboot' }],
   metrics: [
-    measure('invocationMs', 'Time per read', 'ms'),
-    measure('contextSwitches', 'Context switches'),
-    measure('hostSharePercent', 'Time spent in Unix', '%'),
-    measure('processesAlive', 'Services still running'),
+    metric('invocationMs', 'Time per read', 'ms'),
+    metric('contextSwitches', 'Context switches'),
+    metric('hostSharePercent', 'Time spent in Unix', '%'),
+    metric('processesAlive', 'Services still running'),
     {
       name: 'slowdownRatio',
       kind: 'pair',

@@ -1,78 +1,69 @@
-import { between, exactly, is, type LessonFields } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  atMost,
+  is,
+  type Lesson,
+  metricIs,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const DONE = { kind: 'lookupEnded' }
-const DAEMONS = [
-  is('build', 'hosted'),
-  is('layersRemoved', 3, '<='),
-  is('legsPerInvocation', 4, '>='),
-]
+const DAEMONS = [is('build', 'hosted'), atMost('layersRemoved', 3), atLeast('legsPerInvocation', 4)]
 const CRASH = {
   interventions: [{ time: 3_500_000, action: 'destroy', target: 'S.files' }],
   premise: [{ occurs: { kind: 'processDestroyed', entity: 'S.files' } }],
   metric: 'processesAlive',
-  choices: [exactly('They keep running', 2), exactly('They stop too', 0)],
+  choices: [answer('They keep running', '=', 2), answer('They stop too', '=', 0)],
 }
 
-export const lesson: LessonFields = {
-  invariants: ['same-answer', 'fault-isolation'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'What should the system run on?', {
       at: { ms: 0 },
-      title: 'What should the system run on?',
       text: 'A client on A reads from the file service on S.\n\nA **hosted system** runs as ordinary Unix processes, which is quick to build. The alternative is to write a kernel for the bare hardware.',
       figure: 'structures',
       highlight: ['Hosted'],
-    },
-    {
-      id: 'request',
+    }),
+    step('request', 'The request passes through daemons', {
       at: { kind: 'lookupServed' },
       when: DAEMONS,
-      title: 'The request passes through daemons',
       text: 'Unix knows nothing of remote calls, so **daemons** relay the READ, one lane each.\n\nOnly one arrow crosses the Ethernet. The others are pipes within a machine.',
       highlight: ['READ*'],
-    },
-    {
-      id: 'reply',
+    }),
+    step('reply', 'The reply takes the same route', {
       at: DONE,
-      title: 'The reply takes the same route',
       text: 'The DATA returns the way the request came. The read took {metric:invocationMs}, of which the file service needed 1 ms.',
       highlight: ['DATA*'],
-    },
-    {
-      id: 'costs',
+    }),
+    step('costs', 'Where the time goes', {
       at: DONE,
       figure: 'costs',
-      title: 'Where the time goes',
       text: 'On Unix, every message costs two pipe copies, two system calls and a process switch.\n\nIn this run they take {metric:hostSharePercent} of the time.',
-    },
-    {
-      id: 'bare',
+    }),
+    step('bare', 'On bare hardware', {
       at: DONE,
       figure: 'structures',
       highlight: ['Microkernel'],
-      title: 'On bare hardware',
       text: 'A **microkernel** passes messages itself and leaves services at user level.',
       ask: 'bare',
-    },
-    {
-      id: 'monolithic',
+    }),
+    step('monolithic', 'A monolithic kernel', {
       at: DONE,
-      title: 'A monolithic kernel',
       text: 'A **monolithic kernel** contains the file service too, which saves one more context switch.',
       figure: 'structures',
       highlight: ['Monolithic'],
       ask: 'monolithic',
-    },
-    {
-      id: 'isolated',
+    }),
+    step('isolated', 'The same bug on a microkernel', {
       at: DONE,
-      title: 'The same bug on a microkernel',
       text: 'At user level, each service has its own address space.',
       figure: 'structures',
       highlight: ['Microkernel'],
       ask: 'isolated',
-    },
+    }),
   ],
   predictions: [
     {
@@ -84,9 +75,9 @@ export const lesson: LessonFields = {
       metric: 'invocationMs',
       unit: 'ms',
       choices: [
-        between('Almost as long', 20.01, 1000),
-        between('About half as long', 6.01, 20),
-        between('A tenth as long, or less', 0, 6),
+        answerBetween('Almost as long', 20.01, 1000),
+        answerBetween('About half as long', 6.01, 20),
+        answerBetween('A tenth as long, or less', 0, 6),
       ],
       reveal: { to: DONE, figure: 'sequence', highlight: ['READ', 'DATA', 'took*'] },
       because:
@@ -112,27 +103,25 @@ export const lesson: LessonFields = {
         'Only one process ends. The kernel survives and tells the client that the service is gone. This is **fault isolation**.',
     },
   ],
+  invariants: ['same-answer', 'fault-isolation'],
   suggestions: [
     { label: 'Remove copies and system calls', set: { layersRemoved: 2 } },
     { label: 'Slow one daemon', set: { slowDaemonMs: 20 } },
     { label: 'Crash the file service', action: 'destroy', target: 'S.files', at: { ms: 3.5 } },
   ],
   outcomes: [
-    {
+    outcome('The kernel panics', {
       when: [{ occurs: { kind: 'kernelPanic' } }],
-      title: 'The kernel panics',
       text: 'The file service was part of the kernel, so its crash stops every process on S.',
-    },
-    {
-      when: [{ metric: 'processesAlive', is: '=', value: 2 }],
-      title: 'One service fails, the others survive',
+    }),
+    outcome('One service fails, the others survive', {
+      when: [metricIs('processesAlive', '=', 2)],
       text: 'The failed service had its own address space, so the rest of S keeps running.',
-    },
-    {
+    }),
+    outcome('A read fails', {
       when: [{ occurs: { ...DONE, where: { b: -1 } } }],
-      title: 'A read fails',
       text: 'A read needs every process on its route. One did not answer, so the client gets an error.',
-    },
+    }),
   ],
   takeaway: {
     text: 'Hosting a distributed system on another operating system can make it ten times slower. On bare hardware, a **microkernel** is slightly slower than a **monolithic kernel**, but isolates its services’ faults.',

@@ -1,27 +1,27 @@
 import type { Condition, ScenarioDocument } from '../../../../document/document.ts'
+import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { LESSON_MAKEFILE } from './lesson-makefile.ts'
 import { LUA_MAKEFILE } from './lua-graph.ts'
-import { story } from './story.ts'
-import { switches, VIRTUAL_MAX } from './switches.ts'
+import { parameters, VIRTUAL_MAX } from './parameters.ts'
 
 const PAGE_BYTES = 4096
 /** A compile reads two files and writes one, at 20 ms per page. */
 const MS_OF_THREE_PAGES = 60
 const IO_STEPS = Array.from({ length: 33 }, (_, i) => i + 1)
-const PAGES = {
-  switch: 'ioMsPerCompile',
-  map: Object.fromEntries(IO_STEPS.map((pages) => [String(pages * MS_OF_THREE_PAGES), pages])),
-}
+const PAGES = parameter(
+  'ioMsPerCompile',
+  Object.fromEntries(IO_STEPS.map((pages) => [String(pages * MS_OF_THREE_PAGES), pages])),
+)
 /** Enough for the largest of the makefiles. */
 const FILES = 140
 const MASTER = { process: 'master' }
 const SERVER = { process: 'files' }
 const FILES_OF_IT = { server: SERVER, filePages: PAGES, pageBytes: PAGE_BYTES }
-const COMPLETE: Condition = { switch: 'graph', is: '=', value: 'complete' }
-const REPLIES_WHEN_DONE: Condition = { switch: 'answers', is: '=', value: 'when-done' }
-const ASK: readonly Condition[] = [{ switch: 'placement', is: '=', value: 'asks' }]
-const NAMED: readonly Condition[] = [{ switch: 'placement', is: '=', value: 'run-server' }]
+const COMPLETE = is('graph', 'complete')
+const REPLIES_WHEN_DONE = is('answers', 'when-done')
+const ASK: readonly Condition[] = [is('placement', 'asks')]
+const NAMED: readonly Condition[] = [is('placement', 'run-server')]
 /** Job slots per host. */
 const PLACES = 8
 const VIRTUAL = Array.from({ length: VIRTUAL_MAX }, (_, i) => i + 1)
@@ -38,7 +38,7 @@ export const parallelMake: ScenarioDocument = {
   pair: 'graph',
   asks: 'Why do sixteen processors not compile sixteen times as fast?',
   from: 'S2 Parallelism ¶3–4: independent compilations, the biggest file, make and its graph of dependencies. Citation: Baalbergen 1986.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   kernel: {
     dialect: 'v',
@@ -51,7 +51,7 @@ export const parallelMake: ScenarioDocument = {
       enquireMs: 1000,
       alienRetentionMs: 60_000,
       // Virtual processors rely on this timeout to detect a crashed host.
-      silenceMs: { switch: 'placement', map: { asks: 20_000, 'run-server': 6000 } },
+      silenceMs: parameter('placement', { asks: 20_000, 'run-server': 6000 }),
     },
   },
   hosts: [
@@ -64,7 +64,7 @@ export const parallelMake: ScenarioDocument = {
       buffers: 32,
       disk: {
         preset: 'constant',
-        accessMs: { switch: 'diskMs' },
+        accessMs: parameter('diskMs'),
         blockBytes: PAGE_BYTES,
         files: FILES,
         filePages: PAGES,
@@ -72,7 +72,7 @@ export const parallelMake: ScenarioDocument = {
     },
     {
       name: 'P',
-      count: { switch: 'processors' },
+      count: parameter('processors'),
       role: 'pool',
       metre: 60,
       spacing: 6,
@@ -88,9 +88,9 @@ export const parallelMake: ScenarioDocument = {
       program: 'file-server',
       args: {
         readAhead: 'off',
-        cacheKB: { switch: 'cacheKB' },
+        cacheKB: parameter('cacheKB'),
         blockBytes: PAGE_BYTES,
-        times: { switch: 'touched', map: { nothing: 'off', one: 'on', some: 'on', most: 'on' } },
+        times: parameter('touched', { nothing: 'off', one: 'on', some: 'on', most: 'on' }),
       },
       restarts: true,
     },
@@ -99,25 +99,25 @@ export const parallelMake: ScenarioDocument = {
       host: 'M',
       program: 'make-master',
       args: {
-        makefile: [{ switch: 'program', map: { lesson: LESSON_MAKEFILE, lua: LUA_MAKEFILE } }],
+        makefile: [parameter('program', { lesson: LESSON_MAKEFILE, lua: LUA_MAKEFILE })],
         set: [
-          { name: 'FILES', value: { switch: 'files' } },
-          { name: 'FACTOR', value: { switch: 'biggestFactor' } },
-          { name: 'CPU', value: { switch: 'cpuMsPerCompile' } },
+          { name: 'FILES', value: parameter('files') },
+          { name: 'FACTOR', value: parameter('biggestFactor') },
+          { name: 'CPU', value: parameter('cpuMsPerCompile') },
         ],
         server: SERVER,
         filePages: PAGES,
         pageBytes: PAGE_BYTES,
-        order: { switch: 'order' },
-        touch: { switch: 'touched' },
-        workers: { switch: 'placement', map: { asks: 'machines', 'run-server': 'processes' } },
+        order: parameter('order'),
+        touch: parameter('touched'),
+        workers: parameter('placement', { asks: 'machines', 'run-server': 'processes' }),
       },
     },
     {
       name: 'editor',
       host: 'M',
       program: 'make-editor',
-      count: { switch: 'touched', map: { nothing: 0, one: 1, some: 1, most: 1 } },
+      count: parameter('touched', { nothing: 0, one: 1, some: 1, most: 1 }),
       args: { master: MASTER, server: SERVER, filePages: PAGES, pageBytes: PAGE_BYTES },
     },
     { name: 'watcher', host: 'M', program: 'make-watcher', args: { master: MASTER } },
@@ -133,7 +133,7 @@ export const parallelMake: ScenarioDocument = {
       name: 'virtual',
       host: 'M',
       program: 'virtual-processor',
-      count: { switch: 'virtualProcessors' },
+      count: parameter('virtualProcessors'),
       args: { master: MASTER, runServer: { process: 'run' } },
       when: NAMED,
     },
@@ -143,7 +143,7 @@ export const parallelMake: ScenarioDocument = {
       program: 'run-server',
       args: {
         managers: { processes: 'manager' },
-        placements: { switch: 'placements' },
+        placements: parameter('placements'),
         equivPercent: 5,
       },
       restarts: true,
@@ -156,7 +156,7 @@ export const parallelMake: ScenarioDocument = {
       args: {
         managers: { processes: 'manager' },
         server: { process: 'run' },
-        everySeconds: { switch: 'pollSeconds' },
+        everySeconds: parameter('pollSeconds'),
         rounds: 1_000_000,
         restsSeconds: 10,
       },
@@ -175,15 +175,11 @@ export const parallelMake: ScenarioDocument = {
       name: 'place',
       host: 'P',
       program: 'job-place',
-      count: {
-        switch: 'virtualProcessors',
-        map: Object.fromEntries(VIRTUAL.map((n) => [String(n), Math.min(n, PLACES)])),
-      },
-      args: {
-        managers: { processes: 'manager' },
-        ...FILES_OF_IT,
-        answers: { switch: 'answers' },
-      },
+      count: parameter(
+        'virtualProcessors',
+        Object.fromEntries(VIRTUAL.map((n) => [String(n), Math.min(n, PLACES)])),
+      ),
+      args: { managers: { processes: 'manager' }, ...FILES_OF_IT, answers: parameter('answers') },
       restarts: true,
       when: NAMED,
     },
@@ -217,7 +213,7 @@ export const parallelMake: ScenarioDocument = {
     { name: 'all made', begins: { kind: 'makeEnded' } },
   ],
   metrics: [
-    { name: 'makespanSeconds', kind: 'run', label: 'Build time', unit: 's' },
+    metric('makespanSeconds', 'Build time', 's'),
     {
       name: 'speedupRatio',
       kind: 'pair',
@@ -225,33 +221,13 @@ export const parallelMake: ScenarioDocument = {
       label: 'Speedup (invented job times)',
       unit: 'times',
     },
-    {
-      name: 'criticalPathSeconds',
-      kind: 'run',
-      label: 'Critical path',
-      unit: 's',
-    },
-    { name: 'workSeconds', kind: 'run', label: 'Total work', unit: 's' },
-    { name: 'fileServerSeconds', kind: 'run', label: 'File server busy time', unit: 's' },
-    {
-      name: 'fileServerBusyPercent',
-      kind: 'run',
-      label: 'File server utilisation',
-      unit: '%',
-    },
-    {
-      name: 'processorsIdlePercent',
-      kind: 'run',
-      label: 'Processor idle time',
-      unit: '%',
-    },
-    {
-      name: 'idleWhileSharedPercent',
-      kind: 'run',
-      label: 'One machine idle while another has several jobs',
-      unit: '%',
-    },
-    { name: 'jobsOnOneMachine', kind: 'run', label: 'Most jobs on one host' },
+    metric('criticalPathSeconds', 'Critical path', 's'),
+    metric('workSeconds', 'Total work', 's'),
+    metric('fileServerSeconds', 'File server busy time', 's'),
+    metric('fileServerBusyPercent', 'File server utilisation', '%'),
+    metric('processorsIdlePercent', 'Processor idle time', '%'),
+    metric('idleWhileSharedPercent', 'One machine idle while another has several jobs', '%'),
+    metric('jobsOnOneMachine', 'Most jobs on one host'),
     {
       name: 'againstAsking',
       kind: 'pair',
@@ -259,17 +235,13 @@ export const parallelMake: ScenarioDocument = {
       label: 'Build time relative to self-scheduling',
       unit: 'times',
     },
-    { name: 'targetsRebuilt', kind: 'run', label: 'Jobs restarted' },
-    { name: 'programState', kind: 'run', label: 'Checksum of the program' },
-    { name: 'jobsMadeAgain', kind: 'run', label: 'Targets rebuilt after the edit' },
-    { name: 'remakeSeconds', kind: 'run', label: 'Rebuild time', unit: 's' },
-    { name: 'jobsPerMinute', kind: 'run', label: 'Jobs per minute' },
-    { name: 'speedupByPath', kind: 'run', label: 'Build time ÷ critical path' },
-    {
-      name: 'speedupByServer',
-      kind: 'run',
-      label: 'Build time ÷ file server busy time',
-    },
+    metric('targetsRebuilt', 'Jobs restarted'),
+    metric('programState', 'Checksum of the program'),
+    metric('jobsMadeAgain', 'Targets rebuilt after the edit'),
+    metric('remakeSeconds', 'Rebuild time', 's'),
+    metric('jobsPerMinute', 'Jobs per minute'),
+    metric('speedupByPath', 'Build time ÷ critical path'),
+    metric('speedupByServer', 'Build time ÷ file server busy time'),
     {
       name: 'processorsAtKnee',
       kind: 'sweep',
@@ -278,12 +250,9 @@ export const parallelMake: ScenarioDocument = {
     },
   ],
   figures: [
-    {
-      metric: 'speedupRatio',
+    referenceValue('speedupRatio', 3, 'times', {
       category: 'illustration',
-      value: 3,
       to: 6,
-      unit: 'times',
       source:
         'Douglis, on Sprite’s pmake: three to six, held up by the file servers that all share',
       tag: '[ABS]',
@@ -291,22 +260,16 @@ export const parallelMake: ScenarioDocument = {
       tolerancePercent: 0,
       headline: true,
       note: 'The workload and the twelve processors are our invention, so agreement does not validate the model.',
-    },
-    {
-      metric: 'speedupRatio',
+    }),
+    referenceValue('speedupRatio', 8, 'times', {
       category: 'illustration',
-      value: 8,
-      unit: 'times',
       source: 'Douglis: simulations of pmake without the contention, up to eight',
       tag: '[ABS]',
       when: { processors: 12, biggestFactor: 1, files: 64, ioMsPerCompile: 60 },
       tolerancePercent: 20,
-    },
-    {
-      metric: 'speedupRatio',
+    }),
+    referenceValue('speedupRatio', 4, 'times', {
       category: 'illustration',
-      value: 4,
-      unit: 'times',
       source:
         'Distributed Make, abstract: close to linear in certain cases; here: where the file server is at work under 5 %',
       tag: 'D',
@@ -318,24 +281,18 @@ export const parallelMake: ScenarioDocument = {
         cpuMsPerCompile: 10_000,
       },
       tolerancePercent: 10,
-    },
-    {
-      metric: 'criticalPathSeconds',
-      value: 13,
-      unit: 's',
+    }),
+    referenceValue('criticalPathSeconds', 13, 's', {
       source: 'The biggest file, 12 s, and the link, 1 s',
       tag: 'D',
       tolerancePercent: 0,
-    },
-    {
-      metric: 'jobsMadeAgain',
-      value: 3,
-      unit: 'jobs',
+    }),
+    referenceValue('jobsMadeAgain', 3, 'jobs', {
       source: 'What depends on the table that is edited: its header, one object, the program',
       tag: 'D',
       when: { touched: 'one' },
       tolerancePercent: 0,
-    },
+    }),
   ],
   sweeps: [
     {
@@ -347,16 +304,8 @@ export const parallelMake: ScenarioDocument = {
       seeds: 1,
       bounds: [
         { name: 'bound: number of processors' },
-        {
-          name: 'bound: critical path',
-          metric: 'speedupByPath',
-          set: { processors: 1 },
-        },
-        {
-          name: 'bound: file server',
-          metric: 'speedupByServer',
-          set: { processors: 1 },
-        },
+        { name: 'bound: critical path', metric: 'speedupByPath', set: { processors: 1 } },
+        { name: 'bound: file server', metric: 'speedupByServer', set: { processors: 1 } },
       ],
       note: 'The job times are invented. Speedup cannot exceed the lowest of the three bounds.',
     },
@@ -371,6 +320,5 @@ export const parallelMake: ScenarioDocument = {
       note: 'The job times are invented. The run server learns of completions only by polling, so it sometimes doubles up jobs while a host is idle.',
     },
   ],
-  story,
   ...lesson,
 }

@@ -1,4 +1,6 @@
 /** The makefile of the lesson: a table that a program writes, a library, one file that is larger than the others, a link. */
+import { parameter } from '../../../../document/shorthand.ts'
+
 const NAMES = Array.from({ length: 62 }, (_, i) => `m${i + 1}`).join(' ')
 
 /** Of `files` sources two have names of their own; the first four others are the library. */
@@ -15,13 +17,10 @@ export const LESSON_MAKEFILE: readonly unknown[] = [
   'tables.h: MS = 2000',
   '%.o: %.c defs.h',
   '\tcc -c $<',
-  {
-    switch: 'graph',
-    map: {
-      complete: 'lexer.o: lexer.c defs.h tables.h',
-      missing: 'lexer.o: lexer.c defs.h',
-    },
-  },
+  parameter('graph', {
+    complete: 'lexer.o: lexer.c defs.h tables.h',
+    missing: 'lexer.o: lexer.c defs.h',
+  }),
   '\tcc -c lexer.c -include tables.h',
   'library.a: $(LIBRARY:=.o)',
   '\tar r $@ $^',

@@ -1,15 +1,18 @@
-import type {
-  Condition,
-  PlacedFault,
-  ScenarioDocument,
-  Term,
-} from '../../../../document/document.ts'
-import { challenge } from './challenge.ts'
+import type { PlacedFault, ScenarioDocument, Term } from '../../../../document/document.ts'
+import {
+  atLeast,
+  below,
+  bound,
+  is,
+  isNot,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
-const kilobytes = { switch: 'addressSpaceKB' } as const
+const kilobytes = parameter('addressSpaceKB')
 /** When the owner returns, and the copy time per KB without pauses. */
 const BACK_MS = 300
 const MS_PER_KB = 3.362
@@ -17,24 +20,25 @@ const MS_PER_KB = 3.362
 const afterFirstRound = (...later: readonly Term[]): Term => ({
   sum: [
     BACK_MS + 25,
-    { product: [MS_PER_KB, { switch: 'addressSpaceKB' }] },
-    { product: [1 / 8, { switch: 'pauseMs' }, { switch: 'addressSpaceKB' }] },
+    { product: [MS_PER_KB, parameter('addressSpaceKB')] },
+    { product: [1 / 8, parameter('pauseMs'), parameter('addressSpaceKB')] },
     ...later,
   ],
 })
 const THEORY = 'Theimer, Lantz and Cheriton 1985'
-const happens = (value: string): readonly Condition[] => [{ switch: 'happens', is: '=', value }]
 /** Drops a reply twice just before the freeze, so that the third attempt reaches the destination. */
 const answerLost: readonly PlacedFault[] = ['REPLY.1', 'REPLY.2'].flatMap((packet) => {
   const target = `C.client/send*/${packet}`
-  const when = (is: '<' | '>=') => [
-    ...happens('answer-lost'),
-    { switch: 'addressSpaceKB', is, value: 448 },
-  ]
-  const few = afterFirstRound(-25, { product: [0.75, { switch: 'addressSpaceKB' }] })
+  const lost = is('happens', 'answer-lost')
+  const few = afterFirstRound(-25, { product: [0.75, parameter('addressSpaceKB')] })
   return [
-    { timeMs: few, action: 'lose', target, when: when('<') },
-    { timeMs: afterFirstRound(290), action: 'lose', target, when: when('>=') },
+    { timeMs: few, action: 'lose', target, when: [lost, below('addressSpaceKB', 448)] },
+    {
+      timeMs: afterFirstRound(290),
+      action: 'lose',
+      target,
+      when: [lost, atLeast('addressSpaceKB', 448)],
+    },
   ]
 })
 
@@ -45,24 +49,31 @@ const handOverLost = (packet: string, ...values: readonly string[]): readonly Pl
       timeMs: BACK_MS,
       action: 'lose',
       target: `Old.mover/send3/${packet}.${copy}`,
-      when: happens(value),
+      when: [is('happens', value)],
     })),
   )
 /** A time relative to the end of stop-and-copy. */
 const afterOnlyCopy = (later: number): Term => ({
-  sum: [BACK_MS + later, { product: [MS_PER_KB, { switch: 'addressSpaceKB' }] }],
+  sum: [BACK_MS + later, { product: [MS_PER_KB, parameter('addressSpaceKB')] }],
 })
-const moved = (method: string): Condition => ({ switch: 'method', is: '=', value: method })
 /** New crashes after taking over, before Old asks, and then reboots. */
 const diesInDoubt: readonly PlacedFault[] = ['crash', 'reboot'].flatMap((action, i) => {
-  const when = happens('dies-in-doubt')
+  const when = [is('happens', 'dies-in-doubt')]
   const fault = { action, target: 'New' } as const
   return [
-    { ...fault, timeMs: afterFirstRound(570 + 1500 * i), when: [...when, moved('pre-copy')] },
-    { ...fault, timeMs: afterOnlyCopy(220 + 1500 * i), when: [...when, moved('freeze-and-copy')] },
+    {
+      ...fault,
+      timeMs: afterFirstRound(570 + 1500 * i),
+      when: [...when, is('method', 'pre-copy')],
+    },
+    {
+      ...fault,
+      timeMs: afterOnlyCopy(220 + 1500 * i),
+      when: [...when, is('method', 'freeze-and-copy')],
+    },
   ]
 })
-const asks: Condition = { switch: 'inDoubt', is: '=', value: 'asks' }
+const asks = is('inDoubt', 'asks')
 
 export const processMigration: ScenarioDocument = {
   format: 1,
@@ -76,13 +87,11 @@ export const processMigration: ScenarioDocument = {
   pair: 'method',
   asks: 'How can a running program change machines with a pause of milliseconds?',
   from: 'S1: memory and process management, transparent boundaries. S2 Parallelism ¶7: processors allotted as needed.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 300 },
   kernel: {
     dialect: 'v',
-    options: {
-      liveness: { switch: 'replyPending', map: { on: 'reply-pending', off: 'bare-timeout' } },
-    },
+    options: { liveness: parameter('replyPending', { on: 'reply-pending', off: 'bare-timeout' }) },
   },
   hosts: [
     { name: 'C', role: 'workstation', metre: 30, processor: 'sun10', buffers: 32 },
@@ -98,23 +107,16 @@ export const processMigration: ScenarioDocument = {
         taker: { process: 'New.taker' },
         room: { process: 'New.room' },
         kilobytes,
-        workingSetKB: { switch: 'workingSetKB' },
-        dirtyKBps: { switch: 'dirtyKBps' },
+        ...bound('workingSetKB', 'dirtyKBps'),
         workMs: 2000,
-        method: { switch: 'method' },
-        roundsMax: { switch: 'roundsMax' },
-        pauseMs: { switch: 'pauseMs' },
-        rest: { switch: 'rest' },
-        oldCopy: { switch: 'oldCopy' },
-        inDoubt: { switch: 'inDoubt' },
-        answers: { switch: 'answers' },
+        ...bound('method', 'roundsMax', 'pauseMs', 'rest', 'oldCopy', 'inDoubt', 'answers'),
         leansOn: { processes: 'server' },
       },
     },
     {
       name: 'server',
       host: 'Old',
-      count: { switch: 'leans', map: { no: 0, yes: 1 } },
+      count: parameter('leans', { no: 0, yes: 1 }),
       program: 'old-server',
       restarts: true,
     },
@@ -144,22 +146,25 @@ export const processMigration: ScenarioDocument = {
       timeMs: afterFirstRound(75),
       action: 'crash',
       target: 'New',
-      when: happens('new-dies'),
+      when: [is('happens', 'new-dies')],
     },
     {
       timeMs: BACK_MS,
       action: 'lose',
       target: 'New.taker/here*/HERE.1',
-      when: happens('here-lost'),
+      when: [is('happens', 'here-lost')],
     },
     ...answerLost,
-    { timeMs: afterFirstRound(900), action: 'crash', target: 'Old', when: happens('old-dies') },
+    {
+      timeMs: afterFirstRound(900),
+      action: 'crash',
+      target: 'Old',
+      when: [is('happens', 'old-dies')],
+    },
     ...handOverLost('REPLY', 'word-lost', 'dies-in-doubt'),
     ...handOverLost('SEND', 'call-lost'),
     ...diesInDoubt,
   ],
-  // A source in doubt retries indefinitely.
-  challenges: [challenge],
   until: { quiescent: true, atMostMs: 60_000 },
   checks: [
     'one-copy-runs',
@@ -170,24 +175,17 @@ export const processMigration: ScenarioDocument = {
     'migration-finishes',
   ],
   promisedWhen: {
-    'one-copy-runs': [
-      { switch: 'oldCopy', is: '=', value: 'deleted' },
-      { switch: 'inDoubt', is: '!=', value: 'goes-on' },
-    ],
+    'one-copy-runs': [is('oldCopy', 'deleted'), isNot('inDoubt', 'goes-on')],
     'program-kept': [asks],
-    'same-memory': [{ switch: 'rest', is: '=', value: 'copied' }],
+    'same-memory': [is('rest', 'copied')],
     'counted-in-order': [
-      { switch: 'rest', is: '=', value: 'copied' },
-      { switch: 'oldCopy', is: '=', value: 'deleted' },
-      { switch: 'replyPending', is: '=', value: 'on' },
+      is('rest', 'copied'),
+      is('oldCopy', 'deleted'),
+      is('replyPending', 'on'),
       asks,
-      { switch: 'answers', is: '=', value: 'move' },
+      is('answers', 'move'),
     ],
-    'executed-at-most-once': [
-      { switch: 'oldCopy', is: '=', value: 'deleted' },
-      asks,
-      { switch: 'answers', is: '=', value: 'move' },
-    ],
+    'executed-at-most-once': [is('oldCopy', 'deleted'), asks, is('answers', 'move')],
   },
   tolerates: [
     // A Send survives five losses.
@@ -210,37 +208,30 @@ export const processMigration: ScenarioDocument = {
     { name: 'ended', begins: { kind: 'migrationEnded' } },
   ],
   metrics: [
-    { name: 'freezeMs', kind: 'run', label: 'Freeze time', unit: 'ms' },
-    { name: 'finalCopyMs', kind: 'run', label: 'Final copy time', unit: 'ms' },
-    { name: 'copySeconds', kind: 'run', label: 'Time to copy the address space', unit: 's' },
-    { name: 'precopyRounds', kind: 'run', label: 'Pre-copy rounds' },
-    { name: 'copiedKB', kind: 'run', label: 'Total copied', unit: 'KB' },
-    { name: 'sendDelayMs', kind: 'run', label: 'Longest client response time', unit: 'ms' },
-    { name: 'rebindFrames', kind: 'run', label: 'Rebinding frames' },
-    { name: 'runningCopyState', kind: 'run', label: 'Final location' },
+    metric('freezeMs', 'Freeze time', 'ms'),
+    metric('finalCopyMs', 'Final copy time', 'ms'),
+    metric('copySeconds', 'Time to copy the address space', 's'),
+    metric('precopyRounds', 'Pre-copy rounds'),
+    metric('copiedKB', 'Total copied', 'KB'),
+    metric('sendDelayMs', 'Longest client response time', 'ms'),
+    metric('rebindFrames', 'Rebinding frames'),
+    metric('runningCopyState', 'Final location'),
   ],
   figures: [
-    {
-      metric: 'copySeconds',
-      value: 3,
-      unit: 's',
+    referenceValue('copySeconds', 3, 's', {
       source: `${THEORY}: copying an address space, a megabyte`,
       tag: 'M',
       headline: true,
       when: { addressSpaceKB: 1024, method: 'freeze-and-copy' },
       tolerancePercent: 10,
       note: 'The copy costs were fitted to measurements on the 3 Mb/s network.',
-    },
-    {
-      metric: 'finalCopyMs',
-      value: 210,
-      unit: 'ms',
+    }),
+    referenceValue('finalCopyMs', 210, 'ms', {
       source: `${THEORY}: 5 to 210 ms for the last 0.5 to 70 KB, after two useful rounds`,
       tag: 'M',
       when: { dirtyKBps: 600, addressSpaceKB: 1024 },
       note: 'Recalled; the upper end of a range. A program that writes little is at the lower end of it.',
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

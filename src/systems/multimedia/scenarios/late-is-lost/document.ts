@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, measure, range } from '../../../../document/shorthand.ts'
+import { atLeast, bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const STREAM = bound('frames', 'delivery', 'compressionRatio', 'keyframeEvery')
 const HOST = { role: 'workstation', processor: 'survey', buffers: 16 }
@@ -17,29 +18,11 @@ export const lateIsLost: ScenarioDocument = {
   pair: 'delivery',
   asks: 'Is reliable delivery always better?',
   from: 'S2 Future ¶4, ¶7: cameras, multiprocessor workstations, compression, and system support for real-time video and voice.',
-  switches: [
-    choice(
-      'delivery',
-      'Delivery',
-      { 'real-time': 'real-time: never retransmit', reliable: 'reliable and in order' },
-      'real-time',
-    ),
-    range('playoutMs', 'Playout delay', [5, 100, 500], 'ms', 5),
-    range('lossPercent', 'Packet loss', [0, 2, 10], '%'),
-    range('compressionRatio', 'Compression ratio', [1, 1, 50]),
-    range('keyframeEvery', 'Key frame interval', [1, 10, 30], 'frames'),
-    choice('compilation', 'Compilation on B', { off: 'off', on: 'on' }),
-    range('processors', 'Processors in B', [1, 1, 4]),
-    choice('realTimeClass', 'Real-time scheduling class', { on: 'on', off: 'off' }),
-    range('bulk', 'Bulk transfers', [0, 0, 4]),
-    choice('network', 'Network', { eth10: 'Ethernet, 10 Mb/s', fddi: 'FDDI, 100 Mb/s' }),
-    range('frameKB', 'Raw frame size', [1, 4, 64], 'KB'),
-    range('frames', 'Length', [30, 50, 500], 'frames', 10),
-  ],
+  switches: parameters,
   network: {
-    preset: { switch: 'network' },
+    preset: parameter('network'),
     metres: 300,
-    lossPercent: { switch: 'lossPercent' },
+    lossPercent: parameter('lossPercent'),
     options: { synchronousMs: 0.5 },
   },
   kernel: {
@@ -53,22 +36,15 @@ export const lateIsLost: ScenarioDocument = {
       name: 'B',
       label: 'viewer',
       metre: 60,
-      processors: { switch: 'processors' },
+      processors: parameter('processors'),
       options: { timeSliceMs: 200 },
     },
-    {
-      ...HOST,
-      name: 'S',
-      label: 'bulk sender',
-      count: { switch: 'bulk' },
-      metre: 100,
-      spacing: 20,
-    },
+    { ...HOST, name: 'S', label: 'bulk sender', count: parameter('bulk'), metre: 100, spacing: 20 },
     {
       ...HOST,
       name: 'R',
       label: 'bulk receiver',
-      count: { switch: 'bulk' },
+      count: parameter('bulk'),
       metre: 200,
       spacing: 20,
     },
@@ -94,14 +70,14 @@ export const lateIsLost: ScenarioDocument = {
       args: bound('frames'),
       when: [is('compilation', 'on')],
     },
-    { name: 'receiver', host: 'R', program: 'bulk-receiver', when: [is('bulk', 1, '>=')] },
+    { name: 'receiver', host: 'R', program: 'bulk-receiver', when: [atLeast('bulk', 1)] },
     {
       name: 'sender',
       host: 'S',
       program: 'bulk-sender',
       startMs: 100,
       args: { overlap: 'on', protocolMicros: 100 },
-      when: [is('bulk', 1, '>=')],
+      when: [atLeast('bulk', 1)],
     },
   ],
   until: { quiescent: true },
@@ -112,11 +88,11 @@ export const lateIsLost: ScenarioDocument = {
     { fault: 'delay' },
   ],
   metrics: [
-    measure('lateBlocksPercent', 'Late or missing frames', '%'),
-    measure('gapMaxMs', 'Longest gap', 'ms'),
-    measure('jitterP95Ms', 'Jitter, 95th percentile', 'ms'),
-    measure('framesSpoiled', 'Frames spoiled'),
-    measure('retransmissions', 'Retransmissions'),
+    metric('lateBlocksPercent', 'Late or missing frames', '%'),
+    metric('gapMaxMs', 'Longest gap', 'ms'),
+    metric('jitterP95Ms', 'Jitter, 95th percentile', 'ms'),
+    metric('framesSpoiled', 'Frames spoiled'),
+    metric('retransmissions', 'Retransmissions'),
   ],
   view: { figure: 'playout' },
   ...lesson,

@@ -1,4 +1,12 @@
-import { between, exactly, is, type LessonFields } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  is,
+  type Lesson,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const FIXED = {
   delivery: 'real-time',
@@ -14,94 +22,73 @@ const FIXED = {
 const due = (a: number) => ({ kind: 'videoDue', where: { a } })
 const MISSED = { kind: 'videoDue', where: { b: 'missed' } }
 const LAST = { kind: 'videoDue', nth: -1 }
-const LOSSY = [is('delivery', 'real-time'), is('lossPercent', 2, '>='), is('bulk', 0)]
+const LOSSY = [is('delivery', 'real-time'), atLeast('lossPercent', 2), is('bulk', 0)]
 const ONE_LOSS = {
   interventions: [{ time: 0, action: 'lose', target: 'A.camera/frame11/DATA.1' }],
   premise: [{ occurs: { kind: 'lost' } }],
   metric: 'framesSpoiled',
 }
 
-export const lesson: LessonFields = {
-  invariants: ['on-time-or-never', 'real-time-first'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'Continuous media have deadlines', {
       at: { ms: 0 },
-      title: 'Continuous media have deadlines',
       text: 'A sends a video frame, with its speech, every 40 ms. B must play them at the same steady rate, even if other traffic or work makes their delay vary. Such variation is **jitter**.',
       highlight: ['A', 'B'],
-    },
-    {
-      id: 'buffer',
+    }),
+    step('buffer', 'A playout buffer absorbs jitter', {
       at: due(4),
-      title: 'A playout buffer absorbs jitter',
       text: 'Each frame is due {switch:playoutMs} after its capture. Once it has been sent and decoded (blue), it waits in B’s **playout buffer**.\n\nA longer delay hides more jitter, but makes conversation harder.',
       highlight: ['B: Playout buffer', 'buffered'],
-    },
-    {
-      id: 'contention',
+    }),
+    step('contention', 'Ethernet reserves nothing', {
       at: due(10),
-      when: [is('bulk', 1, '>='), is('network', 'eth10')],
-      title: 'Ethernet reserves nothing',
+      when: [atLeast('bulk', 1), is('network', 'eth10')],
       text: 'A competes with the bulk senders and backs off after each collision, so its delay varies: the jitter is **{metric:jitterP95Ms}**. Choose FDDI under Parameters to compare.',
       highlight: ['A', 'not ready'],
-    },
-    {
-      id: 'reserved',
+    }),
+    step('reserved', 'The timed token reserves time', {
       at: due(10),
-      when: [is('bulk', 1, '>='), is('network', 'fddi')],
-      title: 'The timed token reserves time',
+      when: [atLeast('bulk', 1), is('network', 'fddi')],
       text: 'A may send video for 0.5 ms on every visit of the token, however much bulk data is waiting. The jitter is **{metric:jitterP95Ms}**.',
       highlight: ['A', 'not ready'],
-    },
-    {
-      id: 'missed',
+    }),
+    step('missed', 'Real-time delivery skips a frame', {
       at: MISSED,
       when: LOSSY,
-      title: 'Real-time delivery skips a frame',
       text: 'A frame that is lost, or not ready when it is due, is **missed**. A never retransmits, and B goes on to the next frame.',
       highlight: ['missed'],
-    },
-    {
-      id: 'screen',
+    }),
+    step('screen', 'What the viewer sees', {
       at: MISSED,
       when: LOSSY,
       figure: 'screen',
-      title: 'What the viewer sees',
       text: 'The film shows one moving ball. B has nothing new to display, so its picture freezes and falls behind the camera’s. The longest freeze in this run is **{metric:gapMaxMs}**.',
       highlight: ['B'],
-    },
-    {
-      id: 'reliable',
+    }),
+    step('reliable', 'Reliable delivery waits', {
       at: LAST,
       when: [is('delivery', 'reliable')],
-      title: 'Reliable delivery waits',
       text: 'A resends a lost packet after 200 ms, and later frames wait for it. That helps only if the playout delay is longer.\n\nFrames spoiled in this run: **{metric:framesSpoiled}**.',
       highlight: ['B'],
-    },
-    {
-      id: 'ask-reliable',
+    }),
+    step('ask-reliable', 'Would reliable delivery help?', {
       at: LAST,
-      title: 'Would reliable delivery help?',
       text: 'It retransmits after 200 ms and delivers frames in order.',
       ask: 'reliable',
-    },
-    {
-      id: 'ask-key',
+    }),
+    step('ask-key', 'What does compression change?', {
       at: LAST,
       figure: 'screen',
-      title: 'What does compression change?',
       text: 'A **key frame** stands alone, but a difference frame builds on the frame before.',
       ask: 'key',
-    },
-    {
-      id: 'ask-batch',
+    }),
+    step('ask-batch', 'Is a perfect network enough?', {
       at: LAST,
-      title: 'Is a perfect network enough?',
       text: 'B needs 10 ms of processor time to decode each frame.',
       highlight: ['not ready'],
       ask: 'batch',
-    },
+    }),
   ],
   predictions: [
     {
@@ -111,9 +98,9 @@ export const lesson: LessonFields = {
         'One packet of frame #11 is lost. With reliable delivery and a 100 ms playout delay, which frames are missed?',
       overrides: { ...FIXED, delivery: 'reliable' },
       choices: [
-        exactly('None', 0),
-        exactly('Only #11', 1),
-        between('#11 and several after it', 2, 30),
+        answer('None', '=', 0),
+        answer('Only #11', '=', 1),
+        answerBetween('#11 and several after it', 2, 30),
       ],
       because:
         'The resent packet comes too late, and the frames behind it wait although they have arrived. This is **head-of-line blocking**.',
@@ -125,7 +112,7 @@ export const lesson: LessonFields = {
       question:
         'Every tenth frame is a key frame. Key frame #11 is lost and not resent. How many frames are spoiled?',
       overrides: { ...FIXED, compressionRatio: 10 },
-      choices: [exactly('One', 1), exactly('Ten', 10), exactly('All the rest', 20)],
+      choices: [answer('One', '=', 1), answer('Ten', '=', 10), answer('All the rest', '=', 20)],
       because:
         'The next nine differences are applied to the wrong picture, leaving a ghost of the ball. Key frame #21 will repair it.',
       reveal: { from: due(9), to: due(17), figure: 'screen', highlight: ['*damaged'] },
@@ -143,28 +130,31 @@ export const lesson: LessonFields = {
       },
       premise: [is('lossPercent', 0)],
       metric: 'framesSpoiled',
-      choices: [exactly('No', 0), between('Yes, some', 1, 29), exactly('Yes, all', 30)],
+      choices: [
+        answer('No', '=', 0),
+        answerBetween('Yes, some', 1, 29),
+        answer('Yes, all', '=', 30),
+      ],
       because:
         'Frames wait for the compiler’s time slice to end. A **real-time scheduling class**, which preempts it, or a second processor removes the wait.',
       reveal: { to: due(7), highlight: ['missed', 'B: Batch job'] },
     },
   ],
+  invariants: ['on-time-or-never', 'real-time-first'],
   suggestions: [
     { label: 'Lose frame #11', action: 'lose', target: 'A.camera/frame11/DATA.1', at: { ms: 430 } },
     { label: 'Start four bulk transfers', set: { bulk: 4 } },
     { label: 'Use reliable delivery', set: { delivery: 'reliable' } },
   ],
   outcomes: [
-    {
+    outcome('The viewer crashes', {
       when: [{ occurs: { kind: 'crash', entity: 'B' } }],
-      title: 'The viewer crashes',
       text: 'Playout stops, and any buffered frames are lost.',
-    },
-    {
+    }),
+    outcome('Playout does not wait', {
       when: [{ occurs: MISSED }],
-      title: 'Playout does not wait',
       text: 'Frames spoiled in this run: {metric:framesSpoiled}. The longest freeze is {metric:gapMaxMs}.',
-    },
+    }),
   ],
   takeaway: {
     text: 'For live media, late data is lost data. A retransmission helps only within the playout delay, and the processor must meet the deadlines as well as the network.',

@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, measure, range } from '../../../../document/shorthand.ts'
+import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const STREAM = bound('streamKbps', 'blockKB', 'blocks')
 
@@ -16,21 +17,7 @@ export const streamFromDisk: ScenarioDocument = {
   pair: 'admission',
   asks: 'How many streams can a disk feed before all of them stutter?',
   from: 'S2 Future ¶7: real-time file systems. S2 Structure ¶4: the disk as the bottleneck.',
-  switches: [
-    choice('admission', 'Admission control', { on: 'on', off: 'off' }, 'on'),
-    choice('scheduler', 'Disk scheduler', {
-      edf: 'earliest deadline first',
-      fifo: 'FIFO',
-      elevator: 'elevator',
-    }),
-    range('streams', 'Viewers', [1, 4, 20]),
-    range('streamKbps', 'Stream rate', [256, 1500, 4096], 'kb/s', 4),
-    range('blockKB', 'Block size', [16, 64, 512], 'KB', 16),
-    choice('placement', 'Block placement', { scattered: 'scattered', contiguous: 'contiguous' }),
-    choice('bulk', 'Bulk reader', { off: 'off', on: 'on' }),
-    choice('disk', 'Disk', { media: 'as rated', 'media-slow': 'a tenth slower' }),
-    range('blocks', 'Film length', [4, 4, 40], 'blocks'),
-  ],
+  switches: parameters,
   network: { preset: 'fddi', metres: 500 },
   // Free processing lets the sectors of a block be read in one pass.
   kernel: { dialect: 'v', options: { hardwareMicros: 0, schedulingMicros: 0, protocolMicros: 0 } },
@@ -41,13 +28,13 @@ export const streamFromDisk: ScenarioDocument = {
       metre: 10,
       processor: 'survey',
       buffers: 32,
-      disk: { preset: { switch: 'disk' }, blockBytes: 16_384 },
+      disk: { preset: parameter('disk'), blockBytes: 16_384 },
     },
     {
       name: 'V',
       role: 'workstation',
       label: 'viewer',
-      count: { switch: 'streams' },
+      count: parameter('streams'),
       metre: 40,
       spacing: 20,
       processor: 'survey',
@@ -76,11 +63,11 @@ export const streamFromDisk: ScenarioDocument = {
   },
   tolerates: [{ fault: 'duplicate' }],
   metrics: [
-    measure('streamsAdmitted', 'Streams admitted'),
-    measure('streamsGlitched', 'Viewers that starved'),
-    measure('glitches', 'Late blocks'),
-    measure('seekMs', 'Total seek time', 'ms'),
-    measure('bufferKB', 'Buffer memory', 'KB'),
+    metric('streamsAdmitted', 'Streams admitted'),
+    metric('streamsGlitched', 'Viewers that starved'),
+    metric('glitches', 'Late blocks'),
+    metric('seekMs', 'Total seek time', 'ms'),
+    metric('bufferKB', 'Buffer memory', 'KB'),
   ],
   view: { figure: 'streams' },
   ...lesson,

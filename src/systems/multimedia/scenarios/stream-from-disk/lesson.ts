@@ -1,4 +1,13 @@
-import { between, exactly, is, type LessonFields } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  atMost,
+  is,
+  type Lesson,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const FIXED = {
   scheduler: 'edf',
@@ -15,86 +24,67 @@ const buffered = (a: number) => ({ kind: 'filmBuffered', where: { a }, nth: -1 }
 const END = { kind: 'runEnd' }
 const premise = [is('streams', 4), is('streamKbps', 3400)]
 
-export const lesson: LessonFields = {
-  invariants: ['admitted-never-starves', 'reservation-fits'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'One disk, many deadlines', {
       at: { ms: 0 },
       figure: 'budget',
-      title: 'One disk, many deadlines',
       text: 'Each viewer plays a film from F’s disk. The time for which one block plays is the **period**. In every period, the disk must read one block for every viewer.',
       highlight: ['F', 'period'],
-    },
-    {
-      id: 'admission',
+    }),
+    step('admission', 'Admission control', {
       at: { kind: 'packetIn', entity: '*/ADMIT.*', nth: -1 },
       when: [is('admission', 'on')],
       figure: 'budget',
-      title: 'Admission control',
       text: 'For each stream F reserves the worst case: a full seek, a full rotation and the transfer. The first reservation also covers the network.\n\nF admits a stream only if the reserved time still fits in the period.',
       highlight: ['reserved'],
-    },
-    {
-      id: 'refused',
+    }),
+    step('refused', 'The newcomer is refused', {
       at: { kind: 'filmClosed', where: { b: 'refused' } },
       when: [
         is('admission', 'on'),
-        is('streams', 6, '>='),
-        is('streamKbps', 1500, '>='),
-        is('blockKB', 64, '<='),
+        atLeast('streams', 6),
+        atLeast('streamKbps', 1500),
+        atMost('blockKB', 64),
       ],
-      title: 'The newcomer is refused',
       text: 'One more worst-case read would not fit in the period, so F refuses the stream. The viewers that it has admitted lose nothing.',
       figure: 'budget',
       highlight: ['reserved', 'refused'],
-    },
-    {
-      id: 'buffers',
+    }),
+    step('buffers', 'Double buffering', {
       at: buffered(2),
-      title: 'Double buffering',
       text: 'While a viewer plays block #1 from one buffer, the disk reads block #2 into the other. The **deadline** of that read is the moment when #1 runs out.',
       highlight: ['V1'],
-    },
-    {
-      id: 'edf',
+    }),
+    step('edf', 'Earliest deadline first', {
       at: buffered(3),
       when: [is('scheduler', 'edf')],
-      title: 'Earliest deadline first',
       text: 'The disk always serves the viewer whose buffer will run out first. Work without a deadline gets only the time that is left.',
       highlight: ['disk'],
-    },
-    {
-      id: 'bulk',
+    }),
+    step('bulk', 'FIFO ignores deadlines', {
       at: buffered(3),
       when: [is('bulk', 'on'), is('scheduler', 'fifo')],
-      title: 'FIFO ignores deadlines',
       text: 'A viewer’s read waits behind up to eight bulk reads, but admission control allowed for only one.\n\nLate blocks in this run: **{metric:glitches}**.',
       highlight: ['bulk'],
-    },
-    {
-      id: 'screen',
+    }),
+    step('screen', 'What a viewer sees', {
       at: { kind: 'filmPlaying', nth: -1 },
       figure: 'screen',
-      title: 'What a viewer sees',
       text: 'The ball keeps moving as long as each block arrives in time. If one is late, the viewer **starves** and the picture freezes.',
       highlight: ['V1'],
-    },
-    {
-      id: 'ask-admitted',
+    }),
+    step('ask-admitted', 'What if the films need more?', {
       at: END,
       figure: 'budget',
-      title: 'What if the films need more?',
       text: 'A 64 KB block takes at most 63 ms to read.',
       ask: 'admitted',
-    },
-    {
-      id: 'ask-overload',
+    }),
+    step('ask-overload', 'What if F admits everyone?', {
       at: END,
-      title: 'What if F admits everyone?',
       text: 'In practice a read takes 48 ms, so three streams of 3.4 Mb/s would just fit.',
       ask: 'overload',
-    },
+    }),
   ],
   predictions: [
     {
@@ -104,7 +94,7 @@ export const lesson: LessonFields = {
       overrides: { ...FIXED, admission: 'on' },
       premise,
       metric: 'streamsAdmitted',
-      choices: [exactly('Two', 2), exactly('Three', 3), exactly('All four', 4)],
+      choices: [answer('Two', '=', 2), answer('Three', '=', 3), answer('All four', '=', 4)],
       because:
         'Three worst-case reads would take 189 ms. V3 and V4 are refused, so V1 and V2 keep their guarantee.',
       reveal: { to: playing(1), figure: 'budget', highlight: ['reserved', 'V3', 'V4'] },
@@ -116,15 +106,16 @@ export const lesson: LessonFields = {
       premise,
       metric: 'streamsGlitched',
       choices: [
-        exactly('Nobody’s', 0),
-        between('Only some viewers’', 1, 3),
-        exactly('Everyone’s', 4),
+        answer('Nobody’s', '=', 0),
+        answerBetween('Only some viewers’', 1, 3),
+        answer('Everyone’s', '=', 4),
       ],
       because:
         'Four reads take longer than a period, and each late read delays the next. Under overload, earliest deadline first makes everyone late.',
       reveal: { to: { kind: 'filmReadEnded', nth: 26 }, highlight: ['frozen'] },
     },
   ],
+  invariants: ['admitted-never-starves', 'reservation-fits'],
   suggestions: [
     { label: 'Six viewers', set: { streams: 6 } },
     { label: 'Bulk reader with FIFO', set: { bulk: 'on', scheduler: 'fifo' } },
@@ -136,21 +127,18 @@ export const lesson: LessonFields = {
     },
   ],
   outcomes: [
-    {
+    outcome('A stream fails', {
       when: [{ occurs: { kind: 'filmClosed', where: { b: 'failed' } } }],
-      title: 'A stream fails',
       text: 'A viewer asked ten times without getting its data, and reported an error.',
-    },
-    {
+    }),
+    outcome('A film freezes', {
       when: [{ occurs: { kind: 'filmStarved' } }],
-      title: 'A film freezes',
       text: 'A reservation covers disk time, not failures. Late blocks in this run: {metric:glitches}.',
-    },
-    {
+    }),
+    outcome('No viewer starves', {
       when: [{ never: { kind: 'filmStarved' } }],
-      title: 'No viewer starves',
       text: 'No running viewer had to wait for a block.',
-    },
+    }),
   ],
   takeaway: {
     text: 'Scheduling decides who goes first; only admission control ensures that there is time for everyone. Its price is capacity left unused for the worst case.',

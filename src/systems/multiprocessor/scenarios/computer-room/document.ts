@@ -1,6 +1,14 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, measure, range } from '../../../../document/shorthand.ts'
+import {
+  atLeast,
+  bound,
+  is,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const caller = { program: 'room-caller', args: { server: { process: 'M1.server' } } }
 
@@ -16,21 +24,7 @@ export const computerRoom: ScenarioDocument = {
   pair: 'coherence',
   asks: 'How close must processors be to share memory, and how close to exchange messages?',
   from: 'S2 Future ¶5–6: the computer room, multiprocessors with coherent caches, fast networks and short distances.',
-  switches: [
-    choice('coherence', 'Cache coherence', { on: 'MSI snooping', off: 'off' }, 'on'),
-    choice('data', 'Data', {
-      neighbours: 'adjacent counters',
-      private: 'counters on separate lines',
-      shared: 'one shared counter',
-      flag: 'a flag that CPU 1 sets',
-    }),
-    range('processors', 'Processors per machine', [1, 4, 8]),
-    range('machines', 'Machines', [1, 1, 4]),
-    range('networks', 'Networks between machines', [1, 1, 2]),
-    range('distanceMetres', 'Distance to the workstation', [1, 10, 1_000_000], 'm'),
-    range('lineBytes', 'Cache line', [16, 32, 128], 'bytes', 16),
-    range('increments', 'Increments per processor', [4, 10, 100]),
-  ],
+  switches: parameters,
   network: { preset: 'eth10', metres: 20 },
   networks: [
     {
@@ -43,7 +37,7 @@ export const computerRoom: ScenarioDocument = {
     {
       name: 'line',
       preset: 'wan',
-      metres: { switch: 'distanceMetres' },
+      metres: parameter('distanceMetres'),
       options: { kbps: 10_000 },
       attach: [{ host: 'M1' }],
     },
@@ -52,12 +46,12 @@ export const computerRoom: ScenarioDocument = {
   hosts: [
     {
       name: 'M',
-      count: { switch: 'machines' },
+      count: parameter('machines'),
       role: 'multiprocessor',
       metre: 2,
       spacing: 5,
       processor: 'survey',
-      processors: { switch: 'processors' },
+      processors: parameter('processors'),
       buffers: 8,
     },
     { name: 'W', role: 'workstation', network: 'line', metre: 1, processor: 'survey' },
@@ -71,7 +65,7 @@ export const computerRoom: ScenarioDocument = {
       args: bound('coherence', 'data', 'processors', 'lineBytes', 'increments'),
     },
     { ...caller, name: 'client', host: 'W', startMs: 12 },
-    { ...caller, name: 'peer', host: 'M', startMs: 25, when: [is('machines', 2, '>=')] },
+    { ...caller, name: 'peer', host: 'M', startMs: 25, when: [atLeast('machines', 2)] },
   ],
   until: { quiescent: true },
   checks: ['single-writer-or-readers', 'last-store-loaded', 'processors-finish'],
@@ -86,22 +80,19 @@ export const computerRoom: ScenarioDocument = {
     { fault: 'delay' },
   ],
   metrics: [
-    measure('busTransactions', 'Bus transactions'),
-    measure('invalidations', 'Invalidations'),
-    measure('staleReads', 'Stale reads'),
-    measure('rpcMs', 'Remote call', 'ms'),
-    measure('propagationMs', 'Propagation, both ways', 'ms'),
-    measure('breakEvenKm', 'Break-even distance', 'km'),
+    metric('busTransactions', 'Bus transactions'),
+    metric('invalidations', 'Invalidations'),
+    metric('staleReads', 'Stale reads'),
+    metric('rpcMs', 'Remote call', 'ms'),
+    metric('propagationMs', 'Propagation, both ways', 'ms'),
+    metric('breakEvenKm', 'Break-even distance', 'km'),
   ],
   figures: [
-    {
-      metric: 'breakEvenKm',
-      value: 162,
-      unit: 'km',
+    referenceValue('breakEvenKm', 162, 'km', {
       source: 'A call of 1.4 ms, and 4.33 ns per metre each way',
       tag: 'D',
       tolerancePercent: 3,
-    },
+    }),
   ],
   ...lesson,
 }

@@ -1,95 +1,84 @@
-import { between, exactly, is, type LessonFields } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  is,
+  type Lesson,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const FIXED = { coherence: 'on', processors: 4, machines: 1, lineBytes: 32, increments: 10 }
 const when = [
   is('coherence', 'on'),
   is('data', 'neighbours'),
   is('processors', 4),
-  is('lineBytes', 32, '>='),
+  atLeast('lineBytes', 32),
 ]
 const stored = (nth: number) => ({ kind: 'cpuStored', entity: 'M1.*', nth })
 const RETURNED = { kind: 'pingReturned', entity: 'W.client' }
 const figure = 'caches'
 
-export const lesson: LessonFields = {
-  invariants: ['single-writer-or-readers', 'last-store-loaded'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'Cache coherence', {
       at: { ms: 0 },
       figure: 'inside',
-      title: 'Cache coherence',
       text: 'The CPUs of M1 share memory over a bus, and each has its own cache. **Cache coherence** means that a read returns the latest write, whichever cache holds it.',
       highlight: ['M1', 'Cache *'],
-    },
-    {
-      id: 'shared',
+    }),
+    step('shared', 'Readers share a line', {
       at: { kind: 'cpuLoaded', entity: 'M1.*', nth: 4 },
       when,
       figure,
-      title: 'Readers share a line',
       text: 'Each CPU reads its own counter. A miss (BusRd) fetches a whole **cache line**, and all four counters lie in line 0. Any number of caches may hold it as **Shared**.',
       highlight: ['Shared'],
-    },
-    {
-      id: 'invalidate',
+    }),
+    step('invalidate', 'A writer invalidates the other copies', {
       at: stored(1),
       when,
       figure,
-      title: 'A writer invalidates the other copies',
       text: 'CPU 1 announces its write on the bus (BusUpgr). The other caches **snoop** and mark their copies **Invalid**. The only copy left is **Modified**.',
       highlight: ['BusUpgr', 'Modified'],
-    },
-    {
-      id: 'false-sharing',
+    }),
+    step('false-sharing', 'False sharing', {
       at: stored(-1),
       when,
       figure,
-      title: 'False sharing',
       text: 'Each writer must take the line (BusRdX) from the last one, which writes it back (Flush). No two CPUs use the same address, yet the line bounces between them. This is **false sharing**.',
       highlight: ['Modified', 'M1: Bus transactions'],
-    },
-    {
-      id: 'ask-padding',
+    }),
+    step('ask-padding', 'What if the counters are padded?', {
       at: stored(-1),
       figure,
-      title: 'What if the counters are padded?',
       text: 'A write to a Modified line needs no bus.',
       ask: 'padding',
-    },
-    {
-      id: 'ask-flag',
+    }),
+    step('ask-flag', 'What if caches do not snoop?', {
       at: stored(-1),
       figure,
-      title: 'What if caches do not snoop?',
       text: 'A read of a cached line is a hit.',
       ask: 'flag',
-    },
-    {
-      id: 'call',
+    }),
+    step('call', 'Between machines: messages', {
       at: RETURNED,
-      title: 'Between machines: messages',
       text: 'A bus transaction takes about a microsecond, but only because the bus is short. W is {switch:distanceMetres} away, so it sends a REQUEST instead. Its call takes **{metric:rpcMs}**.',
       highlight: ['REQUEST', 'RESPONSE'],
-    },
-    {
-      id: 'far',
+    }),
+    step('far', 'Distance dominates', {
       at: RETURNED,
-      when: [is('distanceMetres', 200_000, '>=')],
-      title: 'Distance dominates',
+      when: [atLeast('distanceMetres', 200_000)],
       text: 'Propagation takes **{metric:propagationMs}** of this call’s {metric:rpcMs}. No faster processor can shorten that part.',
       figure: 'latency',
       highlight: ['propagation'],
-    },
-    {
-      id: 'ask-distance',
+    }),
+    step('ask-distance', 'When does distance matter?', {
       at: RETURNED,
       figure: 'latency',
-      title: 'When does distance matter?',
       text: 'A signal needs 4.33 µs per kilometre, each way.',
       highlight: ['propagation'],
       ask: 'distance',
-    },
+    }),
   ],
   predictions: [
     {
@@ -100,9 +89,9 @@ export const lesson: LessonFields = {
       premise: [is('data', 'private')],
       metric: 'busTransactions',
       choices: [
-        exactly('None', 0),
-        between('Two transactions per CPU', 1, 8),
-        between('Some for every write', 9, 10_000),
+        answer('None', '=', 0),
+        answerBetween('Two transactions per CPU', 1, 8),
+        answerBetween('Some for every write', 9, 10_000),
       ],
       because: 'Each CPU fetches its line and upgrades it once. Every later write is a hit.',
       reveal: { to: stored(-1), figure, highlight: ['hit', 'M1: Bus transactions'] },
@@ -115,9 +104,9 @@ export const lesson: LessonFields = {
       premise: [is('coherence', 'off')],
       metric: 'staleReads',
       choices: [
-        exactly('1, at once', 0),
-        between('0 once more, then 1', 1, 3),
-        between('0, every time', 4, 10_000),
+        answer('1, at once', '=', 0),
+        answerBetween('0 once more, then 1', 1, 3),
+        answerBetween('0, every time', 4, 10_000),
       ],
       because:
         'Nothing invalidates their copies. Every poll hits the stale line, and they never see the flag.',
@@ -134,9 +123,9 @@ export const lesson: LessonFields = {
       premise: [is('distanceMetres', 160_000)],
       metric: 'propagationMs',
       choices: [
-        between('Still much smaller', 0, 1),
-        between('About equal', 1.001, 2),
-        between('Much larger', 2.001, 100),
+        answerBetween('Still much smaller', 0, 1),
+        answerBetween('About equal', 1.001, 2),
+        answerBetween('Much larger', 2.001, 100),
       ],
       because:
         'The round trip of 320 km takes 1.39 ms. Beyond this distance the speed of light dominates, and faster processors help little.',
@@ -148,6 +137,7 @@ export const lesson: LessonFields = {
       },
     },
   ],
+  invariants: ['single-writer-or-readers', 'last-store-loaded'],
   suggestions: [
     { label: 'Move W 1,000 km away', set: { distanceMetres: 1_000_000 } },
     {
@@ -161,26 +151,23 @@ export const lesson: LessonFields = {
       target: 'cable',
       amount: 4,
       at: { ms: 24 },
-      when: [is('machines', 2, '>=')],
+      when: [atLeast('machines', 2)],
     },
     { label: 'Crash M1', action: 'crash', target: 'M1', at: stored(1) },
   ],
   outcomes: [
-    {
+    outcome('The processors fail together', {
       when: [{ occurs: { kind: 'crash', entity: 'M*' } }],
-      title: 'The processors fail together',
       text: 'Processors that share memory also share a machine. A crash stops all of them.',
-    },
-    {
+    }),
+    outcome('A call fails', {
       when: [{ occurs: { kind: 'pingFailed' } }],
-      title: 'A call fails',
       text: 'Four attempts timed out, and the caller reports an error.',
-    },
-    {
+    }),
+    outcome('The second network takes over', {
       when: [{ occurs: { kind: 'pingReturned', where: { b: 'spare' } } }],
-      title: 'The second network takes over',
       text: 'A call timed out on the first network and succeeded on the spare one.',
-    },
+    }),
   ],
   takeaway: {
     text: 'Snooping keeps caches coherent line by line, so unrelated data in one line is expensive. Shared memory needs a short bus; messages let the hot, noisy machines stand far from their users.',

@@ -1,14 +1,13 @@
 import type { PlacedFault, ScenarioDocument } from '../../../../document/document.ts'
-import { challenge } from './challenge.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './parameters.ts'
-import { story } from './story.ts'
+import { parameters } from './parameters.ts'
 
 const dies = (value: string, target: string): PlacedFault => ({
   timeMs: 1500,
   action: 'crash',
   target,
-  when: [{ switch: 'dies', is: '=', value }],
+  when: [is('dies', value)],
 })
 
 export const nameLookup: ScenarioDocument = {
@@ -23,8 +22,8 @@ export const nameLookup: ScenarioDocument = {
   pair: 'scheme',
   asks: 'How does a client find a file without a name server, and what if the file moves?',
   from: 'S1: a group of file servers. S2 Future ¶3: the name space for services and objects. S2 Introduction ¶5: explicit placement.',
-  switches,
-  network: { preset: 'eth10', metres: 500, lossPercent: { switch: 'lossPercent' } },
+  switches: parameters,
+  network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: { dialect: 'v', options: { aliens: 32, alienRetentionMs: 2000 } },
   hosts: [
     {
@@ -32,7 +31,7 @@ export const nameLookup: ScenarioDocument = {
       role: 'workstation',
       metre: 20,
       spacing: 20,
-      count: { switch: 'clients' },
+      count: parameter('clients'),
       processor: 'sun10',
     },
     { name: 'N', role: 'server', metre: 160, processor: 'sun10' },
@@ -42,7 +41,7 @@ export const nameLookup: ScenarioDocument = {
       role: 'file-server',
       metre: 200,
       spacing: 15,
-      count: { switch: 'servers' },
+      count: parameter('servers'),
       processor: 'sun10',
     },
   ],
@@ -54,11 +53,10 @@ export const nameLookup: ScenarioDocument = {
       host: 'F',
       program: 'name-manager',
       args: {
-        scheme: { switch: 'scheme' },
+        scheme: parameter('scheme'),
         group: { process: 'managers' },
         managers: { processes: 'manager' },
-        handOver: { switch: 'handOver' },
-        hintCheck: { switch: 'hintCheck' },
+        ...bound('handOver', 'hintCheck'),
       },
       startMs: 5,
     },
@@ -68,9 +66,9 @@ export const nameLookup: ScenarioDocument = {
       program: 'name-mover',
       args: {
         managers: { processes: 'manager' },
-        everySeconds: { switch: 'moveEverySeconds' },
-        opens: { switch: 'opens' },
-        opensPerSecond: { switch: 'lookupsPerSecond' },
+        everySeconds: parameter('moveEverySeconds'),
+        opens: parameter('opens'),
+        opensPerSecond: parameter('lookupsPerSecond'),
       },
       startMs: 100,
     },
@@ -79,28 +77,22 @@ export const nameLookup: ScenarioDocument = {
       host: 'C',
       program: 'name-client',
       args: {
-        scheme: { switch: 'scheme' },
+        scheme: parameter('scheme'),
         group: { process: 'managers' },
         clients: { processes: 'client' },
-        hints: { switch: 'hints' },
-        variety: { switch: 'variety' },
-        opens: { switch: 'opens' },
-        opensPerSecond: { switch: 'lookupsPerSecond' },
+        ...bound('hints', 'variety', 'opens'),
+        opensPerSecond: parameter('lookupsPerSecond'),
       },
       startMs: 100,
     },
   ],
   interventions: [dies('name-server', 'N'), dies('owner', 'F1')],
-  challenges: [challenge],
   until: { quiescent: true },
   checks: ['owner-answers', 'hint-checked', 'found-while-up', 'lookups-finish'],
   promisedWhen: {
-    'owner-answers': [{ switch: 'handOver', is: '=', value: 'struck' }],
-    'hint-checked': [
-      { switch: 'hintCheck', is: '=', value: 'by-use' },
-      { switch: 'handOver', is: '=', value: 'struck' },
-    ],
-    'found-while-up': [{ switch: 'scheme', is: '=', value: 'multicast' }],
+    'owner-answers': [is('handOver', 'struck')],
+    'hint-checked': [is('hintCheck', 'by-use'), is('handOver', 'struck')],
+    'found-while-up': [is('scheme', 'multicast')],
   },
   tolerates: [
     { fault: 'lose', highestRatePercent: 10 },
@@ -116,37 +108,26 @@ export const nameLookup: ScenarioDocument = {
     { name: 'ownership changes', begins: { kind: 'nameHeld' } },
   ],
   metrics: [
-    { name: 'lookupFrames', kind: 'run', label: 'Lookup frames' },
-    { name: 'hintHits', kind: 'run', label: 'Cache hits' },
-    {
-      name: 'staleHintExtraFrames',
-      kind: 'run',
-      label: 'Extra frames for a stale hint (maximum)',
-    },
-    { name: 'opensFailed', kind: 'run', label: 'Failed opens' },
-    { name: 'openMs', kind: 'run', label: 'Mean open latency', unit: 'ms' },
+    metric('lookupFrames', 'Lookup frames'),
+    metric('hintHits', 'Cache hits'),
+    metric('staleHintExtraFrames', 'Extra frames for a stale hint (maximum)'),
+    metric('opensFailed', 'Failed opens'),
+    metric('openMs', 'Mean open latency', 'ms'),
   ],
   figures: [
-    {
-      metric: 'lookupFrames',
-      value: 2,
-      unit: '',
+    referenceValue('lookupFrames', 2, '', {
       source: 'One multicast and the owner’s reply',
       tag: 'D',
       when: { clients: 1, moveEverySeconds: 0, dies: 'nobody' },
       tolerancePercent: 0,
       note: 'Exact. The reports on V that we have give no figure for names.',
-    },
-    {
-      metric: 'lookupFrames',
-      value: 20,
-      unit: '',
+    }),
+    referenceValue('lookupFrames', 20, '', {
       source: 'Two frames for each of ten opens without a cache',
       tag: 'D',
       when: { clients: 1, moveEverySeconds: 0, dies: 'nobody', hints: 'off' },
       tolerancePercent: 0,
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

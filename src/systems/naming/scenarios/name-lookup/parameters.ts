@@ -1,138 +1,55 @@
 import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const switches: readonly Switch[] = [
-  {
-    key: 'scheme',
-    label: 'Name resolution',
-    says: 'Ask one server with a table of all names, or multicast to all file servers.',
-    kind: 'choice',
-    values: [
-      { value: 'central', label: 'central name server' },
-      { value: 'multicast', label: 'multicast' },
-    ],
+export const parameters: readonly Switch[] = [
+  choiceParameter('scheme', 'Name resolution', {
+    description: 'Ask one server with a table of all names, or multicast to all file servers.',
+    values: { central: 'central name server', multicast: 'multicast' },
     default: 'multicast',
     fix: 'multicast',
-  },
-  {
-    key: 'hints',
-    label: 'Name cache',
-    says: 'Whether a client caches each name’s server as a hint.',
-    kind: 'choice',
-    values: [
-      { value: 'off', label: 'off' },
-      { value: 'on', label: 'on' },
-    ],
+  }),
+  choiceParameter('hints', 'Name cache', {
+    description: 'Whether a client caches each name’s server as a hint.',
+    values: { off: 'off', on: 'on' },
     default: 'on',
-  },
-  {
-    key: 'dies',
-    label: 'Machine that crashes',
-    says: 'It crashes at 1.5 s and stays down.',
-    kind: 'choice',
-    values: [
-      { value: 'nobody', label: 'none' },
-      { value: 'name-server', label: 'name server N' },
-      { value: 'owner', label: 'file server F1' },
-    ],
+  }),
+  choiceParameter('dies', 'Machine that crashes', {
+    description: 'It crashes at 1.5 s and stays down.',
+    values: { nobody: 'none', 'name-server': 'name server N', owner: 'file server F1' },
     default: 'name-server',
-  },
-  {
-    key: 'servers',
-    label: 'File servers',
-    says: 'Each manages its share of 24 names.',
-    kind: 'number',
-    min: 1,
-    max: 16,
-    step: 1,
-    default: 3,
-    unit: '',
-  },
-  {
-    key: 'clients',
-    label: 'Clients',
-    kind: 'number',
-    min: 1,
-    max: 6,
-    step: 1,
-    default: 6,
-    unit: '',
-  },
-  {
-    key: 'opens',
-    label: 'Opens per client',
-    kind: 'number',
-    min: 1,
-    max: 100,
-    step: 1,
-    default: 10,
-    unit: '',
-  },
-  {
-    key: 'variety',
-    label: 'Different names',
-    says: 'How many names each client opens in turn.',
-    kind: 'number',
-    min: 1,
-    max: 12,
-    step: 1,
-    default: 1,
-    unit: '',
-  },
-  {
-    key: 'lookupsPerSecond',
-    label: 'Opens per second',
-    says: 'By each client.',
-    kind: 'number',
-    min: 1,
-    max: 100,
-    step: 1,
-    default: 4,
-    unit: '',
-  },
-  {
-    key: 'moveEverySeconds',
-    label: 'Names move every',
-    says: 'All names of one server move to the next server: first those of F1, then those of F2, and so on. 0: never.',
-    kind: 'number',
-    min: 0,
-    max: 60,
-    step: 1,
-    default: 1,
+  }),
+  numberParameter('servers', 'File servers', [1, 3, 16], {
+    description: 'Each manages its share of 24 names.',
+  }),
+  numberParameter('clients', 'Clients', [1, 6, 6], {
+    description: 'This many clients look up names and open files.',
+  }),
+  numberParameter('opens', 'Opens per client', [1, 10, 100], {
+    description: 'Each client opens a file by name this many times.',
+  }),
+  numberParameter('variety', 'Different names', [1, 1, 12], {
+    description: 'How many names each client opens in turn.',
+  }),
+  numberParameter('lookupsPerSecond', 'Opens per second', [1, 4, 100], {
+    description: 'By each client.',
+  }),
+  numberParameter('moveEverySeconds', 'Names move every', [0, 1, 60], {
+    description:
+      'All names of one server move to the next server: first those of F1, then those of F2, and so on. 0: never.',
     unit: 's',
-  },
-  {
-    key: 'hintCheck',
-    label: 'Validate hints on use',
-    says: 'Whether a server checks that it still owns a name before it opens the file.',
-    kind: 'choice',
-    values: [
-      { value: 'by-use', label: 'on' },
-      { value: 'trusted', label: 'off' },
-    ],
-    default: 'by-use',
+  }),
+  choiceParameter('hintCheck', 'Validate hints on use', {
+    description: 'Whether a server checks that it still owns a name before it opens the file.',
+    values: { 'by-use': 'on', trusted: 'off' },
     fix: 'by-use',
-  },
-  {
-    key: 'handOver',
-    label: 'Moved name',
-    says: 'Whether the previous owner removes the name from its table.',
-    kind: 'choice',
-    values: [
-      { value: 'struck', label: 'is removed from the old table' },
-      { value: 'kept', label: 'stays in the old table too' },
-    ],
-    default: 'struck',
+  }),
+  choiceParameter('handOver', 'Moved name', {
+    description: 'Whether the previous owner removes the name from its table.',
+    values: { struck: 'is removed from the old table', kept: 'stays in the old table too' },
     fix: 'struck',
-  },
-  {
-    key: 'lossPercent',
-    label: 'Loss',
-    says: 'Share of all frames that are lost.',
-    kind: 'number',
-    min: 0,
-    max: 10,
-    step: 1,
-    default: 0,
+  }),
+  numberParameter('lossPercent', 'Loss', [0, 0, 10], {
+    description: 'Share of all frames that are lost.',
     unit: '%',
-  },
+  }),
 ]

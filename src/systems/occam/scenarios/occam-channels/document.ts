@@ -1,15 +1,16 @@
 import type { Condition, ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, measure, range } from '../../../../document/shorthand.ts'
+import { atLeast, bound, is, isNot, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const LINK = {
   preset: 'link',
   metres: 1,
-  options: { kbps: { switch: 'linkMbps', map: { 5: 5000, 10: 10_000, 20: 20_000 } } },
+  options: { kbps: parameter('linkMbps', { 5: 5000, 10: 10_000, 20: 20_000 }) },
 }
 const upTo = (length: number): number[] => Array.from({ length }, (_, i) => i)
 const needs = (node: number): Condition[] => [
-  is('side', Math.max(2, Math.ceil(Math.sqrt(node + 1))), '>='),
+  atLeast('side', Math.max(2, Math.ceil(Math.sqrt(node + 1)))),
 ]
 
 /** The link from T1 to T2 is the main network. */
@@ -40,33 +41,7 @@ export const occamChannels: ScenarioDocument = {
   pair: 'order',
   asks: 'What happens when every process wants to send before it receives?',
   from: 'S2 Parallelism ¶6: Occam on a network of Transputers.',
-  switches: [
-    choice(
-      'order',
-      'Order of output and input',
-      {
-        par: 'concurrent (PAR)',
-        'output-first': 'all output first (SEQ)',
-        'one-reversed': 'one inputs first',
-      },
-      'par',
-    ),
-    choice('shape', 'Topology', { ring: 'ring: exchange values', grid: 'torus: matrix product' }),
-    range('side', 'Size n, for n × n Transputers', [2, 2, 4]),
-    {
-      key: 'linkMbps',
-      label: 'Link speed',
-      kind: 'choice',
-      values: ['5', '10', '20'].map((value) => ({ value, label: `${value} Mb/s` })),
-      default: '10',
-    },
-    choice('buffers', 'Buffer processes', {
-      none: 'none',
-      one: 'one per ring',
-      all: 'one per channel',
-    }),
-    range('rounds', 'Rounds', [1, 1, 20]),
-  ],
+  switches: parameters,
   network: LINK,
   networks: [2, 3, 4].flatMap((side) =>
     upTo(side * side).flatMap((i) => [
@@ -96,13 +71,13 @@ export const occamChannels: ScenarioDocument = {
   })),
   until: { quiescent: true },
   checks: ['meet-together', 'channels-progress'],
-  promisedWhen: { 'channels-progress': [is('order', 'output-first', '!=')] },
+  promisedWhen: { 'channels-progress': [isNot('order', 'output-first')] },
   tolerates: [{ fault: 'duplicate' }, { fault: 'delay' }],
   metrics: [
-    measure('processesDeadlocked', 'Deadlocked processes'),
-    measure('exchangesDone', 'Values transferred'),
-    measure('linkBusyPercent', 'Link utilisation', '%'),
-    measure('makespanMs', 'Total time', 'ms'),
+    metric('processesDeadlocked', 'Deadlocked processes'),
+    metric('exchangesDone', 'Values transferred'),
+    metric('linkBusyPercent', 'Link utilisation', '%'),
+    metric('makespanMs', 'Total time', 'ms'),
   ],
   ...lesson,
 }

@@ -1,16 +1,11 @@
 import type { Condition, ProcessPart, ScenarioDocument } from '../../../../document/document.ts'
+import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
-const SIZES = {
-  recordBytes: { switch: 'recordBytes' },
-  perMessage: { switch: 'recordsPerMessage' },
-}
-const on = (...hosts: readonly string[]) => ({
-  switch: 'processors',
-  map: Object.fromEntries(hosts.map((host, i) => [String(i + 1), host])),
-})
+const SIZES = { recordBytes: parameter('recordBytes'), perMessage: parameter('recordsPerMessage') }
+const on = (...hosts: readonly string[]) =>
+  parameter('processors', Object.fromEntries(hosts.map((host, i) => [String(i + 1), host])))
 /** By the number of processors. */
 const HOSTS = {
   read: on('A', 'A', 'A', 'A'),
@@ -25,7 +20,7 @@ const buffer = (reader: Stage): ProcessPart => ({
   name: `to-${reader}`,
   host: HOSTS[reader],
   program: 'pipe',
-  args: { ...SIZES, capacity: { switch: 'bufferRecords' } },
+  args: { ...SIZES, capacity: parameter('bufferRecords') },
   restarts: true,
 })
 const watcher = (reader: Stage, writer: Stage): ProcessPart => ({
@@ -42,16 +37,16 @@ const watcher = (reader: Stage, writer: Stage): ProcessPart => ({
 const workOf = (name: Stage, place: number) => ({
   ...SIZES,
   place,
-  workMs: { switch: `${name}Ms` },
-  variation: { switch: 'variationPercent' },
+  workMs: parameter(`${name}Ms`),
+  variation: parameter('variationPercent'),
 })
 const input = (name: Stage) => ({ input: { process: `to-${name}` } })
 const output = (name: Stage) => ({ output: { process: `to-${name}` } })
 const FAULT_MS = 1500
 /** These faults need one host per stage. */
 const toOneStage = (happens: string): readonly Condition[] => [
-  { switch: 'happens', is: '=', value: happens },
-  { switch: 'processors', is: '=', value: 4 },
+  is('happens', happens),
+  is('processors', 4),
 ]
 
 export const pipeline: ScenarioDocument = {
@@ -65,7 +60,7 @@ export const pipeline: ScenarioDocument = {
   minutes: 4,
   asks: 'When do n stages on n processors run n times as fast?',
   from: 'S2 Parallelism ¶2: stages on different processors, buffered input and output. S2 Communication ¶3: one program’s output as another’s input. S1 references: UNIX.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 300 },
   kernel: {
     dialect: 'v',
@@ -91,7 +86,7 @@ export const pipeline: ScenarioDocument = {
       name: 'read',
       host: HOSTS.read,
       program: 'stream-source',
-      args: { ...workOf('read', 1), ...output('format'), records: { switch: 'records' } },
+      args: { ...workOf('read', 1), ...output('format'), records: parameter('records') },
     },
     buffer('format'),
     watcher('format', 'read'),
@@ -122,23 +117,13 @@ export const pipeline: ScenarioDocument = {
     },
   ],
   interventions: [
-    {
-      timeMs: FAULT_MS,
-      action: 'reboot',
-      target: 'C',
-      when: toOneStage('check-restarts'),
-    },
-    {
-      timeMs: FAULT_MS,
-      action: 'crash',
-      target: 'D',
-      when: toOneStage('print-goes'),
-    },
+    { timeMs: FAULT_MS, action: 'reboot', target: 'C', when: toOneStage('check-restarts') },
+    { timeMs: FAULT_MS, action: 'crash', target: 'D', when: toOneStage('print-goes') },
     ...['SEND.1', ...[1, 2, 3, 4, 5].map((n) => `ENQUIRE.${n}`)].map((packet) => ({
       timeMs: FAULT_MS,
       action: 'lose',
       target: `*.format/send*/${packet}`,
-      when: [{ switch: 'happens', is: '=', value: 'format-unheard' } as const],
+      when: [is('happens', 'format-unheard')],
     })),
     {
       timeMs: FAULT_MS,
@@ -161,12 +146,7 @@ export const pipeline: ScenarioDocument = {
     { name: 'a stage at its end', begins: { kind: 'streamEnded' } },
   ],
   metrics: [
-    {
-      name: 'makespanMs',
-      kind: 'run',
-      label: 'Total time',
-      unit: 'ms',
-    },
+    metric('makespanMs', 'Total time', 'ms'),
     {
       name: 'speedupRatio',
       kind: 'pair',
@@ -174,31 +154,25 @@ export const pipeline: ScenarioDocument = {
       label: 'Speedup',
       unit: 'times',
     },
-    { name: 'throughputPerSecond', kind: 'run', label: 'Throughput, records/s' },
-    { name: 'stageBusyPercent', kind: 'run', label: 'Bottleneck utilisation', unit: '%' },
-    { name: 'bufferPeak', kind: 'run', label: 'Peak buffer occupancy', unit: 'records' },
-    { name: 'recordsLost', kind: 'run', label: 'Records read but never printed' },
-    { name: 'outputState', kind: 'run', label: 'Output checksum' },
+    metric('throughputPerSecond', 'Throughput, records/s'),
+    metric('stageBusyPercent', 'Bottleneck utilisation', '%'),
+    metric('bufferPeak', 'Peak buffer occupancy', 'records'),
+    metric('recordsLost', 'Records read but never printed'),
+    metric('outputState', 'Output checksum'),
   ],
   figures: [
-    {
-      metric: 'makespanMs',
-      value: 3030,
-      unit: 'ms',
+    referenceValue('makespanMs', 3030, 'ms', {
       source: 'A hundred times the slowest stage, and once each of the others, without messages',
       tag: 'D',
       tolerancePercent: 20,
       headline: true,
       note: 'The simulation adds the bottleneck’s communication time.',
-    },
-    {
-      metric: 'recordsLost',
-      value: 0,
-      unit: 'records',
+    }),
+    referenceValue('recordsLost', 0, 'records', {
       source: 'What comes out is what one process would have printed',
       tag: 'D',
       tolerancePercent: 0,
-    },
+    }),
   ],
   sweeps: [
     {
@@ -218,6 +192,5 @@ export const pipeline: ScenarioDocument = {
       note: 'Every stage averages 10 ms. A larger buffer helps only when service times vary.',
     },
   ],
-  story,
   ...lesson,
 }

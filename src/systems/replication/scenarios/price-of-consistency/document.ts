@@ -1,19 +1,21 @@
-/** What it costs to keep copies consistent, and where cost can be moved. */
-
 import type { Condition, PlacedFault, ScenarioDocument } from '../../../../document/document.ts'
-import { challenge } from './challenge.ts'
+import {
+  atLeast,
+  bound,
+  is,
+  isNot,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { predictions, story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 const CRASH_MS = 240
 const BACK_MS = 740
 /** While S3 is the one server that has both the writer's last version and B for a reader. */
 const EMPTY_MS = 450
 const CUT_METRE = 225
-
-const happens = (value: string): Condition => ({ switch: 'happens', is: '=', value })
-const copies = (n: number): Condition => ({ switch: 'replicas', is: '>=', value: n })
 const fault = (
   timeMs: number,
   action: string,
@@ -25,17 +27,12 @@ const fault = (
 const ALL = { processes: 'copy' } as const
 const COURIERS = { processes: 'courier' } as const
 const WRITER = { process: 'writer' } as const
-const QUORUM_ARGS = {
-  scheme: { switch: 'scheme' },
-  r: { switch: 'r' },
-  w: { switch: 'w' },
-  replicas: ALL,
-} as const
+const QUORUM_ARGS = { ...bound('scheme', 'r', 'w'), replicas: ALL } as const
 
 const INTERSECTING_QUORUMS = [
-  { switch: 'scheme', is: '=', value: 'quorum' },
-  { switch: 'catchUp', is: '=', value: 'on' },
-  { left: { sum: [{ switch: 'r' }, { switch: 'w' }] }, is: '>', right: { switch: 'replicas' } },
+  is('scheme', 'quorum'),
+  is('catchUp', 'on'),
+  { left: { sum: [parameter('r'), parameter('w')] }, is: '>', right: parameter('replicas') },
 ] as const
 const exact = { tag: 'D', tolerancePercent: 0 } as const
 
@@ -51,18 +48,18 @@ export const priceOfConsistency: ScenarioDocument = {
   pair: 'catchUp',
   asks: 'How many replicas must a read and a write contact for reads to be consistent?',
   from: 'S2 Fault tolerance ¶3, ¶10: files on several servers, consistency against efficiency, any single failure; Introduction ¶7.',
-  switches,
+  switches: parameters,
   constraints: [
     {
-      left: { switch: 'r' },
+      left: parameter('r'),
       is: '<=',
-      right: { switch: 'replicas' },
+      right: parameter('replicas'),
       says: 'The read quorum R cannot exceed the number of replicas N.',
     },
     {
-      left: { switch: 'w' },
+      left: parameter('w'),
       is: '<=',
-      right: { switch: 'replicas' },
+      right: parameter('replicas'),
       says: 'The write quorum W cannot exceed the number of replicas N.',
     },
   ],
@@ -76,7 +73,7 @@ export const priceOfConsistency: ScenarioDocument = {
       role: 'server',
       metre: 100,
       spacing: 50,
-      count: { switch: 'replicas' },
+      count: parameter('replicas'),
       processor: 'sun10',
       disk: { preset: 'constant', accessMs: 20 },
     },
@@ -92,9 +89,9 @@ export const priceOfConsistency: ScenarioDocument = {
       args: {
         ...QUORUM_ARGS,
         writer: WRITER,
-        readPercent: { switch: 'readPercent' },
+        readPercent: parameter('readPercent'),
         mark: 'a',
-        writeBack: { switch: 'writeBack' },
+        writeBack: parameter('writeBack'),
       },
     },
     {
@@ -105,11 +102,11 @@ export const priceOfConsistency: ScenarioDocument = {
       args: {
         ...QUORUM_ARGS,
         writer: WRITER,
-        readPercent: { switch: 'readPercent' },
+        readPercent: parameter('readPercent'),
         mark: 'b',
         order: 'last-to-first',
         shift: 3,
-        writeBack: { switch: 'writeBack' },
+        writeBack: parameter('writeBack'),
       },
     },
     {
@@ -117,34 +114,34 @@ export const priceOfConsistency: ScenarioDocument = {
       host: 'S',
       program: 'copy-server',
       restarts: true,
-      args: {
-        scheme: { switch: 'scheme' },
-        catchUp: { switch: 'catchUp' },
-        replicas: ALL,
-        couriers: COURIERS,
-      },
+      args: { ...bound('scheme', 'catchUp'), replicas: ALL, couriers: COURIERS },
     },
     {
       name: 'courier',
       host: 'S',
       program: 'copy-courier',
       restarts: true,
-      args: { scheme: { switch: 'scheme' }, replicas: ALL, couriers: COURIERS, writer: WRITER },
+      args: { scheme: parameter('scheme'), replicas: ALL, couriers: COURIERS, writer: WRITER },
     },
   ],
   interventions: [
-    fault(CRASH_MS, 'crash', 'S1', [happens('one-crashes')]),
-    fault(CRASH_MS, 'crash', 'S1', [happens('two-crash')]),
-    fault(CRASH_MS, 'crash', 'S2', [happens('two-crash'), copies(2)]),
-    fault(CRASH_MS, 'crash', 'S1', [happens('comes-back')]),
-    fault(BACK_MS, 'reboot', 'S1', [happens('comes-back')]),
-    fault(EMPTY_MS, 'crash', 'S3', [happens('comes-back-empty'), copies(3)]),
-    fault(EMPTY_MS + 1, 'replace', 'S3/disk', [happens('comes-back-empty'), copies(3)]),
-    fault(EMPTY_MS + 150, 'reboot', 'S3', [happens('comes-back-empty'), copies(3)]),
-    fault(CRASH_MS, 'cut', 'cable', [happens('partition')], CUT_METRE),
-    fault(CRASH_MS + 2000, 'heal', 'cable', [happens('partition')]),
+    fault(CRASH_MS, 'crash', 'S1', [is('happens', 'one-crashes')]),
+    fault(CRASH_MS, 'crash', 'S1', [is('happens', 'two-crash')]),
+    fault(CRASH_MS, 'crash', 'S2', [is('happens', 'two-crash'), atLeast('replicas', 2)]),
+    fault(CRASH_MS, 'crash', 'S1', [is('happens', 'comes-back')]),
+    fault(BACK_MS, 'reboot', 'S1', [is('happens', 'comes-back')]),
+    fault(EMPTY_MS, 'crash', 'S3', [is('happens', 'comes-back-empty'), atLeast('replicas', 3)]),
+    fault(EMPTY_MS + 1, 'replace', 'S3/disk', [
+      is('happens', 'comes-back-empty'),
+      atLeast('replicas', 3),
+    ]),
+    fault(EMPTY_MS + 150, 'reboot', 'S3', [
+      is('happens', 'comes-back-empty'),
+      atLeast('replicas', 3),
+    ]),
+    fault(CRASH_MS, 'cut', 'cable', [is('happens', 'partition')], CUT_METRE),
+    fault(CRASH_MS + 2000, 'heal', 'cable', [is('happens', 'partition')]),
   ],
-  challenges: [challenge],
   until: { quiescent: true },
   checks: [
     'reads-latest',
@@ -156,11 +153,8 @@ export const priceOfConsistency: ScenarioDocument = {
   ],
   promisedWhen: {
     'reads-latest': INTERSECTING_QUORUMS,
-    linearizable: [...INTERSECTING_QUORUMS, { switch: 'writeBack', is: '=', value: 'on' }],
-    'serves-only-when-current': [
-      { switch: 'scheme', is: '!=', value: 'lazy' },
-      { switch: 'catchUp', is: '=', value: 'on' },
-    ],
+    linearizable: [...INTERSECTING_QUORUMS, is('writeBack', 'on')],
+    'serves-only-when-current': [isNot('scheme', 'lazy'), is('catchUp', 'on')],
   },
   tolerates: [
     { fault: 'lose', highestRatePercent: 10 },
@@ -181,71 +175,46 @@ export const priceOfConsistency: ScenarioDocument = {
     { name: 'recovering', begins: { kind: 'copyFound' } },
   ],
   metrics: [
-    { name: 'staleReads', kind: 'run', label: 'Stale reads' },
-    { name: 'readInversions', kind: 'run', label: 'Reads older than an earlier read' },
-    { name: 'readMs', kind: 'run', label: 'Read latency', unit: 'ms' },
-    { name: 'writeMs', kind: 'run', label: 'Write latency', unit: 'ms' },
-    { name: 'framesPerRead', kind: 'run', label: 'Frames per read' },
-    { name: 'framesPerWrite', kind: 'run', label: 'Frames per write' },
-    { name: 'writesRefused', kind: 'run', label: 'Failed writes (outcome unknown)' },
-    {
-      name: 'unavailableMs',
-      kind: 'run',
-      label: 'Elapsed time with failing operations',
-      unit: 'ms',
-    },
+    metric('staleReads', 'Stale reads'),
+    metric('readInversions', 'Reads older than an earlier read'),
+    metric('readMs', 'Read latency', 'ms'),
+    metric('writeMs', 'Write latency', 'ms'),
+    metric('framesPerRead', 'Frames per read'),
+    metric('framesPerWrite', 'Frames per write'),
+    metric('writesRefused', 'Failed writes (outcome unknown)'),
+    metric('unavailableMs', 'Elapsed time with failing operations', 'ms'),
   ],
   figures: [
-    {
-      metric: 'framesPerWrite',
-      value: 12,
-      unit: '',
+    referenceValue('framesPerWrite', 12, '', {
       source: 'Quorums, unicast: 2r + 2w frames a write, r = w = 3',
       ...exact,
       headline: true,
       note: 'No published figure: one request and one reply per replica.',
-    },
-    {
-      metric: 'framesPerRead',
-      value: 6,
-      unit: '',
+    }),
+    referenceValue('framesPerRead', 6, '', {
       source: 'Quorums, unicast: 2r frames a read, r = 3',
       ...exact,
-    },
-    {
-      metric: 'framesPerWrite',
-      value: 12,
-      unit: '',
+    }),
+    referenceValue('framesPerWrite', 12, '', {
       source: 'Quorums, read-one write-all: 2r + 2w, r = 1, w = 5',
       ...exact,
       when: { r: 1, w: 5 },
-    },
-    {
-      metric: 'framesPerRead',
-      value: 2,
-      unit: '',
+    }),
+    referenceValue('framesPerRead', 2, '', {
       source: 'Quorums, read-one write-all: 2r, r = 1',
       ...exact,
       when: { r: 1, w: 5 },
-    },
-    {
-      metric: 'framesPerWrite',
-      value: 10,
-      unit: '',
+    }),
+    referenceValue('framesPerWrite', 10, '', {
       source: 'Available copies, all up: 2n frames a write, n = 5',
       ...exact,
       when: { scheme: 'available-copies' },
-    },
-    {
-      metric: 'staleReads',
-      value: 0,
-      unit: '',
+    }),
+    referenceValue('staleReads', 0, '', {
       source: 'R + W > N: a restarted replica’s old version is outvoted',
       ...exact,
       when: { happens: 'comes-back' },
-    },
+    }),
   ],
-  story,
-  predictions,
   ...lesson,
 }

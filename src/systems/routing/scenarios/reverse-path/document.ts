@@ -1,10 +1,11 @@
 import type { Condition, ScenarioDocument } from '../../../../document/document.ts'
-import { equals, host, measure } from '../parts.ts'
+import { is, isNot, metric, parameter } from '../../../../document/shorthand.ts'
+import { host } from '../shared.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 const GATEWAYS = [1, 2, 3, 4, 5, 6, 7, 8]
-const LINE = { preset: 'wan', options: { kbps: { switch: 'lineKbps' }, delayMs: 1 } }
+const LINE = { preset: 'wan', options: { kbps: parameter('lineKbps'), delayMs: 1 } }
 const FREEZE_MS = 3000
 
 const lines = (names: readonly string[], ...absentFrom: readonly string[]) =>
@@ -12,7 +13,7 @@ const lines = (names: readonly string[], ...absentFrom: readonly string[]) =>
     ...LINE,
     name,
     attach: name.split('-').map((end) => ({ host: end })),
-    when: absentFrom.map((value): Condition => ({ switch: 'topology', is: '!=', value })),
+    when: absentFrom.map((value): Condition => isNot('topology', value)),
   }))
 
 export const reversePath: ScenarioDocument = {
@@ -26,7 +27,7 @@ export const reversePath: ScenarioDocument = {
   pair: 'algorithm',
   asks: 'How does a broadcast cross many gateways without loops, duplicates or memory?',
   from: 'Dalal and Metcalfe, Reverse Path Forwarding of Broadcast Packets (1978).',
-  switches,
+  switches: parameters,
   network: { ...LINE, metres: 100 },
   networks: [
     ...lines(['G1-G3', 'G2-G4', 'G3-G5', 'G4-G6', 'G5-G7', 'G6-G8']),
@@ -45,28 +46,25 @@ export const reversePath: ScenarioDocument = {
     restarts: true,
     args: {
       network: n,
-      algorithm: { switch: 'algorithm' },
-      hopLimit: { switch: 'algorithm', map: { flood: 5, separate: 15, basic: 15, extended: 15 } },
-      freezeMs: {
-        switch: 'updates',
-        map: { on: 0, one: n === 4 ? FREEZE_MS : 0, frozen: FREEZE_MS },
-      },
-      broadcasts: n === 1 ? { switch: 'broadcasts' } : 0,
-      costlyInterface: n === 2 ? { switch: 'costs', map: { symmetric: 0, asymmetric: 1 } } : 0,
+      algorithm: parameter('algorithm'),
+      hopLimit: parameter('algorithm', { flood: 5, separate: 15, basic: 15, extended: 15 }),
+      freezeMs: parameter('updates', { on: 0, one: n === 4 ? FREEZE_MS : 0, frozen: FREEZE_MS }),
+      broadcasts: n === 1 ? parameter('broadcasts') : 0,
+      costlyInterface: n === 2 ? parameter('costs', { symmetric: 0, asymmetric: 1 }) : 0,
     },
   })),
-  until: { timeMs: { sum: [6900, { product: [1000, { switch: 'broadcasts' }] }] } },
+  until: { timeMs: { sum: [6900, { product: [1000, parameter('broadcasts')] }] } },
   checks: ['once-each', 'broadcasts-arrive'],
   promisedWhen: {
-    'once-each': [{ switch: 'algorithm', is: '!=', value: 'flood' }],
-    'broadcasts-arrive': [equals('updates', 'on')],
+    'once-each': [isNot('algorithm', 'flood')],
+    'broadcasts-arrive': [is('updates', 'on')],
   },
   tolerates: [{ fault: 'delay' }],
   metrics: [
-    measure('transmissions', 'Copies sent'),
-    measure('duplicatesReceived', 'Redundant copies received'),
-    measure('deliveryErrors', 'Gateways missed or served twice'),
-    measure('broadcastMs', 'Time to reach all gateways', 'ms'),
+    metric('transmissions', 'Copies sent', ''),
+    metric('duplicatesReceived', 'Redundant copies received', ''),
+    metric('deliveryErrors', 'Gateways missed or served twice', ''),
+    metric('broadcastMs', 'Time to reach all gateways', 'ms'),
   ],
   figures: [
     { value: 17, when: { algorithm: 'basic' }, source: '2E − (N − 1) for 12 lines and 8 gateways' },

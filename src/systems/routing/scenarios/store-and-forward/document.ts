@@ -1,20 +1,19 @@
 import type { Condition, ProcessPart, ScenarioDocument } from '../../../../document/document.ts'
-import { equals, host, measure } from '../parts.ts'
+import { atLeast, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
+import { host } from '../shared.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 const HOPS = [1, 2, 3, 4, 5, 6, 7, 8]
 const INNER = HOPS.slice(0, -1)
-const hasLine = (n: number): Condition[] => [{ switch: 'hops', is: '>=', value: n }]
+const hasLine = (n: number): Condition[] => [atLeast('hops', n)]
 /** The gateway at the far end of line n. */
-const endOf = (n: number) => ({
-  switch: 'hops',
-  map: Object.fromEntries(HOPS.map((hops) => [hops, hops > n ? `G${n}` : 'GB'])),
-})
+const endOf = (n: number) =>
+  parameter('hops', Object.fromEntries(HOPS.map((hops) => [hops, hops > n ? `G${n}` : 'GB'])))
 const line = (name: string, from: string, to: ProcessPart['host']) => ({
   name,
   preset: 'wan',
-  options: { kbps: { switch: 'lineKbps' }, delayMs: 1 },
+  options: { kbps: parameter('lineKbps'), delayMs: 1 },
   attach: [{ host: from }, { host: to }],
 })
 const router = (name: string, args: ProcessPart['args'] = {}): ProcessPart => ({
@@ -35,7 +34,7 @@ export const storeAndForward: ScenarioDocument = {
   minutes: 6,
   asks: 'How does a packet find its way across many networks, and what happens when a gateway fails?',
   from: 'Boggs, Shoch, Taft and Metcalfe, Pup: An Internetwork Architecture (1980).',
-  switches,
+  switches: parameters,
   network: { preset: 'eth3', metres: 100 },
   networks: [
     { name: 'net-2', preset: 'eth3' },
@@ -63,28 +62,23 @@ export const storeAndForward: ScenarioDocument = {
       program: 'pup-sender',
       startMs: 2200,
       args: {
-        service: { switch: 'service' },
+        service: parameter('service'),
         receiver: { process: 'receiver' },
         network: 1,
         gateway: 3,
         toNetwork: 2,
         toHost: 2,
-        messages: { switch: 'messagesPerCall' },
-        packetBytes: { switch: 'packetBytes' },
+        messages: parameter('messagesPerCall'),
+        packetBytes: parameter('packetBytes'),
       },
     },
     { name: 'receiver', host: 'B', program: 'pup-receiver', restarts: true },
-    {
-      name: 'other-socket',
-      host: 'B',
-      program: 'pup-receiver',
-      when: [equals('service', 'datagram')],
-    },
+    { name: 'other-socket', host: 'B', program: 'pup-receiver', when: [is('service', 'datagram')] },
     router('GA', { network: 1 }),
     ...INNER.map((n) => ({
       ...router(
         `G${n}`,
-        n === 1 ? { staticInterface: { switch: 'routes', map: { correct: 0, loop: 1 } } } : {},
+        n === 1 ? { staticInterface: parameter('routes', { correct: 0, loop: 1 }) } : {},
       ),
       when: hasLine(n + 1),
     })),
@@ -92,28 +86,25 @@ export const storeAndForward: ScenarioDocument = {
     router('D1'),
     router('D2'),
   ],
-  until: { timeMs: { sum: [11_900, { product: [1000, { switch: 'messagesPerCall' }] }] } },
+  until: { timeMs: { sum: [11_900, { product: [1000, parameter('messagesPerCall')] }] } },
   checks: ['hop-limit', 'never-misdelivered', 'in-order-or-broken', 'packets-arrive'],
   tolerates: [{ fault: 'duplicate' }, { fault: 'delay' }],
   metrics: [
-    measure('deliveryMs', 'Mean delay of a message', 'ms'),
-    measure('setupMs', 'Call set-up time', 'ms'),
-    measure('bytesDelivered', 'Data delivered', 'bytes'),
-    measure('deliveryErrors', 'Packets missing or duplicated'),
-    measure('packetsDiscarded', 'Packets discarded'),
-    measure('reroutes', 'Changes of next hop'),
-    measure('headerOverheadPercent', 'Header and set-up overhead', '%'),
+    metric('deliveryMs', 'Mean delay of a message', 'ms'),
+    metric('setupMs', 'Call set-up time', 'ms'),
+    metric('bytesDelivered', 'Data delivered', 'bytes'),
+    metric('deliveryErrors', 'Packets missing or duplicated', ''),
+    metric('packetsDiscarded', 'Packets discarded', ''),
+    metric('reroutes', 'Changes of next hop', ''),
+    metric('headerOverheadPercent', 'Header and set-up overhead', '%'),
   ],
   figures: [
-    {
-      metric: 'deliveryMs',
-      value: 324,
-      unit: 'ms',
+    referenceValue('deliveryMs', 324, 'ms', {
       source: 'Four lines, each with 560 bytes at 56 kb/s and 1 ms of propagation',
       tag: 'D',
       tolerancePercent: 6,
       note: 'The simulation adds the Ethernets and processing.',
-    },
+    }),
   ],
   ...lesson,
 }

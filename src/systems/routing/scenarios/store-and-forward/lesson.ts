@@ -1,100 +1,88 @@
-import type { Condition } from '../../../../document/document.ts'
-import { defaultsOf, equals, type Teaching } from '../parts.ts'
-import { switches } from './switches.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  defaultsOf,
+  is,
+  type Lesson,
+  metricIs,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
+import { parameters } from './parameters.ts'
 
-const DEFAULTS = defaultsOf(switches)
-const DATAGRAMS = equals('service', 'datagram')
-const CORRECT = equals('routes', 'correct')
-const HAS_G1: Condition = { switch: 'hops', is: '>=', value: 2 }
+const DEFAULTS = defaultsOf(parameters)
+const DATAGRAMS = is('service', 'datagram')
+const CORRECT = is('routes', 'correct')
+const HAS_G1 = atLeast('hops', 2)
 const LATER = { ms: 3100 }
 
-export const lesson: Teaching = {
-  invariants: ['hop-limit', 'never-misdelivered', 'packets-arrive'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'Internetworking', {
       at: { ms: 0 },
-      title: 'Internetworking',
       text: 'A is on network 1 and B is on network 2. Between the two Ethernets are **gateways**, joined by slow leased lines.\n\nNo gateway has a map. How does a packet find B?',
       figure: 'topology',
       highlight: ['A', 'B'],
-    },
-    {
-      id: 'routing',
+    }),
+    step('routing', 'Distance-vector routing', {
       at: { ms: 2190 },
-      title: 'Distance-vector routing',
       text: 'Each gateway tells its neighbours how far it is from each network. A neighbour adds one, and keeps the shortest offer as its **next hop**.\n\nThe arrows show the route to network 2 spreading from GB.',
       figure: 'routes',
       highlight: ['ROUTES', 'Network 2'],
-    },
-    {
-      id: 'datagram',
+    }),
+    step('datagram', 'A datagram carries its full address', {
       at: { kind: 'transmitOpen', entity: 'A.sender/data1/DATA.2*' },
       when: [DATAGRAMS],
-      title: 'A datagram carries its full address',
       text: 'Each Pup **datagram** names a network, a host and a socket. GA looks up network 2, increments the hop count, recomputes the checksum and sends DATA #1 to the next hop. It remembers nothing about the packet.',
       figure: 'header',
       highlight: ['GA: DATA #1', 'Destination', 'Hop count'],
-    },
-    {
-      id: 'setup',
+    }),
+    step('setup', 'A virtual circuit fixes the path', {
       at: { kind: 'circuitCall', where: { b: 'connected' } },
-      when: [equals('service', 'circuit'), CORRECT],
-      title: 'A virtual circuit fixes the path',
+      when: [is('service', 'circuit'), CORRECT],
       text: 'SETUP leaves a **circuit entry** in each gateway, and ACCEPT returns after {metric:setupMs}. Data packets then need only a short label instead of an address.',
       figure: 'sequence',
       highlight: ['SETUP', 'circuit entry'],
-    },
-    {
-      id: 'setup-loop',
+    }),
+    step('setup-loop', 'A loop stops the call', {
       at: { kind: 'circuitCall', where: { b: 'broken' } },
-      when: [equals('service', 'circuit'), equals('routes', 'loop'), HAS_G1],
-      title: 'A loop stops the call',
+      when: [is('service', 'circuit'), is('routes', 'loop'), HAS_G1],
       text: 'A wrong static route at G1 sends SETUP back to GA, again and again, up to the **hop limit**. The call fails before A has sent any data.',
       figure: 'sequence',
       highlight: ['SETUP', 'broken'],
-    },
-    {
-      id: 'forward',
+    }),
+    step('forward', 'Store-and-forward', {
       at: { kind: 'pupDelivered' },
       when: [CORRECT],
-      title: 'Store-and-forward',
       text: 'A gateway receives a whole packet before it sends it on, so every line adds a full transmission time.\n\nA message of 532 bytes takes **{metric:deliveryMs}**.',
       figure: 'transmissions',
       highlight: ['#1', 'DATA #1'],
-    },
-    {
-      id: 'ask-size',
+    }),
+    step('ask-size', 'Does packet size matter?', {
       at: LATER,
-      title: 'Does packet size matter?',
       text: 'Each packet needs its own header.',
       figure: 'transmissions',
       ask: 'size',
-    },
-    {
-      id: 'ask-cut',
+    }),
+    step('ask-cut', 'What if a line fails?', {
       at: LATER,
-      title: 'What if a line fails?',
       text: 'A gateway drops the routes of a neighbour that is silent for 2.5 s.',
       figure: 'routes',
       highlight: ['line-1'],
       ask: 'cut',
-    },
-    {
-      id: 'ask-reboot',
+    }),
+    step('ask-reboot', 'Virtual circuits', {
       at: LATER,
-      title: 'Virtual circuits',
       text: 'A **virtual circuit** stores its path in the gateways, and its packets carry only a short label.',
       ask: 'reboot',
-    },
-    {
-      id: 'loop',
+    }),
+    step('loop', 'A routing loop', {
       at: { kind: 'pupDiscarded', where: { b: 'hop limit' } },
-      when: [equals('routes', 'loop'), DATAGRAMS, HAS_G1, equals('lineKbps', 56)],
-      title: 'A routing loop',
+      when: [is('routes', 'loop'), DATAGRAMS, HAS_G1, is('lineKbps', 56)],
       text: 'A wrong static route overrides G1’s table and sends packets back to GA. Each gateway increments the hop count, and the sixteenth discards the packet: the **hop limit**.',
       highlight: ['hop limit'],
-    },
+    }),
   ],
   predictions: [
     {
@@ -102,13 +90,13 @@ export const lesson: Teaching = {
       question:
         'The message crosses four lines as four small packets instead of one. When does its last byte arrive?',
       overrides: { ...DEFAULTS, packetBytes: 133, messagesPerCall: 1 },
-      premise: [equals('hops', 4), { occurs: { kind: 'pupDelivered', nth: 4 } }],
+      premise: [is('hops', 4), { occurs: { kind: 'pupDelivered', nth: 4 } }],
       metric: 'deliveryMs',
       unit: 'ms',
       choices: [
-        { text: 'In about half the time', test: { is: '<', value: 250 } },
-        { text: 'At about the same time', test: { from: 250, to: 360 } },
-        { text: 'Later, because of the headers', test: { is: '>', value: 360 } },
+        answer('In about half the time', '<', 250),
+        answerBetween('At about the same time', 250, 360),
+        answer('Later, because of the headers', '>', 360),
       ],
       because:
         'The lines now work in parallel: GA sends #2 while G1 forwards #1. Seven short transmission times replace four long ones.',
@@ -129,9 +117,9 @@ export const lesson: Teaching = {
       metric: 'bytesDelivered',
       unit: 'bytes',
       choices: [
-        { text: 'Only the first', test: { is: '<=', value: 532 } },
-        { text: 'Most of them', test: { from: 533, to: 5319 } },
-        { text: 'All ten', test: { is: '>=', value: 5320 } },
+        answer('Only the first', '<=', 532),
+        answerBetween('Most of them', 533, 5319),
+        answer('All ten', '>=', 5320),
       ],
       because:
         'Two are lost before GA notices the silence. The rest take the detour through D1 and D2. Resending the lost ones is up to the hosts.',
@@ -149,15 +137,12 @@ export const lesson: Teaching = {
       overrides: { ...DEFAULTS, service: 'circuit' },
       interventions: [{ time: 2.9e9, action: 'reboot', target: 'G2' }],
       premise: [
-        equals('service', 'circuit'),
+        is('service', 'circuit'),
         { occurs: { kind: 'reboot', after: { kind: 'pupDelivered' } } },
       ],
       metric: 'bytesDelivered',
       unit: 'bytes',
-      choices: [
-        { text: 'Only the first', test: { is: '<=', value: 532 } },
-        { text: 'All, or nearly all', test: { is: '>', value: 532 } },
-      ],
+      choices: [answer('Only the first', '<=', 532), answer('All, or nearly all', '>', 532)],
       because:
         'G2 has lost its circuit entry, so the label means nothing to it. A RESET tells A that the circuit is broken. Datagrams would have continued: they need only the routes.',
       reveal: {
@@ -167,6 +152,7 @@ export const lesson: Teaching = {
       },
     },
   ],
+  invariants: ['hop-limit', 'never-misdelivered', 'packets-arrive'],
   suggestions: [
     { label: 'Cut the first line', action: 'cut', target: 'line-1', amount: 0, at: { ms: 2900 } },
     { label: 'Use a virtual circuit', set: { service: 'circuit' }, when: [DATAGRAMS] },
@@ -174,27 +160,23 @@ export const lesson: Teaching = {
     { label: 'Reboot GA', action: 'reboot', target: 'GA', at: { ms: 2900 } },
   ],
   outcomes: [
-    {
+    outcome('The circuit fails', {
       when: [{ occurs: { kind: 'circuitCall', where: { b: 'broken' } } }],
-      title: 'The circuit fails',
       text: 'B received {metric:bytesDelivered}. A knows of the failure, and would have to set up a new circuit.',
-    },
-    {
-      when: [DATAGRAMS, { metric: 'reroutes', is: '>', value: 0 }],
-      title: 'The routes change',
+    }),
+    outcome('The routes change', {
+      when: [DATAGRAMS, metricIs('reroutes', '>', 0)],
       text: 'Gateways chose new next hops, and B received {metric:bytesDelivered}. Packets missing or duplicated: {metric:deliveryErrors}.',
-    },
-    {
-      when: [{ metric: 'deliveryErrors', is: '>', value: 0 }],
-      title: 'Delivery is best effort',
+    }),
+    outcome('Delivery is best effort', {
+      when: [metricIs('deliveryErrors', '>', 0)],
       text: 'Packets missing or duplicated: {metric:deliveryErrors}. A is not told.',
       lesson: 'lost-reply',
-    },
-    {
+    }),
+    outcome('No packet is lost', {
       when: [],
-      title: 'No packet is lost',
       text: 'B received all that A sent: {metric:bytesDelivered}.',
-    },
+    }),
   ],
   takeaway: {
     text: 'Datagram gateways keep no state about a conversation, so it survives their failure. A virtual circuit gives order and short headers, but fails with any gateway on its path.',

@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, metric, range, safeguard } from '../parts.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const shared = bound('conversion', 'passing', 'argumentBytes')
 
@@ -15,46 +16,7 @@ export const rpcStubs: ScenarioDocument = {
   pair: 'conversion',
   asks: 'How does a call become a message, and where does it differ from a local call?',
   from: 'Birrell and Nelson 1984, Implementing Remote Procedure Calls.',
-  switches: [
-    safeguard(
-      'conversion',
-      'Byte-order conversion',
-      'Whether the stubs convert integers to and from big-endian.',
-    ),
-    choice('passing', 'Parameter passing', 'How the two integers reach the procedure.', {
-      'copy-restore': 'copy-restore',
-      copy: 'copy',
-      reference: 'reference',
-    }),
-    choice('aliased', 'Call', 'Passing one variable twice makes a and b aliases in a local call.', {
-      no: 'swapAdd(x, y)',
-      yes: 'swapAdd(x, x)',
-    }),
-    range(
-      'argumentBytes',
-      'Array size',
-      'A third argument. One packet holds 512 bytes.',
-      [4, 64, 16_384],
-      'B',
-    ),
-    range(
-      'calleeMs',
-      'Procedure time',
-      'The caller probes during a long call.',
-      [0, 0, 5000],
-      'ms',
-    ),
-    choice('exported', 'Exported interface', 'The caller is compiled for 32-bit integers.', {
-      same: 'the same',
-      changed: 'changed to 16-bit integers',
-    }),
-    safeguard(
-      'bindingCheck',
-      'Binding check',
-      'Whether the server compares the exporter id of each call with its own.',
-    ),
-    range('calls', 'Calls', 'The caller binds again after a failure.', [1, 1, 20]),
-  ],
+  switches: parameters,
   network: { preset: 'eth3', metres: 200 },
   kernel: { dialect: 'birrell-nelson' },
   hosts: [
@@ -71,7 +33,7 @@ export const rpcStubs: ScenarioDocument = {
         ...shared,
         ...bound('calleeMs', 'bindingCheck'),
         byteOrder: 'big',
-        integer: { switch: 'exported', map: { same: 'int32', changed: 'int16' } },
+        integer: parameter('exported', { same: 'int32', changed: 'int16' }),
       },
     },
     {
@@ -109,33 +71,27 @@ export const rpcStubs: ScenarioDocument = {
   metrics: [
     metric('callMs', 'Call time, without the client stub', 'ms'),
     metric('marshalMs', 'Total time in stubs', 'ms'),
-    metric('packetsPerCall', 'Packets per call, median'),
-    metric('executions', 'Most executions of one call'),
-    metric('staleBindingsRefused', 'Stale bindings refused'),
-    metric('remoteResultState', 'Result of the first call'),
-    metric('rpcFailures', 'Failed calls'),
+    metric('packetsPerCall', 'Packets per call, median', ''),
+    metric('executions', 'Most executions of one call', ''),
+    metric('staleBindingsRefused', 'Stale bindings refused', ''),
+    metric('remoteResultState', 'Result of the first call', ''),
+    metric('rpcFailures', 'Failed calls', ''),
   ],
   figures: [
-    {
-      metric: 'packetsPerCall',
-      value: 2,
-      unit: '',
+    referenceValue('packetsPerCall', 2, '', {
       source: 'Birrell and Nelson 1984: short calls in succession',
       tag: 'M',
       category: 'test',
       tolerancePercent: 0,
       when: { calls: 3 },
-    },
-    {
-      metric: 'rpcFailures',
-      value: 0,
-      unit: '',
+    }),
+    referenceValue('rpcFailures', 0, '', {
       source: 'A caller waits for as long as its probes are answered',
       tag: 'D',
       category: 'test',
       tolerancePercent: 0,
       when: { calleeMs: 5000 },
-    },
+    }),
   ],
   ...lesson,
 }

@@ -5,8 +5,17 @@ import type {
   ProcessPart,
   ScenarioDocument,
 } from '../../../../document/document.ts'
-import { atLeast, bound, choice, is, isNot, metric, range } from '../parts.ts'
+import {
+  atLeast,
+  bound,
+  is,
+  isNot,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const SITES = [
   { dialect: 'v', prefix: 'V', processor: 'sun10', startMs: 2 },
@@ -35,7 +44,7 @@ const processes = SITES.flatMap(({ dialect, prefix, startMs }, site): ProcessPar
   const name = prefix.toLowerCase()
   const args = { service, ...bound('messageBytes', 'serviceMs', 'echo') }
   const server = { program: 'service-server', restarts: true }
-  const host = { switch: 'placement', map: { remote: `${prefix}2`, local: `${prefix}1` } }
+  const host = parameter('placement', { remote: `${prefix}2`, local: `${prefix}1` })
   return [
     { ...server, name: `${name}-server`, host, args, when: [...when, is('moveAfter', 0)] },
     {
@@ -56,27 +65,21 @@ const processes = SITES.flatMap(({ dialect, prefix, startMs }, site): ProcessPar
       name: 'client',
       host: `${prefix}1`,
       program: 'service-client',
-      startMs: { switch: 'dialect', map: { all: startMs, v: 2, amoeba: 2, 'birrell-nelson': 2 } },
+      startMs: parameter('dialect', { all: startMs, v: 2, amoeba: 2, 'birrell-nelson': 2 }),
       args: { service, ...bound('messageBytes', 'requests', 'thinkMs') },
       when,
     },
   ]
 })
 
-const AMOEBA = {
-  source: 'Van Renesse, van Staveren and Tanenbaum 1988',
-  metric: 'callMs',
-  unit: 'ms',
-}
-const cedar = (messageBytes: number, value: number): Figure => ({
-  metric: 'callMs',
-  value,
-  unit: 'ms',
-  source: 'Birrell and Nelson 1984, Table I, median',
-  tag: 'F',
-  tolerancePercent: 10,
-  when: { dialect: 'birrell-nelson', network: 'eth3', echo: 'on', messageBytes },
-})
+const AMOEBA = 'Van Renesse, van Staveren and Tanenbaum 1988'
+const cedar = (messageBytes: number, value: number): Figure =>
+  referenceValue('callMs', value, 'ms', {
+    source: 'Birrell and Nelson 1984, Table I, median',
+    tag: 'F',
+    tolerancePercent: 10,
+    when: { dialect: 'birrell-nelson', network: 'eth3', echo: 'on', messageBytes },
+  })
 
 export const threeDialects: ScenarioDocument = {
   format: 1,
@@ -88,48 +91,8 @@ export const threeDialects: ScenarioDocument = {
   minutes: 5,
   asks: 'How few packets can a call take, and what must the server keep in return?',
   from: 'Cheriton and Zwaenepoel 1983; Birrell and Nelson 1984; the Amoeba 5.3 sources.',
-  switches: [
-    choice(
-      'dialect',
-      'Protocol',
-      'Each runs on the processors on which it was measured. Choose one to see its own metrics.',
-      { all: 'all three', v: 'V', amoeba: 'Amoeba', 'birrell-nelson': 'Birrell–Nelson' },
-    ),
-    range('requests', 'Calls', 'Calls by each client.', [1, 2, 50]),
-    range('thinkMs', 'Think time', 'The pause between calls.', [0, 50, 2000], 'ms'),
-    range(
-      'messageBytes',
-      'Request size',
-      'Four bytes fit in the header. Large requests are fragmented.',
-      [4, 4, 30_000],
-      'B',
-    ),
-    choice('echo', 'Reply size', 'Whether the server sends the data back.', {
-      off: 'header only',
-      on: 'same as the request',
-    }),
-    range('serviceMs', 'Service time', 'Processor time per call.', [0, 0, 5000], 'ms'),
-    choice('portCache', 'Port cache', 'Whether Amoeba remembers where a service is.', {
-      on: 'on',
-      off: 'off',
-    }),
-    range(
-      'moveAfter',
-      'Move the service after',
-      'The service moves to a third machine after this many calls; 0 means never.',
-      [0, 0, 49],
-      'calls',
-    ),
-    choice('placement', 'Server', 'A local call uses no network.', {
-      remote: 'on another machine',
-      local: 'on the client’s machine',
-    }),
-    choice('network', 'Ethernet', 'Birrell and Nelson measured on the slower one.', {
-      eth10: '10 Mb/s',
-      eth3: '2.94 Mb/s',
-    }),
-  ],
-  network: { preset: { switch: 'network' }, metres: 180 },
+  switches: parameters,
+  network: { preset: parameter('network'), metres: 180 },
   kernel: { dialect: 'v', options: { binding: 'checked', ...bound('portCache') } },
   hosts,
   processes,
@@ -148,72 +111,60 @@ export const threeDialects: ScenarioDocument = {
   ],
   swept: { messageBytes: [4, 600, 4000], serviceMs: [0, 1500], moveAfter: [0, 1] },
   metrics: [
-    metric('packetsPerCall', 'Packets per call, median'),
+    metric('packetsPerCall', 'Packets per call, median', ''),
     metric('callMs', 'Call time, median', 'ms'),
     metric('bulkKBps', 'Request throughput', 'KB/s'),
     metric('serverHoldMs', 'Reply saved for, median', 'ms'),
-    metric('locateFrames', 'Frames to find servers'),
-    metric('rpcFailures', 'Failed calls'),
-    metric('executions', 'Most executions of one call'),
-    metric('clientOutcomeState', 'What the first caller knows'),
+    metric('locateFrames', 'Frames to find servers', ''),
+    metric('rpcFailures', 'Failed calls', ''),
+    metric('executions', 'Most executions of one call', ''),
+    metric('clientOutcomeState', 'What the first caller knows', ''),
   ],
   figures: [
-    {
-      ...AMOEBA,
-      value: 1.4,
+    referenceValue('callMs', 1.4, 'ms', {
+      source: AMOEBA,
       tag: '[ABS]',
       calibrated: true,
       tolerancePercent: 2,
       when: { dialect: 'amoeba' },
-    },
-    {
-      ...AMOEBA,
-      metric: 'bulkKBps',
-      unit: 'KB/s',
-      value: 677,
+    }),
+    referenceValue('bulkKBps', 677, 'KB/s', {
+      source: AMOEBA,
       tag: '[ABS]',
       calibrated: true,
       tolerancePercent: 2,
       when: { dialect: 'amoeba', messageBytes: 30_000 },
-    },
-    {
-      ...AMOEBA,
-      value: 0.8,
+    }),
+    referenceValue('callMs', 0.8, 'ms', {
+      source: AMOEBA,
       tag: '[MEM✓]',
       tolerancePercent: 10,
       when: { dialect: 'amoeba', placement: 'local' },
-    },
-    {
-      ...AMOEBA,
-      value: 13.1,
+    }),
+    referenceValue('callMs', 13.1, 'ms', {
+      source: AMOEBA,
       tag: '[MEM]',
       tolerancePercent: 10,
       when: { dialect: 'amoeba', messageBytes: 8192 },
-    },
+    }),
     { ...cedar(4, 1.097), calibrated: true, tolerancePercent: 2 },
     cedar(20, 1.25),
     cedar(80, 1.695),
     cedar(200, 2.926),
-    {
-      metric: 'packetsPerCall',
-      value: 3,
-      unit: '',
+    referenceValue('packetsPerCall', 3, '', {
       source: 'Amoeba 5.3, flrpc.c',
       tag: '[SRC]',
       category: 'test',
       tolerancePercent: 0,
       when: { dialect: 'amoeba' },
-    },
-    {
-      metric: 'locateFrames',
-      value: 4,
-      unit: '',
+    }),
+    referenceValue('locateFrames', 4, '', {
       source: 'A service that has moved is located again',
       tag: 'D',
       category: 'test',
       tolerancePercent: 0,
       when: { dialect: 'v', moveAfter: 1, requests: 3 },
-    },
+    }),
   ],
   ...lesson,
 }

@@ -1,15 +1,8 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import { atLeast, bound, is, metric } from '../../../../document/shorthand.ts'
 import { oneWay } from '../../../../trace/one-way.ts'
-import {
-  atLeast,
-  bound,
-  choice,
-  is,
-  metric,
-  range,
-  safeguard,
-} from '../../../rpc/scenarios/parts.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const GET_PORT = 0x5ec2e7a11ce5
 const user = { ...bound('transfer'), server: { process: 'server' } }
@@ -26,33 +19,7 @@ export const forgedCapability: ScenarioDocument = {
   pair: 'checkField',
   asks: 'If users hold their own access rights, what stops a forged right or a false server?',
   from: 'Mullender and Tanenbaum 1986; the Amoeba 5.3 sources.',
-  switches: [
-    safeguard(
-      'checkField',
-      'Check field',
-      'Whether the server verifies the check of each capability.',
-    ),
-    safeguard(
-      'fBox',
-      'F-box',
-      'Whether each interface applies F to the ports on which its machine listens.',
-    ),
-    range('checkBits', 'Check width', 'Mallory gives up after 256 guesses.', [8, 48, 48], 'bits'),
-    choice(
-      'transfer',
-      'Capabilities travel',
-      'Encryption uses a toy cipher with a key for each pair of machines.',
-      { clear: 'in clear', encrypted: 'encrypted' },
-    ),
-    choice('attack', 'Mallory’s attack', 'Mallory is given a read-only capability.', {
-      flip: 'set the write bit',
-      guess: 'guess the check',
-      impersonate: 'listen on the server’s port',
-      copy: 'copy a capability from the network',
-      none: 'none',
-    }),
-    range('reads', 'Reads', 'How often the friend reads the file.', [1, 1, 60]),
-  ],
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   kernel: { dialect: 'amoeba', options: bound('fBox') },
   hosts: [
@@ -108,10 +75,10 @@ export const forgedCapability: ScenarioDocument = {
     { fault: 'reboot' },
   ],
   metrics: [
-    metric('forgeriesAccepted', 'Forgeries accepted'),
-    metric('requestsStolen', 'Requests that reach Mallory'),
-    metric('guessesNeeded', 'Attempts until a forgery succeeds'),
-    metric('operationsRefused', 'Operations refused'),
+    metric('forgeriesAccepted', 'Forgeries accepted', ''),
+    metric('requestsStolen', 'Requests that reach Mallory', ''),
+    metric('guessesNeeded', 'Attempts until a forgery succeeds', ''),
+    metric('operationsRefused', 'Operations refused', ''),
   ],
   ...lesson,
 }

@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, metric, range, safeguard } from '../../../rpc/scenarios/parts.ts'
+import { bound, is, metric, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const shared = bound('encryption', 'challenge')
 const server = { process: 'server' }
@@ -18,30 +19,7 @@ export const secureRpc: ScenarioDocument = {
   pair: 'sequenceCheck',
   asks: 'How can a server trust a call when anyone can hear and repeat every packet?',
   from: 'Birrell 1985, Secure Communication Using Remote Procedure Calls (recalled).',
-  switches: [
-    safeguard(
-      'encryption',
-      'Encryption (toy cipher)',
-      'Whether calls and results are encrypted, with a checksum, under the conversation key.',
-    ),
-    safeguard(
-      'challenge',
-      'Challenge',
-      'Whether the server asks for proof that an unknown conversation is current.',
-    ),
-    safeguard(
-      'sequenceCheck',
-      'Sequence check',
-      'Whether the server rejects a call number that it has already passed.',
-    ),
-    choice('attack', 'Eve’s attack', 'Eve hears every packet but has no key.', {
-      replay: 'replay the first call',
-      tamper: 'flip bits in the first call',
-      impersonate: 'answer as the server',
-      none: 'only listen',
-    }),
-    range('calls', 'Calls', 'Each call makes one payment.', [1, 3, 30]),
-  ],
+  switches: parameters,
   network: { preset: 'eth3', metres: 200 },
   hosts: [
     { name: 'K', role: 'server', metre: 25, processor: 'rpc84' },
@@ -95,32 +73,26 @@ export const secureRpc: ScenarioDocument = {
     { fault: 'reboot' },
   ],
   metrics: [
-    metric('firstCallPackets', 'Packets of the first call'),
-    metric('packetsPerCall', 'Packets of the last call'),
-    metric('replaysExecuted', 'Replays executed'),
-    metric('forgeriesAccepted', 'Forgeries accepted'),
+    metric('firstCallPackets', 'Packets of the first call', ''),
+    metric('packetsPerCall', 'Packets of the last call', ''),
+    metric('replaysExecuted', 'Replays executed', ''),
+    metric('forgeriesAccepted', 'Forgeries accepted', ''),
     metric('setupMs', 'Time to share the key', 'ms'),
-    metric('rpcFailures', 'Failed calls'),
+    metric('rpcFailures', 'Failed calls', ''),
   ],
   figures: [
-    {
-      metric: 'firstCallPackets',
-      value: 4,
-      unit: '',
+    referenceValue('firstCallPackets', 4, '', {
       source: 'Birrell 1985: one extra round trip',
       tag: 'M',
       category: 'test',
       tolerancePercent: 0,
-    },
-    {
-      metric: 'packetsPerCall',
-      value: 2,
-      unit: '',
+    }),
+    referenceValue('packetsPerCall', 2, '', {
       source: 'Birrell 1985: no extra packets after the first call',
       tag: 'M',
       category: 'test',
       tolerancePercent: 0,
-    },
+    }),
   ],
   ...lesson,
 }

@@ -1,23 +1,18 @@
-/** The same five commands on a network operating system and on a distributed one. */
-
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import { is, metric, parameter } from '../../../../document/shorthand.ts'
 import {
-  choiceParameter,
   deviceProcess,
   fileServerProcesses,
   MACHINE,
-  numberParameter,
   SHELL_GROUPS,
   SHELL_TOLERATES,
   scripted,
   service,
-  TOUR,
   WITH_DISK,
-  whenIs,
   workstationProcesses,
-} from '../parts.ts'
-import { challenge } from './challenge.ts'
-import { lesson } from './story.ts'
+} from '../shared.ts'
+import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 /** Edit, format, print, archive, compute. */
 const SCRIPTS = {
@@ -36,7 +31,7 @@ const SCRIPTS = {
     'primes 5000 @ N1',
   ],
 }
-const naming = { naming: { switch: 'regime' }, copies: { switch: 'copies' } }
+const naming = { naming: parameter('regime'), copies: parameter('copies') }
 const pool = { group: { process: 'managers' }, runServers: [] }
 const administrator = { host: 'W', name: 'admin', program: 'file-administrator', startMs: 4000 }
 const servers = { processes: 'files' }
@@ -52,48 +47,12 @@ export const oneMachineImage: ScenarioDocument = {
   minutes: 4,
   asks: 'What must the system hide before many machines look like one?',
   from: 'The survey’s introduction: network and distributed operating systems, shared devices, no addresses in programs.',
-  switches: [
-    choiceParameter(
-      'regime',
-      'Operating system',
-      'Whether the user or the system finds the host of each file and device.',
-      { distributed: 'distributed: name', network: 'network: host:name' },
-    ),
-    choiceParameter(
-      'change',
-      'What changes',
-      'It happens between the first and the second run of the five commands.',
-      {
-        move: 'the files move to the last server',
-        none: 'nothing',
-        rename: 'F1 is renamed',
-        crash: 'F1 crashes',
-        faster: 'a faster compute server is added',
-      },
-    ),
-    choiceParameter('hints', 'Cached hints', 'Whether the shell remembers where the files were.', {
-      on: 'on',
-      off: 'off',
-    }),
-    numberParameter(
-      'fileServers',
-      'File servers',
-      'The files can move only if the last server holds no replica.',
-      [1, 2, 4],
-    ),
-    numberParameter(
-      'copies',
-      'Replicas',
-      'A majority must be reachable. A name with a host in it always means one copy.',
-      [1, 1, 3],
-    ),
-    TOUR,
-  ],
+  switches: parameters,
   constraints: [
     {
-      left: { switch: 'copies' },
+      left: parameter('copies'),
       is: '<=',
-      right: { switch: 'fileServers' },
+      right: parameter('fileServers'),
       says: 'Each replica needs its own file server.',
     },
   ],
@@ -104,7 +63,7 @@ export const oneMachineImage: ScenarioDocument = {
     {
       name: 'F',
       role: 'file-server',
-      count: { switch: 'fileServers' },
+      count: parameter('fileServers'),
       metre: 80,
       spacing: 30,
       ...WITH_DISK,
@@ -119,13 +78,13 @@ export const oneMachineImage: ScenarioDocument = {
       label: 'compute server',
       metre: 440,
       options: { speedup: 4 },
-      when: [whenIs('change', 'faster')],
+      when: [is('change', 'faster')],
       ...MACHINE,
     },
   ],
   groups: SHELL_GROUPS,
   processes: [
-    ...workstationProcesses('W', naming, { hints: { switch: 'hints' } }),
+    ...workstationProcesses('W', naming, { hints: parameter('hints') }),
     ...fileServerProcesses('F', 'file-servers', {
       ...naming,
       files: [
@@ -140,37 +99,36 @@ export const oneMachineImage: ScenarioDocument = {
     deviceProcess('T', 'tape'),
     service('N1', 'host', 'task-manager', pool),
     { ...service('N2', 'host', 'task-manager', pool), startMs: 4000 },
-    { ...administrator, args: { servers }, when: [whenIs('change', 'move')] },
+    { ...administrator, args: { servers }, when: [is('change', 'move')] },
     {
       ...administrator,
       name: 'renamer',
       args: { servers, rename: 'Oak' },
-      when: [whenIs('change', 'rename')],
+      when: [is('change', 'rename')],
     },
   ],
   interventions: [
     ...[500, 5000].flatMap((start) =>
       Object.entries(SCRIPTS).flatMap(([regime, lines]) =>
-        lines.map((line, i) => scripted(start + 500 * i, 'W', line, whenIs('regime', regime))),
+        lines.map((line, i) => scripted(start + 500 * i, 'W', line, is('regime', regime))),
       ),
     ),
-    { timeMs: 4000, action: 'crash', target: 'F1', when: [whenIs('change', 'crash')] },
+    { timeMs: 4000, action: 'crash', target: 'F1', when: [is('change', 'crash')] },
   ],
-  challenges: [challenge],
   until: { quiescent: true },
   checks: ['no-address-in-program', 'printed-once', 'reads-see-commits', 'commands-end'],
-  promisedWhen: { 'no-address-in-program': [whenIs('regime', 'distributed')] },
+  promisedWhen: { 'no-address-in-program': [is('regime', 'distributed')] },
   tolerates: SHELL_TOLERATES,
   phases: [
     { name: 'editing', begins: { kind: 'commandBegun' } },
     { name: 'printing', begins: { kind: 'printBegun' } },
   ],
   metrics: [
-    { name: 'commandsRun', kind: 'run', label: 'Commands' },
-    { name: 'commandsFailed', kind: 'run', label: 'Commands that failed' },
-    { name: 'hostNamesTyped', kind: 'run', label: 'Host names typed' },
-    { name: 'lookupFrames', kind: 'run', label: 'Frames spent finding file servers' },
-    { name: 'scriptMs', kind: 'run', label: 'Time spent in commands', unit: 'ms' },
+    metric('commandsRun', 'Commands'),
+    metric('commandsFailed', 'Commands that failed'),
+    metric('hostNamesTyped', 'Host names typed'),
+    metric('lookupFrames', 'Frames spent finding file servers'),
+    metric('scriptMs', 'Time spent in commands', 'ms'),
   ],
   ...lesson,
 }

@@ -1,15 +1,8 @@
-/** Three ways to connect a keyboard to programs on other machines. */
-
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import {
-  choiceParameter,
-  MACHINE,
-  numberParameter,
-  SHELL_TOLERATES,
-  service,
-  whenIs,
-} from '../parts.ts'
-import { lesson } from './story.ts'
+import { above, bound, is, metric, parameter } from '../../../../document/shorthand.ts'
+import { MACHINE, SHELL_TOLERATES, service } from '../shared.ts'
+import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const APPLICATIONS = [
   ['E', 'editor'],
@@ -24,11 +17,7 @@ const LINES = [
   'Second line: the draft is ready to read',
   'Third line: print it on the laser, once',
 ]
-const common = {
-  style: { switch: 'style' },
-  screenKbit: { switch: 'screenKbit' },
-  terminal: { process: 'terminal' },
-}
+const common = { ...bound('style', 'screenKbit'), terminal: { process: 'terminal' } }
 
 export const terminalAsServer: ScenarioDocument = {
   format: 1,
@@ -41,52 +30,14 @@ export const terminalAsServer: ScenarioDocument = {
   minutes: 4,
   asks: 'Who should own the keyboard when each command runs on another machine?',
   from: 'The survey on remote login, the terminal as a server, and bit-mapped displays.',
-  switches: [
-    choiceParameter(
-      'style',
-      'Input goes through',
-      'Where keys are echoed and collected into lines.',
-      {
-        server: 'a terminal server',
-        circuit: 'a login circuit',
-        bitmap: 'a host that pushes bitmaps',
-      },
-    ),
-    numberParameter(
-      'hosts',
-      'Programs',
-      'Each runs on its own host and gets a line in turn.',
-      [1, 4, 5],
-    ),
-    numberParameter('lines', 'Lines typed', 'Each has 40 keystrokes.', [2, 3, 30]),
-    numberParameter('charsPerSecond', 'Typing speed', 'Keystrokes per second.', [2, 8, 15]),
-    numberParameter(
-      'screenKbit',
-      'Bitmap per update',
-      'What a host that pushes bitmaps sends for each key or mouse movement.',
-      [2, 16, 1024],
-      'Kbit',
-    ),
-    numberParameter(
-      'mouseMoves',
-      'Mouse movements per key',
-      'Each must be echoed like a key.',
-      [0, 0, 8],
-    ),
-    choiceParameter(
-      'handover',
-      'The user changes programs',
-      'Halfway through the first line, or only after Enter.',
-      { 'between-lines': 'between lines', 'mid-line': 'in mid-line' },
-    ),
-  ],
+  switches: parameters,
   constraints: [
     {
       left: {
         product: [
-          { switch: 'screenKbit' },
-          { switch: 'lines' },
-          { sum: [1, { switch: 'mouseMoves' }] },
+          parameter('screenKbit'),
+          parameter('lines'),
+          { sum: [1, parameter('mouseMoves')] },
         ],
       },
       is: '<=',
@@ -107,7 +58,7 @@ export const terminalAsServer: ScenarioDocument = {
       role: 'server',
       label: 'login host',
       metre: 90,
-      when: [whenIs('style', 'circuit')],
+      when: [is('style', 'circuit')],
       ...MACHINE,
     },
     ...APPLICATIONS.map(([name, label], i) => ({
@@ -115,7 +66,7 @@ export const terminalAsServer: ScenarioDocument = {
       label,
       role: 'server',
       metre: 160 + 70 * i,
-      when: [{ switch: 'hosts', is: '>', value: i } as const],
+      when: [above('hosts', i)],
       ...MACHINE,
     })),
   ],
@@ -135,14 +86,12 @@ export const terminalAsServer: ScenarioDocument = {
         login: { processes: 'login' },
         applications: { processes: 'reader' },
         lines: LINES,
-        count: { switch: 'lines' },
-        charsPerSecond: { switch: 'charsPerSecond' },
-        mouseMoves: { switch: 'mouseMoves' },
-        handover: { switch: 'handover' },
+        count: parameter('lines'),
+        ...bound('charsPerSecond', 'mouseMoves', 'handover'),
       },
     },
   ],
-  until: { timeMs: { sum: [5000, { product: [20_000, { switch: 'lines' }] }] } },
+  until: { timeMs: { sum: [5000, { product: [20_000, parameter('lines')] }] } },
   checks: ['one-reader', 'input-outlives-reader', 'lines-are-read'],
   tolerates: SHELL_TOLERATES,
   phases: [
@@ -150,10 +99,10 @@ export const terminalAsServer: ScenarioDocument = {
     { name: 'reading', begins: { kind: 'lineConsumed' } },
   ],
   metrics: [
-    { name: 'framesPerLine', kind: 'run', label: 'Frames per line' },
-    { name: 'echoP95Ms', kind: 'run', label: '95th-percentile echo time', unit: 'ms' },
-    { name: 'displayMbps', kind: 'run', label: 'Display traffic', unit: 'Mb/s' },
-    { name: 'linesLost', kind: 'run', label: 'Lines lost' },
+    metric('framesPerLine', 'Frames per line'),
+    metric('echoP95Ms', '95th-percentile echo time', 'ms'),
+    metric('displayMbps', 'Display traffic', 'Mb/s'),
+    metric('linesLost', 'Lines lost'),
   ],
   ...lesson,
 }

@@ -1,4 +1,5 @@
 /** The files on the servers at the start: a small calculator in C. */
+import { parameter } from '../../../../document/shorthand.ts'
 
 const source = (name: string, ...lines: string[]): { path: string; lines: string[] } => ({
   path: `/src/${name}`,
@@ -9,7 +10,7 @@ const HEADER = '#include "calc.h"'
 export const PROJECT = [
   { path: '/src' },
   { path: '/tmp' },
-  { path: '/remote', present: { switch: 'remoteServers' } },
+  { path: '/remote', present: parameter('remoteServers') },
   source(
     'Makefile',
     'OBJS = main.o parse.o scan.o eval.o util.o',

@@ -4,18 +4,24 @@ import type {
   ScenarioDocument,
   Term,
 } from '../../../../document/document.ts'
-import { is } from '../authoring.ts'
-import { challenge } from './challenge.ts'
+import {
+  above,
+  bound,
+  is,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
-const isSet: readonly Condition[] = [{ switch: 'cutAfter', is: '>', value: 0 }]
+const isSet: readonly Condition[] = [above('cutAfter', 0)]
 /** Disk accesses from the first put to the second. */
 const ACCESSES = 12
 const RESTART_MS = 50
-const diskMs: Term = { switch: 'diskMs' }
+const diskMs = parameter('diskMs')
 const cutMs: Term = {
-  sum: [{ product: [ACCESSES, diskMs] }, { product: [{ switch: 'cutAfter' }, diskMs] }],
+  sum: [{ product: [ACCESSES, diskMs] }, { product: [parameter('cutAfter'), diskMs] }],
 }
 const fault = (action: string, timeMs: Term): PlacedFault => ({
   timeMs,
@@ -38,7 +44,7 @@ export const stableStorage: ScenarioDocument = {
   pair: 'copies',
   asks: 'How do two disks that may tear a write give one write that never tears?',
   from: 'S2: Fault tolerance, paragraph 11, stable storage; Lampson and Sturgis 1979.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 100 },
   hosts: [
     {
@@ -48,11 +54,11 @@ export const stableStorage: ScenarioDocument = {
       processor: 'sun10',
       disk: {
         preset: 'constant',
-        accessMs: { switch: 'diskMs' },
+        accessMs: parameter('diskMs'),
         blockBytes: 2048,
         count: 2,
-        decayPerDay: { switch: 'decayPerDay' },
-        checksums: { switch: 'checksums', map: { on: 'checked', off: 'ignored' } },
+        decayPerDay: parameter('decayPerDay'),
+        checksums: parameter('checksums', { on: 'checked', off: 'ignored' }),
       },
     },
   ],
@@ -61,11 +67,7 @@ export const stableStorage: ScenarioDocument = {
       name: 'store',
       host: 'S',
       program: 'stable-store',
-      args: {
-        copies: { switch: 'copies' },
-        readBack: { switch: 'readBack' },
-        compares: { switch: 'cleanupCompares' },
-      },
+      args: { ...bound('copies', 'readBack'), compares: parameter('cleanupCompares') },
       restarts: true,
     },
     {
@@ -76,7 +78,7 @@ export const stableStorage: ScenarioDocument = {
         store: STORE,
         first: 100,
         second: 70,
-        diskMs: { switch: 'diskMs' },
+        diskMs: parameter('diskMs'),
         accesses: ACCESSES,
       },
     },
@@ -84,12 +86,11 @@ export const stableStorage: ScenarioDocument = {
       name: 'keeper',
       host: 'S',
       program: 'stable-keeper',
-      args: { store: STORE, everyHours: 1, days: 10, decayPerDay: { switch: 'decayPerDay' } },
+      args: { store: STORE, everyHours: 1, days: 10, decayPerDay: parameter('decayPerDay') },
       restarts: true,
     },
   ],
   interventions: [fault('crash', cutMs), fault('reboot', { sum: [cutMs, RESTART_MS] })],
-  challenges: [challenge],
   until: { quiescent: true },
   checks: ['old-or-new', 'pair-equal', 'never-back', 'checksum-heeded', 'stable-operations-finish'],
   promisedWhen: {
@@ -121,9 +122,9 @@ export const stableStorage: ScenarioDocument = {
     { name: 'at rest', begins: { kind: 'cleanupClose' } },
   ],
   metrics: [
-    { name: 'diskOps', kind: 'run', label: 'Disk operations of one StablePut' },
-    { name: 'stablePutMs', kind: 'run', label: 'Time of a StablePut', unit: 'ms' },
-    { name: 'recoveredState', kind: 'run', label: 'Value of the account at the end' },
+    metric('diskOps', 'Disk operations of one StablePut'),
+    metric('stablePutMs', 'Time of a StablePut', 'ms'),
+    metric('recoveredState', 'Value of the account at the end'),
     { name: 'crashPointsTried', kind: 'sweep', cuts: 'instants', label: 'Crash points tried' },
     {
       name: 'atomicityViolations',
@@ -133,23 +134,17 @@ export const stableStorage: ScenarioDocument = {
     },
   ],
   figures: [
-    {
-      metric: 'diskOps',
-      value: 4,
-      unit: '',
+    referenceValue('diskOps', 4, '', {
       source: 'At least 4: two writes and two verifying reads, twice a careful write',
       tag: '[DER]',
       tolerancePercent: 0,
       headline: true,
-    },
-    {
-      metric: 'stablePutMs',
-      value: 100,
-      unit: 'ms',
+    }),
+    referenceValue('stablePutMs', 100, 'ms', {
       source: 'Four disk operations of 25 ms each',
       tag: '[DER]',
       tolerancePercent: 10,
-    },
+    }),
   ],
   ...lesson,
 }

@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, measure, range } from '../../../../document/shorthand.ts'
+import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const RECHECKS = [is('waitingTest', 'while')]
 
@@ -16,22 +17,7 @@ export const document: ScenarioDocument = {
   pair: 'waitingTest',
   asks: 'How can a language express parallelism, and can it find some by itself?',
   from: 'Mullender 1988, Parallelism: Ada, Modula-2+, Algol 68 and implicit parallelism.',
-  switches: [
-    choice('notation', 'Notation', {
-      modula: 'monitor (Modula-2+)',
-      algol68: 'semaphores (Algol 68)',
-      ada: 'rendezvous (Ada)',
-      implicit: 'implicit parallelism',
-    }),
-    choice('waitingTest', 'Test around the monitor’s Wait', { while: 'WHILE', if: 'IF' }, 'while'),
-    range('capacity', 'Buffer capacity', [0, 2, 8]),
-    range('producers', 'Producers', [1, 1, 4]),
-    range('consumers', 'Consumers', [1, 2, 4]),
-    range('items', 'Items', [1, 6, 100]),
-    range('staggerMs', 'Interval between consumer starts', [0, 5, 20], 'ms'),
-    range('grain', 'Grain size (implicit)', [1, 32, 1024]),
-    range('processors', 'Processors', [1, 4, 8]),
-  ],
+  switches: parameters,
   network: { preset: 'eth10', metres: 100 },
   hosts: [
     {
@@ -40,7 +26,7 @@ export const document: ScenarioDocument = {
       label: 'multiprocessor',
       metre: 50,
       processor: 'survey',
-      processors: { switch: 'processors' },
+      processors: parameter('processors'),
       options: { timeSliceMs: 10, threadSwitchMicros: 20 },
     },
   ],
@@ -71,11 +57,11 @@ export const document: ScenarioDocument = {
   },
   tolerates: [{ fault: 'reboot' }],
   metrics: [
-    measure('underflows', 'Takes from an empty buffer'),
-    measure('contextSwitches', 'Context switches'),
-    measure('waitMs', 'Total waiting time', 'ms'),
-    measure('bufferUsers', 'Threads that touch the buffer'),
-    measure('speedupRatio', 'Speedup (implicit)'),
+    metric('underflows', 'Takes from an empty buffer'),
+    metric('contextSwitches', 'Context switches'),
+    metric('waitMs', 'Total waiting time', 'ms'),
+    metric('bufferUsers', 'Threads that touch the buffer'),
+    metric('speedupRatio', 'Speedup (implicit)'),
     {
       name: 'grainAtBreakEven',
       kind: 'sweep',

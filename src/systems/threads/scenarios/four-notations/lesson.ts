@@ -1,4 +1,13 @@
-import { between, exactly, is, type LessonFields } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  is,
+  isNot,
+  type Lesson,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const TIMING = { capacity: 2, producers: 1, consumers: 2, items: 6, staggerMs: 5, processors: 4 }
 const MONITOR = [is('notation', 'modula')]
@@ -7,110 +16,85 @@ const activity = (label: string) => ({ kind: 'threadActivity', where: { b: label
 const DONE = { kind: 'threadActivity', nth: -1 }
 const ENDED = { kind: 'parallelEnded' }
 
-export const lesson: LessonFields = {
-  invariants: ['buffer-bounds', 'mutual-exclusion', 'threads-finish'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'The producer–consumer problem', {
       at: { ms: 0 },
-      when: [is('notation', 'implicit', '!=')],
-      title: 'The producer–consumer problem',
+      when: [isNot('notation', 'implicit')],
       text: 'Threads on M pass items through a **bounded buffer**. A consumer must wait while it is empty, and a producer while it is full.\n\nOnly one thread may use the buffer at a time.',
       highlight: ['M: Buffer'],
-    },
-    {
-      id: 'tree',
+    }),
+    step('tree', 'A program without explicit threads', {
       at: { ms: 0 },
       when: [is('notation', 'implicit')],
-      title: 'A program without explicit threads',
       text: 'The program is one sum of 2,048 numbers. The evaluator forks a thread for half of any sum of more than {switch:grain} numbers.',
       figure: 'splits',
       highlight: ['fork'],
-    },
-    {
-      id: 'counts',
+    }),
+    step('counts', 'Semaphores count items and slots', {
       at: activity('take'),
       when: [is('notation', 'algol68')],
-      title: 'Semaphores count items and slots',
       text: 'A consumer blocks in P(items) until a producer calls V(items). A producer waits for a free slot in the same way.',
       highlight: ['M: items', 'M: slots'],
-    },
-    {
-      id: 'accept',
+    }),
+    step('accept', 'A task accepts entry calls', {
       at: activity('take'),
       when: [is('notation', 'ada')],
-      title: 'A task accepts entry calls',
       text: 'The task’s select accepts a call to take only when the buffer has an item. The caller stays blocked until the **rendezvous** ends.',
       highlight: ['call take', 'take'],
-    },
-    {
-      id: 'wait',
+    }),
+    step('wait', 'A monitor: lock and conditions', {
       at: activity('put'),
       when: MONITOR,
-      title: 'A monitor: lock and conditions',
       text: 'In Modula-2+, a **monitor** guards the buffer with a lock. A consumer that finds it empty calls Wait on the **condition variable** nonEmpty.\n\nWait releases the lock, so a producer can enter.',
       highlight: ['Wait(nonEmpty)', 'M: In use by'],
-    },
-    {
-      id: 'signal',
+    }),
+    step('signal', 'Signal wakes a waiter', {
       at: { kind: 'threadSignalled' },
       when: MONITOR,
-      title: 'Signal wakes a waiter',
       text: 'The producer puts an item in the buffer and signals the waiting consumer.\n\nSignal does not hand over the lock. The consumer must queue for it like any other thread.',
       highlight: ['Signal', 'M: Buffer'],
-    },
-    {
-      id: 'overtaken',
+    }),
+    step('overtaken', 'Another consumer gets in first', {
       at: { kind: 'itemTaken' },
       when: OVERTAKES,
-      title: 'Another consumer gets in first',
       text: 'Consumer 2 was already queued for the lock, so it takes the item. When consumer 1 gets the lock, the buffer is empty again.',
       highlight: ['take', 'consumer 1: needs lock', 'M: Buffer'],
-    },
-    {
-      id: 'recheck',
+    }),
+    step('recheck', 'The woken thread tests again', {
       at: { ...activity('put'), nth: 2 },
       when: [...OVERTAKES, is('waitingTest', 'while')],
-      title: 'The woken thread tests again',
       text: 'Consumer 1 runs WHILE empty DO Wait. It finds the buffer empty and waits again.',
       highlight: ['Wait(nonEmpty)'],
-    },
-    {
-      id: 'if',
+    }),
+    step('if', 'IF or WHILE?', {
       at: { ms: 10.5 },
-      title: 'IF or WHILE?',
       text: 'A monitor could test its condition just once: IF empty THEN Wait.',
       figure: 'code',
       highlight: ['WHILE*'],
       ask: 'if',
-    },
-    {
-      id: 'semaphores',
+    }),
+    step('semaphores', 'Semaphores: Algol 68', {
       at: DONE,
-      title: 'Semaphores: Algol 68',
       text: 'A consumer calls P(items) before it locks the buffer, and a producer calls V(items) after each put.',
       figure: 'code',
       highlight: ['Semaphores', 'P(items)'],
       ask: 'semaphores',
-    },
-    {
-      id: 'rendezvous',
+    }),
+    step('rendezvous', 'Rendezvous: Ada', {
       at: DONE,
-      title: 'Rendezvous: Ada',
       text: 'In a **rendezvous**, a caller blocks while a server task accepts and executes its call.',
       figure: 'code',
       highlight: ['Rendezvous', 'accept*'],
       ask: 'rendezvous',
-    },
-    {
-      id: 'implicit',
+    }),
+    step('implicit', 'Implicit parallelism', {
       at: DONE,
-      title: 'Implicit parallelism',
       text: 'An evaluator can split a large sum into threads by itself, down to some **grain size**.',
       figure: 'splits',
       highlight: ['fork'],
       ask: 'grain',
-    },
+    }),
   ],
   predictions: [
     {
@@ -121,8 +105,8 @@ export const lesson: LessonFields = {
       premise: [{ occurs: { kind: 'itemTaken', entity: 'M.sum-consumer2', where: { b: 1 } } }],
       metric: 'underflows',
       choices: [
-        exactly('It waits for the next item', 0),
-        between('It takes from the empty buffer', 1, 1000),
+        answer('It waits for the next item', '=', 0),
+        answerBetween('It takes from the empty buffer', 1, 1000),
       ],
       reveal: {
         to: { kind: 'itemTaken', where: { b: 0 } },
@@ -138,7 +122,7 @@ export const lesson: LessonFields = {
       overrides: { ...TIMING, notation: 'algol68' },
       premise: [is('notation', 'algol68')],
       metric: 'underflows',
-      choices: [between('Yes, if another overtakes it', 1, 1000), exactly('No', 0)],
+      choices: [answerBetween('Yes, if another overtakes it', 1, 1000), answer('No', '=', 0)],
       reveal: {
         to: { kind: 'itemTaken' },
         figure: 'sequence',
@@ -154,7 +138,7 @@ export const lesson: LessonFields = {
       overrides: { ...TIMING, notation: 'ada' },
       premise: [is('notation', 'ada')],
       metric: 'bufferUsers',
-      choices: [exactly('One', 1), exactly('Three', 3), exactly('Four', 4)],
+      choices: [answer('One', '=', 1), answer('Three', '=', 3), answer('Four', '=', 4)],
       reveal: { to: activity('consume'), figure: 'sequence', highlight: ['put', 'take'] },
       because:
         'The task executes every put and take itself, so it needs no lock. Its select accepts a take only when there is an item.',
@@ -166,12 +150,13 @@ export const lesson: LessonFields = {
       overrides: { notation: 'implicit', grain: 4, processors: 4 },
       premise: [is('grain', 4)],
       metric: 'speedupRatio',
-      choices: [between('Faster', 1, 8), between('Slower', 0, 0.9999)],
+      choices: [answerBetween('Faster', 1, 8), answerBetween('Slower', 0, 0.9999)],
       reveal: { from: DONE, to: ENDED, figure: 'processors' },
       because:
         'Each fork costs five times the work that it hands over, so the processors spend most of their time on overhead. Parallelism pays only with a coarser grain.',
     },
   ],
+  invariants: ['buffer-bounds', 'mutual-exclusion', 'threads-finish'],
   suggestions: [
     { label: 'Use Ada’s rendezvous', set: { notation: 'ada' } },
     { label: 'Use semaphores', set: { notation: 'algol68' } },
@@ -180,25 +165,22 @@ export const lesson: LessonFields = {
       action: 'destroy',
       target: 'M.sum-consumer2',
       at: activity('take'),
-      when: [is('notation', 'implicit', '!='), is('consumers', 2, '>=')],
+      when: [isNot('notation', 'implicit'), atLeast('consumers', 2)],
     },
   ],
   outcomes: [
-    {
+    outcome('The whole program crashes', {
       when: [{ occurs: { kind: 'crash' } }],
-      title: 'The whole program crashes',
       text: 'All threads and their data are in M’s memory. None of these notations survives a crash.',
-    },
-    {
+    }),
+    outcome('The program never finishes', {
       when: [{ never: ENDED }],
-      title: 'The program never finishes',
       text: 'An aborted thread releases no lock and sends no signal, so any thread that depends on it waits forever.',
-    },
-    {
+    }),
+    outcome('The program still finishes', {
       when: [{ occurs: ENDED }],
-      title: 'The program still finishes',
       text: 'No remaining thread is left waiting for a lock or a signal.',
-    },
+    }),
   ],
   takeaway: {
     text: 'Semaphores count, monitors need their condition tested in a loop, and a rendezvous leaves the data to one task. Implicit parallelism needs none of them, but pays only above a certain grain size.',

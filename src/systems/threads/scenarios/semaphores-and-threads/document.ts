@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, is, measure, range } from '../../../../document/shorthand.ts'
+import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 export const document: ScenarioDocument = {
   format: 1,
@@ -14,25 +15,13 @@ export const document: ScenarioDocument = {
   pair: 'semaphores',
   asks: 'If every call blocks, how can one server attend to many clients?',
   from: 'Mullender 1988, Structure: blocking communication, lightweight threads and semaphores.',
-  switches: [
-    choice('semaphores', 'Semaphore around the cache', { on: 'on', off: 'off' }, 'on'),
-    range('threads', 'Threads', [1, 4, 16]),
-    range('disks', 'Disks', [1, 4, 8]),
-    range('cpuMs', 'Processor time per request', [1, 2, 20], 'ms'),
-    range('diskMs', 'Disk time per request', [5, 20, 50], 'ms'),
-    range('clients', 'Clients', [1, 8, 16]),
-    range('requests', 'Blocks per client', [1, 4, 40]),
-    range('passes', 'Reads of each block', [1, 1, 3]),
-    range('timeSliceMs', 'Time slice', [0.5, 1, 50], 'ms', 0.5),
-    range('forgetAt', 'Omit V after update (0: never)', [0, 0, 20]),
-    range('slowMs', 'Extra wait of the first request', [0, 0, 500], 'ms', 10),
-  ],
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   kernel: { dialect: 'v', options: { aliens: 32, retransmitMs: 1000, alienRetentionMs: 10_000 } },
   hosts: [
     {
       name: 'C',
-      count: { switch: 'clients' },
+      count: parameter('clients'),
       role: 'workstation',
       label: 'client',
       metre: 20,
@@ -45,7 +34,7 @@ export const document: ScenarioDocument = {
       metre: 450,
       processor: 'survey',
       buffers: 16,
-      disk: { preset: 'constant', accessMs: { switch: 'diskMs' }, count: { switch: 'disks' } },
+      disk: { preset: 'constant', accessMs: parameter('diskMs'), count: parameter('disks') },
       options: { ...bound('timeSliceMs'), threadSwitchMicros: 20 },
     },
   ],
@@ -80,11 +69,11 @@ export const document: ScenarioDocument = {
     { fault: 'reboot' },
   ],
   metrics: [
-    measure('requestsPerSecond', 'Throughput', 'requests/s'),
-    measure('cpuIdlePercent', 'Server processor idle', '%'),
-    measure('queueMs', 'Mean wait for a thread', 'ms'),
-    measure('lostUpdates', 'Lost updates'),
-    measure('requestsAfterFault', 'Requests served after the omitted V'),
+    metric('requestsPerSecond', 'Throughput', 'requests/s'),
+    metric('cpuIdlePercent', 'Server processor idle', '%'),
+    metric('queueMs', 'Mean wait for a thread', 'ms'),
+    metric('lostUpdates', 'Lost updates'),
+    metric('requestsAfterFault', 'Requests served after the omitted V'),
   ],
   ...lesson,
 }

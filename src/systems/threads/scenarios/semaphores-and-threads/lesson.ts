@@ -1,4 +1,12 @@
-import { between, exactly, is, type LessonFields } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  is,
+  type Lesson,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const USUAL = {
   semaphores: 'on',
@@ -18,79 +26,60 @@ const BLOCKED = { kind: 'threadActivity', where: { b: 'P(mutex)' } }
 const ENTERED = { kind: 'threadActivity', where: { b: 'update' } }
 const DONE = { kind: 'replied', nth: -1 }
 
-export const lesson: LessonFields = {
-  invariants: ['mutual-exclusion', 'workers-respond'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'A multithreaded server', {
       at: { ms: 0 },
-      title: 'A multithreaded server',
       text: 'Clients read blocks from server S. A read takes {switch:cpuMs} of processor time, then blocks for {switch:diskMs} on a disk.\n\nTo serve others meanwhile, S uses **threads**, which share its request queue and its cache.',
       highlight: ['S', 'Clients'],
-    },
-    {
-      id: 'blocks',
+    }),
+    step('blocks', 'Only the thread blocks', {
       at: ON_DISK,
-      title: 'Only the thread blocks',
       text: 'A thread receives a READ, misses in the cache and waits for a disk. The processor is free for any other thread.',
       highlight: ['READ b1', 'disk*'],
-    },
-    {
-      id: 'overlap',
+    }),
+    step('overlap', 'The waits overlap', {
       at: { kind: 'diskClose' },
-      when: [is('threads', 2, '>='), is('clients', 2, '>=')],
+      when: [atLeast('threads', 2), atLeast('clients', 2)],
       figure: 'gantt',
-      title: 'The waits overlap',
       text: 'Several threads wait for disks at the same time. A request stays in the queue only while every thread is busy.',
       highlight: ['disk*', 'S: Queue'],
-    },
-    {
-      id: 'section',
+    }),
+    step('section', 'A critical section', {
       at: ENTERED,
-      title: 'A critical section',
       text: 'To cache its block, a thread picks the next free slot, fills it and only then marks it used.\n\nThis update is a **critical section**. The scheduler can preempt the thread in the middle of it.',
       highlight: ['slot 0', 'S: Cache'],
-    },
-    {
-      id: 'p',
+    }),
+    step('p', 'P blocks the second thread', {
       at: BLOCKED,
       when: [is('semaphores', 'on')],
-      title: 'P blocks the second thread',
       text: 'The first thread is preempted, and another wants to update the cache.\n\nEach first calls P on the **semaphore** mutex. The first P lowered it from 1 to 0, so the second P blocks.',
       highlight: ['preempted', 'P(mutex)', 'S: mutex'],
-    },
-    {
-      id: 'v',
+    }),
+    step('v', 'V lets the next thread in', {
       at: { ...ENTERED, after: BLOCKED },
       when: [is('semaphores', 'on')],
-      title: 'V lets the next thread in',
       text: 'The first thread finishes its update and calls V, which wakes the waiting thread. That one picks the next slot.\n\nThe updates never overlap: this is **mutual exclusion**.',
       highlight: ['V', 'slot*', 'S: Cache'],
-    },
-    {
-      id: 'race',
+    }),
+    step('race', 'Is the semaphore needed?', {
       at: { kind: 'slotFilled', nth: 2 },
-      title: 'Is the semaphore needed?',
       text: 'S has only one processor.',
       highlight: ['S: Cache'],
       ask: 'race',
-    },
-    {
-      id: 'throughput',
+    }),
+    step('throughput', 'What the threads gain', {
       at: DONE,
       figure: 'gantt',
-      title: 'What the threads gain',
       text: 'Throughput depends on how many disk waits overlap.',
       ask: 'single',
-    },
-    {
-      id: 'forgotten',
+    }),
+    step('forgotten', 'A forgotten V', {
       at: DONE,
       figure: 'gantt',
-      title: 'A forgotten V',
       text: 'Nothing forces a programmer to pair each P with a V.',
       ask: 'forgotten',
-    },
+    }),
   ],
   predictions: [
     {
@@ -101,8 +90,8 @@ export const lesson: LessonFields = {
       premise: [is('semaphores', 'off')],
       metric: 'lostUpdates',
       choices: [
-        exactly('Every block gets its own slot', 0),
-        between('Blocks overwrite each other', 1, 1e6),
+        answer('Every block gets its own slot', '=', 0),
+        answerBetween('Blocks overwrite each other', 1, 1e6),
       ],
       reveal: {
         from: { kind: 'diskClose' },
@@ -120,9 +109,9 @@ export const lesson: LessonFields = {
       premise: [is('threads', 1)],
       metric: 'requestsPerSecond',
       choices: [
-        between('About 45', 0, 80),
-        between('About 180', 81, 300),
-        between('About 500', 301, 1000),
+        answerBetween('About 45', 0, 80),
+        answerBetween('About 180', 81, 300),
+        answerBetween('About 500', 301, 1000),
       ],
       reveal: {
         to: { kind: 'replied', nth: 4 },
@@ -139,8 +128,8 @@ export const lesson: LessonFields = {
       premise: [is('forgetAt', 1)],
       metric: 'requestsAfterFault',
       choices: [
-        between('The other threads serve them', 1, 1e6),
-        exactly('None is ever answered', 0),
+        answerBetween('The other threads serve them', 1, 1e6),
+        answer('None is ever answered', '=', 0),
       ],
       reveal: {
         from: ENTERED,
@@ -152,18 +141,18 @@ export const lesson: LessonFields = {
         'The mutex stays 0, so every thread blocks in P and none is left to call V. The server is deadlocked.',
     },
   ],
+  invariants: ['mutual-exclusion', 'workers-respond'],
   suggestions: [
     { label: 'Remove the semaphore', set: { semaphores: 'off' } },
     { label: 'Make one request very slow', set: { slowMs: 100 } },
     { label: 'Crash S', action: 'crash', target: 'S', at: ENTERED },
   ],
   outcomes: [
-    {
+    outcome('All threads crash together', {
       when: [{ occurs: { kind: 'crash', entity: 'S' } }],
-      title: 'All threads crash together',
       text: 'The threads share one process, so the crash takes all of them, and the cache. Clients retransmit until S restarts or they time out.',
       lesson: 'lost-reply',
-    },
+    }),
   ],
   takeaway: {
     text: '**Threads** let a server overlap blocking calls while its code stays sequential. They share memory, so each critical section needs **mutual exclusion**.',

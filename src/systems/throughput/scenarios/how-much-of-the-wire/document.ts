@@ -1,6 +1,7 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { bound, choice, measure, range } from '../../../../document/shorthand.ts'
+import { bound, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 export const howMuchOfTheWire: ScenarioDocument = {
   format: 1,
@@ -13,31 +14,15 @@ export const howMuchOfTheWire: ScenarioDocument = {
   minutes: 5,
   asks: 'On a network ten times as fast, how much faster is one file transfer?',
   from: 'S2 Communication ¶8–9: the 100 Mb/s example with 10 KB packets; 5 against 3 Mb/s on an Ethernet.',
-  switches: [
-    choice('network', 'Network', {
-      fddi10k: 'FDDI with 10 KB frames (hypothetical)',
-      fddi: 'FDDI, 100 Mb/s',
-      eth10: 'Ethernet, 10 Mb/s',
-    }),
-    choice('protocol', 'Protocol', {
-      lean: 'lean (blast)',
-      layered: 'layered (ACK, checksum and copy per packet)',
-    }),
-    range('protocolMicros', 'Protocol time per packet', [0, 800, 5000], 'µs', 50),
-    range('hardwareMicros', 'Interface time per 10 KB', [0, 800, 2000], 'µs', 50),
-    choice('overlap', 'Overlap the stages', { off: 'off', on: 'on' }),
-    range('pairs', 'Pairs of hosts', [1, 1, 8]),
-    range('packetBytes', 'Largest packet', [1000, 10_000, 10_000], 'bytes', 1000),
-    range('fileKB', 'File size', [50, 100, 2000], 'KB', 50),
-  ],
-  network: { preset: { switch: 'network' }, metres: 500 },
+  switches: parameters,
+  network: { preset: parameter('network'), metres: 500 },
   // The sender charges the costs itself, stage by stage.
   kernel: { dialect: 'v', options: { hardwareMicros: 0, schedulingMicros: 0, protocolMicros: 0 } },
   hosts: ['sender', 'receiver'].map((label, i) => ({
     name: i ? 'R' : 'S',
     label,
     role: 'workstation',
-    count: { switch: 'pairs' },
+    count: parameter('pairs'),
     metre: 20 + 250 * i,
     spacing: 30,
     processor: 'survey',
@@ -68,9 +53,9 @@ export const howMuchOfTheWire: ScenarioDocument = {
     { fault: 'delay' },
   ],
   metrics: [
-    measure('throughputMbps', 'Throughput per transfer', 'Mb/s'),
-    measure('aggregateMbps', 'Total throughput', 'Mb/s'),
-    measure('wireBusyPercent', 'Network utilisation', '%'),
+    metric('throughputMbps', 'Throughput per transfer', 'Mb/s'),
+    metric('aggregateMbps', 'Total throughput', 'Mb/s'),
+    metric('wireBusyPercent', 'Network utilisation', '%'),
     {
       name: 'speedupRatio',
       kind: 'pair',
@@ -78,9 +63,9 @@ export const howMuchOfTheWire: ScenarioDocument = {
       label: 'Speedup over Ethernet with 1 KB packets',
       unit: 'times',
     },
-    measure('packetMs', 'Time per packet', 'ms'),
-    measure('tokenGapMaxMs', 'Longest token rotation', 'ms'),
-    measure('packetsResent', 'Retransmissions'),
+    metric('packetMs', 'Time per packet', 'ms'),
+    metric('tokenGapMaxMs', 'Longest token rotation', 'ms'),
+    metric('packetsResent', 'Retransmissions'),
   ],
   figures: [
     ...(
@@ -88,16 +73,15 @@ export const howMuchOfTheWire: ScenarioDocument = {
         ['lean', 5],
         ['layered', 3],
       ] as const
-    ).map(([protocol, value]) => ({
-      metric: 'throughputMbps',
-      value,
-      unit: 'Mb/s',
-      source: `Mullender 1988: a ${protocol} protocol on a 10 Mb/s Ethernet`,
-      tag: '[SEED]',
-      calibrated: true,
-      when: { network: 'eth10', protocol },
-      tolerancePercent: 10,
-    })),
+    ).map(([protocol, value]) =>
+      referenceValue('throughputMbps', value, 'Mb/s', {
+        source: `Mullender 1988: a ${protocol} protocol on a 10 Mb/s Ethernet`,
+        tag: '[SEED]',
+        calibrated: true,
+        when: { network: 'eth10', protocol },
+        tolerancePercent: 10,
+      }),
+    ),
     ...(
       [
         [250, 43],
@@ -105,15 +89,14 @@ export const howMuchOfTheWire: ScenarioDocument = {
         [1500, 26],
         [3000, 17],
       ] as const
-    ).map(([protocolMicros, value]) => ({
-      metric: 'throughputMbps',
-      value,
-      unit: 'Mb/s',
-      source: `80,000 bits in 800 + 800 + ${protocolMicros} µs`,
-      tag: 'D',
-      when: { protocolMicros },
-      tolerancePercent: 3,
-    })),
+    ).map(([protocolMicros, value]) =>
+      referenceValue('throughputMbps', value, 'Mb/s', {
+        source: `80,000 bits in 800 + 800 + ${protocolMicros} µs`,
+        tag: 'D',
+        when: { protocolMicros },
+        tolerancePercent: 3,
+      }),
+    ),
   ],
   ...lesson,
 }

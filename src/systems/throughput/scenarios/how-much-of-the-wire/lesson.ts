@@ -1,4 +1,13 @@
-import { between, exactly, is, type LessonFields } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  is,
+  isNot,
+  type Lesson,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
 const FIXED = {
   network: 'fddi10k',
@@ -13,93 +22,72 @@ const delivered = (nth: number) => ({ kind: 'bulkDelivered', entity: 'R1.receive
 const END = { kind: 'bulkEnded', nth: -1 }
 const premise = [{ occurs: { kind: 'bulkEnded', where: { a: 1 } } }]
 
-export const lesson: LessonFields = {
-  invariants: ['bulk-in-order', 'token-gap'],
+export const lesson: Lesson = {
   story: [
-    {
-      id: 'problem',
+    step('problem', 'Bandwidth is not throughput', {
       at: { ms: 0 },
-      title: 'Bandwidth is not throughput',
       text: 'S1 sends a file to R1. The network’s **bandwidth** is only an upper bound: **protocol overhead** decides how much of it one transfer gets.',
       figure: 'rates',
       highlight: ['S1', 'R1', 'bandwidth'],
-    },
-    {
-      id: 'stages',
+    }),
+    step('stages', 'A packet passes three stages', {
       at: delivered(1),
-      title: 'A packet passes three stages',
       text: 'Protocol code prepares packet #1, the interface copies it, and the wire carries it. A faster network shortens only the last stage.',
       figure: 'stages',
       highlight: ['#1', 'wire'],
-    },
-    {
-      id: 'token',
+    }),
+    step('token', 'The timed token', {
       at: delivered(2),
-      when: [is('network', 'eth10', '!=')],
-      title: 'The timed token',
+      when: [isNot('network', 'eth10')],
       text: 'On FDDI a station sends only while it holds the token. It may hold it for the **target token rotation time** (TTRT) minus the last rotation, so the token always returns within 2 × TTRT.\n\nOn a quiet ring the token is back within microseconds.',
       figure: 'token',
       highlight: ['S1: Token rotation', 'last rotation'],
-    },
-    {
-      id: 'idle',
+    }),
+    step('idle', 'One stage at a time', {
       at: delivered(4),
       when: [is('overlap', 'off')],
-      title: 'One stage at a time',
       text: 'S1 starts a packet only after the previous one has left. While its protocol code and interface work, it puts nothing on the wire.',
       figure: 'stages',
       highlight: ['wire'],
-    },
-    {
-      id: 'overlap',
+    }),
+    step('overlap', 'The stages form a pipeline', {
       at: delivered(4),
       when: [is('overlap', 'on'), is('protocol', 'lean')],
-      title: 'The stages form a pipeline',
       text: 'S1 prepares the next packet while earlier ones are still on their way. The slowest stage now sets the rate, not the sum of all three: **{metric:throughputMbps}**.',
       figure: 'stages',
       highlight: ['protocol', 'wire'],
-    },
-    {
-      id: 'ask-rate',
+    }),
+    step('ask-rate', 'How much of the wire?', {
       at: delivered(4),
-      title: 'How much of the wire?',
       text: 'At 100 Mb/s, 10 KB occupy the wire for 800 µs.',
       figure: 'stages',
       ask: 'rate',
-    },
-    {
-      id: 'pairs',
+    }),
+    step('pairs', 'Several transfers share the wire', {
       at: END,
-      when: [is('pairs', 2, '>=')],
-      title: 'Several transfers share the wire',
+      when: [atLeast('pairs', 2)],
       text: 'Another sender can use the time that S1 leaves idle, until the wire is full. Measured until the last one finishes, the transfers together get **{metric:aggregateMbps}**.',
       figure: 'rates',
       highlight: ['file to R*'],
-    },
-    {
-      id: 'ask-upgrade',
+    }),
+    step('ask-upgrade', 'Does a faster network help?', {
       at: END,
-      title: 'Does a faster network help?',
       text: 'Now suppose that the protocol is slow and the packets are small.',
       figure: 'rates',
       ask: 'upgrade',
-    },
-    {
-      id: 'ask-layered',
+    }),
+    step('ask-layered', 'Lean or layered?', {
       at: END,
-      title: 'Lean or layered?',
       text: 'A lean protocol sends a **blast** of packets with one ACK. A layered one acknowledges, checksums and copies each packet.',
       highlight: ['DATA', 'ACK*'],
       ask: 'layered',
-    },
-    {
-      id: 'ask-loss',
+    }),
+    step('ask-loss', 'The price of a lean protocol', {
       at: END,
-      title: 'The price of a lean protocol',
       text: 'The receiver discards packets that are out of order, and its ACK names the next one that it needs.',
       highlight: ['ACK*'],
       ask: 'loss',
-    },
+    }),
   ],
   predictions: [
     {
@@ -110,9 +98,9 @@ export const lesson: LessonFields = {
       metric: 'throughputMbps',
       premise,
       choices: [
-        between('About a third of the bandwidth', 0, 40),
-        between('About half', 40.001, 70),
-        between('Nearly all of it', 70.001, 100),
+        answerBetween('About a third of the bandwidth', 0, 40),
+        answerBetween('About half', 40.001, 70),
+        answerBetween('Nearly all of it', 70.001, 100),
       ],
       because:
         'Each packet takes 2.4 ms, and uses the wire for a third of that. Other hosts could use the rest.',
@@ -126,9 +114,9 @@ export const lesson: LessonFields = {
       metric: 'speedupRatio',
       premise,
       choices: [
-        between('Ten times', 8.001, 100),
-        between('Several times', 2.001, 8),
-        between('Only a little', 0, 2),
+        answerBetween('Ten times', 8.001, 100),
+        answerBetween('Several times', 2.001, 8),
+        answerBetween('Only a little', 0, 2),
       ],
       because: 'The wire time falls from 0.8 ms to 0.08 ms, but the 3 ms of protocol time remain.',
       reveal: { to: delivered(4), figure: 'stages', highlight: ['protocol'] },
@@ -140,7 +128,10 @@ export const lesson: LessonFields = {
       overrides: { ...FIXED, network: 'eth10', protocol: 'layered' },
       metric: 'throughputMbps',
       premise,
-      choices: [between('About 3 Mb/s', 0, 3.9), between('Also about 5 Mb/s', 3.901, 10)],
+      choices: [
+        answerBetween('About 3 Mb/s', 0, 3.9),
+        answerBetween('Also about 5 Mb/s', 3.901, 10),
+      ],
       because:
         'Each ACK costs protocol time too, and S1 sends nothing while it waits. The model’s costs are fitted to these two rates, which Mullender reported in 1988.',
       reveal: { to: END, figure: 'rates', highlight: ['file to R1'] },
@@ -152,33 +143,31 @@ export const lesson: LessonFields = {
       interventions: [{ time: 0, action: 'lose', target: 'S1.sender/packet8/DATA.1' }],
       metric: 'packetsResent',
       premise,
-      choices: [exactly('Only #8', 1), exactly('#8 to #10', 3), exactly('All ten', 10)],
+      choices: [answer('Only #8', '=', 1), answer('#8 to #10', '=', 3), answer('All ten', '=', 10)],
       because:
         'The ACK names the first missing packet, and S1 goes back to it (**go-back-N**). Loss is rare on a LAN, so this costs less than acknowledging every packet.',
       reveal: { from: delivered(7), to: END, highlight: ['lost', 'ACK, next #8', 'resend*'] },
     },
   ],
+  invariants: ['bulk-in-order', 'token-gap'],
   suggestions: [
     { label: 'Add a second pair', set: { pairs: 2 } },
     { label: 'Overlap the stages', set: { overlap: 'on' } },
     { label: 'Lose a packet', action: 'lose', target: 'S1.sender/*/DATA.*', at: delivered(2) },
   ],
   outcomes: [
-    {
+    outcome('A transfer fails', {
       when: [{ occurs: { kind: 'bulkEnded', where: { a: 0 } } }],
-      title: 'A transfer fails',
       text: 'After eight attempts without progress, the sender reports an error.',
-    },
-    {
+    }),
+    outcome('The sender goes back', {
       when: [{ occurs: { kind: 'bulkResent' } }],
-      title: 'The sender goes back',
       text: 'It retransmits from the first unacknowledged packet. Retransmissions: {metric:packetsResent}.',
-    },
-    {
+    }),
+    outcome('The transfer does not finish', {
       when: [{ never: { kind: 'bulkEnded' } }],
-      title: 'The transfer does not finish',
       text: 'The sender has stopped, or cannot get the token.',
-    },
+    }),
   ],
   takeaway: {
     text: 'On a fast network, the work per packet in the hosts limits a transfer. Larger packets, leaner protocols and overlap help more than bandwidth.',

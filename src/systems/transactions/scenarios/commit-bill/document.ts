@@ -1,28 +1,22 @@
 import type { Figure, ScenarioDocument } from '../../../../document/document.ts'
-import { is } from '../../../storage/scenarios/authoring.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
-const disk = { preset: 'constant', accessMs: { switch: 'forceMs' } }
+const disk = { preset: 'constant', accessMs: parameter('forceMs') }
 const machine = { role: 'server', processor: 'camelot', buffers: 64 } as const
 const parties = { participants: { processes: 'participant' }, clients: { processes: 'client' } }
-const manager = {
-  ...parties,
-  variant: { switch: 'variant' },
-  groupCommitMs: { switch: 'groupCommitMs' },
-}
+const manager = { ...parties, ...bound('variant', 'groupCommitMs') }
 const coordinator = { process: 'coordinator' }
 
-const count = (metric: string, variant: string, value: number, formula: string): Figure => ({
-  metric,
-  value,
-  unit: '',
-  when: { variant },
-  source: `${formula}, N = 3 (Mohan, Lindsay and Obermarck 1986)`,
-  tag: '[MEM✓]',
-  category: 'analytic',
-  tolerancePercent: 0,
-})
+const count = (metric: string, variant: string, value: number, formula: string): Figure =>
+  referenceValue(metric, value, '', {
+    when: { variant },
+    source: `${formula}, N = 3 (Mohan, Lindsay and Obermarck 1986)`,
+    tag: '[MEM✓]',
+    category: 'analytic',
+    tolerancePercent: 0,
+  })
 
 export const commitBill: ScenarioDocument = {
   format: 1,
@@ -34,9 +28,8 @@ export const commitBill: ScenarioDocument = {
   minutes: 6,
   asks: 'Which commit protocol is cheapest, for whom, and when?',
   from: 'S2 Fault tolerance ¶9: efficient transaction mechanisms; Spector, Pausch and Bruell 1988.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
-
   kernel: {
     dialect: 'v',
     options: { aliens: 512, retransmitMs: 500, retriesMax: 2, alienRetentionMs: 3000 },
@@ -47,7 +40,7 @@ export const commitBill: ScenarioDocument = {
       name: 'P',
       metre: 110,
       spacing: 50,
-      count: { switch: 'participants' },
+      count: parameter('participants'),
       ...machine,
       disk: { ...disk, count: 2 },
     },
@@ -65,26 +58,16 @@ export const commitBill: ScenarioDocument = {
       host: 'P',
       program: 'variant-participant',
       restarts: true,
-      args: {
-        ...manager,
-        coordinator,
-        outcome: { switch: 'outcome' },
-        logBeforePage: { switch: 'logBeforePage' },
-      },
+      args: { ...manager, coordinator, ...bound('outcome', 'logBeforePage') },
     },
     {
       name: 'client',
       host: 'C',
       program: 'variant-client',
-      count: { switch: 'clients' },
+      count: parameter('clients'),
       // By then the participants have read their pages.
       startMs: 700,
-      args: {
-        ...parties,
-        coordinator,
-        readOnlyPercent: { switch: 'readOnlyPercent' },
-        transactions: { switch: 'transactions' },
-      },
+      args: { ...parties, coordinator, ...bound('readOnlyPercent', 'transactions') },
     },
   ],
   until: { quiescent: true, atMostMs: 120_000 },
@@ -102,28 +85,25 @@ export const commitBill: ScenarioDocument = {
     'transactions-serializable': [is('logBeforePage', 'on')],
   },
   metrics: [
-    { name: 'messagesSent', kind: 'run', label: 'Protocol messages' },
-    { name: 'forcedWrites', kind: 'run', label: 'Forced log records' },
-    { name: 'logDiskWrites', kind: 'run', label: 'Log disk writes' },
-    { name: 'criticalPathMs', kind: 'run', label: 'From begin to the last unlock', unit: 'ms' },
-    { name: 'lockHoldMs', kind: 'run', label: 'Mean time that a lock is held', unit: 'ms' },
-    { name: 'commitsPerSecond', kind: 'run', label: 'Commits per second' },
-    { name: 'participantState', kind: 'run', label: 'State of the participants' },
+    metric('messagesSent', 'Protocol messages'),
+    metric('forcedWrites', 'Forced log records'),
+    metric('logDiskWrites', 'Log disk writes'),
+    metric('criticalPathMs', 'From begin to the last unlock', 'ms'),
+    metric('lockHoldMs', 'Mean time that a lock is held', 'ms'),
+    metric('commitsPerSecond', 'Commits per second'),
+    metric('participantState', 'State of the participants'),
   ],
   figures: [
     count('messagesSent', 'presumed-abort', 12, 'Presumed abort: 4N messages'),
     count('forcedWrites', 'presumed-abort', 7, 'Presumed abort: 2N + 1 forced writes'),
     count('messagesSent', 'presumed-commit', 9, 'Presumed commit: 3N messages'),
     count('forcedWrites', 'presumed-commit', 5, 'Presumed commit: N + 2 forced writes'),
-    {
-      metric: 'criticalPathMs',
-      value: 110,
-      unit: 'ms',
+    referenceValue('criticalPathMs', 110, 'ms', {
       when: { variant: 'delayed-commit', participants: 1 },
       source: 'Camelot, an update with one subordinate (Duchamp 1989)',
       tag: '[MEM]',
       tolerancePercent: 25,
-    },
+    }),
   ],
   sweeps: [
     {

@@ -1,7 +1,7 @@
 import type { PlacedFault, ScenarioDocument } from '../../../../document/document.ts'
-import { is } from '../../../storage/scenarios/authoring.ts'
+import { is, isNot, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 /** Crash points, ms. The run has no randomness, so they are fixed. */
 const POINTS = {
@@ -15,7 +15,7 @@ const CUT_METRE = 90
 
 function struck(point: keyof typeof POINTS): readonly PlacedFault[] {
   const at = POINTS[point]
-  const again = { sum: [at, { switch: 'rebootMs' }] }
+  const again = { sum: [at, parameter('rebootMs')] }
   const crash = [is('crashPoint', point), is('fault', 'crash')]
   const cut = [is('crashPoint', point), is('fault', 'partition')]
   return [
@@ -42,7 +42,7 @@ export const coordinatorInDoubt: ScenarioDocument = {
   pair: 'participant',
   asks: 'Why can a dead coordinator freeze a healthy participant?',
   from: 'S2 Fault tolerance ¶4, ¶6: interrupted work, commit or abort. S2 Introduction ¶7.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   kernel: { dialect: 'v', options: { aliens: 32 } },
   hosts: [
@@ -82,8 +82,8 @@ export const coordinatorInDoubt: ScenarioDocument = {
         coordinator: { process: 'coordinator' },
         participants,
         watchers,
-        policy: { switch: 'participant' },
-        impatienceMs: { switch: 'impatienceMs' },
+        policy: parameter('participant'),
+        impatienceMs: parameter('impatienceMs'),
       },
     },
     ...(['A', 'B'] as const).map((host, i) => ({
@@ -112,9 +112,9 @@ export const coordinatorInDoubt: ScenarioDocument = {
     'transaction-requests-finish',
   ],
   promisedWhen: {
-    'one-decision': [{ switch: 'participant', is: '!=', value: 'impatient' }],
-    'commit-record-decides': [{ switch: 'participant', is: '!=', value: 'impatient' }],
-    'no-unilateral-abort': [{ switch: 'participant', is: '!=', value: 'impatient' }],
+    'one-decision': [isNot('participant', 'impatient')],
+    'commit-record-decides': [isNot('participant', 'impatient')],
+    'no-unilateral-abort': [isNot('participant', 'impatient')],
   },
   cuts: {
     target: 'C',
@@ -141,11 +141,11 @@ export const coordinatorInDoubt: ScenarioDocument = {
     { name: 'decided', begins: { kind: 'decided', entity: 'C/T*' } },
   ],
   metrics: [
-    { name: 'inDoubtMs', kind: 'run', label: 'Longest time in doubt', unit: 'ms' },
-    { name: 'lockWaitMs', kind: 'run', label: 'Longest wait for a lock', unit: 'ms' },
-    { name: 'decisionState', kind: 'run', label: 'The coordinator’s decision' },
-    { name: 'decisionsDiffering', kind: 'run', label: 'Machines that decided differently' },
-    { name: 'recoveryMessages', kind: 'run', label: 'Recovery messages' },
+    metric('inDoubtMs', 'Longest time in doubt', 'ms'),
+    metric('lockWaitMs', 'Longest wait for a lock', 'ms'),
+    metric('decisionState', 'The coordinator’s decision'),
+    metric('decisionsDiffering', 'Machines that decided differently'),
+    metric('recoveryMessages', 'Recovery messages'),
   ],
   ...lesson,
 }

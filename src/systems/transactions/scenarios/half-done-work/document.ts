@@ -1,7 +1,7 @@
 import type { PlacedFault, ScenarioDocument } from '../../../../document/document.ts'
-import { is } from '../../../storage/scenarios/authoring.ts'
+import { above, bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 const NUMBERS = 2
 const RESTART_MS = 50
@@ -13,17 +13,14 @@ const AUDIT_MS = 3000
 
 const numbers = {
   logicalId: NUMBERS,
-  writes: { switch: 'writesPerJob' },
-  files: { switch: 'filesOnDisk' },
+  writes: parameter('writesPerJob'),
+  files: parameter('filesOnDisk'),
 }
 const fault = (action: string, target: string, what?: string, laterMs = 0): PlacedFault => ({
-  timeMs: { sum: [{ switch: 'failAtMs' }, laterMs] },
+  timeMs: { sum: [parameter('failAtMs'), laterMs] },
   action,
   target,
-  when: [
-    { switch: 'failAtMs', is: '>', value: 0 },
-    ...(what === undefined ? [] : [is('failure', what)]),
-  ],
+  when: [above('failAtMs', 0), ...(what === undefined ? [] : [is('failure', what)])],
 })
 
 export const halfDoneWork: ScenarioDocument = {
@@ -38,7 +35,7 @@ export const halfDoneWork: ScenarioDocument = {
   pair: 'atomic',
   asks: 'After a crash, in how many different states can the system find itself?',
   from: 'S2 Fault tolerance ¶1–6: failures to survive, the file system as state to be recovered, half-done work, fewer states through transactions. S2 Introduction ¶7.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 200 },
   kernel: { dialect: 'v', options: { binding: 'checked', alienRetentionMs: 5000 } },
   hosts: [
@@ -51,7 +48,7 @@ export const halfDoneWork: ScenarioDocument = {
       disk: {
         preset: 'arm',
         lastSector: 'finished',
-        files: { switch: 'filesOnDisk' },
+        files: parameter('filesOnDisk'),
         filePages: 1,
       },
     },
@@ -63,8 +60,8 @@ export const halfDoneWork: ScenarioDocument = {
       program: 'number-server',
       args: {
         logicalId: NUMBERS,
-        writes: { switch: 'writePolicy' },
-        recovery: { switch: 'recovery' },
+        writes: parameter('writePolicy'),
+        recovery: parameter('recovery'),
       },
       restarts: true,
     },
@@ -79,7 +76,7 @@ export const halfDoneWork: ScenarioDocument = {
       name: 'client',
       host: 'C',
       program: 'transfer',
-      args: { ...numbers, atomic: { switch: 'atomic' }, ending: { switch: 'ending' } },
+      args: { ...numbers, ...bound('atomic', 'ending') },
       startMs: WORK_MS,
     },
     {
@@ -88,8 +85,8 @@ export const halfDoneWork: ScenarioDocument = {
       program: 'passer-by',
       args: {
         logicalId: NUMBERS,
-        files: { switch: 'filesOnDisk' },
-        percent: { switch: 'armAt', map: { first: 0, second: 34, third: 67 } },
+        files: parameter('filesOnDisk'),
+        percent: parameter('armAt', { first: 0, second: 34, third: 67 }),
       },
       startMs: PASSER_BY_MS,
     },
@@ -103,12 +100,10 @@ export const halfDoneWork: ScenarioDocument = {
   ],
   until: { quiescent: true },
   checks: ['atomic-outcome', 'transaction-requests-finish'],
-  promisedWhen: {
-    'atomic-outcome': [is('atomic', 'on')],
-  },
+  promisedWhen: { 'atomic-outcome': [is('atomic', 'on')] },
   cuts: {
-    target: { switch: 'failure', map: { power: 'F', processor: 'F', disk: 'F/disk' } },
-    action: { switch: 'failure', map: { power: 'crash', processor: 'halt', disk: 'wreck' } },
+    target: parameter('failure', { power: 'F', processor: 'F', disk: 'F/disk' }),
+    action: parameter('failure', { power: 'crash', processor: 'halt', disk: 'wreck' }),
     restartMs: RESTART_MS,
     untilMs: AUDIT_MS,
     outcome: 'recoveredState',
@@ -145,14 +140,9 @@ export const halfDoneWork: ScenarioDocument = {
       cuts: 'broken-states',
       label: 'Of these, inconsistent states',
     },
-    { name: 'recoveredState', kind: 'run', label: 'State after recovery' },
-    { name: 'recoveryMs', kind: 'run', label: 'Recovery time', unit: 'ms' },
-    {
-      name: 'balanceErrorUnits',
-      kind: 'run',
-      label: 'Error in the sum of the balances',
-      unit: 'dollars',
-    },
+    metric('recoveredState', 'State after recovery'),
+    metric('recoveryMs', 'Recovery time', 'ms'),
+    metric('balanceErrorUnits', 'Error in the sum of the balances', 'dollars'),
   ],
   ...lesson,
 }

@@ -4,9 +4,9 @@ import type {
   ScenarioDocument,
   Term,
 } from '../../../../document/document.ts'
-import { is } from '../../../storage/scenarios/authoring.ts'
+import { above, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 const DISK_MS = 25
 const RESTART_MS = 50
@@ -14,18 +14,17 @@ const RESTART_MS = 50
 const BEGIN_MS = 1200
 /** One stable write and one round trip. */
 const OPERATION_MS = 4.2 * DISK_MS
-const isSet = (key: string): Condition => ({ switch: key, is: '>', value: 0 })
 const cutMs: Term = {
   sum: [
     BEGIN_MS,
-    { product: [{ switch: 'entries' }, OPERATION_MS] },
-    { product: [{ switch: 'cutAfter' }, DISK_MS] },
+    { product: [parameter('entries'), OPERATION_MS] },
+    { product: [parameter('cutAfter'), DISK_MS] },
   ],
 }
 const restartMs: Term = { sum: [cutMs, RESTART_MS] }
-const cutAgainMs: Term = { sum: [restartMs, { product: [{ switch: 'cutAgainAfter' }, DISK_MS] }] }
-const ONCE = [isSet('cutAfter')]
-const TWICE = [isSet('cutAfter'), isSet('cutAgainAfter')]
+const cutAgainMs: Term = { sum: [restartMs, { product: [parameter('cutAgainAfter'), DISK_MS] }] }
+const ONCE = [above('cutAfter', 0)]
+const TWICE = [above('cutAfter', 0), above('cutAgainAfter', 0)]
 const fault = (action: string, timeMs: Term, when: readonly Condition[]): PlacedFault => ({
   timeMs,
   action,
@@ -45,7 +44,7 @@ export const intentionsList: ScenarioDocument = {
   pair: 'flag',
   asks: 'How can one write commit many updates?',
   from: 'S2: Fault tolerance, paragraphs 6 and 7: start, identifier, commit, abort, intentions list, flag.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 300 },
   hosts: [
     { name: 'A', role: 'workstation', metre: 60, processor: 'survey' },
@@ -63,11 +62,11 @@ export const intentionsList: ScenarioDocument = {
       host: 'F',
       program: 'transaction-server',
       args: {
-        accounts: { switch: 'entries' },
-        room: { switch: 'entries' },
-        flag: { switch: 'flag', map: { after: 'after-list', before: 'before-list' } },
-        reply: { switch: 'reply', map: { after: 'after-flag', before: 'before-flag' } },
-        intentions: { switch: 'intentions' },
+        accounts: parameter('entries'),
+        room: parameter('entries'),
+        flag: parameter('flag', { after: 'after-list', before: 'before-list' }),
+        reply: parameter('reply', { after: 'after-flag', before: 'before-flag' }),
+        intentions: parameter('intentions'),
       },
       restarts: true,
     },
@@ -77,9 +76,9 @@ export const intentionsList: ScenarioDocument = {
       program: 'transfer-client',
       args: {
         server: { process: 'server' },
-        operations: { switch: 'entries' },
+        operations: parameter('entries'),
         amount: 5,
-        end: { switch: 'end' },
+        end: parameter('end'),
       },
       startMs: BEGIN_MS,
     },
@@ -135,36 +134,25 @@ export const intentionsList: ScenarioDocument = {
     { name: 'ended', begins: { kind: 'transactionClose' } },
   ],
   metrics: [
-    { name: 'recoveredState', kind: 'run', label: 'State of the accounts at the end' },
-    {
-      name: 'balanceErrorUnits',
-      kind: 'run',
-      label: 'Error in the sum of the accounts',
-      unit: 'dollars',
-    },
-    { name: 'replays', kind: 'run', label: 'Lists redone' },
-    { name: 'listsDiscarded', kind: 'run', label: 'Lists discarded at a restart' },
-    { name: 'commitMs', kind: 'run', label: 'Commit latency', unit: 'ms' },
-    { name: 'recoveryMs', kind: 'run', label: 'Recovery time', unit: 'ms' },
+    metric('recoveredState', 'State of the accounts at the end'),
+    metric('balanceErrorUnits', 'Error in the sum of the accounts', 'dollars'),
+    metric('replays', 'Lists redone'),
+    metric('listsDiscarded', 'Lists discarded at a restart'),
+    metric('commitMs', 'Commit latency', 'ms'),
+    metric('recoveryMs', 'Recovery time', 'ms'),
   ],
   figures: [
-    {
-      metric: 'commitMs',
-      value: 100,
-      unit: 'ms',
+    referenceValue('commitMs', 100, 'ms', {
       source: 'One stable write, the flag’s, of four disk operations of 25 ms each',
       tag: '[DER]',
       tolerancePercent: 10,
       headline: true,
-    },
-    {
-      metric: 'balanceErrorUnits',
-      value: 0,
-      unit: 'dollars',
+    }),
+    referenceValue('balanceErrorUnits', 0, 'dollars', {
       source: 'Lampson and Sturgis’ amounts of $10 and $15: redo is idempotent',
       tag: '[ABS]',
       tolerancePercent: 0,
-    },
+    }),
   ],
   ...lesson,
 }

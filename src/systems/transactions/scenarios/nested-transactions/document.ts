@@ -1,7 +1,7 @@
 import type { HostPart, ProcessPart, ScenarioDocument } from '../../../../document/document.ts'
-import { is } from '../../../storage/scenarios/authoring.ts'
+import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 const SERVERS = [
   { name: 'A', label: 'airline', item: 'seats' },
@@ -24,7 +24,7 @@ export const nestedTransactions: ScenarioDocument = {
   minutes: 6,
   asks: 'Can a part of a transaction fail without taking the whole with it?',
   from: 'S2 Fault tolerance ¶8: transactions within transactions; Moss 1981.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   pair: 'nesting',
   kernel: { dialect: 'v', options: { aliens: 128 } },
@@ -52,20 +52,13 @@ export const nestedTransactions: ScenarioDocument = {
       name: 'client',
       host: 'W',
       program: 'trip-client',
-      count: { switch: 'clients' },
+      count: parameter('clients'),
       startMs: 47,
       args: {
         coordinator,
         participants,
-        nesting: { switch: 'nesting' },
-        children: { switch: 'children' },
-        depth: { switch: 'depth' },
-        trips: { switch: 'trips' },
-        end: { switch: 'end' },
-        firstHotel: {
-          switch: 'failure',
-          map: { crash: 'accept', rejected: 'reject', none: 'accept' },
-        },
+        ...bound('nesting', 'children', 'depth', 'trips', 'end'),
+        firstHotel: parameter('failure', { crash: 'accept', rejected: 'reject', none: 'accept' }),
       },
     },
     ...SERVERS.flatMap(({ name, item }): ProcessPart[] => [
@@ -78,7 +71,7 @@ export const nestedTransactions: ScenarioDocument = {
           participants,
           item,
           watcher: { process: 'watcher' },
-          childCommit: { switch: 'childCommit' },
+          childCommit: parameter('childCommit'),
         },
       },
       {
@@ -109,11 +102,11 @@ export const nestedTransactions: ScenarioDocument = {
     'transactions-serializable': PROVISIONAL,
   },
   metrics: [
-    { name: 'actionsRedone', kind: 'run', label: 'Bookings repeated' },
-    { name: 'childAborts', kind: 'run', label: 'Subtransactions aborted' },
-    { name: 'topAborts', kind: 'run', label: 'Top-level transactions aborted' },
-    { name: 'bookingMs', kind: 'run', label: 'Time for a trip', unit: 'ms' },
-    { name: 'recoveredState', kind: 'run', label: 'The seat at the end' },
+    metric('actionsRedone', 'Bookings repeated'),
+    metric('childAborts', 'Subtransactions aborted'),
+    metric('topAborts', 'Top-level transactions aborted'),
+    metric('bookingMs', 'Time for a trip', 'ms'),
+    metric('recoveredState', 'The seat at the end'),
   ],
   tolerates: [
     { fault: 'lose', highestRatePercent: 15 },

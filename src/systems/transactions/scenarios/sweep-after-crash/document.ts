@@ -1,7 +1,7 @@
 import type { PlacedFault, ProcessPart, ScenarioDocument } from '../../../../document/document.ts'
-import { is } from '../../../storage/scenarios/authoring.ts'
+import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
 const machine = { processor: 'sun10', buffers: 16, disk: { preset: 'constant', accessMs: 15 } }
 const SERVERS = [
@@ -21,7 +21,7 @@ const server = ([host, name, participation]: readonly [string, string, string]):
   args: { resource: name, participation, chain: { processes: 'update' } },
 })
 const fault = (failure: string, action: string, target: string, ms = 300): PlacedFault => ({
-  timeMs: { sum: [{ product: [{ switch: 'sessions' }, 1000] }, ms - 1000] },
+  timeMs: { sum: [{ product: [parameter('sessions'), 1000] }, ms - 1000] },
   action,
   target,
   when: [is('failure', failure)],
@@ -37,7 +37,7 @@ export const sweepAfterCrash: ScenarioDocument = {
   minutes: 6,
   asks: 'A workstation dies holding resources on many servers. Who takes them back?',
   from: 'S2 Fault tolerance ¶9: QuickSilver; Haskin, Malachi, Sawdon and Chan 1988.',
-  switches,
+  switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   pair: 'cleanup',
   kernel: { dialect: 'v', options: { aliens: 64, retransmitMs: 200, retriesMax: 3 } },
@@ -51,7 +51,7 @@ export const sweepAfterCrash: ScenarioDocument = {
       label: 'replica',
       metre: 210,
       spacing: 50,
-      count: { switch: 'nodes', map: { 2: 0, 3: 1, 4: 2, 5: 3, 6: 4, 7: 5, 8: 6 } },
+      count: parameter('nodes', { 2: 0, 3: 1, 4: 2, 5: 3, 6: 4, 7: 5, 8: 6 }),
       ...machine,
     },
   ],
@@ -61,11 +61,7 @@ export const sweepAfterCrash: ScenarioDocument = {
       host,
       program: 'recovery-manager',
       restarts: true,
-      args: {
-        cleanup: { switch: 'cleanup' },
-        detectionSeconds: { switch: 'detectionSeconds' },
-        coordinator: { switch: 'coordinator' },
-      },
+      args: bound('cleanup', 'detectionSeconds', 'coordinator'),
     })),
     ...SERVERS.map(server),
     server(['R', 'update', 'twoPhase']),
@@ -76,8 +72,8 @@ export const sweepAfterCrash: ScenarioDocument = {
       startMs: 40,
       args: {
         servers: SERVERS.map(([host, name]) => ({ process: `${host}.${name}` })),
-        count: { switch: 'servers' },
-        sessions: { switch: 'sessions' },
+        count: parameter('servers'),
+        sessions: parameter('sessions'),
       },
     },
   ],
@@ -98,11 +94,11 @@ export const sweepAfterCrash: ScenarioDocument = {
   ],
   promisedWhen: { 'nothing-bears-the-tid': [is('cleanup', 'on')] },
   metrics: [
-    { name: 'resourcesLeaked', kind: 'run', label: 'Resources still held' },
-    { name: 'cleanupMs', kind: 'run', label: 'From the failure to the last release', unit: 'ms' },
-    { name: 'messagesPerLink', kind: 'run', label: 'Most commit messages on a link' },
-    { name: 'fewestLinkMessages', kind: 'run', label: 'Fewest commit messages on a link' },
-    { name: 'forcedWrites', kind: 'run', label: 'Forced writes' },
+    metric('resourcesLeaked', 'Resources still held'),
+    metric('cleanupMs', 'From the failure to the last release', 'ms'),
+    metric('messagesPerLink', 'Most commit messages on a link'),
+    metric('fewestLinkMessages', 'Fewest commit messages on a link'),
+    metric('forcedWrites', 'Forced writes'),
   ],
   tolerates: [
     { fault: 'lose', highestRatePercent: 15 },

@@ -1,21 +1,15 @@
-import type {
-  Condition,
-  PlacedFault,
-  ScenarioDocument,
-  Term,
-} from '../../../../document/document.ts'
-import { challenge } from './challenge.ts'
+import type { PlacedFault, ScenarioDocument, Term } from '../../../../document/document.ts'
+import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
-import { story } from './story.ts'
-import { switches } from './switches.ts'
+import { parameters } from './parameters.ts'
 
-const CRASHES: Condition = { switch: 'happens', is: '=', value: 'participant-crashes' }
+const CRASHES = is('happens', 'participant-crashes')
 /** Just after P1 sends its vote, ms: the updates (2.3 ms each) plus one forced write. */
 const voted = (later: number): Term => ({
   sum: [
     55.5 + later,
-    { product: [2.31, { switch: 'participants' }] },
-    { product: [1, { switch: 'forceMs' }] },
+    { product: [2.31, parameter('participants')] },
+    { product: [1, parameter('forceMs')] },
   ],
 })
 const P1: Omit<PlacedFault, 'timeMs' | 'action'> = { target: 'P1', when: [CRASHES] }
@@ -34,12 +28,12 @@ export const twoPhaseCommit: ScenarioDocument = {
   minutes: 6,
   asks: 'How do several machines make one decision?',
   from: 'S2 Fault tolerance ¶5–6, ¶9: atomic transactions as a distributed service. S1: votes collected from a group.',
-  switches,
+  switches: parameters,
   constraints: [
     {
-      left: { sum: [{ switch: 'noVotes' }, { switch: 'readOnly' }] },
+      left: { sum: [parameter('noVotes'), parameter('readOnly')] },
       is: '<=',
-      right: { switch: 'participants' },
+      right: parameter('participants'),
       says: 'A participant either votes no or only reads: together there cannot be more of them than participants.',
     },
   ],
@@ -52,16 +46,16 @@ export const twoPhaseCommit: ScenarioDocument = {
       metre: 30,
       processor: 'sun10',
       buffers: 16,
-      disk: { preset: 'constant', accessMs: { switch: 'forceMs' } },
+      disk: { preset: 'constant', accessMs: parameter('forceMs') },
     },
     {
       name: 'P',
       role: 'server',
       metre: 110,
       spacing: 50,
-      count: { switch: 'participants' },
+      count: parameter('participants'),
       processor: 'sun10',
-      disk: { preset: 'constant', accessMs: { switch: 'forceMs' } },
+      disk: { preset: 'constant', accessMs: parameter('forceMs') },
     },
   ],
   groups: [{ name: 'sites', number: 6 }],
@@ -73,7 +67,7 @@ export const twoPhaseCommit: ScenarioDocument = {
       restarts: true,
       args: {
         participants: { processes: 'participant' },
-        transport: { switch: 'transport' },
+        transport: parameter('transport'),
         group: { process: 'sites' },
       },
     },
@@ -85,22 +79,24 @@ export const twoPhaseCommit: ScenarioDocument = {
       args: {
         coordinator: { process: 'coordinator' },
         participants: { processes: 'participant' },
-        readOnly: { switch: 'readOnly' },
+        readOnly: parameter('readOnly'),
       },
     },
     {
       name: 'other',
       host: 'C',
-      count: {
-        switch: 'happens',
-        map: { nothing: 0, 'participant-crashes': 0, 'vote-lost': 0, deadlock: 1 },
-      },
+      count: parameter('happens', {
+        nothing: 0,
+        'participant-crashes': 0,
+        'vote-lost': 0,
+        deadlock: 1,
+      }),
       program: 'transaction-client',
       startMs: 50,
       args: {
         coordinator: { process: 'coordinator' },
         participants: { processes: 'participant' },
-        readOnly: { switch: 'readOnly' },
+        readOnly: parameter('readOnly'),
         order: 'last-to-first',
         value: 8,
       },
@@ -113,9 +109,9 @@ export const twoPhaseCommit: ScenarioDocument = {
       args: {
         participants: { processes: 'participant' },
         watchers: { processes: 'watcher' },
-        transport: { switch: 'transport' },
+        transport: parameter('transport'),
         group: { process: 'sites' },
-        noVotes: { switch: 'noVotes' },
+        noVotes: parameter('noVotes'),
       },
     },
     {
@@ -137,10 +133,9 @@ export const twoPhaseCommit: ScenarioDocument = {
       timeMs: 0,
       action: 'lose',
       target: 'C.coordinator/send1/REPLY.1',
-      when: [{ switch: 'happens', is: '=', value: 'vote-lost' }],
+      when: [is('happens', 'vote-lost')],
     },
   ],
-  challenges: [challenge],
   until: { quiescent: true },
   checks: [
     'one-decision',
@@ -177,47 +172,34 @@ export const twoPhaseCommit: ScenarioDocument = {
     { name: 'acknowledged', begins: { kind: 'forgotten' } },
   ],
   metrics: [
-    { name: 'messagesSent', kind: 'run', label: 'Protocol messages' },
-    { name: 'forcedWrites', kind: 'run', label: 'Forced writes' },
-    { name: 'commitMs', kind: 'run', label: 'Time from PREPARE to the decision', unit: 'ms' },
-    { name: 'participantState', kind: 'run', label: 'State of the participants' },
-    { name: 'decisionsDiffering', kind: 'run', label: 'Machines that decided differently' },
+    metric('messagesSent', 'Protocol messages'),
+    metric('forcedWrites', 'Forced writes'),
+    metric('commitMs', 'Time from PREPARE to the decision', 'ms'),
+    metric('participantState', 'State of the participants'),
+    metric('decisionsDiffering', 'Machines that decided differently'),
   ],
   figures: [
-    {
-      metric: 'messagesSent',
-      value: 12,
-      unit: '',
+    referenceValue('messagesSent', 12, '', {
       source: `${CAMELOT}: 4N messages, N = 3`,
       ...exact,
       headline: true,
       note: 'Per participant: prepare, vote, decision, acknowledgement.',
-    },
-    {
-      metric: 'forcedWrites',
-      value: 7,
-      unit: '',
+    }),
+    referenceValue('forcedWrites', 7, '', {
       source: `${CAMELOT}: 1 at the coordinator and 2 at each participant, N = 3`,
       ...exact,
-    },
-    {
-      metric: 'messagesSent',
-      value: 2,
-      unit: '',
+    }),
+    referenceValue('messagesSent', 2, '', {
       source: 'Presumed abort, read-only participant: PREPARE and its vote',
       ...exact,
       when: { participants: 1, readOnly: 1 },
-    },
-    {
-      metric: 'messagesSent',
-      value: 8,
-      unit: '',
+    }),
+    referenceValue('messagesSent', 8, '', {
       source: 'PREPARE and COMMIT are multicast: 2 + 2N frames, N = 3',
       tag: 'D',
       tolerancePercent: 0,
       when: { transport: 'group' },
-    },
+    }),
   ],
-  story,
   ...lesson,
 }

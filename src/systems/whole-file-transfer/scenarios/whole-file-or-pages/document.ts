@@ -1,23 +1,21 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { choice, is, range } from '../../../files/scenarios/authoring.ts'
-import { lesson } from './story.ts'
+import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
+import { lesson } from './lesson.ts'
+import { parameters } from './parameters.ts'
 
 const MACHINE = { processor: 'amoeba', buffers: 64, disk: { preset: 'arm', blockBytes: 4096 } }
 const SERVER = {
   group: { process: 'clients' },
   callbackSeconds: 3600,
   callMs: 10,
-  cacheMB: { switch: 'serverMemoryMB' },
+  cacheMB: parameter('serverMemoryMB'),
 }
 const WORKLOAD = {
   pages: { process: 'pages' },
   wholeFile: { process: 'files' },
   immutable: { process: 'bullet' },
   group: { process: 'clients' },
-  service: { switch: 'service' },
-  sizes: { switch: 'sizes' },
-  fileKB: { switch: 'fileKB' },
-  readPercent: { switch: 'readPercent' },
+  ...bound('service', 'sizes', 'fileKB', 'readPercent'),
 }
 
 export const wholeFileOrPages: ScenarioDocument = {
@@ -30,26 +28,7 @@ export const wholeFileOrPages: ScenarioDocument = {
   minutes: 5,
   asks: 'Should a client fetch the whole file, or only the pages that it reads?',
   from: 'Howard et al. 1988 (AFS); van Renesse, Tanenbaum and Wilschut 1989 (Bullet).',
-  switches: [
-    choice('service', 'Service', {
-      all: 'all three in turn',
-      pages: 'pages on demand',
-      'whole-file': 'whole files, cached',
-      immutable: 'immutable files (Bullet)',
-    }),
-    range('fileKB', 'File size', [1, 12, 1024], {
-      unit: 'KB',
-      says: 'The Bullet model refuses files above 465 KB.',
-    }),
-    choice('sizes', 'Files', { fixed: 'one, of that size', mixed: 'eight, with a mean of 12 KB' }),
-    range('readPercent', 'Share of the file that is read', [1, 100, 100], { unit: '%' }),
-    range('opens', 'Opens', [1, 2, 10]),
-    range('serverMemoryMB', 'Server cache', [0, 8, 8], {
-      unit: 'MB',
-      says: 'For P and A. Bullet always serves from memory.',
-    }),
-    choice('happens', 'Fault', { nothing: 'none', 'client-crashes': 'C crashes before closing' }),
-  ],
+  switches: parameters,
   network: { preset: 'eth10', metres: 300 },
   kernel: {
     dialect: 'v',
@@ -90,7 +69,7 @@ export const wholeFileOrPages: ScenarioDocument = {
       name: 'client',
       host: 'C',
       program: 'sample-client',
-      args: { ...WORKLOAD, opens: { switch: 'opens' } },
+      args: { ...WORKLOAD, opens: parameter('opens') },
     },
   ],
   interventions: [
@@ -106,13 +85,13 @@ export const wholeFileOrPages: ScenarioDocument = {
     { fault: 'cut' },
   ],
   metrics: [
-    { name: 'openMs', kind: 'run', label: 'Mean open time', unit: 'ms' },
-    { name: 'readMs', kind: 'run', label: 'Mean time to open and read', unit: 'ms' },
-    { name: 'dataBytesMoved', kind: 'run', label: 'Data transferred for reads', unit: 'bytes' },
-    { name: 'diskOps', kind: 'run', label: 'Server disk accesses for reads' },
-    { name: 'pagesToWholeRatio', kind: 'run', label: 'Time with pages ÷ whole files' },
-    { name: 'pagesToBulletRatio', kind: 'run', label: 'Time with pages ÷ Bullet' },
-    { name: 'recoveredState', kind: 'run', label: 'Edited file at the servers' },
+    metric('openMs', 'Mean open time', 'ms'),
+    metric('readMs', 'Mean time to open and read', 'ms'),
+    metric('dataBytesMoved', 'Data transferred for reads', 'bytes'),
+    metric('diskOps', 'Server disk accesses for reads'),
+    metric('pagesToWholeRatio', 'Time with pages ÷ whole files'),
+    metric('pagesToBulletRatio', 'Time with pages ÷ Bullet'),
+    metric('recoveredState', 'Edited file at the servers'),
     {
       name: 'crossoverPercent',
       kind: 'sweep',
@@ -127,16 +106,13 @@ export const wholeFileOrPages: ScenarioDocument = {
     },
   ],
   figures: [
-    {
-      metric: 'readMs',
-      value: 378,
-      unit: 'ms',
+    referenceValue('readMs', 378, 'ms', {
       source: 'Bullet reads at Amoeba’s RPC rate, 677 KB/s; here 256 KB',
       tag: '[ABS] †',
       calibrated: true,
       when: { service: 'immutable', fileKB: 256, opens: 1 },
       tolerancePercent: 10,
-    },
+    }),
   ],
   sweeps: [
     {

@@ -1,0 +1,51 @@
+import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
+
+export const parameters: readonly Switch[] = [
+  choiceParameter('design', 'Design', {
+    description:
+      'The design decides whether clients cache whole files or blocks, and how they learn that a cached copy is out of date.',
+    values: {
+      'afs-2': 'AFS-2: whole files, callbacks',
+      'afs-1': 'AFS-1: whole files, validate on open',
+      nfs: 'NFS: blocks, attribute checks',
+    },
+    fix: 'afs-2',
+  }),
+  numberParameter('loadUnits', 'Load units', [1, 1, 20], {
+    description: 'Workstations that run the benchmark.',
+  }),
+  numberParameter('files', 'Source files', [1, 7, 70], {
+    description: 'The original benchmark has about 70.',
+  }),
+  choiceParameter('cache', 'Client caches', {
+    description:
+      'With warm caches, the clients already hold the source files when the benchmark starts.',
+    values: { cold: 'cold', warm: 'warm' },
+  }),
+  choiceParameter('commonStart', 'Common start', {
+    description:
+      'The benchmark clients either start at the same moment or each start after a random delay.',
+    values: { on: 'on', off: 'off' },
+  }),
+  choiceParameter('happens', 'Fault', {
+    description:
+      'A partition separates the reader R from the server, so that no callback break can reach it.',
+    values: { nothing: 'none', partition: 'R is partitioned from 20 s to 35 s' },
+  }),
+  numberParameter('callbackSeconds', 'Callback lifetime', [5, 3600, 3600], {
+    description:
+      'An AFS-2 client trusts a callback for this long before it validates its copy again.',
+    unit: 's',
+  }),
+  numberParameter('serverSpeedup', 'Server speed', [1, 1, 4], {
+    description:
+      'The server’s processor runs this many times as fast as that of the chosen hardware.',
+    unit: '×',
+  }),
+  choiceParameter('machine', 'Hardware', {
+    description:
+      'The hardware sets the processor speeds of the server and the benchmark workstations.',
+    values: { sun3: 'Sun-3', rt: 'IBM RT, Sun-2 server', sun2: 'Sun-2' },
+  }),
+]

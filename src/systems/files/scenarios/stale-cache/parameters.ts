@@ -1,0 +1,45 @@
+import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
+
+export const parameters: readonly Switch[] = [
+  choiceParameter('policy', 'Validation policy', {
+    description: 'When a workstation may use the copy of a file that it has in its memory.',
+    values: {
+      none: 'never validate',
+      'time-out': 'time to live',
+      'check-on-open': 'validate on every open',
+      callback: 'callbacks',
+    },
+    default: 'callback',
+    fix: 'callback',
+  }),
+  choiceParameter('restart', 'Server reboot at 4 s', {
+    description: 'A reboot erases the callback table.',
+    values: { none: 'none', silent: 'silent', announced: 'with a restart notice' },
+  }),
+  numberParameter('timeoutSeconds', 'Time to live', [1, 30, 60], {
+    description:
+      'Under the time-to-live policy, a workstation uses a cached copy for this long without asking the server.',
+    unit: 's',
+  }),
+  numberParameter('workstations', 'Workstations', [1, 3, 6], {
+    description:
+      'The first saves the shared file after two and after five seconds. The others open it before and after that.',
+  }),
+  numberParameter('opens', 'Further opens by each user', [0, 40, 200], {
+    description:
+      'After the opens that the story describes, each user opens this many more files at random.',
+  }),
+  numberParameter('opensPerMinute', 'Open rate per user', [1, 60, 600], {
+    description: 'Each user makes the further opens at this average rate.',
+    unit: 'a minute',
+  }),
+  numberParameter('sharedPercent', 'Opens of the shared file', [0, 5, 100], {
+    description: 'The other opens are of two files of the user’s own.',
+    unit: '%',
+  }),
+  numberParameter('savePercent', 'Opens with a save', [0, 10, 100], {
+    description: 'Opens after which the file is changed and saved.',
+    unit: '%',
+  }),
+]

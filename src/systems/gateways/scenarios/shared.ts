@@ -1,0 +1,50 @@
+/** What both two-site scenarios share. */
+import { choiceParameter, metricIs, type Outcome, outcome } from '../../../document/shorthand.ts'
+import { host } from '../../routing/scenarios/shared.ts'
+
+export const ON_RESET = choiceParameter('onReset', 'When the circuit breaks', {
+  description:
+    'When the circuit between the gateways breaks, the proxy either fails the call or repeats it, which may execute it twice.',
+  values: { fail: 'report an error', retry: 'repeat the call' },
+})
+
+export const SITES = {
+  format: 1,
+  section: 'Wide area and future',
+  from: 'S2 Future ¶2: private networks behind gateways, firewalls and protocol conversion.',
+  network: { preset: 'eth10', metres: 100 },
+  kernel: {
+    dialect: 'v',
+    options: { binding: 'checked', bulk: 'stop-and-wait', retriesMax: 8, alienRetentionMs: 30_000 },
+  },
+  tolerates: [
+    { fault: 'lose', highestRatePercent: 5, most: 4 },
+    { fault: 'duplicate' },
+    { fault: 'delay' },
+  ],
+} as const
+
+export const FAR_HOSTS = [
+  host('G1', 'gateway', 'cable', 100),
+  host('G2', 'gateway', 'site-2'),
+  host('S', 'server', 'site-2', 100),
+]
+export const SITE_2 = { name: 'site-2', preset: 'eth10' }
+export const WAN = { name: 'wan', preset: 'wan', attach: [{ host: 'G1' }, { host: 'G2' }] }
+
+export const FAILURES: readonly Outcome[] = [
+  outcome('A call is executed twice', {
+    when: [metricIs('duplicateExecutions', '>', 0)],
+    text: 'The server took a repeated call for a new one.',
+    lesson: 'lost-reply',
+  }),
+  outcome('A call fails', {
+    when: [{ occurs: { kind: 'siteCallEnded', where: { b: 'failed' } } }],
+    text: 'The client gets an error, and cannot tell whether the server executed its call. No call was executed twice.',
+    lesson: 'lost-reply',
+  }),
+  outcome('A service cannot be located', {
+    when: [{ occurs: { kind: 'siteCallEnded', where: { b: 'not found' } } }],
+    text: 'A LOCATE got no answer, so the client gets an error.',
+  }),
+]

@@ -1,0 +1,47 @@
+import type { Switch } from '../../../../document/document.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
+
+export const parameters: readonly Switch[] = [
+  choiceParameter('scheme', 'Replication protocol', {
+    description:
+      'Quorums read R and write W replicas. Available copies writes all that answer and reads one. Lazy replication writes one and propagates later.',
+    values: { quorum: 'quorums', 'available-copies': 'available copies', lazy: 'lazy replication' },
+  }),
+  numberParameter('r', 'Read quorum R', [1, 3, 7], {
+    description: 'Replicas that must answer a read. Only used with quorums.',
+  }),
+  numberParameter('w', 'Write quorum W', [1, 3, 7], {
+    description: 'Replicas that must store a write. Only used with quorums.',
+  }),
+  choiceParameter('happens', 'Failure', {
+    description: 'Replicas crash or restart, or a partition separates S4, S5 and B from the rest.',
+    values: {
+      nothing: 'none',
+      'one-crashes': 'S1 crashes',
+      'two-crash': 'S1 and S2 crash',
+      'comes-back': 'S1 crashes and restarts',
+      'comes-back-empty': 'S3 restarts with an empty disk',
+      partition: 'a partition for two seconds',
+    },
+  }),
+  choiceParameter('catchUp', 'Replica recovery', {
+    description: 'Whether a restarted replica fetches missed writes before it serves reads.',
+    values: { on: 'catches up first', off: 'serves at once' },
+    fix: 'on',
+  }),
+  numberParameter('replicas', 'Replicas N', [1, 5, 7], {
+    description: 'Servers, each with the whole file on its disk.',
+  }),
+  numberParameter('readPercent', 'Reads', [0, 80, 100], {
+    description: 'Share of all operations. The others write the whole file.',
+    unit: '%',
+    step: 10,
+  }),
+  choiceParameter('writeBack', 'Read write-back', {
+    description:
+      'Whether a quorum read stores its result at W replicas before it returns. Without it, reads are not linearizable.',
+    values: { off: 'off', on: 'on' },
+    fix: 'on',
+    added: ['writeBack'],
+  }),
+]

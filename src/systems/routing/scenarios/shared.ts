@@ -1,0 +1,6 @@
+/** The machines of the internetwork scenarios. */
+import type { HostPart } from '../../../document/document.ts'
+
+export function host(name: string, role: string, network: string, metre = 0): HostPart {
+  return { name, role, network, metre, processor: 'amoeba', buffers: 32 }
+}

@@ -1,0 +1,33 @@
+import type { Switch } from '../../../../document/document.ts'
+import { numberParameter } from '../../../../document/shorthand.ts'
+import { TOUR } from '../shared.ts'
+
+export const parameters: readonly Switch[] = [
+  numberParameter('workstations', 'Workstations', [1, 2, 4], {
+    description: 'Each has a terminal and a shell.',
+  }),
+  numberParameter('fileServers', 'File servers', [1, 3, 5], {
+    description: 'Each holds a replica of every file. A majority must be reachable.',
+  }),
+  numberParameter('pool', 'Pool processors', [1, 8, 80], {
+    description: 'They run compilers, pipeline stages and commands marked @ *.',
+  }),
+  numberParameter('runServers', 'Run servers', [0, 1, 1], {
+    description: 'Without one, hosts are selected by multicast.',
+  }),
+  numberParameter('printers', 'Printers', [0, 1, 2], {
+    description: 'The first to answer gets the job.',
+  }),
+  numberParameter('remoteServers', 'File servers at a second site', [0, 0, 3], {
+    description: 'They are behind a gateway and hold the files under /remote.',
+  }),
+  numberParameter('diskKB', 'Disk space', [1, 256, 1024], {
+    description: 'Space for file contents on each server.',
+    unit: 'KB',
+  }),
+  numberParameter('lossPercent', 'Frame loss', [0, 0, 20], {
+    description: 'The share of frames that the Ethernet loses.',
+    unit: '%',
+  }),
+  TOUR,
+]
