@@ -6,7 +6,7 @@ export type { Program, Step } from '../engine/program.ts'
 export { hashText } from '../engine/random.ts'
 export type { DiskAnswer } from '../hardware/disk/disk.ts'
 export { DISK_PRESETS, type DiskPreset } from '../hardware/disk/disk-presets.ts'
-export { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
+export { fromMs, NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 export { SEGMENT_BYTES_MAX } from './costs/costs.ts'
 export {
   DiskRead,
@@ -51,6 +51,7 @@ export {
 } from './network/frame-calls.ts'
 export { type FramePort, openPort, type PortPacket, sleepUntil } from './network/frame-port.ts'
 export { packetFormat } from './network/packet-format.ts'
+export * as arg from './process/argument-specs.ts'
 export {
   type ControlCall,
   DestroyAll,
@@ -62,7 +63,12 @@ export { ReadKeyboard, type TypedLine } from './process/keyboard.ts'
 export { FIRST_ADDRESS, PAGE_BYTES, type Segment } from './process/memory.ts'
 export { CloseSpan, Mark, OpenSpan, type Shown } from './process/observer-calls.ts'
 export { groupOf, logicalHostOf, NO_PROCESS, type Pid } from './process/pid.ts'
-export type { ArgumentSpec, Arguments, ProgramDefinition } from './process/program-definition.ts'
+export {
+  type Arguments,
+  defineProgram,
+  type ProcessLookup,
+  type ProgramDefinition,
+} from './process/program-definition.ts'
 export { tellRefusal } from './process/refusal.ts'
 export type { Semaphore } from './process/semaphores.ts'
 export {

@@ -24,7 +24,11 @@ import { multicastOf } from '../kernel/groups/groups.ts'
 import { Kernel } from '../kernel/kernel.ts'
 import type { KernelOptions } from '../kernel/options.ts'
 import { groupOf, type Pid, pidOf } from '../kernel/process/pid.ts'
-import { Arguments, type ProgramDefinition } from '../kernel/process/program-definition.ts'
+import {
+  bindArguments,
+  type ProcessLookup,
+  type ProgramDefinition,
+} from '../kernel/process/program-definition.ts'
 import { EntityType } from '../trace/entities.ts'
 import { MAIN_NETWORK } from '../trace/networks.ts'
 import type { EntityId } from '../trace/record.ts'
@@ -292,7 +296,10 @@ function castAll(
         `There is no program “${process.program}” in this build.`,
         `processes "${process.name}"`,
       )
-    const args = new Arguments(part, process.args, `processes "${process.name}"`, resolve, running)
+    const args = bindArguments(part, process.args, `processes "${process.name}"`, {
+      pidOf: resolve,
+      running,
+    })
     cast(process, part, kernelOf.get(process.host) as Kernel, args, pids, users)
   }
 }
@@ -301,7 +308,7 @@ function cast(
   process: BoundProcess,
   part: ProgramDefinition,
   kernel: Kernel,
-  args: Arguments,
+  args: ProcessLookup,
   pids: ReadonlyMap<string, Pid>,
   users: readonly string[],
 ): void {

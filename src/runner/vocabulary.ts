@@ -1,13 +1,13 @@
 /** What the editor needs to know about this build. The page gets it as data, because it loads no model. */
 import type { Known } from '../document/meaning.ts'
-import type { ArgumentSpec } from '../kernel/process/program-definition.ts'
+import type { ArgumentSpec } from '../kernel/process/argument-specs.ts'
 import { WHOLE } from '../registry/simulation.ts'
 import { known } from './known.ts'
 
 export interface Vocabulary {
   readonly known: Known
   /** Each program's arguments. */
-  readonly programs: Readonly<Record<string, Readonly<Record<string, ArgumentSpec>>>>
+  readonly programs: Readonly<Record<string, Readonly<Record<string, Omit<ArgumentSpec, 'read'>>>>>
   /** What each check says. */
   readonly checks: Readonly<Record<string, string>>
 }

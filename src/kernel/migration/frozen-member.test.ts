@@ -9,9 +9,9 @@ import { processMigration } from '../../systems/migration/scenarios/process-migr
 import { records, type Trial, trial } from '../../testing/trial.ts'
 import { JoinRefusal, Kind, SendResult } from '../../trace/kinds.ts'
 import type { SwitchValue } from '../../trace/tuple.ts'
+import { arg, defineProgram } from '../api.ts'
 import { message, Result } from '../message.ts'
 import { NO_PROCESS, type Pid } from '../process/pid.ts'
-import type { ProgramDefinition } from '../process/program-definition.ts'
 import {
   Allocate,
   Compute,
@@ -66,11 +66,11 @@ function* forwarder(home: Pid) {
     yield* Forward(asked, from, guest)
   }
 }
-const forwarderProgram: ProgramDefinition = {
+const forwarderProgram = defineProgram({
   name: 'passing-on',
-  args: { home: { type: 'process', says: 'who has the program' } },
-  create: (args) => forwarder(args.process('home')),
-}
+  args: { home: arg.process('who has the program') },
+  create: (args) => forwarder(args.home),
+})
 
 const work = {
   kilobytes: KILOBYTES,
@@ -79,21 +79,21 @@ const work = {
   untilNs: 2_000_000_000,
   leansOn: NO_PROCESS,
 }
-const joiningMover: ProgramDefinition = {
+const joiningMover = defineProgram({
   name: 'joining-mover',
   args: {
-    taker: { type: 'process', says: 'who takes the program over' },
-    room: { type: 'process', says: 'who has room for it' },
-    group: { type: 'process', says: 'what its processes join' },
-    counters: { type: 'number', default: 1, says: 'how many' },
-    first: { type: 'word', default: 'counts', words: ['counts', 'makes', 'calls'], says: 'what' },
-    serviceMs: { type: 'number', default: 0, says: 'for each request, ms' },
+    taker: arg.process('who takes the program over'),
+    room: arg.process('who has room for it'),
+    group: arg.process('what its processes join'),
+    counters: arg.number('how many', 1),
+    first: arg.oneOf(['counts', 'makes', 'calls'], 'what', 'counts'),
+    serviceMs: arg.number('for each request, ms', 0),
   },
   create: (args) =>
     mover(
       {
-        taker: args.process('taker'),
-        room: args.process('room'),
+        taker: args.taker,
+        room: args.room,
         kilobytes: KILOBYTES,
         method: 'freeze-and-copy',
         roundsMax: 3,
@@ -107,21 +107,21 @@ const joiningMover: ProgramDefinition = {
       },
       work,
       [
-        ...Array.from({ length: args.number('counters') }, (_, i) => ({
+        ...Array.from({ length: args.counters }, (_, i) => ({
           name: i === 0 ? 'counter' : `counter${i + 1}`,
           program: 'counting',
           user: 1,
           create: () => {
-            const group = args.process('group')
-            if (args.word('first') === 'calls') return caller(group)
-            const joins = args.word('first') === 'makes' ? NO_PROCESS : group
-            return counter(joins, args.number('serviceMs') * MS, i === 0)
+            const group = args.group
+            if (args.first === 'calls') return caller(group)
+            const joins = args.first === 'makes' ? NO_PROCESS : group
+            return counter(joins, args.serviceMs * MS, i === 0)
           },
         })),
         { name: 'worker', program: 'working', user: 1, create: () => working(work) },
       ],
     ),
-}
+})
 for (const part of [joiningMover, forwarderProgram])
   (PROGRAMS as Map<string, ProgramDefinition>).set(part.name, part)
 

@@ -1,111 +1,66 @@
-/** A program that a document may cast: its name, what it is given, and how it begins. */
+/** A program that a document can run: its name, its arguments and how it starts. */
 import { BadInput } from '../../engine/assert.ts'
 import type { Program } from '../../engine/program.ts'
+import type { ArgumentSpec } from './argument-specs.ts'
 import type { Pid } from './pid.ts'
 
-export interface ArgumentSpec {
-  readonly type: 'number' | 'word' | 'process' | 'processes' | 'operations'
-  /** Used where the document gives none; absent: it must. */
-  readonly default?: number | string
-  readonly says: string
-  /** Words that are allowed, for a word. */
-  readonly words?: readonly string[]
-}
+type Specs = Readonly<Record<string, ArgumentSpec>>
 
-export interface ProgramDefinition {
-  readonly name: string
-  readonly args: Readonly<Record<string, ArgumentSpec>>
-  /** Names of processes that it makes as it runs, in an environment of their own. */
-  readonly guests?: readonly string[]
-  /** The same, where it must hear of their end, for somebody waits to be told: nobody else may end them. */
-  readonly wards?: readonly string[]
-  readonly create: (args: Arguments, self: Pid) => Program
-}
-
-/** Arguments of one process, checked against its program's specification as they are read. */
-export class Arguments {
-  private readonly given: Readonly<Record<string, unknown>>
-  private readonly part: ProgramDefinition
-  private readonly place: string
+/** The processes of the document. */
+export interface ProcessLookup {
   readonly pidOf: (identity: string) => Pid
   /** The processes that run a program, in the order of the document. */
   readonly running: (program: string) => readonly Pid[]
+}
 
-  constructor(
-    part: ProgramDefinition,
-    given: Readonly<Record<string, unknown>>,
-    place: string,
-    pidOf: (identity: string) => Pid,
-    running: (program: string) => readonly Pid[] = () => [],
-  ) {
-    this.running = running
-    this.part = part
-    this.given = given
-    this.place = place
-    this.pidOf = pidOf
-    for (const key of Object.keys(given)) {
-      if (!(key in part.args))
-        throw new BadInput(`The program ${part.name} takes no argument “${key}”.`, place)
+/**
+ * The arguments of one process. Each is checked when it is read, so a document may leave out one that
+ * its mode does not use. A copy, `{ ...args }`, reads and checks them all.
+ */
+export type Arguments<Declared extends Specs> = ProcessLookup & {
+  readonly [Name in keyof Declared]: ReturnType<Declared[Name]['read']>
+}
+
+export interface ProgramDefinition<Declared = Specs, Args = ProcessLookup> {
+  readonly name: string
+  readonly args: Declared
+  /** Names of the processes that it creates while it runs, in an environment of their own. */
+  readonly guests?: readonly string[]
+  /** Guests whose end it must report to a waiting process. No other process may destroy them. */
+  readonly wards?: readonly string[]
+  readonly create: (args: Args, self: Pid) => Program
+}
+
+/** Gives `create` the argument types that `args` declares. */
+export function defineProgram<Declared extends Specs>(
+  definition: ProgramDefinition<Declared, Arguments<Declared>>,
+): ProgramDefinition {
+  return definition as ProgramDefinition
+}
+
+export function bindArguments(
+  { name: program, args: specs }: ProgramDefinition,
+  given: Readonly<Record<string, unknown>>,
+  place: string,
+  lookup: ProcessLookup,
+): Arguments<Specs> {
+  for (const name of Object.keys(given)) {
+    if (!(name in specs))
+      throw new BadInput(`The program ${program} takes no argument “${name}”.`, place)
+  }
+  const args = { ...lookup }
+  for (const [name, spec] of Object.entries(specs)) {
+    const refuse = (requirement: string): never => {
+      throw new BadInput(`“${name}” of the program ${program} must ${requirement}.`, place)
     }
+    const read = () => {
+      const written = given[name] ?? spec.default
+      if (written === undefined)
+        throw new BadInput(`The program ${program} needs the argument “${name}”.`, place)
+      return spec.read(written, refuse, lookup.pidOf)
+    }
+    let value: unknown
+    Object.defineProperty(args, name, { enumerable: true, get: () => (value ??= read()) })
   }
-
-  private value(key: string): unknown {
-    const value = this.given[key] ?? this.part.args[key]?.default
-    if (value === undefined)
-      throw new BadInput(`The program ${this.part.name} needs the argument “${key}”.`, this.place)
-    return value
-  }
-  /** 0 or more: bytes, times, counts. */
-  number(key: string): number {
-    const value = this.value(key)
-    if (typeof value === 'number' && value >= 0 && Number.isFinite(value)) return value
-    throw new BadInput(
-      `“${key}” of the program ${this.part.name} must be a number, 0 or more.`,
-      this.place,
-    )
-  }
-  whole(key: string, min: number, max: number): number {
-    const value = this.number(key)
-    if (Number.isInteger(value) && value >= min && value <= max) return value
-    throw new BadInput(
-      `“${key}” of the program ${this.part.name} must be a whole number from ${min} to ${max}.`,
-      this.place,
-    )
-  }
-  word(key: string): string {
-    const value = String(this.value(key))
-    const words = this.part.args[key]?.words
-    if (!words || words.includes(value)) return value
-    throw new BadInput(
-      `“${key}” of the program ${this.part.name} must be one of ${words.join(', ')}.`,
-      this.place,
-    )
-  }
-  process(key: string): Pid {
-    const value = this.value(key)
-    if (typeof value === 'object' && value !== null && 'process' in value)
-      return this.pidOf(String(value.process))
-    throw new BadInput(`“${key}” of the program ${this.part.name} must name a process.`, this.place)
-  }
-  processes(key: string): readonly Pid[] {
-    const value = this.value(key)
-    const isProcess = (each: unknown): each is { readonly process: unknown } =>
-      typeof each === 'object' && each !== null && 'process' in each
-    if (Array.isArray(value) && value.every(isProcess))
-      return value.map(({ process }) => this.pidOf(String(process)))
-    throw new BadInput(
-      `“${key}” of the program ${this.part.name} must be a list of processes.`,
-      this.place,
-    )
-  }
-  operations(key: string): readonly unknown[] {
-    const value = this.value(key)
-    if (Array.isArray(value)) return value
-    // The default of a list that may be left out.
-    if (value === '') return []
-    throw new BadInput(
-      `“${key}” of the program ${this.part.name} must be a list of operations.`,
-      this.place,
-    )
-  }
+  return args as Arguments<Specs>
 }

@@ -2,7 +2,8 @@
 import { readdirSync } from 'node:fs'
 import { cell, read, tableOf } from '../../../scripts/pages.mjs'
 import type { ScenarioDocument } from '../../document/document.ts'
-import type { ArgumentSpec, ProgramDefinition } from '../../kernel/process/program-definition.ts'
+import type { ArgumentSpec } from '../../kernel/process/argument-specs.ts'
+import type { ProgramDefinition } from '../../kernel/process/program-definition.ts'
 import type { Checker, Metric } from '../../trace/fold.ts'
 
 type Row = readonly string[]

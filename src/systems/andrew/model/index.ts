@@ -1,5 +1,13 @@
 import type { Arguments, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
-import { Allocate, BadInput, Note, Random } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  arg,
+  BadInput,
+  defineProgram,
+  fromMs,
+  Note,
+  Random,
+} from '../../../kernel/api.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { afs1Client } from './afs1-client.ts'
 import { Afs2Client } from './afs2-client.ts'
@@ -14,129 +22,117 @@ import { volumeServer } from './server.ts'
 const MEMORY_BYTES = 128 * 1024
 
 const SHARED = {
-  group: { type: 'process', says: 'the group of the server’s clients' },
-  design: { type: 'word', words: ['afs-1', 'afs-2', 'nfs'], says: 'the protocol' },
-  callbackSeconds: {
-    type: 'number',
-    says: 'lifetime of a callback, the same on server and clients',
-  },
-} as const
-const CLIENT = { ...SHARED, server: { type: 'process', says: 'the file server' } } as const
-const FILES = {
-  type: 'number',
-  default: 0,
-  says: 'source files of the benchmark, up to 70',
-} as const
+  group: arg.process('the group of the server’s clients'),
+  design: arg.oneOf(['afs-1', 'afs-2', 'nfs'], 'the protocol'),
+  callbackSeconds: arg.number('lifetime of a callback, the same on server and clients'),
+}
+const CLIENT = { ...SHARED, server: arg.process('the file server') }
+const FILES = arg.number('source files of the benchmark, up to 70', 0)
 
-function bounded(args: Arguments, key: string, max: number): number {
-  if (args.number(key) > max) throw new BadInput(`“${key}” must be at most ${max}.`)
-  return Math.floor(args.number(key))
+function bounded(value: number, key: string, max: number): number {
+  if (value > max) throw new BadInput(`“${key}” must be at most ${max}.`)
+  return Math.floor(value)
 }
 
-function* mount(args: Arguments): Step<DirectoryClient> {
-  const server = new Connection(args.process('server'), yield* Allocate(64 * 1024))
-  if (args.word('design') === 'nfs') return new NfsClient(server, MEMORY_BYTES)
+function* mount(args: Arguments<typeof CLIENT>): Step<DirectoryClient> {
+  const server = new Connection(args.server, yield* Allocate(64 * 1024))
+  if (args.design === 'nfs') return new NfsClient(server, MEMORY_BYTES)
   const cache = new DiskCache(MEMORY_BYTES)
-  if (args.word('design') === 'afs-1') return afs1Client(server, cache)
-  return yield* new Afs2Client(server, cache, args.number('callbackSeconds') * 1e9).start(
-    args.process('group'),
-  )
+  if (args.design === 'afs-1') return afs1Client(server, cache)
+  return yield* new Afs2Client(server, cache, args.callbackSeconds * 1e9).start(args.group)
 }
 
-const server: ProgramDefinition = {
+const server = defineProgram({
   name: 'volume-server',
   args: {
     ...SHARED,
     files: FILES,
-    homes: { type: 'number', default: 0, says: 'home directories to create, up to 64' },
-    cacheMB: { type: 'number', default: 1, says: 'block cache, MB' },
-    callMs: { type: 'number', default: 0, says: 'processor time per call, ms' },
-    perClientMs: { type: 'number', default: 0, says: 'more for each active client, ms' },
-    speedup: { type: 'number', default: 1, says: 'divides both times; at least 1' },
-    omit: {
-      type: 'word',
-      default: 'nothing',
-      words: ['nothing', 'break', 'retry', 'store-reply', 'last-byte', 'transfer'],
-      says: 'for mutation tests: a step to leave out',
-    },
+    homes: arg.number('home directories to create, up to 64', 0),
+    cacheMB: arg.number('block cache, MB', 1),
+    callMs: arg.number('processor time per call, ms', 0),
+    perClientMs: arg.number('more for each active client, ms', 0),
+    speedup: arg.number('divides both times; at least 1', 1),
+    omit: arg.oneOf(
+      ['nothing', 'break', 'retry', 'store-reply', 'last-byte', 'transfer'],
+      'for mutation tests: a step to leave out',
+      'nothing',
+    ),
   },
   create(args) {
-    const homes = bounded(args, 'homes', 64)
-    const ns = 1e6 / Math.max(1, args.number('speedup'))
+    const homes = bounded(args.homes, 'homes', 64)
+    const ns = 1e6 / Math.max(1, args.speedup)
     return volumeServer({
-      group: args.process('group'),
-      threads: args.word('design') === 'afs-1' ? homes + 2 : 5,
-      cacheBytes: args.number('cacheMB') * 1024 * 1024,
-      callbackNs: args.word('design') === 'afs-2' ? args.number('callbackSeconds') * 1e9 : 0,
-      callNs: args.number('callMs') * ns,
-      perClientNs: args.number('perClientMs') * ns,
-      initial: sourceTree(bounded(args, 'files', 70), homes),
-      omit: args.word('omit'),
+      group: args.group,
+      threads: args.design === 'afs-1' ? homes + 2 : 5,
+      cacheBytes: args.cacheMB * 1024 * 1024,
+      callbackNs: args.design === 'afs-2' ? args.callbackSeconds * 1e9 : 0,
+      callNs: args.callMs * ns,
+      perClientNs: args.perClientMs * ns,
+      initial: sourceTree(bounded(args.files, 'files', 70), homes),
+      omit: args.omit,
     })
   },
-}
+})
 
-function* share(args: Arguments, times: readonly number[], self: Pid): Program {
+function* share(args: Arguments<typeof SHARER_ARGS>, times: readonly number[], self: Pid): Program {
   const client = yield* mount(args)
   for (const [i, seconds] of times.entries()) {
     yield* sleepUntil(seconds)
-    if (args.word('does') === 'read') yield* recorded('/notes', readFile(client, '/notes'))
+    if (args.does === 'read') yield* recorded('/notes', readFile(client, '/notes'))
     else yield* recorded('/notes', writeFile(client, '/notes', generated(self + i, 6000)))
   }
 }
 
-const sharer: ProgramDefinition = {
+const SHARER_ARGS = {
+  ...CLIENT,
+  does: arg.oneOf(['read', 'write'], 'what it does with the shared file'),
+  at: arg.list('a list of times, s'),
+}
+
+const sharer = defineProgram({
   name: 'file-sharer',
-  args: {
-    ...CLIENT,
-    does: { type: 'word', words: ['read', 'write'], says: 'what it does with the shared file' },
-    at: { type: 'operations', says: 'a list of times, s' },
-  },
+  args: SHARER_ARGS,
   create(args, self) {
-    const times = args.operations('at').map(Number)
+    const times = args.at.map(Number)
     if (!times.every((time) => time <= 1e6))
       throw new BadInput('“at” of a file-sharer must list times of at most 1,000,000 seconds.')
     return share(args, times, self)
   },
-}
+})
 
-function* runBenchmark(args: Arguments, files: number, place: number): Program {
-  const offset = args.word('commonStart') === 'on' ? 0 : yield* Random(1 + 4 * files)
+function* runBenchmark(
+  args: Arguments<typeof BENCHMARK_ARGS>,
+  files: number,
+  place: number,
+): Program {
+  const offset = args.commonStart ? 0 : yield* Random(1 + 4 * files)
   const failure = yield* attempt(
     benchmark(yield* mount(args), {
       home: `/w${place + 1}`,
       files,
-      isWarm: args.word('cache') === 'warm',
-      startSeconds: args.number('startSeconds') + offset,
-      callNs: Math.round(args.number('callMs') * 1e6),
+      isWarm: args.cache === 'warm',
+      startSeconds: args.startSeconds + offset,
+      callNs: fromMs(args.callMs),
     }),
   )
   if (failure instanceof FileError) yield* Note(`The benchmark failed: ${failure.message}`)
 }
 
-const loadUnit: ProgramDefinition = {
-  name: 'andrew-benchmark',
-  args: {
-    ...CLIENT,
-    files: FILES,
-    clients: { type: 'processes', says: 'all benchmark processes; each has a home directory' },
-    cache: {
-      type: 'word',
-      default: 'cold',
-      words: ['cold', 'warm'],
-      says: 'whether the sources are read beforehand',
-    },
-    commonStart: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether all start together',
-    },
-    startSeconds: { type: 'number', default: 0, says: 'start of the first phase, s' },
-    callMs: { type: 'number', default: 0, says: 'processor time per file call, ms' },
-  },
-  create: (args, self) =>
-    runBenchmark(args, bounded(args, 'files', 70), args.processes('clients').indexOf(self)),
+const BENCHMARK_ARGS = {
+  ...CLIENT,
+  files: FILES,
+  clients: arg.processes('all benchmark processes; each has a home directory'),
+  cache: arg.oneOf(['cold', 'warm'], 'whether the sources are read beforehand', 'cold'),
+  commonStart: arg.flag('whether all start together', 'on'),
+  startSeconds: arg.number('start of the first phase, s', 0),
+  callMs: arg.number('processor time per file call, ms', 0),
 }
+
+const loadUnit = defineProgram({
+  name: 'andrew-benchmark',
+  args: BENCHMARK_ARGS,
+  create: (args, self) =>
+    runBenchmark(args, bounded(args.files, 'files', 70), args.clients.indexOf(self)),
+})
 
 export const programs: readonly ProgramDefinition[] = [server, sharer, loadUnit]

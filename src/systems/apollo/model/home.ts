@@ -1,9 +1,11 @@
 /** An object's home node: its pages on disk, its version stamp and its lock manager. */
-import type { Pid, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Pid, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   DiskRead,
   DiskWrite,
+  defineProgram,
   Emit,
   GetTime,
   logicalHostOf,
@@ -52,15 +54,14 @@ const MODES: Readonly<Record<number, string>> = {
   [Code.unlockObject]: 'none',
 }
 
-export const objectHome: ProgramDefinition = {
+export const objectHome = defineProgram({
   name: 'object-home',
   args: {
-    conflicts: {
-      type: 'word',
-      default: 'checked',
-      words: ['checked', 'ignored'],
-      says: 'whether conflicting locks are refused',
-    },
+    conflicts: arg.oneOf(
+      ['checked', 'ignored'],
+      'whether conflicting locks are refused',
+      'checked',
+    ),
   },
   *create(args, self) {
     // Creation time and node number make 64 bits that are unique without coordination.
@@ -80,7 +81,7 @@ export const objectHome: ProgramDefinition = {
       let result: number = Result.unreadable
       if (code === Code.mapObject) result = Result.ok
       else if (text !== uid) result = Result.noSuchFile
-      else if (mode) result = yield* home.lock(from, mode, args.word('conflicts') === 'checked')
+      else if (mode) result = yield* home.lock(from, mode, args.conflicts === 'checked')
       else if (code === Code.pageOut) result = yield* home.pageOut(from, value, buffer.bytes)
       else if (grant) {
         const { bytes } = yield* DiskRead(value)
@@ -99,4 +100,4 @@ export const objectHome: ProgramDefinition = {
       yield* Reply(message(result, home.version, uid), from)
     }
   },
-}
+})

@@ -1,6 +1,7 @@
 /** A mapped object: demand paging with LRU replacement, validated by version when it is locked. */
 import type { Arguments, Message, Pid, Rights, Segment, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   Delay,
   Emit,
@@ -13,6 +14,24 @@ import {
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Code, PAGES_MAX } from './protocol.ts'
+
+export const MAPPER_ARGS = {
+  home: arg.process('the object’s home'),
+  place: arg.number('position among the clients', 1),
+  readersPerObject: arg.number('clients up to this position scan the object', 1),
+  adds: arg.number('what it adds to the counter', 0),
+  pages: arg.number('size of the object', 4),
+  residentPages: arg.number('pages that fit in memory', 64),
+  access: arg.oneOf(['sequential', 'random'], 'order of a scan', 'sequential'),
+  lockWait: arg.oneOf(
+    ['bounded', 'unbounded'],
+    'whether it gives up on a lock after 100 attempts',
+    'bounded',
+  ),
+  locking: arg.flag('whether it locks the object', 'on'),
+  validate: arg.flag('whether locking discards stale pages', 'on'),
+  updates: arg.flag('whether anything follows the scans', 'on'),
+}
 
 export class MappingError extends Error {}
 
@@ -27,23 +46,20 @@ interface ResidentPage {
 export class Mapping {
   /** Least recently used first. */
   private readonly resident = new Map<number, ResidentPage>()
-  private readonly args: Arguments
+  private readonly args: Arguments<typeof MAPPER_ARGS>
   private readonly buffer: Segment
   private readonly remote: boolean
   private uid = ''
 
-  constructor(args: Arguments, self: Pid, buffer: Segment) {
+  constructor(args: Arguments<typeof MAPPER_ARGS>, self: Pid, buffer: Segment) {
     this.args = args
     this.buffer = buffer
-    this.remote = logicalHostOf(self) !== logicalHostOf(args.process('home'))
+    this.remote = logicalHostOf(self) !== logicalHostOf(args.home)
   }
 
   private *call(code: number, value = 0, rights?: Rights): Step<Message> {
     const grant = rights ? { rights, start: this.buffer.start, length: PAGE_BYTES } : null
-    const { message: reply } = yield* Send(
-      this.args.process('home'),
-      message(code, value, this.uid, grant),
-    )
+    const { message: reply } = yield* Send(this.args.home, message(code, value, this.uid, grant))
     if (!reply) throw new MappingError('unreachable')
     if (reply.code === Result.noSuchFile) throw new MappingError('object gone')
     if (reply.code === Result.failed || reply.code === Result.unreadable)
@@ -58,14 +74,13 @@ export class Mapping {
   *lock(write: boolean): Step {
     for (
       let attempt = 0;
-      attempt < LOCK_ATTEMPTS || this.args.word('lockWait') === 'unbounded';
+      attempt < LOCK_ATTEMPTS || this.args.lockWait === 'unbounded';
       attempt++
     ) {
       const { code, value } = yield* this.call(write ? Code.writeLockObject : Code.readLockObject)
       if (code === Result.ok) {
         for (const [page, { version }] of this.resident)
-          if (version !== value && this.args.word('validate') === 'on')
-            yield* this.drop(page, 'stale')
+          if (version !== value && this.args.validate) yield* this.drop(page, 'stale')
         return
       }
       yield* Delay(LOCK_RETRY_NS)
@@ -74,7 +89,7 @@ export class Mapping {
   }
 
   *unlock(): Step {
-    yield* Send(this.args.process('home'), message(Code.unlockObject, 0, this.uid))
+    yield* Send(this.args.home, message(Code.unlockObject, 0, this.uid))
   }
 
   private *drop(page: number, reason: string): Step {
@@ -95,7 +110,7 @@ export class Mapping {
     const start = yield* GetTime()
     yield* Emit(Kind.mappedFault, null, page)
     const [oldest = 0] = this.resident.keys()
-    if (this.resident.size >= this.args.number('residentPages')) yield* this.drop(oldest, 'evicted')
+    if (this.resident.size >= this.args.residentPages) yield* this.drop(oldest, 'evicted')
     const { value } = yield* this.call(Code.pageIn, page, 'write')
     yield* Emit(
       Kind.mappedPageIn,

@@ -1,9 +1,11 @@
 /** Editors and readers of a file in a directory. */
-import type { Pid, Program, ProgramDefinition, Segment, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   contentHash,
   Delay,
+  defineProgram,
   Emit,
   GetTime,
   message,
@@ -173,11 +175,11 @@ function fromOwn<Each>(all: readonly Each[], place: number): readonly Each[] {
 }
 
 const COMMON_ARGS = {
-  names: { type: 'processes', says: 'the directory servers' },
-  stores: { type: 'processes', says: 'the file servers' },
-  fileKB: { type: 'number', default: 12, says: 'size of the file, KB' },
-  patienceSeconds: { type: 'number', default: 60, says: 'how long a request is retried' },
-} as const
+  names: arg.processes('the directory servers'),
+  stores: arg.processes('the file servers'),
+  fileKB: arg.number('size of the file, KB', 12),
+  patienceSeconds: arg.number('how long a request is retried', 60),
+}
 const nsOf = (ms: number) => Math.round(ms * 1e6)
 const ASK_AGAIN_MS = 1000
 
@@ -186,58 +188,57 @@ function directoriesOf(servers: readonly Pid[], place: number, seconds: number):
   return { servers: fromOwn(servers, place), tries, pauseNs: nsOf(ASK_AGAIN_MS) }
 }
 
-export const editorProgram: ProgramDefinition = {
+export const editorProgram = defineProgram({
   name: 'editor',
   args: {
     ...COMMON_ARGS,
-    editors: { type: 'processes', says: 'all editors; the first makes the file' },
-    firstMs: { type: 'number', default: 1500, says: 'when the file is made' },
-    editMs: { type: 'number', default: 3000, says: 'when all read it, to edit it' },
-    workMs: { type: 'number', default: 1000, says: 'how long one edits' },
-    order: {
-      type: 'word',
-      default: 'file-first',
-      words: ['file-first', 'name-first'],
-      says: 'whether the file is committed before it is named',
-    },
+    editors: arg.processes('all editors; the first makes the file'),
+    firstMs: arg.number('when the file is made', 1500),
+    editMs: arg.number('when all read it, to edit it', 3000),
+    workMs: arg.number('how long one edits', 1000),
+    order: arg.oneOf(
+      ['file-first', 'name-first'],
+      'whether the file is committed before it is named',
+      'file-first',
+    ),
   },
   create: (args, self) => {
-    const editors = args.processes('editors')
+    const editors = args.editors
     const place = editors.indexOf(self)
     return editor({
-      directories: directoriesOf(args.processes('names'), place, args.number('patienceSeconds')),
-      stores: fromOwn(args.processes('stores'), place),
+      directories: directoriesOf(args.names, place, args.patienceSeconds),
+      stores: fromOwn(args.stores, place),
       place,
       editors: editors.length,
-      length: Math.max(1, Math.round(args.number('fileKB') * 1024)),
-      order: args.word('order') === 'name-first' ? 'name-first' : 'file-first',
-      firstNs: nsOf(args.number('firstMs')),
-      editNs: nsOf(args.number('editMs')),
-      workNs: nsOf(args.number('workMs')),
+      length: Math.max(1, Math.round(args.fileKB * 1024)),
+      order: args.order === 'name-first' ? 'name-first' : 'file-first',
+      firstNs: nsOf(args.firstMs),
+      editNs: nsOf(args.editMs),
+      workNs: nsOf(args.workMs),
     })
   },
-}
+})
 
-export const nameReaderProgram: ProgramDefinition = {
+export const nameReaderProgram = defineProgram({
   name: 'name-reader',
   args: {
     ...COMMON_ARGS,
-    readers: { type: 'processes', says: 'all readers' },
-    firstMs: { type: 'number', default: 3500, says: 'when it is read' },
-    secondMs: { type: 'number', default: 8000, says: 'and again' },
-    secondAfterSeconds: { type: 'number', default: 0, says: 'so much later … ' },
-    times: { type: 'number', default: 0, says: '… times this' },
-    apartMs: { type: 'number', default: 200, says: 'from one reader to the next' },
+    readers: arg.processes('all readers'),
+    firstMs: arg.number('when it is read', 3500),
+    secondMs: arg.number('and again', 8000),
+    secondAfterSeconds: arg.number('so much later … ', 0),
+    times: arg.number('… times this', 0),
+    apartMs: arg.number('from one reader to the next', 200),
   },
   create: (args, self) => {
-    const place = args.processes('readers').indexOf(self)
-    const later = 1000 * args.number('secondAfterSeconds') * args.number('times')
-    const apart = place * args.number('apartMs')
+    const place = args.readers.indexOf(self)
+    const later = 1000 * args.secondAfterSeconds * args.times
+    const apart = place * args.apartMs
     return nameReader({
-      directories: directoriesOf(args.processes('names'), place, args.number('patienceSeconds')),
-      stores: fromOwn(args.processes('stores'), place),
-      length: Math.max(1, Math.round(args.number('fileKB') * 1024)),
-      times: [nsOf(args.number('firstMs') + apart), nsOf(args.number('secondMs') + later + apart)],
+      directories: directoriesOf(args.names, place, args.patienceSeconds),
+      stores: fromOwn(args.stores, place),
+      length: Math.max(1, Math.round(args.fileKB * 1024)),
+      times: [nsOf(args.firstMs + apart), nsOf(args.secondMs + later + apart)],
     })
   },
-}
+})

@@ -1,64 +1,62 @@
 /** The server of files that never change and its workers: program definitions. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { Allocate, Delay, message } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
+import { Allocate, arg, Delay, defineProgram, message } from '../../../kernel/api.ts'
 import { ask, copyVersions } from './immutable-store/client.ts'
 import { PART_BYTES, PARTS_MAX } from './immutable-store/identifiers.ts'
 import { immutableStore, Refused, sweepStore } from './immutable-store/server.ts'
 import { Request } from './protocol.ts'
 
-const ON_OFF = ['on', 'off']
 const HOUR_NS = 3600e9
 
-export const immutableStoreProgram: ProgramDefinition = {
+export const immutableStoreProgram = defineProgram({
   name: 'immutable-store',
   args: {
-    servers: { type: 'processes', says: 'all servers of such files' },
-    files: { type: 'number', default: 16, says: 'files that there may be at once' },
-    diskBlocks: { type: 'number', default: 1024, says: 'blocks for what is in them' },
-    ttlHours: { type: 'number', default: 24, says: 'time to live of an unused version, hours' },
-    sweepSeconds: { type: 'number', default: 60, says: 'from one sweep to the next' },
-    changes: {
-      type: 'word',
-      default: 'until-committed',
-      words: ['until-committed', 'always'],
-      says: 'how long a file may be changed',
-    },
+    servers: arg.processes('all servers of such files'),
+    files: arg.number('files that there may be at once', 16),
+    diskBlocks: arg.number('blocks for what is in them', 1024),
+    ttlHours: arg.number('time to live of an unused version, hours', 24),
+    sweepSeconds: arg.number('from one sweep to the next', 60),
+    changes: arg.oneOf(
+      ['until-committed', 'always'],
+      'how long a file may be changed',
+      'until-committed',
+    ),
   },
   create: (args, self) =>
     immutableStore({
-      place: Math.max(0, args.processes('servers').indexOf(self)),
-      slots: args.number('files'),
-      dataBlocks: args.number('diskBlocks'),
-      ttlHours: args.number('ttlHours'),
-      changes: args.word('changes') === 'always' ? 'always' : 'until-committed',
-      sweepNs: Math.round(args.number('sweepSeconds') * 1e9),
+      place: Math.max(0, args.servers.indexOf(self)),
+      slots: args.files,
+      dataBlocks: args.diskBlocks,
+      ttlHours: args.ttlHours,
+      changes: args.changes === 'always' ? 'always' : 'until-committed',
+      sweepNs: Math.round(args.sweepSeconds * 1e9),
     }),
-}
+})
 
-export const storeSweeperProgram: ProgramDefinition = {
+export const storeSweeperProgram = defineProgram({
   name: 'store-sweeper',
-  args: { server: { type: 'process', says: 'whose files it sweeps' } },
-  create: (args) => sweepStore(args.process('server')),
-}
+  args: { server: arg.process('whose files it sweeps') },
+  create: (args) => sweepStore(args.server),
+})
 
 function* copier(server: Pid, others: readonly Pid[], safe: boolean): Program {
   const room = yield* Allocate(PART_BYTES * PARTS_MAX)
   yield* copyVersions(server, others, room, safe)
 }
 
-export const storeCopierProgram: ProgramDefinition = {
+export const storeCopierProgram = defineProgram({
   name: 'store-copier',
   args: {
-    server: { type: 'process', says: 'whose new files it copies' },
-    servers: { type: 'processes', says: 'all servers' },
-    safe: { type: 'word', default: 'on', words: ON_OFF, says: 'whether copies go to the disk' },
+    server: arg.process('whose new files it copies'),
+    servers: arg.processes('all servers'),
+    safe: arg.flag('whether copies go to the disk', 'on'),
   },
   create: (args) => {
-    const server = args.process('server')
-    const others = args.processes('servers').filter((each) => each !== server)
-    return copier(server, others, args.word('safe') === 'on')
+    const server = args.server
+    const others = args.servers.filter((each) => each !== server)
+    return copier(server, others, args.safe)
   },
-}
+})
 
 /** The hourly garbage collector: marks named versions, then ages all. It skips a round if a lookup fails. */
 function* keeper(names: Pid, servers: readonly Pid[], count: number, hours: number): Program {
@@ -79,19 +77,13 @@ function* keeper(names: Pid, servers: readonly Pid[], count: number, hours: numb
   }
 }
 
-export const storeKeeperProgram: ProgramDefinition = {
+export const storeKeeperProgram = defineProgram({
   name: 'store-keeper',
   args: {
-    names: { type: 'process', says: 'the server that stores the names' },
-    servers: { type: 'processes', says: 'all servers' },
-    nameCount: { type: 'number', default: 2, says: 'names that there are' },
-    hours: { type: 'number', default: 0, says: 'how long it goes on' },
+    names: arg.process('the server that stores the names'),
+    servers: arg.processes('all servers'),
+    nameCount: arg.number('names that there are', 2),
+    hours: arg.number('how long it goes on', 0),
   },
-  create: (args) =>
-    keeper(
-      args.process('names'),
-      args.processes('servers'),
-      args.number('nameCount'),
-      args.number('hours'),
-    ),
-}
+  create: (args) => keeper(args.names, args.servers, args.nameCount, args.hours),
+})

@@ -1,10 +1,13 @@
 /** A writer and caching readers of one named file. */
-import type { Pid, Program, ProgramDefinition, Segment, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   contentHash,
   Delay,
+  defineProgram,
   Emit,
+  fromMs,
   GetTime,
   message,
   Note,
@@ -28,7 +31,6 @@ import { Request } from './protocol.ts'
 /** The name that is saved, and the one that the version before keeps where it keeps any. */
 export const NAME = 1
 const NAME_BEFORE = 2
-const ON_OFF = ['on', 'off']
 
 /** Bytes of a save: all of one colour, so that two saves have no part in common. */
 export function paint(bytes: Uint8Array, save: number): void {
@@ -183,68 +185,60 @@ function* seen(version: number, part: number, bytes: Uint8Array): Step<void> {
 }
 
 const FILE_ARGS = {
-  servers: { type: 'processes', says: 'the file servers; the first stores the name' },
-  fileKB: { type: 'number', default: 64, says: 'size of the file, KB' },
-  files: {
-    type: 'word',
-    default: 'immutable',
-    words: ['immutable', 'in-place'],
-    says: 'whether a save makes a new version or overwrites the file',
-  },
-} as const
+  servers: arg.processes('the file servers; the first stores the name'),
+  fileKB: arg.number('size of the file, KB', 64),
+  files: arg.oneOf(
+    ['immutable', 'in-place'],
+    'whether a save makes a new version or overwrites the file',
+    'immutable',
+  ),
+}
 const bytesOf = (kilobytes: number) => Math.max(1, Math.round(kilobytes * 1024))
 const waysOf = (word: string) => (word === 'in-place' ? 'in-place' : 'immutable')
 const msOf = (times: readonly number[]) => times.map((ms) => Math.round(ms * 1e6))
 
-export const versionWriterProgram: ProgramDefinition = {
+export const versionWriterProgram = defineProgram({
   name: 'version-writer',
   args: {
     ...FILE_ARGS,
-    safe: { type: 'word', default: 'on', words: ON_OFF, says: 'whether it waits for the disk' },
-    keepsBefore: {
-      type: 'word',
-      default: 'off',
-      words: ON_OFF,
-      says: 'whether the version before keeps a name',
-    },
-    firstMs: { type: 'number', default: 1000, says: 'when it saves the file first' },
-    secondMs: { type: 'number', default: 4000, says: 'when it saves the file again' },
-    secondAfterMs: { type: 'number', default: 0, says: 'and how much later' },
+    safe: arg.flag('whether it waits for the disk', 'on'),
+    keepsBefore: arg.oneOf(['on', 'off'], 'whether the version before keeps a name', 'off'),
+    firstMs: arg.number('when it saves the file first', 1000),
+    secondMs: arg.number('when it saves the file again', 4000),
+    secondAfterMs: arg.number('and how much later', 0),
   },
   create: (args) =>
     versionWriter({
-      servers: args.processes('servers'),
-      length: bytesOf(args.number('fileKB')),
-      safe: args.word('safe') === 'on',
-      ways: waysOf(args.word('files')),
-      keepsBefore: args.word('keepsBefore') === 'on',
-      saves: msOf([args.number('firstMs'), args.number('secondMs') + args.number('secondAfterMs')]),
+      servers: args.servers,
+      length: bytesOf(args.fileKB),
+      safe: args.safe,
+      ways: waysOf(args.files),
+      keepsBefore: args.keepsBefore === 'on',
+      saves: msOf([args.firstMs, args.secondMs + args.secondAfterMs]),
     }),
-}
+})
 
-export const versionReaderProgram: ProgramDefinition = {
+export const versionReaderProgram = defineProgram({
   name: 'version-reader',
   args: {
     ...FILE_ARGS,
-    readers: { type: 'processes', says: 'all readers' },
-    pauseMs: { type: 'number', default: 700, says: 'how long it looks at each part' },
-    apartMs: { type: 'number', default: 150, says: 'from one reader to the next' },
-    firstMs: { type: 'number', default: 4000, says: 'when the first of them opens it' },
-    secondMs: { type: 'number', default: 14000, says: 'and again' },
-    thirdMs: { type: 'number', default: 23000, says: 'and once more' },
+    readers: arg.processes('all readers'),
+    pauseMs: arg.number('how long it looks at each part', 700),
+    apartMs: arg.number('from one reader to the next', 150),
+    firstMs: arg.number('when the first of them opens it', 4000),
+    secondMs: arg.number('and again', 14000),
+    thirdMs: arg.number('and once more', 23000),
   },
   create: (args, self) => {
-    const place = args.processes('readers').indexOf(self)
-    const opens = ['firstMs', 'secondMs', 'thirdMs'].map(
-      (key) => args.number(key) + place * args.number('apartMs'),
-    )
+    const place = args.readers.indexOf(self)
+    const opens = [args.firstMs, args.secondMs, args.thirdMs].map((ms) => ms + place * args.apartMs)
     return versionReader({
-      servers: args.processes('servers'),
+      servers: args.servers,
       place,
-      length: bytesOf(args.number('fileKB')),
-      pauseNs: Math.round(args.number('pauseMs') * 1e6),
-      validates: waysOf(args.word('files')) === 'in-place',
+      length: bytesOf(args.fileKB),
+      pauseNs: fromMs(args.pauseMs),
+      validates: waysOf(args.files) === 'in-place',
       opens: msOf(opens),
     })
   },
-}
+})

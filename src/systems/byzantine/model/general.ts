@@ -1,6 +1,6 @@
 /** Runs an agreement algorithm in synchronous rounds. Each general sends in its own time slot. */
 import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
-import { Emit, GetTime, Random, ReceiveDatagram, Transmit } from '../../../kernel/api.ts'
+import { arg, Emit, GetTime, Random, ReceiveDatagram, Transmit } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import {
   type Algorithm,
@@ -14,11 +14,23 @@ import {
   signedMessages,
 } from './algorithms.ts'
 
+export const GENERAL_ARGS = {
+  generals: arg.processes('all generals, the commander first'),
+  algorithm: arg.oneOf(['om', 'sm'], 'oral or signed messages'),
+  m: arg.number('traitors to tolerate'),
+  order: arg.oneOf(['attack', 'retreat'], 'the commander’s order'),
+  commander: arg.oneOf(['loyal', 'traitor'], 'the commander’s loyalty', 'loyal'),
+  traitors: arg.number('how many of the last lieutenants are traitors', 0),
+  strategy: arg.oneOf(['split', 'silent', 'random', 'conspiring'], 'what traitors send', 'split'),
+  verification: arg.flag('whether signatures are checked', 'on'),
+  timeout: arg.flag('whether round 1 can end without an order', 'on'),
+}
+
 const MESSAGE_NS = 1e6
 const GUARD_NS = 2e6
 
 export class General {
-  private readonly args: Arguments
+  private readonly args: Arguments<typeof GENERAL_ARGS>
   private readonly self: Pid
   private readonly generals: readonly Pid[]
   private readonly number: number
@@ -30,20 +42,20 @@ export class General {
   private round = 1
   private sent = 0
 
-  constructor(args: Arguments, self: Pid) {
+  constructor(args: Arguments<typeof GENERAL_ARGS>, self: Pid) {
     this.args = args
     this.self = self
-    this.generals = args.processes('generals')
+    this.generals = args.generals
     this.number = this.generals.indexOf(self) + 1
     this.others = this.generals.map((_, i) => i + 1).filter((each) => each !== this.number)
-    this.isSigned = args.word('algorithm') === 'sm'
-    this.order = args.word('order') === 'attack' ? ATTACK : RETREAT
-    this.algorithm = this.isSigned ? signedMessages() : oralMessages(this.others, args.number('m'))
+    this.isSigned = args.algorithm === 'sm'
+    this.order = args.order === 'attack' ? ATTACK : RETREAT
+    this.algorithm = this.isSigned ? signedMessages() : oralMessages(this.others, args.m)
   }
 
   *run(): Program {
     const { number, args } = this
-    const [n, m] = [this.generals.length, args.number('m')]
+    const [n, m] = [this.generals.length, args.m]
     if (number === 0 || n > 16 || m > 3)
       throw new Error(
         '“generals” must list at most 16 processes, this one included, and m must be at most 3.',
@@ -57,8 +69,7 @@ export class General {
     }
     end += n * MESSAGE_NS + GUARD_NS
     yield* this.receiveUntil(end)
-    while (args.word('timeout') === 'off' && this.seen.size === 0)
-      yield* this.receive(Number.POSITIVE_INFINITY)
+    while (!args.timeout && this.seen.size === 0) yield* this.receive(Number.POSITIVE_INFINITY)
     let perSender = 1
     for (this.round = 2; this.round <= m + 1; this.round++) {
       yield* Emit(Kind.orderRound, null, this.round)
@@ -76,12 +87,12 @@ export class General {
 
   private isTraitor(general: number): boolean {
     return general === COMMANDER
-      ? this.args.word('commander') === 'traitor'
-      : general > this.generals.length - this.args.number('traitors')
+      ? this.args.commander === 'traitor'
+      : general > this.generals.length - this.args.traitors
   }
 
   private *relay(orders: readonly Order[], start: number): Program {
-    const strategy = this.isTraitor(this.number) ? this.args.word('strategy') : 'loyal'
+    const strategy = this.isTraitor(this.number) ? this.args.strategy : 'loyal'
     if (strategy === 'silent') return
     const hasKey = (general: number): boolean =>
       general === this.number || (strategy === 'conspiring' && this.isTraitor(general))
@@ -129,7 +140,7 @@ export class General {
     if (this.seen.has(key) || order.path.at(-1) !== sender) return
     this.seen.add(key)
     if (length < this.round) return yield* Emit(Kind.orderRejected, null, sender, 'too late')
-    if (this.isSigned && this.args.word('verification') === 'on' && !isAuthentic(order))
+    if (this.isSigned && this.args.verification && !isAuthentic(order))
       return yield* Emit(Kind.orderRejected, null, sender, 'bad signature')
     this.algorithm.accept(order)
     yield* Emit(Kind.orderAccepted, null, value, order.path.join())

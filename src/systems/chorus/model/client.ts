@@ -1,4 +1,5 @@
 /** An application thread sends to a name; its nucleus, the main thread, locates the port and caches the site. */
+
 import type { Answer, Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   CreateSemaphore,
@@ -13,6 +14,7 @@ import {
   V,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import type { CLIENT_ARGS } from './arguments.ts'
 import { Code, MESSAGES_MAX } from './protocol.ts'
 
 const RPC_TIMEOUT_NS = 1e9
@@ -25,14 +27,10 @@ function* awaitResult(id: number): Step<boolean> {
   }
 }
 
-export function* client(args: Arguments): Program {
-  const [group, mode, total] = [
-    args.process('group'),
-    args.word('addressing'),
-    args.number('messages'),
-  ]
+export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
+  const [group, mode, total] = [args.group, args.addressing, args.messages]
   if (total > MESSAGES_MAX) throw new Error(`A port client sends at most ${MESSAGES_MAX} messages.`)
-  const isRpc = args.word('call') === 'rpc'
+  const isRpc = args.call === 'rpc'
   const outbox = yield* CreateSemaphore('outbox', 0)
   const returned = yield* CreateSemaphore('returned', 0)
   let hint: Pid | null = null
@@ -60,7 +58,7 @@ export function* client(args: Arguments): Program {
     for (let id = 1; id <= total; id++) {
       yield* V(outbox)
       if (isRpc) yield* P(returned)
-      yield* Delay(Math.round(1e9 / Math.max(1, args.number('sendsPerSecond'))))
+      yield* Delay(Math.round(1e9 / Math.max(1, args.sendsPerSecond)))
     }
   })
   for (let id = 1; id <= total; id++) {

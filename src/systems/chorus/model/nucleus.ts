@@ -1,4 +1,5 @@
 /** A site's nucleus. It holds the site's member of the port group, and perhaps the migrating port P. */
+
 import type { Arguments, Pid, Program, Segment, Semaphore, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
@@ -7,6 +8,7 @@ import {
   Delay,
   Emit,
   Fork,
+  fromMs,
   GetTime,
   JoinGroup,
   message,
@@ -19,6 +21,7 @@ import {
   V,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import type { NUCLEUS_ARGS, OPERATOR_ARGS } from './arguments.ts'
 import { Code, MESSAGES_MAX } from './protocol.ts'
 
 interface Port {
@@ -29,7 +32,7 @@ interface Port {
 }
 
 /** Creates a port's local queue and the actor thread that serves it. */
-function* openPort(args: Arguments, name: string): Step<Port> {
+function* openPort(args: Arguments<typeof NUCLEUS_ARGS>, name: string): Step<Port> {
   const port: Port = { name, queue: [], arrivals: yield* CreateSemaphore(name, 0), attached: false }
   yield* Fork('actor', function* (self) {
     for (;;) {
@@ -37,10 +40,10 @@ function* openPort(args: Arguments, name: string): Step<Port> {
       const id = port.queue.shift()
       if (id === undefined) continue
       yield* Emit(Kind.portReceived, null, id)
-      yield* Compute(Math.round(args.number('serviceMs') * 1e6))
+      yield* Compute(fromMs(args.serviceMs))
       yield* Emit(Kind.portHandled, null, id)
-      if (args.word('call') === 'rpc')
-        yield* Transmit(args.process('client'), {
+      if (args.call === 'rpc')
+        yield* Transmit(args.client, {
           type: 'PORT_RESULT',
           words: [id],
           text: '',
@@ -71,13 +74,18 @@ function* detach(port: Port): Program {
 }
 
 /** After a timeout the target may have the port, so the source never takes it back. */
-function* migrate(args: Arguments, port: Port, target: Pid, buffer: Segment): Program {
-  if (args.word('omit') !== 'detach') yield* detach(port)
+function* migrate(
+  args: Arguments<typeof NUCLEUS_ARGS>,
+  port: Port,
+  target: Pid,
+  buffer: Segment,
+): Program {
+  if (args.omit !== 'detach') yield* detach(port)
   const ids = port.queue.splice(0)
-  if (args.word('migration') === 'left')
+  if (args.migration === 'left')
     for (const id of ids.splice(0)) yield* Emit(Kind.portDropped, null, id, 'discarded')
   buffer.bytes.set(ids)
-  const length = args.word('omit') === 'queue' ? 0 : ids.length
+  const length = args.omit === 'queue' ? 0 : ids.length
   const answer = yield* Send(
     target,
     message(Code.installPort, length, '', { rights: 'read', start: buffer.start, length }),
@@ -85,14 +93,14 @@ function* migrate(args: Arguments, port: Port, target: Pid, buffer: Segment): Pr
   if (!answer.message) for (const id of ids) yield* Emit(Kind.portDropped, null, id, 'move failed')
 }
 
-export function* nucleus(args: Arguments, self: Pid): Program {
-  const sites = args.processes('sites')
+export function* nucleus(args: Arguments<typeof NUCLEUS_ARGS>, self: Pid): Program {
+  const sites = args.sites
   const buffer = yield* Allocate(MESSAGES_MAX)
   const single = yield* openPort(args, 'P')
   const member = yield* openPort(args, 'G')
   const excludedMode = self === sites[0] ? 'exclusive' : 'associative'
   const accepted = new Set<number>()
-  yield* JoinGroup(args.process('group'))
+  yield* JoinGroup(args.group)
   yield* attach(member)
   for (;;) {
     const {
@@ -101,7 +109,7 @@ export function* nucleus(args: Arguments, self: Pid): Program {
       message: { code, value, text: mode },
     } = yield* ReceiveWithSegment(buffer.start, buffer.length)
     const port = mode === 'port' ? single : member
-    const matches = port.attached && (mode !== excludedMode || args.word('omit') === 'site-test')
+    const matches = port.attached && (mode !== excludedMode || args.omit === 'site-test')
     if (!matches && (code === Code.locatePort || mode === 'broadcast')) continue
     if (code === Code.portMessage && matches && !accepted.has(value)) {
       accepted.add(value)
@@ -119,10 +127,10 @@ export function* nucleus(args: Arguments, self: Pid): Program {
   }
 }
 
-export function* operator(args: Arguments): Program {
-  const site = args.process('site')
-  const migrates = args.word('addressing') === 'port'
-  const atMs = args.number(migrates ? 'migrateAtMs' : 'removeAtMs')
+export function* operator(args: Arguments<typeof OPERATOR_ARGS>): Program {
+  const site = args.site
+  const migrates = args.addressing === 'port'
+  const atMs = migrates ? args.migrateAtMs : args.removeAtMs
   if (migrates) yield* Send(site, message(Code.createPort))
   if (atMs === 0) return
   yield* Delay(Math.max(0, atMs * 1e6 - (yield* GetTime())))

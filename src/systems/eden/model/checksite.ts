@@ -1,4 +1,5 @@
 /** Keeps an object's passive representation on disk, and decides which node may activate it. */
+
 import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
@@ -12,6 +13,7 @@ import {
   Result,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import type { CHECKSITE_ARGS } from './arguments.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 
 interface Passive {
@@ -52,8 +54,8 @@ function* recover(): Step<Passive> {
   return newest
 }
 
-export function* checksite(args: Arguments): Program {
-  const nodes = args.processes('nodes')
+export function* checksite(args: Arguments<typeof CHECKSITE_ARGS>): Program {
+  const nodes = args.nodes
   const buffer = yield* Allocate(MAIL_MAX)
   let state = yield* recover()
 
@@ -61,7 +63,7 @@ export function* checksite(args: Arguments): Program {
   function* store(holder: number, epoch: number, mail: readonly number[]): Step<boolean> {
     const next = { version: state.version + 1, holder, epoch, mail }
     yield* Emit(Kind.ejectStoring, null, epoch, mail.join())
-    const block = args.word('omit') === 'second-block' ? 0 : next.version % 2
+    const block = args.omit === 'second-block' ? 0 : next.version % 2
     if ((yield* DiskWrite(block, encode(next))).status !== 'good') return false
     yield* Emit(Kind.ejectStored, null, epoch, mail.join())
     if (epoch !== state.epoch)
@@ -91,7 +93,7 @@ export function* checksite(args: Arguments): Program {
     } else if (
       code === Code.claimObject &&
       grant &&
-      (isCurrent || isHolder || (epoch > 0 && args.word('omit') === 'epoch-test'))
+      (isCurrent || isHolder || (epoch > 0 && args.omit === 'epoch-test'))
     ) {
       buffer.bytes.set(state.mail)
       if (yield* store(node, state.epoch + 1, state.mail))

@@ -1,13 +1,14 @@
 /** Invokes the mailbox by its capability. Delivery is idempotent, so any invocation may be retried elsewhere. */
+
 import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
 import { Delay, Emit, GetTime, message, Result, Send } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import type { CLIENT_ARGS } from './arguments.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 
-export function* client(args: Arguments): Program {
-  const nodes = args.processes('nodes')
-  if (args.number('deliveries') > MAIL_MAX)
-    throw new Error(`A mailbox holds at most ${MAIL_MAX} messages.`)
+export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
+  const nodes = args.nodes
+  if (args.deliveries > MAIL_MAX) throw new Error(`A mailbox holds at most ${MAIL_MAX} messages.`)
   let hint = 0
 
   function* invoke(code: number, value = 0): Program {
@@ -17,21 +18,19 @@ export function* client(args: Arguments): Program {
     for (let attempt = 0; attempt < 2 * nodes.length + 2; attempt++) {
       const { message: reply } = yield* Send(
         nodes[hint] as Pid,
-        message(code, value, args.word('capability')),
+        message(code, value, args.capability),
       )
       if (reply?.code === Result.ok) return yield* Emit(Kind.ejectReturned, null, id, reply.value)
-      if (reply?.code !== Code.objectElsewhere)
-        hint = (args.number('fallback') + failures++) % nodes.length
-      else if (args.word('redirects') === 'followed') hint = Math.max(0, Number(reply.text) - 1)
+      if (reply?.code !== Code.objectElsewhere) hint = (args.fallback + failures++) % nodes.length
+      else if (args.redirects === 'followed') hint = Math.max(0, Number(reply.text) - 1)
     }
     yield* Emit(Kind.ejectUnavailable, null, failures)
   }
 
-  for (let id = 1; id <= args.number('deliveries'); id++) {
+  for (let id = 1; id <= args.deliveries; id++) {
     yield* invoke(Code.deliverMail, id)
-    if (id === args.number('moveAfter'))
-      yield* invoke(Code.moveObject, ((hint + 1) % nodes.length) + 1)
+    if (id === args.moveAfter) yield* invoke(Code.moveObject, ((hint + 1) % nodes.length) + 1)
   }
-  yield* Delay(Math.max(0, args.number('readAtMs') * 1e6 - (yield* GetTime())))
+  yield* Delay(Math.max(0, args.readAtMs * 1e6 - (yield* GetTime())))
   yield* invoke(Code.countMail)
 }

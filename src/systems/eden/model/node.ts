@@ -1,4 +1,5 @@
 /** Runs invocations of the mailbox one at a time, and activates it on demand. */
+
 import type { Arguments, Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
@@ -12,13 +13,14 @@ import {
   Send,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import type { NODE_ARGS } from './arguments.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 
 const INVOCATION_NS = 1e6
 const FAILED = message(Result.failed)
 
 class EdenNode {
-  private readonly args: Arguments
+  private readonly args: Arguments<typeof NODE_ARGS>
   private readonly buffer: Segment
   private readonly nodes: readonly Pid[]
   private readonly number: number
@@ -27,15 +29,15 @@ class EdenNode {
   private mail = new Set<number>()
   private saved = 0
 
-  constructor(args: Arguments, self: Pid, buffer: Segment) {
+  constructor(args: Arguments<typeof NODE_ARGS>, self: Pid, buffer: Segment) {
     this.args = args
     this.buffer = buffer
-    this.nodes = args.processes('nodes')
+    this.nodes = args.nodes
     this.number = this.nodes.indexOf(self) + 1
   }
 
   *invoke({ code, value, text }: Message): Step<Message> {
-    if (text !== this.args.word('capability')) return message(Result.refused)
+    if (text !== this.args.capability) return message(Result.refused)
     if (this.epoch === 0) {
       const reply = yield* this.activate()
       if (reply.code !== Result.ok) return reply
@@ -45,8 +47,8 @@ class EdenNode {
       return yield* this.checkpoint(value)
     if (code === Code.deliverMail) {
       yield* Emit(Kind.ejectChanged, null, this.epoch, [...this.mail.add(value)].join())
-      const policy = this.args.word('checkpoint')
-      const interval = policy === 'each' ? 1 : this.args.number('k')
+      const policy = this.args.checkpoint
+      const interval = policy === 'each' ? 1 : this.args.k
       if (policy !== 'never' && this.mail.size - this.saved >= interval)
         return yield* this.checkpoint(this.number)
     }
@@ -56,10 +58,8 @@ class EdenNode {
   private *claim(failedEpoch: number): Step<Message> {
     const grant = { rights: 'write', start: this.buffer.start, length: MAIL_MAX } as const
     return (
-      (yield* Send(
-        this.args.process('checksite'),
-        message(Code.claimObject, failedEpoch, '', grant),
-      )).message ?? FAILED
+      (yield* Send(this.args.checksite, message(Code.claimObject, failedEpoch, '', grant)))
+        .message ?? FAILED
     )
   }
 
@@ -87,7 +87,7 @@ class EdenNode {
       length: this.mail.size,
     })
     if (holder !== this.number) yield* this.deactivate('moved')
-    const reply = (yield* Send(this.args.process('checksite'), request)).message ?? FAILED
+    const reply = (yield* Send(this.args.checksite, request)).message ?? FAILED
     if (reply.code === Code.objectElsewhere) yield* this.deactivate('superseded')
     if (reply.code !== Result.ok) return reply
     this.saved = this.mail.size
@@ -101,7 +101,7 @@ class EdenNode {
   }
 }
 
-export function* node(args: Arguments, self: Pid): Program {
+export function* node(args: Arguments<typeof NODE_ARGS>, self: Pid): Program {
   const site = new EdenNode(args, self, yield* Allocate(MAIL_MAX))
   for (;;) {
     const { from, message: request } = yield* Receive()

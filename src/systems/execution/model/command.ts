@@ -1,9 +1,12 @@
 /** A shell command: runs a program locally, on a named host, or on any idle host (`@ *`). */
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   Delay,
+  defineProgram,
   Emit,
+  fromMs,
   logicalHostOf,
   message,
   NO_PROCESS,
@@ -21,7 +24,7 @@ interface CommandOptions {
   readonly self: Pid
   /** One program manager, or their group. */
   readonly ask: Pid
-  readonly place: string
+  readonly place: keyof typeof COMMAND
   readonly server: Pid
   readonly names: Pid
   readonly terminal: Pid
@@ -30,7 +33,7 @@ interface CommandOptions {
   readonly afterNs: number
 }
 
-const COMMAND: Readonly<Record<string, string>> = {
+const COMMAND = {
   here: 'report',
   named: 'report @ G2',
   any: 'report @ *',
@@ -45,7 +48,7 @@ const ENDS: Readonly<Record<number, string>> = {
 export function* command(options: CommandOptions): Program {
   const { self, place, terminal, afterNs } = options
   yield* Delay(afterNs)
-  yield* Show('command', COMMAND[place] ?? place)
+  yield* Show('command', COMMAND[place])
   const manager = yield* choose(options)
   if (manager === NO_PROCESS) return yield* Show('outcome', 'no machine')
   yield* Emit(Kind.hostChosen, null, { process: manager }, logicalHostOf(self))
@@ -85,45 +88,39 @@ function* contextOf({ server, names, terminal, user }: CommandOptions): Step<Con
   return { names, terminal, user, input: opened.message.value }
 }
 
-export const commandProgram: ProgramDefinition = {
+export const commandProgram = defineProgram({
   name: 'command',
   args: {
-    place: {
-      type: 'word',
-      words: Object.keys(COMMAND),
-      says: 'locally, on a named host, or on any idle host',
-    },
-    group: { type: 'process', says: 'the group of all program managers' },
-    managers: { type: 'processes', says: 'all program managers' },
-    server: { type: 'process', says: 'the file server' },
-    names: { type: 'processes', says: 'all name servers, in user order' },
-    screens: { type: 'processes', says: 'all terminals' },
-    leftBehind: {
-      type: 'word',
-      default: 'nothing',
-      words: ['nothing', 'names', 'terminal', 'files', 'user'],
-      says: 'the part of the environment that is not passed',
-    },
-    afterMs: { type: 'number', default: 50, says: 'when the command is given, ms' },
+    place: arg.keyOf(COMMAND, 'locally, on a named host, or on any idle host'),
+    group: arg.process('the group of all program managers'),
+    managers: arg.processes('all program managers'),
+    server: arg.process('the file server'),
+    names: arg.processes('all name servers, in user order'),
+    screens: arg.processes('all terminals'),
+    leftBehind: arg.oneOf(
+      ['nothing', 'names', 'terminal', 'files', 'user'],
+      'the part of the environment that is not passed',
+      'nothing',
+    ),
+    afterMs: arg.number('when the command is given, ms', 50),
   },
   create: (args, self) => {
-    const place = args.word('place')
-    const managers = args.processes('managers')
+    const place = args.place
+    const managers = args.managers
     const here = beside(self, managers)[0] as Pid
     return command({
       self,
       place,
-      ask:
-        place === 'any' ? args.process('group') : place === 'here' ? here : managerNamed(managers),
-      server: args.process('server'),
-      names: beside(self, args.processes('names'))[0] as Pid,
-      terminal: beside(self, args.processes('screens'))[0] as Pid,
-      user: userOf(self, args.processes('names')),
-      leftBehind: args.word('leftBehind'),
-      afterNs: Math.round(args.number('afterMs') * 1e6),
+      ask: place === 'any' ? args.group : place === 'here' ? here : managerNamed(managers),
+      server: args.server,
+      names: beside(self, args.names)[0] as Pid,
+      terminal: beside(self, args.screens)[0] as Pid,
+      user: userOf(self, args.names),
+      leftBehind: args.leftBehind,
+      afterNs: fromMs(args.afterMs),
     })
   },
-}
+})
 
 /** G2's: the third machine, after the user's own and G1. */
 function managerNamed(managers: readonly Pid[]): Pid {

@@ -1,23 +1,21 @@
 /** The program manager for remote execution: creates an address space, starts the guest and cleans up after it. */
+import type { Message, Pid, Program, Received, Segment } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   ClearEnvironment,
   Compute,
   computeInTurns,
+  defineProgram,
+  fromMs,
   JoinGroup,
   MakeEnvironment,
-  type Message,
   message,
   NO_PROCESS,
-  type Pid,
-  type Program,
-  type ProgramDefinition,
-  type Received,
   ReceiveWithSegment,
   Reply,
   ReplyWithSegment,
   Result,
-  type Segment,
   Send,
   Show,
 } from '../../../kernel/api.ts'
@@ -172,41 +170,40 @@ function* tell(table: GuestTable, pid: Pid, what: Message): Program {
   if (who !== NO_PROCESS) yield* Reply(guest.begun ? what : message(Result.refused), who)
 }
 
-export const executionManagerProgram: ProgramDefinition = {
+export const executionManagerProgram = defineProgram({
   name: 'execution-manager',
   wards: ['report'],
   args: {
-    group: { type: 'process', says: 'the group of all program managers' },
-    server: { type: 'process', says: 'the file server' },
-    names: { type: 'processes', says: 'all name servers, in user order' },
-    screens: { type: 'processes', says: 'all terminals' },
-    testMicros: { type: 'number', default: 1000, says: 'CPU time to check the load, µs' },
-    createMs: { type: 'number', default: 20, says: 'CPU time to create an environment, ms' },
-    destroyMs: { type: 'number', default: 20, says: 'CPU time to destroy it, ms' },
-    afterwards: {
-      type: 'word',
-      default: 'cleared',
-      words: ['cleared', 'left'],
-      says: 'whether the environment is freed on exit',
-    },
-    kilobytes: { type: 'number', default: 100, says: 'size of the program, KB' },
-    lineMs: { type: 'number', default: 30, says: 'processor time of one line, ms' },
+    group: arg.process('the group of all program managers'),
+    server: arg.process('the file server'),
+    names: arg.processes('all name servers, in user order'),
+    screens: arg.processes('all terminals'),
+    testMicros: arg.number('CPU time to check the load, µs', 1000),
+    createMs: arg.number('CPU time to create an environment, ms', 20),
+    destroyMs: arg.number('CPU time to destroy it, ms', 20),
+    afterwards: arg.oneOf(
+      ['cleared', 'left'],
+      'whether the environment is freed on exit',
+      'cleared',
+    ),
+    kilobytes: arg.number('size of the program, KB', 100),
+    lineMs: arg.number('processor time of one line, ms', 30),
   },
   create: (args, self) =>
     executionManager({
       self,
-      group: args.process('group'),
-      server: args.process('server'),
-      names: beside(self, args.processes('names'))[0] ?? NO_PROCESS,
-      terminal: beside(self, args.processes('screens'))[0] ?? NO_PROCESS,
-      user: userOf(self, args.processes('names')),
+      group: args.group,
+      server: args.server,
+      names: beside(self, args.names)[0] ?? NO_PROCESS,
+      terminal: beside(self, args.screens)[0] ?? NO_PROCESS,
+      user: userOf(self, args.names),
       // The first user's workstation is in use.
-      willing: userOf(self, args.processes('names')) > 1,
-      testNs: Math.round(args.number('testMicros') * 1000),
-      createNs: Math.round(args.number('createMs') * 1e6),
-      destroyNs: Math.round(args.number('destroyMs') * 1e6),
-      clears: args.word('afterwards') === 'cleared',
-      programBytes: Math.round(args.number('kilobytes') * 1024),
-      lineNs: Math.round(args.number('lineMs') * 1e6),
+      willing: userOf(self, args.names) > 1,
+      testNs: Math.round(args.testMicros * 1000),
+      createNs: fromMs(args.createMs),
+      destroyNs: fromMs(args.destroyMs),
+      clears: args.afterwards === 'cleared',
+      programBytes: Math.round(args.kilobytes * 1024),
+      lineNs: fromMs(args.lineMs),
     }),
-}
+})

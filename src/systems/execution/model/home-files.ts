@@ -1,6 +1,16 @@
 /** A file server with sequential reads, appends and per-user access. */
-import type { Program, ProgramDefinition, Received } from '../../../kernel/api.ts'
-import { Allocate, Emit, message, Receive, Reply, Result, Show } from '../../../kernel/api.ts'
+import type { Program, Received } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  arg,
+  defineProgram,
+  Emit,
+  message,
+  Receive,
+  Reply,
+  Result,
+  Show,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { moveImage } from '../../ipc/model/move-image.ts'
 import { fillPages } from '../../ipc/model/page-content.ts'
@@ -95,17 +105,17 @@ function* write(files: Files, { from, message: { value, text } }: Received): Pro
   yield* Reply(message(Result.ok, lines.length), from)
 }
 
-export const homeFilesProgram: ProgramDefinition = {
+export const homeFilesProgram = defineProgram({
   name: 'home-files',
   args: {
-    kilobytes: { type: 'number', default: 100, says: 'size of the program it keeps, KB' },
-    unitKilobytes: { type: 'number', default: 64, says: 'transfer size, KB' },
-    lines: { type: 'number', default: 4, says: 'lines of each user’s input' },
+    kilobytes: arg.number('size of the program it keeps, KB', 100),
+    unitKilobytes: arg.number('transfer size, KB', 64),
+    lines: arg.number('lines of each user’s input', 4),
   },
   create: (args) =>
     homeFiles(
-      Math.round(args.number('kilobytes') * 1024),
-      Math.max(1, Math.round(args.number('unitKilobytes') * 1024)),
-      Math.max(1, Math.round(args.number('lines'))),
+      Math.round(args.kilobytes * 1024),
+      Math.max(1, Math.round(args.unitKilobytes * 1024)),
+      Math.max(1, Math.round(args.lines)),
     ),
-}
+})

@@ -1,9 +1,12 @@
 /** A workstation's name server, terminal, keyboard and owner. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   Delay,
+  defineProgram,
   Emit,
+  fromMs,
   GetTime,
   message,
   NO_PROCESS,
@@ -60,34 +63,29 @@ export function* homeOwner(fromNs: number, untilNs: number): Program {
   while ((yield* GetTime()) < untilNs) yield* Compute(TURN_NS)
 }
 
-export const homeNamesProgram: ProgramDefinition = {
+export const homeNamesProgram = defineProgram({
   name: 'home-names',
-  args: { homes: { type: 'processes', says: 'all name servers, in user order' } },
-  create: (args, self) => homeNames(userOf(self, args.processes('homes'))),
-}
-export const terminalProgram: ProgramDefinition = {
+  args: { homes: arg.processes('all name servers, in user order') },
+  create: (args, self) => homeNames(userOf(self, args.homes)),
+})
+export const terminalProgram = defineProgram({
   name: 'terminal',
   args: {},
   create: () => terminal(),
-}
-export const keyboardProgram: ProgramDefinition = {
+})
+export const keyboardProgram = defineProgram({
   name: 'keyboard',
   args: {
-    screens: { type: 'processes', says: 'all terminals' },
-    afterMs: { type: 'number', default: 0, says: 'when the interrupt is pressed, ms; 0: never' },
+    screens: arg.processes('all terminals'),
+    afterMs: arg.number('when the interrupt is pressed, ms; 0: never', 0),
   },
-  create: (args, self) =>
-    keyboard(
-      beside(self, args.processes('screens'))[0] as Pid,
-      Math.round(args.number('afterMs') * 1e6),
-    ),
-}
-export const homeOwnerProgram: ProgramDefinition = {
+  create: (args, self) => keyboard(beside(self, args.screens)[0] as Pid, fromMs(args.afterMs)),
+})
+export const homeOwnerProgram = defineProgram({
   name: 'home-owner',
   args: {
-    fromMs: { type: 'number', default: 0, says: 'when the owner begins to work, ms' },
-    untilMs: { type: 'number', default: 0, says: 'when the owner stops, ms' },
+    fromMs: arg.number('when the owner begins to work, ms', 0),
+    untilMs: arg.number('when the owner stops, ms', 0),
   },
-  create: (args) =>
-    homeOwner(Math.round(args.number('fromMs') * 1e6), Math.round(args.number('untilMs') * 1e6)),
-}
+  create: (args) => homeOwner(fromMs(args.fromMs), fromMs(args.untilMs)),
+})

@@ -1,7 +1,9 @@
 /** Finds a host by multicast or through the run server, and starts a program there. */
-import type { Answer, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Answer, Pid, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   Delay,
+  defineProgram,
   Emit,
   logicalHostOf,
   message,
@@ -52,30 +54,29 @@ function named(policy: string, { from, message: said }: Answer): Pid {
   return policy === 'polled' ? ((said?.value ?? NO_PROCESS) as Pid) : from
 }
 
-export const hostUserProgram: ProgramDefinition = {
+export const hostUserProgram = defineProgram({
   name: 'host-user',
   args: {
-    policy: { type: 'word', words: ['polled', 'first', 'delayed'], says: 'how a host is found' },
-    group: { type: 'process', says: 'the group of all program managers' },
-    server: { type: 'process', says: 'the run server' },
-    afterSeconds: { type: 'number', default: 0, says: 'when it needs a machine, s' },
-    programMs: { type: 'number', default: 200, says: 'processor time of the program, ms' },
-    unsure: {
-      type: 'word',
-      default: 'told',
-      words: ['told', 'elsewhere'],
-      says: 'on a start timeout: report it, or try another host',
-    },
+    policy: arg.oneOf(['polled', 'first', 'delayed'], 'how a host is found'),
+    group: arg.process('the group of all program managers'),
+    server: arg.process('the run server'),
+    afterSeconds: arg.number('when it needs a machine, s', 0),
+    programMs: arg.number('processor time of the program, ms', 200),
+    unsure: arg.oneOf(
+      ['told', 'elsewhere'],
+      'on a start timeout: report it, or try another host',
+      'told',
+    ),
   },
   create: (args, self) => {
-    const policy = args.word('policy')
+    const policy = args.policy
     return hostUser({
       policy,
-      ask: args.process(policy === 'polled' ? 'server' : 'group'),
+      ask: policy === 'polled' ? args.server : args.group,
       self,
-      afterNs: Math.round(args.number('afterSeconds') * 1e9),
-      programMs: args.number('programMs'),
-      unsure: args.word('unsure'),
+      afterNs: Math.round(args.afterSeconds * 1e9),
+      programMs: args.programMs,
+      unsure: args.unsure,
     })
   },
-}
+})

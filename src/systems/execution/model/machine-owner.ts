@@ -1,8 +1,10 @@
 /** Background load from workstation owners. The workload is invented. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   Delay,
+  defineProgram,
   GetTime,
   logicalHostOf,
   message,
@@ -55,28 +57,28 @@ function* works(manager: Pid, fromNs: number, untilNs: number): Program {
   yield* Send(manager, message(Request.owners, -1))
 }
 
-export const machineOwnerProgram: ProgramDefinition = {
+export const machineOwnerProgram = defineProgram({
   name: 'machine-owner',
   args: {
-    managers: { type: 'processes', says: 'all program managers' },
-    owners: { type: 'processes', says: 'all owner programs' },
-    askedSeconds: { type: 'number', says: 'time of the query, s' },
-    returns: { type: 'number', default: 0, says: 'machine whose owner comes back; 0: none' },
-    returnsMicros: { type: 'number', default: 0, says: 'delay after the query, µs' },
+    managers: arg.processes('all program managers'),
+    owners: arg.processes('all owner programs'),
+    askedSeconds: arg.number('time of the query, s'),
+    returns: arg.number('machine whose owner comes back; 0: none', 0),
+    returnsMicros: arg.number('delay after the query, µs', 0),
   },
   create: (args, self) => {
-    const managers = args.processes('managers')
+    const managers = args.managers
     const manager = beside(self, managers)[0] as Pid
     const place = managers.indexOf(manager)
-    const which = beside(self, args.processes('owners')).indexOf(self)
-    const askedNs = Math.round(args.number('askedSeconds') * 1e9)
-    const returnsNs = askedNs + Math.round(args.number('returnsMicros') * 1e3)
+    const which = beside(self, args.owners).indexOf(self)
+    const askedNs = Math.round(args.askedSeconds * 1e9)
+    const returnsNs = askedNs + Math.round(args.returnsMicros * 1e3)
     return ownersProgram({
       manager,
       atFirst: which < at(AT_FIRST, place),
       whenAsked: which < at(WHEN_ASKED, place),
       askedNs,
-      returnsNs: args.number('returns') === place + 1 ? returnsNs : null,
+      returnsNs: args.returns === place + 1 ? returnsNs : null,
     })
   },
-}
+})

@@ -1,25 +1,22 @@
 /** Job queues, workers, and users with Poisson arrivals and exponential service times. */
+import type { Message, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
-  type ArgumentSpec,
+  arg,
   Compute,
   computeInTurns,
   Delay,
+  defineProgram,
   Emit,
   exponential,
   GetTime,
   LONG_TURN_NS,
-  type Message,
   message,
   NO_PROCESS,
-  type Pid,
-  type Program,
-  type ProgramDefinition,
   Random,
   Receive,
   Reply,
   Result,
   Send,
-  type Step,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { JobRefusal } from '../records.ts'
@@ -228,129 +225,102 @@ export function* echoer(computeNs: number, next: Pid): Program {
   }
 }
 
-export const jobQueueProgram: ProgramDefinition = {
+export const jobQueueProgram = defineProgram({
   name: 'job-queue',
   args: {
-    free: {
-      type: 'word',
-      default: 'waits',
-      words: ['waits', 'asks-again'],
-      says: 'whether an idle worker blocks or polls',
-    },
-    dispatch: {
-      type: 'word',
-      default: 'pull',
-      words: ['pull', 'push'],
-      says: 'whether a shared queue wakes waiting workers, or sends the job to one that may have crashed',
-    },
-    serves: {
-      type: 'word',
-      default: 'one',
-      words: ['one', 'many'],
-      says: 'whether it serves one processor or many',
-    },
+    free: arg.oneOf(['waits', 'asks-again'], 'whether an idle worker blocks or polls', 'waits'),
+    dispatch: arg.oneOf(
+      ['pull', 'push'],
+      'whether a shared queue wakes waiting workers, or sends the job to one that may have crashed',
+      'pull',
+    ),
+    serves: arg.oneOf(['one', 'many'], 'whether it serves one processor or many', 'one'),
     ...MEMORY_ARGS,
   },
   create: (args) =>
     jobQueue(
-      args.word('free') === 'waits',
-      args.word('serves') === 'one' ? new ProcessorMemory(memoryArgs(args)) : null,
-      args.word('serves') === 'many' && args.word('dispatch') === 'pull',
+      args.free === 'waits',
+      args.serves === 'one' ? new ProcessorMemory(memoryArgs(args)) : null,
+      args.serves === 'many' && args.dispatch === 'pull',
     ),
-}
+})
 
-export const jobWorkerProgram: ProgramDefinition = {
+export const jobWorkerProgram = defineProgram({
   name: 'job-worker',
   args: {
-    queues: { type: 'processes', says: 'per-host queues' },
-    central: { type: 'process', says: 'the shared queue' },
-    order: { type: 'word', words: ['own', 'central'], says: 'which queue it serves' },
-    againSeconds: { type: 'number', default: 5, says: 'retry interval, s' },
+    queues: arg.processes('per-host queues'),
+    central: arg.process('the shared queue'),
+    order: arg.oneOf(['own', 'central'], 'which queue it serves'),
+    againSeconds: arg.number('retry interval, s', 5),
     ...MEMORY_ARGS,
   },
   create: (args, self) =>
     jobWorker(
-      args.word('order') === 'central'
-        ? args.process('central')
-        : (beside(self, args.processes('queues'))[0] as Pid),
-      Math.round(args.number('againSeconds') * 1e9),
-      args.word('order') === 'own' ? null : new ProcessorMemory(memoryArgs(args)),
+      args.order === 'central' ? args.central : (beside(self, args.queues)[0] as Pid),
+      Math.round(args.againSeconds * 1e9),
+      args.order === 'own' ? null : new ProcessorMemory(memoryArgs(args)),
     ),
-}
+})
 
-export const poolUserProgram: ProgramDefinition = {
+export const poolUserProgram = defineProgram({
   name: 'pool-user',
   args: {
-    users: { type: 'processes', says: 'all users' },
-    compute: {
-      type: 'word',
-      words: ['workstation', 'pool'],
-      says: 'where its jobs run',
-    },
-    processors: {
-      type: 'word',
-      words: ['private', 'pooled', 'one-queue'],
-      says: 'how the other processors are shared',
-    },
-    own: { type: 'processes', says: 'queues of workstations' },
-    pool: { type: 'processes', says: 'queues of processors' },
-    server: { type: 'process', says: 'the run server' },
-    central: { type: 'process', says: 'the shared queue' },
-    jobsPerMinute: { type: 'number', says: 'mean arrival rate per user, jobs/min' },
-    jobSeconds: { type: 'number', says: 'mean service time, s' },
-    togetherSeconds: {
-      type: 'number',
-      default: 0,
-      says: 'time of a burst from all users, s; 0: none',
-    },
-    unsure: {
-      type: 'word',
-      default: 'told',
-      words: ['told', 'elsewhere'],
-      says: 'on a start timeout: report it, or resubmit',
-    },
-    jobKB: MEMORY_ARGS.jobKB as ArgumentSpec,
-    textKB: MEMORY_ARGS.textKB as ArgumentSpec,
+    users: arg.processes('all users'),
+    compute: arg.oneOf(['workstation', 'pool'], 'where its jobs run'),
+    processors: arg.oneOf(
+      ['private', 'pooled', 'one-queue'],
+      'how the other processors are shared',
+    ),
+    own: arg.processes('queues of workstations'),
+    pool: arg.processes('queues of processors'),
+    server: arg.process('the run server'),
+    central: arg.process('the shared queue'),
+    jobsPerMinute: arg.number('mean arrival rate per user, jobs/min'),
+    jobSeconds: arg.number('mean service time, s'),
+    togetherSeconds: arg.number('time of a burst from all users, s; 0: none', 0),
+    unsure: arg.oneOf(['told', 'elsewhere'], 'on a start timeout: report it, or resubmit', 'told'),
+    jobKB: MEMORY_ARGS.jobKB,
+    textKB: MEMORY_ARGS.textKB,
   },
   create: (args, self) => {
-    const place = args.processes('users').indexOf(self)
-    const shared = args.word('processors')
-    const where = args.word('compute') === 'workstation' ? 'workstation' : shared
-    const pool = args.processes('pool')
+    const place = args.users.indexOf(self)
+    const shared = args.processors
+    const where = args.compute === 'workstation' ? 'workstation' : shared
+    const pool = args.pool
     const queues: Readonly<Record<string, () => Pid>> = {
-      workstation: () => beside(self, args.processes('own'))[0] as Pid,
+      workstation: () => beside(self, args.own)[0] as Pid,
       private: () => pool[place % pool.length] as Pid,
-      pooled: () => args.process('server'),
-      'one-queue': () => args.process('central'),
+      pooled: () => args.server,
+      'one-queue': () => args.central,
     }
     return poolUser({
       place,
       queue: (queues[where] as () => Pid)(),
       asked: where === 'pooled',
       usesSharedQueue: where === 'one-queue',
-      gapNs: 60e9 / args.number('jobsPerMinute'),
-      jobNs: args.number('jobSeconds') * 1e9,
-      togetherNs: args.number('togetherSeconds') * 1e9,
-      unsure: args.word('unsure'),
-      neededKB: args.number('jobKB') + args.number('textKB'),
+      gapNs: 60e9 / args.jobsPerMinute,
+      jobNs: args.jobSeconds * 1e9,
+      togetherNs: args.togetherSeconds * 1e9,
+      unsure: args.unsure,
+      neededKB: args.jobKB + args.textKB,
     })
   },
-}
+})
 
-export const typistProgram: ProgramDefinition = {
+export const typistProgram = defineProgram({
   name: 'typist',
-  args: { editors: { type: 'processes', says: 'all editors' } },
-  create: (args, self) => typist(beside(self, args.processes('editors'))[0] as Pid),
-}
+  args: { editors: arg.processes('all editors') },
+  create: (args, self) => typist(beside(self, args.editors)[0] as Pid),
+})
 
-export const screenEditorProgram: ProgramDefinition = {
+export const screenEditorProgram = defineProgram({
   name: 'screen-editor',
-  args: { windows: { type: 'processes', says: 'all window managers' } },
-  create: (args, self) => echoer(EDITOR_NS, beside(self, args.processes('windows'))[0] as Pid),
-}
+  args: { windows: arg.processes('all window managers') },
+  create: (args, self) => echoer(EDITOR_NS, beside(self, args.windows)[0] as Pid),
+})
 
-export const windowManagerProgram: ProgramDefinition = {
+export const windowManagerProgram = defineProgram({
   name: 'window-manager',
   args: {},
   create: () => echoer(WINDOW_NS, NO_PROCESS),
-}
+})

@@ -1,5 +1,5 @@
 /** A processor's memory. Jobs share program text, which stays cached until evicted. */
-import { type ArgumentSpec, type Arguments, Emit, type Step } from '../../../kernel/api.ts'
+import { type Arguments, arg, Emit, type Step } from '../../../kernel/api.ts'
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from './job-number.ts'
@@ -99,23 +99,18 @@ export function* releaseJob(memory: ProcessorMemory, job: number): Step {
   yield* Emit(CHANGE + Field.freeKB, null, before, memory.freeKB())
 }
 
-export const MEMORY_ARGS: Readonly<Record<string, ArgumentSpec>> = {
-  memoryKB: { type: 'number', default: 4096, says: 'memory of a processor, KB' },
-  jobKB: { type: 'number', default: 300, says: 'memory per job, excluding text, KB' },
-  textKB: { type: 'number', default: 0, says: 'size of a program, KB; 0: none is loaded' },
-  room: {
-    type: 'word',
-    default: 'looked-for',
-    words: ['looked-for', 'taken'],
-    says: 'whether admission checks free memory',
-  },
+export const MEMORY_ARGS = {
+  memoryKB: arg.number('memory of a processor, KB', 4096),
+  jobKB: arg.number('memory per job, excluding text, KB', 300),
+  textKB: arg.number('size of a program, KB; 0: none is loaded', 0),
+  room: arg.oneOf(['looked-for', 'taken'], 'whether admission checks free memory', 'looked-for'),
 }
 
-export function memoryArgs(args: Arguments): MemorySize {
+export function memoryArgs(args: Arguments<typeof MEMORY_ARGS>): MemorySize {
   return {
-    sizeKB: args.number('memoryKB'),
-    jobKB: args.number('jobKB'),
-    textKB: args.number('textKB'),
-    looks: args.word('room') === 'looked-for',
+    sizeKB: args.memoryKB,
+    jobKB: args.jobKB,
+    textKB: args.textKB,
+    looks: args.room === 'looked-for',
   }
 }

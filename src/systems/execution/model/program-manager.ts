@@ -1,9 +1,12 @@
 /** The program manager for host selection. It waits for the CPU like any program, so a loaded host replies later. */
-import type { Pid, Program, ProgramDefinition, Received } from '../../../kernel/api.ts'
+import type { Pid, Program, Received } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   computeInTurns,
+  defineProgram,
   Emit,
+  fromMs,
   GetTime,
   JoinGroup,
   logicalHostOf,
@@ -159,49 +162,42 @@ export function* environment(manager: Pid): Program {
   }
 }
 
-export const programManagerProgram: ProgramDefinition = {
+export const programManagerProgram = defineProgram({
   name: 'program-manager',
   args: {
-    group: { type: 'process', says: 'the group of all program managers' },
-    policy: {
-      type: 'word',
-      words: ['polled', 'first', 'delayed'],
-      says: 'polled, replying at once, or replying after waiting for the CPU',
-    },
-    environments: { type: 'processes', says: 'the guest slots of all hosts' },
-    limit: { type: 'number', default: 2, says: 'load at which it stops offering' },
-    testMicros: { type: 'number', default: 1000, says: 'CPU time to check the load, µs' },
-    createMs: { type: 'number', default: 20, says: 'CPU time to create an environment, ms' },
-    destroyMs: { type: 'number', default: 20, says: 'CPU time to destroy it, ms' },
-    atStart: {
-      type: 'word',
-      default: 'looks-again',
-      words: ['looks-again', 'takes'],
-      says: 'whether a start rechecks the load',
-    },
-    offer: {
-      type: 'word',
-      default: 'nothing',
-      words: ['nothing', 'place'],
-      says: 'what an offer reserves',
-    },
+    group: arg.process('the group of all program managers'),
+    policy: arg.oneOf(
+      ['polled', 'first', 'delayed'],
+      'polled, replying at once, or replying after waiting for the CPU',
+    ),
+    environments: arg.processes('the guest slots of all hosts'),
+    limit: arg.number('load at which it stops offering', 2),
+    testMicros: arg.number('CPU time to check the load, µs', 1000),
+    createMs: arg.number('CPU time to create an environment, ms', 20),
+    destroyMs: arg.number('CPU time to destroy it, ms', 20),
+    atStart: arg.oneOf(
+      ['looks-again', 'takes'],
+      'whether a start rechecks the load',
+      'looks-again',
+    ),
+    offer: arg.oneOf(['nothing', 'place'], 'what an offer reserves', 'nothing'),
   },
   create: (args, self) =>
     programManager({
-      group: args.process('group'),
-      policy: args.word('policy'),
-      environments: beside(self, args.processes('environments')),
-      limit: args.number('limit'),
-      testNs: args.word('policy') === 'delayed' ? Math.round(args.number('testMicros') * 1000) : 0,
-      createNs: Math.round(args.number('createMs') * 1e6),
-      destroyNs: Math.round(args.number('destroyMs') * 1e6),
-      rechecksLoad: args.word('policy') !== 'polled' && args.word('atStart') === 'looks-again',
-      holds: args.word('offer') === 'place',
+      group: args.group,
+      policy: args.policy,
+      environments: beside(self, args.environments),
+      limit: args.limit,
+      testNs: args.policy === 'delayed' ? Math.round(args.testMicros * 1000) : 0,
+      createNs: fromMs(args.createMs),
+      destroyNs: fromMs(args.destroyMs),
+      rechecksLoad: args.policy !== 'polled' && args.atStart === 'looks-again',
+      holds: args.offer === 'place',
     }),
-}
+})
 
-export const environmentProgram: ProgramDefinition = {
+export const environmentProgram = defineProgram({
   name: 'environment',
-  args: { managers: { type: 'processes', says: 'all program managers' } },
-  create: (args, self) => environment(beside(self, args.processes('managers'))[0] as Pid),
-}
+  args: { managers: arg.processes('all program managers') },
+  create: (args, self) => environment(beside(self, args.managers)[0] as Pid),
+})

@@ -1,7 +1,9 @@
 /** Amoeba's run server: polls every host and places jobs from its load table. */
-import type { Message, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Message, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   Delay,
+  defineProgram,
   Emit,
   GetTime,
   message,
@@ -184,49 +186,38 @@ function* emitReport(process: Pid, { load, memory }: LoadReport): Program {
   yield* Emit(Kind.hostNews, null, { process }, packed)
 }
 
-export const runServerProgram: ProgramDefinition = {
+export const runServerProgram = defineProgram({
   name: 'run-server',
   args: {
-    managers: { type: 'processes', says: 'all program managers' },
-    placements: {
-      type: 'word',
-      default: 'counted',
-      words: ['counted', 'ignored'],
-      says: 'whether its own placements update the load table between polls',
-    },
-    equivPercent: {
-      type: 'number',
-      default: RUN_SERVER_DEFAULTS.equivPercent,
-      says: 'hosts this close to the best score are equivalent, %',
-    },
-  },
-  create: (args) =>
-    runServer(
-      args.processes('managers'),
-      args.number('equivPercent'),
-      args.word('placements') === 'counted',
+    managers: arg.processes('all program managers'),
+    placements: arg.oneOf(
+      ['counted', 'ignored'],
+      'whether its own placements update the load table between polls',
+      'counted',
     ),
-}
+    equivPercent: arg.number(
+      'hosts this close to the best score are equivalent, %',
+      RUN_SERVER_DEFAULTS.equivPercent,
+    ),
+  },
+  create: (args) => runServer(args.managers, args.equivPercent, args.placements === 'counted'),
+})
 
-export const runPollerProgram: ProgramDefinition = {
+export const runPollerProgram = defineProgram({
   name: 'run-poller',
   args: {
-    managers: { type: 'processes', says: 'all program managers' },
-    server: { type: 'process', says: 'the run server' },
-    everySeconds: { type: 'number', default: 5, says: 'time between two polls, s' },
-    rounds: { type: 'number', default: 2, says: 'number of polling rounds' },
-    restsSeconds: {
-      type: 'number',
-      default: 0,
-      says: 'idle time after which polling is suspended, s; 0: never',
-    },
+    managers: arg.processes('all program managers'),
+    server: arg.process('the run server'),
+    everySeconds: arg.number('time between two polls, s', 5),
+    rounds: arg.number('number of polling rounds', 2),
+    restsSeconds: arg.number('idle time after which polling is suspended, s; 0: never', 0),
   },
   create: (args) =>
     runPoller(
-      args.processes('managers'),
-      args.process('server'),
-      Math.round(args.number('everySeconds') * 1e9),
-      args.number('rounds'),
-      Math.round(args.number('restsSeconds') * 1e9),
+      args.managers,
+      args.server,
+      Math.round(args.everySeconds * 1e9),
+      args.rounds,
+      Math.round(args.restsSeconds * 1e9),
     ),
-}
+})

@@ -1,6 +1,16 @@
 /** The programs of the client cache: user, callback handler and server. */
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
-import { Allocate, Delay, GetTime, NO_PROCESS, Note, Random, Show } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  arg,
+  Delay,
+  defineProgram,
+  GetTime,
+  NO_PROCESS,
+  Note,
+  Random,
+  Show,
+} from '../../../kernel/api.ts'
 import { ClientCache, type Copy, POLICIES, type Policy } from './client-cache/cache.ts'
 import { receiveCallbacks } from './client-cache/callbacks.ts'
 import { cacheServer } from './client-cache/server.ts'
@@ -80,74 +90,67 @@ function* edit(user: User, file: number): Step<void> {
   if (!(yield* user.cache.save(file, bytes))) yield* Note(`File ${file} may not be saved`)
 }
 
-export const cacheUserProgram: ProgramDefinition = {
+export const cacheUserProgram = defineProgram({
   name: 'cache-user',
   args: {
-    server: { type: 'process', says: 'the file server' },
-    promises: { type: 'process', says: 'this machine’s callback handler' },
-    users: { type: 'processes', says: 'all users; the first of them saves the shared file' },
-    policy: { type: 'word', words: POLICIES, says: 'validation policy' },
-    timeoutSeconds: { type: 'number', default: 30, says: 'time to live, s' },
-    fileKB: { type: 'number', default: 4, says: 'size of each file, KB' },
-    opens: { type: 'number', default: 40, says: 'random opens after the fixed ones' },
-    opensPerMinute: { type: 'number', default: 60, says: 'opens in a minute' },
-    sharedPercent: { type: 'number', default: 5, says: 'opens that are of the shared file' },
-    savePercent: { type: 'number', default: 20, says: 'opens after which it is saved' },
+    server: arg.process('the file server'),
+    promises: arg.process('this machine’s callback handler'),
+    users: arg.processes('all users; the first of them saves the shared file'),
+    policy: arg.oneOf(POLICIES, 'validation policy'),
+    timeoutSeconds: arg.number('time to live, s', 30),
+    fileKB: arg.number('size of each file, KB', 4),
+    opens: arg.number('random opens after the fixed ones', 40),
+    opensPerMinute: arg.number('opens in a minute', 60),
+    sharedPercent: arg.number('opens that are of the shared file', 5),
+    savePercent: arg.number('opens after which it is saved', 20),
   },
   create: (args, self) =>
     cacheUser({
-      policy: args.word('policy') as Policy,
-      timeoutNs: Math.round(args.number('timeoutSeconds') * 1e9),
-      server: args.process('server'),
-      callbacks: args.process('promises'),
-      place: args.processes('users').indexOf(self),
-      fileBytes: Math.round(args.number('fileKB') * 1024),
-      opens: args.number('opens'),
-      everyMicros: Math.round(60e6 / args.number('opensPerMinute')),
-      sharedPercent: args.number('sharedPercent'),
-      savePercent: args.number('savePercent'),
+      policy: args.policy,
+      timeoutNs: Math.round(args.timeoutSeconds * 1e9),
+      server: args.server,
+      callbacks: args.promises,
+      place: args.users.indexOf(self),
+      fileBytes: Math.round(args.fileKB * 1024),
+      opens: args.opens,
+      everyMicros: Math.round(60e6 / args.opensPerMinute),
+      sharedPercent: args.sharedPercent,
+      savePercent: args.savePercent,
     }),
-}
+})
 
-export const callbacksProgram: ProgramDefinition = {
+export const callbacksProgram = defineProgram({
   name: 'promises',
   args: {
-    group: { type: 'process', says: 'the group of callback handlers' },
-    acknowledge: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether invalidations are acknowledged',
-    },
+    group: arg.process('the group of callback handlers'),
+    acknowledge: arg.flag('whether invalidations are acknowledged', 'on'),
   },
-  create: (args) => receiveCallbacks(args.process('group'), args.word('acknowledge') === 'on'),
-}
+  create: (args) => receiveCallbacks(args.group, args.acknowledge),
+})
 
-export const cacheServerProgram: ProgramDefinition = {
+export const cacheServerProgram = defineProgram({
   name: 'cache-server',
   args: {
-    group: { type: 'process', says: 'the group of callback handlers' },
-    restart: {
-      type: 'word',
-      default: 'announced',
-      words: ['announced', 'silent'],
-      says: 'whether it notifies clients of a restart',
-    },
-    transfer: {
-      type: 'word',
-      default: 'whole',
-      words: ['whole', 'half'],
-      says: 'for mutation tests: how much of a file a store copies',
-    },
-    cacheKB: { type: 'number', default: 64, says: 'its memory for files, KB' },
-    fileKB: { type: 'number', default: 4, says: 'size of each file, KB' },
+    group: arg.process('the group of callback handlers'),
+    restart: arg.oneOf(
+      ['announced', 'silent'],
+      'whether it notifies clients of a restart',
+      'announced',
+    ),
+    transfer: arg.oneOf(
+      ['whole', 'half'],
+      'for mutation tests: how much of a file a store copies',
+      'whole',
+    ),
+    cacheKB: arg.number('its memory for files, KB', 64),
+    fileKB: arg.number('size of each file, KB', 4),
   },
   create: (args) => {
-    const group = args.process('group')
+    const group = args.group
     return cacheServer({
-      announceTo: args.word('restart') === 'announced' && group !== NO_PROCESS ? group : null,
-      storesHalf: args.word('transfer') === 'half',
-      cacheBlocks: Math.floor(args.number('cacheKB') / args.number('fileKB')),
+      announceTo: args.restart === 'announced' && group !== NO_PROCESS ? group : null,
+      storesHalf: args.transfer === 'half',
+      cacheBlocks: Math.floor(args.cacheKB / args.fileKB),
     })
   },
-}
+})

@@ -1,6 +1,17 @@
 /** Reads a file page by page, sequentially or at random. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { Allocate, Delay, Emit, GetTime, Note, Random, Show } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  arg,
+  Delay,
+  defineProgram,
+  Emit,
+  fromMs,
+  GetTime,
+  Note,
+  Random,
+  Show,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { pageNumber, readPage } from '../../ipc/model/page-requests.ts'
 
@@ -35,41 +46,33 @@ export function* fileReader(reading: Reading): Program {
   }
 }
 
-export const fileReaderProgram: ProgramDefinition = {
+export const fileReaderProgram = defineProgram({
   name: 'file-reader',
   args: {
-    server: { type: 'process', says: 'the file server' },
-    readers: {
-      type: 'processes',
-      says: 'all readers; each has its own file',
-    },
-    firstFile: { type: 'number', default: 0, says: 'the file of the first of them' },
-    pages: { type: 'number', default: 60, says: 'pages of a pass' },
-    filePages: { type: 'number', default: 60, says: 'pages of the file, for a random choice' },
-    pageBytes: { type: 'number', default: 512, says: 'bytes of a page' },
-    access: {
-      type: 'word',
-      default: 'sequential',
-      words: ['sequential', 'random'],
-      says: 'access pattern',
-    },
-    passes: { type: 'number', default: 1, says: 'passes through the file' },
-    pagesPerSecond: { type: 'number', default: 0, says: 'pages in a second; 0: as fast as it can' },
-    forMs: { type: 'number', default: 1e6, says: 'for how long, ms' },
+    server: arg.process('the file server'),
+    readers: arg.processes('all readers; each has its own file'),
+    firstFile: arg.number('the file of the first of them', 0),
+    pages: arg.number('pages of a pass', 60),
+    filePages: arg.number('pages of the file, for a random choice', 60),
+    pageBytes: arg.number('bytes of a page', 512),
+    access: arg.oneOf(['sequential', 'random'], 'access pattern', 'sequential'),
+    passes: arg.number('passes through the file', 1),
+    pagesPerSecond: arg.number('pages in a second; 0: as fast as it can', 0),
+    forMs: arg.number('for how long, ms', 1e6),
   },
   create: (args, self) => {
-    const perSecond = args.number('pagesPerSecond')
-    const place = args.processes('readers').indexOf(self)
+    const perSecond = args.pagesPerSecond
+    const place = args.readers.indexOf(self)
     return fileReader({
-      server: args.process('server'),
-      file: args.number('firstFile') + Math.max(0, place),
-      pages: args.number('pages'),
-      filePages: args.number('filePages'),
-      pageBytes: args.number('pageBytes'),
-      random: args.word('access') === 'random',
-      passes: args.number('passes'),
+      server: args.server,
+      file: args.firstFile + Math.max(0, place),
+      pages: args.pages,
+      filePages: args.filePages,
+      pageBytes: args.pageBytes,
+      random: args.access === 'random',
+      passes: args.passes,
       pauseNs: perSecond > 0 ? Math.round(1e9 / perSecond) : 0,
-      forNs: Math.round(args.number('forMs') * 1e6),
+      forNs: fromMs(args.forMs),
     })
   },
-}
+})

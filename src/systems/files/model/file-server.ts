@@ -1,90 +1,64 @@
 /** Program definitions of the page file server and its flush daemon. */
-import { type Arguments, BadInput, type ProgramDefinition } from '../../../kernel/api.ts'
+import { type Arguments, arg, BadInput, defineProgram } from '../../../kernel/api.ts'
 import { fileServer } from './file-server/server.ts'
 import { update } from './file-server/update.ts'
 
-const ON_OFF = ['on', 'off']
-
-function threadCount(args: Arguments): number {
-  const threads = args.number('threads')
+function threadCount(args: Arguments<typeof SERVER_ARGS>): number {
+  const threads = args.threads
   if (threads < 1 || threads > 64) throw new BadInput('A file server needs 1 to 64 threads.')
-  if (threads > 1 && args.word('writes') === 'delayed')
+  if (threads > 1 && args.writes === 'delayed')
     throw new BadInput('A file server with delayed writes must have a single thread.')
   return threads
 }
 
-export const fileServerProgram: ProgramDefinition = {
-  name: 'file-server',
-  args: {
-    logicalId: { type: 'number', default: 2, says: 'its well-known service id' },
-    filePages: { type: 'number', default: 0, says: 'pages of the first file on a new disk' },
-    readAhead: {
-      type: 'word',
-      default: 'on',
-      words: ON_OFF,
-      says: 'whether sequential reads are prefetched',
-    },
-    segments: {
-      type: 'word',
-      default: 'on',
-      words: ON_OFF,
-      says: 'whether a page goes with a message or a reply',
-    },
-    cacheKB: { type: 'number', default: 0, says: 'cache size, KB' },
-    blockBytes: { type: 'number', default: 512, says: 'block size, bytes' },
-    writes: {
-      type: 'word',
-      default: 'through',
-      words: ['through', 'delayed'],
-      says: 'write policy',
-    },
-    delaySeconds: { type: 'number', default: 30, says: 'longest time that a block stays dirty, s' },
-    recovery: {
-      type: 'word',
-      default: 'scan',
-      words: ['scan', 'replay'],
-      says: 'whether recovery scans every inode or replays the journal',
-    },
-    times: {
-      type: 'word',
-      default: 'off',
-      words: ON_OFF,
-      says: 'whether it keeps modification times',
-    },
-    threads: {
-      type: 'number',
-      default: 1,
-      says: 'requests served concurrently, up to 64; delayed writes need 1',
-    },
-    omit: {
-      type: 'word',
-      default: 'nothing',
-      words: ['nothing', 'error-reply', 'disk-read', 'service'],
-      says: 'for mutation tests: a step to leave out',
-    },
-    serviceMicros: { type: 'number', default: 0, says: 'processor time for one request, µs' },
-  },
-  create: (args) =>
-    fileServer({
-      logicalId: args.number('logicalId'),
-      filePages: Math.max(0, Math.round(args.number('filePages'))),
-      readAhead: args.word('readAhead') === 'on',
-      segments: args.word('segments') === 'on',
-      cacheBlocks: Math.floor((args.number('cacheKB') * 1024) / args.number('blockBytes')),
-      writes: args.word('writes') === 'delayed' ? 'delayed' : 'through',
-      delayNs: Math.round(args.number('delaySeconds') * 1e9),
-      recovery: args.word('recovery') === 'replay' ? 'replay' : 'scan',
-      threads: threadCount(args),
-      omit: args.word('omit'),
-      keepsTimes: args.word('times') === 'on',
-      serviceNs: Math.round(args.number('serviceMicros') * 1000),
-    }),
+const SERVER_ARGS = {
+  logicalId: arg.number('its well-known service id', 2),
+  filePages: arg.number('pages of the first file on a new disk', 0),
+  readAhead: arg.flag('whether sequential reads are prefetched', 'on'),
+  segments: arg.flag('whether a page goes with a message or a reply', 'on'),
+  cacheKB: arg.number('cache size, KB', 0),
+  blockBytes: arg.number('block size, bytes', 512),
+  writes: arg.oneOf(['through', 'delayed'], 'write policy', 'through'),
+  delaySeconds: arg.number('longest time that a block stays dirty, s', 30),
+  recovery: arg.oneOf(
+    ['scan', 'replay'],
+    'whether recovery scans every inode or replays the journal',
+    'scan',
+  ),
+  times: arg.oneOf(['on', 'off'], 'whether it keeps modification times', 'off'),
+  threads: arg.number('requests served concurrently, up to 64; delayed writes need 1', 1),
+  omit: arg.oneOf(
+    ['nothing', 'error-reply', 'disk-read', 'service'],
+    'for mutation tests: a step to leave out',
+    'nothing',
+  ),
+  serviceMicros: arg.number('processor time for one request, µs', 0),
 }
 
-export const updateProgram: ProgramDefinition = {
+export const fileServerProgram = defineProgram({
+  name: 'file-server',
+  args: SERVER_ARGS,
+  create: (args) =>
+    fileServer({
+      logicalId: args.logicalId,
+      filePages: Math.max(0, Math.round(args.filePages)),
+      readAhead: args.readAhead,
+      segments: args.segments,
+      cacheBlocks: Math.floor((args.cacheKB * 1024) / args.blockBytes),
+      writes: args.writes === 'delayed' ? 'delayed' : 'through',
+      delayNs: Math.round(args.delaySeconds * 1e9),
+      recovery: args.recovery === 'replay' ? 'replay' : 'scan',
+      threads: threadCount(args),
+      omit: args.omit,
+      keepsTimes: args.times === 'on',
+      serviceNs: Math.round(args.serviceMicros * 1000),
+    }),
+})
+
+export const updateProgram = defineProgram({
   name: 'update',
   args: {
-    server: { type: 'process', says: 'the local server whose dirty blocks it flushes' },
+    server: arg.process('the local server whose dirty blocks it flushes'),
   },
-  create: (args) => update(args.process('server')),
-}
+  create: (args) => update(args.server),
+})

@@ -1,6 +1,16 @@
 /** File server clients: a random workload with locality, and a single write that is read back. */
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
-import { Allocate, Delay, Emit, Note, Random, Show } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  arg,
+  Delay,
+  defineProgram,
+  Emit,
+  fromMs,
+  Note,
+  Random,
+  Show,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { fillOwn, pageNumber, readPage, writePage } from '../../ipc/model/page-requests.ts'
 
@@ -69,54 +79,54 @@ export function* fileSaver({ server, page, pageBytes, mark, waitNs }: Saving): P
   yield* Show('page', unread ?? 'read again')
 }
 
-export const fileWorkerProgram: ProgramDefinition = {
+export const fileWorkerProgram = defineProgram({
   name: 'file-worker',
   args: {
-    server: { type: 'process', says: 'the file server' },
-    workers: { type: 'processes', says: 'all workers' },
-    requests: { type: 'number', default: 50, says: 'number of requests' },
-    blockKB: { type: 'number', default: 4, says: 'what a request asks for, KB' },
-    files: { type: 'number', default: 32, says: 'number of files' },
-    fileKB: { type: 'number', default: 64, says: 'size of each, KB' },
-    hotFiles: { type: 'number', default: 4, says: 'number of hot files' },
-    localityPercent: { type: 'number', default: 80, says: 'requests that go to these' },
-    writePercent: { type: 'number', default: 20, says: 'requests that write' },
-    thinkMs: { type: 'number', default: 0, says: 'mean think time, ms' },
+    server: arg.process('the file server'),
+    workers: arg.processes('all workers'),
+    requests: arg.number('number of requests', 50),
+    blockKB: arg.number('what a request asks for, KB', 4),
+    files: arg.number('number of files', 32),
+    fileKB: arg.number('size of each, KB', 64),
+    hotFiles: arg.number('number of hot files', 4),
+    localityPercent: arg.number('requests that go to these', 80),
+    writePercent: arg.number('requests that write', 20),
+    thinkMs: arg.number('mean think time, ms', 0),
   },
   create: (args, self) => {
-    const workers = args.processes('workers')
-    const blockKB = args.number('blockKB')
+    const workers = args.workers
+    const blockKB = args.blockKB
     return fileWorker({
-      server: args.process('server'),
+      server: args.server,
       place: workers.indexOf(self),
       users: workers.length,
-      requests: args.number('requests'),
+      requests: args.requests,
       pageBytes: Math.round(blockKB * 1024),
-      files: args.number('files'),
-      filePages: Math.floor(args.number('fileKB') / blockKB),
-      hotFiles: args.number('hotFiles'),
-      localityPercent: args.number('localityPercent'),
-      writePercent: args.number('writePercent'),
-      thinkNs: Math.round(args.number('thinkMs') * 1e6),
+      files: args.files,
+      filePages: Math.floor(args.fileKB / blockKB),
+      hotFiles: args.hotFiles,
+      localityPercent: args.localityPercent,
+      writePercent: args.writePercent,
+      thinkNs: fromMs(args.thinkMs),
     })
   },
-}
+})
 
-export const fileSaverProgram: ProgramDefinition = {
+export const fileSaverProgram = defineProgram({
   name: 'file-saver',
   args: {
-    server: { type: 'process', says: 'the file server' },
-    file: { type: 'number', default: 0, says: 'the file, whose first page it is' },
-    blockKB: { type: 'number', default: 4, says: 'bytes of the page, KB' },
-    mark: { type: 'number', default: 1, says: 'makes its data unique' },
-    waitMs: { type: 'number', default: 8000, says: 'delay before reading it back, ms' },
+    server: arg.process('the file server'),
+    file: arg.number('the file, whose first page it is', 0),
+    blockKB: arg.number('bytes of the page, KB', 4),
+    mark: arg.number('makes its data unique', 1),
+    waitMs: arg.number('delay before reading it back, ms', 8000),
   },
   create: (args) =>
     fileSaver({
-      server: args.process('server'),
-      page: pageNumber(args.number('file'), 0),
-      pageBytes: Math.round(args.number('blockKB') * 1024),
-      mark: args.number('mark'),
-      waitNs: Math.round(args.number('waitMs') * 1e6),
+      server: args.server,
+      page: pageNumber(args.file, 0),
+      pageBytes: Math.round(args.blockKB * 1024),
+      mark: args.mark,
+      waitNs: fromMs(args.waitMs),
     }),
-}
+})

@@ -1,15 +1,13 @@
 /** A learning bridge between two interfaces, and a source of broadcast storms. */
+import type { InterfaceInfo, Pid, Program, ReceivedFrame } from '../../../kernel/api.ts'
 import {
+  arg,
   Delay,
+  defineProgram,
   Emit,
   GetTime,
-  type InterfaceInfo,
   Interfaces,
   Listen,
-  type Pid,
-  type Program,
-  type ProgramDefinition,
-  type ReceivedFrame,
   ReceiveFrame,
   RelayFrame,
   SendFrame,
@@ -58,24 +56,19 @@ function* storm(self: Pid, perSecond: number, lastsMs: number): Program {
   }
 }
 
-export const siteBridge: ProgramDefinition = {
+export const siteBridge = defineProgram({
   name: 'learning-bridge',
   args: {
-    forwards: {
-      type: 'word',
-      default: 'all',
-      words: ['all', 'broadcasts', 'nothing'],
-      says: 'the frames that pass',
-    },
+    forwards: arg.oneOf(['all', 'broadcasts', 'nothing'], 'the frames that pass', 'all'),
   },
-  create: (args) => bridge(args.word('forwards')),
-}
+  create: (args) => bridge(args.forwards),
+})
 
-export const broadcastStorm: ProgramDefinition = {
+export const broadcastStorm = defineProgram({
   name: 'broadcast-storm',
   args: {
-    perSecond: { type: 'number', says: 'broadcasts per second' },
-    lastsMs: { type: 'number', says: 'the length of the storm' },
+    perSecond: arg.number('broadcasts per second'),
+    lastsMs: arg.number('the length of the storm'),
   },
-  create: (args, self) => storm(self, args.number('perSecond'), args.number('lastsMs')),
-}
+  create: (args, self) => storm(self, args.perSecond, args.lastsMs),
+})

@@ -1,6 +1,16 @@
 /** The two halves of an application gateway: a proxy stands in for remote servers, and an agent for remote clients. */
-import type { Pid, Program, ProgramDefinition, Semaphore, Step } from '../../../kernel/api.ts'
-import { CreateSemaphore, Emit, Fork, P, Receive, Result, V } from '../../../kernel/api.ts'
+import type { Pid, Program, Semaphore, Step } from '../../../kernel/api.ts'
+import {
+  arg,
+  CreateSemaphore,
+  defineProgram,
+  Emit,
+  Fork,
+  P,
+  Receive,
+  Result,
+  V,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Link } from '../../circuits/model/link.ts'
 import {
@@ -92,44 +102,30 @@ function* agent(options: TrunkOptions, admits: (service: number) => boolean): Pr
   yield* trunk.run()
 }
 
-export const gatewayProxy: ProgramDefinition = {
+export const gatewayProxy = defineProgram({
   name: 'gateway-proxy',
   args: {
     ...TRUNK_ARGS,
-    agent: { type: 'process', says: 'the agent at the other end of the line' },
-    services: { type: 'number', default: 1, says: 'it stands in for services 1 to this, up to 64' },
-    onReset: {
-      type: 'word',
-      default: 'fail',
-      words: ['fail', 'retry'],
-      says: 'what happens to a call whose circuit breaks',
-    },
+    agent: arg.process('the agent at the other end of the line'),
+    services: arg.number('it stands in for services 1 to this, up to 64', 1),
+    onReset: arg.oneOf(['fail', 'retry'], 'what happens to a call whose circuit breaks', 'fail'),
   },
   create: (args, self) =>
-    proxy(
-      trunkOptions(args, self, args.process('agent')),
-      args.number('services'),
-      args.word('onReset') === 'retry' ? 2 : 1,
-    ),
-}
+    proxy(trunkOptions(args, self, args.agent), args.services, args.onReset === 'retry' ? 2 : 1),
+})
 
-export const gatewayAgent: ProgramDefinition = {
+export const gatewayAgent = defineProgram({
   name: 'gateway-agent',
   args: {
     ...TRUNK_ARGS,
-    published: { type: 'number', says: 'services 1 to this are published' },
-    filter: {
-      type: 'word',
-      default: 'on',
-      words: ['off', 'on'],
-      says: 'whether it denies the others',
-    },
+    published: arg.number('services 1 to this are published'),
+    filter: arg.oneOf(['off', 'on'], 'whether it denies the others', 'on'),
   },
   create(args, self) {
-    const [published, isOpen] = [args.number('published'), args.word('filter') === 'off']
+    const [published, isOpen] = [args.published, args.filter === 'off']
     return agent(
       trunkOptions(args, self, self),
       (service) => isOpen || (service >= 1 && service <= published),
     )
   },
-}
+})

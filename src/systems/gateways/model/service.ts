@@ -1,26 +1,23 @@
 /** A client and a server that know only the local protocol: locate, Send, MoveTo and Reply. */
+import type { About, Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
-  type About,
   Allocate,
+  arg,
   Compute,
   Delay,
+  defineProgram,
   Emit,
+  fromMs,
   GetPid,
-  type Message,
   MoveTo,
   message,
   NO_PROCESS,
-  type Pid,
-  type Program,
-  type ProgramDefinition,
   Receive,
   Reply,
   Request,
   Result,
-  type Segment,
   Send,
   SetPid,
-  type Step,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { streamByte, streamHash } from '../../circuits/records.ts'
@@ -122,40 +119,24 @@ function* server(self: Pid, first: number, count: number, workNs: number): Progr
   }
 }
 
-export const siteClient: ProgramDefinition = {
+export const siteClient = defineProgram({
   name: 'site-client',
   args: {
-    service: { type: 'number', default: 1, says: 'the service to locate and call' },
-    fileKB: { type: 'number', default: 0, says: 'data to read with each call' },
-    calls: { type: 'number', default: 1, says: 'how many calls it makes' },
-    pauseMs: { type: 'number', default: 500, says: 'the time between calls' },
+    service: arg.number('the service to locate and call', 1),
+    fileKB: arg.number('data to read with each call', 0),
+    calls: arg.number('how many calls it makes', 1),
+    pauseMs: arg.number('the time between calls', 500),
   },
   create: (args, self) =>
-    client(
-      self,
-      args.number('service'),
-      Math.round(args.number('fileKB') * 1024),
-      args.number('calls'),
-      Math.round(args.number('pauseMs') * 1e6),
-    ),
-}
+    client(self, args.service, Math.round(args.fileKB * 1024), args.calls, fromMs(args.pauseMs)),
+})
 
-export const siteServer: ProgramDefinition = {
+export const siteServer = defineProgram({
   name: 'site-server',
   args: {
-    first: { type: 'number', default: 1, says: 'its first service' },
-    services: {
-      type: 'number',
-      default: 1,
-      says: 'how many consecutive services it offers, up to 64',
-    },
-    workMs: { type: 'number', default: 0, says: 'processor time per request' },
+    first: arg.number('its first service', 1),
+    services: arg.number('how many consecutive services it offers, up to 64', 1),
+    workMs: arg.number('processor time per request', 0),
   },
-  create: (args, self) =>
-    server(
-      self,
-      args.number('first'),
-      args.number('services'),
-      Math.round(args.number('workMs') * 1e6),
-    ),
-}
+  create: (args, self) => server(self, args.first, args.services, fromMs(args.workMs)),
+})

@@ -1,6 +1,7 @@
 /** Carries records between two gateways over one virtual circuit, which stays open between calls. */
 import {
   type Arguments,
+  arg,
   CreateSemaphore,
   Delay,
   Fork,
@@ -12,7 +13,6 @@ import {
   P,
   type Pid,
   type Program,
-  type ProgramDefinition,
   type ReceivedFrame,
   ReceiveFrame,
   type Semaphore,
@@ -28,19 +28,10 @@ const HEADER_BYTES = 4 * (WORDS + 1)
 const DATA_BYTES = 1024
 const SLACK_NS = 400e6
 
-export const TRUNK_ARGS: ProgramDefinition['args'] = {
-  windowPackets: { type: 'number', default: 16, says: 'the circuit’s receive window' },
-  delayMs: {
-    type: 'number',
-    default: 25,
-    says: 'the one-way delay that the circuit’s timer allows for',
-  },
-  defect: {
-    type: 'word',
-    default: 'none',
-    words: ['none', 'no-reordering', 'no-keepalive'],
-    says: 'for mutation tests',
-  },
+export const TRUNK_ARGS = {
+  windowPackets: arg.number('the circuit’s receive window', 16),
+  delayMs: arg.number('the one-way delay that the circuit’s timer allows for', 25),
+  defect: arg.oneOf(['none', 'no-reordering', 'no-keepalive'], 'for mutation tests', 'none'),
 }
 
 export interface TrunkOptions {
@@ -51,13 +42,17 @@ export interface TrunkOptions {
   readonly defect: string
 }
 
-export function trunkOptions(args: Arguments, self: Pid, port: Pid): TrunkOptions {
+export function trunkOptions(
+  args: Arguments<typeof TRUNK_ARGS>,
+  self: Pid,
+  port: Pid,
+): TrunkOptions {
   return {
     self,
     port,
-    windowPackets: Math.max(1, Math.floor(args.number('windowPackets'))),
-    delayNs: args.number('delayMs') * 1e6,
-    defect: args.word('defect'),
+    windowPackets: Math.max(1, Math.floor(args.windowPackets)),
+    delayNs: args.delayMs * 1e6,
+    defect: args.defect,
   }
 }
 

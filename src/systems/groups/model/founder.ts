@@ -1,8 +1,10 @@
 /** A dynamically created group: joiners get its identifier from the founder. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   CreateGroup,
   Delay,
+  defineProgram,
   JoinGroup,
   LeaveGroup,
   message,
@@ -57,44 +59,31 @@ export function* joiner(founding: Pid, rate: number, times: number): Program {
   }
 }
 
-const YES_NO = ['yes', 'no']
-
-export const founderProgram: ProgramDefinition = {
+export const founderProgram = defineProgram({
   name: 'founder',
   args: {
-    group: {
-      type: 'word',
-      default: 'open',
-      words: ['open', 'restricted'],
-      says: 'whether a joiner must share the founder’s user',
-    },
-    place: {
-      type: 'word',
-      default: 'global',
-      words: ['local', 'global'],
-      says: 'whether all members must be on one machine',
-    },
-    list: {
-      type: 'word',
-      default: 'no',
-      words: YES_NO,
-      says: 'whether it keeps a list of members of its own',
-    },
+    group: arg.oneOf(
+      ['open', 'restricted'],
+      'whether a joiner must share the founder’s user',
+      'open',
+    ),
+    place: arg.oneOf(['local', 'global'], 'whether all members must be on one machine', 'global'),
+    list: arg.oneOf(['yes', 'no'], 'whether it keeps a list of members of its own', 'no'),
   },
   create: (args) =>
     founder({
-      restricted: args.word('group') === 'restricted',
-      local: args.word('place') === 'local',
-      keepsList: args.word('list') === 'yes',
+      restricted: args.group === 'restricted',
+      local: args.place === 'local',
+      keepsList: args.list === 'yes',
     }),
-}
+})
 
-export const joinerProgram: ProgramDefinition = {
+export const joinerProgram = defineProgram({
   name: 'joiner',
   args: {
-    founder: { type: 'process', says: 'the process that provides the group identifier' },
-    rate: { type: 'number', default: 0, says: 'joins per second; 0: join once' },
-    times: { type: 'number', default: 10, says: 'total joins, if a rate is set' },
+    founder: arg.process('the process that provides the group identifier'),
+    rate: arg.number('joins per second; 0: join once', 0),
+    times: arg.number('total joins, if a rate is set', 10),
   },
-  create: (args) => joiner(args.process('founder'), args.number('rate'), args.number('times')),
-}
+  create: (args) => joiner(args.founder, args.rate, args.times),
+})

@@ -1,9 +1,12 @@
 /** A group member, and a client that queries the group. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   Delay,
+  defineProgram,
   Executed,
+  fromMs,
   GetReply,
   JoinGroup,
   message,
@@ -52,30 +55,24 @@ export function* asker(
   }
 }
 
-export const memberProgram: ProgramDefinition = {
+export const memberProgram = defineProgram({
   name: 'member',
   args: {
-    group: { type: 'process', says: 'the group to join' },
-    serviceMicros: { type: 'number', default: 0, says: 'processor time for one request, µs' },
+    group: arg.process('the group to join'),
+    serviceMicros: arg.number('processor time for one request, µs', 0),
   },
-  create: (args) => member(args.process('group'), Math.round(args.number('serviceMicros') * 1000)),
-}
+  create: (args) => member(args.group, Math.round(args.serviceMicros * 1000)),
+})
 
-export const askerProgram: ProgramDefinition = {
+export const askerProgram = defineProgram({
   name: 'asker',
   args: {
-    group: { type: 'process', says: 'the group to query' },
-    queries: { type: 'number', default: 1, says: 'number of queries' },
-    replies: { type: 'number', default: 1, says: 'replies to wait for' },
-    timeoutMs: { type: 'number', default: 50, says: 'wait for each further reply, ms' },
-    thinkMs: { type: 'number', default: 10, says: 'pause between two queries, ms' },
+    group: arg.process('the group to query'),
+    queries: arg.number('number of queries', 1),
+    replies: arg.number('replies to wait for', 1),
+    timeoutMs: arg.number('wait for each further reply, ms', 50),
+    thinkMs: arg.number('pause between two queries, ms', 10),
   },
   create: (args) =>
-    asker(
-      args.process('group'),
-      args.number('queries'),
-      args.number('replies'),
-      Math.round(args.number('timeoutMs') * 1e6),
-      Math.round(args.number('thinkMs') * 1e6),
-    ),
-}
+    asker(args.group, args.queries, args.replies, fromMs(args.timeoutMs), fromMs(args.thinkMs)),
+})

@@ -1,9 +1,12 @@
 /** Suspends, resumes and destroys a job. Reliability beyond the first acknowledgement is implemented here. */
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   Delay,
   DestroyAll,
+  defineProgram,
   Emit,
+  fromMs,
   GetReply,
   GetTime,
   logicalHostOf,
@@ -91,33 +94,32 @@ function* retryByUnicast(order: Order, member: Pid): Step<void> {
   }
 }
 
-export const jobOperatorProgram: ProgramDefinition = {
+export const jobOperatorProgram = defineProgram({
   name: 'job-operator',
   args: {
-    job: { type: 'process', says: 'the group that is the job' },
-    master: { type: 'process', says: 'the master, which reports the result' },
-    members: { type: 'processes', says: 'the operator’s list of workers' },
-    late: { type: 'processes', says: 'workers that start later' },
-    sure: {
-      type: 'word',
-      default: '1-reliable',
-      words: RELIABILITY,
-      says: 'acknowledgements required for Destroy; Suspend and Resume require all',
-    },
-    suspendAtMs: { type: 'number', default: 0, says: 'when it suspends the job, ms; 0 for never' },
-    pauseMs: { type: 'number', default: 50, says: 'how long the job is suspended, ms' },
-    destroyAtMs: { type: 'number', default: 0, says: 'when it ends the job, ms; 0 for after it' },
-    deadlineMs: { type: 'number', default: 30, says: 'time for the kernels’ answers, ms' },
+    job: arg.process('the group that is the job'),
+    master: arg.process('the master, which reports the result'),
+    members: arg.processes('the operator’s list of workers'),
+    late: arg.processes('workers that start later'),
+    sure: arg.oneOf(
+      RELIABILITY,
+      'acknowledgements required for Destroy; Suspend and Resume require all',
+      '1-reliable',
+    ),
+    suspendAtMs: arg.number('when it suspends the job, ms; 0 for never', 0),
+    pauseMs: arg.number('how long the job is suspended, ms', 50),
+    destroyAtMs: arg.number('when it ends the job, ms; 0 for after it', 0),
+    deadlineMs: arg.number('time for the kernels’ answers, ms', 30),
   },
   create: (args) =>
     jobOperator({
-      job: args.process('job'),
-      master: args.process('master'),
-      members: [...args.processes('members'), ...args.processes('late'), args.process('master')],
-      sure: args.word('sure'),
-      suspendAtNs: Math.round(args.number('suspendAtMs') * 1e6),
-      pauseNs: Math.round(args.number('pauseMs') * 1e6),
-      destroyAtNs: Math.round(args.number('destroyAtMs') * 1e6),
-      deadlineNs: Math.round(args.number('deadlineMs') * 1e6),
+      job: args.job,
+      master: args.master,
+      members: [...args.members, ...args.late, args.master],
+      sure: args.sure,
+      suspendAtNs: fromMs(args.suspendAtMs),
+      pauseNs: fromMs(args.pauseMs),
+      destroyAtNs: fromMs(args.destroyAtMs),
+      deadlineNs: fromMs(args.deadlineMs),
     }),
-}
+})

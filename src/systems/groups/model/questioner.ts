@@ -1,6 +1,16 @@
 /** Queries n members by one multicast or by n unicasts. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { Delay, GetReply, message, Request, Send, Show } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
+import {
+  arg,
+  Delay,
+  defineProgram,
+  fromMs,
+  GetReply,
+  message,
+  Request,
+  Send,
+  Show,
+} from '../../../kernel/api.ts'
 
 interface QueryOptions {
   readonly group: Pid
@@ -46,32 +56,27 @@ function* queryByUnicast(members: readonly Pid[], n: number): Program {
   }
 }
 
-export const questionerProgram: ProgramDefinition = {
+export const questionerProgram = defineProgram({
   name: 'questioner',
   args: {
-    group: { type: 'process', says: 'the group' },
-    members: { type: 'processes', says: 'its members' },
-    transport: {
-      type: 'word',
-      default: 'group',
-      words: ['group', 'unicast'],
-      says: 'one Send to the group, or one to each member',
-    },
-    queries: { type: 'number', default: 1, says: 'number of queries' },
-    patienceMs: { type: 'number', default: 50, says: 'wait for each further reply, ms' },
-    thinkMs: {
-      type: 'number',
-      default: 50,
-      says: 'pause after the initial query and each later one, ms',
-    },
+    group: arg.process('the group'),
+    members: arg.processes('its members'),
+    transport: arg.oneOf(
+      ['group', 'unicast'],
+      'one Send to the group, or one to each member',
+      'group',
+    ),
+    queries: arg.number('number of queries', 1),
+    patienceMs: arg.number('wait for each further reply, ms', 50),
+    thinkMs: arg.number('pause after the initial query and each later one, ms', 50),
   },
   create: (args) =>
     questioner({
-      group: args.process('group'),
-      members: args.processes('members'),
-      transport: args.word('transport'),
-      queries: args.number('queries'),
-      timeoutNs: Math.round(args.number('patienceMs') * 1e6),
-      thinkNs: Math.round(args.number('thinkMs') * 1e6),
+      group: args.group,
+      members: args.members,
+      transport: args.transport,
+      queries: args.queries,
+      timeoutNs: fromMs(args.patienceMs),
+      thinkNs: fromMs(args.thinkMs),
     }),
-}
+})

@@ -1,11 +1,14 @@
 /** A replica with a counter and an inaccurate clock. */
 
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   Delay,
+  defineProgram,
   Emit,
   Executed,
+  fromMs,
   GetTime,
   JoinGroup,
   message,
@@ -77,32 +80,31 @@ export function* echo(group: Pid): Program {
   }
 }
 
-export const replicaProgram: ProgramDefinition = {
+export const replicaProgram = defineProgram({
   name: 'replica',
   args: {
-    group: { type: 'process', says: 'the group to join' },
-    serviceMicros: { type: 'number', default: 0, says: 'processor time for one request, µs' },
-    spreadMs: { type: 'number', default: 0, says: 'longest random wait before an answer, ms' },
-    resend: {
-      type: 'word',
-      default: 'idempotent',
-      words: ['idempotent', 'not'],
-      says: 'whether a resent update is recognised by its number',
-    },
-    clockSpreadMs: { type: 'number', default: 0, says: 'maximum clock offset, ms' },
+    group: arg.process('the group to join'),
+    serviceMicros: arg.number('processor time for one request, µs', 0),
+    spreadMs: arg.number('longest random wait before an answer, ms', 0),
+    resend: arg.oneOf(
+      ['idempotent', 'not'],
+      'whether a resent update is recognised by its number',
+      'idempotent',
+    ),
+    clockSpreadMs: arg.number('maximum clock offset, ms', 0),
   },
   create: (args) =>
     replica({
-      group: args.process('group'),
-      serviceNs: Math.round(args.number('serviceMicros') * 1000),
-      spreadNs: Math.round(args.number('spreadMs') * 1e6),
-      filtersResends: args.word('resend') === 'idempotent',
-      clockSpreadNs: Math.round(args.number('clockSpreadMs') * 1e6),
+      group: args.group,
+      serviceNs: Math.round(args.serviceMicros * 1000),
+      spreadNs: fromMs(args.spreadMs),
+      filtersResends: args.resend === 'idempotent',
+      clockSpreadNs: fromMs(args.clockSpreadMs),
     }),
-}
+})
 
-export const echoProgram: ProgramDefinition = {
+export const echoProgram = defineProgram({
   name: 'echo',
-  args: { group: { type: 'process', says: 'the group to join' } },
-  create: (args) => echo(args.process('group')),
-}
+  args: { group: arg.process('the group to join') },
+  create: (args) => echo(args.group),
+})

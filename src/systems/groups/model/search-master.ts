@@ -1,6 +1,8 @@
 /** Assigns search tasks, keeps the best tour, and reassigns the tasks of failed workers. */
-import type { Message, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Message, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
+  defineProgram,
   Emit,
   GetTime,
   JoinGroup,
@@ -135,36 +137,21 @@ function* answer(state: SearchState): Step<void> {
   for (const asker of askers.splice(0)) yield* Reply(message(Result.ok, best.length), asker)
 }
 
-export const searchMasterProgram: ProgramDefinition = {
+export const searchMasterProgram = defineProgram({
   name: 'search-master',
   args: {
-    group: { type: 'process', says: 'the group that is the job' },
-    cities: { type: 'number', default: 9, says: 'cities of the map, 4 to 10' },
-    share: {
-      type: 'word',
-      default: 'never',
-      words: SHARE,
-      says: 'whether a new worker gets the current bound',
-    },
-    reassign: {
-      type: 'word',
-      default: 'yes',
-      words: ['yes', 'no'],
-      says: 'whether the task of a failed worker is reassigned',
-    },
-    ends: {
-      type: 'word',
-      default: 'all-parts',
-      words: ENDS,
-      says: 'the termination condition',
-    },
+    group: arg.process('the group that is the job'),
+    cities: arg.number('cities of the map, 4 to 10', 9),
+    share: arg.oneOf(SHARE, 'whether a new worker gets the current bound', 'never'),
+    reassign: arg.flag('whether the task of a failed worker is reassigned', 'yes'),
+    ends: arg.oneOf(ENDS, 'the termination condition', 'all-parts'),
   },
   create: (args) =>
     searchMaster({
-      group: args.process('group'),
-      cities: Math.max(4, Math.min(10, args.number('cities'))),
-      shares: args.word('share') === 'on-improvement',
-      ends: args.word('ends'),
-      reassigns: args.word('reassign') === 'yes',
+      group: args.group,
+      cities: Math.max(4, Math.min(10, args.cities)),
+      shares: args.share === 'on-improvement',
+      ends: args.ends,
+      reassigns: args.reassign,
     }),
-}
+})

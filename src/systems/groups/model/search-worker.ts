@@ -1,9 +1,12 @@
 /** Requests tasks from the master, prunes with the best known tour, and may multicast improvements. */
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   Delay,
+  defineProgram,
   Emit,
+  fromMs,
   JoinGroup,
   message,
   Note,
@@ -145,24 +148,24 @@ function* acceptBound(known: Known, length: number, tour: Tour | null): Step<voi
   yield* Emit(Kind.boundKnown, null, length, 0)
 }
 
-export const searchWorkerProgram: ProgramDefinition = {
+export const searchWorkerProgram = defineProgram({
   name: 'search-worker',
   args: {
-    group: { type: 'process', says: 'the group that is the job' },
-    master: { type: 'process', says: 'the master, which assigns tasks' },
-    share: { type: 'word', default: 'never', words: SHARE, says: 'when bounds are multicast' },
-    nodeMicros: { type: 'number', default: 200, says: 'processor time for one node, µs' },
-    stretch: { type: 'number', default: 20, says: 'nodes expanded between polls for new bounds' },
-    pauseMs: { type: 'number', default: 100, says: 'retry delay when no task is available, ms' },
+    group: arg.process('the group that is the job'),
+    master: arg.process('the master, which assigns tasks'),
+    share: arg.oneOf(SHARE, 'when bounds are multicast', 'never'),
+    nodeMicros: arg.number('processor time for one node, µs', 200),
+    stretch: arg.number('nodes expanded between polls for new bounds', 20),
+    pauseMs: arg.number('retry delay when no task is available, ms', 100),
   },
   create: (args, self) =>
     searchWorker({
       self,
-      group: args.process('group'),
-      master: args.process('master'),
-      shares: args.word('share') === 'on-improvement',
-      nodeNs: Math.round(args.number('nodeMicros') * 1000),
-      stretch: Math.max(1, args.number('stretch')),
-      pauseNs: Math.round(args.number('pauseMs') * 1e6),
+      group: args.group,
+      master: args.master,
+      shares: args.share === 'on-improvement',
+      nodeNs: Math.round(args.nodeMicros * 1000),
+      stretch: Math.max(1, args.stretch),
+      pauseNs: fromMs(args.pauseMs),
     }),
-}
+})

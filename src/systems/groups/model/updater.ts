@@ -1,6 +1,16 @@
 /** 0-, 1-, k- and all-reliable multicast, built on Send and GetReply. */
-import type { Message, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { Delay, GetReply, GetTime, message, Send, Show } from '../../../kernel/api.ts'
+import type { Message, Pid, Program } from '../../../kernel/api.ts'
+import {
+  arg,
+  Delay,
+  defineProgram,
+  fromMs,
+  GetReply,
+  GetTime,
+  message,
+  Send,
+  Show,
+} from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 import { NO_ANSWER } from './replica.ts'
 
@@ -131,41 +141,39 @@ function* allReliable(updating: UpdaterOptions, n: number, offsets: Offsets): Pr
   yield* Show('outcome', missing.size === 0 ? 'all-heard' : 'some-missing')
 }
 
-export const updaterProgram: ProgramDefinition = {
+export const updaterProgram = defineProgram({
   name: 'updater',
   args: {
-    group: { type: 'process', says: 'the group of replicas' },
-    members: { type: 'processes', says: 'the application’s list of them' },
-    sureOf: { type: 'word', default: '1', words: RELIABILITY, says: 'replies required' },
-    k: { type: 'number', default: 1, says: 'the value of k' },
-    deadlineMs: { type: 'number', default: 50, says: 'time for the replies to one Send, ms' },
-    rounds: { type: 'number', default: 3, says: 'attempts per update' },
-    counts: {
-      type: 'word',
-      default: 'members',
-      words: ['members', 'replies'],
-      says: 'whether k counts distinct members or all replies',
-    },
-    about: {
-      type: 'word',
-      default: 'counter',
-      words: ['counter', 'time'],
-      says: 'whether it updates counters or synchronises clocks',
-    },
-    updates: { type: 'number', default: 1, says: 'how many updates' },
-    periodMs: { type: 'number', default: 100, says: 'pause between two updates, ms' },
+    group: arg.process('the group of replicas'),
+    members: arg.processes('the application’s list of them'),
+    sureOf: arg.oneOf(RELIABILITY, 'replies required', '1'),
+    k: arg.number('the value of k', 1),
+    deadlineMs: arg.number('time for the replies to one Send, ms', 50),
+    rounds: arg.number('attempts per update', 3),
+    counts: arg.oneOf(
+      ['members', 'replies'],
+      'whether k counts distinct members or all replies',
+      'members',
+    ),
+    about: arg.oneOf(
+      ['counter', 'time'],
+      'whether it updates counters or synchronises clocks',
+      'counter',
+    ),
+    updates: arg.number('how many updates', 1),
+    periodMs: arg.number('pause between two updates, ms', 100),
   },
   create: (args) =>
     updater({
-      group: args.process('group'),
-      members: args.processes('members'),
-      sureOf: args.word('sureOf'),
-      k: args.number('k'),
-      deadlineNs: Math.round(args.number('deadlineMs') * 1e6),
-      rounds: args.number('rounds'),
-      counts: args.word('counts'),
-      about: args.word('about'),
-      updates: args.number('updates'),
-      periodNs: Math.round(args.number('periodMs') * 1e6),
+      group: args.group,
+      members: args.members,
+      sureOf: args.sureOf,
+      k: args.k,
+      deadlineNs: fromMs(args.deadlineMs),
+      rounds: args.rounds,
+      counts: args.counts,
+      about: args.about,
+      updates: args.updates,
+      periodNs: fromMs(args.periodMs),
     }),
-}
+})

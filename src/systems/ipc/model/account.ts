@@ -1,13 +1,16 @@
 /** An account server and its client. Adding reveals a repeated execution; setting is idempotent. */
-import type { Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   Delay,
+  defineProgram,
   Executed,
+  fromMs,
   GetPid,
   message,
   NO_PROCESS,
   Note,
+  type Program,
   Receive,
   Reply,
   Request,
@@ -67,55 +70,33 @@ export function* accountServer(logicalId: number, opening: number, serviceNs: nu
   }
 }
 
-export const accountClientProgram: ProgramDefinition = {
+export const accountClientProgram = defineProgram({
   name: 'account-client',
   args: {
-    logicalId: {
-      type: 'number',
-      default: 1,
-      says: 'the name under which the account is registered',
-    },
-    operation: {
-      type: 'word',
-      default: 'add',
-      words: OPERATIONS,
-      says: 'add an amount, or set the balance',
-    },
-    amount: { type: 'number', default: 5, says: 'the amount to add or set' },
-    requests: { type: 'number', default: 1, says: 'number of requests' },
-    thinkMs: { type: 'number', default: 0, says: 'pause between two requests, ms' },
+    logicalId: arg.number('the name under which the account is registered', 1),
+    operation: arg.oneOf(OPERATIONS, 'add an amount, or set the balance', 'add'),
+    amount: arg.number('the amount to add or set', 5),
+    requests: arg.number('number of requests', 1),
+    thinkMs: arg.number('pause between two requests, ms', 0),
   },
   create: (args) =>
     accountClient({
-      logicalId: args.number('logicalId'),
-      operation: args.word('operation'),
-      amount: args.number('amount'),
-      requests: args.number('requests'),
-      thinkNs: Math.round(args.number('thinkMs') * 1e6),
+      logicalId: args.logicalId,
+      operation: args.operation,
+      amount: args.amount,
+      requests: args.requests,
+      thinkNs: fromMs(args.thinkMs),
     }),
-}
+})
 
-export const accountServerProgram: ProgramDefinition = {
+export const accountServerProgram = defineProgram({
   name: 'account-server',
   args: {
-    logicalId: {
-      type: 'number',
-      default: 1,
-      says: 'the name under which the account is registered',
-    },
-    operation: {
-      type: 'word',
-      default: 'add',
-      words: OPERATIONS,
-      says: 'what its clients ask for',
-    },
-    balance: { type: 'number', default: 100, says: 'the initial balance' },
-    serviceMicros: { type: 'number', default: 0, says: 'processor time for one request, µs' },
+    logicalId: arg.number('the name under which the account is registered', 1),
+    operation: arg.oneOf(OPERATIONS, 'what its clients ask for', 'add'),
+    balance: arg.number('the initial balance', 100),
+    serviceMicros: arg.number('processor time for one request, µs', 0),
   },
   create: (args) =>
-    accountServer(
-      args.number('logicalId'),
-      args.number('balance'),
-      Math.round(args.number('serviceMicros') * 1000),
-    ),
-}
+    accountServer(args.logicalId, args.balance, Math.round(args.serviceMicros * 1000)),
+})

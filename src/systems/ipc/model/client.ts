@@ -1,8 +1,8 @@
 /** Sends a series of requests to one server. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { Delay, message, Request, Send, Show } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
+import { arg, Delay, defineProgram, message, Request, Send, Show } from '../../../kernel/api.ts'
 
-const REQUESTS: Readonly<Record<string, number>> = {
+const REQUESTS = {
   'are-you-alive': Request.areYouAlive,
   list: Request.list,
   run: Request.run,
@@ -18,24 +18,14 @@ export function* client(server: Pid, request: number, exchanges: number, thinkNs
   }
 }
 
-export const clientProgram: ProgramDefinition = {
+export const clientProgram = defineProgram({
   name: 'client',
   args: {
-    server: { type: 'process', says: 'the server' },
-    request: {
-      type: 'word',
-      default: 'are-you-alive',
-      words: Object.keys(REQUESTS),
-      says: 'the request code',
-    },
-    exchanges: { type: 'number', default: 1, says: 'number of requests' },
-    thinkMicros: { type: 'number', default: 0, says: 'pause between two exchanges, µs' },
+    server: arg.process('the server'),
+    request: arg.keyOf(REQUESTS, 'the request code', 'are-you-alive'),
+    exchanges: arg.number('number of requests', 1),
+    thinkMicros: arg.number('pause between two exchanges, µs', 0),
   },
   create: (args) =>
-    client(
-      args.process('server'),
-      REQUESTS[args.word('request')] as number,
-      args.number('exchanges'),
-      args.number('thinkMicros') * 1000,
-    ),
-}
+    client(args.server, REQUESTS[args.request], args.exchanges, args.thinkMicros * 1000),
+})

@@ -1,8 +1,11 @@
 /** A long job that takes effect halfway, for studying timeouts and orphans. */
-import type { Answer, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Answer, Pid, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
+  defineProgram,
   Executed,
+  fromMs,
   GetPid,
   message,
   NO_PROCESS,
@@ -54,23 +57,19 @@ export function* jobServer(logicalId: number, serviceNs: number): Program {
   }
 }
 
-const logicalId = {
-  type: 'number',
-  default: 1,
-  says: 'the job server’s logical id',
-} as const
+const logicalId = arg.number('the job server’s logical id', 1)
 
-export const jobClientProgram: ProgramDefinition = {
+export const jobClientProgram = defineProgram({
   name: 'job-client',
-  args: { logicalId, gone: { type: 'process', says: 'a process that has ended' } },
-  create: (args) => jobClient(args.number('logicalId'), args.process('gone')),
-}
+  args: { logicalId, gone: arg.process('a process that has ended') },
+  create: (args) => jobClient(args.logicalId, args.gone),
+})
 
-export const jobServerProgram: ProgramDefinition = {
+export const jobServerProgram = defineProgram({
   name: 'job-server',
   args: {
     logicalId,
-    serviceMs: { type: 'number', default: 0, says: 'processor time for one job, ms' },
+    serviceMs: arg.number('processor time for one job, ms', 0),
   },
-  create: (args) => jobServer(args.number('logicalId'), Math.round(args.number('serviceMs') * 1e6)),
-}
+  create: (args) => jobServer(args.logicalId, fromMs(args.serviceMs)),
+})

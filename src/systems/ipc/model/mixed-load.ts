@@ -1,9 +1,11 @@
 /** The 1983 file server workload: page reads with occasional program loads. */
-import type { Grant, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Grant, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   Compute,
   Delay,
+  defineProgram,
   Executed,
   MoveTo,
   message,
@@ -87,36 +89,36 @@ function* load(from: Pid, grant: Grant, program: { start: number; length: number
   yield* Reply(message(moved === 'done' ? Result.ok : Result.refused, count), from)
 }
 
-export const mixedClientProgram: ProgramDefinition = {
+export const mixedClientProgram = defineProgram({
   name: 'mixed-client',
   args: {
-    server: { type: 'process', says: 'the file server' },
-    rounds: { type: 'number', default: 2, says: 'programs that it loads, each after its pages' },
-    pagesPerLoad: { type: 'number', default: 9, says: 'pages it reads before each program' },
-    kilobytes: { type: 'number', default: 64, says: 'size of a program, KB' },
-    pauseMicros: { type: 'number', default: 0, says: 'pause after each request, µs' },
+    server: arg.process('the file server'),
+    rounds: arg.number('programs that it loads, each after its pages', 2),
+    pagesPerLoad: arg.number('pages it reads before each program', 9),
+    kilobytes: arg.number('size of a program, KB', 64),
+    pauseMicros: arg.number('pause after each request, µs', 0),
   },
   create: (args) =>
     mixedClient({
-      server: args.process('server'),
-      rounds: args.number('rounds'),
-      pagesPerLoad: args.number('pagesPerLoad'),
-      programBytes: Math.round(args.number('kilobytes') * KB),
-      pauseNs: Math.round(args.number('pauseMicros') * 1000),
+      server: args.server,
+      rounds: args.rounds,
+      pagesPerLoad: args.pagesPerLoad,
+      programBytes: Math.round(args.kilobytes * KB),
+      pauseNs: Math.round(args.pauseMicros * 1000),
     }),
-}
+})
 
-export const mixedServerProgram: ProgramDefinition = {
+export const mixedServerProgram = defineProgram({
   name: 'mixed-server',
   args: {
-    kilobytes: { type: 'number', default: 64, says: 'size of the program it keeps, KB' },
-    pageMicros: { type: 'number', default: 0, says: 'work of its own for a page, µs' },
-    loadMicros: { type: 'number', default: 0, says: 'work of its own for a program, µs' },
+    kilobytes: arg.number('size of the program it keeps, KB', 64),
+    pageMicros: arg.number('work of its own for a page, µs', 0),
+    loadMicros: arg.number('work of its own for a program, µs', 0),
   },
   create: (args) =>
     mixedServer({
-      programBytes: Math.round(args.number('kilobytes') * KB),
-      pageNs: Math.round(args.number('pageMicros') * 1000),
-      loadNs: Math.round(args.number('loadMicros') * 1000),
+      programBytes: Math.round(args.kilobytes * KB),
+      pageNs: Math.round(args.pageMicros * 1000),
+      loadNs: Math.round(args.loadMicros * 1000),
     }),
-}
+})

@@ -1,6 +1,17 @@
 /** A workstation without a disk: reads or writes the pages of a file one by one. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { Allocate, Delay, message, Note, Request, Result, Send, Show } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  arg,
+  Delay,
+  defineProgram,
+  message,
+  Note,
+  Request,
+  Result,
+  Send,
+  Show,
+} from '../../../kernel/api.ts'
 import { fillPages } from './page-content.ts'
 import { whyNot } from './page-requests.ts'
 
@@ -34,28 +45,23 @@ export function* pageClient(options: ClientOptions): Program {
   }
 }
 
-export const pageClientProgram: ProgramDefinition = {
+export const pageClientProgram = defineProgram({
   name: 'page-client',
   args: {
-    server: { type: 'process', says: 'the page server' },
-    direction: {
-      type: 'word',
-      default: 'read',
-      words: ['read', 'write'],
-      says: 'whether to read or write',
-    },
-    firstPage: { type: 'number', default: 0, says: 'the first page: file × 65,536 + page' },
-    pages: { type: 'number', default: 1, says: 'number of consecutive pages' },
-    pageBytes: { type: 'number', default: 512, says: 'bytes of a page' },
-    thinkMicros: { type: 'number', default: 0, says: 'pause between two pages, µs' },
+    server: arg.process('the page server'),
+    direction: arg.oneOf(['read', 'write'], 'whether to read or write', 'read'),
+    firstPage: arg.number('the first page: file × 65,536 + page', 0),
+    pages: arg.number('number of consecutive pages', 1),
+    pageBytes: arg.number('bytes of a page', 512),
+    thinkMicros: arg.number('pause between two pages, µs', 0),
   },
   create: (args) =>
     pageClient({
-      server: args.process('server'),
-      direction: args.word('direction'),
-      firstPage: args.number('firstPage'),
-      pages: args.number('pages'),
-      pageBytes: args.number('pageBytes'),
-      thinkNs: Math.round(args.number('thinkMicros') * 1000),
+      server: args.server,
+      direction: args.direction,
+      firstPage: args.firstPage,
+      pages: args.pages,
+      pageBytes: args.pageBytes,
+      thinkNs: Math.round(args.thinkMicros * 1000),
     }),
-}
+})

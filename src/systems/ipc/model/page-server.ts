@@ -1,8 +1,10 @@
 /** Serves pages from memory, piggybacked or by a separate transfer. */
-import type { Grant, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Grant, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   Compute,
+  defineProgram,
   Executed,
   MoveFrom,
   MoveTo,
@@ -19,7 +21,7 @@ import {
 import { fillPages } from './page-content.ts'
 import { sendPage } from './send-page.ts'
 
-const TRESPASSES = ['none', 'after-reply', 'outside']
+const TRESPASSES = ['none', 'after-reply', 'outside'] as const
 
 interface ServerOptions {
   readonly pages: number
@@ -100,37 +102,23 @@ function* trespass(from: Pid, { start, length }: Grant, page: number): Step<bool
   return result === 'done'
 }
 
-export const pageServerProgram: ProgramDefinition = {
+export const pageServerProgram = defineProgram({
   name: 'page-server',
   args: {
-    pages: { type: 'number', default: 8, says: 'pages of the file it keeps in memory' },
-    pageBytes: { type: 'number', default: 512, says: 'bytes of a page' },
-    segments: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether a page goes with a message or a reply',
-    },
-    trespass: {
-      type: 'word',
-      default: 'none',
-      words: TRESPASSES,
-      says: 'an illegal transfer, attempted once',
-    },
-    trespassAt: {
-      type: 'number',
-      default: 1,
-      says: 'the request that triggers the illegal transfer',
-    },
-    serviceMicros: { type: 'number', default: 0, says: 'processor time for one request, µs' },
+    pages: arg.number('pages of the file it keeps in memory', 8),
+    pageBytes: arg.number('bytes of a page', 512),
+    segments: arg.flag('whether a page goes with a message or a reply', 'on'),
+    trespass: arg.oneOf(TRESPASSES, 'an illegal transfer, attempted once', 'none'),
+    trespassAt: arg.number('the request that triggers the illegal transfer', 1),
+    serviceMicros: arg.number('processor time for one request, µs', 0),
   },
   create: (args) =>
     pageServer({
-      pages: Math.max(1, args.number('pages')),
-      pageBytes: args.number('pageBytes'),
-      segments: args.word('segments') === 'on',
-      trespass: args.word('trespass'),
-      trespassAt: args.number('trespassAt'),
-      serviceNs: Math.round(args.number('serviceMicros') * 1000),
+      pages: Math.max(1, args.pages),
+      pageBytes: args.pageBytes,
+      segments: args.segments,
+      trespass: args.trespass,
+      trespassAt: args.trespassAt,
+      serviceNs: Math.round(args.serviceMicros * 1000),
     }),
-}
+})

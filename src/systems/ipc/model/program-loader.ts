@@ -1,7 +1,9 @@
 /** Program loading: the client grants a segment, and the server fills it with MoveTo. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
+  defineProgram,
   Executed,
   message,
   Note,
@@ -39,25 +41,24 @@ export function* programServer(programBytes: number, unit: number): Program {
   }
 }
 
-export const programLoaderProgram: ProgramDefinition = {
+export const programLoaderProgram = defineProgram({
   name: 'program-loader',
   args: {
-    server: { type: 'process', says: 'the program server' },
-    kilobytes: { type: 'number', default: 64, says: 'size of the program, KB' },
+    server: arg.process('the program server'),
+    kilobytes: arg.number('size of the program, KB', 64),
   },
-  create: (args) =>
-    programLoader(args.process('server'), Math.round(args.number('kilobytes') * 1024)),
-}
+  create: (args) => programLoader(args.server, Math.round(args.kilobytes * 1024)),
+})
 
-export const programServerProgram: ProgramDefinition = {
+export const programServerProgram = defineProgram({
   name: 'program-server',
   args: {
-    kilobytes: { type: 'number', default: 64, says: 'size of the program, KB' },
-    unitKilobytes: { type: 'number', default: 64, says: 'how much it moves at a time, KB' },
+    kilobytes: arg.number('size of the program, KB', 64),
+    unitKilobytes: arg.number('how much it moves at a time, KB', 64),
   },
   create: (args) =>
     programServer(
-      Math.round(args.number('kilobytes') * 1024),
-      Math.max(1, Math.round(args.number('unitKilobytes') * 1024)),
+      Math.round(args.kilobytes * 1024),
+      Math.max(1, Math.round(args.unitKilobytes * 1024)),
     ),
-}
+})

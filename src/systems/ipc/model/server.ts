@@ -1,6 +1,15 @@
 /** Receives, works for a while, replies: the shape of every server above the kernel. */
-import type { Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { Compute, Executed, message, Receive, Reply, Result } from '../../../kernel/api.ts'
+import {
+  arg,
+  Compute,
+  defineProgram,
+  Executed,
+  message,
+  type Program,
+  Receive,
+  Reply,
+  Result,
+} from '../../../kernel/api.ts'
 
 export function* server(serviceNs: number): Program {
   for (;;) {
@@ -11,10 +20,10 @@ export function* server(serviceNs: number): Program {
   }
 }
 
-export const serverProgram: ProgramDefinition = {
+export const serverProgram = defineProgram({
   name: 'server',
   args: {
-    serviceMicros: { type: 'number', default: 0, says: 'processor time for one request, µs' },
+    serviceMicros: arg.number('processor time for one request, µs', 0),
   },
-  create: (args) => server(Math.round(args.number('serviceMicros') * 1000)),
-}
+  create: (args) => server(Math.round(args.serviceMicros * 1000)),
+})

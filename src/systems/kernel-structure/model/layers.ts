@@ -1,6 +1,7 @@
 /** A client, relay daemons and a file service, with or without a host operating system beneath them. */
 import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   Emit,
   GetTime,
@@ -14,6 +15,30 @@ import {
 import { Kind } from '../../../trace/kinds.ts'
 import { LinkIntoKernel } from './extension.ts'
 
+export const BUILD = {
+  build: arg.oneOf(['hosted', 'monolithic', 'microkernel'], 'kernel structure'),
+  hostSwitchMicros: arg.number('a process switch in the host system', 1000),
+  copyMicrosPerKB: arg.number('a copy into or out of a pipe', 250),
+  layersRemoved: arg.number('host costs left out: copies, system calls, switches', 0),
+}
+const ROUTE = {
+  ...BUILD,
+  daemons: arg.list('a list of the daemons on the way, in order', ''),
+  service: arg.process('the file service'),
+}
+
+export const CLIENT_ARGS = { ...ROUTE, requests: arg.number('pages to read', 1) }
+
+export const DAEMON_ARGS = {
+  ...ROUTE,
+  slowDaemonMs: arg.number('extra work in the first daemon', 0),
+  errors: arg.oneOf(
+    ['reported', 'dropped', 'masked'],
+    'what it does when the next hop fails',
+    'reported',
+  ),
+}
+
 const SYSTEM_CALL_MICROS = 150
 const SERVICE_MICROS = 1000
 
@@ -25,26 +50,25 @@ function* spend(what: string, micros: number): Program {
 }
 
 /** A 1 KB buffer is written to a host pipe and read from it, and the host switches processes. */
-function* crossHost(args: Arguments): Program {
-  if (args.word('build') !== 'hosted') return
+function* crossHost(args: Arguments<typeof BUILD>): Program {
+  if (args.build !== 'hosted') return
   const layers = [
-    ['pipe copies', 2 * args.number('copyMicrosPerKB')],
+    ['pipe copies', 2 * args.copyMicrosPerKB],
     ['system calls', 2 * SYSTEM_CALL_MICROS],
-    ['process switches', args.number('hostSwitchMicros')],
+    ['process switches', args.hostSwitchMicros],
   ] as const
-  for (const [what, micros] of layers.slice(args.number('layersRemoved')))
-    yield* spend(what, micros)
+  for (const [what, micros] of layers.slice(args.layersRemoved)) yield* spend(what, micros)
 }
 
 /** The daemons that exist in this build, then the service. */
-function routeOf(args: Arguments): Pid[] {
-  const daemons = args.operations('daemons').flat() as { readonly process?: string }[]
-  return [...daemons.map(({ process }) => args.pidOf(String(process))), args.process('service')]
+function routeOf(args: Arguments<typeof ROUTE>): Pid[] {
+  const daemons = args.daemons.flat() as { readonly process?: string }[]
+  return [...daemons.map(({ process }) => args.pidOf(String(process))), args.service]
 }
 
-export function* client(args: Arguments): Program {
+export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
   const first = routeOf(args)[0] as Pid
-  for (let page = 1; page <= args.number('requests'); page++) {
+  for (let page = 1; page <= args.requests; page++) {
     const start = yield* GetTime()
     yield* Emit(Kind.lookupBegun, null, page)
     yield* crossHost(args)
@@ -54,25 +78,22 @@ export function* client(args: Arguments): Program {
   }
 }
 
-export function* daemon(args: Arguments, self: Pid): Program {
+export function* daemon(args: Arguments<typeof DAEMON_ARGS>, self: Pid): Program {
   const route = routeOf(args)
   const next = route[route.indexOf(self) + 1] as Pid
   for (;;) {
     const { from, message: request } = yield* Receive()
-    if (self === route[0]) yield* spend('slow daemon', args.number('slowDaemonMs') * 1000)
+    if (self === route[0]) yield* spend('slow daemon', args.slowDaemonMs * 1000)
     yield* crossHost(args)
     const { message: reply } = yield* Send(next, request)
-    if (!reply && args.word('errors') === 'dropped') continue
+    if (!reply && args.errors === 'dropped') continue
     yield* crossHost(args)
-    yield* Reply(
-      reply ?? message(args.word('errors') === 'masked' ? Result.ok : Result.failed),
-      from,
-    )
+    yield* Reply(reply ?? message(args.errors === 'masked' ? Result.ok : Result.failed), from)
   }
 }
 
-export function* service(args: Arguments): Program {
-  if (args.word('build') === 'monolithic') yield* LinkIntoKernel()
+export function* service(args: Arguments<typeof BUILD>): Program {
+  if (args.build === 'monolithic') yield* LinkIntoKernel()
   for (;;) {
     const {
       from,

@@ -1,9 +1,11 @@
 /** A worker: requests a job, reads its inputs, computes and writes the target. */
-import type { Pid, Program, ProgramDefinition, Segment, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   CloseSpan,
   computeInTurns,
+  defineProgram,
   Emit,
   message,
   Note,
@@ -101,30 +103,25 @@ function* made(
   return yield* writeFile(paging, file, read)
 }
 
-export const builderProgram: ProgramDefinition = {
+export const builderProgram = defineProgram({
   name: 'builder',
   args: {
-    master: { type: 'process', says: 'the make master' },
-    server: { type: 'process', says: 'the file server' },
-    filePages: { type: 'number', default: 4, says: 'pages of each file' },
-    pageBytes: { type: 'number', default: 4096, says: 'bytes of a page' },
-    sheetBytes: { type: 'number', default: 60_064, says: 'bytes of a job’s description, at most' },
-    existing: {
-      type: 'word',
-      default: 'made-anew',
-      words: EXISTING,
-      says: 'whether an existing target is rebuilt',
-    },
+    master: arg.process('the make master'),
+    server: arg.process('the file server'),
+    filePages: arg.number('pages of each file', 4),
+    pageBytes: arg.number('bytes of a page', 4096),
+    sheetBytes: arg.number('bytes of a job’s description, at most', 60_064),
+    existing: arg.oneOf(EXISTING, 'whether an existing target is rebuilt', 'made-anew'),
   },
   create: (args) =>
     builder({
-      master: args.process('master'),
-      server: args.process('server'),
-      pages: args.number('filePages'),
-      pageBytes: args.number('pageBytes'),
-      sheetBytes: args.number('sheetBytes'),
-      takesExisting: args.word('existing') === 'taken',
+      master: args.master,
+      server: args.server,
+      pages: args.filePages,
+      pageBytes: args.pageBytes,
+      sheetBytes: args.sheetBytes,
+      takesExisting: args.existing === 'taken',
       // It has the processor to itself.
       turnNs: Number.POSITIVE_INFINITY,
     }),
-}
+})

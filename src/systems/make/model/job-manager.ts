@@ -1,23 +1,20 @@
 /** A pool host's manager forwards each job to a free slot. Slots share the CPU and reply directly. */
+import type { Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
+  defineProgram,
   Emit,
   Forward,
   LONG_TURN_NS,
-  type Message,
   MoveFrom,
   message,
-  type Pid,
-  type Program,
-  type ProgramDefinition,
   QueryProcess,
   Receive,
   Reply,
   Result,
-  type Segment,
   Send,
   Show,
-  type Step,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { beside } from '../../execution/model/machine-owner.ts'
@@ -117,32 +114,27 @@ export function* jobPlace({ manager, server, pages, pageBytes, answers }: SlotOp
   }
 }
 
-export const jobManagerProgram: ProgramDefinition = {
+export const jobManagerProgram = defineProgram({
   name: 'job-manager',
-  args: { places: { type: 'processes', says: 'the job slots of all hosts' } },
-  create: (args, self) => jobManager(beside(self, args.processes('places'))),
-}
+  args: { places: arg.processes('the job slots of all hosts') },
+  create: (args, self) => jobManager(beside(self, args.places)),
+})
 
-export const jobPlaceProgram: ProgramDefinition = {
+export const jobPlaceProgram = defineProgram({
   name: 'job-place',
   args: {
-    managers: { type: 'processes', says: 'managers of all machines' },
-    server: { type: 'process', says: 'the file server' },
-    filePages: { type: 'number', default: 4, says: 'pages of each file' },
-    pageBytes: { type: 'number', default: 4096, says: 'bytes of a page' },
-    answers: {
-      type: 'word',
-      default: 'when-done',
-      words: ANSWERS,
-      says: 'when it replies',
-    },
+    managers: arg.processes('managers of all machines'),
+    server: arg.process('the file server'),
+    filePages: arg.number('pages of each file', 4),
+    pageBytes: arg.number('bytes of a page', 4096),
+    answers: arg.oneOf(ANSWERS, 'when it replies', 'when-done'),
   },
   create: (args, self) =>
     jobPlace({
-      manager: beside(self, args.processes('managers'))[0] as Pid,
-      server: args.process('server'),
-      pages: args.number('filePages'),
-      pageBytes: args.number('pageBytes'),
-      answers: args.word('answers'),
+      manager: beside(self, args.managers)[0] as Pid,
+      server: args.server,
+      pages: args.filePages,
+      pageBytes: args.pageBytes,
+      answers: args.answers,
     }),
-}
+})

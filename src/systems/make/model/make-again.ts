@@ -1,6 +1,17 @@
 /** Incremental rebuild from modification times. */
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
-import { Allocate, Delay, Emit, message, Note, Result, Send } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  arg,
+  Delay,
+  defineProgram,
+  Emit,
+  fromMs,
+  message,
+  Note,
+  Result,
+  Send,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 import { sumOf } from './contents.ts'
@@ -60,21 +71,21 @@ export function* makeEditor({ master, server, pages, pageBytes, afterNs }: Editi
   yield* Send(master, message(Request.makeAgain, file))
 }
 
-export const makeEditorProgram: ProgramDefinition = {
+export const makeEditorProgram = defineProgram({
   name: 'make-editor',
   args: {
-    master: { type: 'process', says: 'the make master' },
-    server: { type: 'process', says: 'the file server' },
-    filePages: { type: 'number', default: 4, says: 'pages of each file' },
-    pageBytes: { type: 'number', default: 4096, says: 'bytes of a page' },
-    afterMs: { type: 'number', default: 2000, says: 'delay between the build and the edit, ms' },
+    master: arg.process('the make master'),
+    server: arg.process('the file server'),
+    filePages: arg.number('pages of each file', 4),
+    pageBytes: arg.number('bytes of a page', 4096),
+    afterMs: arg.number('delay between the build and the edit, ms', 2000),
   },
   create: (args) =>
     makeEditor({
-      master: args.process('master'),
-      server: args.process('server'),
-      pages: args.number('filePages'),
-      pageBytes: args.number('pageBytes'),
-      afterNs: Math.max(0, Math.round(args.number('afterMs') * 1e6)),
+      master: args.master,
+      server: args.server,
+      pages: args.filePages,
+      pageBytes: args.pageBytes,
+      afterNs: Math.max(0, fromMs(args.afterMs)),
     }),
-}
+})

@@ -1,29 +1,26 @@
 /** The master of a parallel make: assigns ready jobs on request and requeues those of failed workers. */
+import type { Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   Compute,
+  defineProgram,
   Emit,
   GetTime,
   logicalHostOf,
-  type Message,
   MoveTo,
   message,
   Note,
-  type Pid,
-  type Program,
-  type ProgramDefinition,
   Receive,
   Reply,
   ReplyWithSegment,
   Result,
   SEGMENT_BYTES_MAX,
-  type Segment,
   Show,
-  type Step,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
-import { Board, type BoardRules, JOB_ORDERS, type JobOrder, type Out } from './board.ts'
+import { Board, type BoardRules, JOB_ORDERS, type Out } from './board.ts'
 import { folded, sumOf } from './contents.ts'
 import { type Paging, readFile } from './file-pages.ts'
 import { dueJobs } from './make-again.ts'
@@ -297,52 +294,41 @@ function productsOf({ files, goal }: MakeGraph): readonly number[] {
   return [...found].sort((one, two) => one - two)
 }
 
-export const makeMasterProgram: ProgramDefinition = {
+export const makeMasterProgram = defineProgram({
   name: 'make-master',
   args: {
-    makefile: { type: 'operations', says: 'the makefile’s lines' },
-    set: { type: 'operations', default: '', says: 'variables from outside: name and value' },
-    goal: { type: 'word', default: '', says: 'what to make; absent: the first target' },
-    server: { type: 'process', says: 'the file server' },
-    filePages: { type: 'number', default: 4, says: 'pages of each file' },
-    pageBytes: { type: 'number', default: 4096, says: 'bytes of a page' },
-    usualMs: {
-      type: 'number',
-      default: 3000,
-      says: 'default recipe time, ms',
-    },
-    order: { type: 'word', default: 'as-given', words: JOB_ORDERS, says: 'which job comes first' },
-    touch: {
-      type: 'word',
-      default: 'nothing',
-      words: TOUCHES,
-      says: 'which source is edited when all is made, by how many recipes open it',
-    },
-    workers: {
-      type: 'word',
-      default: 'machines',
-      words: WORKERS,
-      says: 'whether workers are identified by host or by process',
-    },
-    leaves: {
-      type: 'word',
-      default: 'when-given',
-      words: ['when-given', 'when-done'],
-      says: 'when a job leaves the ready list',
-    },
+    makefile: arg.list('the makefile’s lines'),
+    set: arg.list('variables from outside: name and value', ''),
+    goal: arg.text('what to make; absent: the first target', ''),
+    server: arg.process('the file server'),
+    filePages: arg.number('pages of each file', 4),
+    pageBytes: arg.number('bytes of a page', 4096),
+    usualMs: arg.number('default recipe time, ms', 3000),
+    order: arg.oneOf(JOB_ORDERS, 'which job comes first', 'as-given'),
+    touch: arg.oneOf(
+      TOUCHES,
+      'which source is edited when all is made, by how many recipes open it',
+      'nothing',
+    ),
+    workers: arg.oneOf(WORKERS, 'whether workers are identified by host or by process', 'machines'),
+    leaves: arg.oneOf(
+      ['when-given', 'when-done'],
+      'when a job leaves the ready list',
+      'when-given',
+    ),
   },
   create: (args) =>
     makeMaster({
       graph: graphOf(args),
-      server: args.process('server'),
-      pages: args.number('filePages'),
-      pageBytes: args.number('pageBytes'),
-      touch: args.word('touch') as Touch,
-      workers: args.word('workers') as Workers,
+      server: args.server,
+      pages: args.filePages,
+      pageBytes: args.pageBytes,
+      touch: args.touch,
+      workers: args.workers,
       rules: {
-        order: args.word('order') as JobOrder,
-        usualMs: args.number('usualMs'),
-        leaves: args.word('leaves') === 'when-done' ? 'when-done' : 'when-given',
+        order: args.order,
+        usualMs: args.usualMs,
+        leaves: args.leaves === 'when-done' ? 'when-done' : 'when-given',
       },
     }),
-}
+})

@@ -1,6 +1,15 @@
 /** Failure detector: probes each busy worker and reports failures to the master. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { Delay, message, QueryProcess, Result, Send } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
+import {
+  arg,
+  Delay,
+  defineProgram,
+  fromMs,
+  message,
+  QueryProcess,
+  Result,
+  Send,
+} from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 
 export function* makeWatcher(master: Pid, everyNs: number): Program {
@@ -18,12 +27,11 @@ export function* makeWatcher(master: Pid, everyNs: number): Program {
   }
 }
 
-export const makeWatcherProgram: ProgramDefinition = {
+export const makeWatcherProgram = defineProgram({
   name: 'make-watcher',
   args: {
-    master: { type: 'process', says: 'the make master' },
-    everyMs: { type: 'number', default: 2000, says: 'probe interval, ms' },
+    master: arg.process('the make master'),
+    everyMs: arg.number('probe interval, ms', 2000),
   },
-  create: (args) =>
-    makeWatcher(args.process('master'), Math.max(1, Math.round(args.number('everyMs') * 1e6))),
-}
+  create: (args) => makeWatcher(args.master, Math.max(1, fromMs(args.everyMs))),
+})

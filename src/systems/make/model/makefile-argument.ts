@@ -1,23 +1,26 @@
 /** Parses the makefile in a program's arguments. */
-import { type Arguments, BadInput } from '../../../kernel/api.ts'
+import { BadInput } from '../../../kernel/api.ts'
 import { type MakeGraph, makeGraph } from '../makefile/graph.ts'
 import { MakefileError } from '../makefile/makefile-error.ts'
 
 /** Runs and sweeps parse the same makefile repeatedly. */
 let last: { readonly key: string; readonly graph: MakeGraph } | null = null
 
-export function graphOf(args: Arguments): MakeGraph {
-  const text = args
-    .operations('makefile')
+export function graphOf(args: {
+  readonly makefile: readonly unknown[]
+  readonly set: readonly unknown[]
+  readonly goal: string
+}): MakeGraph {
+  const text = args.makefile
     .flat(2)
     .map((line) => String(line))
     .join('\n')
   const given = new Map<string, string>()
-  for (const each of args.operations('set')) {
+  for (const each of args.set) {
     const { name, value } = each as { readonly name?: unknown; readonly value?: unknown }
     given.set(String(name), String(value))
   }
-  const goal = args.word('goal')
+  const goal = args.goal
   const key = JSON.stringify([goal, [...given], text])
   if (last?.key === key) return last.graph
   try {

@@ -1,9 +1,12 @@
 /** A virtual processor runs one job at a time on a host chosen by the run server. */
-import type { Pid, Program, ProgramDefinition, Segment, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   Delay,
+  defineProgram,
   Emit,
+  fromMs,
   GetTime,
   message,
   NO_PROCESS,
@@ -106,30 +109,21 @@ function* whatBecame({ againNs }: PlacementOptions, manager: Pid, file: number):
   return Result.unheardOf
 }
 
-export const virtualProcessorProgram: ProgramDefinition = {
+export const virtualProcessorProgram = defineProgram({
   name: 'virtual-processor',
   args: {
-    master: { type: 'process', says: 'the make master' },
-    runServer: { type: 'process', says: 'the run server' },
-    sheetBytes: { type: 'number', default: 60_064, says: 'bytes of a job’s description, at most' },
-    againMs: {
-      type: 'number',
-      default: 1000,
-      says: 'retry interval, ms',
-    },
-    inDoubt: {
-      type: 'word',
-      default: 'asks',
-      words: IN_DOUBT,
-      says: 'on a timeout: query the job’s status, or return the job',
-    },
+    master: arg.process('the make master'),
+    runServer: arg.process('the run server'),
+    sheetBytes: arg.number('bytes of a job’s description, at most', 60_064),
+    againMs: arg.number('retry interval, ms', 1000),
+    inDoubt: arg.oneOf(IN_DOUBT, 'on a timeout: query the job’s status, or return the job', 'asks'),
   },
   create: (args) =>
     virtualProcessor({
-      master: args.process('master'),
-      runServer: args.process('runServer'),
-      sheetBytes: args.number('sheetBytes'),
-      againNs: Math.max(1, Math.round(args.number('againMs') * 1e6)),
-      asksInDoubt: args.word('inDoubt') === 'asks',
+      master: args.master,
+      runServer: args.runServer,
+      sheetBytes: args.sheetBytes,
+      againNs: Math.max(1, fromMs(args.againMs)),
+      asksInDoubt: args.inDoubt === 'asks',
     }),
-}
+})

@@ -1,17 +1,17 @@
 /** A file server for constant-rate streams: admission control and disk scheduling. */
 import {
-  type ArgumentSpec,
   type Arguments,
+  arg,
   DISK_PRESETS,
   type DiskPreset,
   DiskRead,
+  defineProgram,
   Emit,
   type FramePort,
   logicalHostOf,
   openPort,
   type Pid,
   type PortPacket,
-  type ProgramDefinition,
   Random,
   type Step,
 } from '../../../kernel/api.ts'
@@ -25,15 +25,15 @@ const PER_CYLINDER =
   (RATED.heads * RATED.sectorsPerTrack * RATED.sectorBytes) / 1024 / DISK_BLOCK_KB
 const BULK_DEPTH = 8
 
-export const FILM_ARGS: Readonly<Record<string, ArgumentSpec>> = {
-  streamKbps: { type: 'number', default: 1500, says: 'rate of a stream' },
-  blockKB: { type: 'number', default: 64, says: 'data read per request, from 16 to 512' },
-  blocks: { type: 'number', default: 6, says: 'length of a film' },
+export const FILM_ARGS = {
+  streamKbps: arg.number('rate of a stream', 1500),
+  blockKB: arg.number('data read per request, from 16 to 512', 64),
+  blocks: arg.number('length of a film', 6),
 }
 
 /** How long one block plays. */
-export function periodNs(args: Arguments): number {
-  return Math.round((args.number('blockKB') * 8192e6) / Math.max(1, args.number('streamKbps')))
+export function periodNs(args: Arguments<typeof FILM_ARGS>): number {
+  return Math.round((args.blockKB * 8192e6) / Math.max(1, args.streamKbps))
 }
 
 interface Read {
@@ -47,19 +47,16 @@ class FilmServer {
   readonly queue: Read[] = []
   /** The last block that each viewer asked for; it stays buffered once it has been read. */
   private readonly streams = new Map<Pid, { readonly film: number; asked: number; read: number }>()
-  private readonly args: Arguments
+  private readonly args: Arguments<typeof SERVER_ARGS>
   private readonly port: FramePort
   private readonly extent: number
   private head = 0
   private direction = 1
 
-  constructor(args: Arguments, port: FramePort) {
+  constructor(args: Arguments<typeof SERVER_ARGS>, port: FramePort) {
     this.args = args
     this.port = port
-    this.extent = Math.min(
-      PER_CYLINDER,
-      Math.max(1, Math.ceil(args.number('blockKB') / DISK_BLOCK_KB)),
-    )
+    this.extent = Math.min(PER_CYLINDER, Math.max(1, Math.ceil(args.blockKB / DISK_BLOCK_KB)))
   }
 
   /** Worst case: a full seek, a full rotation and the transfer for each stream and one bulk read, then the network. */
@@ -68,14 +65,14 @@ class FilmServer {
     const seek = RATED.settleNs + RATED.cylinders * RATED.nsPerCylinder
     const read = seek + RATED.rotationNs * (1 + bytes / RATED.sectorBytes / RATED.sectorsPerTrack)
     const network = 1e6 + 9 * bytes * (this.port.interfaces[0]?.bitNs ?? 0)
-    return (streams + Number(this.args.word('bulk') === 'on')) * read + network
+    return (streams + Number(this.args.bulk)) * read + network
   }
 
   *handle({ type, from, sequence, value }: PortPacket): Step {
     const stream = this.streams.get(from)
     if (type === 'OPEN') {
       const needed = this.reservation(this.streams.size + 1)
-      if (!stream && (needed <= periodNs(this.args) || this.args.word('admission') === 'off')) {
+      if (!stream && (needed <= periodNs(this.args) || !this.args.admission)) {
         this.streams.set(from, { film: this.streams.size, asked: 0, read: 0 })
         yield* Emit(Kind.filmAdmitted, null, { process: from }, Math.round(needed / 1000))
       }
@@ -93,9 +90,9 @@ class FilmServer {
     const slots = Math.floor(PER_CYLINDER / this.extent)
     const all = slots * RATED.cylinders
     const slot =
-      this.args.word('placement') === 'scattered'
+      this.args.placement === 'scattered'
         ? yield* Random(all)
-        : (film * this.args.number('blocks') + block) % all
+        : (film * this.args.blocks + block) % all
     this.queue.push({
       client,
       block,
@@ -105,7 +102,7 @@ class FilmServer {
   }
 
   private next(): Read {
-    const scheduler = this.args.word('scheduler')
+    const scheduler = this.args.scheduler
     const ahead = ({ address }: Read): number => (address - this.head) * this.direction
     if (this.queue.every((read) => ahead(read) < 0)) this.direction *= -1
     const ranks = this.queue.map((read) => {
@@ -137,39 +134,21 @@ class FilmServer {
   }
 }
 
-export const filmServer: ProgramDefinition = {
+const SERVER_ARGS = {
+  ...FILM_ARGS,
+  admission: arg.flag('whether streams that might not fit are refused', 'on'),
+  scheduler: arg.oneOf(['edf', 'fifo', 'elevator'], 'order of disk requests', 'edf'),
+  placement: arg.oneOf(['scattered', 'contiguous'], 'where the blocks of a film lie', 'scattered'),
+  bulk: arg.flag('a local reader that keeps eight requests queued', 'off'),
+}
+
+export const filmServer = defineProgram({
   name: 'film-server',
-  args: {
-    ...FILM_ARGS,
-    admission: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether streams that might not fit are refused',
-    },
-    scheduler: {
-      type: 'word',
-      default: 'edf',
-      words: ['edf', 'fifo', 'elevator'],
-      says: 'order of disk requests',
-    },
-    placement: {
-      type: 'word',
-      default: 'scattered',
-      words: ['scattered', 'contiguous'],
-      says: 'where the blocks of a film lie',
-    },
-    bulk: {
-      type: 'word',
-      default: 'off',
-      words: ['off', 'on'],
-      says: 'a local reader that keeps eight requests queued',
-    },
-  },
+  args: SERVER_ARGS,
   *create(args, self) {
     const port = yield* openPort(FILM, self, 'block')
     const server = new FilmServer(args, port)
-    const bulkReads = args.word('bulk') === 'on' ? BULK_DEPTH * args.number('blocks') : 0
+    const bulkReads = args.bulk ? BULK_DEPTH * args.blocks : 0
     for (let issued = 0; ; ) {
       while (
         issued < bulkReads &&
@@ -180,4 +159,4 @@ export const filmServer: ProgramDefinition = {
       yield* packet ? server.handle(packet) : server.serve()
     }
   },
-}
+})

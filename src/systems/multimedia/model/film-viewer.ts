@@ -1,12 +1,14 @@
 /** Double buffering: the next block is requested when the current one starts to play. */
-import type {
-  Arguments,
-  FramePort,
-  PortPacket,
-  ProgramDefinition,
-  Step,
+import type { Arguments, FramePort, PortPacket, Step } from '../../../kernel/api.ts'
+import {
+  arg,
+  Delay,
+  defineProgram,
+  Emit,
+  GetTime,
+  openPort,
+  sleepUntil,
 } from '../../../kernel/api.ts'
-import { Delay, Emit, GetTime, openPort, sleepUntil } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FILM } from './extension.ts'
 import { FILM_ARGS, periodNs } from './film-server.ts'
@@ -16,7 +18,7 @@ const RETRY_NS = 1e9
 
 /** Repeats a request until `accept` is satisfied. Reports starvation if the block is not complete by `due`. */
 function* request(
-  args: Arguments,
+  args: Arguments<typeof VIEWER_ARGS>,
   port: FramePort,
   block: number,
   due: number,
@@ -24,9 +26,8 @@ function* request(
 ): Step<PortPacket | null> {
   let starvesAt = due
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    yield* port.send(args.process('server'), block === 0 ? 'OPEN' : 'READ', block, { value: due })
-    const retryAt =
-      args.word('timeout') === 'on' ? (yield* GetTime()) + periodNs(args) + RETRY_NS : Infinity
+    yield* port.send(args.server, block === 0 ? 'OPEN' : 'READ', block, { value: due })
+    const retryAt = args.timeout ? (yield* GetTime()) + periodNs(args) + RETRY_NS : Infinity
     for (;;) {
       const packet = yield* port.receive(Math.min(starvesAt, retryAt))
       if (packet?.sequence === block && accept(packet)) return packet
@@ -39,10 +40,10 @@ function* request(
   return null
 }
 
-function* watch(args: Arguments, port: FramePort): Step<string> {
+function* watch(args: Arguments<typeof VIEWER_ARGS>, port: FramePort): Step<string> {
   const answer = yield* request(args, port, 0, Infinity, () => true)
   if (answer?.type !== 'ADMIT') return answer ? 'refused' : 'failed'
-  for (let block = 1; block <= args.number('blocks'); block++) {
+  for (let block = 1; block <= args.blocks; block++) {
     const due = (yield* GetTime()) + periodNs(args)
     const packets = new Set<number>()
     if (
@@ -55,8 +56,8 @@ function* watch(args: Arguments, port: FramePort): Step<string> {
       ))
     )
       return 'failed'
-    yield* Emit(Kind.filmBuffered, null, block, args.number('blockKB'))
-    if (args.word('pacing') === 'off') continue
+    yield* Emit(Kind.filmBuffered, null, block, args.blockKB)
+    if (!args.pacing) continue
     yield* sleepUntil(due)
     yield* Emit(Kind.filmPlaying, null, block)
   }
@@ -64,33 +65,20 @@ function* watch(args: Arguments, port: FramePort): Step<string> {
   return 'finished'
 }
 
-export const filmViewer: ProgramDefinition = {
+const VIEWER_ARGS = {
+  ...FILM_ARGS,
+  server: arg.process('the film server'),
+  timeout: arg.flag('whether an unanswered request is repeated', 'on'),
+  pacing: arg.flag('off fetches the whole film without playing it', 'on'),
+}
+
+export const filmViewer = defineProgram({
   name: 'film-viewer',
-  args: {
-    ...FILM_ARGS,
-    server: { type: 'process', says: 'the film server' },
-    timeout: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether an unanswered request is repeated',
-    },
-    pacing: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'off fetches the whole film without playing it',
-    },
-  },
+  args: VIEWER_ARGS,
   *create(args, self) {
     const port = yield* openPort(FILM, self, 'block')
     yield* Delay((1 + args.running('film-viewer').indexOf(self)) * 1e6)
-    yield* Emit(
-      Kind.filmOpened,
-      null,
-      { process: args.process('server') },
-      Math.round(periodNs(args) / 1000),
-    )
+    yield* Emit(Kind.filmOpened, null, { process: args.server }, Math.round(periodNs(args) / 1000))
     yield* Emit(Kind.filmClosed, null, 0, yield* watch(args, port))
   },
-}
+})

@@ -1,9 +1,11 @@
 /** Reassembly, decoding and playout, as three threads. Only the decoder competes with batch work. */
-import type { Arguments, Pid, PortPacket, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Arguments, Pid, PortPacket, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   CreateSemaphore,
   Delay,
+  defineProgram,
   Emit,
   Fork,
   GetTime,
@@ -23,12 +25,15 @@ const SLACK_NS = 2e6
 const DRIVER_PRIORITY = 100
 
 /** `buffer` says of each decoded frame whether it is intact. */
-function* display(args: Arguments, buffer: ReadonlyMap<number, boolean>): Program {
+function* display(
+  args: Arguments<typeof PLAYER_ARGS>,
+  buffer: ReadonlyMap<number, boolean>,
+): Program {
   yield* SetPriority(DRIVER_PRIORITY + 1)
-  const delayNs = Math.round(args.number('playoutMs')) * 1e6
-  const waits = args.word('lateFrames') === 'awaited'
-  yield* Emit(Kind.playoutStarted, null, args.number('frames'), (VIDEO_FRAME_NS + delayNs) / 1e6)
-  for (let frame = 1; frame <= args.number('frames'); frame++) {
+  const delayNs = Math.round(args.playoutMs) * 1e6
+  const waits = args.lateFrames === 'awaited'
+  yield* Emit(Kind.playoutStarted, null, args.frames, (VIDEO_FRAME_NS + delayNs) / 1e6)
+  for (let frame = 1; frame <= args.frames; frame++) {
     const due = frame * VIDEO_FRAME_NS + delayNs
     yield* sleepUntil(due)
     while (waits && !buffer.has(frame)) yield* Delay(VIDEO_FRAME_NS)
@@ -38,7 +43,7 @@ function* display(args: Arguments, buffer: ReadonlyMap<number, boolean>): Progra
   }
 }
 
-function* run(args: Arguments, self: Pid): Program {
+function* run(args: Arguments<typeof PLAYER_ARGS>, self: Pid): Program {
   yield* SetPriority(DRIVER_PRIORITY)
   const port = yield* openPort(VIDEO, self, 'frame')
   const buffer = new Map<number, boolean>()
@@ -46,7 +51,7 @@ function* run(args: Arguments, self: Pid): Program {
   const queued = yield* CreateSemaphore('queued', 0)
   yield* Fork('display', () => display(args, buffer))
   yield* Fork('decoder', function* () {
-    yield* SetPriority(args.word('realTimeClass') === 'on' ? args.number('priority') : 0)
+    yield* SetPriority(args.realTimeClass ? args.priority : 0)
     for (;;) {
       yield* P(queued)
       const frame = queue.shift() as number
@@ -57,7 +62,7 @@ function* run(args: Arguments, self: Pid): Program {
       yield* Emit(Kind.videoDecoded, null, frame, Number(key))
     }
   })
-  const reliable = args.word('delivery') === 'reliable'
+  const reliable = args.delivery === 'reliable'
   const partial = new Map<number, Set<number>>()
   const complete = new Set<number>()
   for (let next = 1; ; ) {
@@ -83,32 +88,24 @@ function* run(args: Arguments, self: Pid): Program {
   }
 }
 
-export const mediaPlayer: ProgramDefinition = {
-  name: 'media-player',
-  create: run,
-  args: {
-    ...VIDEO_ARGS,
-    playoutMs: { type: 'number', default: 100, says: 'delay from capture to display' },
-    realTimeClass: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether the decoder preempts batch work',
-    },
-    priority: { type: 'number', default: 1, says: 'priority of the real-time class' },
-    lateFrames: {
-      type: 'word',
-      default: 'skipped',
-      words: ['skipped', 'awaited'],
-      says: 'what the display does when a frame is not ready',
-    },
-  },
+const PLAYER_ARGS = {
+  ...VIDEO_ARGS,
+  playoutMs: arg.number('delay from capture to display', 100),
+  realTimeClass: arg.flag('whether the decoder preempts batch work', 'on'),
+  priority: arg.number('priority of the real-time class', 1),
+  lateFrames: arg.oneOf(
+    ['skipped', 'awaited'],
+    'what the display does when a frame is not ready',
+    'skipped',
+  ),
 }
 
-export const batchLoad: ProgramDefinition = {
+export const mediaPlayer = defineProgram({ name: 'media-player', create: run, args: PLAYER_ARGS })
+
+export const batchLoad = defineProgram({
   name: 'batch-load',
-  args: { frames: { type: 'number', says: 'computes for the duration of this many video frames' } },
+  args: { frames: arg.number('computes for the duration of this many video frames') },
   *create(args) {
-    yield* Compute(args.number('frames') * VIDEO_FRAME_NS)
+    yield* Compute(args.frames * VIDEO_FRAME_NS)
   },
-}
+})

@@ -1,7 +1,7 @@
 /** An empty remote call that fails over to the caller's next network. */
 
-import type { InterfaceInfo, PortPacket, ProgramDefinition } from '../../../kernel/api.ts'
-import { Emit, GetTime, logicalHostOf, openPort } from '../../../kernel/api.ts'
+import type { InterfaceInfo, PortPacket } from '../../../kernel/api.ts'
+import { arg, defineProgram, Emit, GetTime, logicalHostOf, openPort } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FORMAT } from './extension.ts'
 
@@ -9,13 +9,13 @@ const ATTEMPTS = 4
 const TIMEOUT_NS = 20e6
 const bytes = 100 - FORMAT.headerBytes
 
-export const roomCaller: ProgramDefinition = {
+export const roomCaller = defineProgram({
   name: 'room-caller',
   args: {
-    server: { type: 'process', says: 'the room-server to call, unless it is on the same host' },
+    server: arg.process('the room-server to call, unless it is on the same host'),
   },
   *create(args, self) {
-    const server = args.process('server')
+    const server = args.server
     if (logicalHostOf(server) === logicalHostOf(self)) return
     const port = yield* openPort(FORMAT, self, 'call')
     for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
@@ -37,9 +37,9 @@ export const roomCaller: ProgramDefinition = {
     }
     yield* Emit(Kind.pingFailed, null)
   },
-}
+})
 
-export const roomServer: ProgramDefinition = {
+export const roomServer = defineProgram({
   name: 'room-server',
   args: {},
   *create(_, self) {
@@ -49,4 +49,4 @@ export const roomServer: ProgramDefinition = {
       yield* port.send(from, 'RESPONSE', sequence, { on, bytes, offset: logicalHostOf(from) })
     }
   },
-}
+})

@@ -1,10 +1,12 @@
 /** Runs one thread per processor against the caches, or replays a list of accesses. */
 
-import type { Arguments, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   BadInput,
   Compute,
   Delay,
+  defineProgram,
   Emit,
   Fork,
   GetTime,
@@ -59,10 +61,14 @@ function* signal(perform: Perform, cpu: number): Step<boolean> {
   return false
 }
 
-function* increment(perform: Perform, cpu: number, args: Arguments): Step<boolean> {
-  const address = (cpu - 1) * (STRIDES[args.word('data')] ?? 0)
+function* increment(
+  perform: Perform,
+  cpu: number,
+  args: Arguments<typeof WORKLOAD_ARGS>,
+): Step<boolean> {
+  const address = (cpu - 1) * (STRIDES[args.data] ?? 0)
   yield* perform({ cpu, op: 'read', address })
-  for (let i = 0; i < args.number('increments'); i++) {
+  for (let i = 0; i < args.increments; i++) {
     yield* Compute(WORK_NS)
     yield* perform({ cpu, op: 'add', address })
   }
@@ -86,22 +92,22 @@ function parseAccess(item: unknown, position: number, processors: number): Memor
   )
 }
 
-function* run(args: Arguments, accesses: readonly MemoryAccess[]): Program {
-  const lineBytes = Math.max(1, Math.floor(args.number('lineBytes')))
-  const perform = timedBus(lineBytes, args.word('coherence') === 'on')
+function* run(args: Arguments<typeof WORKLOAD_ARGS>, accesses: readonly MemoryAccess[]): Program {
+  const lineBytes = Math.max(1, Math.floor(args.lineBytes))
+  const perform = timedBus(lineBytes, args.coherence)
   for (const access of accesses) yield* perform(access)
   if (accesses.length > 0) return
   // Start together, once every thread has been dispatched.
   const start = (yield* GetTime()) + 3e6
   const threads: Pid[] = []
-  for (let cpu = 1; cpu <= args.number('processors'); cpu++)
+  for (let cpu = 1; cpu <= args.processors; cpu++)
     threads.push(
       yield* Fork('cpu', function* () {
         yield* SetAffinity(cpu)
         yield* Compute(1)
         yield* Compute(Math.max(1, start + cpu * HIT_NS - (yield* GetTime())))
         yield* Emit(Kind.cpuStarted, null, cpu, lineBytes)
-        const done = yield* args.word('data') === 'flag'
+        const done = yield* args.data === 'flag'
           ? signal(perform, cpu)
           : increment(perform, cpu, args)
         if (done) yield* Emit(Kind.cpuFinished, null, cpu)
@@ -110,35 +116,28 @@ function* run(args: Arguments, accesses: readonly MemoryAccess[]): Program {
   for (const thread of threads) yield* Join(thread)
 }
 
-export const cacheWorkload: ProgramDefinition = {
+const WORKLOAD_ARGS = {
+  processors: arg.number('processors to use', 1),
+  coherence: arg.flag('whether the caches snoop', 'on'),
+  data: arg.oneOf(
+    ['neighbours', 'private', 'shared', 'flag'],
+    'counters 8 or 128 bytes apart, one counter, or a polled flag',
+    'neighbours',
+  ),
+  lineBytes: arg.number('size of a cache line', 32),
+  increments: arg.number('increments per processor', 10),
+  accesses: arg.list(
+    'accesses to replay instead, each with cpu, op, address and optionally value',
+    '',
+  ),
+}
+
+export const cacheWorkload = defineProgram({
   name: 'cache-workload',
-  args: {
-    processors: { type: 'number', default: 1, says: 'processors to use' },
-    coherence: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether the caches snoop',
-    },
-    data: {
-      type: 'word',
-      default: 'neighbours',
-      words: ['neighbours', 'private', 'shared', 'flag'],
-      says: 'counters 8 or 128 bytes apart, one counter, or a polled flag',
-    },
-    lineBytes: { type: 'number', default: 32, says: 'size of a cache line' },
-    increments: { type: 'number', default: 10, says: 'increments per processor' },
-    accesses: {
-      type: 'operations',
-      default: '',
-      says: 'accesses to replay instead, each with cpu, op, address and optionally value',
-    },
-  },
+  args: WORKLOAD_ARGS,
   create: (args) =>
     run(
       args,
-      args
-        .operations('accesses')
-        .map((item, i) => parseAccess(item, i + 1, args.number('processors'))),
+      args.accesses.map((item, i) => parseAccess(item, i + 1, args.processors)),
     ),
-}
+})

@@ -1,8 +1,10 @@
 /** Opens names through cached hints, with a lookup on a miss or a stale entry. */
 
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   Delay,
+  defineProgram,
   Emit,
   GetPid,
   message,
@@ -105,31 +107,31 @@ export function* nameServer(): Program {
   }
 }
 
-export const nameServerProgram: ProgramDefinition = {
+export const nameServerProgram = defineProgram({
   name: 'name-server',
   args: {},
   create: () => nameServer(),
-}
+})
 
-export const nameClientProgram: ProgramDefinition = {
+export const nameClientProgram = defineProgram({
   name: 'name-client',
   args: {
-    scheme: { type: 'word', words: ['central', 'multicast'], says: 'how names are found' },
-    group: { type: 'process', says: 'the group of all managers' },
-    clients: { type: 'processes', says: 'all clients, so that each has names of its own' },
-    hints: { type: 'word', words: ['off', 'on'], says: 'whether it caches bindings' },
-    variety: { type: 'number', default: 1, says: 'different names that it opens' },
-    opens: { type: 'number', default: 1, says: 'how many opens' },
-    opensPerSecond: { type: 'number', default: 1, says: 'opens in a second' },
+    scheme: arg.oneOf(['central', 'multicast'], 'how names are found'),
+    group: arg.process('the group of all managers'),
+    clients: arg.processes('all clients, so that each has names of its own'),
+    hints: arg.oneOf(['off', 'on'], 'whether it caches bindings'),
+    variety: arg.number('different names that it opens', 1),
+    opens: arg.number('how many opens', 1),
+    opensPerSecond: arg.number('opens in a second', 1),
   },
   create: (args, self) =>
     nameClient({
-      scheme: args.word('scheme'),
-      group: args.process('group'),
-      place: args.processes('clients').indexOf(self),
-      hints: args.word('hints') === 'on',
-      variety: Math.max(1, args.number('variety')),
-      opens: args.number('opens'),
-      periodNs: Math.round(1e9 / args.number('opensPerSecond')),
+      scheme: args.scheme,
+      group: args.group,
+      place: args.clients.indexOf(self),
+      hints: args.hints === 'on',
+      variety: Math.max(1, args.variety),
+      opens: args.opens,
+      periodNs: Math.round(1e9 / args.opensPerSecond),
     }),
-}
+})

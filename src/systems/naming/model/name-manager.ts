@@ -1,8 +1,10 @@
 /** Decentralised naming: each server answers lookups for its own names and ignores the rest. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   Delay,
+  defineProgram,
   Emit,
   GetPid,
   JoinGroup,
@@ -95,52 +97,50 @@ export function* nameMover(managers: readonly Pid[], everyNs: number, forNs: num
   }
 }
 
-export const nameManagerProgram: ProgramDefinition = {
+export const nameManagerProgram = defineProgram({
   name: 'name-manager',
   args: {
-    scheme: { type: 'word', words: ['central', 'multicast'], says: 'how names are found' },
-    group: { type: 'process', says: 'the group of all managers' },
-    managers: { type: 'processes', says: 'the servers that share the names' },
-    handOver: {
-      type: 'word',
-      default: 'struck',
-      words: ['struck', 'kept'],
-      says: 'whether a name that was given up leaves the table',
-    },
-    hintCheck: {
-      type: 'word',
-      default: 'by-use',
-      words: ['by-use', 'trusted'],
-      says: 'whether an open is looked up in the table first',
-    },
-    openMicros: { type: 'number', default: 500, says: 'processor time for one open, µs' },
+    scheme: arg.oneOf(['central', 'multicast'], 'how names are found'),
+    group: arg.process('the group of all managers'),
+    managers: arg.processes('the servers that share the names'),
+    handOver: arg.oneOf(
+      ['struck', 'kept'],
+      'whether a name that was given up leaves the table',
+      'struck',
+    ),
+    hintCheck: arg.oneOf(
+      ['by-use', 'trusted'],
+      'whether an open is looked up in the table first',
+      'by-use',
+    ),
+    openMicros: arg.number('processor time for one open, µs', 500),
   },
   create: (args, self) => {
-    const managers = args.processes('managers')
+    const managers = args.managers
     return nameManager({
-      scheme: args.word('scheme'),
-      group: args.process('group'),
+      scheme: args.scheme,
+      group: args.group,
       place: managers.indexOf(self),
       managers: managers.length,
-      handOver: args.word('handOver'),
-      hintCheck: args.word('hintCheck'),
-      openNs: Math.round(args.number('openMicros') * 1000),
+      handOver: args.handOver,
+      hintCheck: args.hintCheck,
+      openNs: Math.round(args.openMicros * 1000),
     })
   },
-}
+})
 
-export const nameMoverProgram: ProgramDefinition = {
+export const nameMoverProgram = defineProgram({
   name: 'name-mover',
   args: {
-    managers: { type: 'processes', says: 'the servers; names move from each to the next' },
-    everySeconds: { type: 'number', default: 0, says: 'time between two moves, s; 0: never' },
-    opens: { type: 'number', default: 1, says: 'opens of each client' },
-    opensPerSecond: { type: 'number', default: 1, says: 'opens of each client in a second' },
+    managers: arg.processes('the servers; names move from each to the next'),
+    everySeconds: arg.number('time between two moves, s; 0: never', 0),
+    opens: arg.number('opens of each client', 1),
+    opensPerSecond: arg.number('opens of each client in a second', 1),
   },
   create: (args) =>
     nameMover(
-      args.processes('managers'),
-      Math.round(args.number('everySeconds') * 1e9),
-      Math.round((args.number('opens') / args.number('opensPerSecond')) * 1e9),
+      args.managers,
+      Math.round(args.everySeconds * 1e9),
+      Math.round((args.opens / args.opensPerSecond) * 1e9),
     ),
-}
+})

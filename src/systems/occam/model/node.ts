@@ -1,8 +1,25 @@
 /** Passes values round a ring, or multiplies two matrices on a torus by Cannon's algorithm. */
-import { type Arguments, Emit, openPort, type Pid, type Program } from '../../../kernel/api.ts'
+import { type Arguments, arg, Emit, openPort, type Pid, type Program } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { FORMAT } from './extension.ts'
 import { type Channel, type Occam, Transputer } from './transputer.ts'
+
+export const NODE_ARGS = {
+  order: arg.oneOf(['par', 'output-first', 'one-reversed'], 'order of output and input', 'par'),
+  shape: arg.oneOf(['ring', 'grid'], 'exchange on a ring, or matrix product on a torus', 'ring'),
+  side: arg.number('nodes along one side of the grid', 2),
+  rounds: arg.number('repetitions', 1),
+  buffers: arg.oneOf(
+    ['none', 'one', 'all'],
+    'buffer processes in each ring, row and column',
+    'none',
+  ),
+  acknowledge: arg.oneOf(
+    ['on-input', 'on-arrival'],
+    'when a link acknowledges a value',
+    'on-input',
+  ),
+}
 
 /** One direction in which values travel. */
 interface Flow {
@@ -48,12 +65,12 @@ function* parallel(par: readonly Occam[]): Occam {
   yield { par }
 }
 
-export function* runNode(args: Arguments, self: Pid): Program {
+export function* runNode(args: Arguments<typeof NODE_ARGS>, self: Pid): Program {
   const port = yield* openPort(FORMAT, self, 'value')
-  const transputer = new Transputer(port, args.word('acknowledge') === 'on-arrival')
+  const transputer = new Transputer(port, args.acknowledge === 'on-arrival')
   const nodes = args.running('occam-node')
   const me = nodes.indexOf(self)
-  const side = args.number('side')
+  const side = args.side
   const link = (from: number, to: number): Channel => {
     const name = from === 0 && to === 1 ? 'cable' : `T${from + 1}-T${to + 1}`
     const on = port.interfaces.find(({ network }) => network === name)?.number
@@ -73,7 +90,7 @@ export function* runNode(args: Arguments, self: Pid): Program {
   }
   const [row, column] = [Math.floor(me / side), me % side]
   const skew = (row + column) % side
-  const grid = args.word('shape') === 'grid'
+  const grid = args.shape === 'grid'
   // Both matrices hold 1, 2, 3, … row by row.
   const flows = grid
     ? [
@@ -81,11 +98,9 @@ export function* runNode(args: Arguments, self: Pid): Program {
         along(row, side, side, skew * side + column + 1),
       ]
     : [along(me, nodes.length, 1, me + 1)]
-  const shifts = args.number('rounds') * (grid ? side : 1)
+  const shifts = args.rounds * (grid ? side : 1)
   const buffers = flows
-    .filter(
-      ({ first }) => args.word('buffers') === 'all' || (args.word('buffers') === 'one' && first),
-    )
+    .filter(({ first }) => args.buffers === 'all' || (args.buffers === 'one' && first))
     .map((flow) => {
       const { input } = flow
       flow.input = transputer.channel()
@@ -94,7 +109,7 @@ export function* runNode(args: Arguments, self: Pid): Program {
   let sum = 0
   function* work(): Occam {
     for (let i = 0; i < shifts; i++) {
-      yield* shift(flows, args.word('order'))
+      yield* shift(flows, args.order)
       sum += flows.reduce((product, { value }) => product * value, 1)
     }
   }

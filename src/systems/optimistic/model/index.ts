@@ -1,95 +1,81 @@
-import { type Arguments, BadInput, type Pid, type ProgramDefinition } from '../../../kernel/api.ts'
+import type { Arguments, Pid, ProgramDefinition } from '../../../kernel/api.ts'
+import { arg, BadInput, defineProgram, fromMs } from '../../../kernel/api.ts'
 import { blockServer } from './block-server.ts'
 import { auditor, type ClerkOptions, clerk, WORKLOADS } from './clerk.ts'
 import { treeServer } from './tree-server.ts'
 
-const PAGES = { type: 'number', says: 'leaf pages in the file, 8 to 1,024' } as const
-const STEP = {
-  type: 'word',
-  default: 'on',
-  words: ['on', 'off'],
-  says: 'off leaves this step out, for mutation tests',
-} as const
-const CLERK: ProgramDefinition['args'] = {
-  server: { type: 'process', says: 'the file server' },
-  clerks: { type: 'processes', says: 'all clerks' },
+const PAGES = arg.number('leaf pages in the file, 8 to 1,024')
+const STEP = arg.flag('off leaves this step out, for mutation tests', 'on')
+const CLERK = {
+  server: arg.process('the file server'),
+  clerks: arg.processes('all clerks'),
   pages: PAGES,
-  pagesTouched: { type: 'number', default: 2, says: 'pages per transaction' },
-  rounds: { type: 'number', default: 2, says: 'transactions per clerk' },
-  workload: { type: 'word', default: 'random', words: WORKLOADS, says: 'how pages are chosen' },
-  slowMs: {
-    type: 'number',
-    default: 0,
-    says: 'extra duration of the last clerk’s transactions, ms',
-  },
+  pagesTouched: arg.number('pages per transaction', 2),
+  rounds: arg.number('transactions per clerk', 2),
+  workload: arg.oneOf(WORKLOADS, 'how pages are chosen', 'random'),
+  slowMs: arg.number('extra duration of the last clerk’s transactions, ms', 0),
   retry: STEP,
 }
 
-function pagesOf(args: Arguments): number {
-  const pages = args.number('pages')
+function pagesOf(args: { readonly pages: number }): number {
+  const pages = args.pages
   if (!Number.isInteger(pages) || pages < 8 || pages > 1024)
     throw new BadInput('“pages” must be a whole number from 8 to 1,024.')
   return pages
 }
 
-function clerkOptions(args: Arguments, self: Pid): ClerkOptions {
-  const [clerks, pages, touched] = [
-    args.processes('clerks'),
-    pagesOf(args),
-    Math.ceil(args.number('pagesTouched')),
-  ]
+function clerkOptions(args: Arguments<typeof CLERK>, self: Pid): ClerkOptions {
+  const [clerks, pages, touched] = [args.clerks, pagesOf(args), Math.ceil(args.pagesTouched)]
   if (touched > pages) throw new BadInput('“pagesTouched” must not exceed “pages”.')
   return {
-    server: args.process('server'),
+    server: args.server,
     place: Math.max(0, clerks.indexOf(self)),
     clerks: clerks.length,
     pages,
     touched,
-    rounds: Math.floor(args.number('rounds')),
-    workload: args.word('workload'),
-    slowNs: Math.round(args.number('slowMs') * 1e6),
-    retries: args.word('retry') === 'on',
+    rounds: Math.floor(args.rounds),
+    workload: args.workload,
+    slowNs: fromMs(args.slowMs),
+    retries: args.retry,
   }
 }
 
 export const programs: readonly ProgramDefinition[] = [
-  {
+  defineProgram({
     name: 'tree-block-server',
     args: { recovery: STEP },
-    create: (args) => blockServer(args.word('recovery') === 'on'),
-  },
-  {
+    create: (args) => blockServer(args.recovery),
+  }),
+  defineProgram({
     name: 'tree-server',
     args: {
-      blocks: { type: 'process', says: 'the block server' },
+      blocks: arg.process('the block server'),
       pages: PAGES,
-      validation: {
-        type: 'word',
-        default: 'reads-and-writes',
-        words: ['reads-and-writes', 'writes', 'off'],
-        says: 'what is compared with concurrent commits',
-      },
-      testAndSet: {
-        type: 'word',
-        default: 'atomic',
-        words: ['atomic', 'split'],
-        says: 'one request or two',
-      },
+      validation: arg.oneOf(
+        ['reads-and-writes', 'writes', 'off'],
+        'what is compared with concurrent commits',
+        'reads-and-writes',
+      ),
+      testAndSet: arg.oneOf(['atomic', 'split'], 'one request or two', 'atomic'),
       merge: STEP,
     },
     create: (args) =>
       treeServer({
-        blocks: args.process('blocks'),
+        blocks: args.blocks,
         pages: pagesOf(args),
-        validation: args.word('validation'),
-        isAtomic: args.word('testAndSet') === 'atomic',
-        merges: args.word('merge') === 'on',
+        validation: args.validation,
+        isAtomic: args.testAndSet === 'atomic',
+        merges: args.merge,
       }),
-  },
-  { name: 'booking-clerk', args: CLERK, create: (args, self) => clerk(clerkOptions(args, self)) },
-  {
+  }),
+  defineProgram({
+    name: 'booking-clerk',
+    args: CLERK,
+    create: (args, self) => clerk(clerkOptions(args, self)),
+  }),
+  defineProgram({
     name: 'booking-auditor',
     args: CLERK,
     create: (args, self) => auditor(clerkOptions(args, self)),
-  },
+  }),
 ]

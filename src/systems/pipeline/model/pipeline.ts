@@ -1,21 +1,18 @@
 /** The stages of a pipeline: source, filters and sink. */
+import type { Arguments, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
-  type ArgumentSpec,
-  type Arguments,
+  arg,
   Compute,
   contentHash,
+  defineProgram,
   Emit,
+  fromMs,
   message,
-  type Pid,
-  type Program,
-  type ProgramDefinition,
   Random,
   Result,
-  type Segment,
   Send,
   Show,
-  type Step,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { type Piping, pipe } from './pipe.ts'
@@ -133,95 +130,81 @@ function* passOn(its: Stage, room: Segment, count: number): Step<'in' | 'no-read
   return answer.message?.code === Result.refused ? 'no-reader' : 'no-answer'
 }
 
-const SIZES: Readonly<Record<string, ArgumentSpec>> = {
-  recordBytes: { type: 'number', default: 512, says: 'bytes of a record' },
-  perMessage: { type: 'number', default: 1, says: 'maximum records per message' },
+const SIZES = {
+  recordBytes: arg.number('bytes of a record', 512),
+  perMessage: arg.number('maximum records per message', 1),
 }
-const WORK: Readonly<Record<string, ArgumentSpec>> = {
+const WORK = {
   ...SIZES,
-  place: { type: 'number', says: 'position in the pipeline, from 1' },
-  workMs: { type: 'number', default: 10, says: 'processor time for a record, ms' },
-  variation: { type: 'number', default: 0, says: 'variation of that time, %' },
-  works: {
-    type: 'word',
-    default: 'each-record',
-    words: WORKS,
-    says: 'whether the time is charged per record or per message',
-  },
+  place: arg.number('position in the pipeline, from 1'),
+  workMs: arg.number('processor time for a record, ms', 10),
+  variation: arg.number('variation of that time, %', 0),
+  works: arg.oneOf(WORKS, 'whether the time is charged per record or per message', 'each-record'),
 }
-const INPUT = { type: 'process', says: 'the buffer that it reads from' } as const
-const OUTPUT = { type: 'process', says: 'the buffer that it writes to' } as const
+const INPUT = arg.process('the buffer that it reads from')
+const OUTPUT = arg.process('the buffer that it writes to')
 
-function stageOf(args: Arguments, ends: Pick<Stage, 'input' | 'output' | 'records'>): Program {
+function stageOf(
+  args: Arguments<typeof WORK>,
+  ends: Pick<Stage, 'input' | 'output' | 'records'>,
+): Program {
   return stage({
     ...ends,
-    place: args.number('place'),
-    workNs: Math.round(args.number('workMs') * 1e6),
-    variation: args.number('variation'),
-    recordBytes: args.number('recordBytes'),
-    perMessage: args.number('perMessage'),
-    worksEach: args.word('works') === 'each-record',
+    place: args.place,
+    workNs: fromMs(args.workMs),
+    variation: args.variation,
+    recordBytes: args.recordBytes,
+    perMessage: args.perMessage,
+    worksEach: args.works === 'each-record',
   })
 }
 
-export const streamSourceProgram: ProgramDefinition = {
+export const streamSourceProgram = defineProgram({
   name: 'stream-source',
   args: {
     ...WORK,
     output: OUTPUT,
-    records: { type: 'number', default: 100, says: 'number of records' },
+    records: arg.number('number of records', 100),
   },
   create: (args) =>
     stageOf(args, {
       input: null,
-      output: args.process('output'),
-      records: args.number('records'),
+      output: args.output,
+      records: args.records,
     }),
-}
-export const streamStageProgram: ProgramDefinition = {
+})
+export const streamStageProgram = defineProgram({
   name: 'stream-stage',
   args: { ...WORK, input: INPUT, output: OUTPUT },
-  create: (args) =>
-    stageOf(args, { input: args.process('input'), output: args.process('output'), records: 0 }),
-}
-export const streamSinkProgram: ProgramDefinition = {
+  create: (args) => stageOf(args, { input: args.input, output: args.output, records: 0 }),
+})
+export const streamSinkProgram = defineProgram({
   name: 'stream-sink',
   args: { ...WORK, input: INPUT },
-  create: (args) => stageOf(args, { input: args.process('input'), output: null, records: 0 }),
-}
-export const pipeProgram: ProgramDefinition = {
+  create: (args) => stageOf(args, { input: args.input, output: null, records: 0 }),
+})
+export const pipeProgram = defineProgram({
   name: 'pipe',
   args: {
     ...SIZES,
-    capacity: { type: 'number', default: 4, says: 'capacity, records' },
-    bound: {
-      type: 'word',
-      default: 'heeded',
-      words: ['heeded', 'ignored'],
-      says: 'whether a writer waits for room',
-    },
-    next: {
-      type: 'word',
-      default: 'oldest',
-      words: ['oldest', 'newest'],
-      says: 'which record goes next',
-    },
-    cut: {
-      type: 'word',
-      default: 'told',
-      words: ['told', 'taken-for-the-end'],
-      says: 'whether an aborted stream is reported as an error',
-    },
+    capacity: arg.number('capacity, records', 4),
+    bound: arg.oneOf(['heeded', 'ignored'], 'whether a writer waits for room', 'heeded'),
+    next: arg.oneOf(['oldest', 'newest'], 'which record goes next', 'oldest'),
+    cut: arg.oneOf(
+      ['told', 'taken-for-the-end'],
+      'whether an aborted stream is reported as an error',
+      'told',
+    ),
   },
   create: (args) => {
     const rules: Piping = {
-      capacity: Math.max(0, args.number('capacity')),
-      recordBytes: args.number('recordBytes'),
-      perMessage: args.number('perMessage'),
-      heedsBound: args.word('bound') === 'heeded',
-      newestFirst: args.word('next') === 'newest',
-      tellsCut: args.word('cut') === 'told',
+      capacity: Math.max(0, args.capacity),
+      recordBytes: args.recordBytes,
+      perMessage: args.perMessage,
+      heedsBound: args.bound === 'heeded',
+      newestFirst: args.next === 'newest',
+      tellsCut: args.cut === 'told',
     }
     return pipe(rules)
   },
-}
+})

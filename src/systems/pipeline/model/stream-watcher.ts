@@ -1,6 +1,16 @@
 /** Failure detector for a pipe: probes a writer or reader that has been inactive for a whole round. */
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
-import { Delay, Emit, message, QueryProcess, Result, Send } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import {
+  arg,
+  Delay,
+  defineProgram,
+  Emit,
+  fromMs,
+  message,
+  QueryProcess,
+  Result,
+  Send,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { MISSED } from './pipe.ts'
 import { Request } from './protocol.ts'
@@ -38,21 +48,21 @@ function* askForReader({ pipe, reader }: Ends): Step<void> {
   yield* Send(pipe, message(Request.readerGone))
 }
 
-export const streamWatcherProgram: ProgramDefinition = {
+export const streamWatcherProgram = defineProgram({
   name: 'stream-watcher',
   args: {
-    pipe: { type: 'process', says: 'the pipe' },
-    writer: { type: 'process', says: 'its writer' },
-    reader: { type: 'process', says: 'its reader, on this host' },
-    everyMs: { type: 'number', default: 2000, says: 'probe interval, ms' },
+    pipe: arg.process('the pipe'),
+    writer: arg.process('its writer'),
+    reader: arg.process('its reader, on this host'),
+    everyMs: arg.number('probe interval, ms', 2000),
   },
   create: (args) =>
     streamWatcher(
       {
-        pipe: args.process('pipe'),
-        writer: args.process('writer'),
-        reader: args.process('reader'),
+        pipe: args.pipe,
+        writer: args.writer,
+        reader: args.reader,
       },
-      Math.max(1, Math.round(args.number('everyMs') * 1e6)),
+      Math.max(1, fromMs(args.everyMs)),
     ),
-}
+})

@@ -1,116 +1,107 @@
 /** The parts of a replicated file: program definitions. */
-import type {
-  ArgumentSpec,
-  Arguments,
-  Pid,
-  Program,
-  ProgramDefinition,
+import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
+import {
+  arg,
+  Delay,
+  defineProgram,
+  fromMs,
+  message,
+  NO_PROCESS,
+  Notice,
+  Result,
+  Send,
+  Show,
 } from '../../../kernel/api.ts'
-import { Delay, message, NO_PROCESS, Notice, Result, Send, Show } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import { FILE, type Scheme } from './copies/copy.ts'
+import { FILE } from './copies/copy.ts'
 import { courier } from './copies/courier.ts'
 import { type Reading, readFile } from './copies/reader.ts'
 import { type ReplicaOptions, replica } from './copies/replica.ts'
 import { type QuorumOptions, writer } from './copies/writer.ts'
 import { Request } from './protocol.ts'
 
-const ms = (args: Arguments, key: string) => Math.round(args.number(key) * 1e6)
-
 const SCHEMES = ['lazy', 'available-copies', 'quorum'] as const
 const SCHEME = {
-  scheme: { type: 'word', words: SCHEMES, says: 'how the copies are kept consistent' },
-} as const satisfies Record<string, ArgumentSpec>
-const REPLICAS: ArgumentSpec = { type: 'processes', says: 'all servers of a copy, in order' }
+  scheme: arg.oneOf(SCHEMES, 'how the copies are kept consistent'),
+}
+const REPLICAS = arg.processes('all servers of a copy, in order')
 const QUORUM_ARGS = {
   ...SCHEME,
-  r: { type: 'number', default: 1, says: 'copies that must answer a read, with a quorum' },
-  w: { type: 'number', default: 1, says: 'copies that must store a write, with a quorum' },
-  whenShort: {
-    type: 'word',
-    default: 'refuses',
-    words: ['refuses', 'goes-on'],
-    says: 'what happens if too few replicas answer',
-  },
-} as const satisfies Record<string, ArgumentSpec>
+  r: arg.number('copies that must answer a read, with a quorum', 1),
+  w: arg.number('copies that must store a write, with a quorum', 1),
+  whenShort: arg.oneOf(
+    ['refuses', 'goes-on'],
+    'what happens if too few replicas answer',
+    'refuses',
+  ),
+}
 const CATCH_UP = {
-  catchUp: {
-    type: 'word',
-    default: 'on',
-    words: ['on', 'off'],
-    says: 'whether a restarted replica catches up before it serves',
-  },
-} as const satisfies Record<string, ArgumentSpec>
+  catchUp: arg.flag('whether a restarted replica catches up before it serves', 'on'),
+}
 
-const schemeOf = (args: Arguments): Scheme =>
-  SCHEMES.find((scheme) => scheme === args.word('scheme')) ?? 'quorum'
-const quorumOptions = (args: Arguments): QuorumOptions => ({
-  scheme: schemeOf(args),
-  r: args.number('r'),
-  w: args.number('w'),
-  whenShort: args.word('whenShort') === 'goes-on' ? 'goes-on' : 'refuses',
+const quorumOptions = (args: Arguments<typeof QUORUM_ARGS>): QuorumOptions => ({
+  scheme: args.scheme,
+  r: args.r,
+  w: args.w,
+  whenShort: args.whenShort === 'goes-on' ? 'goes-on' : 'refuses',
 })
 
-function catchUpOf(args: Arguments): ReplicaOptions['catchUp'] {
-  if (args.word('catchUp') === 'off') return 'never'
-  return schemeOf(args) === 'quorum' ? 'where-it-forgot' : 'always'
+function catchUpOf(args: Arguments<typeof SERVER_ARGS>): ReplicaOptions['catchUp'] {
+  if (!args.catchUp) return 'never'
+  return args.scheme === 'quorum' ? 'where-it-forgot' : 'always'
 }
 
-export const copyServerProgram: ProgramDefinition = {
+const SERVER_ARGS = {
+  ...SCHEME,
+  ...CATCH_UP,
+  replicas: REPLICAS,
+  couriers: arg.processes('their couriers, in the same order'),
+  accepts: arg.oneOf(['newer', 'any'], 'whether it accepts only newer versions, or any', 'newer'),
+}
+
+export const copyServerProgram = defineProgram({
   name: 'copy-server',
-  args: {
-    ...SCHEME,
-    ...CATCH_UP,
-    replicas: REPLICAS,
-    couriers: { type: 'processes', says: 'their couriers, in the same order' },
-    accepts: {
-      type: 'word',
-      default: 'newer',
-      words: ['newer', 'any'],
-      says: 'whether it accepts only newer versions, or any',
-    },
-  },
+  args: SERVER_ARGS,
   create: (args, self) =>
     replica({
-      courier: args.processes('couriers')[args.processes('replicas').indexOf(self)] ?? NO_PROCESS,
+      courier: args.couriers[args.replicas.indexOf(self)] ?? NO_PROCESS,
       catchUp: catchUpOf(args),
-      passesOn: schemeOf(args) === 'lazy',
-      accepts: args.word('accepts') === 'any' ? 'any' : 'newer',
+      passesOn: args.scheme === 'lazy',
+      accepts: args.accepts === 'any' ? 'any' : 'newer',
     }),
-}
+})
 
-export const copyCourierProgram: ProgramDefinition = {
+export const copyCourierProgram = defineProgram({
   name: 'copy-courier',
   args: {
     ...SCHEME,
     replicas: REPLICAS,
-    couriers: { type: 'processes', says: 'all couriers, in the same order' },
-    writer: { type: 'process', says: 'the process that numbers the versions' },
-    lazyMs: { type: 'number', default: 150, says: 'delay before lazy propagation, ms' },
-    againMs: { type: 'number', default: 300, says: 'interval between catch-up attempts, ms' },
-    rounds: { type: 'number', default: 200, says: 'rounds before it is left to an operator' },
+    couriers: arg.processes('all couriers, in the same order'),
+    writer: arg.process('the process that numbers the versions'),
+    lazyMs: arg.number('delay before lazy propagation, ms', 150),
+    againMs: arg.number('interval between catch-up attempts, ms', 300),
+    rounds: arg.number('rounds before it is left to an operator', 200),
   },
   create: (args, self) => {
-    const replicas = args.processes('replicas')
-    const isLazy = schemeOf(args) === 'lazy'
+    const replicas = args.replicas
+    const isLazy = args.scheme === 'lazy'
     return courier({
-      replica: replicas[args.processes('couriers').indexOf(self)] ?? NO_PROCESS,
+      replica: replicas[args.couriers.indexOf(self)] ?? NO_PROCESS,
       replicas,
-      writer: args.process('writer'),
-      lazyNs: ms(args, 'lazyMs'),
-      againNs: ms(args, 'againMs'),
-      roundsMax: isLazy ? 1 : args.number('rounds'),
+      writer: args.writer,
+      lazyNs: fromMs(args.lazyMs),
+      againNs: fromMs(args.againMs),
+      roundsMax: isLazy ? 1 : args.rounds,
       thenServes: isLazy,
     })
   },
-}
+})
 
-export const copyWriterProgram: ProgramDefinition = {
+export const copyWriterProgram = defineProgram({
   name: 'copy-writer',
   args: { ...QUORUM_ARGS, replicas: REPLICAS },
-  create: (args) =>
-    writer({ ...quorumOptions(args), replicas: args.processes('replicas'), fromTheLast: false }),
-}
+  create: (args) => writer({ ...quorumOptions(args), replicas: args.replicas, fromTheLast: false }),
+})
 
 interface Workload extends Reading {
   readonly writer: Pid
@@ -143,41 +134,38 @@ function* client(workload: Workload): Program {
   }
 }
 
-export const copyClientProgram: ProgramDefinition = {
+export const copyClientProgram = defineProgram({
   name: 'copy-client',
   args: {
     ...QUORUM_ARGS,
     replicas: REPLICAS,
-    writer: { type: 'process', says: 'the process that orders the writes' },
-    order: {
-      type: 'word',
-      default: 'first-to-last',
-      words: ['first-to-last', 'last-to-first'],
-      says: 'in which order it asks the servers',
-    },
-    writeBack: {
-      type: 'word',
-      default: 'off',
-      words: ['off', 'on'],
-      says: 'whether a quorum read stores its result at w replicas before it returns',
-    },
-    operations: { type: 'number', default: 10, says: 'reads and writes' },
-    readPercent: { type: 'number', default: 80, says: 'percentage of reads' },
-    shift: { type: 'number', default: 0, says: 'by how many operations they are shifted' },
-    pauseMs: { type: 'number', default: 60, says: 'between two operations, ms' },
-    mark: { type: 'word', default: 'a', says: 'prefix of the contents that it writes' },
+    writer: arg.process('the process that orders the writes'),
+    order: arg.oneOf(
+      ['first-to-last', 'last-to-first'],
+      'in which order it asks the servers',
+      'first-to-last',
+    ),
+    writeBack: arg.flag(
+      'whether a quorum read stores its result at w replicas before it returns',
+      'off',
+    ),
+    operations: arg.number('reads and writes', 10),
+    readPercent: arg.number('percentage of reads', 80),
+    shift: arg.number('by how many operations they are shifted', 0),
+    pauseMs: arg.number('between two operations, ms', 60),
+    mark: arg.text('prefix of the contents that it writes', 'a'),
   },
   create: (args) =>
     client({
       ...quorumOptions(args),
-      replicas: args.processes('replicas'),
-      fromTheLast: args.word('order') === 'last-to-first',
-      writer: args.process('writer'),
-      writesBack: args.word('writeBack') === 'on',
-      operations: args.number('operations'),
-      readPercent: args.number('readPercent'),
-      shift: args.number('shift'),
-      pauseNs: ms(args, 'pauseMs'),
-      mark: args.word('mark'),
+      replicas: args.replicas,
+      fromTheLast: args.order === 'last-to-first',
+      writer: args.writer,
+      writesBack: args.writeBack,
+      operations: args.operations,
+      readPercent: args.readPercent,
+      shift: args.shift,
+      pauseNs: fromMs(args.pauseMs),
+      mark: args.mark,
     }),
-}
+})

@@ -1,13 +1,15 @@
 /** Four ways to broadcast across gateways. None remembers a broadcast. */
-import type {
-  About,
-  InterfaceInfo,
-  Pid,
-  Program,
-  ProgramDefinition,
-  Step,
+import type { About, InterfaceInfo, Pid, Program, Step } from '../../../kernel/api.ts'
+import {
+  arg,
+  Delay,
+  defineProgram,
+  Emit,
+  Fork,
+  fromMs,
+  GetTime,
+  Interfaces,
 } from '../../../kernel/api.ts'
-import { Delay, Emit, Fork, GetTime, Interfaces } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Incoming } from './encapsulation.ts'
 import { GATEWAY_ARGS, Gateway, gatewayOptions } from './gateway.ts'
@@ -88,24 +90,23 @@ function* run(self: Pid, base: Gateway['options'], options: Options): Program {
   yield* gateway.run((incoming, pup) => receive(gateway, options.algorithm, incoming, pup))
 }
 
-export const broadcastGateway: ProgramDefinition = {
+export const broadcastGateway = defineProgram({
   name: 'broadcast-gateway',
   args: {
     ...GATEWAY_ARGS,
-    algorithm: {
-      type: 'word',
-      default: 'basic',
-      words: ['flood', 'separate', 'basic', 'extended'],
-      says: 'how broadcasts are forwarded',
-    },
-    broadcasts: { type: 'number', default: 0, says: 'how many it originates, one per second' },
-    firstMs: { type: 'number', default: 4200, says: 'the time of the first' },
+    algorithm: arg.oneOf(
+      ['flood', 'separate', 'basic', 'extended'],
+      'how broadcasts are forwarded',
+      'basic',
+    ),
+    broadcasts: arg.number('how many it originates, one per second', 0),
+    firstMs: arg.number('the time of the first', 4200),
   },
   create: (args, self) =>
     run(self, gatewayOptions(args), {
-      algorithm: args.word('algorithm'),
+      algorithm: args.algorithm,
       members: args.running('broadcast-gateway'),
-      broadcasts: args.number('broadcasts'),
-      firstNs: Math.round(args.number('firstMs') * 1e6),
+      broadcasts: args.broadcasts,
+      firstNs: fromMs(args.firstMs),
     }),
-}
+})

@@ -1,14 +1,15 @@
 /** A store-and-forward gateway: it exchanges routes, and forwards datagrams and circuits. */
-import type {
-  About,
-  Arguments,
-  InterfaceInfo,
-  Pid,
-  Program,
-  ProgramDefinition,
-  Step,
+import type { About, Arguments, InterfaceInfo, Pid, Program, Step } from '../../../kernel/api.ts'
+import {
+  arg,
+  defineProgram,
+  Emit,
+  GetTime,
+  Interfaces,
+  Listen,
+  NEVER,
+  ReceiveFrame,
 } from '../../../kernel/api.ts'
-import { Emit, GetTime, Interfaces, Listen, NEVER, ReceiveFrame } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { CircuitTable } from './circuit-table.ts'
 import { type Hop, hostNumber, type Incoming, PROTOCOLS, sendPup, unpack } from './encapsulation.ts'
@@ -21,29 +22,21 @@ const TRIGGER_NS = 30e6
 const ROUTING_SOCKET = 2
 const HIGH_COST = 4
 
-export const GATEWAY_ARGS: ProgramDefinition['args'] = {
-  network: {
-    type: 'number',
-    default: 0,
-    says: 'the number of its local network, up to 255; 0: none',
-  },
-  freezeMs: { type: 'number', default: 0, says: 'when its table stops changing; 0: never' },
-  staticInterface: { type: 'number', default: 0, says: 'a static route for all traffic; 0: none' },
-  costlyInterface: {
-    type: 'number',
-    default: 0,
-    says: 'an interface whose outgoing cost is 4; 0: none',
-  },
-  hopLimit: { type: 'number', default: HOPS_MAX, says: 'the highest hop count that it sends' },
+export const GATEWAY_ARGS = {
+  network: arg.whole(0, ADDRESS_MAX, 'the number of its local network, up to 255; 0: none', 0),
+  freezeMs: arg.number('when its table stops changing; 0: never', 0),
+  staticInterface: arg.number('a static route for all traffic; 0: none', 0),
+  costlyInterface: arg.number('an interface whose outgoing cost is 4; 0: none', 0),
+  hopLimit: arg.number('the highest hop count that it sends', HOPS_MAX),
 }
 
-export function gatewayOptions(args: Arguments): GatewayOptions {
+export function gatewayOptions(args: Arguments<typeof GATEWAY_ARGS>): GatewayOptions {
   return {
-    network: args.whole('network', 0, ADDRESS_MAX),
-    freezeNs: args.number('freezeMs') * 1e6 || NEVER,
-    staticInterface: args.number('staticInterface'),
-    costlyInterface: args.number('costlyInterface'),
-    hopLimit: args.number('hopLimit'),
+    network: args.network,
+    freezeNs: args.freezeMs * 1e6 || NEVER,
+    staticInterface: args.staticInterface,
+    costlyInterface: args.costlyInterface,
+    hopLimit: args.hopLimit,
   }
 }
 type GatewayOptions = Readonly<
@@ -163,8 +156,8 @@ function* run(self: Pid, options: GatewayOptions): Program {
   yield* new Gateway(self, options, yield* Interfaces()).run()
 }
 
-export const pupGateway: ProgramDefinition = {
+export const pupGateway = defineProgram({
   name: 'pup-gateway',
   args: GATEWAY_ARGS,
   create: (args, self) => run(self, gatewayOptions(args)),
-}
+})

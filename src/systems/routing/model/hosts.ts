@@ -1,19 +1,16 @@
 /** The two ends of a transfer. Neither service retransmits. */
 
+import type { InterfaceInfo, Pid, Program, ReceivedFrame, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   BadInput,
+  defineProgram,
   Emit,
   GetTime,
-  type InterfaceInfo,
   Interfaces,
   Listen,
-  type Pid,
-  type Program,
-  type ProgramDefinition,
   Random,
-  type ReceivedFrame,
   ReceiveFrame,
-  type Step,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import {
@@ -127,50 +124,44 @@ function* receive(self: Pid, ignores: string): Program {
   }
 }
 
-export const pupSender: ProgramDefinition = {
+export const pupSender = defineProgram({
   name: 'pup-sender',
   args: {
-    service: {
-      type: 'word',
-      default: 'datagram',
-      words: ['datagram', 'circuit'],
-      says: 'the network service',
-    },
-    receiver: { type: 'process', says: 'the destination; its process id is its socket' },
-    toNetwork: { type: 'number', says: 'the destination network' },
-    toHost: { type: 'number', says: 'the destination host: its position in the document, from 1' },
-    network: { type: 'number', says: 'its own network' },
-    gateway: { type: 'number', says: 'the host number of its default gateway' },
-    messages: { type: 'number', default: 1, says: 'messages of 532 bytes, one per second' },
-    packetBytes: { type: 'number', default: PUP_DATA_MAX, says: 'data bytes per packet' },
+    service: arg.oneOf(['datagram', 'circuit'], 'the network service', 'datagram'),
+    receiver: arg.process('the destination; its process id is its socket'),
+    toNetwork: arg.whole(1, ADDRESS_MAX, 'the destination network'),
+    toHost: arg.whole(1, ADDRESS_MAX, 'the destination host: its position in the document, from 1'),
+    network: arg.whole(1, ADDRESS_MAX, 'its own network'),
+    gateway: arg.whole(1, ADDRESS_MAX, 'the host number of its default gateway'),
+    messages: arg.number('messages of 532 bytes, one per second', 1),
+    packetBytes: arg.number('data bytes per packet', PUP_DATA_MAX),
   },
   create(args, self) {
-    const packetBytes = Math.floor(args.number('packetBytes'))
+    const packetBytes = Math.floor(args.packetBytes)
     if (packetBytes < 1) throw new BadInput('“packetBytes” must be at least 1.', 'pup-sender')
     return send(self, {
-      isCircuit: args.word('service') === 'circuit',
+      isCircuit: args.service === 'circuit',
       to: {
-        network: args.whole('toNetwork', 1, ADDRESS_MAX),
-        host: args.whole('toHost', 1, ADDRESS_MAX),
-        socket: args.process('receiver'),
+        network: args.toNetwork,
+        host: args.toHost,
+        socket: args.receiver,
       },
-      network: args.whole('network', 1, ADDRESS_MAX),
-      gateway: args.whole('gateway', 1, ADDRESS_MAX),
-      messages: args.number('messages'),
+      network: args.network,
+      gateway: args.gateway,
+      messages: args.messages,
       packetBytes,
     })
   },
-}
+})
 
-export const pupReceiver: ProgramDefinition = {
+export const pupReceiver = defineProgram({
   name: 'pup-receiver',
   args: {
-    ignores: {
-      type: 'word',
-      default: 'nothing',
-      words: ['nothing', 'socket', 'gaps'],
-      says: 'a check to omit, for mutation tests',
-    },
+    ignores: arg.oneOf(
+      ['nothing', 'socket', 'gaps'],
+      'a check to omit, for mutation tests',
+      'nothing',
+    ),
   },
-  create: (args, self) => receive(self, args.word('ignores')),
-}
+  create: (args, self) => receive(self, args.ignores),
+})

@@ -2,11 +2,14 @@
 import type { Arguments, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import {
   Allocate,
+  arg,
   Compute,
   contentHash,
   Delay,
+  defineProgram,
   Emit,
   Executed,
+  fromMs,
   GetPid,
   message,
   NO_PROCESS,
@@ -27,16 +30,16 @@ const HEADER_VALUE_BYTES = 4
 /** Keeps the run going until V's saved reply has expired. */
 const LINGER_NS = 1.1e9
 
-function* client(args: Arguments): Program {
-  const bytes = args.number('messageBytes')
+function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
+  const bytes = args.messageBytes
   const data = Uint8Array.from({ length: bytes > HEADER_VALUE_BYTES ? bytes : 0 }, (_, i) => mix(i))
   const hash = contentHash(data) | 0
   const buffer = yield* Allocate(data.length)
   let server = NO_PROCESS
-  for (let n = 1; n <= args.number('requests'); n++) {
-    if (n > 1 && args.number('thinkMs') > 0) yield* Delay(args.number('thinkMs') * 1e6)
+  for (let n = 1; n <= args.requests; n++) {
+    if (n > 1 && args.thinkMs > 0) yield* Delay(args.thinkMs * 1e6)
     yield* Emit(Kind.rpcBegun, null, n, `call ${n}`)
-    server ||= yield* GetPid(args.number('service'), 'both')
+    server ||= yield* GetPid(args.service, 'both')
     if (server === NO_PROCESS) {
       yield* Emit(Kind.rpcEnded, null, n, 'not found')
       continue
@@ -55,66 +58,45 @@ function* client(args: Arguments): Program {
   yield* Delay(LINGER_NS)
 }
 
-function* server(args: Arguments): Program {
-  const buffer = yield* Allocate(args.number('messageBytes'))
-  const predecessor = args.word('standby') === 'yes' ? yield* Receive() : null
-  yield* SetPid(args.number('service'), 'both')
+function* server(args: Arguments<typeof SERVER_ARGS>): Program {
+  const buffer = yield* Allocate(args.messageBytes)
+  const predecessor = args.standby ? yield* Receive() : null
+  yield* SetPid(args.service, 'both')
   if (predecessor) yield* Reply(message(Result.ok), predecessor.from)
   for (let served = 1; ; served++) {
     const request = yield* receiveBytes(buffer)
-    yield* Compute(Math.round(args.number('serviceMs') * 1e6))
+    yield* Compute(fromMs(args.serviceMs))
     yield* Executed(request.from)
     const reply = message(Result.ok, contentHash(request.data))
-    if (args.word('echo') === 'on' && request.data.length > 0)
+    if (args.echo && request.data.length > 0)
       yield* replyBytes(buffer, request, reply, request.data)
     else yield* Reply(reply, request.from)
-    if (
-      served === args.number('moveAfter') &&
-      (yield* Send(args.process('successor'), message(Code.takeOver))).message
-    )
+    if (served === args.moveAfter && (yield* Send(args.successor, message(Code.takeOver))).message)
       return
   }
 }
 
-const SHARED: ProgramDefinition['args'] = {
-  service: { type: 'number', default: 1, says: 'logical id of the service' },
-  messageBytes: { type: 'number', default: 4, says: 'size of a request' },
+const SHARED = {
+  service: arg.number('logical id of the service', 1),
+  messageBytes: arg.number('size of a request', 4),
+}
+
+const CLIENT_ARGS = {
+  ...SHARED,
+  requests: arg.number('number of calls', 1),
+  thinkMs: arg.number('pause between calls', 50),
+}
+
+const SERVER_ARGS = {
+  ...SHARED,
+  serviceMs: arg.number('processor time per call', 0),
+  echo: arg.flag('whether the reply returns the data', 'off'),
+  standby: arg.flag('waits to take over from another server', 'no'),
+  moveAfter: arg.number('calls before it hands over and exits; 0 for never', 0),
+  successor: arg.process('the standby server', ''),
 }
 
 export const SERVICE_PROGRAMS: readonly ProgramDefinition[] = [
-  {
-    name: 'service-client',
-    args: {
-      ...SHARED,
-      requests: { type: 'number', default: 1, says: 'number of calls' },
-      thinkMs: { type: 'number', default: 50, says: 'pause between calls' },
-    },
-    create: client,
-  },
-  {
-    name: 'service-server',
-    args: {
-      ...SHARED,
-      serviceMs: { type: 'number', default: 0, says: 'processor time per call' },
-      echo: {
-        type: 'word',
-        words: ['off', 'on'],
-        default: 'off',
-        says: 'whether the reply returns the data',
-      },
-      standby: {
-        type: 'word',
-        words: ['no', 'yes'],
-        default: 'no',
-        says: 'waits to take over from another server',
-      },
-      moveAfter: {
-        type: 'number',
-        default: 0,
-        says: 'calls before it hands over and exits; 0 for never',
-      },
-      successor: { type: 'process', default: '', says: 'the standby server' },
-    },
-    create: server,
-  },
+  defineProgram({ name: 'service-client', args: CLIENT_ARGS, create: client }),
+  defineProgram({ name: 'service-server', args: SERVER_ARGS, create: server }),
 ]

@@ -2,26 +2,23 @@
  * The program that a teacher writes as data: system calls in order, with loops and branches. The schema has
  * checked the list; what can still go wrong is said in a note, and the process ends.
  */
+import type { Arguments, ControlCall, Grant, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
-  type Arguments,
+  arg,
   Compute,
-  type ControlCall,
   CreateGroup,
   Delay,
   Destroy,
+  defineProgram,
   Emit,
   Executed,
   GetPid,
   GetReply,
   GetTime,
-  type Grant,
   JoinGroup,
   LeaveGroup,
   NO_PROCESS,
   Note,
-  type Pid,
-  type Program,
-  type ProgramDefinition,
   QueryGroup,
   Receive,
   Reply,
@@ -30,7 +27,6 @@ import {
   Resume,
   Send,
   SetPid,
-  type Step,
   Suspend,
 } from '../../../kernel/api.ts'
 import { asList, isTrue } from '../../../trace/expression/evaluate.ts'
@@ -67,7 +63,11 @@ import {
   written,
 } from './script-values.ts'
 
-function* script(args: Arguments, operations: readonly ScriptOp[], self: Pid): Program {
+function* script(
+  args: Arguments<typeof SCRIPT_ARGS>,
+  operations: readonly ScriptOp[],
+  self: Pid,
+): Program {
   const scripts = args.running('script')
   const variables = new Map<string, Value>()
   const lasting = LASTING.get(args) ?? { saved: new Map(), posted: new Map() }
@@ -95,7 +95,7 @@ function* script(args: Arguments, operations: readonly ScriptOp[], self: Pid): P
 }
 
 /** A process has the same arguments in every boot of one run. */
-const LASTING = new WeakMap<Arguments, Lasting>()
+const LASTING = new WeakMap<object, Lasting>()
 
 /** Costs nothing, and lets the kernel count the turns of a loop that never blocks. */
 const TURN = () => Compute(0)
@@ -306,8 +306,10 @@ function compare(left: Value, is: ScriptComparator, right: Value): boolean {
   }
 }
 
-export const scriptProgram: ProgramDefinition = {
+const SCRIPT_ARGS = { do: arg.list('system calls, in order') }
+
+export const scriptProgram = defineProgram({
   name: 'script',
-  args: { do: { type: 'operations', says: 'system calls, in order' } },
-  create: (args, self) => script(args, args.operations('do') as readonly ScriptOp[], self),
-}
+  args: SCRIPT_ARGS,
+  create: (args, self) => script(args, args.do as readonly ScriptOp[], self),
+})

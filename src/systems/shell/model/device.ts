@@ -1,7 +1,16 @@
 /** A printer, typesetter or tape drive. A job needs a ticket, so a request repeated after a reboot is not printed twice. */
 
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { contentHash, Delay, Emit, GetTime, JoinGroup, NS_PER_MS } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
+import {
+  arg,
+  contentHash,
+  Delay,
+  defineProgram,
+  Emit,
+  GetTime,
+  JoinGroup,
+  NS_PER_MS,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { linesOf, toUtf8 } from './encoding.ts'
 import { Request } from './protocol.ts'
@@ -38,18 +47,12 @@ function* deviceServer(group: Pid, name: string, checksTickets: boolean): Progra
   }
 }
 
-export const deviceProgram: ProgramDefinition = {
+export const deviceProgram = defineProgram({
   name: 'device-server',
   args: {
-    group: { type: 'process', says: 'the group of device servers' },
-    name: { type: 'word', default: 'laser', says: 'its name for lpr -P' },
-    tickets: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether a job’s ticket is checked',
-    },
+    group: arg.process('the group of device servers'),
+    name: arg.text('its name for lpr -P', 'laser'),
+    tickets: arg.flag('whether a job’s ticket is checked', 'on'),
   },
-  create: (args) =>
-    deviceServer(args.process('group'), args.word('name'), args.word('tickets') === 'on'),
-}
+  create: (args) => deviceServer(args.group, args.name, args.tickets),
+})

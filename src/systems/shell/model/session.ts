@@ -1,6 +1,6 @@
 /** What a program inherits from its shell. It travels with the request to start the program, so the host makes no difference. */
-import type { ArgumentSpec, Arguments, Pid, Step } from '../../../kernel/api.ts'
-import { Emit, JoinGroup, NO_PROCESS } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Step } from '../../../kernel/api.ts'
+import { arg, Emit, JoinGroup, NO_PROCESS } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Volume } from './files/quorum-store.ts'
 import { Request } from './protocol.ts'
@@ -25,55 +25,51 @@ export interface Session {
 }
 
 export const SESSION_ARGUMENTS = {
-  directory: { type: 'word', default: '/', says: 'the initial working directory' },
-  terminal: { type: 'process', says: 'the terminal server' },
-  coordinator: { type: 'process', says: 'the workstation’s file-coordinator' },
-  transactions: { type: 'process', says: 'the workstation’s shell-transactions' },
-  runServers: { type: 'processes', says: 'the run server, or none' },
-  managers: { type: 'process', says: 'the group of program managers' },
-  devices: { type: 'process', says: 'the group of device servers' },
-  files: { type: 'process', says: 'the file-server group' },
-  copies: { type: 'number', says: 'replicas of each file' },
-  quorum: { type: 'number', default: 0, says: 'replicas needed to read or write; 0: a majority' },
-  remoteFiles: { type: 'process', default: '', says: 'the group that serves /remote' },
-  remoteCopies: { type: 'number', default: 0, says: 'replicas under /remote; 0: no second site' },
-  naming: {
-    type: 'word',
-    default: 'distributed',
-    words: ['distributed', 'network'],
-    says: 'location-free names, or host:name',
-  },
-} as const satisfies Record<string, ArgumentSpec>
+  directory: arg.text('the initial working directory', '/'),
+  terminal: arg.process('the terminal server'),
+  coordinator: arg.process('the workstation’s file-coordinator'),
+  transactions: arg.process('the workstation’s shell-transactions'),
+  runServers: arg.processes('the run server, or none'),
+  managers: arg.process('the group of program managers'),
+  devices: arg.process('the group of device servers'),
+  files: arg.process('the file-server group'),
+  copies: arg.number('replicas of each file'),
+  quorum: arg.number('replicas needed to read or write; 0: a majority', 0),
+  remoteFiles: arg.process('the group that serves /remote', ''),
+  remoteCopies: arg.number('replicas under /remote; 0: no second site', 0),
+  naming: arg.oneOf(['distributed', 'network'], 'location-free names, or host:name', 'distributed'),
+}
 
 /** A name that includes its host denotes a single copy. */
-export const copiesOf = (args: Arguments): number =>
-  args.word('naming') === 'network' ? 1 : args.number('copies')
+export const copiesOf = (
+  args: Pick<Arguments<typeof SESSION_ARGUMENTS>, 'naming' | 'copies'>,
+): number => (args.naming === 'network' ? 1 : args.copies)
 
-export function sessionOf(args: Arguments): Session {
-  const volume = (prefix: string, group: string, copies: number): Volume => ({
+export function sessionOf(args: Arguments<typeof SESSION_ARGUMENTS>): Session {
+  const volume = (prefix: string, group: Pid, copies: number): Volume => ({
     prefix,
-    group: args.process(group),
+    group,
     copies,
-    quorum: args.number('quorum') || Math.floor(copies / 2) + 1,
+    quorum: args.quorum || Math.floor(copies / 2) + 1,
     hints: [],
   })
-  const remote = args.number('remoteCopies')
+  const remote = args.remoteCopies
   return {
-    directory: args.word('directory'),
+    directory: args.directory,
     command: 0,
     job: NO_PROCESS,
     transactions: [],
     volumes: [
-      volume('/', 'files', copiesOf(args)),
-      ...(remote > 0 ? [volume('/remote/', 'remoteFiles', remote)] : []),
+      volume('/', args.files, copiesOf(args)),
+      ...(remote > 0 ? [volume('/remote/', args.remoteFiles, remote)] : []),
     ],
-    runServer: args.processes('runServers')[0] ?? NO_PROCESS,
-    terminal: args.process('terminal'),
-    coordinator: args.process('coordinator'),
-    transactionServer: args.process('transactions'),
-    managers: args.process('managers'),
-    devices: args.process('devices'),
-    namesHosts: args.word('naming') === 'network',
+    runServer: args.runServers[0] ?? NO_PROCESS,
+    terminal: args.terminal,
+    coordinator: args.coordinator,
+    transactionServer: args.transactions,
+    managers: args.managers,
+    devices: args.devices,
+    namesHosts: args.naming === 'network',
   }
 }
 

@@ -1,10 +1,12 @@
 /** The shell: an ordinary process that asks its terminal server for lines and runs each job as a process group. */
 
-import type { Pid, Program, ProgramDefinition, Step, TypedLine } from '../../../kernel/api.ts'
+import type { Pid, Program, Step, TypedLine } from '../../../kernel/api.ts'
 import {
+  arg,
   ClearEnvironment,
   Delay,
   DestroyAll,
+  defineProgram,
   Emit,
   GetTime,
   groupOf,
@@ -218,27 +220,17 @@ function* runShell(session: Session, keepsHints: boolean, reportsErrors: boolean
   }
 }
 
-export const shellProgram: ProgramDefinition = {
+export const shellProgram = defineProgram({
   name: SHELL_PROGRAM,
   args: {
     ...SESSION_ARGUMENTS,
-    hints: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether server locations are cached between commands',
-    },
-    onError: {
-      type: 'word',
-      default: 'report',
-      words: ['report', 'retry'],
-      says: 'whether a failed command ends, or is retried forever',
-    },
+    hints: arg.flag('whether server locations are cached between commands', 'on'),
+    onError: arg.oneOf(
+      ['report', 'retry'],
+      'whether a failed command ends, or is retried forever',
+      'report',
+    ),
   },
   create: (args) =>
-    runShell(
-      sessionOf(args),
-      args.word('hints') === 'on' && args.word('naming') !== 'network',
-      args.word('onError') === 'report',
-    ),
-}
+    runShell(sessionOf(args), args.hints && args.naming !== 'network', args.onError === 'report'),
+})

@@ -1,14 +1,16 @@
 /** The terminal server: it owns the keyboard and the screen, and programs on any host send it requests. */
 
-import type {
-  Pid,
-  Program,
-  ProgramDefinition,
-  Received,
-  Step,
-  TypedLine,
+import type { Pid, Program, Received, Step, TypedLine } from '../../../kernel/api.ts'
+import {
+  arg,
+  Destroy,
+  defineProgram,
+  Emit,
+  Fork,
+  NO_PROCESS,
+  QueryProcess,
+  ReadKeyboard,
 } from '../../../kernel/api.ts'
-import { Destroy, Emit, Fork, NO_PROCESS, QueryProcess, ReadKeyboard } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { INTERRUPT } from '../../../trace/terminal.ts'
 import { Request } from './protocol.ts'
@@ -109,25 +111,15 @@ function* terminalServer(self: Pid, options: TerminalOptions): Program {
   }
 }
 
-export const terminalProgram: ProgramDefinition = {
+export const terminalProgram = defineProgram({
   name: 'terminal-server',
   args: {
-    focus: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether only the program with the focus gets input',
-    },
-    readerCheck: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'whether it checks that a remote reader is alive',
-    },
+    focus: arg.flag('whether only the program with the focus gets input', 'on'),
+    readerCheck: arg.flag('whether it checks that a remote reader is alive', 'on'),
   },
   create: (args, self) =>
     terminalServer(self, {
-      heedsFocus: args.word('focus') === 'on',
-      checksReader: args.word('readerCheck') === 'on',
+      heedsFocus: args.focus,
+      checksReader: args.readerCheck,
     }),
-}
+})

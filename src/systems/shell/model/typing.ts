@@ -3,7 +3,9 @@
 import {
   Allocate,
   type Arguments,
+  arg,
   Delay,
+  defineProgram,
   Emit,
   GetTime,
   MoveTo,
@@ -25,14 +27,11 @@ import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 import { Rpc, replyOk } from './rpc.ts'
 
-const STYLE = {
-  type: 'word',
-  words: ['server', 'circuit', 'bitmap'],
-  says: 'how input reaches the programs',
-} as const
-const SCREEN = { type: 'number', default: 16, says: 'bitmap sent per update, Kbit' } as const
-const bitmapBytes = (args: Arguments): number =>
-  args.word('style') === 'bitmap' ? Math.round(args.number('screenKbit') * 128) : 0
+const STYLE = arg.oneOf(['server', 'circuit', 'bitmap'], 'how input reaches the programs')
+const SCREEN = arg.number('bitmap sent per update, Kbit', 16)
+const bitmapBytes = (
+  args: Arguments<{ style: typeof STYLE; screenKbit: typeof SCREEN }>,
+): number => (args.style === 'bitmap' ? Math.round(args.screenKbit * 128) : 0)
 
 interface Typing {
   readonly style: string
@@ -126,60 +125,54 @@ function* echoKeys(screenBytes: number): Program {
 }
 
 export const TYPING_PROGRAMS: readonly ProgramDefinition[] = [
-  { name: 'login-relay', args: {}, create: loginRelay },
-  {
+  defineProgram({ name: 'login-relay', args: {}, create: loginRelay }),
+  defineProgram({
     name: 'line-reader',
     args: {
       style: STYLE,
       screenKbit: SCREEN,
-      terminal: { type: 'process', says: 'the terminal server' },
-      asks: {
-        type: 'word',
-        default: 'always',
-        words: ['always', 'once'],
-        says: 'whether it asks for further lines',
-      },
+      terminal: arg.process('the terminal server'),
+      asks: arg.oneOf(['always', 'once'], 'whether it asks for further lines', 'always'),
     },
     create: (args) =>
-      args.word('style') === 'server'
-        ? askForLines(args.process('terminal'), args.word('asks') === 'always')
+      args.style === 'server'
+        ? askForLines(args.terminal, args.asks === 'always')
         : echoKeys(bitmapBytes(args)),
-  },
-  {
+  }),
+  defineProgram({
     name: 'line-typist',
     args: {
       style: STYLE,
       screenKbit: SCREEN,
-      terminal: { type: 'process', says: 'the terminal server' },
-      login: { type: 'processes', says: 'the login relay, if any' },
-      applications: { type: 'processes', says: 'the programs, which get one line each in turn' },
-      lines: { type: 'operations', says: 'what is typed, repeated as needed' },
-      count: { type: 'number', default: 3, says: 'lines in all' },
-      charsPerSecond: { type: 'number', default: 8, says: 'typing speed' },
-      mouseMoves: { type: 'number', default: 0, says: 'mouse movements before each key' },
-      handover: {
-        type: 'word',
-        default: 'between-lines',
-        words: ['between-lines', 'mid-line'],
-        says: 'when the user first changes programs',
-      },
+      terminal: arg.process('the terminal server'),
+      login: arg.processes('the login relay, if any'),
+      applications: arg.processes('the programs, which get one line each in turn'),
+      lines: arg.list('what is typed, repeated as needed'),
+      count: arg.number('lines in all', 3),
+      charsPerSecond: arg.number('typing speed', 8),
+      mouseMoves: arg.number('mouse movements before each key', 0),
+      handover: arg.oneOf(
+        ['between-lines', 'mid-line'],
+        'when the user first changes programs',
+        'between-lines',
+      ),
     },
     create(args) {
-      const lines = args.operations('lines').map((line) => String(line).slice(0, 200))
+      const lines = args.lines.map((line) => String(line).slice(0, 200))
       return typist({
-        style: args.word('style'),
-        terminal: args.process('terminal'),
-        login: args.processes('login')[0] ?? NO_PROCESS,
-        applications: args.processes('applications'),
+        style: args.style,
+        terminal: args.terminal,
+        login: args.login[0] ?? NO_PROCESS,
+        applications: args.applications,
         lines: Array.from(
-          { length: Math.min(1000, args.number('count')) },
+          { length: Math.min(1000, args.count) },
           (_, i) => lines[i % lines.length] ?? '',
         ),
-        keyNs: Math.round(1e9 / Math.max(1, args.number('charsPerSecond'))),
-        movesPerKey: args.number('mouseMoves'),
-        switchesMidLine: args.word('handover') === 'mid-line',
+        keyNs: Math.round(1e9 / Math.max(1, args.charsPerSecond)),
+        movesPerKey: args.mouseMoves,
+        switchesMidLine: args.handover === 'mid-line',
         screenBytes: bitmapBytes(args),
       })
     },
-  },
+  }),
 ]

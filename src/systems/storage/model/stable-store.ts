@@ -1,8 +1,10 @@
 /** An account on stable storage: its server, a client and a periodic scrubber. */
 
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   Delay,
+  defineProgram,
   Executed,
   GetTime,
   message,
@@ -83,77 +85,56 @@ export function* scrubber(store: Pid, everyNs: number, days: number): Program {
   }
 }
 
-const ON_OFF = ['on', 'off']
-
-export const stableStoreProgram: ProgramDefinition = {
+export const stableStoreProgram = defineProgram({
   name: 'stable-store',
   args: {
-    copies: {
-      type: 'word',
-      default: 'one-after-the-other',
-      words: ['one-after-the-other', 'concurrent'],
-      says: 'whether the second copy waits until the first is safe',
-    },
-    readBack: {
-      type: 'word',
-      default: 'on',
-      words: ON_OFF,
-      says: 'whether each write is verified',
-    },
-    reads: {
-      type: 'number',
-      default: READS_MAX,
-      says: 'attempts before Cleanup treats a block as bad; 0 means no limit',
-    },
-    compares: {
-      type: 'word',
-      default: 'on',
-      words: ON_OFF,
-      says: 'whether Cleanup compares two good copies',
-    },
+    copies: arg.oneOf(
+      ['one-after-the-other', 'concurrent'],
+      'whether the second copy waits until the first is safe',
+      'one-after-the-other',
+    ),
+    readBack: arg.flag('whether each write is verified', 'on'),
+    reads: arg.number('attempts before Cleanup treats a block as bad; 0 means no limit', READS_MAX),
+    compares: arg.flag('whether Cleanup compares two good copies', 'on'),
   },
   create: (args) =>
     stableStore({
-      copies: args.word('copies') === 'concurrent' ? 'concurrent' : 'one-after-the-other',
-      readBack: args.word('readBack') === 'on',
-      reads: args.number('reads'),
-      compares: args.word('compares') === 'on',
+      copies: args.copies === 'concurrent' ? 'concurrent' : 'one-after-the-other',
+      readBack: args.readBack,
+      reads: args.reads,
+      compares: args.compares,
     }),
-}
+})
 
-export const stableClientProgram: ProgramDefinition = {
+export const stableClientProgram = defineProgram({
   name: 'stable-client',
   args: {
-    store: { type: 'process', says: 'the account server' },
-    first: { type: 'number', default: 100, says: 'the first balance written' },
-    second: { type: 'number', default: 70, says: 'the second balance written' },
-    diskMs: { type: 'number', says: 'time of a disk access, ms' },
-    accesses: { type: 'number', default: 12, says: 'accesses from one put to the next' },
+    store: arg.process('the account server'),
+    first: arg.number('the first balance written', 100),
+    second: arg.number('the second balance written', 70),
+    diskMs: arg.number('time of a disk access, ms'),
+    accesses: arg.number('accesses from one put to the next', 12),
   },
   create: (args) =>
     stableClient(
-      args.process('store'),
-      [args.number('first'), args.number('second')],
-      Math.round(args.number('accesses') * args.number('diskMs') * 1e6),
+      args.store,
+      [args.first, args.second],
+      Math.round(args.accesses * args.diskMs * 1e6),
     ),
-}
+})
 
-export const stableKeeperProgram: ProgramDefinition = {
+export const stableKeeperProgram = defineProgram({
   name: 'stable-keeper',
   args: {
-    store: { type: 'process', says: 'the account server' },
-    everyHours: { type: 'number', default: 6, says: 'interval between Cleanups' },
-    days: { type: 'number', default: 10, says: 'how long it runs' },
-    decayPerDay: {
-      type: 'number',
-      default: 1,
-      says: 'decay rate; with 0 it exits at once',
-    },
+    store: arg.process('the account server'),
+    everyHours: arg.number('interval between Cleanups', 6),
+    days: arg.number('how long it runs', 10),
+    decayPerDay: arg.number('decay rate; with 0 it exits at once', 1),
   },
   create: (args) =>
     scrubber(
-      args.process('store'),
-      Math.round(Math.max(0.01, args.number('everyHours')) * 3600e9),
-      args.number('decayPerDay') > 0 ? args.number('days') : 0,
+      args.store,
+      Math.round(Math.max(0.01, args.everyHours) * 3600e9),
+      args.decayPerDay > 0 ? args.days : 0,
     ),
-}
+})

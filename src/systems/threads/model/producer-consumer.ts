@@ -1,6 +1,6 @@
 /** Producers pass the numbers from 1 up through a bounded buffer, and consumers add them up. */
 import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
-import { CreateSemaphore, Delay, Emit, Fork, Join, Random, V } from '../../../kernel/api.ts'
+import { arg, CreateSemaphore, Delay, Emit, Fork, Join, Random, V } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { acquire, work } from './activity.ts'
 import {
@@ -12,22 +12,45 @@ import {
   semaphores,
 } from './notations.ts'
 
+export const PARALLEL_SUM_ARGS = {
+  notation: arg.oneOf(['modula', 'algol68', 'ada', 'implicit'], 'how threads synchronize'),
+  waitingTest: arg.oneOf(
+    ['while', 'if'],
+    'whether a woken thread tests its condition again',
+    'while',
+  ),
+  signal: arg.flag('whether the monitor wakes waiters', 'on'),
+  lock: arg.flag('whether the monitor admits one thread at a time', 'on'),
+  capacity: arg.number('buffer slots', 2),
+  producers: arg.number('producer threads', 1),
+  consumers: arg.number('consumer threads', 2),
+  items: arg.number('items to produce', 6),
+  staggerMs: arg.number('interval between the consumers’ starts', 5),
+  grain: arg.number('largest sum that is evaluated sequentially', 32),
+}
+
 const PRODUCE_MS = 4
 const ACCESS_MS = 2
 const CONSUME_MS = 30
 
-function synchronizer(args: Arguments, guards: Guards): Step<Synchronizer> {
-  if (args.word('notation') === 'ada') return rendezvous(guards)
-  if (args.word('notation') === 'algol68') return semaphores(guards)
+function synchronizer(
+  args: Arguments<typeof PARALLEL_SUM_ARGS>,
+  guards: Guards,
+): Step<Synchronizer> {
+  if (args.notation === 'ada') return rendezvous(guards)
+  if (args.notation === 'algol68') return semaphores(guards)
   return monitor(guards, {
-    rechecks: args.word('waitingTest') === 'while',
-    signals: args.word('signal') === 'on',
-    locks: args.word('lock') === 'on',
+    rechecks: args.waitingTest === 'while',
+    signals: args.signal,
+    locks: args.lock,
   })
 }
 
-export function* producerConsumer(args: Arguments, self: Pid): Step<number> {
-  const [items, capacity] = [args.number('items'), args.number('capacity')]
+export function* producerConsumer(
+  args: Arguments<typeof PARALLEL_SUM_ARGS>,
+  self: Pid,
+): Step<number> {
+  const [items, capacity] = [args.items, args.capacity]
   const owner = { process: self }
   // Capacity 0 is a handover: one slot, whose producer waits until the item is taken.
   const slots = Math.max(1, capacity)
@@ -67,7 +90,7 @@ export function* producerConsumer(args: Arguments, self: Pid): Step<number> {
   }
   function* consume(pid: Pid, index: number): Program {
     const caller = { pid, wakeUp: yield* CreateSemaphore('wake-up', 0) }
-    yield* Delay(Math.round(index * args.number('staggerMs') * 1e6))
+    yield* Delay(Math.round(index * args.staggerMs * 1e6))
     while (claimed++ < items) {
       yield* synchronized(caller, 'take', take)
       yield* work('consume', CONSUME_MS + (yield* Random(4)))
@@ -76,8 +99,8 @@ export function* producerConsumer(args: Arguments, self: Pid): Step<number> {
 
   yield* Emit(Kind.parallelBegun, null, items)
   const threads: Pid[] = []
-  for (let i = 0; i < args.number('producers'); i++) threads.push(yield* Fork('producer', produce))
-  for (let i = 0; i < args.number('consumers'); i++)
+  for (let i = 0; i < args.producers; i++) threads.push(yield* Fork('producer', produce))
+  for (let i = 0; i < args.consumers; i++)
     threads.push(yield* Fork('consumer', (pid) => consume(pid, i)))
   for (const thread of threads) yield* Join(thread)
   return sum

@@ -1,6 +1,7 @@
 /** A block server whose worker threads share a request queue and a cache table. */
 import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   CreateSemaphore,
   Delay,
   DiskRead,
@@ -19,13 +20,29 @@ import {
 import { Kind } from '../../../trace/kinds.ts'
 import { acquire, work } from './activity.ts'
 
+export const SERVER_ARGS = {
+  threads: arg.number('worker threads', 4),
+  disks: arg.number('disks over which blocks are striped', 1),
+  cpuMs: arg.number('processor time per cache miss', 2),
+  semaphores: arg.flag('whether a semaphore guards the cache', 'on'),
+  forgetAt: arg.number('the update after which V is omitted; 0 for none', 0),
+  slowMs: arg.number('extra I/O wait of the first request', 0),
+}
+
+export const CLIENT_ARGS = {
+  server: arg.process('the server'),
+  clients: arg.processes('all clients; each reads different blocks'),
+  requests: arg.number('blocks to read', 4),
+  passes: arg.number('times to read them', 1),
+}
+
 const SLOTS = 64
 /** Share of a request's processor time that goes into the cache update. */
 const UPDATE_SHARE = 0.75
 
-export function* threadedServer(args: Arguments, self: Pid): Program {
-  const cpuMs = args.number('cpuMs')
-  const mutex = args.word('semaphores') === 'on' ? yield* CreateSemaphore('mutex', 1) : null
+export function* threadedServer(args: Arguments<typeof SERVER_ARGS>, self: Pid): Program {
+  const cpuMs = args.cpuMs
+  const mutex = args.semaphores ? yield* CreateSemaphore('mutex', 1) : null
   const table: number[] = []
   let nextSlot = 0
   let updates = 0
@@ -42,15 +59,15 @@ export function* threadedServer(args: Arguments, self: Pid): Program {
     yield* Emit(Kind.slotFilled, null, slot, block)
     yield* Emit(Kind.sectionLeft, null, { process: self })
     if (!mutex) return
-    if (++updates === args.number('forgetAt')) return yield* Emit(Kind.releaseOmitted, null)
+    if (++updates === args.forgetAt) return yield* Emit(Kind.releaseOmitted, null)
     yield* Emit(Kind.mutexReleased, null)
     yield* V(mutex)
   }
 
   function* fetchBlock(block: number): Step<boolean> {
-    const disk = ((block - 1) % args.number('disks')) + 1
+    const disk = ((block - 1) % args.disks) + 1
     yield* Emit(Kind.threadActivity, null, 1, `disk ${disk}`)
-    if (++requests === 1 && args.number('slowMs') > 0) yield* Delay(args.number('slowMs') * 1e6)
+    if (++requests === 1 && args.slowMs > 0) yield* Delay(args.slowMs * 1e6)
     if ((yield* DiskRead(block, disk)).status !== 'good') return false
     yield* insert(block)
     return true
@@ -70,15 +87,15 @@ export function* threadedServer(args: Arguments, self: Pid): Program {
   }
 
   const workers: Pid[] = []
-  for (let i = 0; i < args.number('threads'); i++) workers.push(yield* Fork('thread', worker))
+  for (let i = 0; i < args.threads; i++) workers.push(yield* Fork('thread', worker))
   for (const thread of workers) yield* Join(thread)
 }
 
-export function* blockClient(args: Arguments, self: Pid): Program {
-  const clients = args.processes('clients')
+export function* blockClient(args: Arguments<typeof CLIENT_ARGS>, self: Pid): Program {
+  const clients = args.clients
   const number = clients.indexOf(self) + 1
   yield* Delay(number * 500_000)
-  for (let pass = 0; pass < args.number('passes'); pass++)
-    for (let i = 0; i < args.number('requests'); i++)
-      yield* Send(args.process('server'), message(Request.read, number + i * clients.length))
+  for (let pass = 0; pass < args.passes; pass++)
+    for (let i = 0; i < args.requests; i++)
+      yield* Send(args.server, message(Request.read, number + i * clients.length))
 }

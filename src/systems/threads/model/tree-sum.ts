@@ -1,6 +1,8 @@
 /** Implicit parallelism: the evaluator forks for the operands of any sum larger than the grain. */
+
 import { type Arguments, Compute, Emit, Fork, Join, type Step } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import type { PARALLEL_SUM_ARGS } from './producer-consumer.ts'
 
 const LEAVES = 2048
 const LEAF_MICROS = 10
@@ -18,9 +20,9 @@ const tree = (first: number, size: number): Expression =>
 const sequential = (node: Expression): number =>
   typeof node === 'number' ? node : sequential(node.left) + sequential(node.right)
 
-export function* treeSum(args: Arguments): Step<number> {
+export function* treeSum(args: Arguments<typeof PARALLEL_SUM_ARGS>): Step<number> {
   function* evaluate(node: Expression): Step<number> {
-    if (typeof node === 'number' || node.size <= args.number('grain')) {
+    if (typeof node === 'number' || node.size <= args.grain) {
       yield* Emit(Kind.threadActivity, null, 0, 'add')
       yield* Compute((typeof node === 'number' ? 1 : node.size) * LEAF_MICROS * 1000)
       return sequential(node)

@@ -1,6 +1,7 @@
 /** A go-back-N transfer in which each packet passes through protocol code, the interface and the wire. */
 import type { Arguments, FramePort, Pid, PortPacket, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   Compute,
   CreateSemaphore,
   Delay,
@@ -15,6 +16,27 @@ import {
 import { Kind } from '../../../trace/kinds.ts'
 import { FORMAT } from './extension.ts'
 
+export const SENDER_ARGS = {
+  fileKB: arg.number(
+    'file size in thousands of bytes; the nth sender sends to the nth receiver',
+    200,
+  ),
+  packetBytes: arg.number('data per packet; reduced to whole KB if the network needs it', 10_000),
+  protocol: arg.oneOf(
+    ['lean', 'layered'],
+    'blast, or stop-and-wait with a checksum pass and an extra copy',
+    'lean',
+  ),
+  protocolMicros: arg.number('processor time per packet', 800),
+  hardwareMicros: arg.number('interface time per 10,000 bytes', 800),
+  overlap: arg.flag('whether the stages are pipelined', 'off'),
+  timeout: arg.flag('whether a missing ACK causes a retransmission', 'on'),
+}
+
+export const RECEIVER_ARGS = {
+  sequenceCheck: arg.flag('whether packets out of order are discarded', 'on'),
+}
+
 const BLAST_PACKETS = 64
 const ATTEMPTS = 8
 const TIMEOUT_NS = 200e6
@@ -22,7 +44,7 @@ const TIMEOUT_NS = 200e6
 const LAYERS_NS_PER_BYTE = 200
 
 interface Transfer {
-  readonly args: Arguments
+  readonly args: Arguments<typeof SENDER_ARGS>
   readonly port: FramePort
   readonly receiver: Pid
   sizeOf(packet: number): number
@@ -42,11 +64,11 @@ function* sendRound(
   last: number,
   round: number,
 ): Step {
-  const overlap = args.word('overlap') === 'on' && last > first
-  const perByte = args.word('protocol') === 'layered' ? LAYERS_NS_PER_BYTE : 0
+  const overlap = args.overlap && last > first
+  const perByte = args.protocol === 'layered' ? LAYERS_NS_PER_BYTE : 0
   function* transmit(packet: number): Step {
     const bytes = sizeOf(packet)
-    yield* stage('interface', packet, (args.number('hardwareMicros') * bytes) / 10)
+    yield* stage('interface', packet, (args.hardwareMicros * bytes) / 10)
     yield* port.send(receiver, 'DATA', packet, {
       bytes,
       value: packet === last ? round : 0,
@@ -63,37 +85,33 @@ function* sendRound(
       }
     }))
   for (let packet = first; packet <= last; packet++) {
-    yield* stage(
-      'protocol',
-      packet,
-      args.number('protocolMicros') * 1000 + perByte * sizeOf(packet),
-    )
+    yield* stage('protocol', packet, args.protocolMicros * 1000 + perByte * sizeOf(packet))
     if (ready) yield* V(ready)
     else yield* transmit(packet)
   }
   if (controller) yield* Join(controller)
 }
 
-export function* sendFile(args: Arguments, self: Pid): Program {
+export function* sendFile(args: Arguments<typeof SENDER_ARGS>, self: Pid): Program {
   const receiver = args.running('bulk-receiver')[args.running('bulk-sender').indexOf(self)]
   if (!receiver) throw new Error('Each bulk-sender needs its own bulk-receiver.')
   const port = yield* openPort(FORMAT, self, 'packet')
   const room = (port.interfaces[0]?.payloadMaxBytes ?? 0) - FORMAT.headerBytes
-  const wanted = Math.max(1, Math.floor(args.number('packetBytes')))
+  const wanted = Math.max(1, Math.floor(args.packetBytes))
   const size = wanted <= room ? wanted : room - (room % 1024)
-  const bytes = args.number('fileKB') * 1000
+  const bytes = args.fileKB * 1000
   const packets = Math.ceil(bytes / size)
   const sizeOf = (packet: number): number => Math.min(size, bytes - (packet - 1) * size)
-  const perRound = args.word('protocol') === 'lean' ? BLAST_PACKETS : 1
+  const perRound = args.protocol === 'lean' ? BLAST_PACKETS : 1
   yield* Emit(Kind.bulkStarted, null, { process: receiver }, bytes)
   let next = 1
   for (let round = 1, failures = 0; next <= packets && failures < ATTEMPTS; round++) {
     const last = Math.min(packets, next + perRound - 1)
     yield* sendRound({ args, port, receiver, sizeOf }, next, last, round)
-    const deadline = args.word('timeout') === 'on' ? (yield* GetTime()) + TIMEOUT_NS : Infinity
+    const deadline = args.timeout ? (yield* GetTime()) + TIMEOUT_NS : Infinity
     let ack = yield* port.receive(deadline)
     while (ack && ack.value !== round) ack = yield* port.receive(deadline)
-    if (ack) yield* stage('protocol', 0, args.number('protocolMicros') * 1000)
+    if (ack) yield* stage('protocol', 0, args.protocolMicros * 1000)
     failures = ack && ack.sequence > next ? 0 : failures + 1
     next = Math.max(next, ack?.sequence ?? 0)
     if (next <= last && failures < ATTEMPTS)
@@ -102,11 +120,11 @@ export function* sendFile(args: Arguments, self: Pid): Program {
   yield* Emit(Kind.bulkEnded, null, Number(next > packets))
 }
 
-export function* receiveFile(args: Arguments, self: Pid): Program {
+export function* receiveFile(args: Arguments<typeof RECEIVER_ARGS>, self: Pid): Program {
   const port = yield* openPort(FORMAT, self, 'packet')
   for (let expected = 1; ; ) {
     const { from, sequence, bytes, value } = (yield* port.receive()) as PortPacket
-    if (sequence === expected || args.word('sequenceCheck') === 'off') {
+    if (sequence === expected || !args.sequenceCheck) {
       expected = sequence + 1
       yield* Emit(Kind.bulkDelivered, null, sequence, bytes)
     }

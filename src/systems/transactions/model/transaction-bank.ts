@@ -1,5 +1,5 @@
 /** A bank server and a client that transfers money in a transaction. */
-import { Note, type Pid, type Program, type ProgramDefinition, Show } from '../../../kernel/api.ts'
+import { arg, defineProgram, Note, type Pid, type Program, Show } from '../../../kernel/api.ts'
 import { Abort, Begin, Commit, Operate, ReadLabelled } from './intentions/interface.ts'
 import { type Account, INTENTIONS_MAX } from './intentions/pages.ts'
 import { transactionServer } from './intentions/server.ts'
@@ -46,65 +46,52 @@ export function* transferClient({ server, operations, amount, end }: Transfer): 
 
 const count = (value: number): number => Math.max(1, Math.min(INTENTIONS_MAX, Math.round(value)))
 
-export const transactionServerProgram: ProgramDefinition = {
+export const transactionServerProgram = defineProgram({
   name: 'transaction-server',
   args: {
-    accounts: { type: 'number', default: 2, says: 'number of accounts, 1 to 8' },
-    room: { type: 'number', default: 8, says: 'capacity of the list, 1 to 8' },
-    abortReply: {
-      type: 'word',
-      default: 'on',
-      words: ['on', 'off'],
-      says: 'off is a mutant: an abort gets no reply',
-    },
-    flag: {
-      type: 'word',
-      default: 'after-list',
-      words: ['after-list', 'before-list'],
-      says: 'whether the flag is set when the list is complete, or before',
-    },
-    reply: {
-      type: 'word',
-      default: 'after-flag',
-      words: ['after-flag', 'before-flag'],
-      says: 'whether the client is told when the flag is stable, or before',
-    },
-    intentions: {
-      type: 'word',
-      default: 'absolute',
-      words: ['absolute', 'relative'],
-      says: 'whether an entry holds the new balance or the amount to add',
-    },
+    accounts: arg.number('number of accounts, 1 to 8', 2),
+    room: arg.number('capacity of the list, 1 to 8', 8),
+    abortReply: arg.flag('off is a mutant: an abort gets no reply', 'on'),
+    flag: arg.oneOf(
+      ['after-list', 'before-list'],
+      'whether the flag is set when the list is complete, or before',
+      'after-list',
+    ),
+    reply: arg.oneOf(
+      ['after-flag', 'before-flag'],
+      'whether the client is told when the flag is stable, or before',
+      'after-flag',
+    ),
+    intentions: arg.oneOf(
+      ['absolute', 'relative'],
+      'whether an entry holds the new balance or the amount to add',
+      'absolute',
+    ),
   },
   create: (args) =>
-    transactionServer(accountsOf(count(args.number('accounts'))), {
-      flag: args.word('flag') === 'before-list' ? 'before-list' : 'after-list',
-      reply: args.word('reply') === 'before-flag' ? 'before-flag' : 'after-flag',
-      intentions: args.word('intentions') === 'relative' ? 'relative' : 'absolute',
-      silentAbort: args.word('abortReply') === 'off',
-      room: count(args.number('room')),
+    transactionServer(accountsOf(count(args.accounts)), {
+      flag: args.flag === 'before-list' ? 'before-list' : 'after-list',
+      reply: args.reply === 'before-flag' ? 'before-flag' : 'after-flag',
+      intentions: args.intentions === 'relative' ? 'relative' : 'absolute',
+      silentAbort: !args.abortReply,
+      room: count(args.room),
       stable: { copies: 'one-after-the-other', readBack: true, compares: true },
     }),
-}
+})
 
-export const transferClientProgram: ProgramDefinition = {
+export const transferClientProgram = defineProgram({
   name: 'transfer-client',
   args: {
-    server: { type: 'process', says: 'the transaction server' },
-    operations: { type: 'number', default: 2, says: 'how many accounts are changed, 1 to 8' },
-    amount: { type: 'number', default: 5, says: 'the amount transferred' },
-    end: {
-      type: 'word',
-      default: 'commit',
-      words: ['commit', 'abort'],
-      says: 'how it ends the transaction',
-    },
+    server: arg.process('the transaction server'),
+    operations: arg.number('how many accounts are changed, 1 to 8', 2),
+    amount: arg.number('the amount transferred', 5),
+    end: arg.oneOf(['commit', 'abort'], 'how it ends the transaction', 'commit'),
   },
   create: (args) =>
     transferClient({
-      server: args.process('server'),
-      operations: count(args.number('operations')),
-      amount: args.number('amount'),
-      end: args.word('end') === 'abort' ? 'abort' : 'commit',
+      server: args.server,
+      operations: count(args.operations),
+      amount: args.amount,
+      end: args.end === 'abort' ? 'abort' : 'commit',
     }),
-}
+})

@@ -1,6 +1,15 @@
 /** Clients of two-phase commit: one updates an item at every participant, the other only reads. */
-import type { Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
-import { Delay, message, Note, Send, Show } from '../../../kernel/api.ts'
+import type { Pid, Program } from '../../../kernel/api.ts'
+import {
+  arg,
+  Delay,
+  defineProgram,
+  fromMs,
+  message,
+  Note,
+  Send,
+  Show,
+} from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 
 interface ClientOptions {
@@ -45,51 +54,40 @@ export function* observer(participant: Pid, item: string, looks: number, pauseNs
   }
 }
 
-const item = { type: 'word', default: 'x', says: 'the item’s name' } as const
+const item = arg.text('the item’s name', 'x')
 
-export const applicationProgram: ProgramDefinition = {
+export const applicationProgram = defineProgram({
   name: 'transaction-client',
   args: {
-    coordinator: { type: 'process', says: 'the coordinator' },
-    participants: { type: 'processes', says: 'where the item is changed' },
-    readOnly: {
-      type: 'number',
-      default: 0,
-      says: 'how many of them, from the last, are only read',
-    },
-    order: {
-      type: 'word',
-      default: 'first-to-last',
-      words: ['first-to-last', 'last-to-first'],
-      says: 'in which order it changes them',
-    },
+    coordinator: arg.process('the coordinator'),
+    participants: arg.processes('where the item is changed'),
+    readOnly: arg.number('how many of them, from the last, are only read', 0),
+    order: arg.oneOf(
+      ['first-to-last', 'last-to-first'],
+      'in which order it changes them',
+      'first-to-last',
+    ),
     item,
-    value: { type: 'number', default: 7, says: 'the item’s new value' },
+    value: arg.number('the item’s new value', 7),
   },
   create: (args) =>
     application({
-      coordinator: args.process('coordinator'),
-      participants: args.processes('participants'),
-      backwards: args.word('order') === 'last-to-first',
-      readOnly: args.number('readOnly'),
-      item: args.word('item'),
-      value: args.number('value'),
+      coordinator: args.coordinator,
+      participants: args.participants,
+      backwards: args.order === 'last-to-first',
+      readOnly: args.readOnly,
+      item: args.item,
+      value: args.value,
     }),
-}
+})
 
-export const readerProgram: ProgramDefinition = {
+export const readerProgram = defineProgram({
   name: 'item-reader',
   args: {
-    participant: { type: 'process', says: 'the participant that stores the item' },
+    participant: arg.process('the participant that stores the item'),
     item,
-    looks: { type: 'number', default: 1, says: 'number of reads' },
-    pauseMs: { type: 'number', default: 100, says: 'pause between reads, ms' },
+    looks: arg.number('number of reads', 1),
+    pauseMs: arg.number('pause between reads, ms', 100),
   },
-  create: (args) =>
-    observer(
-      args.process('participant'),
-      args.word('item'),
-      args.number('looks'),
-      Math.round(args.number('pauseMs') * 1e6),
-    ),
-}
+  create: (args) => observer(args.participant, args.item, args.looks, fromMs(args.pauseMs)),
+})

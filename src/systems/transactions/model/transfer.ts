@@ -1,7 +1,9 @@
 /** A transfer that takes several writes, and an auditor that reads the result. */
-import type { Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
+  arg,
   Delay,
+  defineProgram,
   Emit,
   GetPid,
   message,
@@ -138,53 +140,44 @@ export function* passerBy(logicalId: number, file: number): Program {
   if (server !== NO_PROCESS) yield* Send(server, message(Request.getNumber, file))
 }
 
-const WORK: ProgramDefinition['args'] = {
-  logicalId: { type: 'number', default: 2, says: 'the server’s logical id' },
-  writes: { type: 'number', default: 3, says: 'writes in the transfer, 2 to 6' },
-  files: { type: 'number', default: 100, says: 'files on the disk' },
+const WORK = {
+  logicalId: arg.number('the server’s logical id', 2),
+  writes: arg.number('writes in the transfer, 2 to 6', 3),
+  files: arg.number('files on the disk', 100),
 }
-const workOf = (args: Parameters<ProgramDefinition['create']>[0]): Work => ({
-  logicalId: args.number('logicalId'),
-  writes: Math.max(2, Math.min(ITEMS.length, Math.round(args.number('writes')))),
-  files: Math.round(args.number('files')),
+const workOf = (args: Arguments<typeof WORK>): Work => ({
+  logicalId: args.logicalId,
+  writes: Math.max(2, Math.min(ITEMS.length, Math.round(args.writes))),
+  files: Math.round(args.files),
 })
 
-export const transferProgram: ProgramDefinition = {
+export const transferProgram = defineProgram({
   name: 'transfer',
   args: {
     ...WORK,
-    atomic: { type: 'word', default: 'off', words: ['off', 'on'], says: 'in one transaction' },
-    ending: {
-      type: 'word',
-      default: 'commit',
-      words: ['commit', 'abort'],
-      says: 'how the transaction ends',
-    },
+    atomic: arg.flag('in one transaction', 'off'),
+    ending: arg.oneOf(['commit', 'abort'], 'how the transaction ends', 'commit'),
   },
   create: (args) =>
     transfer({
       ...workOf(args),
-      atomic: args.word('atomic') === 'on',
-      ending: args.word('ending') === 'abort' ? 'abort' : 'commit',
+      atomic: args.atomic,
+      ending: args.ending === 'abort' ? 'abort' : 'commit',
     }),
-}
+})
 
-export const auditorProgram: ProgramDefinition = {
+export const auditorProgram = defineProgram({
   name: 'auditor',
   args: WORK,
   create: (args) => auditor(workOf(args)),
-}
+})
 
-export const passerByProgram: ProgramDefinition = {
+export const passerByProgram = defineProgram({
   name: 'passer-by',
   args: {
-    logicalId: { type: 'number', default: 2, says: 'the server’s logical id' },
-    percent: { type: 'number', default: 0, says: 'how far into the disk the file is' },
-    files: { type: 'number', default: 100, says: 'files on the disk' },
+    logicalId: arg.number('the server’s logical id', 2),
+    percent: arg.number('how far into the disk the file is', 0),
+    files: arg.number('files on the disk', 100),
   },
-  create: (args) =>
-    passerBy(
-      args.number('logicalId'),
-      Math.floor((args.number('percent') * args.number('files')) / 100),
-    ),
-}
+  create: (args) => passerBy(args.logicalId, Math.floor((args.percent * args.files) / 100)),
+})

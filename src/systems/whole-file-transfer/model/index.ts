@@ -1,7 +1,17 @@
 /** The same reads and the same edit on each service. */
 
 import type { Arguments, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
-import { Allocate, BadInput, contentHash, Delay, Emit, GetTime, Note } from '../../../kernel/api.ts'
+import {
+  Allocate,
+  arg,
+  BadInput,
+  contentHash,
+  Delay,
+  defineProgram,
+  Emit,
+  GetTime,
+  Note,
+} from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { Afs2Client } from '../../andrew/model/afs2-client.ts'
 import { recorded, sleepUntil } from '../../andrew/model/application.ts'
@@ -32,28 +42,27 @@ interface Sample {
   readonly readBytes: number
 }
 
-function* samplesOf(args: Arguments, caches: boolean): Step<Sample[]> {
-  const sizes = (args.word('sizes') === 'mixed' ? MIXED_KB : [args.number('fileKB')]).map((kb) =>
+function* samplesOf(args: Arguments<typeof ARGS>, caches: boolean): Step<Sample[]> {
+  const sizes = (args.sizes === 'mixed' ? MIXED_KB : [args.fileKB]).map((kb) =>
     Math.round(kb * 1024),
   )
   const buffer = yield* Allocate(Math.max(...sizes))
-  const whole = new Connection(args.process('wholeFile'), buffer)
+  const whole = new Connection(args.wholeFile, buffer)
   const clients = {
-    pages: new NfsClient(new Connection(args.process('pages'), buffer), 0),
+    pages: new NfsClient(new Connection(args.pages, buffer), 0),
     'whole-file': caches
-      ? yield* new Afs2Client(whole, new DiskCache(2 << 20), 3600e9).start(args.process('group'))
+      ? yield* new Afs2Client(whole, new DiskCache(2 << 20), 3600e9).start(args.group)
       : new NfsClient(whole, 0),
-    immutable: bulletClient(args.process('immutable'), buffer),
+    immutable: bulletClient(args.immutable, buffer),
   }
-  return SERVICES.filter((service) => ['all', service].includes(args.word('service'))).flatMap(
-    (service) =>
-      sizes.map((size, i) => ({
-        files: clients[service],
-        path: `/f${i + 1}`,
-        label: `${service}:/f${i + 1}`,
-        bytes: generated(i, size),
-        readBytes: Math.ceil((size * args.number('readPercent')) / 100),
-      })),
+  return SERVICES.filter((service) => ['all', service].includes(args.service)).flatMap((service) =>
+    sizes.map((size, i) => ({
+      files: clients[service],
+      path: `/f${i + 1}`,
+      label: `${service}:/f${i + 1}`,
+      bytes: generated(i, size),
+      readBytes: Math.ceil((size * args.readPercent) / 100),
+    })),
   )
 }
 
@@ -82,10 +91,10 @@ function* finishEdit(sample: Sample, file: OpenFile): Step {
   yield* Emit(Kind.sampleEdited, null, 1, sample.label)
 }
 
-function* client(args: Arguments): Program {
-  const samples = yield* samplesOf(args, args.word('cache') === 'on')
+function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
+  const samples = yield* samplesOf(args, args.cache)
   yield* sleepUntil(SCHEDULE.read)
-  for (let round = 1; round <= args.number('opens'); round++)
+  for (let round = 1; round <= args.opens; round++)
     for (const sample of samples) {
       yield* recorded(sample.label, read(sample, round))
       yield* Delay(10e6)
@@ -99,7 +108,7 @@ function* client(args: Arguments): Program {
     if (!(file instanceof FileError)) yield* recorded(sample.label, finishEdit(sample, file))
 }
 
-function* owner(args: Arguments): Program {
+function* owner(args: Arguments<typeof ARGS>): Program {
   const installed: Sample[] = []
   for (const sample of yield* samplesOf(args, false)) {
     const { files, path, label, bytes, readBytes } = sample
@@ -127,52 +136,35 @@ function* owner(args: Arguments): Program {
   }
 }
 
-const ARGS: ProgramDefinition['args'] = {
-  pages: { type: 'process', says: 'the page server' },
-  wholeFile: { type: 'process', says: 'the whole-file server' },
-  immutable: { type: 'process', says: 'the Bullet server' },
-  group: { type: 'process', says: 'the group of the whole-file server’s clients' },
-  service: {
-    type: 'word',
-    default: 'all',
-    words: ['all', ...SERVICES],
-    says: 'the services to use',
-  },
-  sizes: {
-    type: 'word',
-    default: 'fixed',
-    words: ['fixed', 'mixed'],
-    says: 'one file, or eight with a mean of 12 KB',
-  },
-  fileKB: { type: 'number', default: 12, says: 'size of the one file, KB' },
-  readPercent: { type: 'number', default: 100, says: 'share of each file that is read' },
+const ARGS = {
+  pages: arg.process('the page server'),
+  wholeFile: arg.process('the whole-file server'),
+  immutable: arg.process('the Bullet server'),
+  group: arg.process('the group of the whole-file server’s clients'),
+  service: arg.oneOf(['all', ...SERVICES], 'the services to use', 'all'),
+  sizes: arg.oneOf(['fixed', 'mixed'], 'one file, or eight with a mean of 12 KB', 'fixed'),
+  fileKB: arg.number('size of the one file, KB', 12),
+  readPercent: arg.number('share of each file that is read', 100),
+}
+
+const CLIENT_ARGS = {
+  ...ARGS,
+  opens: arg.number('times that each file is read', 1),
+  cache: arg.flag('whether the whole-file service is used through its cache', 'on'),
 }
 
 export const programs: readonly ProgramDefinition[] = [
-  {
+  defineProgram({
     name: 'sample-owner',
     args: ARGS,
     create(args) {
-      const isTooLarge = args.word('sizes') === 'fixed' && args.number('fileKB') > BULLET_KB_MAX
-      if (isTooLarge && args.word('service') === 'immutable')
+      const isTooLarge = args.sizes === 'fixed' && args.fileKB > BULLET_KB_MAX
+      if (isTooLarge && args.service === 'immutable')
         throw new BadInput(
           `The Bullet model holds files of up to ${BULLET_KB_MAX} KB. Choose a smaller file or another service.`,
         )
       return owner(args)
     },
-  },
-  {
-    name: 'sample-client',
-    args: {
-      ...ARGS,
-      opens: { type: 'number', default: 1, says: 'times that each file is read' },
-      cache: {
-        type: 'word',
-        default: 'on',
-        words: ['on', 'off'],
-        says: 'whether the whole-file service is used through its cache',
-      },
-    },
-    create: client,
-  },
+  }),
+  defineProgram({ name: 'sample-client', args: CLIENT_ARGS, create: client }),
 ]

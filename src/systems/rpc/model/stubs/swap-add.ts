@@ -1,11 +1,19 @@
 /** One procedure, called both locally and through generated stubs. */
 import type { Arguments, Pid, Program, ProgramDefinition, Step } from '../../../../kernel/api.ts'
-import { Allocate, Compute, Delay, Emit } from '../../../../kernel/api.ts'
+import {
+  Allocate,
+  arg,
+  Compute,
+  Delay,
+  defineProgram,
+  Emit,
+  fromMs,
+} from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { parseSignature } from './signature.ts'
 import { clientStub, type StubContext, serverStub, type Variable } from './stubs.ts'
 
-const MODES: Readonly<Record<string, string>> = {
+const MODES = {
   copy: 'in',
   'copy-restore': 'inout',
   reference: 'ref',
@@ -21,39 +29,37 @@ function swapAdd(variables: readonly Variable[]): void {
   a.value = (a.value - b.value) | 0
 }
 
-function* contextOf(args: Arguments): Step<StubContext> {
-  const mode = MODES[args.word('passing')]
-  const type = args.word('integer')
+function* contextOf(args: Arguments<typeof SHARED>): Step<StubContext> {
+  const mode = MODES[args.passing]
+  const type = args.integer
   return {
     signature: parseSignature(
       `swapAdd(${mode} a: ${type}, ${mode} b: ${type}, in data: bytes): int32`,
     ),
-    buffer: yield* Allocate(args.number('argumentBytes') + 12),
-    littleEndian: args.word('conversion') === 'off' && args.word('byteOrder') === 'little',
+    buffer: yield* Allocate(args.argumentBytes + 12),
+    littleEndian: args.conversion === 'off' && args.byteOrder === 'little',
   }
 }
 
-function variablesOf(args: Arguments): { readonly list: Variable[]; readonly text: () => string } {
+function variablesOf(args: Arguments<typeof CALLER_ARGS>): {
+  readonly list: Variable[]
+  readonly text: () => string
+} {
   const [x, y, sum] = [{ value: 1 }, { value: 255 }, { value: 0 }]
-  const data = { value: Uint8Array.from({ length: args.number('argumentBytes') }, (_, i) => i + 1) }
+  const data = { value: Uint8Array.from({ length: args.argumentBytes }, (_, i) => i + 1) }
   return {
-    list: [x, args.word('aliased') === 'yes' ? x : y, data, sum],
+    list: [x, args.aliased ? x : y, data, sum],
     text: () => `x = ${x.value}; y = ${y.value}; sum = ${sum.value}`,
   }
 }
 
-function* caller(args: Arguments, self: Pid): Program {
-  const stub = clientStub(yield* contextOf(args), self, args.process('callee'))
+function* caller(args: Arguments<typeof CALLER_ARGS>, self: Pid): Program {
+  const stub = clientStub(yield* contextOf(args), self, args.callee)
   let outcome = 'unbound'
-  for (let n = 1; n <= args.number('calls'); n++) {
+  for (let n = 1; n <= args.calls; n++) {
     const [local, remote] = [variablesOf(args), variablesOf(args)]
     yield* Emit(Kind.callerVariables, null, 0, remote.text())
-    yield* Emit(
-      Kind.rpcBegun,
-      null,
-      n,
-      args.word('aliased') === 'yes' ? 'swapAdd(x, x)' : 'swapAdd(x, y)',
-    )
+    yield* Emit(Kind.rpcBegun, null, n, args.aliased ? 'swapAdd(x, x)' : 'swapAdd(x, y)')
     if (outcome !== 'ok') outcome = yield* stub.bind()
     yield* Delay(PAUSE_NS)
     if (outcome === 'ok') outcome = yield* stub.call(remote.list)
@@ -66,60 +72,36 @@ function* caller(args: Arguments, self: Pid): Program {
   }
 }
 
-function* callee(args: Arguments): Program {
+function* callee(args: Arguments<typeof CALLEE_ARGS>): Program {
   function* procedure(stack: readonly Variable[]): Step {
-    yield* Compute(Math.round(args.number('calleeMs') * 1e6))
+    yield* Compute(fromMs(args.calleeMs))
     swapAdd(stack)
   }
-  yield* serverStub(yield* contextOf(args), procedure, args.word('bindingCheck') === 'on')
+  yield* serverStub(yield* contextOf(args), procedure, args.bindingCheck === 'on')
 }
 
-const SHARED: ProgramDefinition['args'] = {
-  passing: {
-    type: 'word',
-    words: Object.keys(MODES),
-    default: 'copy-restore',
-    says: 'how a and b are passed',
-  },
-  integer: {
-    type: 'word',
-    words: ['int16', 'int32'],
-    default: 'int32',
-    says: 'the type of a and b',
-  },
-  byteOrder: { type: 'word', words: ['little', 'big'], default: 'big', says: 'of this machine' },
-  conversion: {
-    type: 'word',
-    words: ['off', 'on'],
-    default: 'on',
-    says: 'conversion to and from big-endian',
-  },
-  argumentBytes: { type: 'number', default: 64, says: 'size of the array argument' },
+const SHARED = {
+  passing: arg.keyOf(MODES, 'how a and b are passed', 'copy-restore'),
+  integer: arg.oneOf(['int16', 'int32'], 'the type of a and b', 'int32'),
+  byteOrder: arg.oneOf(['little', 'big'], 'of this machine', 'big'),
+  conversion: arg.oneOf(['off', 'on'], 'conversion to and from big-endian', 'on'),
+  argumentBytes: arg.number('size of the array argument', 64),
+}
+
+const CALLER_ARGS = {
+  ...SHARED,
+  callee: arg.process('the stub-callee'),
+  aliased: arg.flag('passes x twice', 'no'),
+  calls: arg.number('number of calls', 1),
+}
+
+const CALLEE_ARGS = {
+  ...SHARED,
+  calleeMs: arg.number('processor time per call', 0),
+  bindingCheck: arg.oneOf(['off', 'on'], 'compares exporter ids', 'on'),
 }
 
 export const STUB_PROGRAMS: readonly ProgramDefinition[] = [
-  {
-    name: 'stub-caller',
-    args: {
-      ...SHARED,
-      callee: { type: 'process', says: 'the stub-callee' },
-      aliased: { type: 'word', words: ['no', 'yes'], default: 'no', says: 'passes x twice' },
-      calls: { type: 'number', default: 1, says: 'number of calls' },
-    },
-    create: caller,
-  },
-  {
-    name: 'stub-callee',
-    args: {
-      ...SHARED,
-      calleeMs: { type: 'number', default: 0, says: 'processor time per call' },
-      bindingCheck: {
-        type: 'word',
-        words: ['off', 'on'],
-        default: 'on',
-        says: 'compares exporter ids',
-      },
-    },
-    create: callee,
-  },
+  defineProgram({ name: 'stub-caller', args: CALLER_ARGS, create: caller }),
+  defineProgram({ name: 'stub-callee', args: CALLEE_ARGS, create: callee }),
 ]

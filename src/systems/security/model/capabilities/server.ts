@@ -1,10 +1,12 @@
 /** A file server that keeps one secret per file and no list of users. A file holds one number. */
+
 import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Allocate, Emit, message, Random, Reply, Result } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { hex48, oneWay } from '../../../../trace/one-way.ts'
 import { type Incoming, receiveBytes, replyBytes } from '../../../rpc/model/buffers.ts'
 import { ListenOnPort } from '../../../rpc/model/transport/ports.ts'
+import type { CAPABILITY_SERVER_ARGS } from '../arguments.ts'
 import { Code } from '../protocol.ts'
 import {
   type Capability,
@@ -30,7 +32,7 @@ const NEEDED: Readonly<Record<number, number>> = {
 
 /** Returns the reason for refusal, if there is one. */
 function* verify(
-  args: Arguments,
+  args: Arguments<typeof CAPABILITY_SERVER_ARGS>,
   request: Incoming,
   capability: Capability | null,
   file: File | undefined,
@@ -38,33 +40,33 @@ function* verify(
   if (!capability) return 'wrong key'
   if (!file) return 'no such file'
   const client = { process: request.from }
-  const expected = checkFor(file.secret, capability.rights, args.number('checkBits'))
+  const expected = checkFor(file.secret, capability.rights, args.checkBits)
   yield* Emit(Kind.capabilityPresented, null, client, `${textOf(capability)} ${hex48(expected)}`)
-  if (args.word('checkField') === 'on' && capability.check !== expected) return 'bad check'
+  if (args.checkField && capability.check !== expected) return 'bad check'
   const needed = NEEDED[request.message.code]
   if (needed === undefined || (capability.rights & needed) !== needed) return 'missing right'
   yield* Emit(Kind.capabilityAccepted, null, client, textOf(capability))
   return null
 }
 
-export function* fileServer(args: Arguments, self: Pid): Program {
+export function* fileServer(args: Arguments<typeof CAPABILITY_SERVER_ARGS>, self: Pid): Program {
   const buffer = yield* Allocate(WIRE_BYTES)
   const files: File[] = []
-  const port = oneWay(args.number('getPort'))
+  const port = oneWay(args.getPort)
   const keyFor = ({ from }: Incoming): number | null =>
-    args.word('transfer') === 'encrypted' ? pairKey(self, from) : null
+    args.transfer === 'encrypted' ? pairKey(self, from) : null
   function* issue(request: Incoming, object: number, parentRights: number, mask: number): Step {
     const rights = parentRights & mask
     const capability = {
       port,
       object,
       rights,
-      check: checkFor((files[object - 1] as File).secret, rights, args.number('checkBits')),
+      check: checkFor((files[object - 1] as File).secret, rights, args.checkBits),
     }
     yield* Emit(Kind.capabilityIssued, null, parentRights, textOf(capability))
     yield* replyBytes(buffer, request, message(Result.ok), encode(capability, keyFor(request)))
   }
-  yield* ListenOnPort(args.number('getPort'))
+  yield* ListenOnPort(args.getPort)
   for (;;) {
     const request = yield* receiveBytes(buffer)
     const { code, value } = request.message

@@ -1,4 +1,5 @@
 /** The owner shares a read-only capability with a friend and with Mallory, who wants more. */
+
 import type { Arguments, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
 import {
   Allocate,
@@ -15,6 +16,12 @@ import { resultWords } from '../../../../trace/send-results.ts'
 import { receiveBytes, sendBytes } from '../../../rpc/model/buffers.ts'
 import { AMOEBA_DIALECT, type RpcPacket } from '../../../rpc/model/transport/dialect.ts'
 import { ListenOnPort, PortHandle } from '../../../rpc/model/transport/ports.ts'
+import type {
+  CAPABILITY_FRIEND_ARGS,
+  CAPABILITY_INTRUDER_ARGS,
+  CAPABILITY_OWNER_ARGS,
+  USER,
+} from '../arguments.ts'
 import { Code } from '../protocol.ts'
 import {
   type Capability,
@@ -30,18 +37,18 @@ const PAUSE_NS = 10e6
 
 class User {
   readonly buffer: Segment
-  private readonly args: Arguments
+  private readonly args: Arguments<typeof USER>
   private readonly self: Pid
   private calls = 0
 
-  constructor(args: Arguments, self: Pid, buffer: Segment) {
+  constructor(args: Arguments<typeof USER>, self: Pid, buffer: Segment) {
     this.args = args
     this.self = self
     this.buffer = buffer
   }
 
-  keyFor(other: Pid = this.args.process('server')): number | null {
-    return this.args.word('transfer') === 'encrypted' ? pairKey(this.self, other) : null
+  keyFor(other: Pid = this.args.server): number | null {
+    return this.args.transfer === 'encrypted' ? pairKey(this.self, other) : null
   }
 
   *call(to: Pid, code: number, value: number, data: Uint8Array): Step<string> {
@@ -80,9 +87,9 @@ class User {
   }
 }
 
-export function* owner(args: Arguments, self: Pid): Program {
+export function* owner(args: Arguments<typeof CAPABILITY_OWNER_ARGS>, self: Pid): Program {
   const user = new User(args, self, yield* Allocate(WIRE_BYTES))
-  const server = yield* PortHandle(args.number('putPort'))
+  const server = yield* PortHandle(args.putPort)
   const own =
     (yield* user.call(server, Code.createObject, 42, new Uint8Array(0))) === 'ok' &&
     (yield* user.take())
@@ -91,16 +98,16 @@ export function* owner(args: Arguments, self: Pid): Program {
   const readOnly =
     (yield* user.use(own, Code.restrictCapability, Rights.read)) === 'ok' && (yield* user.take())
   if (!readOnly) return
-  for (const reader of [args.process('intruder'), args.process('friend')]) {
+  for (const reader of [args.intruder, args.friend]) {
     yield* Delay(PAUSE_NS)
     yield* user.call(reader, Code.giveCapability, 0, encode(readOnly, user.keyFor(reader)))
   }
 }
 
-export function* friend(args: Arguments, self: Pid): Program {
+export function* friend(args: Arguments<typeof CAPABILITY_FRIEND_ARGS>, self: Pid): Program {
   const user = new User(args, self, yield* Allocate(WIRE_BYTES))
   const capability = yield* user.receive()
-  for (let n = 0; capability && n < args.number('reads'); n++) {
+  for (let n = 0; capability && n < args.reads; n++) {
     yield* Delay(PAUSE_NS)
     yield* user.use(capability, Code.read)
   }
@@ -127,9 +134,9 @@ function* copy(user: User, { port }: Capability): Step {
   }
 }
 
-export function* intruder(args: Arguments, self: Pid): Program {
+export function* intruder(args: Arguments<typeof CAPABILITY_INTRUDER_ARGS>, self: Pid): Program {
   const user = new User(args, self, yield* Allocate(WIRE_BYTES))
-  const attack = args.word('attack')
+  const attack = args.attack
   if (attack === 'copy')
     yield* Listen({ protocols: [AMOEBA_DIALECT.format.name], promiscuous: true })
   const given = yield* user.receive()
@@ -138,7 +145,7 @@ export function* intruder(args: Arguments, self: Pid): Program {
   yield* Delay(5 * PAUSE_NS)
   if (attack === 'copy') return yield* copy(user, given)
   const guesses = attack === 'guess'
-  for (let n = 0; n < (guesses ? args.number('guessesMax') : 1); n++) {
+  for (let n = 0; n < (guesses ? args.guessesMax : 1); n++) {
     yield* Emit(Kind.attackTried, null, n + 1, guesses ? 'guess' : 'set write bit')
     const forged = {
       ...given,

@@ -1,6 +1,7 @@
 import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Emit, GetTime, hashText, Listen, NEVER, Random } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import type { SECURE_CLIENT_ARGS } from '../arguments.ts'
 import type { Words } from '../toy-cipher.ts'
 import {
   answer,
@@ -32,13 +33,13 @@ interface Conversation {
 
 /** Retransmits until `handle` returns something. */
 function* exchange<T>(
-  args: Arguments,
+  args: Arguments<typeof SECURE_CLIENT_ARGS>,
   request: SecurePacket,
   handle: (packet: SecurePacket) => Step<T | null>,
 ): Step<T | null> {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     yield* transmit(request)
-    const deadline = args.word('timer') === 'on' ? (yield* GetTime()) + RETRANSMIT_NS : NEVER
+    const deadline = args.timer ? (yield* GetTime()) + RETRANSMIT_NS : NEVER
     for (;;) {
       const packet = yield* nextPacket(request.source, deadline)
       if (!packet) break
@@ -49,20 +50,23 @@ function* exchange<T>(
   return null
 }
 
-function* getKey(args: Arguments, self: Pid, number: number): Step<Conversation | null> {
+function* getKey(
+  args: Arguments<typeof SECURE_CLIENT_ARGS>,
+  self: Pid,
+  number: number,
+): Step<Conversation | null> {
   const id = yield* Random(0x7fffffff)
-  const server = args.process('server')
+  const server = args.server
   const request: SecurePacket = {
     type: 'GET-KEY',
     source: self,
-    destination: args.process('authority'),
+    destination: args.authority,
     conversation: id,
     body: [server],
     about: { of: self, what: 'key', number },
   }
   return yield* exchange(args, request, function* (packet) {
-    const [echoed, peer, key = 0, ...ticket] =
-      openBody(packet, hashText(args.word('secret'), 0)) ?? []
+    const [echoed, peer, key = 0, ...ticket] = openBody(packet, hashText(args.secret, 0)) ?? []
     if (echoed !== id || peer !== server) return yield* reject(packet, 'bad checksum')
     yield* recordKey(id, key)
     return { id, key: keyInUse(args, key), ticket }
@@ -70,7 +74,7 @@ function* getKey(args: Arguments, self: Pid, number: number): Step<Conversation 
 }
 
 function* call(
-  args: Arguments,
+  args: Arguments<typeof SECURE_CLIENT_ARGS>,
   self: Pid,
   conversation: Conversation,
   sequence: number,
@@ -80,10 +84,10 @@ function* call(
   const request: SecurePacket = {
     type: 'CALL',
     source: self,
-    destination: args.process('server'),
+    destination: args.server,
     conversation: id,
     body: sealAs('CALL', key, [sequence, AMOUNT]),
-    ticket: args.word('challenge') === 'on' ? [] : ticket,
+    ticket: args.challenge ? [] : ticket,
     about: { of: self, what: 'call', number: sequence },
   }
   return yield* exchange(args, request, function* (packet) {
@@ -113,10 +117,10 @@ function* idle(self: Pid, nanos: number): Step {
     if (packet.type === 'CHALLENGE') yield* reject(packet, 'no such call')
 }
 
-export function* client(args: Arguments, self: Pid): Program {
+export function* client(args: Arguments<typeof SECURE_CLIENT_ARGS>, self: Pid): Program {
   yield* Listen({ protocols: [SECURE_FORMAT.name] })
   let conversation: Conversation | null = null
-  for (let n = 1; n <= args.number('calls'); n++) {
+  for (let n = 1; n <= args.calls; n++) {
     yield* Emit(Kind.rpcBegun, null, n, `call ${n}`)
     conversation ??= yield* getKey(args, self, n)
     const outcome: string = conversation

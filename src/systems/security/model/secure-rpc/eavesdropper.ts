@@ -1,8 +1,10 @@
 /** Eve has no keys. She hears every frame on the simulated cable, and can send any frame. */
+
 import type { Arguments, Pid, Program } from '../../../../kernel/api.ts'
 import { Emit, GetTime, Listen, NEVER } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { hexOf } from '../../../rpc/records.ts'
+import type { EAVESDROPPER_ARGS } from '../arguments.ts'
 import { bytesOf } from '../toy-cipher.ts'
 import {
   answer,
@@ -18,14 +20,14 @@ import {
 /** She replays once the client has been silent for this long. */
 const QUIET_NS = 500e6
 
-export function* eavesdropper(args: Arguments, self: Pid): Program {
+export function* eavesdropper(args: Arguments<typeof EAVESDROPPER_ARGS>, self: Pid): Program {
   yield* Listen({ protocols: [SECURE_FORMAT.name], promiscuous: true })
-  const attack = args.word('attack')
+  const attack = args.attack
   const about = { of: self, what: 'attack', number: 1 }
   let first: SecurePacket | null = null
   for (;;) {
     const packet: SecurePacket | null = yield* nextPacket(
-      args.process('server'),
+      args.server,
       first ? (yield* GetTime()) + QUIET_NS : NEVER,
     )
     if (!packet) break

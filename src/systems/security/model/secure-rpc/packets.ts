@@ -1,5 +1,5 @@
 /** Packets of the secure protocol. Anyone can read or forge a header; only sealed words are protected. */
-import type { Arguments, Pid, Step } from '../../../../kernel/api.ts'
+import type { Pid, Step } from '../../../../kernel/api.ts'
 import {
   Emit,
   GetTime,
@@ -44,8 +44,8 @@ export function openBody({ type, body }: SecurePacket, key: number | null): Word
   return words?.[0] === TYPES.indexOf(type) ? words.slice(1) : null
 }
 
-export const keyInUse = (args: Arguments, key: number): number | null =>
-  args.word('encryption') === 'on' ? key : null
+export const keyInUse = (args: { readonly encryption: boolean }, key: number): number | null =>
+  args.encryption ? key : null
 export const callText = ([sequence, amount]: Words): string => `#${sequence} pay ${amount}`
 export const resultText = ([sequence, amount]: Words): string => `#${sequence} paid ${amount}`
 

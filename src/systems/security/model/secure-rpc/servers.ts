@@ -1,7 +1,9 @@
 /** The authentication service, and the server that executes payments. */
+
 import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Compute, Emit, hashText, Listen, Random } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import type { KEY_AUTHORITY_ARGS, SECURE_SERVER_ARGS } from '../arguments.ts'
 import { seal, unseal, type Words } from '../toy-cipher.ts'
 import {
   answer,
@@ -19,16 +21,16 @@ import {
 
 const SERVICE_NS = 2e6
 
-export function* authority(args: Arguments, self: Pid): Program {
+export function* authority(args: Arguments<typeof KEY_AUTHORITY_ARGS>, self: Pid): Program {
   yield* Listen({ protocols: [SECURE_FORMAT.name] })
-  const [client, server] = [args.process('client'), args.process('server')]
-  const clientKey = args.word('sealKeys') === 'on' ? hashText(args.word('clientSecret'), 0) : null
+  const [client, server] = [args.client, args.server]
+  const clientKey = args.sealKeys ? hashText(args.clientSecret, 0) : null
   for (let packet = yield* nextPacket(self); packet; packet = yield* nextPacket(self)) {
     const { type, source, conversation, body } = packet
     if (type !== 'GET-KEY' || source !== client || body[0] !== server) continue
     const key = yield* Random(0xffffffff)
     yield* recordKey(conversation, key)
-    const ticket = seal(hashText(args.word('serverSecret'), 0), [key, client, conversation])
+    const ticket = seal(hashText(args.serverSecret, 0), [key, client, conversation])
     yield* answer(packet, 'KEY', sealAs('KEY', clientKey, [conversation, server, key, ...ticket]))
   }
 }
@@ -40,21 +42,21 @@ interface Conversation {
 }
 
 class Server {
-  private readonly args: Arguments
+  private readonly args: Arguments<typeof SECURE_SERVER_ARGS>
   private readonly conversations = new Map<number, Conversation>()
   private readonly challenges = new Map<
     number,
     { readonly nonce: number; readonly call: SecurePacket }
   >()
 
-  constructor(args: Arguments) {
+  constructor(args: Arguments<typeof SECURE_SERVER_ARGS>) {
     this.args = args
   }
 
   *onCall(call: SecurePacket): Step<unknown> {
     const known = this.conversations.get(call.conversation)
     if (known) return yield* this.execute(call, known)
-    if (this.args.word('challenge') === 'off') {
+    if (!this.args.challenge) {
       const key = this.keyIn(call)
       return key === undefined ? yield* reject(call, 'bad ticket') : yield* this.admit(call, key, 0)
     }
@@ -75,7 +77,7 @@ class Server {
   }
 
   private keyIn({ ticket = [], source, conversation }: SecurePacket): number | undefined {
-    const [key, client, id] = unseal(hashText(this.args.word('secret'), 0), ticket) ?? []
+    const [key, client, id] = unseal(hashText(this.args.secret, 0), ticket) ?? []
     return client === source && id === conversation ? key : undefined
   }
 
@@ -90,8 +92,7 @@ class Server {
     const words = openBody(call, conversation.key)
     if (!words) return yield* reject(call, 'bad checksum')
     const [sequence = 0] = words
-    if (sequence <= conversation.last && this.args.word('sequenceCheck') === 'on')
-      yield* reject(call, 'old number')
+    if (sequence <= conversation.last && this.args.sequenceCheck) yield* reject(call, 'old number')
     else {
       yield* Compute(SERVICE_NS)
       yield* Emit(Kind.secureAccepted, null, call.conversation, callText(words))
@@ -105,7 +106,7 @@ class Server {
   }
 }
 
-export function* server(args: Arguments, self: Pid): Program {
+export function* server(args: Arguments<typeof SECURE_SERVER_ARGS>, self: Pid): Program {
   yield* Listen({ protocols: [SECURE_FORMAT.name] })
   const state = new Server(args)
   for (let packet = yield* nextPacket(self); packet; packet = yield* nextPacket(self)) {

@@ -1,13 +1,15 @@
 /** The processes of the file service, as a document names them. */
 
-import type {
-  ArgumentSpec,
-  Arguments,
-  Pid,
-  Program,
-  ProgramDefinition,
+import type { Arguments, Pid, Program, ProgramDefinition } from '../../../../kernel/api.ts'
+import {
+  arg,
+  BadInput,
+  defineProgram,
+  Fork,
+  GetTime,
+  NO_PROCESS,
+  NS_PER_MS,
 } from '../../../../kernel/api.ts'
-import { BadInput, Fork, GetTime, NO_PROCESS, NS_PER_MS } from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
 import { byteString } from '../../../files/model/byte-string.ts'
 import { coordinator } from '../../../transactions/model/commitment/coordinator.ts'
@@ -25,14 +27,13 @@ import { transactionServer } from './transaction-server.ts'
 
 const LOG_BLOCKS = 15_000
 const PARTICIPANTS = {
-  servers: { type: 'processes', says: 'the file servers of all sites' },
-  coordinators: { type: 'processes', says: 'the coordinators of all workstations' },
-} as const satisfies Record<string, ArgumentSpec>
+  servers: arg.processes('the file servers of all sites'),
+  coordinators: arg.processes('the coordinators of all workstations'),
+}
 
 /** Items are `{ path, lines }`; a directory has no lines, and `present: 0` leaves an item out. */
-function imageOf(args: Arguments): Entry[] {
-  return args
-    .operations('files')
+function imageOf(args: Arguments<typeof REPLICA_ARGS>): Entry[] {
+  return args.files
     .filter((item) => (item as { present?: unknown }).present !== 0)
     .map((item) => {
       const { path, lines } = item as { path?: unknown; lines?: unknown }
@@ -71,49 +72,46 @@ function* replicaServer(
   )
 }
 
+const REPLICA_ARGS = {
+  servers: PARTICIPANTS.servers,
+  first: arg.process('the first file server of its site'),
+  watcher: arg.process('its file-watcher'),
+  group: arg.process('the file-server group of its site'),
+  copies: arg.number('replicas; further servers are spares'),
+  naming: SESSION_ARGUMENTS.naming,
+  files: arg.list('initial files: path and lines', ''),
+  capacityKB: arg.number('space for file contents, KB', 256),
+  validation: arg.flag('whether a commit checks the versions that were read', 'on'),
+}
+
 export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
-  {
+  defineProgram({
     name: 'file-replica',
-    args: {
-      servers: PARTICIPANTS.servers,
-      first: { type: 'process', says: 'the first file server of its site' },
-      watcher: { type: 'process', says: 'its file-watcher' },
-      group: { type: 'process', says: 'the file-server group of its site' },
-      copies: { type: 'number', says: 'replicas; further servers are spares' },
-      naming: SESSION_ARGUMENTS.naming,
-      files: { type: 'operations', default: '', says: 'initial files: path and lines' },
-      capacityKB: { type: 'number', default: 256, says: 'space for file contents, KB' },
-      validation: {
-        type: 'word',
-        default: 'on',
-        words: ['on', 'off'],
-        says: 'whether a commit checks the versions that were read',
-      },
-    },
+    args: REPLICA_ARGS,
     create(args, self) {
-      const servers = args.processes('servers')
+      const servers = args.servers
       const place = servers.indexOf(self)
-      const number = place - servers.indexOf(args.process('first')) + 1
+      const number = place - servers.indexOf(args.first) + 1
       const copies = copiesOf(args)
       const options = {
         place,
         replica: number <= copies ? number : 0,
-        group: args.process('group'),
+        group: args.group,
         image: imageOf(args),
-        capacityBytes: args.number('capacityKB') * 1024,
-        validates: args.word('validation') === 'on',
+        capacityBytes: args.capacityKB * 1024,
+        validates: args.validation,
       }
-      return replicaServer(self, options, copies, args.process('watcher'))
+      return replicaServer(self, options, copies, args.watcher)
     },
-  },
-  {
+  }),
+  defineProgram({
     name: 'file-watcher',
-    args: { ...PARTICIPANTS, server: { type: 'process', says: 'the file server on its host' } },
+    args: { ...PARTICIPANTS, server: arg.process('the file server on its host') },
     create(args) {
-      const coordinators = args.processes('coordinators')
+      const coordinators = args.coordinators
       return watcher({
-        participant: args.process('server'),
-        participants: args.processes('servers'),
+        participant: args.server,
+        participants: args.servers,
         coordinator: NO_PROCESS,
         coordinatorOf: (tid) => coordinators[tid % coordinators.length] ?? NO_PROCESS,
         policy: 'cooperative',
@@ -123,16 +121,16 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
         roundsMax: 3,
       })
     },
-  },
-  {
+  }),
+  defineProgram({
     name: 'file-coordinator',
     args: PARTICIPANTS,
     create(args, self) {
-      const all = args.processes('coordinators')
+      const all = args.coordinators
       if (!all.includes(self))
         throw new BadInput('A file-coordinator must be among its “coordinators”.')
       return coordinator({
-        participants: args.processes('servers'),
+        participants: args.servers,
         among: { index: all.indexOf(self), count: all.length },
         group: NO_PROCESS,
         repliesNs: 0,
@@ -140,26 +138,25 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
         tell: 'after-force',
       })
     },
-  },
-  {
+  }),
+  defineProgram({
     name: 'shell-transactions',
     args: SESSION_ARGUMENTS,
     create: (args) => transactionServer(sessionOf(args)),
-  },
-  {
+  }),
+  defineProgram({
     name: 'file-administrator',
     args: {
       servers: PARTICIPANTS.servers,
-      rename: {
-        type: 'word',
-        default: '',
-        says: 'the first server’s new name; without one, its files move to the last server',
-      },
+      rename: arg.text(
+        'the first server’s new name; without one, its files move to the last server',
+        '',
+      ),
     },
     create(args) {
-      const [first = NO_PROCESS, ...others] = args.processes('servers')
-      const name = args.word('rename')
+      const [first = NO_PROCESS, ...others] = args.servers
+      const name = args.rename
       return name ? renameServer(first, name) : moveFirstReplica(first, others.at(-1) ?? first)
     },
-  },
+  }),
 ]

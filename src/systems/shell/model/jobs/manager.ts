@@ -1,10 +1,12 @@
 /** Each host's program manager: creates an environment per program, reports its load, and takes part in migration. */
 
-import type { Pid, Program, ProgramDefinition, Step } from '../../../../kernel/api.ts'
+import type { Pid, Program, Step } from '../../../../kernel/api.ts'
 import {
+  arg,
   ClearEnvironment,
   Compute,
   CreateSemaphore,
+  defineProgram,
   Fork,
   GetTime,
   JoinGroup,
@@ -167,23 +169,18 @@ function* taskManager(options: ManagerOptions): Program {
   }
 }
 
-export const managerProgram: ProgramDefinition = {
+export const managerProgram = defineProgram({
   name: 'task-manager',
   args: {
-    group: { type: 'process', says: 'the group of program managers' },
-    runServers: { type: 'processes', says: 'the run server that it reports its load to, or none' },
-    pool: {
-      type: 'word',
-      default: 'yes',
-      words: ['yes', 'no'],
-      says: 'whether it takes programs started with @ *',
-    },
+    group: arg.process('the group of program managers'),
+    runServers: arg.processes('the run server that it reports its load to, or none'),
+    pool: arg.flag('whether it takes programs started with @ *', 'yes'),
   },
   create: (args, self) =>
     taskManager({
       self,
-      group: args.process('group'),
-      runServer: args.processes('runServers')[0] ?? NO_PROCESS,
-      isPool: args.word('pool') === 'yes',
+      group: args.group,
+      runServer: args.runServers[0] ?? NO_PROCESS,
+      isPool: args.pool,
     }),
-}
+})

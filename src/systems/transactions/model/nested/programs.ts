@@ -1,42 +1,38 @@
 /** The programs of nested transactions. The top level commits through `commit-coordinator`. */
 
-import { type ArgumentSpec, NO_PROCESS, type ProgramDefinition } from '../../../../kernel/api.ts'
+import { arg, defineProgram, NO_PROCESS, type ProgramDefinition } from '../../../../kernel/api.ts'
 import { USUAL_PLACE } from '../../../storage/model/log/log.ts'
-import { numberArgument, wordArgument } from '../argument-specs.ts'
 import { participant } from '../commitment/participant.ts'
 import { recordInWords } from '../commitment/transaction.ts'
 import { NestedSite } from './nested-site.ts'
 import { tripClient } from './trip-client.ts'
 
-const SERVERS: ArgumentSpec = {
-  type: 'processes',
-  says: 'the servers of the airline, two hotels and the car hire',
-}
+const SERVERS = arg.processes('the servers of the airline, two hotels and the car hire')
 
 export const NESTED_PROGRAMS: readonly ProgramDefinition[] = [
-  {
+  defineProgram({
     name: 'booking-server',
     args: {
       participants: SERVERS,
-      watcher: { type: 'process', says: 'its commit-watcher' },
-      item: wordArgument('what it books', 'seats', 'rooms', 'cars'),
-      childCommit: wordArgument('when a committed child becomes durable', 'with-top', 'at-once'),
-      siblingLocks: wordArgument(
-        'off is a mutant: siblings ignore each other’s locks',
-        'on',
-        'off',
+      watcher: arg.process('its commit-watcher'),
+      item: arg.oneOf(['seats', 'rooms', 'cars'], 'what it books', 'seats'),
+      childCommit: arg.oneOf(
+        ['with-top', 'at-once'],
+        'when a committed child becomes durable',
+        'with-top',
       ),
+      siblingLocks: arg.flag('off is a mutant: siblings ignore each other’s locks', 'on'),
     },
     create: (args, self) => {
       const nesting = {
-        item: args.word('item'),
-        permanent: args.word('childCommit') === 'at-once',
-        sharesLocks: args.word('siblingLocks') === 'off',
+        item: args.item,
+        permanent: args.childCommit === 'at-once',
+        sharesLocks: !args.siblingLocks,
       }
       return participant(
         {
-          place: args.processes('participants').indexOf(self),
-          watcher: args.process('watcher'),
+          place: args.participants.indexOf(self),
+          watcher: args.watcher,
           group: NO_PROCESS,
           logBlocks: USUAL_PLACE.blocks,
           votesNo: false,
@@ -46,30 +42,34 @@ export const NESTED_PROGRAMS: readonly ProgramDefinition[] = [
         { create: (log) => new NestedSite(log, nesting), describe: recordInWords },
       )
     },
-  },
-  {
+  }),
+  defineProgram({
     name: 'trip-client',
     args: {
-      coordinator: { type: 'process', says: 'the coordinator' },
+      coordinator: arg.process('the coordinator'),
       participants: SERVERS,
-      nesting: wordArgument('whether each task is a subtransaction', 'on', 'off'),
-      children: wordArgument('how sibling subtransactions run', 'serial', 'parallel'),
-      depth: numberArgument('levels below the top, 1 to 3', 1),
-      trips: numberArgument('how many it books', 1),
-      firstHotel: wordArgument('what it does with the first hotel’s offer', 'accept', 'reject'),
-      end: wordArgument('how the top level ends', 'commit', 'abort'),
+      nesting: arg.flag('whether each task is a subtransaction', 'on'),
+      children: arg.oneOf(['serial', 'parallel'], 'how sibling subtransactions run', 'serial'),
+      depth: arg.number('levels below the top, 1 to 3', 1),
+      trips: arg.number('how many it books', 1),
+      firstHotel: arg.oneOf(
+        ['accept', 'reject'],
+        'what it does with the first hotel’s offer',
+        'accept',
+      ),
+      end: arg.oneOf(['commit', 'abort'], 'how the top level ends', 'commit'),
     },
     create: (args, self) =>
       tripClient({
         self,
-        manager: args.process('coordinator'),
-        servers: args.processes('participants'),
-        nested: args.word('nesting') === 'on',
-        parallel: args.word('children') === 'parallel',
-        depth: args.number('depth'),
-        trips: args.number('trips'),
-        rejectsFirstHotel: args.word('firstHotel') === 'reject',
-        cancels: args.word('end') === 'abort',
+        manager: args.coordinator,
+        servers: args.participants,
+        nested: args.nesting,
+        parallel: args.children === 'parallel',
+        depth: args.depth,
+        trips: args.trips,
+        rejectsFirstHotel: args.firstHotel === 'reject',
+        cancels: args.end === 'abort',
       }),
-  },
+  }),
 ]

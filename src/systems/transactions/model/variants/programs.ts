@@ -1,22 +1,24 @@
 /** The programs that compare commit protocols. */
 
-import type {
-  ArgumentSpec,
-  Arguments,
-  Pid,
-  Program,
-  ProgramDefinition,
+import type { Arguments, Pid, Program, ProgramDefinition } from '../../../../kernel/api.ts'
+import {
+  arg,
+  defineProgram,
+  Emit,
+  fromMs,
+  message,
+  NO_PROCESS,
+  Note,
+  Result,
 } from '../../../../kernel/api.ts'
-import { Emit, message, NO_PROCESS, Note, Result } from '../../../../kernel/api.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { USUAL_PLACE } from '../../../storage/model/log/log.ts'
-import { nanos, numberArgument, wordArgument } from '../argument-specs.ts'
 import { beginAt, endAt, itemKey, sendLocking } from '../commitment/client-calls.ts'
 import { countSites } from '../commitment/transaction.ts'
 import { idSpace } from '../commitment.ts'
 import { Request } from '../protocol.ts'
 import { pageItem } from './logging-site.ts'
-import { type ManagerOptions, PRESUMED_ABORT, VARIANTS } from './variant.ts'
+import { type ManagerOptions, VARIANTS } from './variant.ts'
 import { variantCoordinator } from './variant-coordinator.ts'
 import { variantParticipant } from './variant-participant.ts'
 
@@ -58,121 +60,107 @@ function* benchmarkClient({
   }
 }
 
-const PARTIES: ProgramDefinition['args'] = {
-  participants: { type: 'processes', says: 'all participants, in order' },
-  clients: { type: 'processes', says: 'all clients; each adds a thread and a page' },
+const PARTIES = {
+  participants: arg.processes('all participants, in order'),
+  clients: arg.processes('all clients; each adds a thread and a page'),
 }
-const MANAGER: ProgramDefinition['args'] = {
+const MANAGER = {
   ...PARTIES,
-  variant: {
-    type: 'word',
-    default: 'presumed-abort',
-    words: Object.keys(VARIANTS),
-    says: 'the commit protocol',
-  },
-  groupCommitMs: numberArgument('how long a force waits for others; 0 turns group commit off', 0),
+  variant: arg.keyOf(VARIANTS, 'the commit protocol', 'presumed-abort'),
+  groupCommitMs: arg.number('how long a force waits for others; 0 turns group commit off', 0),
 }
-const COORDINATOR: ArgumentSpec = { type: 'process', says: 'the coordinator' }
+const COORDINATOR = arg.process('the coordinator')
 /** The participants' timeout grows with the load, so that it does not fire in a run without faults. */
 const TIMEOUT_NS_PER_BRANCH = 400e6
 
 function managerOptions(
-  args: Arguments,
+  args: Arguments<typeof MANAGER>,
   self: Pid,
 ): ManagerOptions & { readonly logBlocks: number } {
   return {
     self,
-    participants: args.processes('participants'),
+    participants: args.participants,
     group: NO_PROCESS,
     repliesNs: 0,
     logBlocks: USUAL_PLACE.blocks,
-    variant: VARIANTS[args.word('variant')] ?? PRESUMED_ABORT,
+    variant: VARIANTS[args.variant],
     // A client's next transaction overlaps phase 2 of its last.
-    threads: 2 * args.processes('clients').length,
-    groupCommitNs: nanos(args, 'groupCommitMs'),
+    threads: 2 * args.clients.length,
+    groupCommitNs: fromMs(args.groupCommitMs),
   }
 }
 
 export const VARIANT_PROGRAMS: readonly ProgramDefinition[] = [
-  {
+  defineProgram({
     name: 'variant-coordinator',
     args: {
       ...MANAGER,
-      collecting: wordArgument(
-        'off is a mutant: presumed commit logs nothing before the vote',
-        'on',
-        'off',
-      ),
+      collecting: arg.flag('off is a mutant: presumed commit logs nothing before the vote', 'on'),
     },
     create: (args, self) =>
       variantCoordinator({
         ...managerOptions(args, self),
         ...idSpace(args, self),
         tell: 'after-force',
-        skipsCollecting: args.word('collecting') === 'off',
+        skipsCollecting: !args.collecting,
       }),
-  },
-  {
+  }),
+  defineProgram({
     name: 'variant-participant',
     args: {
       ...MANAGER,
       coordinator: COORDINATOR,
-      outcome: wordArgument('with abort, the last participant votes NO', 'commit', 'abort'),
-      logBeforePage: wordArgument(
-        'whether a page waits for its log record; pages are on disk 2',
-        'on',
-        'off',
+      outcome: arg.oneOf(
+        ['commit', 'abort'],
+        'with abort, the last participant votes NO',
+        'commit',
       ),
-      termination: wordArgument(
-        'off is a mutant: three-phase commit asks only the coordinator',
-        'on',
-        'off',
-      ),
+      logBeforePage: arg.flag('whether a page waits for its log record; pages are on disk 2', 'on'),
+      termination: arg.flag('off is a mutant: three-phase commit asks only the coordinator', 'on'),
     },
     create: (args, self) => {
       const common = managerOptions(args, self)
       const { participants, variant } = common
-      const pages = args.processes('clients').length
+      const pages = args.clients.length
       return variantParticipant({
         ...common,
-        coordinator: args.process('coordinator'),
+        coordinator: args.coordinator,
         place: participants.indexOf(self),
         pages,
         timeoutNs: TIMEOUT_NS_PER_BRANCH * (participants.length + 1) * Math.ceil(pages / 3),
-        logFirst: args.word('logBeforePage') === 'on',
-        asksPeers: args.word('termination') === 'on',
-        votesNo: args.word('outcome') === 'abort' && self === participants.at(-1),
+        logFirst: args.logBeforePage,
+        asksPeers: args.termination,
+        votesNo: args.outcome === 'abort' && self === participants.at(-1),
         readersPrepare: !variant.readOnlyVotes,
         watcher: NO_PROCESS,
         vote: 'after-force',
         locks: 'until-decided',
       })
     },
-  },
-  {
+  }),
+  defineProgram({
     name: 'variant-client',
     args: {
       ...PARTIES,
       coordinator: COORDINATOR,
-      readOnlyPercent: numberArgument(
+      readOnlyPercent: arg.number(
         'share of the participants, from the last, that are only read',
         0,
       ),
-      transactions: numberArgument('how many it runs', 1),
+      transactions: arg.number('how many it runs', 1),
     },
     create: (args, self) => {
-      const participants = args.processes('participants')
-      const clients = args.processes('clients')
+      const participants = args.participants
+      const clients = args.clients
       return benchmarkClient({
-        manager: args.process('coordinator'),
+        manager: args.coordinator,
         participants,
         writers:
-          participants.length -
-          Math.round((participants.length * args.number('readOnlyPercent')) / 100),
-        transactions: args.number('transactions'),
+          participants.length - Math.round((participants.length * args.readOnlyPercent) / 100),
+        transactions: args.transactions,
         firstPage: clients.indexOf(self),
         pages: clients.length,
       })
     },
-  },
+  }),
 ]

@@ -22,14 +22,14 @@ export const PRESUMED_ABORT: Variant = {
   presumes: 'abort',
 }
 
-export const VARIANTS: Readonly<Record<string, Variant>> = {
+export const VARIANTS = {
   'presumed-nothing': { commitAck: 'immediate', abortAck: 'immediate', presumes: 'nothing' },
   'presumed-abort': PRESUMED_ABORT,
   'presumed-commit': { commitAck: 'none', abortAck: 'immediate', presumes: 'commit' },
   'read-only': { ...PRESUMED_ABORT, readOnlyVotes: true },
   'delayed-commit': { ...PRESUMED_ABORT, readOnlyVotes: true, commitAck: 'deferred' },
   'three-phase': { ...PRESUMED_ABORT, threePhase: true },
-}
+} satisfies Record<string, Variant>
 
 export const ackFor = (variant: Variant, isCommit: boolean): Acknowledgement =>
   isCommit ? variant.commitAck : variant.abortAck
