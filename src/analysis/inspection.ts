@@ -50,5 +50,5 @@ export function changed(
 }
 export function enumValue({ trace, prefix }: Looked, entity: EntityId, field: number): string {
   const value = trace.value(entity, field, prefix)
-  return value === undefined ? '' : (fieldInfo(field)?.values?.[value] ?? String(value))
+  return value === undefined ? '' : (fieldInfo(field)?.words?.[value] ?? String(value))
 }

@@ -1,7 +1,8 @@
 /** Finds the record that a predicate means: for beats, targets and search. */
 
-import { columnWord } from '../trace/columns.ts'
-import { kindNumber, type RecordPredicate } from '../trace/predicate.ts'
+import { fieldOrColumn, fieldWord, type Names, namesOf } from '../trace/columns.ts'
+import { kindNumber, storedValue } from '../trace/named-record.ts'
+import type { RecordPredicate } from '../trace/predicate.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 
@@ -98,21 +99,30 @@ function matcherOf(
     }
     return answer
   }
-  const conditions = Object.entries(where ?? {})
+  const holds = fieldMatcher(kind, where, namesOf(trace))
   return (index) =>
     trace.kind(index) === kind &&
     isMeant(trace.entity(index)) &&
-    conditions.every(([column, value]) => columnIs(trace, index, column, value))
+    holds(trace.a(index), trace.b(index))
 }
 
-function columnIs(
-  trace: Trace,
-  index: RecordIndex,
-  column: string,
-  value: number | string,
-): boolean {
-  if (column !== 'a' && column !== 'b') return false
-  if (typeof value === 'number') return trace[column](index) === value
-  const word = columnWord(trace, index, column)
-  return value.includes('*') ? identityMatcher(value)(word) : word === value
+type ColumnTest = (a: number, b: number) => boolean
+
+/** Whether the columns of a record of this kind meet a predicate's `where`. */
+export function fieldMatcher(
+  kind: number,
+  where: RecordPredicate['where'] = {},
+  names: Names,
+): ColumnTest {
+  const tests = Object.entries(where).map(([key, wanted]): ColumnTest => {
+    const field = fieldOrColumn(kind, key)
+    if (!field) return () => false
+    if (typeof wanted !== 'string') return (a, b) => storedValue(field, a, b) === Number(wanted)
+    const matches = identityMatcher(wanted)
+    // Files may give an enumeration's number as a string.
+    return (a, b) =>
+      matches(fieldWord(field, a, b, names)) ||
+      (field.type === 'enum' && String(storedValue(field, a, b)) === wanted)
+  })
+  return (a, b) => tests.every((test) => test(a, b))
 }

@@ -1,15 +1,19 @@
 import type { KindName } from '../trace/kinds.ts'
-import type { RecordIndex } from '../trace/record.ts'
+import type { RecordName, RecordOf } from '../trace/named-record.ts'
+import type { RecordHead } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 
-/** What a sentence is made from: the run, and the one record's columns. */
-export interface Told {
-  readonly trace: Trace
-  readonly index: RecordIndex
-  readonly entity: number
-  readonly a: number
-  readonly b: number
-}
-export type Say = (told: Told) => string
+/** A record and its trace, from which a sentence is made; without a kind, only what all records have. */
+export type Described<K extends RecordName = never> = { readonly trace: Trace } & ([K] extends [
+  never,
+]
+  ? RecordHead
+  : RecordOf<K>) &
+  Positional
+type Positional = { readonly a: number; readonly b: number }
+
 /** One sentence for each record kind, by name. */
-export type Descriptions = Readonly<Partial<Record<KindName, Say>>>
+export type Descriptions = { readonly [K in KindName]?: (record: Described<K>) => string }
+
+export type Told = Pick<Described, 'trace' | 'index' | 'entity' | 'a' | 'b'>
+export type Say = (told: Told) => string

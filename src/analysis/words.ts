@@ -15,10 +15,10 @@ import {
   IgnoreReason,
   Kind,
   type KindName,
-  kindInfo,
   LossReason,
   SendResult,
 } from '../trace/kinds.ts'
+import { recordName } from '../trace/named-record.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
@@ -40,7 +40,7 @@ import {
 } from './names.ts'
 import { count, length } from './numbers.ts'
 import { groupOf } from './stage/sent-to.ts'
-import type { Told as Columns } from './told.ts'
+import type { Told as Columns, Described } from './told.ts'
 
 export interface WordsRun {
   readonly trace: Trace
@@ -59,8 +59,8 @@ export function recordSentence(run: WordsRun, index: RecordIndex): string {
   const { trace } = run
   const kind = trace.kind(index)
   if (kind >= CHANGE) return changeWords(trace, index)
-  const say = SENTENCES[kindInfo(kind)?.name ?? '']
-  const told = { ...run, index, entity: trace.entity(index), a: trace.a(index), b: trace.b(index) }
+  const say = SENTENCES[recordName(kind) as KindName] as Say | undefined
+  const told = { ...run, ...trace.at(index), ...trace.read(index) }
   return say ? capital(say(told)) : `${capital(thingName(trace, told.entity))}: something happened.`
 }
 
@@ -171,7 +171,7 @@ const NOT_JOINED: readonly string[] = [
 ]
 
 /** By a kind's name, so that the compiler says when one has no words. */
-const SENTENCES: Readonly<Partial<Record<string, Say>> & Record<KindName, Say>> = {
+const SENTENCES: { readonly [K in KindName]: (record: Described<K> & WordsRun) => string } = {
   // run
   runStart: () => 'the run begins.',
   runEnd: ({ a }) => `the run ends: ${ENDED[a] ?? 'it was stopped'}.`,

@@ -1,14 +1,14 @@
 /** Builds liveness checks: once faults are repaired, each operation of a surviving client completes or fails visibly. */
-import type { Checker, Emission, FoldContext, KnownLimit, Verdict } from '../trace/fold.ts'
+import type { Checker, FoldContext, KnownLimit, Verdict } from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
-import type { EntityId, RecordIndex } from '../trace/record.ts'
+import type { EntityId, RecordHead, RecordIndex } from '../trace/record.ts'
 import { Faults } from './faults.ts'
 
 /** Starts with the instance (client, group, coordinator), so that two instances never share a key. */
 export type OperationKey = readonly [instance: EntityId, ...id: (number | string)[]]
 
 export interface Operation {
-  /** The waiting process or station; defaults to the emission's entity. It is owed nothing once it is killed. */
+  /** The waiting process or station; defaults to the record's entity. It is owed nothing once it is killed. */
   readonly client?: EntityId
   /** A noun phrase: `write 3`. */
   readonly what: string
@@ -20,9 +20,9 @@ export interface Operation {
 
 export interface Operations {
   /** Beginning an open operation again (a retry) updates it but keeps its start time. */
-  begin(key: OperationKey, at: Emission, operation: Operation): void
+  begin(key: OperationKey, at: RecordHead, operation: Operation): void
   /** Restarts the deadline of a long operation that is advancing. */
-  progress(key: OperationKey, at: Emission): void
+  progress(key: OperationKey, at: RecordHead): void
   /** The operation completed, or its client was told that it failed. */
   finish(key: OperationKey): void
 }
@@ -66,14 +66,14 @@ class Tracker implements Operations {
     this.faults = new Faults(context)
   }
 
-  begin(key: OperationKey, { entity, time, index }: Emission, operation: Operation): void {
+  begin(key: OperationKey, { entity, time, index }: RecordHead, operation: Operation): void {
     const id = JSON.stringify(key)
     const earlier = this.pending.get(id)
     const sinceNs = earlier && this.survives(earlier) ? earlier.sinceNs : time
     this.pending.set(id, { client: entity, ...operation, record: index, sinceNs })
   }
 
-  progress(key: OperationKey, { time }: Emission): void {
+  progress(key: OperationKey, { time }: RecordHead): void {
     const operation = this.pending.get(JSON.stringify(key))
     if (operation && this.survives(operation)) operation.sinceNs = time
   }

@@ -43,7 +43,7 @@ test.each<[object, string]>([
   [{ kind: 'violation', entity: 'executed-at-most-once' }, 'it loads'],
   [
     { kind: 'change:state', where: { state: 'ready' } },
-    'at: where: there is no column "state"; a record has a and b, the old and the new value',
+    'at: where: there is no field "state"; change:state has before and after',
   ],
   [{ kind: 'change:sendSeen', where: { b: 'reply-blocked' } }, 'it loads'],
   [{ kind: 'change:sendSeen', where: { b: 'reply-*' } }, 'it loads'],

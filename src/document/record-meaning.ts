@@ -1,7 +1,9 @@
-/** What a record that a document waits for must be, so that a run can have one. */
-import { readingOf } from '../trace/columns.ts'
+/** Checks that a run can have the record that a document waits for. */
+import { fieldOrColumn } from '../trace/columns.ts'
 import { Field, fieldInfo } from '../trace/fields.ts'
-import { kindNumber, type RecordPredicate } from '../trace/predicate.ts'
+import { fieldsOf } from '../trace/kinds.ts'
+import { kindNumber } from '../trace/named-record.ts'
+import type { FieldCondition, RecordPredicate } from '../trace/predicate.ts'
 import type { ScenarioDocument } from './document.ts'
 import { identityProblem } from './identities.ts'
 import { subjectProblem } from './record-subject.ts'
@@ -10,7 +12,7 @@ import { either, Refusal, shown } from './refusal.ts'
 /** Records that are about a check, a fault or the run, and so about no machine. */
 const OF_NO_MACHINE = ['violation', 'exercised', 'intervention', 'runStart', 'runEnd']
 
-/** Refuses a name that nothing has, a column that is none, and a word that the column never holds. */
+/** Refuses an unknown entity, an unknown field, and a value that the field never has. */
 export function checkRecord(
   document: ScenarioDocument,
   { kind, entity, where = {}, after }: RecordPredicate,
@@ -22,38 +24,38 @@ export function checkRecord(
       ? null
       : (identityProblem(document, entity) ?? subjectProblem(kind, entity))
   if (problem !== null) throw new Refusal(place, problem)
-  for (const [column, value] of Object.entries(where)) {
-    const wrong = columnProblem(document, kind, column, value)
+  for (const [key, value] of Object.entries(where)) {
+    const wrong = fieldProblem(document, kind, key, value)
     if (wrong !== null) throw new Refusal(`${place}: where`, wrong)
   }
 }
 
-function columnProblem(
+function fieldProblem(
   document: ScenarioDocument,
   kind: string,
-  column: string,
-  value: string | number,
+  key: string,
+  value: FieldCondition,
 ): string | null {
-  if (column !== 'a' && column !== 'b')
-    return `there is no column ${shown(column)}; a record has a and b${
-      kind.startsWith('change:') ? ', the old and the new value' : ''
-    }`
-  const reading = readingOf(kindNumber(kind) ?? 0, column)
-  if (typeof value === 'number')
-    return reading.as === 'string' ? `${column} of ${kind} is a string, not ${value}` : null
-  if (value.includes('*')) return null
-  if (reading.as === 'enum') {
-    const words = reading.names.filter((name) => name !== '')
-    if (words.includes(value)) return null
-    return `${column} of ${kind} is ${either(words)}, not ${shown(value)}${otherField(value)}`
+  const field = fieldOrColumn(kindNumber(kind) ?? 0, key)
+  if (!field) {
+    const names = fieldsOf(kindNumber(kind) ?? 0).map(({ name }) => name)
+    return `there is no field ${shown(key)}; ${kind} has ${names.join(' and ') || 'none'}`
   }
-  if (reading.as === 'entity') return value === '' ? null : identityProblem(document, value)
-  if (reading.as === 'string' || /^-?\d+$/.test(value)) return null
-  return `${column} of ${kind} is a number, not ${shown(value)}`
+  const refusal = (expected: string): string =>
+    `${key} of ${kind} is ${expected}, not ${typeof value === 'string' ? shown(value) : value}`
+  const words = field.words.filter((word) => word !== '')
+  if (typeof value === 'boolean')
+    return field.type === 'flag' ? null : `${key} of ${kind} is not true or false`
+  if (typeof value === 'number') return field.type === 'text' ? refusal('a string') : null
+  if (value.includes('*') || field.type === 'text' || words.includes(value)) return null
+  if (field.type === 'entity') return value === '' ? null : identityProblem(document, value)
+  if (/^-?\d+$/.test(value)) return null
+  if (field.type === 'enum') return refusal(either(words)) + otherField(value)
+  return refusal(field.type === 'flag' ? 'true or false' : 'a number')
 }
 
-/** The stage shows some words that belong to another change than the one that they seem to. */
+/** Some state words that the page shows belong to a field other than the obvious one. */
 function otherField(word: string): string {
-  const name = Object.entries(Field).find(([, id]) => fieldInfo(id)?.values?.includes(word))?.[0]
+  const name = Object.entries(Field).find(([, id]) => fieldInfo(id)?.words?.includes(word))?.[0]
   return name === undefined ? '' : `; change:${name} has it`
 }

@@ -2,7 +2,8 @@
 import * as v from 'valibot'
 import { Field } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'
-import { kindNumber, type RecordPredicate } from '../trace/predicate.ts'
+import { kindNumber } from '../trace/named-record.ts'
+import type { RecordPredicate } from '../trace/predicate.ts'
 import { LAYERS } from '../trace/record.ts'
 import { LIMITS } from './limits.ts'
 import { nearest } from './nearest.ts'
@@ -56,10 +57,17 @@ const recordKind: Schema<string> = v.pipe(
   ),
 )
 const wordOrNumber = variant([[isType('number'), anyNumber]], text(60, 0))
+const fieldCondition = variant(
+  [
+    [isType('number'), anyNumber],
+    [isType('boolean'), v.boolean()],
+  ],
+  text(60, 0),
+)
 const ofRecord = {
   kind: recordKind,
   entity: v.exactOptional(identity),
-  where: v.exactOptional(table(camel, wordOrNumber, 8)),
+  where: v.exactOptional(table(camel, fieldCondition, 8)),
 }
 export const predicate: Schema<RecordPredicate> = part({
   ...ofRecord,

@@ -8,10 +8,19 @@
  */
 import type { EntityType } from '../trace/entities.ts'
 import { CHANGE, fieldInfo } from '../trace/fields.ts'
-import type { Emission, Fold } from '../trace/fold.ts'
+import type { Fold } from '../trace/fold.ts'
 import { kindInfo } from '../trace/kinds.ts'
+import {
+  type Encoder,
+  encodeColumn,
+  kindNumber,
+  type RecordName,
+  RecordView,
+  type ValuesOf,
+} from '../trace/named-record.ts'
 import { type EntityId, NONE, type RecordIndex, type RecordingLevel } from '../trace/record.ts'
 import type { TraceWriter } from '../trace/writer.ts'
+import { contentHash } from './content-hash.ts'
 import { EntityTable } from './entity-table.ts'
 import { Fingerprint } from './fingerprint.ts'
 
@@ -27,11 +36,17 @@ const IN_SUMMARY = Uint8Array.from({ length: KINDS }, (_, kind) => {
   return layer === 'transaction' || layer === 'message' ? 1 : 0
 })
 
-const VALUE = { number: 0, entity: 1, string: 2 } as const
+const VALUE = { number: 0, entity: 1, text: 2 } as const
 const VALUE_TYPE = Uint8Array.from({ length: FIELDS }, (_, field) => {
   const type = fieldInfo(field)?.type
-  return type === 'entity' || type === 'string' ? VALUE[type] : VALUE.number
+  return type === 'entity' || type === 'text' ? VALUE[type] : VALUE.number
 })
+
+const ENCODER: Encoder<Emissions, EntityId> = {
+  entity: (_, entity) => entity,
+  string: (emissions, value) => emissions.string(value),
+  hash: (_, bytes) => contentHash(bytes),
+}
 
 export class Emissions {
   /** ns */
@@ -51,17 +66,7 @@ export class Emissions {
   private readonly folds: (Fold[] | undefined)[] = new Array(KINDS).fill(undefined)
   /** Entities up to here are checkers: who watches a run is not in its fingerprint. */
   private watchers = 0
-  private readonly emission: Emission = {
-    time: 0,
-    kind: 0,
-    entity: 0,
-    a: 0,
-    b: 0,
-    index: NONE,
-    cause: NONE,
-    because: NONE,
-    span: NONE,
-  }
+  private readonly emission = new RecordView(this)
 
   constructor(level: RecordingLevel, writer: TraceWriter | null, keepNames: boolean) {
     this.level = level
@@ -120,6 +125,19 @@ export class Emissions {
     return index
   }
 
+  /** Like `emit`, with named fields. Kernel extensions use it; the kernel's hot path stays positional. */
+  record<K extends RecordName>(
+    name: K,
+    entity: EntityId,
+    values: ValuesOf<NoInfer<K>, EntityId>,
+    because: RecordIndex = NONE,
+    span: RecordIndex = NONE,
+  ): RecordIndex {
+    const kind = kindNumber(name)
+    const a = encodeColumn(kind, 'a', values, this, ENCODER)
+    return this.emit(kind, entity, a, encodeColumn(kind, 'b', values, this, ENCODER), because, span)
+  }
+
   /** Goes on with the history of an earlier record, if the level kept it: what follows is its doing. */
   follow(record: RecordIndex): void {
     if (record !== NONE) this.cause = record
@@ -154,7 +172,7 @@ export class Emissions {
   /** A value, less what the watchers' entities and sentences did to its number. */
   private significant(field: number, value: number): number {
     const type = VALUE_TYPE[field]
-    if (type === VALUE.string) return 0
+    if (type === VALUE.text) return 0
     return type === VALUE.entity && value >= 0 ? this.unwatched(value) : value
   }
 

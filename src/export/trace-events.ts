@@ -1,5 +1,5 @@
 /** A run in the Trace Event Format, for Perfetto: a process per machine, with spans as slices and packets as flows. */
-import { columnWord, readingOf } from '../trace/columns.ts'
+import { columnField, columnWord } from '../trace/columns.ts'
 import { EntityType } from '../trace/entities.ts'
 import { Kind, type KindInfo, kindInfo } from '../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
@@ -83,7 +83,7 @@ class Converter {
     const track = yield* isPacket
       ? this.track(host, 'packets', start, start + 1)
       : this.track(host, role === 'open' ? `${owner}: ${label}` : owner, start, end)
-    const text = readingOf(kind, 'b').as === 'string' ? columnWord(trace, index, 'b') : ''
+    const text = columnField(kind, 'b').type === 'text' ? columnWord(trace, index, 'b') : ''
     const name = `${label} ${frame === NONE ? text : trace.localName(frame)}`.trim()
     const at = { ...track, ts: start / 1000 }
     const outcome =

@@ -61,7 +61,7 @@ export {
 } from './process/control-calls.ts'
 export { ReadKeyboard, type TypedLine } from './process/keyboard.ts'
 export { FIRST_ADDRESS, PAGE_BYTES, type Segment } from './process/memory.ts'
-export { CloseSpan, Mark, OpenSpan, type Shown } from './process/observer-calls.ts'
+export { BeginSpan, CloseSpan, Emit, Mark, OpenSpan, type Shown } from './process/observer-calls.ts'
 export { groupOf, logicalHostOf, NO_PROCESS, type Pid } from './process/pid.ts'
 export {
   type Arguments,
@@ -112,6 +112,6 @@ export {
 } from './process/thread-calls.ts'
 export { NEVER, Timers } from './process/timers.ts'
 export { computeInTurns, LONG_TURN_NS, TURN_NS } from './process/turns.ts'
-export { Emit, Log, ReceiveDatagram, Transmit } from './v/datagram-calls.ts'
+export { Log, ReceiveDatagram, Transmit } from './v/datagram-calls.ts'
 export type { Datagram, Delivered } from './v/datagrams.ts'
 export type { About } from './v/exchange-names.ts'

@@ -1,8 +1,8 @@
 /** The names and numbers that must be unique across the systems and the shared code. */
 import { COMMON_CHECKERS } from '../checks/common-checkers.ts'
 import { COMMON_REQUESTS, type Protocol, RESULTS } from '../kernel/message.ts'
+import { records as core } from '../trace/core-records.ts'
 import type { Checker, Metric } from '../trace/fold.ts'
-import { kinds as core } from '../trace/kinds/core.ts'
 import { Kind, type KindName } from '../trace/kinds.ts'
 import { KERNEL_PACKETS } from '../trace/packet-types.ts'
 import { rejectDuplicates } from './duplicates.ts'

@@ -20,12 +20,10 @@ test.each([
   ['datagrams', DATAGRAM_TYPES],
 ])('all %s are registered, under unique names', (table, registered) => {
   const files = import.meta.glob<Record<string, object>>(
-    ['../trace/kinds/core.ts', '../systems/*/records.ts'],
+    ['../trace/core-records.ts', '../systems/*/records.ts'],
     { eager: true },
   )
-  const declared = Object.values(files).flatMap((file) =>
-    Object.keys(file[table] ?? (table === 'records' && file.kinds) ?? {}),
-  )
+  const declared = Object.values(files).flatMap((file) => Object.keys(file[table] ?? {}))
   expect(declared.sort()).toEqual([...registered].sort())
 })
 

@@ -1,7 +1,7 @@
 /** Attaches metrics and checkers to a run as read-only observers. */
 import type { Simulation } from '../engine/simulation.ts'
 import { EntityType } from '../trace/entities.ts'
-import type { Checker, FoldContext, Metric } from '../trace/fold.ts'
+import { type Checker, type FoldContext, type Metric, on } from '../trace/fold.ts'
 import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import type { LimitReached, RunSetup, RunSummary } from '../trace/setup.ts'
@@ -38,6 +38,7 @@ export function contextOf(
     nameOf: (entity) => sim.entities.nameOf(entity),
     stringId: (value) => sim.string(value),
     stringOf: (id) => sim.stringOf(id),
+    on,
     observe: (kinds, fold) => sim.observe(kinds, fold),
   }
 }

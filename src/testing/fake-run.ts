@@ -1,9 +1,17 @@
 /** A run made by hand, for the tests of folds: entities by name, emissions one by one, and what a verdict was told. */
 import { EntityType, joinName } from '../trace/entities.ts'
 import { CHANGE, Field, PROCESS_STATES, type ProcessState } from '../trace/fields.ts'
-import type { Checker, Emission, Fold, FoldContext, KnownLimit, Metric } from '../trace/fold.ts'
+import {
+  type Checker,
+  type Fold,
+  type FoldContext,
+  type KnownLimit,
+  type Metric,
+  on,
+} from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
-import { type EntityId, NONE } from '../trace/record.ts'
+import { RecordView } from '../trace/named-record.ts'
+import { type EntityId, NONE, type TraceRecord } from '../trace/record.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import type { SwitchValue } from '../trace/tuple.ts'
 
@@ -70,6 +78,7 @@ export class FakeRun {
       nameOf: (entity) => this.nameOf(entity),
       stringId: (value) => this.string(value),
       stringOf: (id) => this.strings[id] ?? '',
+      on,
       observe: (kinds, fold) => {
         for (const kind of kinds) this.folds.set(kind, [...(this.folds.get(kind) ?? []), fold])
       },
@@ -121,8 +130,8 @@ export class FakeRun {
     return this
   }
 
-  emit(kind: number, name: string, a = 0, b = 0, more: Partial<Emission> = {}): this {
-    const emission: Emission = {
+  emit(kind: number, name: string, a = 0, b = 0, more: Partial<TraceRecord> = {}): this {
+    const emission = Object.assign(new RecordView(this.context), {
       time: this.now,
       kind,
       entity: this.id(name),
@@ -133,7 +142,7 @@ export class FakeRun {
       because: NONE,
       span: NONE,
       ...more,
-    }
+    })
     this.index++
     for (const fold of this.folds.get(kind) ?? []) fold(emission)
     return this

@@ -1,17 +1,23 @@
+import {
+  entity,
+  number,
+  oneOf,
+  type RecordDeclaration,
+  type RecordField,
+  text,
+} from './declaration.ts'
 import type { Layer } from './record.ts'
 
 /**
- * Changes of state: a record whose kind is CHANGE + field, with `a` the value before and `b` the value after.
+ * Changes of state: a record whose kind is CHANGE + field, with the value `before` and `after`.
  * They reverse, and are indexed by (entity, field), so the state of everything at a cursor is a binary search.
  */
 export const CHANGE = 10_000
 
-export interface FieldInfo {
+export interface FieldInfo extends RecordField {
   readonly id: number
   readonly name: FieldName
   readonly layer: Layer
-  readonly type: 'int' | 'enum' | 'entity' | 'string'
-  readonly values?: readonly string[]
 }
 
 /**
@@ -59,69 +65,119 @@ export type BranchState = (typeof BRANCH_STATES)[number]
 export const COPY_STATES = ['away', 'catching-up', 'serving'] as const
 export type CopyState = (typeof COPY_STATES)[number]
 
+function change<Id extends number, F extends RecordField>(
+  id: Id,
+  layer: Layer,
+  subject: string,
+  value: F,
+): RecordDeclaration<Id, { readonly before: F; readonly after: F }> {
+  return { id, role: 'point', layer, subject, fields: { before: value, after: value } }
+}
+
 const table = {
-  state: [1, 'message', 'enum', PROCESS_STATES], // process
-  sendSeen: [2, 'message', 'enum', SEND_SEEN], // process: the global view
-  power: [3, 'transaction', 'enum', ['off', 'on']], // host
-  incarnation: [4, 'transaction', 'int'], // host
-  speed: [5, 'transaction', 'int'], // host, percent
-  buffersUsed: [6, 'frame', 'int'], // interface
-  nicState: [7, 'frame', 'enum', NIC_STATES], // interface
-  cpuOwner: [8, 'packet', 'enum', CPU_OWNERS], // processor
-  queueLength: [9, 'message', 'int'], // process: messages that wait for its Receive
-  aliensUsed: [10, 'packet', 'int'], // kernel
-  alienState: [11, 'packet', 'enum', ALIEN_STATES], // alien
-  alienFor: [12, 'packet', 'entity'], // alien: the exchange it stands for
-  value: [13, 'message', 'int'], // variable
-  text: [14, 'message', 'string'], // variable
-  retries: [15, 'packet', 'int'], // exchange
-  transmitQueue: [16, 'frame', 'int'], // interface: frames that wait to be sent
-  awaits: [17, 'message', 'entity'], // process: the exchange it is blocked on
-  serving: [18, 'message', 'entity'], // process: the exchange it last Received and has not answered
-  memberOf: [80, 'message', 'entity'], // membership: the group, -1 after leaving
-  multicasts: [81, 'frame', 'int'], // interface: multicast addresses that its filter accepts
-  tokenHeld: [90, 'message', 'enum', ['no', 'yes']], // process
-  placeFor: [135, 'message', 'int'], // process, a program slot: the program's number, 0 none
-  freeKB: [225, 'message', 'int'], // process that keeps a processor's memory: KB that no job holds
-  hostsAsGood: [226, 'message', 'int'], // process, a run server: hosts as good as the best when it was asked last
-  suitability: [227, 'message', 'int'], // process, a run server: of the host that it selected last, KIPS * KB
-  pagesWritten: [180, 'signal', 'int'], // process, an environment's first: pages written since they were last copied
-  diskState: [50, 'packet', 'enum', DISK_STATES], // disk
-  diskQueue: [51, 'packet', 'int'], // disk: requests that wait
-  blockState: [100, 'message', 'enum', BLOCK_STATES], // block
-  blockContent: [101, 'message', 'int'], // block: hash of its contents
-  blockRole: [104, 'message', 'enum', BLOCK_ROLES], // block: what its program keeps there
-  diskHealth: [102, 'transaction', 'enum', ['sound', 'lost']], // disk
-  failed: [103, 'transaction', 'enum', ['no', 'yes']], // host: its processor, while its disks have power
-  branchState: [115, 'message', 'enum', BRANCH_STATES], // branch
-  lockHolder: [116, 'message', 'entity'], // lock: the branch that has it, -1 nobody
-  lockWaiters: [117, 'message', 'int'], // lock: requests that wait for it
-  logDurable: [118, 'message', 'int'], // log: the last record on the disk, 0 none
-  logInMemory: [119, 'message', 'int'], // log: records not yet on disk
-  denotes: [150, 'message', 'int'], // copy: the version that a name denotes, or that a reader has; 0 none
-  copyVersion: [145, 'message', 'int'], // copy: the version that is on the disk, 0 the initial one
-  copyState: [146, 'message', 'enum', COPY_STATES], // copy
-} as const satisfies Record<
-  string,
-  readonly [number, Layer, FieldInfo['type'], (readonly string[])?]
->
+  state: change(1, 'message', 'process', oneOf(PROCESS_STATES)),
+  sendSeen: change(2, 'message', 'process', oneOf(SEND_SEEN, 'the global view')),
+  power: change(3, 'transaction', 'host', oneOf(['off', 'on'])),
+  incarnation: change(4, 'transaction', 'host', number()),
+  speed: change(5, 'transaction', 'host', number('percent')),
+  buffersUsed: change(6, 'frame', 'interface', number()),
+  nicState: change(7, 'frame', 'interface', oneOf(NIC_STATES)),
+  cpuOwner: change(8, 'packet', 'processor', oneOf(CPU_OWNERS)),
+  queueLength: change(9, 'message', 'process', number('messages that wait for its Receive')),
+  aliensUsed: change(10, 'packet', 'kernel', number()),
+  alienState: change(11, 'packet', 'alien', oneOf(ALIEN_STATES)),
+  alienFor: change(12, 'packet', 'alien', entity('the exchange it stands for')),
+  value: change(13, 'message', 'variable', number()),
+  text: change(14, 'message', 'variable', text()),
+  retries: change(15, 'packet', 'exchange', number()),
+  transmitQueue: change(16, 'frame', 'interface', number('frames that wait to be sent')),
+  awaits: change(17, 'message', 'process', entity('the exchange it is blocked on')),
+  serving: change(
+    18,
+    'message',
+    'process',
+    entity('the exchange it last Received and has not answered'),
+  ),
+  memberOf: change(80, 'message', 'membership', entity('the group, -1 after leaving')),
+  multicasts: change(
+    81,
+    'frame',
+    'interface',
+    number('multicast addresses that its filter accepts'),
+  ),
+  tokenHeld: change(90, 'message', 'process', oneOf(['no', 'yes'])),
+  placeFor: change(
+    135,
+    'message',
+    'process, a program slot',
+    number('the program’s number, 0 none'),
+  ),
+  freeKB: change(
+    225,
+    'message',
+    'process that keeps a processor’s memory',
+    number('KB that no job holds'),
+  ),
+  hostsAsGood: change(
+    226,
+    'message',
+    'process, a run server',
+    number('hosts as good as the best when it was asked last'),
+  ),
+  suitability: change(
+    227,
+    'message',
+    'process, a run server',
+    number('of the host that it selected last, KIPS * KB'),
+  ),
+  pagesWritten: change(
+    180,
+    'signal',
+    'process, an environment’s first',
+    number('pages written since they were last copied'),
+  ),
+  diskState: change(50, 'packet', 'disk', oneOf(DISK_STATES)),
+  diskQueue: change(51, 'packet', 'disk', number('requests that wait')),
+  blockState: change(100, 'message', 'block', oneOf(BLOCK_STATES)),
+  blockContent: change(101, 'message', 'block', number('hash of its contents')),
+  blockRole: change(104, 'message', 'block', oneOf(BLOCK_ROLES, 'what its program keeps there')),
+  diskHealth: change(102, 'transaction', 'disk', oneOf(['sound', 'lost'])),
+  failed: change(
+    103,
+    'transaction',
+    'host',
+    oneOf(['no', 'yes'], 'its processor, while its disks have power'),
+  ),
+  branchState: change(115, 'message', 'branch', oneOf(BRANCH_STATES)),
+  lockHolder: change(116, 'message', 'lock', entity('the branch that has it, -1 nobody')),
+  lockWaiters: change(117, 'message', 'lock', number('requests that wait for it')),
+  logDurable: change(118, 'message', 'log', number('the last record on the disk, 0 none')),
+  logInMemory: change(119, 'message', 'log', number('records not yet on disk')),
+  denotes: change(
+    150,
+    'message',
+    'copy',
+    number('the version that a name denotes, or that a reader has; 0 none'),
+  ),
+  copyVersion: change(
+    145,
+    'message',
+    'copy',
+    number('the version that is on the disk, 0 the initial one'),
+  ),
+  copyState: change(146, 'message', 'copy', oneOf(COPY_STATES)),
+}
 
 export type FieldName = keyof typeof table
+export type ChangeFields<F extends FieldName> = (typeof table)[F]['fields']
+export const CHANGES: Readonly<Record<FieldName, RecordDeclaration>> = table
 export const Field = Object.fromEntries(
-  Object.entries(table).map(([name, row]) => [name, row[0]]),
-) as { readonly [K in FieldName]: (typeof table)[K][0] }
+  Object.entries(table).map(([name, { id }]) => [name, id]),
+) as { readonly [F in FieldName]: (typeof table)[F]['id'] }
 
 const infos: FieldInfo[] = []
-for (const [name, row] of Object.entries(table)) {
-  const values = row[3] as readonly string[] | undefined
-  infos[row[0]] = {
-    id: row[0],
-    name: name as FieldName,
-    layer: row[1],
-    type: row[2],
-    ...(values ? { values } : {}),
-  }
-}
+for (const [name, { id, layer, fields }] of Object.entries(table))
+  infos[id] = { ...fields.after, id, name: name as FieldName, layer }
 
 export function fieldInfo(field: number): FieldInfo | undefined {
   return infos[field]

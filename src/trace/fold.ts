@@ -3,24 +3,13 @@
  * any level leaves it out; they change nothing, and what they find is not in the fingerprint.
  */
 import type { EntityType } from './entities.ts'
-import type { EntityId, RecordIndex } from './record.ts'
+import { kindNumber, type RecordName, type RecordOf } from './named-record.ts'
+import type { EntityId, RecordIndex, TraceRecord } from './record.ts'
 import type { CheckKind, RunSetup } from './setup.ts'
 import type { SwitchValue } from './tuple.ts'
 
-/** One emission. The object is reused: copy what you keep. */
-export interface Emission {
-  time: number
-  kind: number
-  entity: EntityId
-  a: number
-  b: number
-  /** In the trace, or NONE where the level left it out. */
-  index: RecordIndex
-  cause: RecordIndex
-  because: RecordIndex
-  span: RecordIndex
-}
-export type Fold = (emission: Emission) => void
+export type Emission = TraceRecord
+export type Fold = (record: TraceRecord) => void
 
 export interface FoldContext {
   readonly setup: RunSetup
@@ -36,8 +25,23 @@ export interface FoldContext {
   stringId(value: string): number
   /** What an id in a record stands for. */
   stringOf(id: number): string
-  /** Registers for kinds, and for changes by CHANGE + field. */
+  /** Calls back with each record of these kinds. The object is reused, so keep its fields and not the object. */
+  on<K extends RecordName>(
+    this: FoldContext,
+    kinds: K | readonly K[],
+    fold: (record: RecordOf<K>) => void,
+  ): void
+  /** The same by kind numbers, for code that treats all kinds alike. */
   observe(kinds: readonly number[], fold: Fold): void
+}
+
+/** Goes through `observe`, so that a context which filters records overrides only that. */
+export const on: FoldContext['on'] = function (kinds, fold) {
+  const names: readonly RecordName[] = typeof kinds === 'string' ? [kinds] : kinds
+  this.observe(
+    names.map((name) => kindNumber(name)),
+    fold as unknown as Fold,
+  )
 }
 
 /** A metric of one run: started before it, read at its end. */

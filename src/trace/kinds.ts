@@ -1,29 +1,11 @@
-/** Every record kind, joined from kinds/core.ts and each system’s records.ts. State changes are in fields.ts. */
+/** Every record kind, joined from core-records.ts and each system’s records.ts. State changes are in fields.ts. */
 
 import { RECORDS } from '../registry/generated/records.ts'
-import { type KindTable, NUMBER, type Reading, type Role } from './kind-table.ts'
-import { kinds as core } from './kinds/core.ts'
-import type { Layer } from './record.ts'
+import { records as core } from './core-records.ts'
+import { type NamedField, namedFields, type RecordDeclaration } from './declaration.ts'
+import { CHANGE, CHANGES } from './fields.ts'
 
-export {
-  Action,
-  type ActionName,
-  ContentSide,
-  ControlOp,
-  DamageReason,
-  DestroyReason,
-  DiskEnd,
-  EndReason,
-  FrameOutcome,
-  IgnoreReason,
-  JoinRefusal,
-  LeaveReason,
-  LossReason,
-  MoveRefusal,
-  type MoveRefusalName,
-  MoveResult,
-  type MoveResultName,
-} from './kinds/core.ts'
+export * from './outcomes.ts'
 export {
   DATAGRAM_TYPES,
   type DatagramType,
@@ -41,28 +23,39 @@ export {
 
 const table = { ...core, ...RECORDS }
 
-export interface KindInfo {
-  readonly id: number
-  readonly name: KindName
-  readonly role: Role
-  readonly layer: Layer
-  readonly a: Reading
-  readonly b: Reading
-}
-
 export type KindName = keyof typeof table
-export const Kind = Object.fromEntries(
-  Object.entries(table).map(([name, row]) => [name, row[0]]),
-) as { readonly [K in KindName]: (typeof table)[K][0] }
-
-// Filled first, so that sparse ids do not turn the array into a slow dictionary.
-const infos = new Array<KindInfo | undefined>(Math.max(...Object.values(Kind)) + 1).fill(undefined)
-for (const [name, row] of Object.entries(table as KindTable)) {
-  const [id, role, layer, a = NUMBER, b = NUMBER] = row
-  infos[id] = { id, name: name as KindName, role, layer, a, b }
+export type DeclaredFields<K extends KindName> = (typeof table)[K]['fields']
+export interface KindInfo extends RecordDeclaration {
+  readonly name: KindName
 }
 
-/** What a kind means; undefined for a change of state or a number that is no kind. */
+export const Kind = Object.fromEntries(
+  Object.entries(table).map(([name, { id }]) => [name, id]),
+) as { readonly [K in KindName]: (typeof table)[K]['id'] }
+
+// Filled first, so that sparse ids do not turn the arrays into slow dictionaries.
+const infos = new Array<KindInfo | undefined>(CHANGE).fill(undefined)
+const NO_FIELDS: readonly NamedField[] = []
+const fields = new Array<readonly NamedField[]>(CHANGE + 256).fill(NO_FIELDS)
+for (const [name, declared] of Object.entries<RecordDeclaration>(table)) {
+  infos[declared.id] = { ...declared, name: name as KindName }
+  fields[declared.id] = namedFields(name, declared.fields)
+}
+for (const [name, declared] of Object.entries(CHANGES))
+  fields[CHANGE + declared.id] = namedFields(name, declared.fields)
+
+/** Undefined for a change of state, or for a number that is not a kind. */
 export function kindInfo(kind: number): KindInfo | undefined {
   return infos[kind]
+}
+
+/** The fields of a kind or of a change of state. */
+export function fieldsOf(kind: number): readonly NamedField[] {
+  return fields[kind] ?? NO_FIELDS
+}
+
+export function fieldNamed(kind: number, name: string): NamedField | undefined {
+  const all = fieldsOf(kind)
+  for (let i = 0; i < all.length; i++) if (all[i]?.name === name) return all[i]
+  return undefined
 }

@@ -35,8 +35,9 @@ export interface Columns {
   readonly b: Int32Array
 }
 
-/** The same record as an object, for code that looks at few of them. */
-export interface TraceRecord {
+/** What every record has, whatever its kind. */
+export interface RecordHead {
+  /** NONE where the recording level left the record out of the trace. */
   readonly index: RecordIndex
   readonly time: number
   readonly kind: number
@@ -44,6 +45,10 @@ export interface TraceRecord {
   readonly cause: RecordIndex
   readonly because: RecordIndex
   readonly span: RecordIndex
+}
+
+/** A record as it is stored. named-record.ts gives the two columns their names. */
+export interface TraceRecord extends RecordHead {
   readonly a: number
   readonly b: number
 }

@@ -2,12 +2,22 @@
  * The trace as its readers see it: grows by whole chunks, answers by binary search, is never changed by a view.
  */
 import type { Cursor } from './cursor.ts'
+import type { NamedField } from './declaration.ts'
 import type { EntityType } from './entities.ts'
 import { CHANGE } from './fields.ts'
 import { Growing } from './growing.ts'
-import { kindInfo } from './kinds.ts'
+import { fieldNamed, kindInfo } from './kinds.ts'
 import { KnownRecords } from './known-records.ts'
 import { NamedEntities } from './named-entities.ts'
+import {
+  type FieldsOf,
+  fieldValue,
+  kindNumber,
+  type RecordName,
+  type RecordOf,
+  type Strings,
+  withFields,
+} from './named-record.ts'
 import {
   type BytesRows,
   CHUNK_RECORDS,
@@ -29,6 +39,7 @@ export class Trace {
   private readonly chunks: Columns[] = []
   private readonly entities = new NamedEntities()
   private readonly strings: string[] = []
+  private readonly decoding: Strings = { stringOf: (id) => this.string(id) }
   private readonly byteRows: BytesRows[] = []
   private readonly known = new KnownRecords((position) => this.kind(position))
   /** For each record that opens a span, its close: one column beside those of the chunks. */
@@ -95,6 +106,22 @@ export class Trace {
       a: this.a(index),
       b: this.b(index),
     }
+  }
+  /** A record with named fields. Its `type` tells which it has. */
+  read(index: RecordIndex): RecordOf<RecordName>
+  /** For a record whose kind the caller knows. */
+  read<K extends RecordName>(index: RecordIndex, kinds: K | readonly K[]): RecordOf<K>
+  read(index: RecordIndex): RecordOf<RecordName> {
+    return withFields(this.at(index), this.decoding)
+  }
+  /** One field of a record whose kind the caller knows. It allocates nothing, for loops over a whole trace. */
+  field<K extends RecordName, Name extends keyof FieldsOf<K>>(
+    index: RecordIndex,
+    kind: K,
+    name: Name,
+  ): FieldsOf<K>[Name] {
+    const field = fieldNamed(kindNumber(kind), name as string) as NamedField
+    return fieldValue(field, this.a(index), this.b(index), this.decoding) as FieldsOf<K>[Name]
   }
 
   // Places ------------------------------------------------------------------------------------------

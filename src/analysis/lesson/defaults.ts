@@ -94,7 +94,7 @@ function addStates(lesson: Lesson): void {
       .map((host) => [host.name, host.processes[0]]),
   )
   if (only.size === 0) return
-  for (const record of lesson.records('state')) {
+  for (const record of lesson.records('change:state')) {
     if (only.get(record.host) !== record.name.split('#')[0]) continue
     const [text, tone] = STATES[record.text] ?? ['running', 'strong']
     lesson.status(record, record.entity, text, tone)
@@ -118,7 +118,7 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
   if (!omitted.has('groups')) addGroups(lesson, draft)
   if (!omitted.has('states') && draft.statuses.length === 0) addStates(lesson)
   if (!omitted.has('variables'))
-    for (const record of lesson.records('value', 'text'))
+    for (const record of lesson.records('change:value', 'change:text'))
       lesson.row(record, record.entity, record.name, [record.text])
   if (!omitted.has('timeouts'))
     for (const record of lesson.records('timerEnd')) {

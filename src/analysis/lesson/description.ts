@@ -1,7 +1,6 @@
 /** How a system describes its protocol to the Lesson view. See docs/lesson-view.md. */
-import type { FieldName } from '../../trace/fields.ts'
-import type { KindName } from '../../trace/kinds.ts'
-import type { EntityId, RecordIndex, TraceRecord } from '../../trace/record.ts'
+import type { RecordName, RecordOf } from '../../trace/named-record.ts'
+import type { EntityId, RecordHead, RecordIndex } from '../../trace/record.ts'
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { SwitchValue } from '../../trace/tuple.ts'
@@ -15,15 +14,17 @@ export type Where = EntityId | string
 /** A record, or its index; 0 is the start of the run. */
 export type When = RecordIndex | { readonly index: RecordIndex }
 
-export interface LessonRecord extends TraceRecord {
-  readonly type: KindName | FieldName
+interface Located {
   /** The entity's local name. */
   readonly name: string
   /** The name of the entity's host. */
   readonly host: string
-  /** Column `b` as text: a string, an enum's name, an entity's local name or a number. */
-  readonly text: string
 }
+/** A record of one of these kinds; without a kind, only what all records have. */
+export type LessonRecord<K extends RecordName = never> = Located &
+  ([K] extends [never] ? RecordHead & { readonly type: RecordName } : RecordOf<K>) &
+  Positional
+type Positional = { readonly a: number; readonly b: number; readonly text: string }
 
 /** A frame, or a Send or Reply within one machine. */
 export interface Packet {
@@ -99,8 +100,8 @@ export interface LessonRun {
 }
 
 export interface Lesson extends LessonRun {
-  /** Records of these kinds and changes of these fields, in trace order. */
-  records(...types: readonly (KindName | FieldName)[]): readonly LessonRecord[]
+  /** Records of these kinds, in trace order. */
+  records<K extends RecordName>(...types: readonly K[]): readonly LessonRecord<K>[]
   /** Processes that run one of these programs, restarts included. */
   processes(...programs: readonly string[]): readonly EntityId[]
   readonly packets: readonly Packet[]

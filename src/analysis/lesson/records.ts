@@ -1,15 +1,11 @@
 /** A finished trace, indexed by kind. */
-import { readingOf } from '../../trace/columns.ts'
-import type { FieldName } from '../../trace/fields.ts'
-import type { KindName } from '../../trace/kinds.ts'
-import { kindNumber } from '../../trace/predicate.ts'
+import { columnField } from '../../trace/columns.ts'
+import { kindNumber, type RecordName } from '../../trace/named-record.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { hostName } from '../names.ts'
 import { perTrace } from '../per-trace.ts'
 import type { LessonRecord } from './description.ts'
-
-export type RecordType = KindName | FieldName
 
 const byKind = perTrace((trace) => {
   const lists: RecordIndex[][] = []
@@ -21,45 +17,48 @@ const byKind = perTrace((trace) => {
   return lists
 })
 
-export function indexesOf(trace: Trace, type: RecordType): readonly RecordIndex[] {
-  return byKind(trace)[kindNumber(type) ?? kindNumber(`change:${type}`) ?? -1] ?? []
+export function indexesOf(trace: Trace, type: RecordName): readonly RecordIndex[] {
+  return byKind(trace)[kindNumber(type)] ?? []
 }
 
 function textOf(trace: Trace, kind: number, value: number): string {
-  const reading = readingOf(kind, 'b')
-  if (reading.as === 'string') return trace.string(value)
-  if (reading.as === 'enum') return reading.names[value] ?? ''
-  if (reading.as === 'entity') return value < 0 ? '' : trace.localName(value)
+  const field = columnField(kind, 'b')
+  if (field.type === 'text') return trace.string(value)
+  if (field.type === 'enum') return field.words[value] ?? ''
+  if (field.type === 'entity') return value < 0 ? '' : trace.localName(value)
   return String(value)
 }
 
-export function recordsOf(trace: Trace, types: readonly RecordType[]): LessonRecord[] {
-  const read = (type: RecordType, index: RecordIndex): LessonRecord => {
-    const record = trace.at(index)
-    const { entity, kind, b } = record
-    return Object.assign(record, {
-      type,
+export function recordsOf<K extends RecordName>(
+  trace: Trace,
+  types: readonly K[],
+): LessonRecord<K>[] {
+  const read = (index: RecordIndex): LessonRecord<K> => {
+    const entity = trace.entity(index)
+    const located = {
       name: trace.localName(entity),
       host: hostName(trace, entity),
-      text: textOf(trace, kind, b),
-    })
+      text: textOf(trace, trace.kind(index), trace.b(index)),
+    }
+    return Object.assign(trace.read(index), located) as unknown as LessonRecord<K>
   }
-  return types
-    .flatMap((type) => indexesOf(trace, type).map((index) => read(type, index)))
-    .sort((a, b) => a.index - b.index)
+  return types.flatMap((type) => indexesOf(trace, type).map(read)).sort((a, b) => a.index - b.index)
 }
 
 /** The program of each process. */
 export const programsOf = perTrace(
   (trace) =>
     new Map(
-      indexesOf(trace, 'processCreated').map((i) => [trace.entity(i), trace.string(trace.b(i))]),
+      indexesOf(trace, 'processCreated').map((i) => [
+        trace.entity(i),
+        trace.field(i, 'processCreated', 'program'),
+      ]),
     ),
 )
 
 /** A description applies to a run that has any of these records or programs. */
 export interface Trigger {
-  readonly records?: readonly RecordType[]
+  readonly records?: readonly RecordName[]
   readonly programs?: readonly string[]
   /** Leaves a run to a system that builds on this one. */
   readonly unless?: Trigger

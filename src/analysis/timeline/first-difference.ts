@@ -4,8 +4,8 @@
  * is a checker's note that it had something to check.
  */
 
-import { readingOf } from '../../trace/columns.ts'
-import type { Reading } from '../../trace/kind-table.ts'
+import { columnField } from '../../trace/columns.ts'
+import type { RecordField } from '../../trace/declaration.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -34,15 +34,15 @@ class Comparison {
     if (kind !== two.kind(j) || one.time(i) !== two.time(j)) return false
     if (!this.sameEntity(one.entity(i), two.entity(j))) return false
     return (
-      this.sameValue(readingOf(kind, 'a'), one.a(i), two.a(j)) &&
-      this.sameValue(readingOf(kind, 'b'), one.b(i), two.b(j))
+      this.sameValue(columnField(kind, 'a'), one.a(i), two.a(j)) &&
+      this.sameValue(columnField(kind, 'b'), one.b(i), two.b(j))
     )
   }
 
-  private sameValue({ as }: Reading, p: number, q: number): boolean {
+  private sameValue({ type }: RecordField, p: number, q: number): boolean {
     if (p < 0 || q < 0) return p === q
-    if (as === 'entity') return this.sameEntity(p, q)
-    return as === 'string' ? this.one.string(p) === this.two.string(q) : p === q
+    if (type === 'entity') return this.sameEntity(p, q)
+    return type === 'text' ? this.one.string(p) === this.two.string(q) : p === q
   }
 
   private sameEntity(p: number, q: number): boolean {

@@ -28,7 +28,16 @@ import { ControlCall } from './control-calls.ts'
 import { destroyProcess } from './destroy.ts'
 import { destroyRemote } from './destroy-remote.ts'
 import { ReadKeyboardCall, readKeyboard } from './keyboard.ts'
-import { MarkCall, mark, OpenSpanCall, openSpan } from './observer-calls.ts'
+import {
+  BeginSpanCall,
+  beginSpan,
+  EmitCall,
+  emit,
+  MarkCall,
+  mark,
+  OpenSpanCall,
+  openSpan,
+} from './observer-calls.ts'
 import { isGroup, NO_PROCESS } from './pid.ts'
 import type { Process } from './process.ts'
 import { computed, fail, note, sleep } from './run-process.ts'
@@ -90,6 +99,8 @@ export const CORE_CALLS: readonly SystemCallEntry[] = [
   handle(GetTimeCall, (kernel) => ({ result: kernel.sim.now })),
   handle(ShowCall, show),
   handle(TellCall, tell),
+  handle(EmitCall, emit),
+  handle(BeginSpanCall, beginSpan),
   handle(NoteCall, (kernel, process, call) => note(kernel, process, call.text)),
   handle(ExecutedCall, executed),
   handle(DiskReadCall, diskAccess),

@@ -74,7 +74,7 @@ export function State(
   return new StateCall(about, field, value, lost)
 }
 
-function known(kernel: Kernel, { type, name }: Thing) {
+export function known(kernel: Kernel, { type, name }: Thing) {
   const key = `${type} ${name}`
   const before = kernel.things.get(key)
   if (before) return before

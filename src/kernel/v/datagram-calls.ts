@@ -5,7 +5,8 @@
 import { SystemCall } from '../../engine/program.ts'
 import type { Pid } from '../process/pid.ts'
 import type { Datagram } from './datagrams.ts'
-import type { About } from './exchange-names.ts'
+
+export { Emit, TellCall } from '../process/observer-calls.ts'
 
 export interface Taken {
   /** Null where none came in time. */
@@ -39,24 +40,6 @@ export class LogCall extends SystemCall<void> {
     this.text = text
   }
 }
-export class TellCall extends SystemCall<void> {
-  readonly kind: number
-  readonly about: About | null
-  readonly a: number | { readonly process: Pid }
-  readonly b: number | string
-  constructor(
-    kind: number,
-    about: About | null,
-    a: number | { readonly process: Pid },
-    b: number | string,
-  ) {
-    super()
-    this.kind = kind
-    this.about = about
-    this.a = a
-    this.b = b
-  }
-}
 
 /** Sends to one process, or once to all members of a group but the caller; comes back when the kernel has it. */
 export function Transmit(to: Pid, datagram: Datagram): TransmitCall {
@@ -69,13 +52,4 @@ export function ReceiveDatagram(timeoutNs: number): ReceiveDatagramCall {
 /** For the observer: the program has delivered `text` as number `place` of its log, from 1. */
 export function Log(place: number, text: string): LogCall {
   return new LogCall(place, text)
-}
-/** For the observer: a record of the protocol’s own, about a transaction or, with null, about the caller. */
-export function Emit(
-  kind: number,
-  about: About | null,
-  a: number | { readonly process: Pid } = 0,
-  b: number | string = 0,
-): TellCall {
-  return new TellCall(kind, about, a, b)
 }

@@ -1,15 +1,21 @@
-import { ENTITY, type KindTable, NUMBER, STRING } from '../../trace/kind-table.ts'
+import { entity, number, point, stored, text } from '../../trace/declaration.ts'
 
 export const records = {
-  mappingOpened: [3450, 'point', 'transaction', ENTITY, STRING], // entity client; a entity: home; b string: purpose
-  mappingClosed: [3451, 'point', 'transaction', NUMBER, STRING], // entity client; b string: outcome
-  mappedFault: [3452, 'point', 'message'], // entity client; a page
-  mappedPageIn: [3453, 'point', 'message'], // entity client; a page; b µs since the fault, -1 if the home is local
-  mappedPageDropped: [3454, 'point', 'message', NUMBER, STRING], // entity client; a page; b string: reason
-  mappedLoad: [3455, 'point', 'message'], // entity client; a page; b value
-  mappedStore: [3456, 'point', 'message'], // entity client; a page; b value
-  homeCreated: [3457, 'point', 'transaction', NUMBER, STRING], // entity home; b string: the object's UID
-  homeLock: [3458, 'point', 'message', ENTITY, STRING], // entity home; a entity: client; b string: read, write or none
-  homeUpdated: [3459, 'point', 'transaction'], // entity home; a page; b value
-  homeClash: [3460, 'point', 'transaction', ENTITY], // entity home; a entity: client; b the old version that it wrote from
-} as const satisfies KindTable
+  mappingOpened: point(3450, 'transaction', 'client', { home: entity(), purpose: text() }),
+  mappingClosed: point(3451, 'transaction', 'client', { outcome: stored(text(), 'b') }),
+  mappedFault: point(3452, 'message', 'client', { page: number() }),
+  mappedPageIn: point(3453, 'message', 'client', {
+    page: number(),
+    durationUs: number('since the fault, -1 if the home is local'),
+  }),
+  mappedPageDropped: point(3454, 'message', 'client', { page: number(), reason: text() }),
+  mappedLoad: point(3455, 'message', 'client', { page: number(), value: number() }),
+  mappedStore: point(3456, 'message', 'client', { page: number(), value: number() }),
+  homeCreated: point(3457, 'transaction', 'home', { uid: stored(text('of the object'), 'b') }),
+  homeLock: point(3458, 'message', 'home', { client: entity(), mode: text('read, write or none') }),
+  homeUpdated: point(3459, 'transaction', 'home', { page: number(), value: number() }),
+  homeClash: point(3460, 'transaction', 'home', {
+    client: entity(),
+    version: number('the old version that it wrote from'),
+  }),
+}

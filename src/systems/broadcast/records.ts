@@ -1,23 +1,47 @@
 /** Record kinds of systems/broadcast. */
-import { BYTES, ENTITY, type KindTable, NUMBER, named, STRING } from '../../trace/kind-table.ts'
+import { entity, number, oneOf, point, text } from '../../trace/declaration.ts'
 
 export const LeaveReason = { noMajority: 0, diverged: 1, tooFarBehind: 2, unstable: 3 } as const
 
 export const records = {
-  // ordered groups
-  broadcast: [200, 'point', 'message', BYTES, STRING], // entity exchange: a message for the group; a bytes; b string: its contents
-  numbered: [201, 'point', 'message', ENTITY], // entity exchange; a process that assigned it sequence number b
-  gapSeen: [202, 'point', 'message'], // entity process; a first missing sequence number; b last
-  suspected: [203, 'point', 'message', ENTITY], // entity process; a process that it suspects
-  installed: [204, 'point', 'message'], // entity process; a view’s number; b members that are in it
-  held: [206, 'point', 'message', NUMBER, STRING], // entity process; a sequence number; b string: the message
-  // a token that is passed on
-  tokenPassed: [228, 'point', 'message', ENTITY], // entity process; a process that is next; b timestamp of its acknowledgement
-  tokenAccepted: [229, 'point', 'message'], // entity process; a timestamp up to which it has the token; b its list
-  listBegins: [230, 'point', 'message'], // entity process; a list; b last timestamp of the history it begins with
-  historyCut: [231, 'point', 'message'], // entity process; a last timestamp retained; b messages discarded
-  memberStopped: [1200, 'point', 'message', named(LeaveReason)], // entity process; a LeaveReason
-} as const satisfies KindTable
+  // Ordered groups
+  broadcast: point(200, 'message', 'exchange: a message for the group', {
+    bytes: number(),
+    message: text('its contents'),
+  }),
+  numbered: point(201, 'message', 'exchange', {
+    sequencer: entity('the process that assigned the number'),
+    sequence: number(),
+  }),
+  gapSeen: point(202, 'message', 'process', {
+    first: number('first missing sequence number'),
+    last: number('last missing sequence number'),
+  }),
+  suspected: point(203, 'message', 'process', { suspect: entity() }),
+  installed: point(204, 'message', 'process', {
+    view: number(),
+    members: number('size of the view'),
+  }),
+  held: point(206, 'message', 'process', { sequence: number(), message: text() }),
+  // A token that is passed on
+  tokenPassed: point(228, 'message', 'process', {
+    successor: entity(),
+    timestamp: number('of the acknowledgement'),
+  }),
+  tokenAccepted: point(229, 'message', 'process', {
+    timestamp: number('up to which it has the token'),
+    list: number('its token list'),
+  }),
+  listBegins: point(230, 'message', 'process', {
+    list: number(),
+    timestamp: number('the last of the history that the list begins with'),
+  }),
+  historyCut: point(231, 'message', 'process', {
+    timestamp: number('the last one retained'),
+    discarded: number('number of messages'),
+  }),
+  memberStopped: point(1200, 'message', 'process', { reason: oneOf(LeaveReason) }),
+}
 
 export const datagrams = {
   UNORDERED: 40,

@@ -1,5 +1,5 @@
 /** Record kinds of systems/bullet. */
-import { type KindTable, NUMBER, named } from '../../trace/kind-table.ts'
+import { flag, hash, number, oneOf, point, stored } from '../../trace/declaration.ts'
 
 /** Why a version was removed. */
 export const VersionEnd = { destroyed: 0, collected: 1, neverCommitted: 2 } as const
@@ -8,29 +8,80 @@ export const VersionRead = { failed: 0, whole: 1, ownCopy: 2 } as const
 export const DirectoryMode = { waits: 0, oneCopy: 1, twoCopies: 2 } as const
 
 export const records = {
-  // versions of files
-  storeMounted: [390, 'point', 'message'], // entity process, a server; a versions that it has found on its disk
-  versionFound: [391, 'point', 'message'], // entity process, a server; a version on its disk
-  versionCommitted: [392, 'point', 'transaction'], // entity process, a server; a version; b 1 on the disk, 0 only in memory
-  versionOnDisk: [393, 'point', 'message'], // entity process, a server; a version that was only in memory
-  versionGone: [394, 'point', 'message', NUMBER, named(VersionEnd)], // entity process, a server; a version; b VersionEnd
-  versionMissing: [395, 'point', 'message'], // entity process, a server; a requested version that it lacks
-  versionPart: [396, 'point', 'signal'], // entity process that sees it; a version * 16 + part; b hash of the bytes
-  nameLinked: [397, 'point', 'transaction'], // entity process, a server; a name; b the version it denotes, 0 none
-  versionReading: [398, 'point', 'message'], // entity process; a version, 0 the name denotes none; b name
-  versionRead: [399, 'point', 'message', NUMBER, named(VersionRead)], // entity process; a version; b VersionRead
-  saveBegun: [400, 'point', 'message'], // entity process; a save's number; b name
-  savePart: [401, 'point', 'signal'], // entity process; a save's number * 16 + part; b hash of the bytes
-  saveEnded: [402, 'point', 'transaction'], // entity process; a save's number; b version, 0 it was not saved
-  keepsAlike: [403, 'point', 'message'], // entity process; a version: its next request is replication traffic
-  // a directory of two servers
-  basedOn: [404, 'point', 'message'], // entity process, an editor; a version; b the version that it was made from, 0 none
-  intentionKept: [405, 'point', 'transaction'], // entity process, a server; a how many updates; b 1 of its own client, 0 of its partner
-  rolledForward: [406, 'point', 'message'], // entity process, a server; a how many updates; b 1 after a start
-  swapRefused: [407, 'point', 'message'], // entity process, a server; a name; b the version it denotes
-  directoryMode: [408, 'point', 'transaction', named(DirectoryMode)], // entity process, a server; a DirectoryMode; b how many updates
-  partnerSilent: [409, 'point', 'message'], // entity process, a server: its partner does not answer
-} as const satisfies KindTable
+  // Versions of files
+  storeMounted: point(390, 'message', 'process, a server', {
+    versions: number('number found on its disk'),
+  }),
+  versionFound: point(391, 'message', 'process, a server', {
+    version: number('found on its disk'),
+  }),
+  versionCommitted: point(392, 'transaction', 'process, a server', {
+    version: number(),
+    isOnDisk: flag('otherwise only in memory'),
+  }),
+  versionOnDisk: point(393, 'message', 'process, a server', {
+    version: number('until now only in memory'),
+  }),
+  versionGone: point(394, 'message', 'process, a server', {
+    version: number(),
+    reason: oneOf(VersionEnd),
+  }),
+  versionMissing: point(395, 'message', 'process, a server', {
+    version: number('requested, but not stored here'),
+  }),
+  versionPart: point(396, 'signal', 'process that sees it', {
+    version: stored(number(), 'a', 16),
+    part: stored(number(), 'a', 1, 16),
+    digest: hash(),
+  }),
+  nameLinked: point(397, 'transaction', 'process, a server', {
+    entry: number('the name'),
+    version: number('that the name denotes, 0 for none'),
+  }),
+  versionReading: point(398, 'message', 'process', {
+    version: number('0 if the name denotes none'),
+    entry: number('the name'),
+  }),
+  versionRead: point(399, 'message', 'process', { version: number(), outcome: oneOf(VersionRead) }),
+  saveBegun: point(400, 'message', 'process', {
+    save: number('its number'),
+    entry: number('the name'),
+  }),
+  savePart: point(401, 'signal', 'process', {
+    save: stored(number(), 'a', 16),
+    part: stored(number(), 'a', 1, 16),
+    digest: hash(),
+  }),
+  saveEnded: point(402, 'transaction', 'process', {
+    save: number('its number'),
+    version: number('0 if it was not saved'),
+  }),
+  keepsAlike: point(403, 'message', 'process: its next request is replication traffic', {
+    version: number(),
+  }),
+  // A directory of two servers
+  basedOn: point(404, 'message', 'process, an editor', {
+    version: number(),
+    base: number('the version that it was made from, 0 for none'),
+  }),
+  intentionKept: point(405, 'transaction', 'process, a server', {
+    updates: number('update count'),
+    isOwn: flag('from its own client, not from its partner'),
+  }),
+  rolledForward: point(406, 'message', 'process, a server', {
+    updates: number('update count'),
+    isRecovery: flag('after a start'),
+  }),
+  swapRefused: point(407, 'message', 'process, a server', {
+    entry: number('the name'),
+    version: number('that the name denotes'),
+  }),
+  directoryMode: point(408, 'transaction', 'process, a server', {
+    mode: oneOf(DirectoryMode),
+    updates: number('update count'),
+  }),
+  partnerSilent: point(409, 'message', 'process, a server: its partner does not answer'),
+}
 
 /** The arguments that identify a process's file service and its directory service. */
 export const BY_STORE = {

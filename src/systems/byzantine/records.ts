@@ -1,15 +1,29 @@
 /** Record kinds of systems/byzantine. */
-import { type KindTable, NUMBER, oneOf, STRING } from '../../trace/kind-table.ts'
+import { number, oneOf, point, text } from '../../trace/declaration.ts'
 
-const ORDER = oneOf(['retreat', 'attack'])
+const ORDERS = ['retreat', 'attack'] as const
 
 export const records = {
-  generalStarted: [2300, 'point', 'transaction', NUMBER, oneOf(['loyal', 'traitor'])], // entity process; a its number, 1 for the commander; b 0 loyal, 1 traitor
-  orderRound: [2301, 'point', 'transaction'], // entity process; a the round that it begins, from 1
-  orderSent: [2302, 'point', 'message', NUMBER, STRING], // entity process; a the recipient's number; b string: the generals that the order has passed
-  orderAccepted: [2303, 'point', 'message', ORDER, STRING], // entity process; a 0 retreat, 1 attack; b string: the generals that the order has passed
-  orderRejected: [2304, 'point', 'message', NUMBER, STRING], // entity process; a the sender's number; b string: why
-  generalDecided: [2305, 'point', 'transaction', ORDER], // entity process; a 0 retreat, 1 attack
-} as const satisfies KindTable
+  generalStarted: point(2300, 'transaction', 'process', {
+    general: number('its number, 1 for the commander'),
+    loyalty: oneOf(['loyal', 'traitor']),
+  }),
+  orderRound: point(2301, 'transaction', 'process', {
+    round: number('the round that it begins, counted from 1'),
+  }),
+  orderSent: point(2302, 'message', 'process', {
+    recipient: number("the general's number"),
+    path: text('the generals that the order has passed'),
+  }),
+  orderAccepted: point(2303, 'message', 'process', {
+    order: oneOf(ORDERS),
+    path: text('the generals that the order has passed'),
+  }),
+  orderRejected: point(2304, 'message', 'process', {
+    sender: number("the general's number"),
+    reason: text(),
+  }),
+  generalDecided: point(2305, 'transaction', 'process', { order: oneOf(ORDERS) }),
+}
 
 export const datagrams = { COMMAND: 160 } as const

@@ -1,16 +1,42 @@
 /** Record kinds of systems/eden. */
-import { ENTITY, type KindTable, NUMBER, STRING } from '../../trace/kind-table.ts'
+import { entity, number, point, stored, text } from '../../trace/declaration.ts'
 
 export const records = {
-  ejectInvoked: [2500, 'point', 'transaction'], // entity process, a client; a message to deliver, 0 for another operation
-  ejectReturned: [2501, 'point', 'transaction'], // entity process, a client; a message delivered, or 0; b messages in the mailbox
-  ejectUnavailable: [2502, 'point', 'transaction'], // entity process, a client; a attempts that timed out or failed
-  ejectActivated: [2503, 'point', 'transaction', NUMBER, STRING], // entity process, a node; a epoch; b string: the mailbox's contents
-  ejectChanged: [2504, 'point', 'message', NUMBER, STRING], // entity process, a node; a epoch; b string: the mailbox's contents
-  ejectDeactivated: [2505, 'point', 'transaction', NUMBER, STRING], // entity process, a node; b string: why
-  ejectSuspected: [2506, 'point', 'message'], // entity process, a node; a the epoch whose holder did not answer
-  ejectStoring: [2507, 'point', 'message', NUMBER, STRING], // entity process, the checksite; a epoch; b string: the contents being written
-  ejectStored: [2508, 'point', 'transaction', NUMBER, STRING], // entity process, the checksite; a epoch; b string: the contents on disk
-  ejectAssigned: [2509, 'point', 'message', ENTITY], // entity process, the checksite; a entity: the node that may activate the object; b epoch
-  ejectCheckpointed: [2510, 'point', 'message'], // entity process, a node; a messages saved
-} as const satisfies KindTable
+  ejectInvoked: point(2500, 'transaction', 'process, a client', {
+    message: number('to deliver, 0 for another operation'),
+  }),
+  ejectReturned: point(2501, 'transaction', 'process, a client', {
+    message: number('delivered, or 0'),
+    messages: number('number in the mailbox'),
+  }),
+  ejectUnavailable: point(2502, 'transaction', 'process, a client', {
+    attempts: number('that timed out or failed'),
+  }),
+  ejectActivated: point(2503, 'transaction', 'process, a node', {
+    epoch: number(),
+    contents: text('of the mailbox'),
+  }),
+  ejectChanged: point(2504, 'message', 'process, a node', {
+    epoch: number(),
+    contents: text('of the mailbox'),
+  }),
+  ejectDeactivated: point(2505, 'transaction', 'process, a node', { reason: stored(text(), 'b') }),
+  ejectSuspected: point(2506, 'message', 'process, a node', {
+    epoch: number('whose holder did not answer'),
+  }),
+  ejectStoring: point(2507, 'message', 'process, the checksite', {
+    epoch: number(),
+    contents: text('being written'),
+  }),
+  ejectStored: point(2508, 'transaction', 'process, the checksite', {
+    epoch: number(),
+    contents: text('on disk'),
+  }),
+  ejectAssigned: point(2509, 'message', 'process, the checksite', {
+    holder: entity('the node that may activate the object'),
+    epoch: number(),
+  }),
+  ejectCheckpointed: point(2510, 'message', 'process, a node', {
+    messages: number('number saved'),
+  }),
+}

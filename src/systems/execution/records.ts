@@ -1,5 +1,5 @@
 /** Record kinds of systems/execution. */
-import { ENTITY, type KindTable, NUMBER, named, STRING } from '../../trace/kind-table.ts'
+import { entity, number, oneOf, point, stored, text } from '../../trace/declaration.ts'
 
 /** Why no host accepted a job. */
 export const JobRefusal = {
@@ -13,35 +13,99 @@ export const JobRefusal = {
 export const Exit = { well: 0, notAllowed: 1, notLoaded: 2, lostTouch: 3 } as const
 
 export const records = {
-  // machines that are asked for
-  hostOffered: [224, 'point', 'message'], // entity process, a program manager; a its load; b number of the program it would take, negative if it declines
-  hostChosen: [225, 'point', 'message', ENTITY], // entity process, a user's; a the program manager's process, -1 unknown; b number of the program
-  programStarted: [226, 'point', 'message'], // entity process, a program manager; a number of the program; b its load before
-  programEnded: [227, 'point', 'message'], // entity process, a program manager; a number of the program; b how many are left
-  // processor pool
-  jobSubmitted: [430, 'point', 'transaction'], // entity process of its user; a job; b processor time ms
-  jobQueued: [431, 'point', 'message'], // entity process that manages the queue; a job; b queue length
-  jobStarted: [432, 'point', 'transaction'], // entity process that computes it; a job
-  jobFinished: [433, 'point', 'transaction'], // entity process that computed it; a job
-  jobRefused: [434, 'point', 'transaction', NUMBER, named(JobRefusal)], // entity process of its user; a job that no host accepted; b JobRefusal
-  processorFree: [435, 'point', 'message'], // entity process that asks for a job and finds none
-  keystrokeEchoed: [436, 'point', 'message'], // entity process that typed; a echo latency us
-  jobInMemory: [540, 'point', 'message'], // entity process that manages the memory; a job; b KB allocated, including the program unless cached
-  textLoaded: [541, 'point', 'message'], // entity process that computes; a program; b KB of it that came from the file server
-  textDropped: [542, 'point', 'message'], // entity process that manages the memory; a program evicted from the cache; b KB
-  hostNews: [543, 'point', 'message', ENTITY], // entity process, a run server; a process that was asked; b load * 65536 + free KB, -1 no answer
-  hostNamed: [544, 'point', 'message', ENTITY], // entity process, a run server; a process that it selects; b KB of its memory that counted
-  // environments
-  environmentMade: [450, 'point', 'message', ENTITY], // entity process, the guest's first; a process that made it; b its logical host
-  programLoaded: [451, 'point', 'message'], // entity process; a bytes
-  programBegun: [452, 'point', 'transaction', ENTITY], // entity process; a process that it works for; b user it works for
-  environmentCleared: [453, 'point', 'message'], // entity process that destroyed it; a its logical host; b processes that were left in it
-  programExited: [454, 'point', 'transaction', named(Exit)], // entity process; a exit status, 0 success; b lines that it wrote
-  nameResolved: [455, 'point', 'message', ENTITY], // entity process, a name server; a process that asked; b file that the name resolves to
-  lineShown: [456, 'point', 'message', ENTITY, STRING], // entity process with a screen; a process whose line it is; b string
-  openedFor: [457, 'point', 'message', ENTITY], // entity process, a file server; a process that asked; b user, negative if access is denied
-  lineRead: [458, 'point', 'message', ENTITY], // entity process, a file server; a process that reads; b user whose open file it is
-  lineWritten: [459, 'point', 'message', ENTITY], // entity process, a file server; a process that writes; b lines of the file so far
-  placementCounted: [1500, 'point', 'message', ENTITY], // entity run server; a entity: chosen manager; b its new estimated load
-  jobDispatched: [1501, 'point', 'message', ENTITY], // entity queue; a entity: worker; b job
-} as const satisfies KindTable
+  // Machines that are asked for
+  hostOffered: point(224, 'message', 'process, a program manager', {
+    load: number(),
+    program: number('that it would accept, negated if it declines'),
+  }),
+  hostChosen: point(225, 'message', 'process of a user', {
+    manager: entity('the program manager, -1 if unknown'),
+    program: number(),
+  }),
+  programStarted: point(226, 'message', 'process, a program manager', {
+    program: number(),
+    load: number('before the start'),
+  }),
+  programEnded: point(227, 'message', 'process, a program manager', {
+    program: number(),
+    load: number('programs left'),
+  }),
+  // Processor pool
+  jobSubmitted: point(430, 'transaction', 'process of its user', {
+    job: number(),
+    durationMs: number('processor time'),
+  }),
+  jobQueued: point(431, 'message', 'process that manages the queue', {
+    job: number(),
+    queued: number('length of the queue'),
+  }),
+  jobStarted: point(432, 'transaction', 'process that computes it', { job: number() }),
+  jobFinished: point(433, 'transaction', 'process that computed it', { job: number() }),
+  jobRefused: point(434, 'transaction', 'process of its user: no host accepted the job', {
+    job: number(),
+    reason: oneOf(JobRefusal),
+  }),
+  processorFree: point(435, 'message', 'process that asks for a job and finds none'),
+  keystrokeEchoed: point(436, 'message', 'process that typed', { latencyUs: number() }),
+  jobInMemory: point(540, 'message', 'process that manages the memory', {
+    job: number(),
+    sizeKB: number('allocated, including the program unless it is cached'),
+  }),
+  textLoaded: point(541, 'message', 'process that computes', {
+    program: number(),
+    sizeKB: number('fetched from the file server'),
+  }),
+  textDropped: point(542, 'message', 'process that manages the memory', {
+    program: number('evicted from the cache'),
+    sizeKB: number(),
+  }),
+  hostNews: point(543, 'message', 'process, a run server', {
+    manager: entity('the process that was asked'),
+    load: stored(number('-1 for no answer'), 'b', 65536),
+    freeKB: stored(number('-1 for no answer'), 'b', 1, 65536),
+  }),
+  hostNamed: point(544, 'message', 'process, a run server', {
+    manager: entity('the process selected'),
+    countedKB: number('its memory that counted in the choice'),
+  }),
+  // Environments
+  environmentMade: point(450, 'message', "process, the guest's first", {
+    creator: entity(),
+    logicalHost: number(),
+  }),
+  programLoaded: point(451, 'message', 'process', { bytes: number() }),
+  programBegun: point(452, 'transaction', 'process', {
+    client: entity('the process that it works for'),
+    user: number('that it works for'),
+  }),
+  environmentCleared: point(453, 'message', 'process that destroyed it', {
+    logicalHost: number(),
+    processes: number('number left in it'),
+  }),
+  programExited: point(454, 'transaction', 'process', {
+    status: oneOf(Exit),
+    lines: number('number written'),
+  }),
+  nameResolved: point(455, 'message', 'process, a name server', {
+    client: entity(),
+    file: number('that the name resolves to'),
+  }),
+  lineShown: point(456, 'message', 'process with a screen', { writer: entity(), line: text() }),
+  openedFor: point(457, 'message', 'process, a file server', {
+    client: entity(),
+    user: number('negated if access is denied'),
+  }),
+  lineRead: point(458, 'message', 'process, a file server', {
+    client: entity(),
+    user: number('who opened the file'),
+  }),
+  lineWritten: point(459, 'message', 'process, a file server', {
+    client: entity(),
+    lines: number('in the file so far'),
+  }),
+  placementCounted: point(1500, 'message', 'run server', {
+    manager: entity('the one chosen'),
+    load: number('its new estimated load'),
+  }),
+  jobDispatched: point(1501, 'message', 'queue', { worker: entity(), job: number() }),
+}

@@ -1,5 +1,5 @@
 /** Record kinds of systems/files. */
-import { ENTITY, type KindTable, NUMBER, named } from '../../trace/kind-table.ts'
+import { entity, flag, hash, number, oneOf, point, stored } from '../../trace/declaration.ts'
 
 /** What a file server's start read: every inode, or what was to be done again. */
 export const FilesRecovery = { scan: 0, replay: 1 } as const
@@ -13,26 +13,63 @@ export const PageRefusal = {
 } as const
 
 export const records = {
-  // pages of files
-  passBegun: [320, 'point', 'message'], // entity process; a pass through its file, from 1
-  cacheHit: [325, 'point', 'message'], // entity process; a block; b 1 first use of a prefetched block
-  cacheMiss: [326, 'point', 'message'], // entity process; a block
-  fetchedAhead: [327, 'point', 'message'], // entity process; a block
-  blockEvicted: [328, 'point', 'packet'], // entity process; a evicted block
-  blockDirty: [329, 'point', 'message'], // entity process; a block modified in the cache
-  blockClean: [330, 'point', 'message'], // entity process; a block that was written back
-  pageRefused: [480, 'point', 'message', NUMBER, named(PageRefusal)], // entity process, a server; a file * 65536 + page; b PageRefusal
-  mapRead: [481, 'point', 'message', NUMBER, named(FilesRecovery)], // entity process, a server; a blocks that it read before it served; b FilesRecovery
-  inodeRedone: [482, 'point', 'message'], // entity process, a server; a file; b pages that it has
-  // whole files in clients' caches
-  fileOpening: [331, 'point', 'message'], // entity process; a file
-  fileOpened: [332, 'point', 'message'], // entity process; a file; b version that it got
-  fileBytes: [333, 'point', 'message'], // entity process; a file; b hash of what an open gave it
-  fileSaving: [334, 'point', 'message'], // entity process; a file; b hash of the new contents
-  fileSaved: [335, 'point', 'message'], // entity process; a file; b acknowledged version
-  fileCommitted: [336, 'point', 'message'], // entity process, a server; a file; b version that it has from now on
-  fileChecking: [337, 'point', 'message'], // entity process; a file; b version of its copy
-  promiseGiven: [338, 'point', 'message', ENTITY], // entity process, a server; a entity: callback handler; b file
-  promiseBroken: [339, 'point', 'message', ENTITY], // entity process, a server; a entity: callback handler that acknowledged or timed out; b file
-  believes: [340, 'point', 'message'], // entity process; a file; b 1 it holds a callback, 0 it drops it
-} as const satisfies KindTable
+  // Pages of files
+  passBegun: point(320, 'message', 'process', { pass: number('through its file, counted from 1') }),
+  cacheHit: point(325, 'message', 'process', {
+    block: number(),
+    wasPrefetched: flag('first use of a prefetched block'),
+  }),
+  cacheMiss: point(326, 'message', 'process', { block: number() }),
+  fetchedAhead: point(327, 'message', 'process', { block: number() }),
+  blockEvicted: point(328, 'packet', 'process', { block: number() }),
+  blockDirty: point(329, 'message', 'process', { block: number('modified in the cache') }),
+  blockClean: point(330, 'message', 'process', { block: number('written back') }),
+  pageRefused: point(480, 'message', 'process, a server', {
+    file: stored(number(), 'a', 65536),
+    page: stored(number(), 'a', 1, 65536),
+    reason: oneOf(PageRefusal),
+  }),
+  mapRead: point(481, 'message', 'process, a server', {
+    blocks: number('read before it served'),
+    recovery: oneOf(FilesRecovery),
+  }),
+  inodeRedone: point(482, 'message', 'process, a server', {
+    file: number(),
+    pages: number('size of the file'),
+  }),
+  // Whole files in clients' caches
+  fileOpening: point(331, 'message', 'process', { file: number() }),
+  fileOpened: point(332, 'message', 'process', { file: number(), version: number() }),
+  fileBytes: point(333, 'message', 'process', {
+    file: number(),
+    digest: hash('of what the open returned'),
+  }),
+  fileSaving: point(334, 'message', 'process', {
+    file: number(),
+    digest: hash('of the new contents'),
+  }),
+  fileSaved: point(335, 'message', 'process', {
+    file: number(),
+    version: number('as acknowledged'),
+  }),
+  fileCommitted: point(336, 'message', 'process, a server', {
+    file: number(),
+    version: number('current from now on'),
+  }),
+  fileChecking: point(337, 'message', 'process', {
+    file: number(),
+    version: number('of its copy'),
+  }),
+  promiseGiven: point(338, 'message', 'process, a server', {
+    holder: entity('the callback handler'),
+    file: number(),
+  }),
+  promiseBroken: point(339, 'message', 'process, a server', {
+    holder: entity('the callback handler that acknowledged or timed out'),
+    file: number(),
+  }),
+  believes: point(340, 'message', 'process', {
+    file: number(),
+    hasCallback: flag('false when it drops the callback'),
+  }),
+}

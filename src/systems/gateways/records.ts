@@ -1,9 +1,21 @@
-import { ENTITY, type KindTable, NUMBER, STRING } from '../../trace/kind-table.ts'
+import { entity, hash, number, point, text } from '../../trace/declaration.ts'
 
 export const records = {
-  siteCallBegan: [3100, 'point', 'message'], // entity exchange; a service; b bytes wanted
-  siteCallExecuted: [3101, 'point', 'message', ENTITY], // entity exchange; a server process; b service
-  siteCallEnded: [3102, 'point', 'message', NUMBER, STRING], // entity exchange; a hash of the data; b string: ok, refused, failed or not found
-  siteCallFiltered: [3103, 'point', 'message', ENTITY, STRING], // entity exchange; a gateway process; b string: admitted or denied
-  broadcastFiltered: [3104, 'point', 'message', NUMBER, STRING], // entity process; a how many have had this outcome; b string: blocked, forwarded or dropped
-} as const satisfies KindTable
+  siteCallBegan: point(3100, 'message', 'exchange', {
+    service: number(),
+    bytes: number('requested'),
+  }),
+  siteCallExecuted: point(3101, 'message', 'exchange', { server: entity(), service: number() }),
+  siteCallEnded: point(3102, 'message', 'exchange', {
+    digest: hash('of the data'),
+    outcome: text('ok, refused, failed or not found'),
+  }),
+  siteCallFiltered: point(3103, 'message', 'exchange', {
+    gateway: entity(),
+    outcome: text('admitted or denied'),
+  }),
+  broadcastFiltered: point(3104, 'message', 'process', {
+    count: number('broadcasts with this outcome so far'),
+    outcome: text('blocked, forwarded or dropped'),
+  }),
+}

@@ -1,15 +1,27 @@
 /** Record kinds of systems/groups. */
-import { ENTITY, type KindTable, NUMBER, oneOf, STRING } from '../../trace/kind-table.ts'
+import { entity, number, oneOf, point, text } from '../../trace/declaration.ts'
 
 export const records = {
-  updateApplied: [1650, 'point', 'message', NUMBER, STRING], // entity replica; a update number; b string: the client and its incarnation
-  // parallel search
-  searchBegun: [250, 'point', 'message', NUMBER, STRING], // entity process; a cities; b string: the map, x and y of each, a hex digit each
-  expanded: [251, 'point', 'message'], // entity process; a part; b nodes expanded
-  boundKnown: [252, 'point', 'message', NUMBER, oneOf(['heard', 'found'])], // entity process; a length of a tour; b 1 found it, 0 heard of it
-  searchEnded: [253, 'point', 'message', NUMBER, STRING], // entity process; a length; b string: its best tour
-  jobEnded: [254, 'point', 'message', ENTITY], // entity process that destroyed a job and considers it terminated; a group; b kernels that answered
-} as const satisfies KindTable
+  updateApplied: point(1650, 'message', 'replica', {
+    update: number('its number'),
+    client: text('with its incarnation'),
+  }),
+  // Parallel search
+  searchBegun: point(250, 'message', 'process', {
+    cities: number(),
+    map: text('x and y of each city, one hexadecimal digit each'),
+  }),
+  expanded: point(251, 'message', 'process', { part: number(), nodes: number('number expanded') }),
+  boundKnown: point(252, 'message', 'process', {
+    length: number('of a tour'),
+    origin: oneOf(['heard', 'found']),
+  }),
+  searchEnded: point(253, 'message', 'process', { length: number(), tour: text('its best') }),
+  jobEnded: point(254, 'message', 'process that destroyed a job and considers it terminated', {
+    group: entity(),
+    answers: number('kernels that answered'),
+  }),
+}
 
 export const datagrams = {
   BOUND: 70,

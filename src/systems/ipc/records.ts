@@ -1,10 +1,25 @@
 /** Record kinds of systems/ipc. */
-import type { KindTable } from '../../trace/kind-table.ts'
+import { hash, number, point, stored } from '../../trace/declaration.ts'
 
 export const records = {
-  // pages of files
-  readBegun: [321, 'point', 'message'], // entity process; a file * 65536 + page
-  readDone: [322, 'point', 'message'], // entity process; a file * 65536 + page; b hash of what it got
-  writeBegun: [323, 'point', 'message'], // entity process; a file * 65536 + page; b hash of what is to be in it
-  writeDone: [324, 'point', 'message'], // entity process; a file * 65536 + page; b hash of what was answered for
-} as const satisfies KindTable
+  // Pages of files
+  readBegun: point(321, 'message', 'process', {
+    file: stored(number(), 'a', 65536),
+    page: stored(number(), 'a', 1, 65536),
+  }),
+  readDone: point(322, 'message', 'process', {
+    file: stored(number(), 'a', 65536),
+    page: stored(number(), 'a', 1, 65536),
+    digest: hash('of the data read'),
+  }),
+  writeBegun: point(323, 'message', 'process', {
+    file: stored(number(), 'a', 65536),
+    page: stored(number(), 'a', 1, 65536),
+    digest: hash('of the data to write'),
+  }),
+  writeDone: point(324, 'message', 'process', {
+    file: stored(number(), 'a', 65536),
+    page: stored(number(), 'a', 1, 65536),
+    digest: hash('of the data acknowledged'),
+  }),
+}

@@ -1,10 +1,19 @@
 /** Record kinds of systems/kernel-structure. */
-import { type KindTable, NUMBER, STRING } from '../../trace/kind-table.ts'
+import { number, point, text } from '../../trace/declaration.ts'
 
 export const records = {
-  layerCrossed: [2400, 'point', 'message', NUMBER, STRING], // entity process; a µs spent; b string: on what
-  lookupBegun: [2401, 'point', 'transaction'], // entity process, a client; a page
-  lookupServed: [2402, 'point', 'message'], // entity process, the file service; a page; b its first word
-  lookupEnded: [2403, 'point', 'transaction'], // entity process, a client; a µs taken; b the page's first word, -1 on failure
-  kernelPanic: [2404, 'point', 'transaction'], // entity host
-} as const satisfies KindTable
+  layerCrossed: point(2400, 'message', 'process', {
+    durationUs: number(),
+    activity: text('what the time was spent on'),
+  }),
+  lookupBegun: point(2401, 'transaction', 'process, a client', { page: number() }),
+  lookupServed: point(2402, 'message', 'process, the file service', {
+    page: number(),
+    word: number('the first of the page'),
+  }),
+  lookupEnded: point(2403, 'transaction', 'process, a client', {
+    durationUs: number(),
+    word: number('the first of the page, -1 on failure'),
+  }),
+  kernelPanic: point(2404, 'transaction', 'host'),
+}

@@ -1,15 +1,30 @@
-import { type KindTable, NUMBER, STRING } from '../../trace/kind-table.ts'
+import { number, point, text } from '../../trace/declaration.ts'
 
 export const records = {
-  cpuStarted: [3400, 'point', 'transaction'], // entity thread; a processor; b bytes in a cache line
-  cpuLoaded: [3401, 'point', 'message'], // entity thread; a address; b value
-  cpuStored: [3402, 'point', 'message'], // entity thread; a address; b value
-  busTransaction: [3403, 'point', 'message', NUMBER, STRING], // entity thread that caused it; a cache line; b string: type
-  lineInvalid: [3404, 'point', 'message'], // entity thread that caused it; a cache line; b processor whose copy it is
-  lineShared: [3405, 'point', 'message'], // entity thread that caused it; a cache line; b processor whose copy it is
-  lineModified: [3406, 'point', 'message'], // entity thread that caused it; a cache line; b processor whose copy it is
-  cpuFinished: [3407, 'point', 'transaction'], // entity thread; a processor
-  pingSent: [3408, 'point', 'message', NUMBER, STRING], // entity caller; a attempt; b string: network
-  pingReturned: [3409, 'point', 'transaction', NUMBER, STRING], // entity caller; a round trip in µs; b string: network
-  pingFailed: [3410, 'point', 'transaction'], // entity caller
-} as const satisfies KindTable
+  cpuStarted: point(3400, 'transaction', 'thread', {
+    processor: number(),
+    lineBytes: number('size of a cache line'),
+  }),
+  cpuLoaded: point(3401, 'message', 'thread', { address: number(), value: number() }),
+  cpuStored: point(3402, 'message', 'thread', { address: number(), value: number() }),
+  busTransaction: point(3403, 'message', 'thread that caused it', {
+    line: number('cache line'),
+    operation: text(),
+  }),
+  lineInvalid: point(3404, 'message', 'thread that caused it', {
+    line: number('cache line'),
+    processor: number('whose copy it is'),
+  }),
+  lineShared: point(3405, 'message', 'thread that caused it', {
+    line: number('cache line'),
+    processor: number('whose copy it is'),
+  }),
+  lineModified: point(3406, 'message', 'thread that caused it', {
+    line: number('cache line'),
+    processor: number('whose copy it is'),
+  }),
+  cpuFinished: point(3407, 'transaction', 'thread', { processor: number() }),
+  pingSent: point(3408, 'message', 'caller', { attempt: number(), network: text() }),
+  pingReturned: point(3409, 'transaction', 'caller', { roundTripUs: number(), network: text() }),
+  pingFailed: point(3410, 'transaction', 'caller'),
+}

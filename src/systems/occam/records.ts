@@ -1,8 +1,11 @@
-import { ENTITY, type KindTable } from '../../trace/kind-table.ts'
+import { entity, number, oneOf, point } from '../../trace/declaration.ts'
 
 export const records = {
-  occamWaits: [3350, 'point', 'message', ENTITY], // entity process; a entity: its partner; b 1 output, 0 input
-  occamInput: [3351, 'point', 'message', ENTITY], // entity process; a entity: sender; b value
-  occamOutput: [3352, 'point', 'message', ENTITY], // entity process; a entity: receiver; b value
-  occamFinished: [3353, 'point', 'transaction'], // entity process; a result
-} as const satisfies KindTable
+  occamWaits: point(3350, 'message', 'process', {
+    partner: entity(),
+    direction: oneOf(['input', 'output']),
+  }),
+  occamInput: point(3351, 'message', 'process', { sender: entity(), value: number() }),
+  occamOutput: point(3352, 'message', 'process', { recipient: entity(), value: number() }),
+  occamFinished: point(3353, 'transaction', 'process', { result: number() }),
+}

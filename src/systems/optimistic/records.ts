@@ -1,21 +1,45 @@
 /** Record kinds of systems/optimistic. */
-import { ENTITY, type KindTable, oneOf, STRING } from '../../trace/kind-table.ts'
+import { entity, number, oneOf, point, text } from '../../trace/declaration.ts'
 
 export const ATTEMPT_ENDS = ['committed', 'conflict', 'failed', 'unknown', 'audited'] as const
 /** References in an index page. */
 export const FAN_OUT = 5
 
 export const records = {
-  bookingBegun: [1800, 'point', 'transaction'], // entity process; a round; b attempt
-  bookingRead: [1801, 'point', 'message'], // entity process; a page; b value
-  bookingWrote: [1802, 'point', 'message'], // entity process; a page; b value
-  bookingEnded: [1803, 'point', 'transaction', oneOf(ATTEMPT_ENDS)], // entity process; a outcome; b attempt
-  treeCreated: [1804, 'point', 'message', ENTITY], // entity process, a server; a entity: client; b root block of the base
-  treeFlagged: [1805, 'point', 'message', ENTITY, STRING], // entity process, a server; a entity: client; b string: first page, pages, flags, value
-  treeMerged: [1806, 'point', 'message', ENTITY, STRING], // entity process, a server; a entity: client; b string: first page, pages
-  treeConflict: [1807, 'point', 'message', ENTITY, STRING], // entity process, a server; a entity: client; b string: first page, pages
-  treeOvertaken: [1808, 'point', 'message', ENTITY], // entity process, a server; a entity: client; b root block of the successor
-  treeCommitted: [1809, 'point', 'transaction', ENTITY], // entity process, a server; a entity: client; b root block
-  treeBlockStored: [1810, 'point', 'message'], // entity process, a block server; a block
-  successorSet: [1811, 'point', 'transaction'], // entity process, a block server; a root block of the base; b root block of its successor
-} as const satisfies KindTable
+  bookingBegun: point(1800, 'transaction', 'process', { round: number(), attempt: number() }),
+  bookingRead: point(1801, 'message', 'process', { page: number(), value: number() }),
+  bookingWrote: point(1802, 'message', 'process', { page: number(), value: number() }),
+  bookingEnded: point(1803, 'transaction', 'process', {
+    outcome: oneOf(ATTEMPT_ENDS),
+    attempt: number(),
+  }),
+  treeCreated: point(1804, 'message', 'process, a server', {
+    client: entity(),
+    base: number('its root block'),
+  }),
+  treeFlagged: point(1805, 'message', 'process, a server', {
+    client: entity(),
+    pages: text('first page, page count, flags and value'),
+  }),
+  treeMerged: point(1806, 'message', 'process, a server', {
+    client: entity(),
+    pages: text('first page and page count'),
+  }),
+  treeConflict: point(1807, 'message', 'process, a server', {
+    client: entity(),
+    pages: text('first page and page count'),
+  }),
+  treeOvertaken: point(1808, 'message', 'process, a server', {
+    client: entity(),
+    successor: number('its root block'),
+  }),
+  treeCommitted: point(1809, 'transaction', 'process, a server', {
+    client: entity(),
+    root: number('the root block'),
+  }),
+  treeBlockStored: point(1810, 'message', 'process, a block server', { block: number() }),
+  successorSet: point(1811, 'transaction', 'process, a block server', {
+    block: number('root block of the base'),
+    successor: number('its root block'),
+  }),
+}

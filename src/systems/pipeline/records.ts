@@ -1,15 +1,41 @@
 /** Record kinds of systems/pipeline. */
-import { ENTITY, type KindTable } from '../../trace/kind-table.ts'
+import { entity, hash, number, oneOf, point } from '../../trace/declaration.ts'
 
 export const records = {
-  // a pipeline
-  recordTaken: [424, 'point', 'packet'], // entity process, a stage; a record; b hash of its contents
-  recordPassed: [425, 'point', 'message'], // entity process, a stage; a record that it is done with; b hash of its contents
-  pipeLevel: [426, 'point', 'packet'], // entity process, a pipe; a records in it; b capacity
-  streamEnded: [427, 'point', 'transaction'], // entity process, a stage; a records that it had; b its position, from 1
-  pipeBroken: [428, 'point', 'transaction'], // entity process, a stage that stops; a records that it had passed on; b 0 its reader has terminated, 1 timeout
-  streamCut: [511, 'point', 'transaction'], // entity process, a stage whose writer stopped before the end; a records that it had; b its position, from 1
-  writerSilent: [545, 'point', 'transaction', ENTITY], // entity process, a pipe's watcher; a process, the writer that it suspects; b 0 there is no such process, 1 timeout
-  readerMissing: [547, 'point', 'transaction', ENTITY], // entity process, a pipe's watcher; a process, the reader that has ended
-  stageKnown: [429, 'point', 'signal'], // entity process, a stage; a its time for a record, us; b its position, from 1
-} as const satisfies KindTable
+  // A pipeline
+  recordTaken: point(424, 'packet', 'process, a stage', {
+    item: number("the record's number"),
+    digest: hash(),
+  }),
+  recordPassed: point(425, 'message', 'process, a stage', {
+    item: number('the number of the record that it has finished'),
+    digest: hash(),
+  }),
+  pipeLevel: point(426, 'packet', 'process, a pipe', {
+    items: number('records in the pipe'),
+    capacity: number(),
+  }),
+  streamEnded: point(427, 'transaction', 'process, a stage', {
+    items: number('records received'),
+    position: number('of the stage, counted from 1'),
+  }),
+  pipeBroken: point(428, 'transaction', 'process, a stage that stops', {
+    items: number('records passed on'),
+    reason: oneOf(['terminated', 'timeout'], 'its reader has terminated, or does not answer'),
+  }),
+  streamCut: point(511, 'transaction', 'process, a stage whose writer stopped before the end', {
+    items: number('records received'),
+    position: number('of the stage, counted from 1'),
+  }),
+  writerSilent: point(545, 'transaction', "process, a pipe's watcher", {
+    writer: entity('the suspect'),
+    reason: oneOf(['terminated', 'timeout'], 'there is no such process, or it does not answer'),
+  }),
+  readerMissing: point(547, 'transaction', "process, a pipe's watcher", {
+    reader: entity('that has ended'),
+  }),
+  stageKnown: point(429, 'signal', 'process, a stage', {
+    durationUs: number('per record'),
+    position: number('of the stage, counted from 1'),
+  }),
+}

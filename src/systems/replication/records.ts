@@ -1,22 +1,39 @@
 /** Record kinds of systems/replication. */
-import { ENTITY, type KindTable, NUMBER, named } from '../../trace/kind-table.ts'
+import { entity, number, oneOf, point } from '../../trace/declaration.ts'
 
 /** Whether all that a server ever stored of its copy can be on its disk; not where the disk is new, or a block bad. */
 export const CopyFound = { whole: 0, forgotten: 1 } as const
 
 export const records = {
-  copyReadBegun: [370, 'point', 'message'], // entity copy, the reader's; a read quorum
-  copyReadEnded: [371, 'point', 'message'], // entity copy, the reader's; a version that it takes; b copies that answered
-  copyReadRefused: [372, 'point', 'message'], // entity copy, the reader's; a copies that answered; b quorum
-  copyWriteBegun: [373, 'point', 'message'], // entity copy, the writer's; a write quorum
-  copyWriteCommitted: [374, 'point', 'message'], // entity copy, the writer's; a version; b copies that stored it
-  copyWriteRefused: [375, 'point', 'message'], // entity copy, the writer's or a client's; a copies that answered; b quorum
-  copyServed: [376, 'point', 'message', ENTITY], // entity copy; a entity: requester; b version
-  copyStored: [377, 'point', 'message'], // entity copy; a version that is on the disk now
-  copyFound: [378, 'point', 'message', NUMBER, named(CopyFound)], // entity copy; a version that recovery finds on the disk; b CopyFound
-  copyHeldBack: [379, 'point', 'message', ENTITY], // entity copy; a entity: requester that gets no data: the copy has not caught up
-  copyCaughtUp: [380, 'point', 'message'], // entity copy; a version that it serves from now on
-} as const satisfies KindTable
+  copyReadBegun: point(370, 'message', 'copy of the reader', { quorum: number() }),
+  copyReadEnded: point(371, 'message', 'copy of the reader', {
+    version: number('that it accepts'),
+    copies: number('number that answered'),
+  }),
+  copyReadRefused: point(372, 'message', 'copy of the reader', {
+    copies: number('number that answered'),
+    quorum: number(),
+  }),
+  copyWriteBegun: point(373, 'message', 'copy of the writer', { quorum: number() }),
+  copyWriteCommitted: point(374, 'message', 'copy of the writer', {
+    version: number(),
+    copies: number('number that stored it'),
+  }),
+  copyWriteRefused: point(375, 'message', 'copy of the writer or of a client', {
+    copies: number('number that answered'),
+    quorum: number(),
+  }),
+  copyServed: point(376, 'message', 'copy', { client: entity(), version: number() }),
+  copyStored: point(377, 'message', 'copy', { version: number('now on the disk') }),
+  copyFound: point(378, 'message', 'copy', {
+    version: number('that recovery finds on the disk'),
+    state: oneOf(CopyFound),
+  }),
+  copyHeldBack: point(379, 'message', 'copy: it has not caught up', {
+    client: entity('that gets no data'),
+  }),
+  copyCaughtUp: point(380, 'message', 'copy', { version: number('that it serves from now on') }),
+}
 
 /** The argument that identifies a process's replicated file. */
 export const BY_FILE = {

@@ -1,12 +1,30 @@
-import { ENTITY, type KindTable, NUMBER, STRING } from '../../trace/kind-table.ts'
+import { entity, number, point, text } from '../../trace/declaration.ts'
 
 export const records = {
-  pupSent: [3000, 'point', 'message', ENTITY], // entity exchange; a process that should receive it; b data bytes
-  pupForwarded: [3001, 'point', 'message', ENTITY], // entity exchange; a gateway process; b hop count, 0 on a circuit
-  pupDelivered: [3002, 'point', 'message', ENTITY], // entity exchange; a receiving process; b data bytes
-  pupDiscarded: [3003, 'point', 'message', ENTITY, STRING], // entity exchange; a process; b string: reason
-  routeChanged: [3004, 'point', 'message', NUMBER, STRING], // entity process; a network; b string: interface and distance as “2/3”, or none
-  circuitEntries: [3005, 'point', 'message'], // entity process; a circuits through this gateway
-  circuitCall: [3006, 'point', 'message', NUMBER, STRING], // entity process; a label; b string: calling, connected, cleared or broken
-  pupMessage: [3007, 'point', 'message'], // entity process; a message number; b packets
-} as const satisfies KindTable
+  pupSent: point(3000, 'message', 'exchange', { recipient: entity(), bytes: number('of data') }),
+  pupForwarded: point(3001, 'message', 'exchange', {
+    gateway: entity(),
+    hops: number('0 on a circuit'),
+  }),
+  pupDelivered: point(3002, 'message', 'exchange', {
+    recipient: entity(),
+    bytes: number('of data'),
+  }),
+  pupDiscarded: point(3003, 'message', 'exchange', {
+    node: entity('the process that discards it'),
+    reason: text(),
+  }),
+  routeChanged: point(3004, 'message', 'process', {
+    network: number(),
+    route: text('interface and distance as “2/3”, or none'),
+  }),
+  circuitEntries: point(3005, 'message', 'process', { circuits: number('through this gateway') }),
+  circuitCall: point(3006, 'message', 'process', {
+    label: number(),
+    state: text('calling, connected, cleared or broken'),
+  }),
+  pupMessage: point(3007, 'message', 'process', {
+    message: number('its number'),
+    packets: number(),
+  }),
+}

@@ -1,21 +1,44 @@
-import { ENTITY, type KindTable, NUMBER, STRING } from '../../trace/kind-table.ts'
+import { entity, number, oneOf, point, stored, text } from '../../trace/declaration.ts'
 
 export const hexOf = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
 
 export const records = {
-  rpcBegun: [2050, 'point', 'transaction', NUMBER, STRING], // entity process; a call number; b string: what is called
-  rpcEnded: [2051, 'point', 'transaction', NUMBER, STRING], // entity process; a call number; b string: ok, or why it failed
-  replyHeld: [2052, 'point', 'message', ENTITY], // entity exchange; a host that keeps the reply
-  replyReleased: [2053, 'point', 'message', ENTITY, STRING], // entity exchange; a host; b string: why
-  portCached: [2054, 'point', 'message', ENTITY], // entity host; a entity: the server, -1 if the entry is removed
-  portListening: [2055, 'point', 'message', NUMBER, STRING], // entity process; b string: the port it gave and the port that is admitted, in hexadecimal
-  portDelivery: [2056, 'point', 'message', ENTITY, STRING], // entity exchange; a receiving process; b string: the port addressed
-  interfaceExported: [2060, 'point', 'transaction', NUMBER, STRING], // entity process; a exporter id; b string: signature
-  interfaceBound: [2061, 'point', 'transaction'], // entity process; a exporter id
-  bindingRefused: [2062, 'point', 'message', ENTITY, STRING], // entity process; a entity: caller; b string: why
-  marshalled: [2063, 'point', 'message', ENTITY, STRING], // entity process; a entity: caller; b string: name, value and first bytes of each field
-  unmarshalled: [2064, 'point', 'message', ENTITY, STRING], // entity process; a entity: caller; b string: name, value and first bytes of each field
-  stubTime: [2065, 'point', 'packet'], // entity process; a processor time, ns
-  callerVariables: [2066, 'point', 'message', NUMBER, STRING], // entity process; a 0 before the call, 1 after a local call, 2 after the remote call; b string: values
-} as const satisfies KindTable
+  rpcBegun: point(2050, 'transaction', 'process', {
+    call: number('its number'),
+    procedure: text('what is called'),
+  }),
+  rpcEnded: point(2051, 'transaction', 'process', {
+    call: number('its number'),
+    outcome: text('ok, or why it failed'),
+  }),
+  replyHeld: point(2052, 'message', 'exchange', { machine: entity('that keeps the reply') }),
+  replyReleased: point(2053, 'message', 'exchange', { machine: entity(), reason: text() }),
+  portCached: point(2054, 'message', 'host', { server: entity('-1 if the entry is removed') }),
+  portListening: point(2055, 'message', 'process', {
+    ports: stored(text('the port given and the port admitted, in hexadecimal'), 'b'),
+  }),
+  portDelivery: point(2056, 'message', 'exchange', {
+    recipient: entity(),
+    port: text('the one addressed'),
+  }),
+  interfaceExported: point(2060, 'transaction', 'process', {
+    exporter: number('its id'),
+    signature: text(),
+  }),
+  interfaceBound: point(2061, 'transaction', 'process', { exporter: number('its id') }),
+  bindingRefused: point(2062, 'message', 'process', { caller: entity(), reason: text() }),
+  marshalled: point(2063, 'message', 'process', {
+    caller: entity(),
+    fields: text('name, value and first bytes of each'),
+  }),
+  unmarshalled: point(2064, 'message', 'process', {
+    caller: entity(),
+    fields: text('name, value and first bytes of each'),
+  }),
+  stubTime: point(2065, 'packet', 'process', { durationNs: number('processor time') }),
+  callerVariables: point(2066, 'message', 'process', {
+    moment: oneOf(['before', 'afterLocal', 'afterRemote'], 'relative to the call'),
+    values: text(),
+  }),
+}

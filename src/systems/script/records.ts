@@ -1,16 +1,29 @@
 /** Record kinds of systems/script. */
-import { ENTITY, type KindTable, NUMBER, oneOf, STRING } from '../../trace/kind-table.ts'
+import { entity, oneOf, point, stored, text } from '../../trace/declaration.ts'
 
 export const SHOWN_AS = ['row', 'status', 'bar'] as const
 
 export const records = {
-  messagePosted: [3900, 'point', 'message', ENTITY, STRING], // entity the message; a entity: the receiving process or group; b string: its name and values
-  messageTaken: [3901, 'point', 'message', ENTITY, STRING], // entity the message; a process that takes it; b string: its name and values
-  waitTimedOut: [3902, 'point', 'message'], // entity process whose `take` or `receive` timed out
-  variableSaved: [3903, 'point', 'message', NUMBER, STRING], // entity process; b string: `name = value`
-  scriptMarked: [3904, 'point', 'message', NUMBER, STRING], // entity process; b string: the text of its `mark`
-  scriptShows: [3905, 'point', 'message', oneOf(SHOWN_AS), STRING], // entity process; a 0 row, 1 status, 2 bar; b string: the variable, or for a bar the status
-  scriptFailed: [3906, 'point', 'message', NUMBER, STRING], // entity process; b string: the error
-} as const satisfies KindTable
+  messagePosted: point(3900, 'message', 'the message', {
+    recipient: entity('a process or group'),
+    message: text('its name and values'),
+  }),
+  messageTaken: point(3901, 'message', 'the message', {
+    recipient: entity(),
+    message: text('its name and values'),
+  }),
+  waitTimedOut: point(3902, 'message', 'process whose `take` or `receive` timed out'),
+  variableSaved: point(3903, 'message', 'process', {
+    assignment: stored(text('`name = value`'), 'b'),
+  }),
+  scriptMarked: point(3904, 'message', 'process', {
+    label: stored(text('the text of its `mark`'), 'b'),
+  }),
+  scriptShows: point(3905, 'message', 'process', {
+    display: oneOf(SHOWN_AS),
+    label: text('the variable, or for a bar the status'),
+  }),
+  scriptFailed: point(3906, 'message', 'process', { error: stored(text(), 'b') }),
+}
 
 export const datagrams = { POST: 190 } as const

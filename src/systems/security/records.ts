@@ -1,18 +1,44 @@
-import { ENTITY, type KindTable, NUMBER, STRING } from '../../trace/kind-table.ts'
+import { entity, number, point, stored, text } from '../../trace/declaration.ts'
 
 export const records = {
-  conversationKey: [2100, 'point', 'message', NUMBER, STRING], // entity process that creates or learns the key; a conversation; b string: key
-  secureBytes: [2101, 'point', 'packet', NUMBER, STRING], // entity process; b string: the body that it sends
-  secureAuthored: [2102, 'point', 'message', NUMBER, STRING], // entity process that holds the key; a conversation; b string: call or result
-  secureAccepted: [2103, 'point', 'message', NUMBER, STRING], // entity process; a conversation; b string: call or result
-  secureRejected: [2104, 'point', 'message', NUMBER, STRING], // entity process; a conversation; b string: why
-  overheard: [2105, 'point', 'message', NUMBER, STRING], // entity process; b string: what it can read
-  attackTried: [2106, 'point', 'message', NUMBER, STRING], // entity process; a attempt; b string: attack
-  capabilityIssued: [2110, 'point', 'message', NUMBER, STRING], // entity process, the server; a rights of the parent; b string: port, object, rights and check
-  capabilityHeld: [2111, 'point', 'message', NUMBER, STRING], // entity process that was given it; b string: capability
-  capabilityPresented: [2112, 'point', 'message', ENTITY, STRING], // entity process, the server; a entity: client; b string: capability, then the expected check
-  capabilityAccepted: [2113, 'point', 'message', ENTITY, STRING], // entity process, the server; a entity: client; b string: capability
-  capabilityRefused: [2114, 'point', 'message', ENTITY, STRING], // entity process, the server; a entity: client; b string: why
-  objectStored: [2115, 'point', 'message'], // entity process, the server; a object; b its value
-  requestStolen: [2116, 'point', 'message', ENTITY], // entity process, the impostor; a entity: client
-} as const satisfies KindTable
+  conversationKey: point(2100, 'message', 'process that creates or learns the key', {
+    conversation: number(),
+    key: text(),
+  }),
+  secureBytes: point(2101, 'packet', 'process', { body: stored(text('as sent'), 'b') }),
+  secureAuthored: point(2102, 'message', 'process that holds the key', {
+    conversation: number(),
+    message: text('call or result'),
+  }),
+  secureAccepted: point(2103, 'message', 'process', {
+    conversation: number(),
+    message: text('call or result'),
+  }),
+  secureRejected: point(2104, 'message', 'process', { conversation: number(), reason: text() }),
+  overheard: point(2105, 'message', 'process', { message: stored(text('what it can read'), 'b') }),
+  attackTried: point(2106, 'message', 'process', { attempt: number(), attack: text() }),
+  capabilityIssued: point(2110, 'message', 'process, the server', {
+    parentRights: number(),
+    capability: text('port, object, rights and check'),
+  }),
+  capabilityHeld: point(2111, 'message', 'process that was given it', {
+    capability: stored(text(), 'b'),
+  }),
+  capabilityPresented: point(2112, 'message', 'process, the server', {
+    client: entity(),
+    capability: text('followed by the expected check'),
+  }),
+  capabilityAccepted: point(2113, 'message', 'process, the server', {
+    client: entity(),
+    capability: text(),
+  }),
+  capabilityRefused: point(2114, 'message', 'process, the server', {
+    client: entity(),
+    reason: text(),
+  }),
+  objectStored: point(2115, 'message', 'process, the server', {
+    object: number(),
+    value: number(),
+  }),
+  requestStolen: point(2116, 'message', 'process, the impostor', { client: entity() }),
+}

@@ -1,22 +1,39 @@
 /** Record kinds of systems/storage. */
-import { type KindTable, NUMBER, named, STRING } from '../../trace/kind-table.ts'
+import { close, hash, number, oneOf, open, point, text } from '../../trace/declaration.ts'
 
 export const StableResult = { done: 0, lost: 1 } as const
 /** What Cleanup does about a page: nothing, overwrite one copy with the other, or report both lost. */
 export const CleanupRule = { nothing: 0, firstToSecond: 1, secondToFirst: 2, bothBad: 3 } as const
 
 export const records = {
-  // logs
-  logAppended: [290, 'point', 'message', NUMBER, STRING], // entity log; a record's number, from 1; b string: its contents; in memory
-  logForced: [291, 'point', 'message', NUMBER, STRING], // entity log; a record's number; b string: its writer waits until it is on the disk
-  logWritten: [292, 'point', 'message'], // entity log; a record's number: it and all before it are on the disk
-  logFound: [293, 'point', 'message', NUMBER, STRING], // entity log; a record's number; b string: read back from the disk
-  // stable storage
-  stablePutOpen: [266, 'open', 'transaction'], // entity operation; a page; b hash of the block as it will be
-  stablePutClose: [267, 'close', 'transaction', named(StableResult)], // entity operation; a StableResult
-  stableGetOpen: [268, 'open', 'message'], // entity operation; a page
-  stableGetClose: [269, 'close', 'message', named(StableResult)], // entity operation; a StableResult; b hash of the block
-  cleanupOpen: [270, 'open', 'transaction'], // entity operation; a how many pages
-  cleanupRule: [271, 'point', 'message', NUMBER, named(CleanupRule)], // entity operation; a page; b CleanupRule
-  cleanupClose: [272, 'close', 'transaction'], // entity operation
-} as const satisfies KindTable
+  // Logs
+  logAppended: point(290, 'message', 'log: the record is in memory', {
+    sequence: number("the record's number, counted from 1"),
+    contents: text(),
+  }),
+  logForced: point(291, 'message', 'log: the writer waits until the record is on the disk', {
+    sequence: number("the record's number"),
+    contents: text(),
+  }),
+  logWritten: point(292, 'message', 'log', {
+    sequence: number('this record and all before it are on the disk'),
+  }),
+  logFound: point(293, 'message', 'log: the record is read back from the disk', {
+    sequence: number("the record's number"),
+    contents: text(),
+  }),
+  // Stable storage
+  stablePutOpen: open(266, 'transaction', 'operation', {
+    page: number(),
+    digest: hash('of the block as it will be'),
+  }),
+  stablePutClose: close(267, 'transaction', 'operation', { outcome: oneOf(StableResult) }),
+  stableGetOpen: open(268, 'message', 'operation', { page: number() }),
+  stableGetClose: close(269, 'message', 'operation', {
+    outcome: oneOf(StableResult),
+    digest: hash('of the block'),
+  }),
+  cleanupOpen: open(270, 'transaction', 'operation', { pages: number() }),
+  cleanupRule: point(271, 'message', 'operation', { page: number(), rule: oneOf(CleanupRule) }),
+  cleanupClose: close(272, 'transaction', 'operation'),
+}

@@ -1,18 +1,39 @@
 /** Record kinds of systems/threads. */
-import { ENTITY, type KindTable, oneOf, STRING } from '../../trace/kind-table.ts'
+import { entity, number, oneOf, point, text } from '../../trace/declaration.ts'
 
 export const records = {
-  sectionEntered: [2350, 'point', 'message', ENTITY], // entity thread; a the process whose shared data it uses
-  sectionLeft: [2351, 'point', 'message', ENTITY], // entity thread; a the process whose shared data it used
-  threadActivity: [2352, 'point', 'message', oneOf(['working', 'waiting']), STRING], // entity thread; a 0 working, 1 waiting; b string: on what
-  slotChosen: [2353, 'point', 'message'], // entity thread; a the next free cache slot, counted without wrapping
-  slotFilled: [2354, 'point', 'message'], // entity thread; a cache slot; b block
-  releaseOmitted: [2355, 'point', 'transaction'], // entity thread that skips its V
-  itemPut: [2356, 'point', 'message', ENTITY], // entity thread; a its process; b item
-  itemTaken: [2357, 'point', 'message', ENTITY], // entity thread; a its process; b item, 0 if the buffer was empty
-  itemCount: [2358, 'point', 'packet'], // entity thread; a items in the buffer, -1 on underflow; b slots
-  threadSignalled: [2359, 'point', 'message', ENTITY, STRING], // entity thread; a entity: the thread that it signals, calls or answers; b string: how
-  parallelBegun: [2360, 'point', 'transaction'], // entity process; a numbers to add up; b µs that a sequential sum takes, 0 with a buffer
-  parallelEnded: [2361, 'point', 'transaction'], // entity process; a the sum; b µs taken
-  mutexReleased: [2362, 'point', 'message'], // entity thread that calls V
-} as const satisfies KindTable
+  sectionEntered: point(2350, 'message', 'thread', {
+    owner: entity('the process whose shared data it uses'),
+  }),
+  sectionLeft: point(2351, 'message', 'thread', {
+    owner: entity('the process whose shared data it used'),
+  }),
+  threadActivity: point(2352, 'message', 'thread', {
+    activity: oneOf(['working', 'waiting']),
+    label: text('what it works on or waits for'),
+  }),
+  slotChosen: point(2353, 'message', 'thread', {
+    slot: number('the next free cache slot, counted without wrapping'),
+  }),
+  slotFilled: point(2354, 'message', 'thread', { slot: number('of the cache'), block: number() }),
+  releaseOmitted: point(2355, 'transaction', 'thread that skips its V'),
+  itemPut: point(2356, 'message', 'thread', { owner: entity('its process'), item: number() }),
+  itemTaken: point(2357, 'message', 'thread', {
+    owner: entity('its process'),
+    item: number('0 if the buffer was empty'),
+  }),
+  itemCount: point(2358, 'packet', 'thread', {
+    items: number('in the buffer, -1 on underflow'),
+    slots: number(),
+  }),
+  threadSignalled: point(2359, 'message', 'thread', {
+    recipient: entity('the thread that it signals, calls or answers'),
+    method: text(),
+  }),
+  parallelBegun: point(2360, 'transaction', 'process', {
+    items: number('numbers to add up'),
+    sequentialUs: number('duration of a sequential sum, 0 with a buffer'),
+  }),
+  parallelEnded: point(2361, 'transaction', 'process', { sum: number(), durationUs: number() }),
+  mutexReleased: point(2362, 'message', 'thread that calls V'),
+}

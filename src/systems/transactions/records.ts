@@ -1,6 +1,18 @@
 /** Record kinds of systems/transactions. */
+
+import {
+  close,
+  entity,
+  flag,
+  hash,
+  number,
+  oneOf,
+  open,
+  point,
+  stored,
+  text,
+} from '../../trace/declaration.ts'
 import { BRANCH_STATES } from '../../trace/fields.ts'
-import { ENTITY, type KindTable, NUMBER, named, oneOf, STRING } from '../../trace/kind-table.ts'
 
 /** A participant's answer to PREPARE. */
 export const Vote = { no: 0, yes: 1, readOnly: 2 } as const
@@ -51,68 +63,161 @@ export const Participation = {
 export const datagrams = { GLOBAL_COMMIT: 115, GLOBAL_ABORT: 116, DECISION_ACK: 117 } as const
 
 export const records = {
-  // work of several writes
-  workBegun: [350, 'point', 'transaction'], // entity process; a numbers that it will write; b how many of them are accounts
-  workBefore: [351, 'point', 'signal'], // entity process; a which number; b old value
-  workPlanned: [352, 'point', 'signal'], // entity process; a which number; b new value
-  workEnded: [353, 'point', 'transaction', named(WorkEnd)], // entity process; a WorkEnd
-  numberFound: [354, 'point', 'message'], // entity auditor; a which number; b its value
-  numberMissing: [355, 'point', 'message'], // entity auditor; a which number cannot be read
-  audited: [356, 'point', 'transaction'], // entity auditor; a how many numbers it could read
-  mounted: [357, 'point', 'message'], // entity process; a blocks that it read first; b 1 after a crash
-  intentionsKept: [358, 'point', 'message'], // entity process; a transaction; b numbers: from here on it is committed
-  intentionsReplayed: [359, 'point', 'message'], // entity process; a numbers that it has redone
-  // atomic commitment
-  commitBegun: [300, 'point', 'message'], // entity branch, the coordinator's; a participants
-  voted: [301, 'point', 'message', named(Vote)], // entity branch; a Vote
-  decided: [302, 'point', 'transaction', oneOf(['abort', 'commit']), named(DecidedBy)], // entity branch; a 0 abort, 1 commit; b DecidedBy
-  recordOf: [303, 'point', 'packet', NUMBER, named(CommitRecord)], // entity branch; a number of a record of its log; b CommitRecord
-  inquired: [304, 'point', 'message', ENTITY], // entity branch; a process that is asked for the outcome
-  recovered: [305, 'point', 'message', oneOf(BRANCH_STATES)], // entity branch; a recovered state, of BRANCH_STATES
-  forgotten: [306, 'point', 'message'], // entity branch, the coordinator's: no acknowledgement is outstanding
-  inquiriesStopped: [1300, 'point', 'transaction'], // entity branch: still in doubt at the retry limit
-  lockAwaited: [310, 'point', 'message', ENTITY], // entity lock; a process that waits for it; b requests that wait now
-  lockGranted: [311, 'point', 'message', ENTITY], // entity lock; a process that is granted it after waiting
-  lockWaitsFor: [483, 'point', 'message'], // entity lock; a number of the transaction that waits; b of the one that has it
-  itemSeen: [312, 'point', 'message', ENTITY], // entity lock; a process that reads its item
-  // transactions
-  transactionOpen: [273, 'open', 'transaction'], // entity transaction; a its number; b 0 begun, 1 redone
-  transactionClose: [274, 'close', 'transaction', named(TransactionEnd)], // entity transaction; a TransactionEnd
-  operated: [275, 'point', 'message'], // entity transaction; a page; b what is added
-  intended: [276, 'point', 'message'], // entity transaction; a entry of its list, now stable; b hash of the page as it will be
-  commitAsked: [277, 'point', 'transaction'], // entity transaction; a operations
-  flagBegun: [278, 'point', 'transaction'], // entity transaction; a entries that its list is to have
-  flagSet: [279, 'point', 'transaction'], // entity transaction: its flag is stable
-  reported: [280, 'point', 'transaction', named(TransactionEnd)], // entity transaction; a TransactionEnd that its client is told
-  carriedOut: [281, 'point', 'message'], // entity transaction; a entry; b hash of the page as it is
-  recoveryOpen: [282, 'open', 'transaction'], // entity operation
-  recoveryClose: [283, 'close', 'transaction', named(RecoveryFound)], // entity operation; a RecoveryFound; b transaction, 0 none
-  balanceIs: [284, 'point', 'signal'], // entity transaction or operation; a page; b balance that it holds
-  // commit variants and write-ahead logging
-  outcomePresumed: [1301, 'point', 'message', oneOf(['abort', 'commit'])], // entity branch that the coordinator has no record of; a its answer
-  pageUpdated: [1302, 'point', 'message'], // entity process; a page changed in memory; b number of its log record
-  pageFlushBegun: [1303, 'point', 'message'], // entity process; a page; b value being written to the data disk
-  // client histories
-  clientRead: [1310, 'point', 'message', NUMBER, STRING], // entity process; a value; b string: transaction and item
-  clientWrote: [1311, 'point', 'message', NUMBER, STRING], // entity process; a value; b string: transaction and item
-  clientEnded: [1312, 'point', 'transaction', named(ClientOutcome), STRING], // entity process; a ClientOutcome; b string: transaction
-  clientConfirmed: [1313, 'point', 'message', NUMBER, STRING], // entity process; a value read outside any transaction; b string: item
-  // nested transactions
-  tripBegun: [1320, 'point', 'transaction'], // entity client; a number of the trip
-  tripEnded: [1321, 'point', 'transaction', named(ClientOutcome)], // entity client; a ClientOutcome
-  treeNodeBegun: [1322, 'point', 'transaction', NUMBER, STRING], // entity process; a depth, 0 for the top level; b string: transaction and task
-  bookingMade: [1323, 'point', 'message', ENTITY, STRING], // entity process; a entity: client; b string: transaction and task
-  tentativeWrite: [1324, 'point', 'message', NUMBER, STRING], // entity server; a value; b string: transaction that now holds the lock
-  lockInherited: [1325, 'point', 'message', NUMBER, STRING], // entity server; b string: child whose parent now holds the lock
-  childUndone: [1326, 'point', 'message', NUMBER, STRING], // entity server; a restored value; b string: aborted child
-  itemSettled: [1327, 'point', 'message', NUMBER, STRING], // entity server; a committed value, with no update pending; b string: item
-  // recovery management
-  resourceHeld: [1340, 'point', 'message', NUMBER, STRING], // entity server; a transaction; b string: resource
-  resourceReleased: [1341, 'point', 'message', NUMBER, STRING], // entity server; a transaction; b string: resource
-  serverJoined: [1342, 'point', 'message', ENTITY, named(Participation)], // entity branch; a entity: server; b Participation
-  serverVoted: [1343, 'point', 'message'], // entity server; a transaction
-  superiorIs: [1344, 'point', 'message', ENTITY], // entity branch; a entity: the superior transaction manager
-  managerCalled: [1345, 'point', 'packet', ENTITY], // entity thread whose next Send is a commit protocol message; a entity: subordinate manager; b transaction
-  ownerLost: [1346, 'point', 'transaction'], // entity branch: its owner has died, or its superior no longer answers for it
-  ownerCommits: [1347, 'point', 'transaction'], // entity owner; a transaction
-} as const satisfies KindTable
+  // Work of several writes
+  workBegun: point(350, 'transaction', 'process', {
+    items: number('number that it will write'),
+    accounts: number('how many of them are accounts'),
+  }),
+  workBefore: point(351, 'signal', 'process', { item: number(), value: number('the old one') }),
+  workPlanned: point(352, 'signal', 'process', { item: number(), value: number('the new one') }),
+  workEnded: point(353, 'transaction', 'process', { outcome: oneOf(WorkEnd) }),
+  numberFound: point(354, 'message', 'auditor', { item: number(), value: number() }),
+  numberMissing: point(355, 'message', 'auditor', { item: number('that cannot be read') }),
+  audited: point(356, 'transaction', 'auditor', { items: number('number that it could read') }),
+  mounted: point(357, 'message', 'process', {
+    blocks: number('read before it served'),
+    isRecovery: flag('after a crash'),
+  }),
+  intentionsKept: point(358, 'message', 'process: the transaction is committed from here on', {
+    transaction: number(),
+    items: number('number in its list'),
+  }),
+  intentionsReplayed: point(359, 'message', 'process', { items: number('number redone') }),
+  // Atomic commitment
+  commitBegun: point(300, 'message', 'branch of the coordinator', { participants: number() }),
+  voted: point(301, 'message', 'branch', { vote: oneOf(Vote) }),
+  decided: point(302, 'transaction', 'branch', {
+    decision: oneOf(['abort', 'commit']),
+    source: oneOf(DecidedBy, 'how it learned the outcome'),
+  }),
+  recordOf: point(303, 'packet', 'branch', {
+    sequence: number('the number of a record in its log'),
+    recordType: oneOf(CommitRecord),
+  }),
+  inquired: point(304, 'message', 'branch', {
+    recipient: entity('the process asked for the outcome'),
+  }),
+  recovered: point(305, 'message', 'branch', { state: oneOf(BRANCH_STATES) }),
+  forgotten: point(306, 'message', 'branch of the coordinator: no acknowledgement is outstanding'),
+  inquiriesStopped: point(1300, 'transaction', 'branch: still in doubt at the retry limit'),
+  lockAwaited: point(310, 'message', 'lock', {
+    waiter: entity(),
+    queued: number('requests now waiting'),
+  }),
+  lockGranted: point(311, 'message', 'lock', {
+    holder: entity('that is granted the lock after waiting'),
+  }),
+  lockWaitsFor: point(483, 'message', 'lock', {
+    waiter: number('the number of the waiting transaction'),
+    holder: number('the number of the transaction that holds the lock'),
+  }),
+  itemSeen: point(312, 'message', 'lock', { reader: entity("that reads the lock's item") }),
+  // Transactions
+  transactionOpen: open(273, 'transaction', 'transaction', {
+    transaction: number(),
+    isRedo: flag('redone, not begun'),
+  }),
+  transactionClose: close(274, 'transaction', 'transaction', { outcome: oneOf(TransactionEnd) }),
+  operated: point(275, 'message', 'transaction', { page: number(), amount: number('added') }),
+  intended: point(276, 'message', 'transaction', {
+    entry: number('of its list, now stable'),
+    digest: hash('of the page as it will be'),
+  }),
+  commitAsked: point(277, 'transaction', 'transaction', { operations: number() }),
+  flagBegun: point(278, 'transaction', 'transaction', {
+    entries: number('that its list is to have'),
+  }),
+  flagSet: point(279, 'transaction', 'transaction: its flag is stable'),
+  reported: point(280, 'transaction', 'transaction', {
+    outcome: oneOf(TransactionEnd, 'as reported to its client'),
+  }),
+  carriedOut: point(281, 'message', 'transaction', {
+    entry: number(),
+    digest: hash('of the page as it is'),
+  }),
+  recoveryOpen: open(282, 'transaction', 'operation'),
+  recoveryClose: close(283, 'transaction', 'operation', {
+    outcome: oneOf(RecoveryFound),
+    transaction: number('0 for none'),
+  }),
+  balanceIs: point(284, 'signal', 'transaction or operation', {
+    page: number(),
+    balance: number(),
+  }),
+  // Commit variants and write-ahead logging
+  outcomePresumed: point(1301, 'message', 'branch that the coordinator has no record of', {
+    decision: oneOf(['abort', 'commit'], "the coordinator's answer"),
+  }),
+  pageUpdated: point(1302, 'message', 'process', {
+    page: number('changed in memory'),
+    sequence: number('the number of its log record'),
+  }),
+  pageFlushBegun: point(1303, 'message', 'process', {
+    page: number(),
+    value: number('being written to the data disk'),
+  }),
+  // Client histories
+  clientRead: point(1310, 'message', 'process', {
+    value: number(),
+    access: text('transaction and item'),
+  }),
+  clientWrote: point(1311, 'message', 'process', {
+    value: number(),
+    access: text('transaction and item'),
+  }),
+  clientEnded: point(1312, 'transaction', 'process', {
+    outcome: oneOf(ClientOutcome),
+    transaction: text(),
+  }),
+  clientConfirmed: point(1313, 'message', 'process', {
+    value: number('read outside any transaction'),
+    item: text(),
+  }),
+  // Nested transactions
+  tripBegun: point(1320, 'transaction', 'client', { trip: number('its number') }),
+  tripEnded: point(1321, 'transaction', 'client', { outcome: oneOf(ClientOutcome) }),
+  treeNodeBegun: point(1322, 'transaction', 'process', {
+    depth: number('0 for the top level'),
+    label: text('transaction and task'),
+  }),
+  bookingMade: point(1323, 'message', 'process', {
+    client: entity(),
+    label: text('transaction and task'),
+  }),
+  tentativeWrite: point(1324, 'message', 'server', {
+    value: number(),
+    transaction: text('that now holds the lock'),
+  }),
+  lockInherited: point(1325, 'message', 'server', {
+    transaction: stored(text('the child whose parent now holds the lock'), 'b'),
+  }),
+  childUndone: point(1326, 'message', 'server', {
+    value: number('restored'),
+    transaction: text('the aborted child'),
+  }),
+  itemSettled: point(1327, 'message', 'server', {
+    value: number('committed, with no update pending'),
+    item: text(),
+  }),
+  // Recovery management
+  resourceHeld: point(1340, 'message', 'server', { transaction: number(), resource: text() }),
+  resourceReleased: point(1341, 'message', 'server', { transaction: number(), resource: text() }),
+  serverJoined: point(1342, 'message', 'branch', {
+    server: entity(),
+    participation: oneOf(Participation),
+  }),
+  serverVoted: point(1343, 'message', 'server', { transaction: number() }),
+  superiorIs: point(1344, 'message', 'branch', {
+    superior: entity('the superior transaction manager'),
+  }),
+  managerCalled: point(1345, 'packet', 'thread whose next Send is a commit protocol message', {
+    subordinate: entity('the subordinate transaction manager'),
+    transaction: number(),
+  }),
+  ownerLost: point(
+    1346,
+    'transaction',
+    'branch: its owner has died, or its superior no longer answers for it',
+  ),
+  ownerCommits: point(1347, 'transaction', 'owner', { transaction: number() }),
+}

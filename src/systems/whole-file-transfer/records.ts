@@ -1,14 +1,29 @@
 /** Record kinds of systems/whole-file-transfer. A path starts with its service, as in `pages:/f1`. */
-import { type KindTable, NUMBER, oneOf, STRING } from '../../trace/kind-table.ts'
+import { flag, hash, number, oneOf, point, text } from '../../trace/declaration.ts'
 
 export const SERVICES = ['pages', 'whole-file', 'immutable'] as const
 export const FOUND_STATES = ['old', 'new', 'mixed'] as const
 
 export const records = {
-  sampleInstalled: [1760, 'point', 'message', NUMBER, STRING], // entity process; a hash of the part that will be read; b string: path
-  sampleOpening: [1761, 'point', 'message', NUMBER, STRING], // entity process; a number of the open; b string: path
-  sampleOpened: [1762, 'point', 'message', NUMBER, STRING], // entity process; a size; b string: path
-  sampleRead: [1763, 'point', 'message', NUMBER, STRING], // entity process; a hash of the bytes; b string: path
-  sampleEdited: [1764, 'point', 'message', NUMBER, STRING], // entity process; a 0 half written, 1 closed; b string: path
-  sampleFound: [1765, 'point', 'transaction', oneOf(FOUND_STATES), STRING], // entity process; a contents at the server; b string: path
-} as const satisfies KindTable
+  sampleInstalled: point(1760, 'message', 'process', {
+    digest: hash('of the part that will be read'),
+    path: text(),
+  }),
+  sampleOpening: point(1761, 'message', 'process', {
+    round: number('the number of the open'),
+    path: text(),
+  }),
+  sampleOpened: point(1762, 'message', 'process', {
+    bytes: number('size of the file'),
+    path: text(),
+  }),
+  sampleRead: point(1763, 'message', 'process', { digest: hash(), path: text() }),
+  sampleEdited: point(1764, 'message', 'process', {
+    isClosed: flag('otherwise half written'),
+    path: text(),
+  }),
+  sampleFound: point(1765, 'transaction', 'process', {
+    state: oneOf(FOUND_STATES, 'of the contents at the server'),
+    path: text(),
+  }),
+}

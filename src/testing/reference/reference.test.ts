@@ -7,10 +7,10 @@ import { entries } from '../../registry/catalogue.ts'
 import { scenarios as scenariosOf } from '../../registry/generated/scenarios.ts'
 import { ALL_METRICS } from '../../registry/metrics.ts'
 import { WHOLE } from '../../registry/simulation.ts'
-import { kinds as core } from '../../trace/kinds/core.ts'
+import { records as core } from '../../trace/core-records.ts'
 import { DEPENDENCIES } from '../import-rules.ts'
 import { momentTable } from './moments.ts'
-import { fieldTable, kindTables } from './records.ts'
+import { fieldTable, kindTable } from './records.ts'
 import { checkTable, metricTable, programTables } from './tables.ts'
 
 const indexes = import.meta.glob('../../systems/*/{model,checks,metrics}/index.ts', {
@@ -18,7 +18,7 @@ const indexes = import.meta.glob('../../systems/*/{model,checks,metrics}/index.t
 })
 const records = import.meta.glob('../../systems/*/records.ts', { eager: true, import: 'records' })
 const recordsOf = (name) =>
-  kindTables(name, Object.keys(records[`../../systems/${name}/records.ts`] ?? {}))
+  kindTable(Object.keys(records[`../../systems/${name}/records.ts`] ?? {}))
 const scenarioFolders = Object.fromEntries(
   readSystems().map(({ name, scenarios }) => [name, scenarios]),
 )
@@ -73,7 +73,7 @@ test('the shared reference is current', () => {
     return `- [${/^# (.*)/.exec(read(path))[1]}](../${path})\n`
   })
   expectSection('docs/mechanisms.md', 'systems', readmes.join(''))
-  expectSection('docs/records.md', 'kinds', `\n${kindTables('core', Object.keys(core))}\n`)
+  expectSection('docs/records.md', 'kinds', `\n${kindTable(Object.keys(core))}\n`)
   expectSection('docs/records.md', 'changes', fieldTable())
   const shared = (key) =>
     Object.values(key === 'metrics' ? ALL_METRICS : WHOLE[key]).filter(

@@ -129,9 +129,13 @@ function describeSequencers(lesson: Lesson): void {
 /** A site is shown passing the token until another takes it. */
 function describeToken(lesson: Lesson): void {
   const passing = new Map<unknown, string>()
-  const records = lesson.records('tokenHeld', 'tokenPassed')
+  const records = lesson.records('change:tokenHeld', 'tokenPassed')
   for (const [i, record] of records.entries()) {
-    if (record.type === 'tokenHeld' && record.b === 0 && records[i + 1]?.type === 'tokenPassed')
+    if (
+      record.type === 'change:tokenHeld' &&
+      record.b === 0 &&
+      records[i + 1]?.type === 'tokenPassed'
+    )
       continue
     const { type, host, entity, b } = record
     const group = lesson.setup.programs?.[lesson.trace.nameOf(entity)]?.args.group

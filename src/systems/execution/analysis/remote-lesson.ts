@@ -97,7 +97,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.status(0, host, shells.includes(host) ? 'shell' : 'idle')
   }
   for (const host of shells) lesson.row(0, host, 'Screen', [])
-  for (const record of lesson.records('text')) {
+  for (const record of lesson.records('change:text')) {
     const { name, host, text } = record
     if (name === 'command') lesson.status(record, host, `$ ${text}`, 'pending')
     else if (name === 'outcome')
@@ -117,7 +117,7 @@ export function describeLesson(lesson: Lesson): void {
     if (hostName(lesson.trace, record.a) === record.host)
       lesson.mark(record, record.host, `${ownerOf(record.b)}’s ${FILES[record.b % 10]}`)
   for (const owner of lesson.processes('home-owner')) {
-    const states = lesson.records('state').filter(({ entity }) => entity === owner)
+    const states = lesson.records('change:state').filter(({ entity }) => entity === owner)
     const woken = states[states.findIndex(({ text }) => text === 'delaying') + 1]
     if (woken) lesson.span(woken, states.at(-1), owner, 'owner computes')
   }

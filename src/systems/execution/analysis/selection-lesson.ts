@@ -11,10 +11,10 @@ const OUTCOMES: Readonly<Record<string, string>> = {
 function describeLoads(lesson: Lesson, hosts: readonly string[]): Loads {
   const history = new Map(hosts.map((host) => [host, [{ index: -1, load: 0, guests: 0 }]]))
   for (const host of hosts) lesson.status(0, host, 'idle')
-  for (const record of lesson.records('value', 'programStarted', 'programEnded', 'crash')) {
+  for (const record of lesson.records('change:value', 'programStarted', 'programEnded', 'crash')) {
     const { type, host, name, index, b } = record
     const entries = history.get(host)
-    if (!entries || (type === 'value' && name !== 'load')) continue
+    if (!entries || (type === 'change:value' && name !== 'load')) continue
     const change = type === 'programStarted' ? 1 : type === 'programEnded' ? -1 : 0
     const load = b + Math.max(0, change)
     entries.push(
@@ -55,7 +55,7 @@ export function describeLesson(lesson: Lesson): void {
   }
   for (const record of lesson.records('hostChosen'))
     lesson.status(record, record.host, `chose ${hostName(lesson.trace, record.a)}`, 'pending')
-  for (const record of lesson.records('text'))
+  for (const record of lesson.records('change:text'))
     if (record.name === 'outcome')
       lesson.status(
         record,

@@ -55,6 +55,6 @@ export function describeLesson(lesson: Lesson): void {
       `${trace.localName(record.a)} ${record.b === JoinRefusal.alreadyMember ? 'already in' : 'refused'}`,
       'loss',
     )
-  for (const record of lesson.records('value'))
+  for (const record of lesson.records('change:value'))
     if (record.name === 'list') lesson.row(record, record.host, 'List', [`${record.text} joined`])
 }

@@ -72,7 +72,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.row(0, client, 'Replies', ['0'])
   }
   for (const client of lesson.processes('asker')) describeBuffers(lesson, client)
-  for (const record of lesson.records('value'))
+  for (const record of lesson.records('change:value'))
     if (record.name === 'replies')
       lesson.row(record, trace.parentOf(record.entity), 'Replies', [record.text])
   for (const record of lesson.records('gotReply'))

@@ -53,7 +53,9 @@ function addOccupancyChart(
 export function describeBuffers(lesson: Lesson, client: EntityId): void {
   const host = lesson.setup.hosts.find(({ entity }) => entity === lesson.trace.parentOf(client))
   if (!host) return
-  const changes = lesson.records('buffersUsed').filter(({ entity }) => entity === host.interface)
+  const changes = lesson
+    .records('change:buffersUsed')
+    .filter(({ entity }) => entity === host.interface)
   addOccupancyChart(lesson, host, changes)
   for (const { index, b: used } of [{ index: 0, b: 0 }, ...changes]) {
     const slots = Array.from({ length: host.buffers }, (_, i) =>

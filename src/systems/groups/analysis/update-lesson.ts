@@ -31,7 +31,7 @@ function nameMessages(lesson: Lesson): void {
 }
 
 function describeState(lesson: Lesson): void {
-  const values = lesson.records('value', 'text')
+  const values = lesson.records('change:value', 'change:text')
   const hasClocks = values.some(({ name }) => name === 'micros-fast')
   const counting = new Set(values.filter(({ name }) => name === 'replies').map(({ host }) => host))
   for (const record of values) {
@@ -65,7 +65,7 @@ function addUpdateTable(lesson: Lesson): void {
   const cells: { index: number; host: string; update: number; chip: Chip }[] = []
   const current = new Map<string, number>()
   const applied = new Map<string, number>()
-  for (const record of lesson.records('value', 'text', 'updateApplied')) {
+  for (const record of lesson.records('change:value', 'change:text', 'updateApplied')) {
     const { index, type, entity, name, host, a, b } = record
     if (type === 'updateApplied') {
       const times = (applied.get(`${entity} ${a} ${b}`) ?? 0) + 1

@@ -24,7 +24,7 @@ const VARIABLES: Readonly<Record<string, string>> = {
 
 /** Processes that share a host get a lane and a row each. */
 function describeStates(lesson: Lesson, processes: ReadonlySet<EntityId>): void {
-  const records = lesson.records('state').filter(({ entity }) => processes.has(entity))
+  const records = lesson.records('change:state').filter(({ entity }) => processes.has(entity))
   const baseName = (name: string): string => name.replace(/#\d+$/, '')
   const names = new Map<string, Set<string>>()
   for (const { host, name } of records)
@@ -44,7 +44,7 @@ function describeStates(lesson: Lesson, processes: ReadonlySet<EntityId>): void 
 function describeVariables(lesson: Lesson, processes: ReadonlySet<EntityId>): void {
   const scripts = new Set(lesson.processes('script'))
   lesson.omit('variables')
-  for (const record of lesson.records('value', 'text')) {
+  for (const record of lesson.records('change:value', 'change:text')) {
     const { entity, name, text } = record
     const owner = lesson.trace.parentOf(entity)
     if (scripts.has(owner)) lesson.row(record, entity, name, [text])

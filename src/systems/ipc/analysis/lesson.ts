@@ -8,7 +8,7 @@ import { describeCalls } from './calls.ts'
 function describeDuplicateFilter(lesson: Lesson): void {
   const { trace } = lesson
   const tables = new Map<string, Map<string, Chip>>()
-  for (const record of lesson.records('alienState', 'crash')) {
+  for (const record of lesson.records('change:alienState', 'crash')) {
     const table = tables.get(record.host) ?? new Map<string, Chip>()
     tables.set(record.host, table)
     if (record.type === 'crash') {

@@ -119,12 +119,12 @@ function describeMaster(lesson: Lesson): void {
         { text: baseName(madeName(lesson.trace, entity, b)), tone: 'loss' },
       ])
   }
-  for (const record of lesson.records('makeBegun', 'remakeBegun', 'value'))
-    if (record.type !== 'value' || record.name === 'jobs left')
+  for (const record of lesson.records('makeBegun', 'remakeBegun', 'change:value'))
+    if (record.type !== 'change:value' || record.name === 'jobs left')
       lesson.status(
         record,
         record.host,
-        `${count(record.type === 'value' ? record.b : record.a, 'job')} left`,
+        `${count(record.type === 'change:value' ? record.b : record.a, 'job')} left`,
         'pending',
       )
   for (const record of lesson.records('makeEnded', 'remakeEnded'))

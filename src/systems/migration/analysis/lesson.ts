@@ -94,7 +94,7 @@ function describeCopying(lesson: Lesson): void {
       parts: [{ value: round.b, tone: round.a === 0 ? 'timer' : 'request' }],
     })),
   }))
-  for (const record of lesson.records('pagesWritten'))
+  for (const record of lesson.records('change:pagesWritten'))
     lesson.row(record, record.host, 'Dirty', [`${record.b} KB`])
 }
 
@@ -108,7 +108,7 @@ export function describeLesson(lesson: Lesson): void {
     for (const host of hostsOf(lesson, program)) lesson.role(host, role)
   for (const host of hostsOf(lesson, 'taker')) lesson.status(0, host, 'no program', 'muted')
   for (const host of hostsOf(lesson, 'mover')) lesson.status(0, host, 'running', 'strong')
-  for (const record of lesson.records('value', 'text')) {
+  for (const record of lesson.records('change:value', 'change:text')) {
     const { name, host, text } = record
     if (name === 'KB to copy') lesson.row(record, host, 'To copy', [`${text} KB`])
     else if (name === 'count') lesson.row(record, host, 'Count', [text])

@@ -125,7 +125,7 @@ export function describeLesson(lesson: Lesson): void {
     )
   for (const record of lesson.records('diskReplaced', 'diskLost'))
     lesson.row(record, record.host, 'Disk', [], { durable: true })
-  const states = lesson.records('copyState').filter(({ text }) => text !== 'away')
+  const states = lesson.records('change:copyState').filter(({ text }) => text !== 'away')
   if (states.some(({ text }) => text !== 'serving'))
     for (const record of states)
       lesson.status(record, record.host, record.text === 'serving' ? '' : 'catching up', 'pending')

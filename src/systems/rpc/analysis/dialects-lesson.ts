@@ -21,8 +21,8 @@ const protocolOf = ({ setup }: Lesson, host: string): string =>
 function showSavedReplies(lesson: Lesson): ReadonlyMap<EntityId, Saved> {
   const saved = new Map<EntityId, Saved>()
   const clients = lesson.processes('service-client')
-  for (const record of lesson.records('replied', 'replyReleased', 'alienFor')) {
-    const exchange = record.type === 'alienFor' ? record.a : record.entity
+  for (const record of lesson.records('replied', 'replyReleased', 'change:alienFor')) {
+    const exchange = record.type === 'change:alienFor' ? record.a : record.entity
     const known = saved.get(exchange)
     if (known) known.to ??= record
     else if (

@@ -44,7 +44,7 @@ function describeVariables(lesson: Lesson): void {
   for (const { entity, a, text } of lesson.records('scriptShows'))
     chosen.set(entity, (chosen.get(entity) ?? new Set()).add(`${SHOWN_AS[a]} ${text}`))
   const bars = new Map<EntityId, LessonRecord>()
-  for (const record of lesson.records('value', 'text')) {
+  for (const record of lesson.records('change:value', 'change:text')) {
     const { name, text } = record
     const process = lesson.trace.parentOf(record.entity)
     const shown = chosen.get(process)

@@ -2,8 +2,9 @@
 
 import type { LessonRecord, LessonRun } from '../../../analysis/lesson/description.ts'
 import { packetsOf } from '../../../analysis/lesson/packets.ts'
-import { programsOf, type RecordType, recordsOf } from '../../../analysis/lesson/records.ts'
+import { programsOf, recordsOf } from '../../../analysis/lesson/records.ts'
 import { sentTo } from '../../../analysis/stage/sent-to.ts'
+import type { RecordName } from '../../../trace/named-record.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
 import type { Trace } from '../../../trace/trace.ts'
 import { messageNamer } from './message-names.ts'
@@ -63,8 +64,8 @@ function ownership(trace: Trace, command: number): (process: EntityId, at: Recor
 export function commandEffects(run: LessonRun, command: number): CommandEffects {
   const { trace } = run
   const owns = ownership(trace, command)
-  const all = (type: RecordType): LessonRecord[] => recordsOf(trace, [type])
-  const own = (type: RecordType): LessonRecord[] =>
+  const all = (type: RecordName): LessonRecord[] => recordsOf(trace, [type])
+  const own = (type: RecordName): LessonRecord[] =>
     all(type).filter(({ entity, index }) => owns(entity, index))
   const proposals = own('changeProposed')
   const writes = own('changeWrites')

@@ -32,14 +32,19 @@ export function blockChanges(lesson: Lesson): BlockChange[] {
   const states = new Map<EntityId, string>()
   const contents = new Map<EntityId, string>()
   const failed = new Set<EntityId>()
-  const records = lesson.records('blockState', 'blockContent', 'diskLost', 'diskReplaced')
+  const records = lesson.records(
+    'change:blockState',
+    'change:blockContent',
+    'diskLost',
+    'diskReplaced',
+  )
   return records.flatMap((record) => {
     const { entity, type, text, b } = record
     if (type === 'diskLost' || type === 'diskReplaced') {
       failed[type === 'diskLost' ? 'add' : 'delete'](entity)
       return []
     }
-    if (type === 'blockState')
+    if (type === 'change:blockState')
       states.set(entity, failed.has(lesson.trace.parentOf(entity)) ? 'lost' : text)
     else contents.set(entity, words.get(`${entity} ${b}`) ?? 'garbage')
     const state = states.get(entity) ?? 'good'
@@ -164,9 +169,9 @@ export function describeLesson(lesson: Lesson): void {
     lesson.row(since, record.host, lane, [{ text, tone: isGood ? 'plain' : 'loss' }], {
       durable: true,
     })
-    if (!isGood && record.type === 'blockState') lesson.mark(record, lane, text, 'loss')
+    if (!isGood && record.type === 'change:blockState') lesson.mark(record, lane, text, 'loss')
   }
-  for (const record of lesson.records('value', 'text'))
+  for (const record of lesson.records('change:value', 'change:text'))
     if (record.name === 'account') lesson.row(record, record.host, 'Memory', [record.text])
   for (const record of lesson.records('stablePutClose', 'stableGetClose', 'cleanupClose')) {
     lesson.status(record, record.host, 'idle', 'muted')

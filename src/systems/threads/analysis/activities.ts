@@ -82,7 +82,7 @@ export function drawActivities(
 
 /** A row on the host's card for the count of each of these semaphores. */
 export function drawSemaphores(lesson: Lesson, names: readonly string[]): void {
-  for (const record of lesson.records('value'))
+  for (const record of lesson.records('change:value'))
     if (names.includes(record.name))
       lesson.row(record, record.host, record.name, [String(record.b)])
 }

@@ -137,6 +137,6 @@ export function describeLesson(lesson: Lesson): void {
       lesson.mark(record, host, a === TransactionEnd.committed ? 'clear flag' : 'discard list')
     else if (a === RecoveryFound.discarded) lesson.mark(record, host, 'discard list')
   }
-  for (const record of lesson.records('text'))
+  for (const record of lesson.records('change:text'))
     if (record.name === 'outcome') lesson.row(record, record.host, 'Outcome', [record.text])
 }

@@ -63,7 +63,7 @@ export function describeBranches(lesson: Lesson): void {
       .map(({ entity }) => entity),
   )
   const inDoubt = new Map<number, LessonRecord>()
-  for (const record of lesson.records('branchState', 'recovered')) {
+  for (const record of lesson.records('change:branchState', 'recovered')) {
     const { entity } = record
     const text = record.type === 'recovered' ? (BRANCH_STATES[record.a] ?? '') : record.text
     if (text !== 'none') lesson.status(record, entity, text, TONES[text])
@@ -100,14 +100,14 @@ function describeLocks(lesson: Lesson): void {
   const { trace } = lesson
   const queues = new Map<string, { since: LessonRecord; name: string }[]>()
   for (const record of lesson.records(
-    'lockHolder',
+    'change:lockHolder',
     'lockAwaited',
     'lockWaitsFor',
     'lockGranted',
     'crash',
   )) {
     const { type, host, a, text } = record
-    if (type === 'lockHolder') {
+    if (type === 'change:lockHolder') {
       lesson.row(record, host, `Lock ${record.name}`, [
         text ? `held by ${text}` : { text: 'free', tone: 'muted' },
       ])

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import { kindNumber } from '../../../../trace/predicate.ts'
+import { kindNumber } from '../../../../trace/named-record.ts'
 import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
 import { processMigration } from './document.ts'
 
