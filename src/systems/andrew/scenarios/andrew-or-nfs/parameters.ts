@@ -40,7 +40,7 @@ export const parameters: readonly Switch[] = [
   }),
   numberParameter('serverSpeedup', 'Server speed', [1, 1, 4], {
     description:
-      'The server’s processor runs this many times as fast as that of the chosen hardware.',
+      'The processor time that the file service spends on each call is divided by this factor.',
     unit: '×',
   }),
   choiceParameter('machine', 'Hardware', {

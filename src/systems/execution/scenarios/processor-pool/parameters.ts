@@ -23,7 +23,8 @@ export const parameters: readonly Switch[] = [
     description: 'Each of these users has a workstation and submits jobs from it.',
   }),
   numberParameter('pool', 'Pool size', [2, 10, 20], {
-    description: 'When the processors are shared, the pool has this many.',
+    description:
+      'Besides the workstations there are this many processors, which the users either own or share.',
   }),
   numberParameter('jobsPerMinute', 'Arrival rate per user', [1, 2, 60], {
     description: 'Poisson arrivals.',
