@@ -16,8 +16,8 @@ import { BadInput } from '../engine/assert.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { known } from '../runner/known.ts'
 import { withMakefile } from '../systems/make/intake/own-makefile.ts'
-import { packMakefile } from '../systems/make/intake/pack.ts'
-import type { Folder } from '../systems/make/makefile/folder.ts'
+import { neededVariables, packMakefile } from '../systems/make/intake/pack.ts'
+import { type Folder, folderPath } from '../systems/make/makefile/folder.ts'
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
@@ -85,6 +85,7 @@ export function diskFolder(directory: string): Folder {
     }
   }
   return {
+    path: folderPath(basename(root)),
     list: (path) =>
       typeOf(path) !== 'directory'
         ? []
@@ -109,8 +110,9 @@ export function loadFile(
   if (isMakefile(basename(path), text)) {
     const packed = packMakefile(text, diskFolder(dirname(path)), goal, overrides(variables))
     const load = withMakefile(libraryDocument('parallel-make') as ScenarioDocument, packed)
-    if (!load.ok && load.sentence.includes('is never run'))
-      throw new BadInput(`${load.sentence} --var NAME=value overrides a variable.`)
+    const needed = load.ok ? [] : neededVariables(packed).map((name) => `--var ${name}=value`)
+    if (!load.ok && needed.length > 0)
+      throw new BadInput(`${load.sentence} Or give ${needed.join(' ')}.`)
     return loaded(load)
   }
   if (goal !== '' || variables.size > 0)

@@ -31,7 +31,9 @@ export function readChosen(files: readonly File[]): Promise<Input> {
   )
   const isFolder =
     first?.webkitRelativePath || (files.length > 1 && makefileAmong([...listing.keys()]))
-  return first && !isFolder ? readFile(first) : readFolder(listing)
+  return first && !isFolder
+    ? readFile(first)
+    : readFolder(listing, first?.webkitRelativePath?.split('/')[0] ?? '')
 }
 
 /** Call it during the drop event: the browser empties `transfer` afterwards. */
@@ -56,10 +58,10 @@ export async function readDropped(transfer: DataTransfer): Promise<Input> {
       for (let batch = await next(); batch.length > 0; batch = await next()) entries.push(...batch)
     }
   }
-  return readFolder(listing)
+  return readFolder(listing, root.slice(1, -1))
 }
 
-async function readFolder(listing: Listing): Promise<Input> {
+async function readFolder(listing: Listing, folderName: string): Promise<Input> {
   const paths = [...listing.keys()].filter((path) => !SKIPPED.test(path))
   if (paths.length > ENTRIES_MAX) throw new Error('The folder has more than 50,000 files.')
   const name = makefileAmong(paths)
@@ -67,10 +69,14 @@ async function readFolder(listing: Listing): Promise<Input> {
   const { folderOf, packMakefile } = await import('../../registry/intake.ts')
   const texts = new Map<string, string>()
   const wanted = new Set([name])
-  const folder = folderOf(paths, (path) => {
-    if (!texts.has(path) && listing.has(path)) wanted.add(path)
-    return texts.get(path) ?? null
-  })
+  const folder = folderOf(
+    paths,
+    (path) => {
+      if (!texts.has(path) && listing.has(path)) wanted.add(path)
+      return texts.get(path) ?? null
+    },
+    folderName,
+  )
   let size = 0
   // The parser is synchronous and files are not, so it runs again until it asks for no more.
   for (let pass = 0; pass < INCLUDE_DEPTH_MAX; pass++) {

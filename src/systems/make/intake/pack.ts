@@ -1,8 +1,10 @@
 import { withoutFence } from '../../../document/input-file.ts'
 import { readAppendix, withAppendix } from '../makefile/appendix.ts'
 import { Files, type Folder } from '../makefile/folder.ts'
-import { graphFor } from '../makefile/graph.ts'
+import { graphFor, makeGraph } from '../makefile/graph.ts'
 import { MakefileError } from '../makefile/makefile-error.ts'
+
+const NEEDED_MAX = 8
 
 /** A makefile and all that it uses of its folder, as one text. */
 export function packMakefile(
@@ -32,6 +34,22 @@ export function packMakefile(
     if (!(error instanceof MakefileError)) throw error
   }
   return withAppendix(invocation)
+}
+
+/** The variables whose values a refused makefile lacks. Each is found by leaving those before it empty. */
+export function neededVariables(packed: string): string[] {
+  const given = new Map<string, string>()
+  while (given.size < NEEDED_MAX) {
+    try {
+      makeGraph(packed, '', given)
+      break
+    } catch (error) {
+      if (!(error instanceof MakefileError)) throw error
+      if (error.variable === '' || given.has(error.variable)) break
+      given.set(error.variable, '')
+    }
+  }
+  return [...given.keys()]
 }
 
 /** The scenario offers its compile time as $(CPU), unless the makefile means something else by that name. */

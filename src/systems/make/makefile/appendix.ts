@@ -19,10 +19,12 @@ export interface Invocation {
 
 export function withAppendix({ text, files, goal, given }: Invocation): string {
   if (!files) return text
+  const name = files.folder.path.split('/').at(-1)
   return [
     text,
     '',
     HEADING,
+    ...(files.usesPath && name ? [`#folder ${name}`] : []),
     ...(goal === '' ? [] : [`#goal ${goal}`]),
     ...[...given].map(([name, value]) => `#set ${name}=${value}`),
     ...[...files.patterns].map((pattern) => `#wildcard ${pattern}`),
@@ -44,10 +46,13 @@ export function readAppendix(whole: string): Invocation {
   let content: string[] = []
   const patterns = new Set<string>()
   let goal = ''
+  let name = ''
   // Lines that a user adds below the appendix still belong to the makefile.
   const rest = splitLines(whole.slice(at)).map((line) => {
-    const [, key, value = ''] = /^#(goal|set|wildcard|file|include|\|)(?: (.*))?$/s.exec(line) ?? []
+    const [, key, value = ''] =
+      /^#(folder|goal|set|wildcard|file|include|\|)(?: (.*))?$/s.exec(line) ?? []
     if (key === 'goal') goal = value
+    else if (key === 'folder') name = value
     else if (key === 'set')
       given.set(value.split('=')[0] as string, value.slice(value.indexOf('=') + 1))
     else if (key === 'wildcard') patterns.add(value)
@@ -60,7 +65,7 @@ export function readAppendix(whole: string): Invocation {
     return key || line === HEADING ? '' : line
   })
   const files = new Files(
-    folderOf(paths, (path) => included.get(path)?.join('\n') ?? null),
+    folderOf(paths, (path) => included.get(path)?.join('\n') ?? null, name),
     patterns,
   )
   return { text: whole.slice(0, at) + rest.join('\n'), files, goal, given }

@@ -65,12 +65,17 @@ export class Conditions {
     if (!TESTS.has(word)) throw new MakefileError(place, 'what follows “else” is not a condition')
     if (word.endsWith('def')) {
       const name = variables.expand(rest, place).trim()
-      const value = variables.scope(name)?.value ?? ''
-      return unknownIn(name + value) || (value !== '') === (word === 'ifdef')
+      const value = variables.unknowns.heldBy(name, variables.scope(name)?.value ?? '')
+      return unknownIn(name) || this.decide([value, ''], word === 'ifndef')
     }
     const pair = operands(rest).map((each) => variables.expand(each, place))
     if (pair.length !== 2) throw new MakefileError(place, `“${word}” needs two values to compare`)
-    return unknownIn(pair.join('')) || (pair[0] === pair[1]) === (word === 'ifeq')
+    return this.decide(pair, word === 'ifeq')
+  }
+
+  private decide(pair: readonly string[], wantsEqual: boolean): boolean | string {
+    const result = this.variables.unknowns.map(pair, ([left, right]) => (left === right ? '=' : ''))
+    return unknownIn(result) || (result === '=') === wantsEqual
   }
 
   end(): void {

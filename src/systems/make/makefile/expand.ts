@@ -1,5 +1,5 @@
 /** Expands `$(NAME)`, `${NAME}`, `$X`, `$(OBJECTS:.o=.c)` and function calls. */
-import { type Files, inside } from './folder.ts'
+import { type Files, mayLeave, resolved } from './folder.ts'
 import { FUNCTIONS, wordsIn } from './functions.ts'
 import { Budget, overgrown, TEXT_MAX } from './limits.ts'
 import { closing, splitArguments } from './lines.ts'
@@ -65,12 +65,38 @@ export class Expander {
   }
 
   /** The matching names, or a marker if they cannot be known. */
-  wildcard(pattern: string, place: Place): string[] {
-    const isInside = inside(pattern) !== null
+  private wildcard(pattern: string, place: Place, what = 'the wildcard'): string[] {
+    const isInside = this.files ? this.files.inside(pattern) !== null : !mayLeave(pattern)
     if (isInside && this.files?.canMatch(pattern)) return this.files.glob(pattern)
     const cause = isInside ? 'has no folder to look in' : 'looks outside the makefile’s folder'
     const remedy = `write the names out${isInside ? ', or open the whole folder' : ''}`
-    return [this.unknowns.marker(place, `the wildcard ${quoted(pattern)} ${cause}`, remedy)]
+    return [this.unknowns.marker(place, `${what} ${quoted(pattern)} ${cause}`, remedy)]
+  }
+
+  private absolute(name: string, place: Place): string {
+    const { files, unknowns } = this
+    if (name.startsWith('/')) return resolved('', name)
+    if (!files)
+      return unknowns.marker(
+        place,
+        'the folder’s path is not known',
+        'open the whole folder, or write the path out',
+      )
+    const path = files.absolute(name)
+    if (!files.folder.path || files.inside(name) === null)
+      unknowns.note(
+        place,
+        `the real path of ${quoted(name)} is not known, so it is taken as ${quoted(path)}`,
+      )
+    return path
+  }
+
+  /** Nothing if the file is missing. An extract without the folder's name does not record missing files. */
+  private real(name: string, place: Place): string[] {
+    const isAssumed =
+      /^[./]+$/.test(name) || (this.files?.folder.path === '' && !this.files.canMatch(name))
+    const found = isAssumed ? [name] : this.wildcard(name, place, '$(realpath …) of')
+    return found.map((each) => unknownIn(each) || this.absolute(each, place))
   }
 
   private text(text: string, context: Context): string {
@@ -97,10 +123,11 @@ export class Expander {
   private value(name: string, context: Context): string {
     const found = context.scope(name)
     if (!found) return ''
-    if (!found.isSimple)
-      return this.text(found.value, { ...context, source: found.place ?? context.source })
-    this.budget.charge('characters', found.value.length, context.place)
-    return found.value
+    if (found.isSimple) this.budget.charge('characters', found.value.length, context.place)
+    const value = found.isSimple
+      ? found.value
+      : this.text(found.value, { ...context, source: found.place ?? context.source })
+    return found.origin === 'automatic' ? value : this.unknowns.heldBy(name, value)
   }
 
   private reference(body: string, context: Context): string {
@@ -143,7 +170,7 @@ export class Expander {
       case 'warning':
         return ''
       case 'if': {
-        const test = expand(first.trim())
+        const test = this.unknowns.map([expand(first.trim())], ([text]) => (text ? 'true' : ''))
         return undecided(test) || expand(test === '' ? third : second)
       }
       case 'and':
@@ -200,8 +227,11 @@ export class Expander {
       else this.effects.fail(first, source)
       return ''
     }
-    if (unknownIn(all)) return unknownIn(all)
     const work = FUNCTIONS.get(name)
+    if (unknownIn(all))
+      return work
+        ? this.unknowns.map(args, (each) => this.apply(name, each, context))
+        : unknownIn(all)
     if (work && args.length < work.least)
       throw new MakefileError(source, `$(${name} …) needs ${work.least} arguments`)
     this.budget.charge('characters', work?.grows?.(args) ?? 0, place)
@@ -211,15 +241,11 @@ export class Expander {
   }
 
   private lookUp(name: string, text: string, { scope, source }: Context): string {
-    // Paths stay relative, so that a run does not depend on where the folder is.
-    if (name === 'abspath' || name === 'realpath')
-      return wordsIn(text)
-        .map((path) => (inside(path) ?? path) || '.')
-        .join(' ')
-    if (name === 'wildcard')
-      return wordsIn(text)
-        .flatMap((each) => this.wildcard(each, source))
-        .join(' ')
+    const forEach = (work: (word: string) => string | string[]): string =>
+      wordsIn(text).flatMap(work).join(' ')
+    if (name === 'abspath') return forEach((word) => this.absolute(word, source))
+    if (name === 'realpath') return forEach((word) => this.real(word, source))
+    if (name === 'wildcard') return forEach((word) => this.wildcard(word, source))
     const found = scope(text)
     if (name === 'value') return found?.value ?? ''
     if (!found) return 'undefined'

@@ -2,12 +2,18 @@
 import { Budget } from './limits.ts'
 
 export interface Folder {
+  /** Its absolute path, or '' if its name is not known. */
+  readonly path: string
   /** Entries of `''` or `'src/'`; the names of directories end in a slash. */
   list(directory: string): Iterable<string>
   read(path: string): string | null
 }
 
-export function folderOf(paths: Iterable<string>, read: Folder['read']): Folder {
+/** Only the name is real, so that a run does not depend on where the folder is. */
+export const folderPath = (name: string): string =>
+  name && `/path/to/${name.replace(/\p{Cc}/gu, '?')}`
+
+export function folderOf(paths: Iterable<string>, read: Folder['read'], name = ''): Folder {
   const directories = new Map<string, Set<string>>()
   const budget = new Budget()
   for (const path of paths) {
@@ -18,20 +24,20 @@ export function folderOf(paths: Iterable<string>, read: Folder['read']): Folder 
       directory += name
     }
   }
-  return { list: (directory) => directories.get(directory) ?? [], read }
+  return { path: folderPath(name), list: (directory) => directories.get(directory) ?? [], read }
 }
 
-/** Without `.` and `..`; null if the path leaves the directory. */
-export function inside(path: string): string | null {
-  if (/^[/~]/.test(path)) return null
+/** An absolute path without `.` and `..`. */
+export function resolved(directory: string, name: string): string {
   const parts: string[] = []
-  for (const part of path.split('/')) {
-    if (part === '..' && parts.pop() === undefined) return null
-    if (part !== '..' && part !== '.' && part !== '') parts.push(part)
+  for (const part of (name.startsWith('/') ? name : `${directory}/${name}`).split('/')) {
+    if (part === '..') parts.pop()
+    else if (part !== '.' && part !== '') parts.push(part)
   }
-  return parts.join('/')
+  return `/${parts.join('/')}`
 }
 
+export const mayLeave = (name: string): boolean => /^(?:[/~]|(?:\.\/)*\.\.(?:\/|$))/.test(name)
 export const isGlob = (word: string): boolean => /[*?[]/.test(word)
 
 export class Files {
@@ -40,13 +46,35 @@ export class Files {
   readonly included = new Map<string, string>()
   private readonly listings = new Map<string, ReadonlySet<string>>()
   private readonly budget = new Budget()
-  private readonly folder: Folder
+  /** Whether the makefile used the folder's absolute path. */
+  usesPath = false
+  readonly folder: Folder
+  private readonly root: string
+  private readonly directory: string
   private readonly completeFor: ReadonlySet<string> | undefined
 
-  /** `completeFor`: if the folder is only an extract, the wildcards for which it has every match. */
-  constructor(folder: Folder, completeFor?: ReadonlySet<string>) {
+  /**
+   * `completeFor`: if the folder is only an extract, the wildcards for which it has every match.
+   * `directory`: where make runs, if that is below the top of the folder.
+   */
+  constructor(folder: Folder, completeFor?: ReadonlySet<string>, directory = '') {
     this.folder = folder
     this.completeFor = completeFor
+    this.root = (folder.path || folderPath('project')).replace(/\/?$/, '/')
+    this.directory = directory || this.root
+  }
+
+  absolute(name: string): string {
+    this.usesPath = true
+    return resolved(this.directory, name)
+  }
+
+  /** The path from the top of the folder; null if it is outside. */
+  inside(name: string): string | null {
+    const path = resolved(this.directory, name)
+    if (name.startsWith('~') || !`${path}/`.startsWith(this.root)) return null
+    this.usesPath ||= mayLeave(name)
+    return path.slice(this.root.length)
   }
 
   canMatch(pattern: string): boolean {
@@ -60,7 +88,7 @@ export class Files {
   }
 
   has(name: string): boolean {
-    const path = inside(name)
+    const path = this.inside(name)
     if (!path) return path === ''
     const cut = path.lastIndexOf('/') + 1
     const names = this.list(path.slice(0, cut))
@@ -71,7 +99,7 @@ export class Files {
   }
 
   read(name: string): string | null {
-    const path = inside(name)
+    const path = this.inside(name)
     if (!path || !this.has(path)) return null
     const text = this.included.get(path) ?? this.folder.read(path)
     if (text !== null) this.included.set(path, text)
@@ -94,7 +122,7 @@ export class Files {
   }
 
   private matching(prefix: string, pattern: string): string[] {
-    const directory = inside(prefix)
+    const directory = this.inside(prefix)
     if (directory === null) return []
     const names = this.list(directory && `${directory}/`)
     this.budget.charge('matches', names.size)

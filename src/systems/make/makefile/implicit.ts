@@ -22,6 +22,9 @@ export function looksLikeSource(name: string): boolean {
   )
 }
 
+const isDeferred = ({ needs, orderOnly }: Rule): boolean =>
+  [...needs, ...orderOnly].some((word) => word.includes('$'))
+
 interface Match {
   readonly pattern: Rule
   /** The pattern with its stem filled in. */
@@ -54,14 +57,19 @@ export class ImplicitRules {
     return null
   }
 
-  /** Applies `.SECONDEXPANSION`. */
-  expanded(rule: Rule, name: string): Rule {
+  /** Applies `.SECONDEXPANSION`. `$$^` holds the prerequisites of those `others` that need none. */
+  expanded(rule: Rule, name: string, others: readonly Rule[]): Rule {
     const { rules, expander, variables } = this.makefile
-    if (!rules.special.has('.SECONDEXPANSION')) return rule
+    if (!rules.special.has('.SECONDEXPANSION') || !isDeferred(rule)) return rule
+    const ready = others.filter((each) => !isDeferred(each))
+    const listed = ready.flatMap(({ needs }) => needs)
+    const orderOnly = ready.flatMap((each) => each.orderOnly)
+    expander.budget.charge('matches', others.length + listed.length + orderOnly.length)
+    const first = ready[0] === others[0] ? undefined : ''
+    const automatics = { stem: rule.stem, listed, orderOnly, newer: [], first }
+    const scope = variables.scopeOf({ name }, automatics)
     const text = [...rule.needs, '|', ...rule.orderOnly].join(' ')
-    if (!text.includes('$')) return rule
-    const result = expander.expand(text, variables.scopeOf(name, [], rule.stem), rule.place)
-    return { ...rule, ...this.makefile.prerequisites(result) }
+    return { ...rule, ...this.makefile.prerequisites(expander.expand(text, scope, rule.place)) }
   }
 
   find(name: string): Rule | undefined {
@@ -81,10 +89,12 @@ export class ImplicitRules {
     return isCatchAll && this.isSource(name) ? undefined : rule
   }
 
-  private isSource(name: string): boolean {
+  /** Whether a name without a rule exists. One that cannot be seen is judged by its ending. */
+  isSource(name: string): boolean {
     const { rules, expander } = this.makefile
     if (rules.explicit.has(name)) return false
-    return expander.files ? this.locate(name) !== null : HANDWRITTEN.test(name)
+    const isVisible = expander.files && expander.files.inside(name) !== null
+    return isVisible ? this.locate(name) !== null : HANDWRITTEN.test(name)
   }
 
   /** `lib.a(x.o)` is matched whole, then as `(x.o)`; the built-in rule archives `x.o`. */
@@ -178,6 +188,7 @@ export class ImplicitRules {
             orderOnly: orderOnly.map(fill),
           },
           name,
+          rules.explicit.get(name) ?? [],
         )
         if (!rule.needs.includes(name)) found.push({ pattern, rule, matchesAnything })
       }

@@ -12,8 +12,12 @@ export function sentenceAt({ line, file = 'the makefile' }: Place, text: string)
 
 /** What is wrong with a makefile, in one sentence that names the line. */
 export class MakefileError extends Error {
-  constructor(place: Place, problem: string) {
+  /** A variable that, if it were given a value, would avoid the error. */
+  readonly variable: string
+
+  constructor(place: Place, problem: string, variable = '') {
     super(sentenceAt(place, problem))
+    this.variable = variable
   }
 }
 

@@ -2,7 +2,7 @@
 import type { Invocation } from './appendix.ts'
 import { Conditions } from './conditions.ts'
 import { Expander, type Scope } from './expand.ts'
-import { isGlob } from './folder.ts'
+import { isGlob, mayLeave } from './folder.ts'
 import { namesIn, wordsIn } from './functions.ts'
 import { firstWord, type Line, linesOf, requireText, splitAt, withoutComment } from './lines.ts'
 import { MakefileError, NOWHERE, type Place, quoted } from './makefile-error.ts'
@@ -129,11 +129,7 @@ export class Makefile {
   }
 
   private assign(assignment: Assignment, place: Place, target?: string): void {
-    this.variables.assign(
-      { ...assignment, value: this.conditions.unknown || assignment.value },
-      place,
-      target,
-    )
+    this.variables.assign(assignment, place, target, this.conditions.unknown)
   }
 
   private takeDirective(text: string, place: Place): boolean {
@@ -161,17 +157,21 @@ export class Makefile {
       // A compiler writes these; they list headers and define no variables.
       if (isRequired)
         unknowns.note(place, 'generated dependency files are missing, so they are ignored')
-    } else if (isRequired)
+    } else if (isRequired) {
+      const isOutside = files ? files.inside(file) === null : mayLeave(file)
+      const [where, remedy] = isOutside
+        ? ['outside the makefile’s folder', 'change the path']
+        : files
+          ? ['not in the makefile’s folder', 'put it there']
+          : ['not available', 'open the whole folder']
       this.variables.missingInclude ||=
         unknownIn(file) ||
         unknowns.marker(
           place,
-          `the included file ${quoted(file)} is not ${files ? 'in the makefile’s folder' : 'available'}`,
-          files
-            ? 'put it there, or paste its text in'
-            : 'open the whole folder, or paste its text in',
+          `the included file ${quoted(file)} is ${where}`,
+          `${remedy}, or paste its text in`,
         )
-    else if (!files && !unknownIn(file))
+    } else if (!files && !unknownIn(file))
       unknowns.note(place, `the optional file ${quoted(file)} is not available, so it is ignored`)
     else this.absentIncludes.set(file, place)
   }

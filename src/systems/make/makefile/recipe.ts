@@ -12,7 +12,7 @@ export function readRecipe(
   { expander, variables }: Makefile,
   target: Target,
 ): { inputs: string[]; ms: number | null; recipe: string[] } {
-  const scope = variables.scopeOf(target.name, target.needs, target.stem, target.parent)
+  const scope = variables.scopeOf(target, target)
   const recipe = target.recipe.map(({ text, place }) => {
     if (/\$[({]MAKE[)}]|(?:^|[@;&] ?)make\s/.test(text))
       expander.unknowns.note(

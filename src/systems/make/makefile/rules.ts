@@ -25,6 +25,11 @@ export interface RecipeLine extends Line {
 const SUFFIXES =
   '.out .a .ln .o .c .cc .C .cpp .p .f .F .m .r .y .l .s .S .mod .def .h .info .dvi .tex .texi .w .sh .el'
 
+const SPECIAL: ReadonlySet<string> = new Set(
+  wordsIn(`.PHONY .SUFFIXES .DEFAULT .PRECIOUS .INTERMEDIATE .SECONDARY .SECONDEXPANSION .DELETE_ON_ERROR
+    .IGNORE .LOW_RESOLUTION_TIME .SILENT .EXPORT_ALL_VARIABLES .NOTPARALLEL .ONESHELL .POSIX`),
+)
+
 export class Rules {
   readonly explicit = new Map<string, Rule[]>()
   readonly patterns: Rule[] = []
@@ -51,7 +56,7 @@ export class Rules {
       return
     }
     for (const name of targets) {
-      if (/^\.[A-Z_]{2,}$/.test(name)) this.addSpecial(name, rule)
+      if (SPECIAL.has(name)) this.addSpecial(name, rule)
       else if (!unknownIn(name))
         this.addExplicit(
           name,

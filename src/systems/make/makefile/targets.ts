@@ -5,13 +5,12 @@ import { MakefileError, NOWHERE, type Place, quoted } from './makefile-error.ts'
 import type { Makefile } from './parse.ts'
 import type { RecipeLine, Rule } from './rules.ts'
 import { possibleNames } from './unknowns.ts'
-import type { Dependent } from './variables.ts'
+import type { Automatics, Dependent } from './variables.ts'
 
 export const MAKEFILE_NAME = 'Makefile'
 
-export interface Target extends Dependent {
+export interface Target extends Dependent, Automatics {
   readonly place: Place
-  readonly stem: string
   readonly recipe: readonly RecipeLine[]
   readonly needs: readonly string[]
   readonly orderOnly: readonly string[]
@@ -54,27 +53,33 @@ export class Targets {
 
   private fromRules(name: string, written: readonly Rule[], parent: Target | null): Target {
     const { phony, special } = this.makefile.rules
-    const rules = written.map((rule) => this.implicit.expanded(rule, name))
+    // GNU make puts the rule with the recipe first, and expands them in that order.
+    const main = written.findLast(({ recipe }) => recipe.length > 0)
+    const rules = main ? [main, ...written.filter((rule) => rule !== main)] : [...written]
+    for (const [i, rule] of rules.entries()) rules[i] = this.implicit.expanded(rule, name, rules)
     const sibling = this.madeWith.get(name)
     if (sibling) {
       const target = this.merge(name, rules)
       return { ...target, needs: [...new Set([sibling, ...target.needs])] }
     }
-    const own = rules.findLast(({ recipe }) => recipe.length > 0)
+    const own = main && rules[0]
     if (own?.separator === '&:') this.group(name, own)
     if (own || phony.has(name)) return this.merge(name, rules, own)
     const path = this.implicit.locate(name)
-    const implicit =
-      this.implicit.find(name) ??
-      (path || (!parent && rules.length === 0) ? undefined : this.implicit.guess(name))
+    const fallback = special.get('.DEFAULT')
+    const isDefault = fallback?.recipe.length && rules.length === 0 && !this.implicit.isSource(name)
+    const mayGuess =
+      !path && (parent || rules.length > 0) && !(isDefault && this.makefile.expander.files)
+    const implicit = this.implicit.find(name) ?? (mayGuess ? this.implicit.guess(name) : undefined)
     if (implicit) this.group(name, implicit)
     if (implicit || rules.length > 0) return this.merge(name, rules, implicit)
     if (path) return this.merge(path, [])
+    if (isDefault)
+      return { ...this.merge(name, [], { ...fallback, needs: [], orderOnly: [] }), first: name }
     if (parent && (looksLikeSource(name) || /^\.{0,2}\//.test(name))) {
       this.assumed.push(name)
       return this.merge(name, [])
     }
-    if (special.has('.DEFAULT')) return this.merge(name, [], special.get('.DEFAULT'))
     if (!parent) throw new MakefileError(NOWHERE, `has no rule for ${quoted(name)}`)
     throw new MakefileError(
       parent.place,
@@ -89,15 +94,19 @@ export class Targets {
   /** The prerequisites of the rule with the recipe come first. */
   private merge(name: string, rules: readonly Rule[], main?: Rule): Target {
     const { unknowns } = this.makefile.expander
-    const all = main ? [main, ...rules] : rules
+    const all = main ? [main, ...rules.filter((rule) => rule !== main)] : rules
     for (const rule of all) unknowns.requireKnown(rule.unknown)
     const recipe = main?.recipe.some(({ text }) => text.trim() !== '') ? main.recipe : []
     if (recipe.every(({ unknown }) => unknown)) unknowns.requireKnown(recipe[0]?.unknown ?? '')
-    const needs = new Set(all.flatMap((rule) => rule.needs))
+    const listed = all.flatMap((rule) => rule.needs)
+    const needs = new Set(listed)
     const orderOnly = [...new Set(all.flatMap((rule) => rule.orderOnly))].filter(
       (each) => !needs.has(each),
     )
     const place = (rules.find((rule) => rule === main) ?? rules[0] ?? main)?.place ?? NOWHERE
-    return { name, place, stem: main?.stem ?? '', recipe, needs: [...needs], orderOnly }
+    const suffix = name.slice(name.lastIndexOf('.'))
+    const stem =
+      main?.stem || (this.makefile.rules.suffixes.has(suffix) ? name.slice(0, -suffix.length) : '')
+    return { name, place, stem, recipe, listed, needs: [...needs], orderOnly }
   }
 }

@@ -7,6 +7,16 @@ import { MakefileError, type Place, sentenceAt } from './makefile-error.ts'
 /** Input never contains this character: `requireText` refuses it. */
 const EDGE = '\0'
 const NOTES_MAX = 20
+const CASES_MAX = 32
+
+interface Unknown {
+  readonly place: Place
+  readonly problem: string
+  /** The first variable that held it. */
+  variable: string
+  /** All the values that it can have, if they are known. Null stands for nothing appended. */
+  readonly options?: readonly (string | null)[] | undefined
+}
 
 /** The first marker in the text, or ''. */
 export function unknownIn(text: string): string {
@@ -23,7 +33,7 @@ export function possibleNames(word: string): string {
 export class Unknowns {
   readonly notes = new Set<string>()
   private readonly markers = new Map<string, string>()
-  private readonly refusals = new Map<string, readonly [Place, string]>()
+  private readonly unknowns = new Map<string, Unknown>()
 
   note(place: Place, text: string): void {
     if (this.notes.size < NOTES_MAX) this.notes.add(sentenceAt(place, text))
@@ -31,12 +41,9 @@ export class Unknowns {
 
   marker(place: Place, cause: string, remedy: string): string {
     const key = sentenceAt(place, cause)
-    const marker = this.markers.get(key) ?? `${EDGE}${this.markers.size}${EDGE}`
+    const problem = `${cause}, but the dependency graph depends on it; ${remedy}`
+    const marker = this.markers.get(key) ?? this.add({ place, problem, variable: '' })
     this.markers.set(key, marker)
-    this.refusals.set(marker, [
-      place,
-      `${cause}, but the dependency graph depends on it; ${remedy}`,
-    ])
     this.note(place, `${cause}, so it is ignored`)
     return marker
   }
@@ -45,9 +52,50 @@ export class Unknowns {
     return this.marker(place, `${what} is never run`, 'replace it with its output')
   }
 
+  private add(unknown: Unknown): string {
+    const marker = `${EDGE}${this.unknowns.size}${EDGE}`
+    this.unknowns.set(marker, unknown)
+    return marker
+  }
+
+  /** A value that depends on the unknown `cause`, and is one of `options` if they are given. */
+  choice(cause: string, options?: Unknown['options']): string {
+    return this.add({ ...(this.unknowns.get(cause) as Unknown), options })
+  }
+
+  heldBy(variable: string, value: string): string {
+    const unknown = this.unknowns.get(unknownIn(value))
+    if (unknown) unknown.variable ||= variable
+    return value
+  }
+
+  /** Applies `work` to all that the texts can be. The result is known if it is the same in every case. */
+  map(texts: readonly string[], work: (texts: readonly string[]) => string): string {
+    const cause = unknownIn(texts.join(''))
+    if (!cause) return work(texts)
+    const cases = [texts]
+    const known: (readonly string[])[] = []
+    for (const each of cases) {
+      const marker = unknownIn(each.join(''))
+      const options = marker ? this.unknowns.get(marker)?.options : []
+      if (!options || cases.length + options.length > CASES_MAX) return marker || cause
+      if (!marker) known.push(each)
+      for (const option of options)
+        cases.push(
+          each.map((text) =>
+            (option === null ? text.replaceAll(` ${marker}`, '') : text)
+              .split(marker)
+              .join(option ?? ''),
+          ),
+        )
+    }
+    const results = [...new Set(known.map(work))]
+    return results.length === 1 ? (results[0] as string) : this.choice(cause, results)
+  }
+
   requireKnown(text: string): string {
-    const refusal = this.refusals.get(unknownIn(text))
-    if (refusal) throw new MakefileError(...refusal)
+    const unknown = this.unknowns.get(unknownIn(text))
+    if (unknown) throw new MakefileError(unknown.place, unknown.problem, unknown.variable)
     return text
   }
 }

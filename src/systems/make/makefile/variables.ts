@@ -3,6 +3,7 @@ import { automatic, type Expander, type Scope, type Variable } from './expand.ts
 import { stemOf } from './functions.ts'
 import { findOutside } from './lines.ts'
 import type { Place } from './makefile-error.ts'
+import { type Unknowns, unknownIn } from './unknowns.ts'
 
 export interface Assignment {
   readonly name: string
@@ -15,6 +16,24 @@ export interface Assignment {
 export interface Dependent {
   readonly name: string
   readonly parent?: Dependent | undefined
+}
+
+/** What the automatic variables are made of. */
+export interface Automatics {
+  readonly stem: string
+  /** The normal prerequisites, with repetitions. */
+  readonly listed: readonly string[]
+  readonly orderOnly?: readonly string[]
+  /** Those that are newer than the target; by default all. */
+  readonly newer?: readonly string[] | undefined
+  /** `$<`, if it is not the first prerequisite. */
+  readonly first?: string | undefined
+}
+
+function automaticValue(name: string, target: string, automatics: Automatics): string {
+  const { stem, listed, orderOnly = [], newer = listed, first = listed[0] ?? '' } = automatics
+  const words = { '@': [target], '<': [first], '*': [stem], '|': orderOnly, '?': newer }[name]
+  return (name === '+' ? listed : [...new Set(words ?? listed)]).join(' ')
 }
 
 const DEFAULTS = {
@@ -31,8 +50,8 @@ const DEFAULTS = {
   MAKELEVEL: '0',
   MAKEFILE_LIST: 'Makefile',
   SHELL: '/bin/sh',
-  CURDIR: '.',
-  PWD: '.',
+  CURDIR: '$(abspath .)',
+  PWD: '$(abspath .)',
   // Makefiles test these to refuse an old make.
   '.RECIPEPREFIX': '',
   '.FEATURES':
@@ -68,9 +87,11 @@ export class Variables {
   private readonly byTarget = new Map<string, Map<string, Variable>>()
   private readonly byPattern = new Map<string, Map<string, Variable>>()
   private readonly expander: Expander
+  readonly unknowns: Unknowns
 
   constructor(expander: Expander, given: ReadonlyMap<string, string>, goal: string) {
     this.expander = expander
+    this.unknowns = expander.unknowns
     for (const [name, value] of Object.entries({ ...DEFAULTS, MAKECMDGOALS: goal }))
       this.global.set(name, { value, isSimple: false, origin: 'default' })
     for (const [name, value] of given)
@@ -87,7 +108,8 @@ export class Variables {
     return found ? this.expand(`$(${name})`, found.place ?? { line: 0 }).trim() : ''
   }
 
-  assign(assignment: Assignment, place: Place, target?: string): void {
+  /** `condition` is the marker of an unknown value that decides whether the line counts. */
+  assign(assignment: Assignment, place: Place, target?: string, condition = ''): void {
     const { operator, overrides } = assignment
     const { budget, unknowns } = this.expander
     budget.charge('definitions', 1)
@@ -97,11 +119,16 @@ export class Variables {
     const table = target === undefined ? this.global : this.tableFor(name, target)
     const before = table.get(target ?? name) ?? this.global.get(name)
     const isFixed = before?.origin === 'command line' || before?.origin === 'override'
-    if ((isFixed && !overrides) || (operator === '?=' && before)) return
+    // A variable that was set under an unknown condition may still be undefined.
+    const doubt = condition || (operator === '?=' ? unknownIn(before?.value ?? '') : '')
+    if ((isFixed && !overrides) || (operator === '?=' && before && !unknownIn(before.value))) return
     const appends = operator === '+=' && before
     const isSimple = appends ? before.isSimple : operator.startsWith(':')
-    const written =
-      operator === '!=' ? unknowns.command(place, 'the command after “!=”') : assignment.value
+    const kept = appends ? null : ((before ?? this.scope(name))?.value ?? '')
+    const isLiteral = operator !== '!=' && !`${kept}${assignment.value}`.includes('$')
+    let written = assignment.value
+    if (doubt) written = unknowns.choice(doubt, isLiteral ? [kept, written] : undefined)
+    else if (operator === '!=') written = unknowns.command(place, 'the command after “!=”')
     const added = isSimple ? this.expand(written, place) : written
     const value = appends && before.value ? before.value + (added && ` ${added}`) : added
     // Messages about a function call name the line that holds it.
@@ -123,17 +150,14 @@ export class Variables {
   }
 
   /** A target's automatic variables, then its own, those of the targets that it is built for, and the global ones. */
-  scopeOf(target: string, needs: readonly string[], stem: string, parent?: Dependent): Scope {
+  scopeOf({ name: target, parent }: Dependent, automatics: Automatics): Scope {
     return (name) => {
       if (/^[@<^+?*][DF]$/.test(name)) {
         const value =
           name[1] === 'F' ? `$(notdir $${name[0]})` : `$(patsubst %/,%,$(dir $${name[0]}))`
         return { ...automatic(value), isSimple: false }
       }
-      if (name === '@') return automatic(target)
-      if (name === '<') return automatic(needs[0] ?? '')
-      if (name === '*') return automatic(stem)
-      if (/^[+?^]$/.test(name)) return automatic(needs.join(' '))
+      if (/^[@<^+?*|]$/.test(name)) return automatic(automaticValue(name, target, automatics))
       let found = this.specific(name, target)
       // MS is the time of one recipe, so prerequisites do not inherit it.
       const inherits = name !== 'MS' && (this.byTarget.has(name) || this.byPattern.has(name))
