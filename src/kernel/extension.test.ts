@@ -8,8 +8,8 @@ import { sendFrame } from './network/frames.ts'
 import { acceptRequest, type Transport } from './network/transport.ts'
 import { wake } from './process/run-process.ts'
 import { Note } from './process/system-calls.ts'
+import { finishSend } from './v/awaiting.ts'
 import type { Packet } from './v/packets.ts'
-import { finishSend } from './v/send.ts'
 
 test('a system adds a system call whose state is lost in a crash', () => {
   class CountCall extends SystemCall<number> {}

@@ -5,8 +5,8 @@ import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
 import { deferForGroup, sendPending } from '../migration/deferral.ts'
 import type { Process } from '../process/process.ts'
-import type { Alien } from '../v/aliens.ts'
-import { NackReason, type Packet } from '../v/packets.ts'
+import { type Alien, findAlien } from '../v/aliens.ts'
+import { ignore, NackReason, type Packet } from '../v/packets.ts'
 import { deliver } from '../v/receive.ts'
 import { sendReply } from '../v/reply.ts'
 import { transmit } from '../v/transmit.ts'
@@ -16,10 +16,9 @@ export function onGroupSend(kernel: Kernel, packet: Packet, frame: Frame): void 
   const { sim } = kernel
   const { awake, frozen } = deferForGroup(kernel, packet, frame)
   if (awake.length + frozen.length === 0) return noLocalMember(kernel, packet, frame)
-  const known =
-    kernel.options.duplicateTable === 'off' ? null : kernel.aliens.of(packet.from, packet.boot)
+  const known = findAlien(kernel, packet)
   if (known && packet.sequence < known.sequence)
-    return void sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.oldSequence)
+    return ignore(kernel, frame, IgnoreReason.oldSequence)
   if (known && packet.sequence === known.sequence)
     return onDuplicate(kernel, packet, frame, known, awake)
   if (awake.length === 0) return
@@ -59,7 +58,7 @@ function deliverTo(
 }
 
 function noLocalMember(kernel: Kernel, packet: Packet, frame: Frame): void {
-  kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.noMember)
+  ignore(kernel, frame, IgnoreReason.noMember)
   if (kernel.options.groupNack === 'never') return
   const { sequence, from, to, exchange } = packet
   transmit(kernel, {

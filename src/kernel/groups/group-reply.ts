@@ -6,8 +6,8 @@ import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
 import type { Process } from '../process/process.ts'
 import type { LateReply } from '../process/system-calls.ts'
-import type { Packet } from '../v/packets.ts'
-import { finishSend } from '../v/send.ts'
+import { finishSend } from '../v/awaiting.ts'
+import { ignore, type Packet } from '../v/packets.ts'
 import { hand } from './get-reply.ts'
 
 /** The first reply completes the Send; each member counts once. `belongs`, the reply's true exchange, is only for the trace. */
@@ -40,5 +40,5 @@ export function onGroupReply(kernel: Kernel, process: Process, packet: Packet, f
   const became = groupReply(kernel, process, reply, packet.sequence, packet.exchange.entity)
   const { sim } = kernel
   if (became === 'duplicate') sim.emit(Kind.duplicateReply, frame.entity, kernel.host)
-  if (became === 'late') sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.oldSequence)
+  if (became === 'late') ignore(kernel, frame, IgnoreReason.oldSequence)
 }

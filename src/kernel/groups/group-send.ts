@@ -4,20 +4,19 @@
  */
 import { NO_EVENT } from '../../engine/simulation.ts'
 import { Kind } from '../../trace/kinds.ts'
+import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
 import { isLocalGroup } from '../process/pid.ts'
-import type { Process } from '../process/process.ts'
+import type { Awaiting, Process } from '../process/process.ts'
+import { finishSend, type Trapped } from '../v/awaiting.ts'
 import { firstPart } from '../v/grants.ts'
 import { deliver } from '../v/receive.ts'
 import { sendReply } from '../v/reply.ts'
 import { transmitRequest } from '../v/retransmit.ts'
-import { block, finishSend, type Trapped } from '../v/send.ts'
 import { frozenMembers, membersOf } from './groups.ts'
 
 /** Delivers a copy to each local member and multicasts one packet to the rest. */
-export function sendToGroup({ kernel, process, awaiting }: Trapped): void {
-  if (process.dead) return
-  block(kernel, process, awaiting)
+export function sendToGroup(kernel: Kernel, process: Process, awaiting: Awaiting): void {
   const gid = awaiting.to
   process.transaction = {
     sequence: awaiting.sequence,

@@ -26,7 +26,7 @@ import type {
   QueryGroupCall,
 } from '../process/system-calls.ts'
 import { closeKernelRequest, sendKernelRequest } from '../v/kernel-request.ts'
-import type { Packet } from '../v/packets.ts'
+import { ignore, type Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
 import { addMember, groupEntity, removeMember } from './groups.ts'
 
@@ -149,8 +149,7 @@ function probeGroup(
 /** A kernel with members answers for the group; the others stay silent. */
 export function onGroupQuery(kernel: Kernel, packet: Packet, frame: Frame): void {
   const group = kernel.groups.get(packet.to)
-  if (!group)
-    return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.noMember)
+  if (!group) return ignore(kernel, frame, IgnoreReason.noMember)
   transmit(kernel, {
     type: 'GROUP_HERE',
     sequence: packet.sequence,
@@ -167,7 +166,7 @@ export function onGroupHere(kernel: Kernel, packet: Packet, frame: Frame): void 
   const process = kernel.process(packet.to)
   const awaiting = process?.awaiting
   if (!process || awaiting?.kind !== 'group' || awaiting.sequence !== packet.sequence)
-    return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
+    return ignore(kernel, frame, IgnoreReason.nobodyWaits)
   finish(kernel, process, true, packet.argument)
 }
 

@@ -7,8 +7,8 @@ import { Memory } from '../process/memory.ts'
 import { isGroup, type Pid } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
 import type { Alien } from '../v/aliens.ts'
+import { finishSend } from '../v/awaiting.ts'
 import { register } from '../v/naming.ts'
-import { finishSend } from '../v/send.ts'
 import { place } from './environments.ts'
 import {
   type CapturedProcess,

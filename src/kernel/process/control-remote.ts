@@ -3,10 +3,10 @@ import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
 import { deferForGroup, deferRequest } from '../migration/deferral.ts'
-import type { Alien } from '../v/aliens.ts'
+import { type Alien, findAlien } from '../v/aliens.ts'
 import { nack } from '../v/nack.ts'
 import { isFromOldIncarnation } from '../v/orphans.ts'
-import { NackReason, type Packet } from '../v/packets.ts'
+import { ignore, NackReason, type Packet } from '../v/packets.ts'
 import { sendReply } from '../v/reply.ts'
 import { carryOut, done } from './control.ts'
 import { isGroup, logicalHostOf } from './pid.ts'
@@ -18,10 +18,9 @@ export function onControl(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { sim, host, aliens, options } = kernel
   const { from, boot, sequence, exchange, to } = packet
   if (isFromOldIncarnation(kernel, logicalHostOf(from), boot))
-    return void sim.emit(Kind.ignored, frame.entity, host, IgnoreReason.staleIncarnation)
-  const known = options.duplicateTable === 'off' ? null : aliens.of(from, boot)
-  if (known && sequence < known.sequence)
-    return void sim.emit(Kind.ignored, frame.entity, host, IgnoreReason.oldSequence)
+    return ignore(kernel, frame, IgnoreReason.staleIncarnation)
+  const known = findAlien(kernel, packet)
+  if (known && sequence < known.sequence) return ignore(kernel, frame, IgnoreReason.oldSequence)
   if (known?.sequence === sequence) return resendReplies(kernel, frame, known)
   if (!isGroup(to) && kernel.process(to)?.frozen) return deferRequest(kernel, packet, frame)
   const members = isGroup(to) ? deferForGroup(kernel, packet, frame) : null
@@ -29,7 +28,7 @@ export function onControl(kernel: Kernel, packet: Packet, frame: Frame): void {
   if (victims.length === 0) {
     if (members && members.frozen.length > 0) return
     if (!isGroup(to)) return nack(kernel, packet, NackReason.noSuchProcess)
-    return void sim.emit(Kind.ignored, frame.entity, host, IgnoreReason.noMember)
+    return ignore(kernel, frame, IgnoreReason.noMember)
   }
   const alien = known ?? aliens.allocate()
   if (!alien) return void sim.emit(Kind.aliensFull, frame.entity, host)

@@ -1,10 +1,10 @@
 /** Destroy of a remote process is a request to its kernel, which answers DESTROYED or NACK. */
 import type { Frame } from '../../hardware/ethernet/frame.ts'
-import { DestroyReason, IgnoreReason, Kind } from '../../trace/kinds.ts'
+import { DestroyReason, IgnoreReason } from '../../trace/kinds.ts'
 import type { Kernel } from '../kernel.ts'
 import { deferRequest } from '../migration/deferral.ts'
 import { closeKernelRequest, sendKernelRequest } from '../v/kernel-request.ts'
-import { NackReason, type Packet } from '../v/packets.ts'
+import { ignore, NackReason, type Packet } from '../v/packets.ts'
 import { transmit } from '../v/transmit.ts'
 import { ANSWERED_BY_REPLY } from './control.ts'
 import { onControl } from './control-remote.ts'
@@ -49,8 +49,7 @@ export function onDestroyed(kernel: Kernel, packet: Packet, frame: Frame): void 
   const process = kernel.process(packet.to)
   const awaiting = process?.awaiting
   const waits = awaiting?.kind === 'destroy' && awaiting.sequence === packet.sequence
-  if (!process || !waits)
-    return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
+  if (!process || !waits) return ignore(kernel, frame, IgnoreReason.nobodyWaits)
   const gone = packet.type === 'DESTROYED' || awaiting.transmissions > 1
   finishDestroy(kernel, process, gone ? 'replied' : 'noSuchProcess')
 }

@@ -3,8 +3,8 @@
 import { DestroyReason, Kind, LeaveReason } from '../../trace/kinds.ts'
 import { leaveAll } from '../groups/groups.ts'
 import type { Kernel } from '../kernel.ts'
+import { closeExchange, finishSend, unblock } from '../v/awaiting.ts'
 import { endMove } from '../v/moves.ts'
-import { closeExchange, finishSend, unblock } from '../v/send.ts'
 import { NO_PROCESS } from './pid.ts'
 import type { Pending, Process } from './process.ts'
 

@@ -7,7 +7,6 @@ import { DestroyReason, Kind } from '../../trace/kinds.ts'
 import { diskAccess, diskWriteAll, nameBlock, nameContent } from '../disk/disk-calls.ts'
 import { handle, type SystemCallEntry } from '../extension.ts'
 import { getReply } from '../groups/get-reply.ts'
-import { sendToGroup } from '../groups/group-send.ts'
 import { createGroup, joinGroup, leaveGroup, queryGroup } from '../groups/membership.ts'
 import type { Kernel } from '../kernel.ts'
 import { ClearEnvironmentCall, MakeEnvironmentCall } from '../migration/environment-calls.ts'
@@ -22,7 +21,7 @@ import { move } from '../v/moves.ts'
 import { getPid, setPid } from '../v/naming.ts'
 import { receive } from '../v/receive.ts'
 import { reply } from '../v/reply.ts'
-import { send, sendToProcess } from '../v/send.ts'
+import { trapSend } from '../v/send.ts'
 import { control, destroyGroup } from './control.ts'
 import { ControlCall } from './control-calls.ts'
 import { destroyProcess } from './destroy.ts'
@@ -76,9 +75,7 @@ import { NoticeCall, notice, StateCall, state } from './things.ts'
 import { THREAD_CALLS } from './threads.ts'
 
 export const CORE_CALLS: readonly SystemCallEntry[] = [
-  handle(SendCall, (kernel, process, call) =>
-    send(kernel, process, call, isGroup(call.to) ? sendToGroup : sendToProcess),
-  ),
+  handle(SendCall, trapSend),
   handle(ReceiveCall, (kernel, process) => receive(kernel, process)),
   handle(ReceiveWithSegmentCall, receive),
   handle(ReplyCall, reply),

@@ -7,11 +7,12 @@ import { type EventHandle, NO_EVENT, type Simulation } from '../../engine/simula
 import { EntityType } from '../../trace/entities.ts'
 import { ALIEN_STATES, Field } from '../../trace/fields.ts'
 import type { EntityId } from '../../trace/record.ts'
+import type { Kernel } from '../kernel.ts'
 import type { Message } from '../message.ts'
 import { NO_PROCESS, type Pid } from '../process/pid.ts'
 import type { Process } from '../process/process.ts'
 import type { Exchange } from './exchange.ts'
-import type { Carried } from './packets.ts'
+import type { Carried, Packet } from './packets.ts'
 
 type AlienState = (typeof ALIEN_STATES)[number]
 
@@ -138,6 +139,11 @@ export class Alien {
     this.orphaned = false
     this.become('free')
   }
+}
+
+/** The alien of a packet's sender, unless duplicate filtering is off. */
+export function findAlien({ aliens, options }: Kernel, { from, boot }: Packet): Alien | null {
+  return options.duplicateTable === 'off' ? null : aliens.of(from, boot)
 }
 
 /** One kernel's fixed pool of aliens. */

@@ -13,7 +13,7 @@ import type { Move } from './move.ts'
 import { finishMove, requestData } from './moves.ts'
 import { nack } from './nack.ts'
 import { isForOldIncarnation, isFromOldIncarnation } from './orphans.ts'
-import { type Carried, NackReason, NO_DATA, type Packet } from './packets.ts'
+import { type Carried, ignore, NackReason, NO_DATA, type Packet } from './packets.ts'
 import { extendTimeout } from './retransmit.ts'
 import { Train } from './train.ts'
 import { transmit } from './transmit.ts'
@@ -38,13 +38,13 @@ function isStale(kernel: Kernel, packet: Packet, frame: Frame): boolean {
   const other =
     isForOldIncarnation(kernel, packet) ||
     isFromOldIncarnation(kernel, logicalHostOf(packet.from), packet.boot)
-  if (other) kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.staleIncarnation)
+  if (other) ignore(kernel, frame, IgnoreReason.staleIncarnation)
   return other
 }
 
 /** Ignores a late packet of a move that a newer one has superseded. */
 function ignoreOld(kernel: Kernel, frame: Frame): void {
-  kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.oldSequence)
+  ignore(kernel, frame, IgnoreReason.oldSequence)
 }
 
 /** A frozen process's memory is not accessed. The mover gets MOVE_PENDING and retries, possibly at the new host. */
@@ -68,8 +68,7 @@ export function onMovePending(kernel: Kernel, packet: Packet, frame: Frame): voi
   if (isStale(kernel, packet, frame)) return
   const move = kernel.process(packet.to)?.move
   const its = move?.number === packet.carried?.move && move?.other === packet.from
-  if (!move || move.over || !its)
-    return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
+  if (!move || move.over || !its) return ignore(kernel, frame, IgnoreReason.nobodyWaits)
   move.retries = 0
   if (move.train) move.train.keepWaiting()
   else move.timeout?.start()
@@ -82,7 +81,7 @@ function chargeOffPath(kernel: Kernel, stage: Stage, bytes: number): void {
 
 function reject(kernel: Kernel, packet: Packet, frame: Frame, reason: number): void {
   const why = reason === NackReason.noSuchProcess ? 'noSuchProcess' : 'nobodyWaits'
-  kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason[why])
+  ignore(kernel, frame, IgnoreReason[why])
   if (packet.carried?.wantsAck) nack(kernel, packet, reason)
 }
 
@@ -134,7 +133,7 @@ function arrived(kernel: Kernel, process: Process, { entity, address, total }: C
 
 function notTaken(kernel: Kernel, frame: Frame, took: 'duplicate' | 'out-of-order'): void {
   if (took === 'duplicate') kernel.sim.emit(Kind.duplicate, frame.entity, kernel.host)
-  else kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.outOfOrder)
+  else ignore(kernel, frame, IgnoreReason.outOfOrder)
 }
 
 /** Reports the first missing packet. Under full retransmission, any gap makes that packet 0. */
@@ -203,7 +202,7 @@ export function onMoveAck(kernel: Kernel, packet: Packet, frame: Frame): void {
   const own = move && !move.over && move.number === carried?.move && move.other === packet.from
   const train = own && move.train ? move.train : process?.awaiting?.train
   if (!carried || !train || train.load.move !== carried.move)
-    return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
+    return ignore(kernel, frame, IgnoreReason.nobodyWaits)
   train.onAck(carried.offset, carried.bitmap)
 }
 

@@ -12,10 +12,9 @@ import type { Awaiting, Pending, Process } from '../process/process.ts'
 import { fail, resume } from '../process/run-process.ts'
 import type { ForwardCall } from '../process/system-calls.ts'
 import type { Alien } from './aliens.ts'
-import type { Packet } from './packets.ts'
-import { deliver } from './receive.ts'
+import { ignore, type Packet } from './packets.ts'
+import { deliver, deliverLocally } from './receive.ts'
 import { transmitRequest } from './retransmit.ts'
-import { deliverLocally } from './send.ts'
 import { transmit } from './transmit.ts'
 
 export function forward(
@@ -105,7 +104,7 @@ export function onForward(kernel: Kernel, packet: Packet, frame: Frame): void {
   // Compare hosts, not processes: the request may have been forwarded locally there first.
   const fromServerHost = awaiting && logicalHostOf(awaiting.to) === logicalHostOf(packet.from)
   if (!process || !awaiting || !ours || !packet.message || !fromServerHost) {
-    kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
+    ignore(kernel, frame, IgnoreReason.nobodyWaits)
     return
   }
   awaiting.timeout?.stop()

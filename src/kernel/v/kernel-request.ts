@@ -7,9 +7,9 @@ import { costOf } from '../costs/costs.ts'
 import type { Kernel } from '../kernel.ts'
 import { NO_PROCESS, type Pid } from '../process/pid.ts'
 import type { Awaiting, Process } from '../process/process.ts'
+import { block, closeExchange, newAwaiting, type Trapped, unblock } from './awaiting.ts'
 import { Exchange } from './exchange.ts'
 import { transmitRequest } from './retransmit.ts'
-import { block, closeExchange, newAwaiting, type Trapped, unblock } from './send.ts'
 
 interface KernelRequest {
   readonly kind: Exclude<Awaiting['kind'], 'send'>

@@ -7,7 +7,7 @@ import type { Awaiting, Process } from '../process/process.ts'
 import { wake } from '../process/run-process.ts'
 import type { GetPidCall, SetPidCall } from '../process/system-calls.ts'
 import { closeKernelRequest, sendKernelRequest } from './kernel-request.ts'
-import type { Packet } from './packets.ts'
+import { ignore, type Packet } from './packets.ts'
 import { transmit } from './transmit.ts'
 
 export function setPid(
@@ -54,8 +54,7 @@ export function getPid(
 /** A kernel answers only for ids in its own table that are visible remotely. Other kernels stay silent. */
 export function answerGetPid(kernel: Kernel, packet: Packet, frame: Frame): void {
   const entry = kernel.names.get(packet.argument)
-  if (!entry || entry.scope === 'local')
-    return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.notMine)
+  if (!entry || entry.scope === 'local') return ignore(kernel, frame, IgnoreReason.notMine)
   transmit(kernel, {
     type: 'GETPID_REPLY',
     sequence: packet.sequence,
@@ -78,7 +77,7 @@ export function gotPid(kernel: Kernel, packet: Packet, frame: Frame): void {
     awaiting.kind !== 'getPid' ||
     awaiting.sequence !== packet.sequence
   ) {
-    return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.nobodyWaits)
+    return ignore(kernel, frame, IgnoreReason.nobodyWaits)
   }
   // A new lookup rebinds to the incarnation that answered.
   kernel.bindings.set(logicalHostOf(packet.from), packet.boot)

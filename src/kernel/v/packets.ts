@@ -5,9 +5,10 @@
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import type { NetworkPreset } from '../../hardware/ethernet/network-presets.ts'
 import type { PacketTypeName } from '../../trace/kinds.ts'
-import { PACKET_NAMES, PacketType } from '../../trace/kinds.ts'
+import { Kind, PACKET_NAMES, PacketType } from '../../trace/kinds.ts'
 import type { EntityId } from '../../trace/record.ts'
 import type { ByteField, ByteFormat } from '../../trace/setup.ts'
+import type { Kernel } from '../kernel.ts'
 import { type CodeLabels, encodeMessage, type Message } from '../message.ts'
 import type { Pid } from '../process/pid.ts'
 import type { Datagram } from './datagrams.ts'
@@ -181,6 +182,11 @@ function putCheck(bytes: Uint8Array, from: number, to: number, length: number): 
 
 export function packetOf(frame: Frame): Packet {
   return frame.packet as Packet
+}
+
+/** Records why the kernel discards a frame. */
+export function ignore(kernel: Kernel, frame: Frame, reason: number): void {
+  kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, reason)
 }
 
 // Layouts for the inspector -----------------------------------------------------------------------

@@ -2,10 +2,14 @@
 import { ContentSide, Kind } from '../../trace/kinds.ts'
 import { costOf } from '../costs/costs.ts'
 import type { Kernel } from '../kernel.ts'
-import type { Pending, Process } from '../process/process.ts'
+import type { Message } from '../message.ts'
+import type { Awaiting, Pending, Process } from '../process/process.ts'
 import { resume, switchTo } from '../process/run-process.ts'
 import type { Received, ReceivedWithSegment } from '../process/system-calls.ts'
-import { emitContent } from './grants.ts'
+import type { Alien } from './aliens.ts'
+import { finishSend } from './awaiting.ts'
+import { emitContent, firstPart } from './grants.ts'
+import type { Packet } from './packets.ts'
 
 export function receive(
   kernel: Kernel,
@@ -36,6 +40,53 @@ export function deliver(kernel: Kernel, process: Process, pending: Pending): voi
   }
   receiver.become('ready')
   copyIn(kernel, receiver, pending)
+}
+
+/** Delivers a Send to a process on the sender's own host. */
+export function deliverLocally(kernel: Kernel, process: Process, awaiting: Awaiting): void {
+  const target = kernel.process(awaiting.to)
+  if (!target || target.dead) return finishSend(kernel, process, 'noSuchProcess', null)
+  const queuedRecord = kernel.sim.emit(Kind.queued, awaiting.exchange.entity, target.entity)
+  const message = awaiting.message as Message
+  const pending: Pending = {
+    from: process.pid,
+    message,
+    exchange: awaiting.exchange,
+    sequence: awaiting.sequence,
+    firstPart: firstPart(kernel, process, message.grant),
+    alien: null,
+    sender: process,
+    queuedRecord,
+    taken: false,
+    abandoned: false,
+  }
+  deliver(kernel, target, pending)
+}
+
+/** Delivers a new remote request. From now on the alien represents its sender. */
+export function deliverFromAlien(
+  kernel: Kernel,
+  server: Process,
+  alien: Alien,
+  packet: Packet,
+): void {
+  const { from, boot, sequence, exchange } = packet
+  alien.take(from, boot, sequence, exchange)
+  alien.hops = packet.argument
+  alien.addressee = packet.to
+  const queuedRecord = kernel.sim.emit(Kind.queued, exchange.entity, server.entity)
+  deliver(kernel, server, {
+    from,
+    message: packet.message as Message,
+    exchange,
+    sequence,
+    firstPart: packet.carried?.data ?? null,
+    alien,
+    sender: null,
+    queuedRecord,
+    taken: false,
+    abandoned: false,
+  })
 }
 
 function isReceiving({ state, takesDatagram, frozen }: Process): boolean {

@@ -7,9 +7,9 @@ import type { Pending, Process } from '../process/process.ts'
 import { blockOn, resume } from '../process/run-process.ts'
 import { type ReplyCall, ReplyWithSegmentCall } from '../process/system-calls.ts'
 import type { Alien, SavedReply } from './aliens.ts'
+import { finishSend, keepAnswer } from './awaiting.ts'
 import { emitContent, emitRange, placeSegment, refusalOf, refuse } from './grants.ts'
 import { type Carried, segmentCarried } from './packets.ts'
-import { finishSend, keepAnswer } from './send.ts'
 import { messageBytes, type Outgoing, transmit } from './transmit.ts'
 
 export function reply(

@@ -1,8 +1,8 @@
 /**
- * The client's timer. A request is sent again until it is answered or N copies were not; a kernel that probes asks
- * instead, at fixed intervals, whether the receiver's kernel still has it.
+ * The client's timer. A request is retransmitted every T until it is answered, and fails after N retransmissions in a
+ * row go unanswered. Any sign that the server is at work resets the count, so a slow server may take as long as it
+ * needs. With Amoeba's probing, the kernel sends ENQUIRE instead of repeating the request.
  */
-
 import { Field } from '../../trace/fields.ts'
 import { SEGMENT_BYTES_MAX } from '../costs/costs.ts'
 import { frozenMembers, groupAddress, membersOf } from '../groups/groups.ts'
@@ -16,25 +16,31 @@ import { segmentCarried } from './packets.ts'
 import { Timeout } from './timeout.ts'
 import { type Outgoing, transmit } from './transmit.ts'
 
-const REQUESTS = {
-  send: 'SEND',
-  getPid: 'GETPID',
-  destroy: 'DESTROY',
-  group: 'GROUP_QUERY',
-} as const
-const CONTROLS = {
-  suspend: 'SUSPEND',
-  resume: 'RESUME',
-  destroy: 'DESTROY',
-  query: 'QUERY',
-} as const
-
-/** Everybody for a name, the group's own address for a group; else where the receiver's logical host is. */
-function addressFor(kernel: Kernel, awaiting: Awaiting): { readonly address?: number } {
-  if (awaiting.kind === 'getPid') return { address: kernel.network.preset.broadcast }
-  return isGroup(awaiting.to) ? { address: groupAddress(kernel, awaiting.to) } : {}
+function onTimeout(kernel: Kernel, process: Process, awaiting: Awaiting): void {
+  if (isPendingLocally(kernel, process, awaiting)) countRetries(kernel, awaiting, 0)
+  if (isExhausted(kernel, awaiting)) return awaiting.giveUp()
+  countRetries(kernel, awaiting, awaiting.retries + 1)
+  dropStaleHint(kernel, awaiting.to, awaiting.retries)
+  if (completesLocally(kernel, process, awaiting)) return
+  if (probes(kernel, awaiting)) enquire(kernel, process, awaiting)
+  else transmitRequest(kernel, process, awaiting)
 }
 
+/** Restarts the count and the timer after a REPLY-PENDING or ALIVE. */
+export function keepWaiting(kernel: Kernel, process: Process, awaiting: Awaiting): void {
+  acknowledged(kernel, awaiting)
+  startTimer(kernel, process, awaiting)
+}
+
+/** A move of the client's segment also shows that the server is at work. The running timer is extended. */
+export function extendTimeout(kernel: Kernel, awaiting: Awaiting): void {
+  acknowledged(kernel, awaiting)
+  if (awaiting.timeout?.isSet) awaiting.timeout.start(timeoutNs(kernel, awaiting))
+}
+
+// Packets -----------------------------------------------------------------------------------------
+
+/** Transmits a request, for the first time or again. */
 export function transmitRequest(kernel: Kernel, process: Process, awaiting: Awaiting): void {
   const query = awaiting.kind !== 'send'
   const bound =
@@ -53,24 +59,7 @@ export function transmitRequest(kernel: Kernel, process: Process, awaiting: Awai
   })
 }
 
-/** What a granted segment adds to a SEND: its first part, where it may be read, and work of its own. */
-function segmentOf(
-  kernel: Kernel,
-  process: Process,
-  awaiting: Awaiting,
-  first: boolean,
-): Partial<Outgoing> {
-  const grant = awaiting.kind === 'send' ? (awaiting.message?.grant ?? null) : null
-  if (!grant || kernel.options.segments === 'off') return {}
-  const bytes = Math.min(grant.length, SEGMENT_BYTES_MAX)
-  const data = firstPart(kernel, process, grant)
-  return {
-    ...(data ? { carried: segmentCarried(awaiting.exchange.entity, grant.start, data) } : {}),
-    ...(first ? { afterData: { stage: kernel.costs.afterSegment, bytes } } : {}),
-  }
-}
-
-/** Bound to the life of the receiver's machine that the request went to: another one knows nothing of it. */
+/** The probe names the server's incarnation, because a later one would not know the request. */
 function enquire(kernel: Kernel, process: Process, awaiting: Awaiting): void {
   transmitAndTime(kernel, process, awaiting, {
     type: 'ENQUIRE',
@@ -79,6 +68,7 @@ function enquire(kernel: Kernel, process: Process, awaiting: Awaiting): void {
   })
 }
 
+/** The timer starts when the interface has the frame, so the kernel's own work does not count against it. */
 function transmitAndTime(
   kernel: Kernel,
   process: Process,
@@ -100,6 +90,52 @@ function transmitAndTime(
   })
 }
 
+const REQUESTS = {
+  send: 'SEND',
+  getPid: 'GETPID',
+  destroy: 'DESTROY',
+  group: 'GROUP_QUERY',
+} as const
+const CONTROLS = {
+  suspend: 'SUSPEND',
+  resume: 'RESUME',
+  destroy: 'DESTROY',
+  query: 'QUERY',
+} as const
+
+/** GetPid is broadcast and a group request multicast. Otherwise `transmit` looks up the address. */
+function addressFor(kernel: Kernel, awaiting: Awaiting): { readonly address?: number } {
+  if (awaiting.kind === 'getPid') return { address: kernel.network.preset.broadcast }
+  return isGroup(awaiting.to) ? { address: groupAddress(kernel, awaiting.to) } : {}
+}
+
+/** A granted segment adds processor work to a SEND and, if it is readable, its first part. */
+function segmentOf(
+  kernel: Kernel,
+  process: Process,
+  awaiting: Awaiting,
+  first: boolean,
+): Partial<Outgoing> {
+  const grant = awaiting.kind === 'send' ? (awaiting.message?.grant ?? null) : null
+  if (!grant || kernel.options.segments === 'off') return {}
+  const bytes = Math.min(grant.length, SEGMENT_BYTES_MAX)
+  const data = firstPart(kernel, process, grant)
+  return {
+    ...(data ? { carried: segmentCarried(awaiting.exchange.entity, grant.start, data) } : {}),
+    ...(first ? { afterData: { stage: kernel.costs.afterSegment, bytes } } : {}),
+  }
+}
+
+// Timer and retry count ---------------------------------------------------------------------------
+
+function startTimer(kernel: Kernel, process: Process, awaiting: Awaiting): void {
+  awaiting.timeout ??= new Timeout(kernel, awaiting.exchange, () =>
+    onTimeout(kernel, process, awaiting),
+  )
+  awaiting.timeout.stop()
+  awaiting.timeout.start(timeoutNs(kernel, awaiting))
+}
+
 function probes(kernel: Kernel, awaiting: Awaiting): boolean {
   return kernel.options.liveness === 'probe' && awaiting.kind === 'send' && !isGroup(awaiting.to)
 }
@@ -109,42 +145,6 @@ function timeoutNs(kernel: Kernel, awaiting: Awaiting): number {
   return probes(kernel, awaiting)
     ? Math.min(awaiting.intervalNs, awaiting.heardNs + options.silenceNs - sim.now)
     : options.retransmitNs
-}
-
-/** A new timer for what has just gone out, or for the word that the receiver is at work. */
-function startTimer(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  awaiting.timeout ??= new Timeout(kernel, awaiting.exchange, () =>
-    onTimeout(kernel, process, awaiting),
-  )
-  awaiting.timeout.stop()
-  awaiting.timeout.start(timeoutNs(kernel, awaiting))
-}
-
-function onTimeout(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  if (isPendingLocally(kernel, process, awaiting)) countRetries(kernel, awaiting, 0)
-  if (isExhausted(kernel, awaiting)) return awaiting.giveUp()
-  countRetries(kernel, awaiting, awaiting.retries + 1)
-  dropStaleHint(kernel, awaiting.to, awaiting.retries)
-  const { cause } = kernel.sim
-  awaiting.deliverToMembers?.()
-  if (process.awaiting !== awaiting) return
-  kernel.sim.cause = cause
-  if (probes(kernel, awaiting)) enquire(kernel, process, awaiting)
-  else transmitRequest(kernel, process, awaiting)
-}
-
-/** A member on this host is frozen or still working: the local equivalent of a REPLY-PENDING. */
-function isPendingLocally(
-  kernel: Kernel,
-  sender: Process,
-  { kind, to, sequence }: Awaiting,
-): boolean {
-  if (kernel.options.liveness === 'bare-timeout' || !isGroup(to)) return false
-  if (frozenMembers(kernel, to).length > 0) return true
-  return (
-    kind === 'send' &&
-    membersOf(kernel, to).some((member) => isWorkingOn(member, sender.pid, sequence))
-  )
 }
 
 function isExhausted(kernel: Kernel, awaiting: Awaiting): boolean {
@@ -167,14 +167,27 @@ function acknowledged(kernel: Kernel, awaiting: Awaiting): void {
   awaiting.intervalNs = Math.min(probeNs, longestNs)
 }
 
-/** Its segment is being moved to or from: the receiver is at work, and the same timer begins again. */
-export function extendTimeout(kernel: Kernel, awaiting: Awaiting): void {
-  acknowledged(kernel, awaiting)
-  if (awaiting.timeout?.isSet) awaiting.timeout.start(timeoutNs(kernel, awaiting))
+// Local members of a group ------------------------------------------------------------------------
+
+/** A member on this host is frozen or still working: the local equivalent of a REPLY-PENDING. */
+function isPendingLocally(
+  kernel: Kernel,
+  sender: Process,
+  { kind, to, sequence }: Awaiting,
+): boolean {
+  if (kernel.options.liveness === 'bare-timeout' || !isGroup(to)) return false
+  if (frozenMembers(kernel, to).length > 0) return true
+  return (
+    kind === 'send' &&
+    membersOf(kernel, to).some((member) => isWorkingOn(member, sender.pid, sequence))
+  )
 }
 
-/** REPLY-PENDING or ALIVE: the receiver is there and at work; the count begins again. */
-export function keepWaiting(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  acknowledged(kernel, awaiting)
-  startTimer(kernel, process, awaiting)
+/** Delivers to the local members that lack the request. Returns true if that completes it. */
+function completesLocally(kernel: Kernel, process: Process, awaiting: Awaiting): boolean {
+  const { cause } = kernel.sim
+  awaiting.deliverToMembers?.()
+  if (process.awaiting !== awaiting) return true
+  kernel.sim.cause = cause
+  return false
 }

@@ -1,201 +1,198 @@
-/** Send, as the client's kernel does it (Cheriton and Zwaenepoel 1983, by lecture notes on it). */
-import { Field } from '../../trace/fields.ts'
-import { ContentSide, Kind, SendResult, type SendResultName } from '../../trace/kinds.ts'
-import { NONE } from '../../trace/record.ts'
+/**
+ * Send, and the interkernel protocol that carries it (Cheriton and Zwaenepoel 1983, from lecture notes on the paper).
+ *
+ * The client blocks until the server replies. There is no connection and no separate acknowledgement, so a remote
+ * exchange normally takes two packets, SEND and REPLY. The client's kernel retransmits the SEND after each timeout
+ * (retransmit.ts). The server's kernel keeps an alien for the client (aliens.ts), which recognises a duplicate by its
+ * sequence number. While the alien lasts, the request is therefore executed at most once.
+ *
+ *     the SEND is                 the server's kernel          the client's kernel
+ *     new                         queues it for Receive        waits
+ *     a duplicate, unanswered     sends REPLY-PENDING          resets its retry count
+ *     a duplicate, answered       resends the cached REPLY     unblocks the client
+ *     for a missing process       sends NACK                   fails the Send
+ */
+import type { Frame } from '../../hardware/ethernet/frame.ts'
+import { IgnoreReason, Kind } from '../../trace/kinds.ts'
 import { costOf } from '../costs/costs.ts'
+import { onGroupSend } from '../groups/group-deliver.ts'
+import { onGroupReply } from '../groups/group-reply.ts'
+import { sendToGroup } from '../groups/group-send.ts'
 import { closeTransaction } from '../groups/group-transaction.ts'
 import type { Kernel } from '../kernel.ts'
-import type { Message } from '../message.ts'
-import { logicalHostOf, NO_PROCESS, type Pid } from '../process/pid.ts'
-import type { Awaiting, KeptAnswer, Pending, Process } from '../process/process.ts'
-import { resume, switchTo } from '../process/run-process.ts'
-import type { Answer, SendCall } from '../process/system-calls.ts'
-import { Exchange } from './exchange.ts'
-import { emitContent, emitGrant, firstPart } from './grants.ts'
-import { deliver } from './receive.ts'
-import { messageBytes } from './transmit.ts'
+import { deferRequest, sendPending } from '../migration/deferral.ts'
+import { onDestroyed } from '../process/destroy-remote.ts'
+import { isGroup, logicalHostOf } from '../process/pid.ts'
+import type { Awaiting, Process } from '../process/process.ts'
+import type { SendCall } from '../process/system-calls.ts'
+import { type Alien, findAlien } from './aliens.ts'
+import {
+  block,
+  finishSend,
+  finishWithSegment,
+  keepAnswer,
+  openSend,
+  type Trapped,
+  traceSendBlocked,
+} from './awaiting.ts'
+import { sendForward } from './forward.ts'
+import { moveRefused } from './moves.ts'
+import { nack } from './nack.ts'
+import { isForOldIncarnation, isFromOldIncarnation } from './orphans.ts'
+import { ignore, NackReason, type Packet } from './packets.ts'
+import { deliverFromAlien, deliverLocally } from './receive.ts'
+import { sendReply } from './reply.ts'
+import { keepWaiting, transmitRequest } from './retransmit.ts'
 
-/** A Send whose trap is done: the process is about to block. */
-export interface Trapped {
-  readonly kernel: Kernel
-  readonly process: Process
-  readonly awaiting: Awaiting
-}
+// The client's kernel --------------------------------------------------------------------------------
 
-/** Traps, and goes on as `onward` says: to one process or to a group. Whatever was open from the last Send closes. */
-export function send(
-  kernel: Kernel,
-  process: Process,
-  call: SendCall,
-  onward: (trapped: Trapped) => void,
-): undefined {
-  const { sim } = kernel
-  closeTransaction(kernel, process)
-  const number = ++process.sequence
-  const exchange = new Exchange(sim, process.entity, 'send', number)
-  const target = kernel.observer.get(call.to) ?? -1
-  exchange.openRecord = sim.emit(
-    Kind.sendOpen,
-    exchange.entity,
-    target,
-    messageBytes(kernel, call.message),
-  )
-  process.exchange = exchange
-  if (call.message.grant) emitGrant(kernel, exchange.entity, call.message.grant)
-  const awaiting = newAwaiting(kernel, process, 'send', exchange, call.to, call.message, 0, () =>
-    finishSend(kernel, process, 'noAnswer', null),
-  )
-  kernel.cpu.kernel(costOf(kernel.costs.send), kernel.costs.send.name, onward, {
-    kernel,
-    process,
-    awaiting,
-  })
-}
-
-export function newAwaiting(
-  kernel: Kernel,
-  process: Process,
-  kind: Awaiting['kind'],
-  exchange: Exchange,
-  to: Awaiting['to'],
-  message: Message | null,
-  argument: number,
-  giveUp: () => void,
-): Awaiting {
-  return {
-    kind,
-    sequence: SEQUENCES[kind](process),
-    to,
-    message,
-    argument,
-    exchange,
-    giveUp,
-    serverBoot: kernel.incarnations.get(logicalHostOf(to)) ?? 0,
-    transmissions: 0,
-    beganNs: kernel.sim.now,
-    heardNs: kernel.sim.now,
-    intervalNs: kernel.options.enquireNs,
-    train: null,
-    retries: 0,
-    timeout: null,
-  }
-}
-
-const SEQUENCES: Readonly<Record<Awaiting['kind'], (process: Process) => number>> = {
-  send: ({ sequence }) => sequence,
-  getPid: ({ queries }) => queries,
-  destroy: ({ destroys }) => destroys,
-  group: ({ queries }) => queries,
-}
-
-/** The trap is done: the process blocks, and its message goes next door or on the cable. */
-export function sendToProcess({ kernel, process, awaiting }: Trapped): void {
+/** Send(message, pid), once the process has trapped into the kernel. */
+function send({ kernel, process, awaiting }: Trapped): void {
   if (process.dead) return
   block(kernel, process, awaiting)
-  awaiting.exchange.see('send-blocked')
-  const first = firstPart(kernel, process, awaiting.message?.grant ?? null)
-  if (first) emitContent(kernel, awaiting.exchange.entity, ContentSide.sent, first)
-  if (!kernel.isLocal(awaiting.to)) return kernel.transport.request(process, awaiting)
-  deliverLocally(kernel, process, awaiting)
+  if (isGroup(awaiting.to)) return sendToGroup(kernel, process, awaiting)
+  traceSendBlocked(kernel, process, awaiting)
+  if (kernel.isLocal(awaiting.to)) deliverLocally(kernel, process, awaiting)
+  else kernel.transport.request(process, awaiting) // Under V, this is transmitRequest.
 }
 
-/** To a process on the same machine. */
-export function deliverLocally(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  const target = kernel.process(awaiting.to)
-  if (!target || target.dead) return finishSend(kernel, process, 'noSuchProcess', null)
-  const queuedRecord = kernel.sim.emit(Kind.queued, awaiting.exchange.entity, target.entity)
-  const message = awaiting.message as Message
-  const pending: Pending = {
-    from: process.pid,
-    message,
-    exchange: awaiting.exchange,
-    sequence: awaiting.sequence,
-    firstPart: firstPart(kernel, process, message.grant),
-    alien: null,
-    sender: process,
-    queuedRecord,
-    taken: false,
-    abandoned: false,
+/** The system call: takes the next sequence number and charges the trap. */
+export function trapSend(kernel: Kernel, process: Process, call: SendCall): undefined {
+  closeTransaction(kernel, process)
+  process.sequence++
+  const awaiting = openSend(kernel, process, call)
+  const trap = kernel.costs.send
+  kernel.cpu.kernel(costOf(trap), trap.name, send, { kernel, process, awaiting })
+}
+
+/** The reply is also the acknowledgement of the SEND. */
+export function onReply(kernel: Kernel, packet: Packet, frame: Frame): void {
+  const client = kernel.process(packet.to)
+  if (client?.transaction) return onGroupReply(kernel, client, packet, frame)
+  if (!isAwaited(kernel, client, packet, frame)) return
+  const { message, from, carried: segment } = packet
+  if (client.frozen) keepAnswer(client, { message, from, segment })
+  else if (segment) finishWithSegment(kernel, client, packet, segment)
+  else finishSend(kernel, client, 'replied', message, from)
+}
+
+/** The server is slow, not dead. Amoeba's ALIVE means the same. */
+export function onReplyPending(kernel: Kernel, packet: Packet, frame: Frame): void {
+  const client = kernel.process(packet.to)
+  // A Destroy of a frozen process is deferred with the same packet.
+  if (client?.awaiting?.kind === 'destroy' && client.awaiting.sequence === packet.sequence)
+    keepWaiting(kernel, client, client.awaiting)
+  else if (isAwaited(kernel, client, packet, frame)) keepWaiting(kernel, client, client.awaiting)
+}
+
+export function onNack(kernel: Kernel, packet: Packet, frame: Frame): void {
+  const reason = packet.argument
+  // Destroy, MoveTo and MoveFrom use NACK too.
+  if (reason === NackReason.nothingToDestroy) return onDestroyed(kernel, packet, frame)
+  if (moveRefused(kernel, packet)) return
+
+  const client = kernel.process(packet.to)
+  if (!isAwaited(kernel, client, packet, frame)) return
+  if (reason === NackReason.requestUnknown) return transmitRequest(kernel, client, client.awaiting)
+  if (reason === NackReason.staleBinding) {
+    kernel.bindings.delete(logicalHostOf(packet.from))
+    return finishSend(kernel, client, 'staleBinding', null)
   }
-  deliver(kernel, target, pending)
+  const notExecuted = provesNotExecuted(kernel, client.awaiting, packet)
+  finishSend(kernel, client, notExecuted ? 'noSuchProcess' : 'serverLost', null)
 }
 
-export function block(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  process.awaiting = awaiting
-  process.become('awaiting-reply')
-  kernel.sim.change(process.entity, Field.awaits, -1, awaiting.exchange.entity)
+// The server's kernel --------------------------------------------------------------------------------
+
+export function onSend(kernel: Kernel, packet: Packet, frame: Frame): void {
+  if (isForOldIncarnation(kernel, packet)) return nack(kernel, packet, NackReason.staleBinding)
+  if (isFromOldIncarnation(kernel, logicalHostOf(packet.from), packet.boot))
+    return ignore(kernel, frame, IgnoreReason.staleIncarnation)
+  if (isGroup(packet.to)) return onGroupSend(kernel, packet, frame)
+
+  const known = findAlien(kernel, packet)
+  if (known && packet.sequence < known.sequence)
+    return ignore(kernel, frame, IgnoreReason.oldSequence)
+  if (known && isDuplicate(packet, known)) return onDuplicate(kernel, packet, frame, known)
+
+  const server = kernel.process(packet.to)
+  if (!server || server.dead) return nack(kernel, packet, NackReason.noSuchProcess)
+  if (server.frozen) return deferRequest(kernel, packet, frame)
+
+  // A higher sequence number shows that the client's previous Send is over, so its alien is reused.
+  const alien = known ?? kernel.aliens.allocate()
+  if (alien) deliverFromAlien(kernel, server, alien, packet)
+  else onPoolEmpty(kernel, packet, frame)
 }
 
-/** Ends a blocked process's transaction, with a reply or the reason why there is none, and makes it ready. */
-export function finishSend(
-  kernel: Kernel,
-  process: Process,
-  result: SendResultName,
-  message: Message | null,
-  from: Pid = NO_PROCESS,
-): void {
-  const awaiting = process.awaiting
-  if (awaiting?.kind !== 'send') return
-  awaiting.timeout?.stop()
-  if (process.frozen) {
-    process.kept = { result, message, from, segment: null }
+function onDuplicate(kernel: Kernel, packet: Packet, frame: Frame, alien: Alien): void {
+  kernel.sim.emit(Kind.duplicate, frame.entity, kernel.host)
+  if (!repeatAnswer(kernel, packet, alien)) replyPending(kernel, packet)
+}
+
+/** The message is dropped. The client's next retransmission may find a free alien. */
+function onPoolEmpty(kernel: Kernel, packet: Packet, frame: Frame): void {
+  kernel.sim.emit(Kind.aliensFull, frame.entity, kernel.host)
+  replyPending(kernel, packet)
+}
+
+/** Answers Amoeba's liveness probe. If the request never arrived, the NACK makes the client retransmit it. */
+export function onEnquire(kernel: Kernel, packet: Packet): void {
+  const alien = kernel.aliens.of(packet.from, packet.boot)
+  if (alien?.sequence === packet.sequence) {
+    if (!repeatAnswer(kernel, packet, alien)) sendPending(kernel, packet, 'ALIVE')
     return
   }
-  unblock(kernel, process, awaiting)
-  process.become('ready')
-  const answer: Answer = Object.freeze({ result, message, from })
-  const done = { kernel, process, awaiting, answer }
-  const { copyMessage } = kernel.costs
-  const cost = message && kernel.options.localTransfer === 'memory' ? costOf(copyMessage) : 0
-  if (cost === 0) return returnFromSend(done)
-  kernel.cpu.kernel(cost, copyMessage.name, returnFromSend, done)
+  if (isForOldIncarnation(kernel, packet)) return nack(kernel, packet, NackReason.staleBinding)
+  const server = kernel.process(packet.to)
+  const isGone = !server || server.dead
+  nack(kernel, packet, isGone ? NackReason.noSuchProcess : NackReason.requestUnknown)
 }
 
-/** The answer to a frozen process: it goes where the process goes. */
-export function keepAnswer(process: Process, answer: Omit<KeptAnswer, 'result'>): void {
-  process.awaiting?.timeout?.stop()
-  process.kept = { result: 'replied', ...answer }
+// Helpers --------------------------------------------------------------------------------------------
+
+/** Whether the client is blocked in the Send that the packet answers. If not, the packet is recorded as ignored. */
+function isAwaited(
+  kernel: Kernel,
+  client: Process | undefined,
+  packet: Packet,
+  frame: Frame,
+): client is Process & { awaiting: Awaiting } {
+  const awaiting = client?.awaiting
+  if (isForOldIncarnation(kernel, packet)) ignore(kernel, frame, IgnoreReason.staleIncarnation)
+  else if (awaiting?.kind !== 'send') ignore(kernel, frame, IgnoreReason.nobodyWaits)
+  else if (awaiting.sequence !== packet.sequence) ignore(kernel, frame, IgnoreReason.oldSequence)
+  else return true
+  return false
 }
 
-interface Done {
-  readonly kernel: Kernel
-  readonly process: Process
-  readonly awaiting: Awaiting
-  readonly answer: Answer
+/**
+ * "No such process" proves that the request was not executed if it was sent only once, or if the server's kernel has
+ * not rebooted and would still remember an earlier transmission. All kernels have the same retention time.
+ */
+function provesNotExecuted({ options, sim }: Kernel, awaiting: Awaiting, packet: Packet): boolean {
+  if (packet.argument !== NackReason.noSuchProcess) return false
+  if (awaiting.transmissions === 1) return true
+  const remembers =
+    options.duplicateTable !== 'off' && sim.now - awaiting.beganNs < options.alienRetentionNs
+  return remembers && (packet.boot === 1 || packet.boot === awaiting.serverBoot)
 }
 
-/** The switch back to the client belongs to its Send: the span closes when the program has its answer. */
-function returnFromSend({ kernel, process, awaiting, answer }: Done): void {
-  if (process.dead) return
-  switchTo(kernel, process, () => {
-    closeExchange(kernel, process, answer)
-    process.become('running')
-    const asBoolean = awaiting.control?.returns === 'boolean'
-    resume(kernel, process, asBoolean ? answer.result === 'replied' : answer)
-  })
+/** A request that a Forward brings back to this host keeps its sequence number, but has a higher forwarding count. */
+function isDuplicate(packet: Packet, alien: Alien): boolean {
+  return packet.sequence === alien.sequence && packet.argument <= alien.hops
 }
 
-/** Ends the span of a process's transaction, if it has one open. */
-export function closeExchange(kernel: Kernel, process: Process, answer: Answer): void {
-  const { exchange } = process
-  if (!exchange) return
-  process.exchange = null
-  // A copy of it goes on elsewhere, and this Send with it.
-  if (exchange.process !== process.entity) return
-  const bytes = answer.message ? messageBytes(kernel, answer.message) : 0
-  kernel.sim.emit(
-    Kind.sendClose,
-    exchange.entity,
-    SendResult[answer.result],
-    bytes,
-    NONE,
-    exchange.openRecord,
-  )
+/** Sends the request's outcome again. Returns false if there is none yet. */
+function repeatAnswer(kernel: Kernel, packet: Packet, alien: Alien): boolean {
+  const [reply] = alien.replies
+  if (reply) sendReply(kernel, alien, reply)
+  else if (alien.forwarded) sendForward(kernel, alien)
+  else if (alien.orphaned) nack(kernel, packet, NackReason.serverLost)
+  else return false
+  return true
 }
 
-export function unblock(kernel: Kernel, process: Process, awaiting: Awaiting): void {
-  process.awaiting = null
-  awaiting.train?.stop()
-  if (awaiting.exchange.process === process.entity) awaiting.exchange.see('none')
-  kernel.sim.change(process.entity, Field.awaits, awaiting.exchange.entity, -1)
+function replyPending(kernel: Kernel, packet: Packet): void {
+  if (kernel.options.liveness === 'reply-pending') sendPending(kernel, packet, 'REPLY_PENDING')
 }

@@ -3,9 +3,9 @@
 import { logicalHostOf, type Message, type Pid } from '../../../../kernel/api.ts'
 import type { Kernel } from '../../../../kernel/kernel.ts'
 import type { Awaiting, Process } from '../../../../kernel/process/process.ts'
+import { finishSend } from '../../../../kernel/v/awaiting.ts'
 import { placeSegment } from '../../../../kernel/v/grants.ts'
 import { segmentCarried } from '../../../../kernel/v/packets.ts'
-import { finishSend } from '../../../../kernel/v/send.ts'
 import { Timeout } from '../../../../kernel/v/timeout.ts'
 import { Kind, type SendResultName } from '../../../../trace/kinds.ts'
 import {
