@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EventQueue } from './event-queue.ts'
 
-test('events leave by time, and at one time in the order in which they came', () => {
+test('events are ordered by time, then by insertion', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 400 }), (times) => {
       const queue = new EventQueue()
@@ -37,7 +37,7 @@ test('pushing while popping keeps the order', () => {
   )
 })
 
-test('any mixture of pushes, looks and takings agrees with a sorted list', () => {
+test('any mix of pushes, peeks and pops agrees with a sorted list', () => {
   const operation = fc.oneof(
     fc.record({ does: fc.constant('push' as const), time: fc.nat(12) }),
     fc.record({ does: fc.constantFrom('pop' as const, 'look' as const), time: fc.constant(0) }),

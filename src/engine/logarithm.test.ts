@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { exponential, naturalLog } from './logarithm.ts'
 import { RandomStream } from './random.ts'
 
-test('agrees with the logarithm that we may not use in a run', () => {
+test('agrees with Math.log', () => {
   for (let x = 1e-10; x < 1e10; x *= 1.37) expect(naturalLog(x)).toBeCloseTo(Math.log(x), 12)
   expect(naturalLog(1)).toBe(0)
 })

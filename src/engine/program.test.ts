@@ -19,7 +19,7 @@ interface Running {
   dead: boolean
 }
 
-/** Sleeps, and answers at once: with nothing, which is an answer too. */
+/** A runner with one blocking call and immediate results, which may be undefined. */
 function machine() {
   const sim = new Simulation(1, 'nothing', null, false)
   const heard: string[] = []
@@ -44,7 +44,7 @@ function machine() {
 }
 
 describe('a program', () => {
-  test('blocks, and goes on with the result of its call', () => {
+  test('blocks, and resumes with the result of its call', () => {
     const { sim, heard, start } = machine()
     start(
       (function* (): Program {
@@ -57,7 +57,7 @@ describe('a program', () => {
     expect(heard).toEqual(['5', 'undefined', '12', 'ended'])
   })
 
-  test('that throws has failed, and the run goes on', () => {
+  test('that throws fails, and the run continues', () => {
     const { sim, heard, start } = machine()
     start(
       (function* (): Program {
@@ -94,7 +94,7 @@ describe('a program', () => {
     expect(sim.run(DEFAULT_LIMITS)).toBe(EndReason.eventsAtOneInstant)
   })
 
-  test('that is dead is not gone on with, and runs no finally', () => {
+  test('that is dead is not resumed and runs no finally', () => {
     const { sim, heard, start } = machine()
     const process = start(
       (function* (): Program {

@@ -1,6 +1,6 @@
 /**
- * Random models against an oracle: the same events, cancels and interventions, carried out by a list that is
- * searched for its least element. It shares nothing with the engine but the model.
+ * Tests the engine on random models against an oracle, which runs the same events, cancellations and interventions by
+ * searching a list for its minimum. The two share only the model.
  */
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -48,7 +48,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 ) as fc.Arbitrary<Step>
 
 const outside: fc.Arbitrary<Outside> = fc.record({
-  // Some at one instant, which the first may fill with events for the second.
+  // Some fall on the same instant, where the first may schedule events that the second must count.
   time: fc.oneof(fc.nat(30), fc.constantFrom(7, 23)),
   afterEvents: fc.oneof(fc.nat(4), fc.constant(Number.POSITIVE_INFINITY)),
   steps: fc.array(step, { maxLength: 3 }),
@@ -71,14 +71,14 @@ interface Run {
   readonly now: number
 }
 
-/** Scheduled before anything runs: three events, so that there is something to begin with. */
+/** Three initial events, so that the run has something to start from. */
 const BEGINNING: readonly Step[] = [0, 1, 1].map((delay) => ({ does: 'schedule', delay }))
 
 class Engine {
   readonly sim: Simulation
   readonly log: string[] = []
   private readonly handles: EventHandle[] = []
-  /** By event: the cause under which it was scheduled, and so begins. */
+  /** The cause under which each event was scheduled. */
   private readonly causes: number[] = []
   private readonly model: Model
   private readonly entity: number
@@ -122,7 +122,7 @@ class Engine {
     }
   }
 
-  /** What a process awaits and what a text says are numbers that depend on who came before. */
+  /** Entity and string ids depend on the order of creation. */
   private valueOf(field: number, value: number): number {
     if (field === Field.text) return this.sim.string(`text ${value}`)
     return field === Field.awaits && value >= 0 ? this.entity : value
@@ -147,7 +147,7 @@ interface Listed {
   readonly background: boolean
 }
 
-/** What ought to happen: the list has every event to come, and its least is the next. */
+/** The expected run: the next event is always the minimum of a plain list. */
 function oracle({ script, outside: given, limits }: Model): Run {
   const log: string[] = []
   const happenedAt = new Map<number, number>()
@@ -211,7 +211,7 @@ function traced(given: Model, level: RecordingLevel, watchers = 0) {
 }
 
 describe('random models', () => {
-  test('do what the oracle says, in its order, and end as it does', () => {
+  test('run in the oracle’s order and end as it does', () => {
     const reasons = new Set<number>()
     fc.assert(
       fc.property(model, (given) => {
@@ -221,7 +221,7 @@ describe('random models', () => {
       }),
       { numRuns: 1000 },
     )
-    // Else the models that are drawn would leave something out.
+    // The random models must cover every way to end.
     expect([...reasons].sort((x, y) => x - y)).toEqual([
       EndReason.quiescent,
       EndReason.time,
@@ -230,7 +230,7 @@ describe('random models', () => {
     ])
   })
 
-  test('have one fingerprint, whatever is recorded and whoever watches', () => {
+  test('have the same fingerprint at every recording level and with any observer', () => {
     fc.assert(
       fc.property(model, fc.nat(3), (given, watchers) => {
         const everything = traced(given, 'everything')
@@ -247,7 +247,7 @@ describe('random models', () => {
     )
   })
 
-  test('keep in a summary what it is about, relinked to the nearest cause that was kept', () => {
+  test('keep their summary records, relinked to the nearest retained cause', () => {
     fc.assert(
       fc.property(model, (given) => {
         const { trace: all } = traced(given, 'everything')
@@ -257,7 +257,7 @@ describe('random models', () => {
         for (let i = 0; i < all.length; i++) {
           const cause = all.cause(i)
           if (cause !== NONE) expect(cause).toBeLessThan(i)
-          // What a left-out record would have caused, its own cause has.
+          // The effects of an omitted record are attributed to its cause.
           const above = indexIn.get(cause) as number
           const same =
             kept < summary.length &&
@@ -294,7 +294,7 @@ describe('random models', () => {
 })
 
 describe('many events at once', () => {
-  test('a handle whose slot has been used again cancels nobody', () => {
+  test('a stale handle does not cancel its slot’s new event', () => {
     const sim = new Simulation(1, 'nothing', null, false)
     let happened = 0
     const stale: EventHandle[] = []
@@ -304,12 +304,12 @@ describe('many events at once', () => {
       if (left > 0) stale.push(sim.after(1, again, left - 1))
     }
     stale.push(sim.after(1, again, 1000))
-    // Each has happened before it is cancelled; the next stands in the same slot.
+    // Each event has run before it is cancelled, and the next one reuses its slot.
     expect(sim.run(DEFAULT_LIMITS)).toBe(EndReason.quiescent)
     expect(happened).toBe(1001)
   })
 
-  test('more than any table began with, half of them taken back', () => {
+  test('the tables grow, and half of the events can be cancelled', () => {
     const sim = new Simulation(1, 'nothing', null, false)
     const happened: number[] = []
     const handles = Array.from({ length: CHUNK_RECORDS * 2 }, (_, i) =>

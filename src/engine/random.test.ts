@@ -4,7 +4,7 @@ import { RandomStream } from './random.ts'
 const draws = (stream: RandomStream, n: number) =>
   Array.from({ length: n }, () => stream.below(1000))
 
-test('a stream is its seed and its name, and nothing else', () => {
+test('a stream depends only on its seed and its name', () => {
   expect(draws(new RandomStream(7, 'backoff/A'), 20)).toEqual(
     draws(new RandomStream(7, 'backoff/A'), 20),
   )
@@ -17,7 +17,7 @@ test('a stream is its seed and its name, and nothing else', () => {
   expect(draws(new RandomStream(2 ** 40, 'x'), 20)).not.toEqual(draws(new RandomStream(0, 'x'), 20))
 })
 
-test('draws are even over their range', () => {
+test('draws are uniform over their range', () => {
   const stream = new RandomStream(1, 'even')
   const counts = new Array<number>(10).fill(0)
   for (let i = 0; i < 100_000; i++) {

@@ -5,27 +5,27 @@ import { DEFAULT_LIMITS, Simulation } from './simulation.ts'
 const fresh = () => new Simulation(1, 'nothing', null, false)
 
 describe('time', () => {
-  test('an event before now is a broken promise, not a hang', () => {
+  test('an event in the past fails an assertion instead of hanging', () => {
     const sim = fresh()
     sim.at(10, () => void sim.at(5, () => {}, null), null)
     expect(sim.run(DEFAULT_LIMITS)).toBe(EndReason.assertion)
     expect(sim.failure).toContain('before now')
   })
-  test('a run ends at its time and says whether anything was left', () => {
+  test('a run ends at its time limit and reports whether events remain', () => {
     const sim = fresh()
     sim.at(10, () => {}, null)
     sim.at(30, () => {}, null)
     expect(sim.run({ ...DEFAULT_LIMITS, untilNs: 20 })).toBe(EndReason.time)
     expect(sim.now).toBe(20)
   })
-  test('what is put off past the end of time never comes', () => {
+  test('an event delayed past the end of time never runs', () => {
     const sim = fresh()
     sim.after(Number.POSITIVE_INFINITY, () => expect.unreachable(), null)
     sim.at(10, () => {}, null)
     expect(sim.run(DEFAULT_LIMITS)).toBe(EndReason.quiescent)
     expect(sim.now).toBe(10)
   })
-  test('a run to rest ends at the latest when it may, and says what of the two it was', () => {
+  test('a run to quiescence stops at its bound and reports why it ended', () => {
     const limits = { ...DEFAULT_LIMITS, atMostNs: 105 }
     const restless = fresh()
     const again = (): void => void restless.after(30, again, null)
@@ -37,7 +37,7 @@ describe('time', () => {
     expect(quiet.run(limits)).toBe(EndReason.quiescent)
     expect(quiet.now).toBe(10)
   })
-  test('a cancelled event does not happen, and cancelling it again harms nobody', () => {
+  test('a cancelled event does not run, and cancelling it again has no effect', () => {
     const sim = fresh()
     const happened: string[] = []
     const first = sim.at(10, () => void happened.push('a'), null)
@@ -82,7 +82,7 @@ describe('interventions', () => {
     expect(order(0)).toBe('!abcd')
     expect(order(2)).toBe('ab!cd')
   })
-  test('in the order of their times, however they were written down', () => {
+  test('in time order, whatever order they were added in', () => {
     const sim = fresh()
     const happened: string[] = []
     for (const time of [30, 10, 20])

@@ -1,4 +1,4 @@
-// What a cut, decay, the loss of a disk and the failure of a processor leave on the platter.
+// What a power failure, decay, a disk failure and a processor failure leave on the platter.
 import { describe, expect, test } from 'vitest'
 import { Simulation } from '../../engine/simulation.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -32,7 +32,7 @@ function build(decayPerDay = 0, seed = 1) {
 }
 const filled = (value: number) => new Uint8Array(BLOCK).fill(value)
 
-/** Block 7 holds ones; a write of twos begins at 100 ms and is cut `afterNs` later. Its transfer is the end of it. */
+/** Block 7 holds ones. A write of twos starts at 100 ms, and the power fails `afterNs` later. */
 function cutWrite(afterNs: number, afterEvents?: number) {
   const { disk, run, at, read, sim } = build()
   disk.write(7, filled(1), () => {})
@@ -50,14 +50,14 @@ function cutWrite(afterNs: number, afterEvents?: number) {
 }
 const TRANSFER = 25_000_000 - TRANSFER_NS
 
-describe('a write that the power cuts', () => {
-  test.each([0, 1, 10_000_000, TRANSFER])('%d ns after it began: not at all', (after) => {
+describe('a write interrupted by a power failure', () => {
+  test.each([0, 1, 10_000_000, TRANSFER])('%d ns after it began: nothing is written', (after) => {
     const { answer, told } = cutWrite(after)
     expect(told).toBe(false)
     expect(answer).toEqual({ status: 'good', bytes: filled(1) })
   })
   test.each([1, 0.5 * SECTOR_NS, 1.5 * SECTOR_NS, 3.999 * SECTOR_NS])(
-    '%d ns into its transfer: torn, new as far as the head has come',
+    '%d ns into its transfer: torn, and new up to the head',
     (into) => {
       const { answer, content } = cutWrite(TRANSFER + Math.round(into))
       expect(answer).toEqual({ status: 'bad', bytes: null })
@@ -71,13 +71,13 @@ describe('a write that the power cuts', () => {
     expect(answer.status).toBe('bad')
     expect(new Set(content)).toEqual(new Set([1, 2]))
   })
-  test('when the last sector has passed: good, whether anybody is told or not', () => {
+  test('after the last sector: good, whether or not it was reported', () => {
     expect(cutWrite(25_000_000)).toMatchObject({ told: true, answer: { status: 'good' } })
-    // Before the controller’s own event of that instant.
+    // The power fails before the controller's event at that instant.
     const untold = cutWrite(25_000_000, 0)
     expect(untold).toMatchObject({ told: false, answer: { status: 'good', bytes: filled(2) } })
   })
-  test('the same bytes over themselves are torn as well, but not between two sectors', () => {
+  test('rewriting the same bytes also tears, except between two sectors', () => {
     const over = (into: number) => {
       const { disk, run, at, read } = build()
       disk.write(7, filled(1), () => {})
@@ -91,7 +91,7 @@ describe('a write that the power cuts', () => {
     expect(over(100)).toBe('bad')
     expect(over(SECTOR_NS)).toBe('good')
   })
-  test('a read that is cut spoils nothing', () => {
+  test('an interrupted read damages nothing', () => {
     const { disk, run, at, read } = build()
     disk.write(7, filled(1), () => {})
     run(100_000_000)
@@ -101,11 +101,11 @@ describe('a write that the power cuts', () => {
     disk.powerOn()
     expect(read(7)).toEqual({ status: 'good', bytes: filled(1) })
   })
-  test('a torn block is good again when it has been written', () => {
+  test('a torn block is good again once it is rewritten', () => {
     const platter = new Platter(8, true)
     platter.tear(0, Uint8Array.of(9, 9, 9, 9, 9, 9, 9, 9), 3, true)
     expect(platter.damageOf(0)).toBe('torn')
-    // However often the same cut hits the same byte.
+    // The same byte is torn repeatedly.
     for (let i = 0; i < 20; i++) platter.tear(0, Uint8Array.of(9, 9, 9, 0, 0, 0, 0, 0), 3, true)
     expect(platter.isGood(0)).toBe(false)
     platter.write(0, Uint8Array.of(1, 2, 3, 4, 5, 6, 7, 8))
@@ -114,7 +114,7 @@ describe('a write that the power cuts', () => {
 })
 
 describe('decay', () => {
-  test('makes a block bad until it is written again, and no other', () => {
+  test('makes one block bad until it is rewritten', () => {
     const { disk, read } = build()
     for (const block of [3, 4]) disk.write(block, filled(block), () => {})
     expect(read(3).status).toBe('good')
@@ -126,7 +126,7 @@ describe('decay', () => {
     expect(read(3)).toEqual({ status: 'good', bytes: filled(5) })
     expect(disk.decay(disk.blocks)).toBe(false)
   })
-  test('comes at its rate, from the seed, to blocks in use', () => {
+  test('hits used blocks at the given rate, depending on the seed', () => {
     const after10Days = (seed: number) => {
       const { disk, run } = build(5, seed)
       for (let block = 0; block < 1000; block++) disk.write(block, filled(1), () => {})
@@ -148,7 +148,7 @@ describe('decay', () => {
 })
 
 describe('a lost disk', () => {
-  test('answers so, also to what it was about and to what waited', () => {
+  test('fails its current, queued and later requests', () => {
     const { disk, run, at, read } = build()
     const told: string[] = []
     for (const block of [1, 2]) disk.read(block, ({ status }) => told.push(status))
@@ -158,7 +158,7 @@ describe('a lost disk', () => {
     expect(read(1).status).toBe('lost')
     expect(disk.lose()).toBe(false)
   })
-  test('a new one in its place has no checksum anywhere until it is written', () => {
+  test('its replacement has no valid checksum until a block is written', () => {
     const { disk, run, read } = build()
     disk.write(1, filled(1), () => {})
     run()
@@ -170,7 +170,7 @@ describe('a lost disk', () => {
   })
 })
 
-test('a processor that fails lets its disk end what it is about, and what waits is gone', () => {
+test('after a processor failure the disk finishes its current request and drops the rest', () => {
   const { disk, run, at, read } = build()
   for (const block of [1, 2]) disk.write(block, filled(block), () => {})
   at(TRANSFER + 7, () => disk.hostStopped())

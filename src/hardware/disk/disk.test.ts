@@ -14,7 +14,7 @@ function build(preset: Partial<DiskPreset> & { readonly name: string }) {
   return { sim, disk, run: (untilNs: number | null = null) => sim.run({ ...limits, untilNs }) }
 }
 
-/** Mean time of pages read one after the other, each anywhere, with a pause that is no multiple of a turn, ms. */
+/** The mean time of random page reads in ms. The pause between them is not a multiple of the rotation time. */
 function meanAccessMs(name: string): number {
   const { sim, disk, run } = build({ name })
   const random = sim.random('blocks')
@@ -33,7 +33,7 @@ function meanAccessMs(name: string): number {
   return busy / 400 / 1e6
 }
 
-describe('a page anywhere', () => {
+describe('a random page access', () => {
   test('takes 15 to 20 ms with an arm', () => {
     const mean = meanAccessMs('arm')
     expect(mean).toBeGreaterThan(15)
@@ -42,7 +42,7 @@ describe('a page anywhere', () => {
   test('takes 10 ms with a head for each track', () => {
     expect(Math.abs(meanAccessMs('fixed-heads') - 10)).toBeLessThan(0.5)
   })
-  test('takes just what is asked of a constant disk', () => {
+  test('takes exactly the configured time on a constant disk', () => {
     const { sim, disk, run } = build({ name: 'constant', accessNs: 20_000_000 })
     disk.read(disk.blocks - 1, () => {})
     run()
@@ -51,7 +51,7 @@ describe('a page anywhere', () => {
 })
 
 describe('arm and platter', () => {
-  test('a block that is under the head takes its transfer, one just missed a turn', () => {
+  test('a block under the head takes its transfer time, and one just missed a rotation', () => {
     const { sim, disk, run } = build({ name: 'arm', controllerNs: 0 })
     const times: number[] = []
     disk.read(0, () => {
@@ -66,7 +66,7 @@ describe('arm and platter', () => {
     const sector = Math.round(rotationNs / sectorsPerTrack)
     expect(times).toEqual([sector, 2 * sector, 2 * sector + rotationNs])
   })
-  test('the farther the arm has to go, the longer it takes; the platter then decides', () => {
+  test('seek time grows with distance, and rotation adds to it', () => {
     const from0 = (block: number) => {
       const { sim, disk, run } = build({ name: 'arm', rotationNs: 32 })
       disk.read(block, () => {})
@@ -80,14 +80,14 @@ describe('arm and platter', () => {
 })
 
 describe('requests', () => {
-  test('are served in the order in which they came', () => {
+  test('are served in order of arrival', () => {
     const { disk, run } = build({ name: 'arm' })
     const served: number[] = []
     for (const block of [90_000, 3, 50_000]) disk.read(block, () => void served.push(block))
     run()
     expect(served).toEqual([90_000, 3, 50_000])
   })
-  test('another order is a function of what waits', () => {
+  test('can be ordered by a scheduling function', () => {
     const { sim } = build({ name: 'arm' })
     const lowest = (waiting: readonly { readonly block: number }[]) =>
       waiting.reduce((best, { block }, i) => (block < (waiting[best]?.block ?? 0) ? i : best), 0)
@@ -112,7 +112,7 @@ describe('requests', () => {
   })
 })
 
-test('a power cut loses what waits and what is under way; what was written stays', () => {
+test('a power failure loses queued and current requests but keeps completed writes', () => {
   const { sim, disk, run } = build({ name: 'constant', accessNs: 10_000_000 })
   const done: number[] = []
   for (const block of [1, 2, 3])

@@ -15,7 +15,7 @@ test('a group address has the lowest bit of its first byte set', () => {
   expect(isGroup(OWN, eth10)).toBe(false)
 })
 
-test('the hash is the top six bits of the check', () => {
+test('the hash is the top six bits of the CRC', () => {
   // As drivers of the LANCE compute it for 01-00-5E-00-00-01 and for AB-00-00-04-01-02.
   const reference = (bytes: number[]) => {
     let crc = 0xffffffff
@@ -30,7 +30,7 @@ test('the hash is the top six bits of the check', () => {
   expect(seen.size).toBe(64)
 })
 
-test('everybody takes its own and broadcast, and a group from join to leave', () => {
+test('every filter accepts its own address, broadcasts and joined groups', () => {
   for (const name of Object.keys(INTERFACE_PROFILES)) {
     const each = filter(name)
     expect([each.accepts(OWN), each.accepts(OWN + 1), each.accepts(eth10.broadcast)]).toEqual([
@@ -46,7 +46,7 @@ test('everybody takes its own and broadcast, and a group from join to leave', ()
   }
 })
 
-test('a hash lets others by that nobody joined; a vector does not; all is all', () => {
+test('a hash filter has false positives, a vector has none, and "all" accepts every group', () => {
   let other = GROUP + 1
   while (hashOf(other) !== hashOf(GROUP)) other++
   let strange = GROUP + 1
@@ -70,7 +70,7 @@ test('a list is full after fourteen', () => {
   expect(each.join(GROUP + 14)).toBe(true)
 })
 
-test('with eight bits any address can be a group’s, and an open ear takes everything', () => {
+test('any 8-bit address can be a group, and promiscuous mode accepts everything', () => {
   const each = filter('sun-3mb', eth3, 5)
   each.join(200)
   expect([each.accepts(200), each.accepts(201), each.accepts(0)]).toEqual([true, false, true])
@@ -78,7 +78,7 @@ test('with eight bits any address can be a group’s, and an open ear takes ever
   expect(each.accepts(201)).toBe(true)
 })
 
-test('who joins a group that is reached by broadcast lets nothing else through', () => {
+test('joining a group that is reached by broadcast accepts nothing more', () => {
   const each = filter('3c400', eth3, 5)
   expect(each.join(eth3.broadcast)).toBe(true)
   expect([each.groups, each.accepts(6), each.accepts(eth3.broadcast)]).toEqual([0, false, true])

@@ -25,7 +25,7 @@ const storm = (n: number, metres: number, exchanges = 1) =>
   })
 
 describe('access to the cable', () => {
-  test('a frame goes at once on a quiet cable and arrives after its bits and its distance', () => {
+  test('a frame on a quiet cable is sent at once and arrives after transmission and propagation', () => {
     const { trace } = trial(exchange(1))
     const [open] = records(trace, Kind.transmitOpen, /SEND/)
     const [accepted] = records(trace, Kind.accepted, /SEND/)
@@ -35,7 +35,7 @@ describe('access to the cable', () => {
     )
   })
 
-  test('stations that begin within one propagation time collide, jam, draw and get through', () => {
+  test('stations that begin within one propagation time collide, jam, back off and get through', () => {
     const { trace, summary } = trial(storm(4, 2000))
     expect(records(trace, Kind.collision).length).toBeGreaterThan(0)
     for (const collision of records(trace, Kind.collision))
@@ -57,7 +57,7 @@ describe('access to the cable', () => {
     }
   })
 
-  test('a station that hears carrier defers until it drops, and then a gap', () => {
+  test('a station that senses carrier defers until it ends, plus a gap', () => {
     const { trace } = trial(storm(6, 500, 3))
     for (const close of records(trace, Kind.deferClose)) {
       const open = trace.span(close)
@@ -66,7 +66,7 @@ describe('access to the cable', () => {
     expect(records(trace, Kind.deferClose).length).toBeGreaterThan(0)
   })
 
-  test('at every tap a frame is accepted, filtered, or something else became of it', () => {
+  test('every tap is counted as accepting, filtering or missing a frame', () => {
     const { trace } = trial(storm(6, 2000, 3))
     for (const tally of records(trace, Kind.tally)) {
       const b = trace.b(tally)
@@ -75,15 +75,15 @@ describe('access to the cable', () => {
   })
 })
 
-describe('a cable that is cut', () => {
-  test('is two terminated halves: the Send fails, and says after how many copies', () => {
+describe('a partitioned cable', () => {
+  test('is two terminated halves: the Send fails and reports its retransmissions', () => {
     const { trace } = trial(exchange(1), {
       interventions: [{ time: 0, action: 'cut', target: 'cable', amount: 120 }],
     })
     expect(records(trace, Kind.packetOut, /SEND/)).toHaveLength(6)
     expect(trace.a(records(trace, Kind.sendClose)[0] as number)).toBe(2)
   })
-  test('and healed lets the next copy through', () => {
+  test('carries the next retransmission once it is healed', () => {
     const interventions = [
       { time: 0, action: 'cut', target: 'cable', amount: 120 },
       { time: 150_000_000, action: 'heal', target: 'cable' },
@@ -94,7 +94,7 @@ describe('a cable that is cut', () => {
   })
 })
 
-test('an interface with one buffer misses what comes while it is full, and the record says what filled it', () => {
+test('an interface with one full buffer misses a frame, and the record names the cause', () => {
   const document = storm(5, 100)
   const hosts = document.hosts.map((host) => ({ ...host, buffers: 1 }))
   const { trace } = trial({ ...document, hosts })

@@ -1,7 +1,7 @@
 /**
- * The cable a second time, the slow way: an event for every edge of every signal at every tap, and stations that
- * count the signals they hear. It shares the event queue with the first and nothing else; what it is told of a run
- * is when frames became ready and what the dice said. Both must then do the same, to the nanosecond.
+ * A second, slow implementation of the cable: an event for every edge of every signal at every tap, and stations that
+ * count the signals they sense. It shares only the event queue with the real one, and is given a run's frame arrivals
+ * and backoff draws. The two must agree to the nanosecond.
  */
 import { expect, test } from 'vitest'
 import type { TrafficPart } from '../../document/document.ts'
@@ -26,7 +26,7 @@ interface Physics {
 interface Job {
   readonly name: string
   readonly bits: number
-  /** When it became ready, or after the last one has gone. */
+  /** When it became ready, or null for as soon as the previous frame has been sent. */
   readonly at: number | null
   readonly to: number
   tries: number
@@ -44,7 +44,7 @@ interface Tap {
   readonly jobs: Job[]
   readonly dice: number[]
   readonly queue: Job[]
-  /** Signals at this tap, its own among them, each with whether it is still clean here. */
+  /** The signals at this tap, including its own, and whether each is still undamaged. */
   readonly heard: Map<Signal, boolean>
   state: 'quiet' | 'waiting' | 'gap' | 'sending' | 'jamming' | 'backing-off'
   own: Signal | null
@@ -81,7 +81,7 @@ class EdgeEthernet {
     this.acts.push(act)
     this.queue.push(time * 4 + order, this.acts.length - 1)
   }
-  /** A decision of a tap's own, void if it has turned to something else since. */
+  /** Schedules a tap's action, which is dropped if the tap changes state first. */
   private later(tap: Tap, time: number, act: () => void): void {
     const timer = ++tap.timer
     this.at(time, DECIDE, () => {
@@ -195,7 +195,7 @@ class EdgeEthernet {
   }
 }
 
-// What the first engine did, in the second one's words -------------------------------------------------
+// The real cable's run, in the oracle's terms --------------------------------------------------------
 function told(trace: Trace): readonly string[] {
   const lines: string[] = []
   const say = (i: number, who: string, what: string) =>
@@ -272,7 +272,7 @@ function bothWays(seed: number) {
   return { first: told(trace), second: new EdgeEthernet(setup.cable, taps).run() }
 }
 
-test('two engines do the same on a thousand loads', () => {
+test('the two implementations agree on a thousand loads', () => {
   let collisions = 0
   for (let seed = 1; seed <= 1000; seed++) {
     const { first, second } = bothWays(seed)

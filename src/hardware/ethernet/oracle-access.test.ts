@@ -1,4 +1,4 @@
-// Table I of Metcalfe and Boggs 1976 where its packets are shorter than any frame of a scenario.
+// The rows of Table I in Metcalfe and Boggs 1976 whose packets are shorter than any scenario's frames.
 import { expect, test } from 'vitest'
 import { room, trial } from '../../testing/trial.ts'
 
@@ -9,7 +9,7 @@ test.each([
   [10, 0.3874],
   [64, 0.3708],
 ])(
-  'packets of 48 bits, %d stations told by an oracle: %d within .003',
+  'packets of 48 bits, %d stations under the 1/Q rule: %d within .003',
   (count, efficiency) => {
     const document = room({
       network: { preset: 'paper-1976', metres: 10, options: { access: 'oracle' } },

@@ -26,14 +26,14 @@ function cableOf(count: number): { cable: Cable; add: () => NetworkInterface } {
 const taps = (cable: Cable, address: number) =>
   cable.recipients.of(address).map(({ index }) => index)
 
-test('one station takes its own frames, all of them a broadcast', () => {
+test('a unicast reaches one station and a broadcast all', () => {
   const { cable } = cableOf(3)
   expect(taps(cable, 101)).toEqual([1])
   expect(taps(cable, cable.preset.broadcast)).toEqual([0, 1, 2])
   expect(taps(cable, 999)).toEqual([])
 })
 
-test('what is known of an address is forgotten when somebody comes, joins, leaves or listens', () => {
+test('the cache is cleared when a station attaches, joins, leaves or turns promiscuous', () => {
   const { cable, add } = cableOf(2)
   const [zero, one] = cable.stations as [NetworkInterface, NetworkInterface]
   expect([taps(cable, 102), taps(cable, GROUP), taps(cable, 101)]).toEqual([[], [], [1]])

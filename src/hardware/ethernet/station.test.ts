@@ -50,7 +50,7 @@ describe('the last moment', () => {
     expect(run(late).summary.violations).toEqual([])
   })
 
-  test('on 6,651 m the news is back before the frame is out, on 6,652 m it is not', () => {
+  test('a collision is detected before the frame ends on 6,651 m, but not on 6,652 m', () => {
     const lost = (metres: number) => {
       const { trace, summary } = run(pair(metres, { start }))
       expect(summary.violations).toEqual([])
@@ -68,7 +68,7 @@ describe('the last moment', () => {
   })
 })
 
-describe('bits that change', () => {
+describe('bit errors', () => {
   const damaged = (bitErrorRate: number, frames = 200) => {
     const network = { options: { bitErrorRate } }
     const { trace } = run(stations([{ traffic: { frames } }, { metre: 100 }], network))
@@ -78,7 +78,7 @@ describe('bits that change', () => {
     expect(damaged(0)).toEqual([])
     expect(damaged(1, 3)).toEqual([1, 1, 1, 1].map(() => DamageReason.bitError))
   })
-  test('in between as often as 576 bits can', () => {
+  test('otherwise at the rate expected for 576 bits', () => {
     const expected = 200 * (1 - (1 - 5e-4) ** 576)
     expect(Math.abs(damaged(5e-4).length - expected)).toBeLessThan(25)
   })
@@ -86,7 +86,7 @@ describe('bits that change', () => {
 
 describe('repeaters', () => {
   const network = { metres: 1000, repeaters: [300, 600] }
-  test('hold a frame back, each by its delay', () => {
+  test('each delay a frame', () => {
     const { trace, setup } = run(stations([{}, { metre: 1000 }, { metre: 400 }], network))
     const heard = times(trace, Kind.accepted, /S1/)[0] as number
     expect(heard).toBeGreaterThan(0)
@@ -116,14 +116,14 @@ describe('repeaters', () => {
     expect(gapAt([300])).toBe(9600 - 1200)
     expect(gapAt([300, 600])).toBe(9600 - 2400)
   })
-  test('stand on the cable or are refused', () => {
+  test('are rejected unless they are on the cable', () => {
     expect(() => run(stations([{}], { metres: 500, repeaters: [600] }))).toThrow(
       'a repeater at 600 m is beyond the end of the cable at 500',
     )
   })
 })
 
-describe('interfaces of the time', () => {
+describe('historical interfaces', () => {
   const flood = (name: string) => {
     const hosts = [
       { traffic: { frames: 5, to: 'S2' } },
@@ -132,24 +132,24 @@ describe('interfaces of the time', () => {
     const { trace } = run(stations(hosts))
     return records(trace, Kind.overrun).filter((i) => /S1/.test(trace.nameOf(trace.entity(i))))
   }
-  test('a shared buffer is deaf while a frame waits to go', () => {
+  test('a shared buffer cannot receive while a frame waits to be sent', () => {
     expect(flood('3c501').length).toBeGreaterThan(0)
     expect(flood('3c400')).toEqual([])
   })
-  test('an open ear hears what is for others', () => {
+  test('promiscuous mode receives frames for other stations', () => {
     const hosts = [{ traffic: { to: 'S2' } }, { metre: 100 }, { metre: 200, promiscuous: true }]
     const { trace } = run(stations(hosts))
     const heard = records(trace, Kind.accepted, /S1/).map((i) => trace.nameOf(trace.a(i)))
     expect(heard).toEqual(['S2', 'S3'])
   })
-  test('an unknown one is refused in a sentence', () => {
+  test('an unknown profile is rejected with a clear message', () => {
     expect(() => run(stations([{ interface: 'ne2000' }]))).toThrow('There is no interface “ne2000”')
   })
 })
 
-describe('what a student may do', () => {
+describe('a student can', () => {
   const load = { frames: 3, turnaroundMicros: 100 }
-  test('pin the next backoffs, which are drawn from no dice then', () => {
+  test('pin the next backoffs instead of drawing them', () => {
     const at = (target: string, amount: number) => ({ time: 0, action: 'pin', target, amount })
     const { trace } = run(pair(500), { interventions: [at('S1', 1), at('S2', 0)] })
     const drawn = records(trace, Kind.backoffOpen)
@@ -159,7 +159,7 @@ describe('what a student may do', () => {
     ])
     for (const i of drawn) expect(trace.kind(trace.because(i))).toBe(Kind.intervention)
   })
-  test('cut the power of a station, and give it back', () => {
+  test('crash and reboot a station', () => {
     const interventions = [
       { time: 80_000, action: 'crash', target: 'S1' },
       { time: 900_000, action: 'reboot', target: 'S1' },
@@ -178,20 +178,20 @@ describe('what a student may do', () => {
       'S1/frame2',
     ])
   })
-  test('but not slow down what has no processor', () => {
+  test('not slow down a station, which has no processor', () => {
     const interventions = [{ time: 0, action: 'slow', target: 'S1', amount: 10 }]
     expect(() => run(pair(500), { interventions })).toThrow('S1 has no processor to slow')
   })
 })
 
-test('without random backoff two stations meet sixteen times and both give up', () => {
+test('without random backoff two stations collide sixteen times and both give up', () => {
   const document = pair(2500, { start: 'last-moment' }, { options: { randomBackoff: false } })
   const { trace } = run(document)
   expect(outcomes(trace)).toEqual([FrameOutcome.abandoned, FrameOutcome.abandoned])
   expect(records(trace, Kind.transmitOpen)).toHaveLength(32)
 })
 
-test('a queue that is full refuses one more, and says so', () => {
+test('a full queue drops the next frame and records it', () => {
   const traffic = { arrivals: 'poisson', offeredPercent: 400, queueFrames: 3, frames: 40 } as const
   const { trace } = run(stations([{ traffic }, { metre: 100 }]))
   expect(records(trace, Kind.queueFull).length).toBeGreaterThan(0)

@@ -1,4 +1,4 @@
-// Disks of a whole machine: what is done to them from outside, and what a program is told.
+// Disk faults on a whole host, and what a program sees of them.
 import { describe, expect, test } from 'vitest'
 import { whatIf } from '../../analysis/what-if.ts'
 import { recordWords } from '../../analysis/words.ts'
@@ -33,7 +33,7 @@ function writes(interventions: readonly Intervention[], disk: object = {}): Tria
 const ends = ({ trace }: Trial) => records(trace, Kind.diskClose).map((i) => trace.a(i))
 const ms = 1e6
 
-/** The first write of the client’s page, from its beginning to its end. */
+/** The start and end of the first write of the client’s page. */
 function firstWrite({ trace }: Trial) {
   const open = records(trace, Kind.diskOpen).find((i) => trace.a(i) === 9) as number
   return { from: trace.time(open), to: trace.time(trace.closeOf(open)) }
@@ -43,7 +43,7 @@ const { to } = firstWrite(clean)
 
 describe('power', () => {
   const cut = (time: number) => writes([{ time, action: 'crash', target: 'F' }])
-  test('cut before the transfer, inside it and after it', () => {
+  test('fails before, during and after the transfer', () => {
     expect(ends(cut(to - 10 * ms)).at(-1)).toBe(DiskEnd.powerLost)
     expect(ends(cut(to - 100_000)).at(-1)).toBe(DiskEnd.torn)
     expect(ends(cut(to)).at(-1)).toBe(DiskEnd.done)
@@ -56,7 +56,7 @@ describe('power', () => {
     const words = records(halted.trace, Kind.crash).map((i) => recordWords(halted, i))
     expect(words).toEqual(['F’s processor fails: its processes and volatile memory are lost.'])
   })
-  test('of a machine whose processor has failed can still be cut, and only once', () => {
+  test('can still fail after the processor has failed, but only once', () => {
     const both = writes([
       { time: to - 200_000, action: 'halt', target: 'F' },
       { time: to - 100_000, action: 'crash', target: 'F' },
@@ -66,7 +66,7 @@ describe('power', () => {
     expect(both.summary.didNotApply).toHaveLength(1)
     expect(records(both.trace, Kind.crash)).toHaveLength(1)
   })
-  test('a processor that is started again finds its disk at work', () => {
+  test('a restarted processor finds its disk still busy', () => {
     const again = writes([
       { time: to - 20 * ms, action: 'halt', target: 'F' },
       { time: to - 19 * ms, action: 'reboot', target: 'F' },
@@ -77,7 +77,7 @@ describe('power', () => {
 })
 
 describe('a disk', () => {
-  test('that decays, is lost or replaced answers its program so', () => {
+  test('reports decay, failure and replacement to its program', () => {
     const decayed = writes([
       { time: 250 * ms, action: 'decay', target: 'F/disk', amount: 0 },
       { time: 260 * ms, action: 'reboot', target: 'F' },
@@ -106,7 +106,7 @@ describe('a disk', () => {
   })
 })
 
-test('the menu of a disk offers what can be done to it', () => {
+test('a disk’s menu offers its faults', () => {
   const { trace, setup } = clean
   const menu = whatIf({ trace, setup, prefix: trace.length, time: to }, 'F/disk')
   expect(menu?.choices.map(({ intervention }) => intervention.action)).toEqual([

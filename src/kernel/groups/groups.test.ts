@@ -1,4 +1,4 @@
-/** Process groups, sentence by sentence: the abstract of Cheriton and Zwaenepoel 1985, and what is recalled of V. */
+/** Process groups, tested against the abstract of Cheriton and Zwaenepoel 1985 and what is recalled of V. */
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { type Room, records, room, type Trial, trial } from '../../testing/trial.ts'
@@ -47,7 +47,7 @@ const script = (name: string, host: string, ops: readonly unknown[], startMs = 0
 })
 
 describe('Send to a group', () => {
-  test.each([1, 2, 5, 8])('one frame and %i replies; nobody asks twice', (n) => {
+  test.each([1, 2, 5, 8])('takes one frame and %i replies, with no retransmission', (n) => {
     const t = trial(query(n))
     expect([frames(t, /SEND\./), frames(t, /REPLY\./)]).toEqual([1, n])
     expect(records(t.trace, Kind.received)).toHaveLength(n)
@@ -59,30 +59,30 @@ describe('Send to a group', () => {
     expect(got).toHaveLength(4)
     expect(new Set(got).size).toBe(4)
   })
-  test('GetReply yields nothing after its time-out', () => {
+  test('GetReply returns nothing after its timeout', () => {
     const t = trial(query(2, { asker: { replies: 9, timeoutMs: 30 } }))
     const last = records(t.trace, Kind.gotReply).at(-1) as number
     expect(t.trace.a(last)).toBe(-1)
   })
-  test('the next Send throws away what nobody fetched, and late replies find nobody', () => {
+  test('the next Send discards uncollected and late replies', () => {
     const t = trial(query(4, { asker: { replies: 1, queries: 2, thinkMs: 20 } }))
     const flushed = records(t.trace, Kind.repliesFlushed).map((i) => t.trace.a(i))
     expect(flushed).toEqual([3])
   })
-  test('a member that missed it never hears of it, though the Send succeeded', () => {
+  test('a member that missed it never receives it, though the Send succeeded', () => {
     const lost = { time: 0, action: 'lose', target: 'A.client/send1/SEND.*@S2' }
     const t = trial(query(3, { asker: { replies: 3 } }), { interventions: [lost] })
     expect(result(t)).toBe(SendResult.replied)
     expect(frames(t, /SEND\./)).toBe(1)
     expect(records(t.trace, Kind.received)).toHaveLength(2)
   })
-  test('lost on the way to all it is sent again, until one answers', () => {
+  test('is retransmitted until one member replies', () => {
     const lost = { time: 0, action: 'lose', target: 'A.client/send1/SEND.1' }
     const t = trial(query(3), { interventions: [lost] })
     expect(frames(t, /SEND\./)).toBe(2)
     expect(records(t.trace, Kind.received)).toHaveLength(3)
   })
-  test('a second copy is executed by nobody, and the answer given again', () => {
+  test('a duplicate is answered again but not executed', () => {
     const one = { time: 0, action: 'lose', target: 'A.client/send1/REPLY.1' }
     const two = { time: 0, action: 'lose', target: 'A.client/send1/REPLY.2' }
     const t = trial(query(2), { interventions: [one, two] })
@@ -96,7 +96,7 @@ describe('Send to a group', () => {
     expect(result(t)).toBe(SendResult.noAnswer)
     expect([frames(t, /SEND\./), frames(t, /NACK/)]).toEqual([6, 0])
   })
-  test('members here and there: those here need no frame', () => {
+  test('local members need no frame', () => {
     const t = trial(
       room({
         network: { preset: 'eth10' },
@@ -202,7 +202,7 @@ describe('membership', () => {
     expect([count(ann, Kind.joined), count(ann, Kind.joinRefused)]).toEqual([2, 0])
     expect([count(bob, Kind.joined), count(bob, Kind.joinRefused)]).toEqual([1, 1])
   })
-  test('an open one takes anybody; joining twice and joining what is not there are refused', () => {
+  test('an open group admits any user; joining twice or joining a missing group is refused', () => {
     expect(count(made({}, { user: 'bob' }), Kind.joined)).toBe(2)
     const twice = trial(
       room({
@@ -230,7 +230,7 @@ describe('membership', () => {
     expect(left).toEqual(['S2.member'])
     expect(records(t.trace, CHANGE + Field.memberOf)).toHaveLength(3)
   })
-  test('nothing is delivered after LeaveGroup, not even what waited', () => {
+  test('nothing is delivered after LeaveGroup, not even queued messages', () => {
     const t = trial(
       room({
         network: { preset: 'eth10' },
@@ -257,7 +257,7 @@ describe('membership', () => {
     expect(count(t, Kind.received)).toBe(0)
     expect(result(t)).toBe(SendResult.noAnswer)
   })
-  test('a local group is sent to one machine, and by its own address', () => {
+  test('a local group is reached by unicast to its host', () => {
     const t = trial(
       room({
         network: { preset: 'eth10' },
@@ -291,7 +291,7 @@ describe('membership', () => {
 })
 
 describe('QueryGroup', () => {
-  test('says whether anybody answers for the group', () => {
+  test('reports whether any kernel answers for the group', () => {
     const ask = script(
       'client',
       'A',
@@ -321,7 +321,7 @@ describe('QueryGroup', () => {
 })
 
 describe('faults', () => {
-  test('a member destroyed between delivery and reply: the others’ answers are all there is', () => {
+  test('a member destroyed before it replies leaves only the others’ replies', () => {
     const t = trial(query(2, { member: { serviceMicros: 20_000 } }), {
       interventions: [{ time: 20_000_000, action: 'destroy', target: 'S1.member' }],
     })
@@ -329,7 +329,7 @@ describe('faults', () => {
     expect(frames(t, /NACK/)).toBe(0)
     expect(frames(t, /REPLY\./)).toBe(1)
   })
-  test('a member that leaves with a message in hand answers it all the same, and gets no other', () => {
+  test('a member that leaves still answers its current request, and gets no more', () => {
     const leaver = script('leaver', 'S1', [
       { joinGroup: { group: 'fs', as: 'joined' } },
       { receive: true },
@@ -341,10 +341,10 @@ describe('faults', () => {
     const t = trial({ ...parts, processes: [leaver, ...parts.processes.slice(1)] })
     expect([result(t, 0), result(t, 1)]).toEqual([SendResult.replied, SendResult.noAnswer])
     expect(count(t, Kind.received)).toBe(1)
-    // The second copy comes when its interface does not listen for the group any more.
+    // The retransmission arrives after the interface has left the group.
     expect(count(t, Kind.packetIn)).toBe(2)
   })
-  test('a sender destroyed while waiting: replies find nobody', () => {
+  test('replies to a destroyed sender are discarded', () => {
     const t = trial(query(2, { member: { serviceMicros: 20_000 } }), {
       interventions: [{ time: 20_000_000, action: 'destroy', target: 'A.client' }],
     })
@@ -352,7 +352,7 @@ describe('faults', () => {
     const ignored = records(t.trace, Kind.ignored).map((i) => t.trace.b(i))
     expect(ignored).toEqual([IgnoreReason.nobodyWaits, IgnoreReason.nobodyWaits])
   })
-  test('a partition that heals: the next copy reaches the members', () => {
+  test('after a partition heals, the next retransmission reaches the members', () => {
     const t = trial(query(2, { member: {} }), {
       interventions: [
         { time: 5_000_000, action: 'cut', target: 'cable', amount: 15 },

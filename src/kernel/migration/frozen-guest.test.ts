@@ -1,5 +1,5 @@
-// What is done to a program's memory while it is frozen: put off until it goes on, here or elsewhere; nothing is written
-// into the copy that is left behind, and nobody's work is done twice.
+// Access to a frozen program's memory is deferred until it resumes, here or on its new host. Nothing is written to the
+// old copy, and no request is executed twice.
 import { describe, expect, test } from 'vitest'
 import { processMigration } from '../../systems/migration/scenarios/process-migration/document.ts'
 import { records, type Trial, trial } from '../../testing/trial.ts'
@@ -8,7 +8,7 @@ import type { SwitchValue } from '../../trace/tuple.ts'
 
 type Switches = Readonly<Record<string, SwitchValue>>
 
-/** The server that the program asks for data stands on that machine. */
+/** The program's data server runs on `host`. */
 function leaning(host: string, switches: Switches = {}, afterMs = 300): Trial {
   const processes = processMigration.processes.map((part) => {
     if (part.name === 'owner') return { ...part, args: { ...part.args, afterMs } }
@@ -18,12 +18,12 @@ function leaning(host: string, switches: Switches = {}, afterMs = 300): Trial {
   const document = { ...processMigration, processes }
   return trial(document, { switches: { ...small, ...switches } })
 }
-/** What a run broke; one that comes to no end leaves somebody waiting. */
+/** A run's violations. A run that never ends has left a process blocked. */
 const broken = ({ summary }: Trial) => [
   ...new Set(summary.violations.map(({ check }) => check)),
   ...(summary.endReason === 'quiescent' ? [] : [summary.endReason]),
 ]
-/** Whether the program has been told of another page than it got, or of none. */
+/** Whether the program reports a wrong or missing page. */
 const complains = ({ trace }: Trial) =>
   Array.from({ length: trace.length }, (_, i) => trace.nameOf(trace.entity(i))).some((name) =>
     /\.worker(#\d+)?\/worker$/.test(name),
@@ -40,7 +40,7 @@ const putOff = ({ trace }: Trial) => {
   return [...packets, ...records(trace, Kind.movePutOff)].filter((i) => trace.time(i) >= frozen)
 }
 
-describe.each(['C', 'Old', 'New'])('a server on %s moves data to it', (host) => {
+describe.each(['C', 'Old', 'New'])('a server on %s moves data to a migrating program', (host) => {
   test.each(['pre-copy', 'freeze-and-copy'])('%s: each page whole, each request once', (method) => {
     const t = leaning(host, { method })
     expect(moves(t).length).toBeGreaterThan(10)
@@ -50,11 +50,11 @@ describe.each(['C', 'Old', 'New'])('a server on %s moves data to it', (host) => 
   })
 })
 
-/** Its owner comes back just before a page would have been moved: that meets the program frozen. */
+/** The owner returns just before a page is moved, so the move finds the program frozen. */
 const MEETS_MS = 331
 
 test.each(['C', 'Old', 'New'])(
-  'a move from %s that meets it frozen waits, however long',
+  'a move from %s waits for as long as the program is frozen',
   (host) => {
     const t = leaning(host, { method: 'freeze-and-copy', addressSpaceKB: 192 }, MEETS_MS)
     expect(putOff(t).length).toBeGreaterThan(0)
@@ -66,7 +66,7 @@ test.each([
   ['call-lost', 'Old'],
   ['here-lost', 'New'],
   ['word-lost', 'New'],
-])('%s: it is found where it goes on, on %s', (happens, end) => {
+])('%s: the program is found where it resumes, on %s', (happens, end) => {
   for (const host of ['C', 'Old', 'New']) {
     const t = leaning(host, { happens, method: 'freeze-and-copy' }, MEETS_MS)
     expect([host, complains(t), broken(t)]).toEqual([host, false, []])
@@ -74,7 +74,7 @@ test.each([
   }
 })
 
-/** Somebody on that machine who does `what` to the program's first process while it is frozen. */
+/** A process on `host` applies `what` to the program's first process while it is frozen. */
 function meddled(host: string, what: 'destroy' | 'suspend'): Trial {
   const meddler = {
     name: 'meddler',
@@ -93,22 +93,22 @@ function meddled(host: string, what: 'destroy' | 'suspend'): Trial {
   return trial(document as typeof processMigration, { switches })
 }
 
-describe.each(['C', 'Old', 'New'])('on the word of somebody on %s', (host) => {
-  test('it is destroyed where it goes on, and not at the copy that is left behind', () => {
+describe.each(['C', 'Old', 'New'])('at the request of a process on %s', (host) => {
+  test('the copy that resumes is destroyed, not the old one', () => {
     const { trace } = meddled(host, 'destroy')
     const destroyed = records(trace, Kind.processDestroyed)
       .filter((i) => trace.a(i) === DestroyReason.destroyed)
       .map((i) => trace.nameOf(trace.entity(i)))
     expect(destroyed).toEqual(['New.counter'])
   })
-  test('it is stopped where it goes on', () => {
+  test('the copy that resumes is suspended', () => {
     const { trace } = meddled(host, 'suspend')
     const stopped = records(trace, Kind.controlled).map((i) => trace.nameOf(trace.a(i)))
     expect(stopped).toEqual(['New.counter'])
   })
 })
 
-test('a program is moved with what is left of it where one of its processes was ended', () => {
+test('a program migrates with its remaining processes after one is destroyed', () => {
   const interventions = [{ time: 310_000_000, action: 'destroy', target: 'Old.counter' }]
   const switches = { addressSpaceKB: 64, workingSetKB: 32 }
   const { trace, summary } = trial(processMigration, { switches, interventions })

@@ -1,5 +1,5 @@
-// What is sent to a group that a frozen program is a member of: taken in by the copy that goes on, at most once, and by no
-// other; and what its kernel knew of its groups and names goes along with it.
+// A group message to a frozen member reaches only the copy that resumes, and at most once. The member's groups and
+// names migrate with it.
 import { describe, expect, test } from 'vitest'
 import { PROGRAMS } from '../../registry/programs.ts'
 import { mover } from '../../systems/migration/model/mover.ts'
@@ -32,7 +32,7 @@ const NAME = 77
 const KILOBYTES = 192
 const MS = 1_000_000
 
-/** Joins a group, or makes one, and counts what it is sent; each takes it so long. */
+/** Joins or creates a group and counts its requests, each of which takes `serviceNs`. */
 function* counter(group: Pid, serviceNs: number, allocates: boolean) {
   if (allocates) yield* Allocate(KILOBYTES * 1024)
   if (group === NO_PROCESS) yield* Show('group', yield* CreateGroup({ restricted: true }))
@@ -46,7 +46,7 @@ function* counter(group: Pid, serviceNs: number, allocates: boolean) {
   }
 }
 
-/** Asks a group, and fetches the other answers when it is elsewhere. */
+/** Sends to a group, and collects the further replies after it has migrated. */
 function* caller(group: Pid) {
   yield* Allocate(KILOBYTES * 1024)
   yield* Delay(315 * MS)
@@ -56,7 +56,7 @@ function* caller(group: Pid) {
   for (;;) yield* Receive()
 }
 
-/** Passes on to the program whatever it is asked. */
+/** Forwards every request to the program. */
 function* forwarder(home: Pid) {
   const which = yield* Send(home, message(Request.whichProgram))
   const guest = ((which.message?.value ?? 0) >>> 0) as Pid
@@ -127,12 +127,12 @@ for (const part of [joiningMover, forwarderProgram])
 
 interface Asking {
   readonly host: string
-  /** When it asks, ms. The program is frozen from 327 ms to 1.23 s. */
+  /** When it sends. The program is frozen from 327 ms to 1.23 s. */
   readonly afterMs: number
   readonly do?: readonly unknown[]
   /** Machines with members of their own. */
   readonly members?: readonly string[]
-  /** What a member takes for a request, ms. */
+  /** A member's service time. */
   readonly memberMs?: number
   readonly counters?: number
   readonly serviceMs?: number
@@ -229,21 +229,21 @@ const broken = ({ summary }: Trial) => [
 ]
 const HOSTS = ['C', 'Old', 'New']
 
-describe.each(HOSTS)('a Send by somebody on %s to a group', (host) => {
-  test('of the frozen program alone waits, and is answered where that goes on', () => {
+describe.each(HOSTS)('a Send from %s to a group', (host) => {
+  test('whose only member is frozen waits, and is answered after it resumes', () => {
     for (const afterMs of [330, 450, 800, 1180, 1200, 1220]) {
       const t = asked({ host, afterMs })
       expect([afterMs, executed(t)]).toEqual([afterMs, ['New.counter']])
       expect([results(t), broken(t)]).toEqual([[SendResult.replied], []])
     }
   })
-  test('that has another member too is answered by that; the frozen one never hears of it', () => {
+  test('with another member is answered by that one, and the frozen one misses it', () => {
     const t = asked({ host, afterMs: 450, members: ['C'] })
     expect([executed(t), results(t), broken(t)]).toEqual([['C.member'], [SendResult.replied], []])
     const putOff = [Kind.putOffFrozen, Kind.memberPutOff].flatMap((kind) => records(t.trace, kind))
     expect(putOff.length).toBeGreaterThan(0)
   })
-  test('reaches each member once, wherever they are, though its first answers are lost', () => {
+  test('reaches each member once, on any host, though the first replies are lost', () => {
     for (const members of [['Old'], ['New'], ['Old', 'New']])
       for (const afterMs of [300, 318, 450, 1190, 1215, 1350]) {
         const lose = ['REPLY.1', 'REPLY.2', 'REPLY.3'].map((each) => `*.asker/send1/${each}`)
@@ -252,7 +252,7 @@ describe.each(HOSTS)('a Send by somebody on %s to a group', (host) => {
         expect(new Set(executed(t)).size).toBe(executed(t).length)
       }
   })
-  test('is taken up again here where the program stays', () => {
+  test('is delivered on the old host if the program stays', () => {
     const lose = [1, 2, 3, 4, 5, 6].map((copy) => `Old.mover/send3/SEND.${copy}`)
     const t = asked({ host, afterMs: 450, lose })
     expect([executed(t), results(t), broken(t)]).toEqual([
@@ -263,15 +263,15 @@ describe.each(HOSTS)('a Send by somebody on %s to a group', (host) => {
   })
 })
 
-test('who was frozen has the copy that comes after, where it stays beside one whose answers are lost', () => {
+test('a thawed member gets the retransmission caused by its neighbour’s lost replies', () => {
   const calls = [1, 2, 3, 4, 5, 6].map((copy) => `Old.mover/send3/SEND.${copy}`)
   const replies = Array.from({ length: 12 }, (_, i) => `C.asker/send1/REPLY.${i + 1}`)
   const t = asked({ host: 'C', afterMs: 1150, members: ['Old'], lose: [...calls, ...replies] })
   expect([executed(t), broken(t)]).toEqual([['Old.counter', 'Old.member'], []])
 })
 
-describe('what its kernel knows of it goes along', () => {
-  test('what it has Received through a group, and what waits for it: each once, and answered', () => {
+describe('kernel state migrates with the program', () => {
+  test('received and queued group requests are each executed once and answered', () => {
     const both = [...sends, { getReply: { ms: 400 } }, { getReply: { ms: 400 } }]
     for (const afterMs of [317, 320, 324]) {
       const t = asked({ host: 'C', afterMs, counters: 2, serviceMs: 40, do: both })
@@ -284,17 +284,14 @@ describe('what its kernel knows of it goes along', () => {
       expect([got.length, broken(t)]).toEqual([2, []])
     }
   })
-  test.each(HOSTS)(
-    'a queue of what came from %s through a group, and was answered by others',
-    (host) => {
-      const four = Array.from({ length: 4 }, () => sends).flat()
-      const t = asked({ host, afterMs: 305, members: ['C'], serviceMs: 30, do: four })
-      expect(executed(t).filter((name) => name === 'C.member')).toHaveLength(4)
-      expect(executed(t).filter((name) => name === 'Old.counter').length).toBeLessThan(4)
-      expect(executed(t).filter((name) => name.endsWith('.counter'))).toHaveLength(4)
-    },
-  )
-  test('its groups are as open, and as closed, as they were', () => {
+  test.each(HOSTS)('queued group requests from %s that other members have answered', (host) => {
+    const four = Array.from({ length: 4 }, () => sends).flat()
+    const t = asked({ host, afterMs: 305, members: ['C'], serviceMs: 30, do: four })
+    expect(executed(t).filter((name) => name === 'C.member')).toHaveLength(4)
+    expect(executed(t).filter((name) => name === 'Old.counter').length).toBeLessThan(4)
+    expect(executed(t).filter((name) => name.endsWith('.counter'))).toHaveLength(4)
+  })
+  test('its groups keep their restrictions', () => {
     const joins = [{ joinGroup: { group: GROUP, as: 'joined' } }]
     const joining = { host: 'New', afterMs: 1600, first: 'makes', number: 256, do: joins } as const
     const refused = asked({ ...joining, user: 'bob' })
@@ -303,7 +300,7 @@ describe('what its kernel knows of it goes along', () => {
     ])
     expect(records(asked({ ...joining, user: 'ann' }).trace, Kind.joinRefused)).toEqual([])
   })
-  test('its names: it is found by them though the old machine is gone', () => {
+  test('its names still resolve after the old host is gone', () => {
     const finds = [
       { getPid: { logicalId: NAME, scope: 'both', as: 'program' } },
       { send: { to: { variable: 'program' } } },
@@ -311,24 +308,21 @@ describe('what its kernel knows of it goes along', () => {
     const t = asked({ host: 'C', afterMs: 1600, oldGoesMs: 1500, do: finds })
     expect([executed(t), results(t)]).toEqual([['New.counter'], [SendResult.replied]])
   })
-  test('answers to what it has asked a group itself', () => {
+  test('the replies to its own group Send', () => {
     const t = asked({ host: 'C', afterMs: 1600, members: ['C', 'New', 'Old'], first: 'calls' })
     const got = records(t.trace, Kind.gotReply).filter((i) => t.trace.a(i) >= 0)
     expect(got).toHaveLength(2)
   })
 })
 
-test.each(HOSTS)(
-  'a group is stopped on the word of somebody on %s where its member goes on',
-  (host) => {
-    const t = asked({ host, afterMs: 450, do: [{ suspend: GROUP }] })
-    expect(records(t.trace, Kind.controlled).map((i) => t.trace.nameOf(t.trace.a(i)))).toEqual([
-      'New.counter',
-    ])
-  },
-)
+test.each(HOSTS)('a Suspend of a group from %s reaches the member where it resumes', (host) => {
+  const t = asked({ host, afterMs: 450, do: [{ suspend: GROUP }] })
+  expect(records(t.trace, Kind.controlled).map((i) => t.trace.nameOf(t.trace.a(i)))).toEqual([
+    'New.counter',
+  ])
+})
 
-test.each(HOSTS)('what somebody on %s asked another is passed on to it, and done once', (host) => {
+test.each(HOSTS)('a request from %s that is forwarded to the program is executed once', (host) => {
   const asks = [{ send: { to: { process: 'Old.forwarder' } } }]
   for (const serviceMs of [0, 40])
     for (const afterMs of [314, 318, 322, 450, 1190, 1215]) {

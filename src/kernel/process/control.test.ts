@@ -1,4 +1,4 @@
-/** Suspend, Resume and Destroy of a process or a group, each defined result by itself. */
+/** Each defined result of Suspend, Resume and Destroy, for a process and for a group. */
 import { describe, expect, test } from 'vitest'
 import { type Room, records, room, type Trial, trial } from '../../testing/trial.ts'
 import { CHANGE, Field, PROCESS_STATES } from '../../trace/fields.ts'
@@ -20,7 +20,7 @@ const CLIENT_AND_SERVER = [
 ]
 const lose = (target: string): Intervention => ({ time: 0, action: 'lose', target })
 
-/** An operator on O who does `ops` from 20 ms on, beside `processes`. */
+/** An operator on O performs `ops` from 20 ms on, alongside `processes`. */
 function operated(
   ops: readonly unknown[],
   processes: Room['processes'],
@@ -56,14 +56,14 @@ const variable = ({ trace }: Trial, name: string) => {
   return text === undefined ? trace.value(entity, Field.value, trace.length) : trace.string(text)
 }
 const clean = ({ summary }: Trial) => expect(summary.violations).toEqual([])
-/** When a process did what `note` says, ms. */
+/** The times of the notes with this text, ms. */
 const noted = ({ trace }: Trial, text: string) =>
   records(trace, Kind.note)
     .filter((i) => trace.string(trace.b(i)) === text)
     .map((i) => Math.floor(trace.time(i) / 1e6))
 
 describe('a process is suspended', () => {
-  test('in the middle of a Compute: the rest of it is done after Resume, no less and no more', () => {
+  test('during a Compute: exactly the remainder runs after Resume', () => {
     const worker = script('worker', 'S', [{ compute: { ms: 100 } }, { note: 'done' }])
     const job = (ops: readonly unknown[]) => operated(ops, [worker])
     const without = noted(job([]), 'done')[0] as number
@@ -76,7 +76,7 @@ describe('a process is suspended', () => {
     expect(Math.abs(late - (to - from))).toBeLessThanOrEqual(5)
     clean(t)
   })
-  test('while blocked in Send: it stays suspended when the reply comes, and has it after Resume', () => {
+  test('in Send: it stays suspended when the reply arrives, and gets it after Resume', () => {
     const client = script('client', 'A', [
       { send: { to: 'S.server' }, as: 'answer' },
       { note: 'answered' },
@@ -91,7 +91,7 @@ describe('a process is suspended', () => {
     expect(variable(t, 'A.client/answer')).toBe(7)
     clean(t)
   })
-  test('while blocked in Send, and let go before the reply: it is blocked as before', () => {
+  test('in Send and resumed before the reply: it is blocked as before', () => {
     const client = script('client', 'A', [{ send: { to: 'S.server' } }, { note: 'answered' }])
     const server = script('server', 'S', [{ receive: true }, sleep(300), { reply: {} }])
     const t = operated(
@@ -107,7 +107,7 @@ describe('a process is suspended', () => {
     expect(noted(t, 'answered')).toHaveLength(1)
     clean(t)
   })
-  test('in Receive: a message that comes waits, its copies are told so, and it is received once', () => {
+  test('in Receive: a message waits, its duplicates get REPLY-PENDING, and it is received once', () => {
     const server = script('server', 'S', [{ receive: true }, { executed: true }, { reply: {} }])
     const client = script(
       'client',
@@ -126,7 +126,7 @@ describe('a process is suspended', () => {
     expect(noted(t, 'answered')).toHaveLength(1)
     clean(t)
   })
-  test('asleep: it does not wake before Resume, and not before its time either', () => {
+  test('in Delay: it wakes neither before Resume nor before its time', () => {
     const sleeper = script('sleeper', 'S', [sleep(100), { note: 'awake' }])
     const slept = (ms: number) =>
       noted(
@@ -136,13 +136,13 @@ describe('a process is suspended', () => {
     expect(slept(10)[0]).toBeLessThan(110)
     expect(slept(400)[0]).toBeGreaterThan(420)
   })
-  test('by itself: somebody else has to let it go on', () => {
+  test('by itself: another process must resume it', () => {
     const self = script('self', 'S', [{ suspend: 'S.self' }, { note: 'again' }])
     const t = operated([sleep(100), { resume: 'S.self' }], [self])
     expect(noted(t, 'again')[0]).toBeGreaterThan(120)
     clean(t)
   })
-  test('twice: one Resume is enough; a Resume of what runs changes nothing', () => {
+  test('twice: one Resume is enough, and resuming a running process has no effect', () => {
     const worker = script('worker', 'S', [{ compute: { ms: 100 } }, { note: 'done' }])
     const t = operated(
       [
@@ -169,7 +169,7 @@ describe('a process is suspended', () => {
   })
 })
 
-describe('what is asked for cannot be done', () => {
+describe('a request fails', () => {
   const asks = (
     op: string,
     dead: readonly unknown[],
@@ -178,18 +178,18 @@ describe('what is asked for cannot be done', () => {
     const gone = script('gone', 'S', dead)
     return operated([sleep(5), { [op]: 'S.gone', as: 'result' }], [gone], interventions)
   }
-  test.each(['suspend', 'resume'])('%s of a process that has ended: there is none', (op) => {
+  test.each(['suspend', 'resume'])('%s of a process that has ended: no such process', (op) => {
     const t = asks(op, [{ exit: true }])
     expect(variable(t, 'O.operator/result')).toBe('noSuchProcess')
     expect(records(t.trace, Kind.controlled)).toHaveLength(0)
     clean(t)
   })
-  test('of a process on a machine without power: nobody answers', () => {
+  test('for a process on a crashed host: no answer', () => {
     const t = asks('suspend', [{ receive: true }], [{ time: 1e6, action: 'crash', target: 'S' }])
     expect(variable(t, 'O.operator/result')).toBe('noAnswer')
     expect(frames(t, /SUSPEND/)).toBe(6)
   })
-  test('of a group without members: nobody answers, and nobody says no', () => {
+  test('for a group without members: no answer and no NACK', () => {
     const t = operated([{ suspend: 'job', as: 'result' }], [])
     expect(variable(t, 'O.operator/result')).toBe('noAnswer')
     expect(frames(t, /NACK/)).toBe(0)
@@ -197,7 +197,7 @@ describe('what is asked for cannot be done', () => {
 })
 
 describe('a suspended process is destroyed', () => {
-  test('and is gone, with what it had left to do', () => {
+  test('and its remaining work is discarded', () => {
     const worker = script('worker', 'S', [{ compute: { ms: 100 } }, { note: 'done' }])
     const t = operated(
       [{ suspend: 'S.worker' }, { destroy: 'S.worker' }, { resume: 'S.worker', as: 'r' }],
@@ -208,7 +208,7 @@ describe('a suspended process is destroyed', () => {
     expect(variable(t, 'O.operator/r')).toBe('noSuchProcess')
     clean(t)
   })
-  test('and whoever waits for it is told', () => {
+  test('and its blocked clients are notified', () => {
     const server = script('server', 'S', [{ receive: true }])
     const client = script('client', 'A', [{ send: { to: 'S.server' } }], 60)
     const t = operated(
@@ -218,7 +218,7 @@ describe('a suspended process is destroyed', () => {
     const ends = records(t.trace, Kind.sendClose, /A\.client/).map((i) => t.trace.a(i))
     expect(ends).toEqual([SendResult.noSuchProcess])
   })
-  test('with the power of its machine too', () => {
+  test('by a crash of its host too', () => {
     const worker = script('worker', 'S', [{ compute: { ms: 100 } }])
     const t = operated(
       [{ suspend: 'S.worker' }],
@@ -230,9 +230,9 @@ describe('a suspended process is destroyed', () => {
   })
 })
 
-describe('a copy', () => {
+describe('a duplicate', () => {
   const worker = script('worker', 'S', [{ compute: { ms: 100 } }, { note: 'done' }])
-  test('of a Suspend that is done is answered again and not done again', () => {
+  test('of a completed Suspend is answered again but not executed', () => {
     const t = operated(
       [{ suspend: 'S.worker', as: 'result' }, { resume: 'S.worker' }],
       [worker],
@@ -266,7 +266,7 @@ describe('a group', () => {
   const ended = ({ trace }: Trial) =>
     records(trace, Kind.processDestroyed).filter((i) => trace.a(i) === DestroyReason.destroyed)
 
-  test('is stopped by one frame, each kernel doing it for its own, and let go by another', () => {
+  test('is suspended by one frame and resumed by another', () => {
     const t = all([{ suspend: JOB }, sleep(300), { resume: JOB }])
     expect([frames(t, /SUSPEND/), frames(t, /suspend1.REPLY/)]).toEqual([1, 3])
     expect([frames(t, /RESUME/), frames(t, /resume2.REPLY/)]).toEqual([1, 3])
@@ -281,18 +281,18 @@ describe('a group', () => {
     expect(ended(t)).toHaveLength(6)
     clean(t)
   })
-  test('is destroyed as far as it was heard: one answer is enough', () => {
+  test('is destroyed only where the frame arrived, because one reply is enough', () => {
     const t = all([{ destroy: JOB }], [lose('*/DESTROY.1@W2')])
     expect(frames(t, /DESTROY/)).toBe(1)
     expect(ended(t)).toHaveLength(4)
     expect(noted(t, 'done')).toHaveLength(2)
   })
-  test('without an answer is asked again, until one kernel has answered', () => {
+  test('request is retransmitted until one kernel replies', () => {
     const t = all([{ destroy: JOB }], [lose('*/DESTROY.1')])
     expect(frames(t, /DESTROY/)).toBe(2)
     expect(ended(t)).toHaveLength(6)
   })
-  test('has its other members acted on where one of them asks', () => {
+  test('member that makes the request affects only the others', () => {
     const asker = [{ joinGroup: { group: JOB } }, sleep(30), { destroy: JOB }, { note: 'alone' }]
     const t = operated([], [member('one'), script('two', 'W1', asker)], [], { hosts })
     expect(ended(t)).toHaveLength(3)

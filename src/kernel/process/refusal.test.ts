@@ -1,4 +1,4 @@
-// What an observer is told where a service says no: each of them asked by hand for what it must refuse.
+// The refusals that services record when they are sent invalid requests.
 
 import { expect, test } from 'vitest'
 import type { Program } from '../../engine/program.ts'
@@ -32,7 +32,7 @@ const BLOCK = 512
 const FILES = 20
 type Image = ReadonlyMap<number, Uint8Array>
 
-/** What is told of the refusals of some requests, in order; of a version that is missing, that it is. */
+/** The refusals and missing versions that these requests record, in order. */
 function told(program: Program, requests: readonly Message[], image: Image = new Map()): string[] {
   const memory = new Memory()
   const disk = new Map(image)
@@ -64,7 +64,7 @@ function told(program: Program, requests: readonly Message[], image: Image = new
 
 const NONE_SUCH = 'there is no such transaction, or none any more'
 
-test('numbers in files: transactions that are none, files that are not there', () => {
+test('page files: unknown transactions and missing files', () => {
   const server = numberServer({ logicalId: 1, writes: 'through', recovery: 'scan' })
   const asked = [
     message(TransactionsRequest.commit, 9),
@@ -87,7 +87,7 @@ test('numbers in files: transactions that are none, files that are not there', (
   ])
 })
 
-test('a coordinator and a participant: what is unknown, outside and over', () => {
+test('a coordinator and a participant: unknown, out-of-range and finished requests', () => {
   const coordinating = coordinator({
     participants: [],
     group: NO_PROCESS,
@@ -124,7 +124,7 @@ test('a coordinator and a participant: what is unknown, outside and over', () =>
   ])
 })
 
-test('whole files: one that is not there', () => {
+test('whole files: a missing file', () => {
   const server = cacheServer({ announceTo: null, cacheBlocks: 4 })
   const asked = [FilesRequest.fetchFile, FilesRequest.checkFile].map((code) =>
     message(code, fileAndVersion(99, 0)),
@@ -133,7 +133,7 @@ test('whole files: one that is not there', () => {
   expect(words).toEqual(['file 99: there is no such file', 'file 99: there is no such file'])
 })
 
-test('versions: a disk that is full, and a version that never was', () => {
+test('versions: a full disk and a missing version', () => {
   const store = immutableStore({
     place: 0,
     slots: 3,

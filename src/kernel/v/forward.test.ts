@@ -1,4 +1,4 @@
-/** Forward: who is asked in the end, what goes on the wire for it, and what becomes of it when something is lost. */
+/** Forward: who replies, which packets are sent, and what happens when one is lost. */
 import { describe, expect, test } from 'vitest'
 import { records, room, type Trial, trial } from '../../testing/trial.ts'
 import { Field } from '../../trace/fields.ts'
@@ -17,11 +17,11 @@ const CHECKS = [
 interface Chain {
   readonly places: readonly Place[]
   readonly options?: Record<string, string | number>
-  /** The last of them is gone before it is asked. */
+  /** The last process has ended before the request reaches it. */
   readonly gone?: boolean
 }
 
-/** The client on A asks the first of `places`, each passes the message on, the last one answers with what it got. */
+/** The client on A sends to the first of `places`. Each forwards the message, and the last one echoes it. */
 function chain({ places, options = {}, gone = false }: Chain) {
   const name = (i: number) => `p${i}`
   return room({
@@ -72,7 +72,7 @@ const lose = (what: string): Intervention => ({
   target: `A.client/send1/${what}`,
 })
 
-describe('the last one asked answers the client itself', () => {
+describe('the last receiver replies directly to the client', () => {
   test.each<[string, readonly Place[], readonly string[]]>([
     ['all on one machine', ['A', 'A'], []],
     ['both on the other machine', ['B', 'B'], ['SEND.1', 'REPLY.1']],
@@ -101,14 +101,14 @@ describe('a packet is lost', () => {
     ['the copy for the new target', 'SEND.2'],
     ['the reply', 'REPLY.1'],
     ['the first SEND', 'SEND.1'],
-  ])('%s: it comes to the same end, done once', (_, packet) => {
+  ])('%s: the result is the same, with one execution', (_, packet) => {
     const each = run({ places: ['B', 'C'] }, [lose(packet)])
     expect(records(each.trace, Kind.lost)).toHaveLength(1)
     expect(result(each)).toEqual([SendResult.replied])
     expect(records(each.trace, Kind.executed)).toHaveLength(1)
     expect(each.summary.violations).toEqual([])
   })
-  test('a lost FORWARD is sent again for the copy that asks after it', () => {
+  test('a lost FORWARD is resent in answer to the retransmission', () => {
     const each = run({ places: ['B', 'C'] }, [lose('FORWARD.1')])
     expect(sent(each)).toEqual(['SEND.1', 'FORWARD.1', 'SEND.2', 'FORWARD.2', 'SEND.3', 'REPLY.1'])
   })
@@ -133,13 +133,13 @@ describe('the target is gone', () => {
     ['on the client’s machine', ['B', 'A']],
     ['elsewhere', ['B', 'C']],
     ['on the forwarder’s machine', ['B', 'B']],
-  ])('%s: the client is told, and nothing was done', (_, places) => {
+  ])('%s: the Send fails, and nothing was executed', (_, places) => {
     const each = run({ places, gone: true })
     expect(result(each)).not.toEqual([SendResult.replied])
     expect(records(each.trace, Kind.executed)).toHaveLength(0)
     expect(each.summary.violations).toEqual([])
   })
-  test('with its machine: silence, as ever', () => {
+  test('with its host: the Send times out', () => {
     const each = run({ places: ['B', 'C'] }, [{ time: 0, action: 'crash', target: 'C' }])
     expect(result(each)).toEqual([SendResult.noAnswer])
   })
@@ -163,7 +163,7 @@ describe('the forwarder', () => {
     ['A', 'A'],
     ['B', 'B'],
     ['B', 'C'],
-  ])('on %s to %s: can pass a message on once, and answers it no more', (...places) => {
+  ])('on %s to %s: can forward a message once, and cannot reply to it afterwards', (...places) => {
     const each = twice(places)
     const said = records(each.trace, Kind.note).map((i) => each.trace.string(each.trace.b(i)))
     expect(said).toEqual([

@@ -1,4 +1,4 @@
-/** The interkernel protocol, sentence by sentence: Cheriton and Zwaenepoel 1983, by lecture notes on it. */
+/** The interkernel protocol, tested against lecture notes on Cheriton and Zwaenepoel 1983. */
 import { describe, expect, test } from 'vitest'
 import { exchange, records, room, trial } from '../../testing/trial.ts'
 import { CHANGE, Field, PROCESS_STATES } from '../../trace/fields.ts'
@@ -60,14 +60,14 @@ describe('an exchange', () => {
 })
 
 describe('when a packet is lost', () => {
-  test('the SEND goes again after T and is executed once', () => {
+  test('the SEND is retransmitted after T and executed once', () => {
     const t = trial(exchange(1), { interventions: [lose('A.client/send1/SEND.1')] })
     expect([copies(t, 'SEND'), copies(t, 'REPLY'), records(t.trace, Kind.executed).length]).toEqual(
       [2, 1, 1],
     )
     expect(durationsMs(t)[0]).toBeGreaterThan(100)
   })
-  test('a lost REPLY is sent again by the alien that kept it: four frames, one execution', () => {
+  test('a lost REPLY is resent from the alien’s cache: four frames, one execution', () => {
     const t = trial(exchange(1), { interventions: [lose('A.client/send1/REPLY.1')] })
     expect([copies(t, 'SEND'), copies(t, 'REPLY'), records(t.trace, Kind.executed).length]).toEqual(
       [2, 2, 1],
@@ -80,13 +80,13 @@ describe('when a packet is lost', () => {
     })
     expect(records(t.trace, Kind.executed)).toHaveLength(2)
   })
-  test('no duplicate table, too', () => {
+  test('so does a missing duplicate filter', () => {
     const t = trial(exchange(1, { options: { duplicateTable: 'off' } }), {
       interventions: [lose('A.client/send1/REPLY.1')],
     })
     expect(records(t.trace, Kind.executed)).toHaveLength(2)
   })
-  test('N copies without an answer: the Send fails', () => {
+  test('the Send fails after N unanswered retransmissions', () => {
     const t = trial(exchange(1), { interventions: [{ time: 0, action: 'crash', target: 'S' }] })
     expect(copies(t, 'SEND')).toBe(6)
     expect(results(t)).toEqual([SendResult.noAnswer])
@@ -94,7 +94,7 @@ describe('when a packet is lost', () => {
 })
 
 describe('while a server is slow', () => {
-  test('REPLY-PENDING keeps its client waiting beyond N timers', () => {
+  test('REPLY-PENDING keeps its client waiting beyond N timeouts', () => {
     const slow = exchange(1, {
       processes: [
         { name: 'server', host: 'S', program: 'server', args: { serviceMicros: 2_000_000 } },
@@ -108,7 +108,7 @@ describe('while a server is slow', () => {
   })
 })
 
-describe('a process that is not there', () => {
+describe('a Send to a missing process', () => {
   test('is answered by a NACK, and nothing was executed', () => {
     const t = trial(exchange(2), {
       interventions: [{ time: 1_000_000, action: 'destroy', target: 'S.server' }],
@@ -119,7 +119,7 @@ describe('a process that is not there', () => {
 })
 
 describe('aliens', () => {
-  test('come from a fixed pool: without a free one the sender hears REPLY-PENDING and tries later', () => {
+  test('come from a fixed pool: if it is empty, the sender gets REPLY-PENDING and retries', () => {
     const clients = [1, 2, 3].map((n) => ({
       name: `client${n}`,
       host: 'A',
@@ -157,15 +157,16 @@ describe('a reboot', () => {
   const executions = (options: Record<string, string | number>) =>
     records(trial(account(options), { interventions }).trace, Kind.executed).length
 
-  test('between execution and copy, the table volatile: executed again', () =>
+  test('before the retransmission, with a volatile filter: executed again', () =>
     expect(executions({})).toBe(2))
-  test('the table kept: once', () => expect(executions({ duplicateTable: 'kept' })).toBe(1))
-  test('the binding checked: the copy is refused and not executed', () => {
+  test('with a persistent filter: executed once', () =>
+    expect(executions({ duplicateTable: 'kept' })).toBe(1))
+  test('with checked binding: the retransmission is refused and not executed', () => {
     const t = trial(account({ binding: 'checked' }), { interventions })
     expect(records(t.trace, Kind.executed)).toHaveLength(1)
     expect(results(t).at(-1)).toBe(SendResult.staleBinding)
   })
-  test('a request that it interrupted holds its descriptor no longer than a reply would', () => {
+  test('an interrupted request holds its alien no longer than a reply would', () => {
     const options = { aliens: 1, alienRetentionMs: 150, duplicateTable: 'kept' }
     const later = { name: 'later', host: 'B', program: 'account-client', startMs: 5000 }
     const one = account(options)
@@ -195,7 +196,7 @@ describe('a reboot', () => {
 })
 
 describe('naming', () => {
-  test('GetPid asks everybody, and only the kernel that has the name answers', () => {
+  test('GetPid is broadcast, and only the kernel that has the name answers', () => {
     const t = trial(
       room({
         hosts: [
@@ -215,7 +216,7 @@ describe('naming', () => {
   })
 })
 
-test('states change along one line: what a change leaves is what the last one came to', () => {
+test('each state change starts from the value that the previous one set', () => {
   const { trace } = trial(exchange(3), { interventions: [lose('A.client/send2/SEND.1')] })
   for (const process of ['A.client', 'S.server']) {
     let state = 0
@@ -235,7 +236,7 @@ describe('the script', () => {
         processes: [{ name: 'one', host: 'A', program: 'script', args: { do: operations } }],
       }),
     )
-  test('may destroy its own process, and that is its end', () => {
+  test('may destroy its own process', () => {
     const t = scripted([{ destroy: { process: 'A.one' } }, { note: 'still here' }])
     expect(records(t.trace, Kind.note)).toHaveLength(0)
     expect(records(t.trace, Kind.processDestroyed)).toHaveLength(1)

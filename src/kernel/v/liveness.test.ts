@@ -1,4 +1,4 @@
-/** How a client tells slow from dead, what it may conclude, and what becomes of work whose client is gone. */
+/** How a client distinguishes a slow server from a dead one, what it may conclude, and what happens to orphans. */
 import { describe, expect, test } from 'vitest'
 import { records, room, trial } from '../../testing/trial.ts'
 import { Field } from '../../trace/fields.ts'
@@ -50,13 +50,13 @@ const executions = ({ trace }: Run) => records(trace, Kind.executed).length
 const lastMs = ({ trace }: Run, kind: number) => trace.time(records(trace, kind).at(-1) ?? 0) / 1e6
 
 describe('a slow server', () => {
-  test('is taken for dead by a bare timeout, and does the work all the same', () => {
+  test('is declared dead by a bare timeout, but still does the work', () => {
     const run = ask(2000, { liveness: 'bare-timeout' })
     expect(results(run)).toEqual([SendResult.noAnswer])
     expect([copies(run, 'SEND'), copies(run, 'REPLY-PENDING'), executions(run)]).toEqual([6, 0, 1])
     expect(lastMs(run, Kind.sendClose)).toBeLessThan(620)
   })
-  test('answers each copy with a REPLY-PENDING, and is waited for', () => {
+  test('answers each retransmission with REPLY-PENDING, and the client waits', () => {
     const run = ask(2000, { liveness: 'reply-pending' })
     expect(results(run)).toEqual([SendResult.replied])
     expect(copies(run, 'REPLY-PENDING')).toBe(copies(run, 'SEND') - 1)
@@ -89,7 +89,7 @@ describe('a slow server', () => {
 
 describe('a silent server', () => {
   test.each(['bare-timeout', 'reply-pending', 'probe'])(
-    'dead before or after the work, or cut off: with %s they look the same',
+    'a crash before the work, a crash after it and a partition look the same with %s',
     (liveness) => {
       const before = ask(2000, { liveness }, [at(500, 'crash', 'S')])
       const after = ask(1, { liveness }, [
@@ -111,17 +111,17 @@ describe('a silent server', () => {
     const run = ask(2000, { liveness: 'probe', ...options }, [at(ms, 'crash', 'S')])
     expect(Math.round(lastMs(run, Kind.sendClose) / 1000)).toBe(seconds)
   })
-  test('whose request was lost is told so by the enquiry, and asked anew', () => {
+  test('that missed the request says so when probed, and gets it again', () => {
     const run = ask(10, { liveness: 'probe' }, [at(0, 'lose', 'A.client/send1/SEND.1')])
     expect(results(run)).toEqual([SendResult.replied])
     expect([copies(run, 'SEND'), copies(run, 'ENQUIRE'), executions(run)]).toEqual([2, 1, 1])
   })
-  test('whose machine has started again cannot tell what it did before', () => {
+  test('that has rebooted cannot tell whether it executed the request', () => {
     const run = ask(2000, { liveness: 'probe', retriesMax: 10 }, [
       at(0, 'lose', 'A.client/send1/ALIVE.1'),
       at(1500, 'reboot', 'S'),
     ])
-    // Nothing was heard of its first life: the enquiry is bound to none, and the request is sent again.
+    // The client never learned the first boot number, so its probe is unbound and it retransmits the request.
     expect(results(run)).toEqual([SendResult.replied])
     expect(copies(run, 'SEND')).toBe(2)
   })
@@ -132,7 +132,7 @@ describe('a server that ends while its client waits', () => {
     ask(300, options, [at(ms, 'destroy', 'S.server')])
 
   test.each([{}, { liveness: 'probe', enquireMs: 100 }])(
-    'has done nothing for what it had not Received: %o',
+    'has not executed a request that it had not received: %o',
     (options) => {
       const run = ended(1, options)
       expect(results(run)).toEqual([SendResult.noSuchProcess])
@@ -140,7 +140,7 @@ describe('a server that ends while its client waits', () => {
     },
   )
   test.each([{}, { liveness: 'probe', enquireMs: 100 }])(
-    'may have done what it had Received: %o',
+    'may have executed a request that it had received: %o',
     (options) => expect(results(ended(150, options))).toEqual([SendResult.serverLost]),
   )
   test('on the same machine the client learns of it at once', () => {
@@ -155,7 +155,7 @@ describe('a server that ends while its client waits', () => {
     expect(results(run)).toEqual([SendResult.serverLost])
     expect(lastMs(run, Kind.sendClose)).toBeLessThan(102)
   })
-  test('a refusal by the machine’s next life says nothing of the life before', () => {
+  test('a NACK from a new incarnation proves nothing about the previous one', () => {
     const twice = room({
       hosts: HOSTS,
       options: { liveness: 'bare-timeout' },
@@ -199,15 +199,15 @@ describe('Destroy of a process on another machine', () => {
     expect(ends(run)).toEqual([SendResult.replied, 1])
     expect([copies(run, 'DESTROY'), copies(run, 'DESTROYED')]).toEqual([1, 1])
   })
-  test('is refused where there is none', () => {
+  test('is refused if the process does not exist', () => {
     expect(ends(destroy('S.gone'))).toEqual([SendResult.noSuchProcess, 0])
   })
-  test('sees its lost confirmation in the refusal of the second copy', () => {
+  test('takes a NACK of its retransmission for the lost confirmation', () => {
     const run = destroy('S.server', [at(0, 'lose', '*/DESTROYED.1')])
     expect(ends(run)).toEqual([SendResult.replied, 1])
     expect(copies(run, 'DESTROY')).toBe(2)
   })
-  test('fails where no machine answers', () => {
+  test('fails if the host does not answer', () => {
     expect(ends(destroy('S.server', [at(10, 'cut', 'cable', 120)]))).toEqual([
       SendResult.noAnswer,
       0,
@@ -215,25 +215,25 @@ describe('Destroy of a process on another machine', () => {
   })
 })
 
-describe('a client that starts again', () => {
+describe('a client that reboots', () => {
   const reboot = [at(500, 'reboot', 'A')]
   const left = () => ask(2000, {}, reboot)
   const ended = () => ask(2000, { orphanExtermination: 'on' }, reboot)
 
-  test('leaves an orphan, which works to its end for nobody', () => {
+  test('leaves an orphan, which runs to completion', () => {
     const run = left()
     expect(records(run.trace, Kind.orphanEnded)).toHaveLength(0)
     expect(executions(run)).toBe(2)
     expect(lastMs(run, Kind.replied)).toBeGreaterThan(4000)
   })
-  test('does not take the orphan’s reply for its own, though number and name are the same', () => {
+  test('does not accept the orphan’s reply, though the sequence number and pid match', () => {
     const run = left()
     const ignored = records(run.trace, Kind.ignored, /A\.client\/send1\/REPLY/)
     expect(ignored.map((i) => run.trace.b(i))).toEqual([IgnoreReason.staleIncarnation])
     expect(records(run.trace, Kind.sendClose, /client#2\/send1$/)).toHaveLength(1)
     expect(lastMs(run, Kind.sendClose)).toBeGreaterThan(4000)
   })
-  test('ends it with its first packet, where orphans are exterminated', () => {
+  test('aborts the orphan with its first packet, if orphans are exterminated', () => {
     const run = ended()
     const dropped = records(run.trace, Kind.orphanEnded)
     expect(dropped.map((i) => run.trace.nameOf(run.trace.entity(i)))).toEqual(['A.client/send1'])
@@ -241,7 +241,7 @@ describe('a client that starts again', () => {
     expect(lastMs(run, Kind.executed)).toBeLessThan(2600)
     expect(run.summary.violations).toEqual([])
   })
-  test('takes its queued request out of the queue', () => {
+  test('has its old request removed from the queue', () => {
     const document = room({
       hosts: [...HOSTS, { name: 'B', metre: 200 }],
       options: { orphanExtermination: 'on' },

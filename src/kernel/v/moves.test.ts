@@ -1,4 +1,4 @@
-/** Moving data: Cheriton and Zwaenepoel 1983, by lecture notes on it. */
+/** Data transfer, tested against lecture notes on Cheriton and Zwaenepoel 1983. */
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { pageRead } from '../../systems/ipc/scenarios/page-read/document.ts'
@@ -111,7 +111,7 @@ describe('blast against its rivals, 64 KB', () => {
   test('stop-and-wait takes 1.78 times as long with the copy costs of 1985', () => {
     near(by('stop-and-wait') / by('blast'), 1.78, 10)
   })
-  test('a window comes close, and not before', () => {
+  test('a sliding window is almost as fast, but no faster', () => {
     for (const [preset, processor] of [
       ['eth10', 'sun85'],
       ['eth3', 'sun10'],
@@ -146,8 +146,8 @@ describe('a packet of a move is lost', () => {
   })
 })
 
-/** Each parameter of the preset that moves are made of, and a row that hangs on it. */
-describe('a tenth more of a parameter', () => {
+/** Each cost stage of a move, with a published figure that depends on it. */
+describe('raising a cost by a tenth', () => {
   const write = paging({ direction: 'write' })
   const rows: readonly (readonly [keyof ProcessorPreset, () => number, number])[] = [
     ['move', () => moveMs(loading(1, 1)), 0.0169],
@@ -163,7 +163,7 @@ describe('a tenth more of a parameter', () => {
     ['afterSegmentReply', () => cpuMs(paging({})), 0.075],
   ]
   const presets = SUN_PRESETS as Record<string, ProcessorPreset>
-  test.each(rows)('%s moves its row', (name, row, byMs) => {
+  test.each(rows)('%s changes its figure', (name, row, byMs) => {
     const usual = presets.sun10 as ProcessorPreset
     const before = row()
     const stage = usual[name] as Stage
@@ -203,7 +203,7 @@ describe('processor time, 10 MHz', () => {
   })
 })
 
-test('a timer that the data put off and that then ran out was set by its Send', () => {
+test('a timer that a move extended and that then expired is attributed to its Send', () => {
   const { trace } = trial(loading(32, 2), {
     interventions: [{ time: 0, action: 'lose', target: 'A.client/send1/REPLY.1' }],
   })
@@ -212,7 +212,7 @@ test('a timer that the data put off and that then ran out was set by its Send', 
   for (const end of ranOut) expect(trace.cause(end)).toBe(trace.span(end))
 })
 
-/** Moves are numbered anew in each life of a machine, and in one life each move has its own number. */
+/** Move numbers are unique within an incarnation and restart after a reboot. */
 describe('a late packet of another move', () => {
   const at = (time: number, action: string, target: string, amount?: number) => ({
     time,
@@ -221,7 +221,7 @@ describe('a late packet of another move', () => {
     ...(amount === undefined ? {} : { amount }),
   })
   const results = ({ trace }: Trial) => records(trace, Kind.moveClose).map((i) => trace.a(i))
-  test('an acknowledgement of a former life’s move ends no move of this one', () => {
+  test('an acknowledgement for an earlier incarnation does not end a current move', () => {
     const run = trial(programLoad, {
       switches: { unitKB: 1, windowPackets: 12, onError: 'whole' },
       seed: 934,
@@ -234,7 +234,7 @@ describe('a late packet of another move', () => {
     expect(run.summary.violations).toEqual([])
     expect(ignoredFor(run, IgnoreReason.staleIncarnation)).toBeGreaterThan(0)
   })
-  test('a rebooted server’s MoveFrom is not taken for that of its former life', () => {
+  test('a rebooted server’s MoveFrom is not mistaken for one from before the reboot', () => {
     const run = trial(pageRead, {
       switches: { segments: 'off', direction: 'write' },
       interventions: [at(4_000_000, 'reboot', 'F')],
@@ -242,14 +242,14 @@ describe('a late packet of another move', () => {
     expect(run.summary.violations).toEqual([])
     expect(results(run).filter((result) => result === MoveResult.done).length).toBe(4)
   })
-  test('a late refusal of the move before refuses nothing that has not been asked', () => {
+  test('a late NACK of the previous move does not fail one that has sent nothing', () => {
     const run = trial(pageRead, {
       switches: { pageBytes: 4096, trespass: 'outside', headers: 'ip-like' },
       interventions: [at(186_816, 'slow', 'F', 1), at(107_547_872, 'pause', 'F', 1000)],
     })
     expect(run.summary.violations).toEqual([])
   })
-  test('data of the move before, in the same exchange, is not placed over that of this one', () => {
+  test('data of the previous move in the same exchange does not overwrite this one’s', () => {
     const run = trial(loading(32, 2), {
       interventions: [at(0, 'delay', 'A.client/send1/DATA.1', 60_000)],
     })
