@@ -7,7 +7,7 @@ const REFERENCE = 'src/testing/reference'
 const LIBRARY = [
   'src/testing/golden',
   'src/testing/library',
-  'src/testing/release/runs',
+  'src/testing/release',
   'src/lab/plot-plan',
 ]
 

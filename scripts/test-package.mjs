@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
+import { gunzipSync } from 'node:zlib'
 import { findBrowser } from './browser.mjs'
 import { BROWSER_FLAGS, SANDBOX } from './browser-flags.mjs'
 import { bundle, ensureInstalled, root } from './project.mjs'
@@ -17,7 +18,8 @@ const expect = playwright.expect.configure({ timeout: 60_000 })
 const { checksum } = await import(
   pathToFileURL(await bundle('src/share/letters.ts', ['src/share'])).href
 )
-const released = readFileSync(join(root, 'src/testing/release/ec74083/runs.jsonl'), 'utf8')
+const released = gunzipSync(readFileSync(join(root, 'src/testing/release/1d5c2921/runs.jsonl.gz')))
+  .toString()
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line))

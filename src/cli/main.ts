@@ -69,7 +69,8 @@ function list(argv: readonly string[]): number {
       revision: document.revision,
       title: document.title,
       section: document.section,
-      wave: document.wave,
+      // Scenarios that name no wave came after the first.
+      wave: document.wave ?? 2,
       switches: document.switches.map(describeSwitch),
       metrics: [...new Set([...common, ...document.metrics.map((metric) => metric.name)])],
     })),

@@ -1,38 +1,88 @@
-// A released run keeps its fingerprint until its scenario's revision is raised. After that it still keeps the half that
-// hashes its records, unless changed-runs.txt lists it. UPDATE_GOLDEN=1 rewrites that list.
+// A released run keeps everything until its scenario's revision is raised. After that only the first half of its
+// fingerprint may differ, unless changed-runs.txt lists the run. UPDATE_GOLDEN=1 rewrites that list.
+// Metrics, checks and steps may always be added.
 import { readFileSync, writeFileSync } from 'node:fs'
+import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { runScenario } from '../../runner/run.ts'
-import { corpus } from './corpus.ts'
+import { derivedMetrics } from '../../runner/derive.ts'
+import { trial } from '../trial.ts'
+import { corpus, missing, stepsOf } from './corpus.ts'
 
 const CHANGED = new URL('changed-runs.txt', import.meta.url)
-const runs = corpus('runs.jsonl')
-const recordsHalf = (fingerprint) => fingerprint.split('·')[1]
-const changedLines = () => readFileSync(CHANGED, 'utf8').split(/\r?\n/).filter(Boolean)
+const MOVED = new URL('moved-steps.txt', import.meta.url)
+const linesOf = (file) => readFileSync(file, 'utf8').split(/\r?\n/).filter(Boolean)
+const runs = corpus('runs')
+
+function checksOf({ checks }, { violations, limits = [], exercised }) {
+  const outcomeOf = (id) => ({
+    violations: violations.filter(({ check }) => check === id).map(({ time }) => time),
+    limits: limits.filter(({ check }) => check === id).map(({ limit, time }) => ({ limit, time })),
+    exercised: exercised.includes(id),
+  })
+  return Object.fromEntries(checks.map(({ id }) => [id, outcomeOf(id)]))
+}
+
+function repeat(document, { tuple: released, pairs = false, checks, derived, steps }) {
+  const tuple = { ...released, revision: document.revision }
+  const level = steps ? 'everything' : 'nothing'
+  const { trace, setup, summary } = trial(document, tuple, level, {
+    checks: checks !== undefined,
+    derived: pairs,
+  })
+  return {
+    ...summary,
+    checks: checksOf(setup, summary),
+    derived: derived && derivedMetrics(document, tuple),
+    steps: steps && stepsOf(document, tuple, trace),
+  }
+}
+
+/** The parts of `run` that `released` has too, as JSON stores them. */
+function resultsOf(run, released) {
+  const isMoved = (step) => linesOf(MOVED).includes(`${released.tuple.scenario} ${step}`)
+  const part = (name, isLeftOut = (_) => false) =>
+    Object.fromEntries(
+      Object.keys(released[name] ?? {})
+        .filter((key) => !isLeftOut(key))
+        .map((key) => [key, run[name][key]]),
+    )
+  const results = {
+    records: run.fingerprint.split('·')[1],
+    metrics: part('metrics'),
+    derived: part('derived'),
+    checks: part('checks'),
+    steps: part('steps', isMoved),
+  }
+  return JSON.parse(JSON.stringify(results))
+}
 
 test.each([...new Set(runs.map(({ tuple }) => tuple.scenario))])('released runs of %s', (id) => {
   const document = libraryDocument(id)
-  const { revision } = document
   const changed = []
-  for (const { tuple, fingerprint } of runs.filter((run) => run.tuple.scenario === id)) {
-    const name = `${id} seed ${tuple.seed}`
-    const summary = runScenario(
-      document,
-      { ...tuple, revision },
-      { level: 'nothing', derived: false },
-    )
-    expect(revision).toBeGreaterThanOrEqual(tuple.revision)
-    if (revision === tuple.revision) expect(summary.fingerprint, name).toBe(fingerprint)
-    else expect(['quiescent', 'time'], name).toContain(summary.endReason)
-    if (recordsHalf(summary.fingerprint) !== recordsHalf(fingerprint)) changed.push(name)
+  const counts = {}
+  for (const released of runs.filter(({ tuple }) => tuple.scenario === id)) {
+    const { release, tuple } = released
+    counts[release] = (counts[release] ?? 0) + 1
+    const name = `${id} ${release} run ${counts[release]}`
+    const context = `${name}: ${JSON.stringify(tuple)}`
+    const run = repeat(document, released)
+    const [actual, expected] = [run, released].map((each) => resultsOf(each, released))
+    expect(document.revision).toBeGreaterThanOrEqual(tuple.revision)
+    expect(['quiescent', 'time'], context).toContain(run.endReason)
+    if (document.revision === tuple.revision) {
+      expect(actual, context).toEqual(expected)
+      expect(run.fingerprint, context).toBe(released.fingerprint)
+    } else if (!isDeepStrictEqual(actual, expected)) changed.push(name)
+    for (const part of ['metrics', 'derived', 'checks'])
+      expect(missing(Object.keys(expected[part]), Object.keys(actual[part])), context).toEqual([])
   }
   const isOwn = (line) => line.startsWith(`${id} `)
   if (process.env.UPDATE_GOLDEN === '1') {
-    const lines = [...changedLines().filter((line) => !isOwn(line)), ...changed].sort()
+    const lines = [...linesOf(CHANGED).filter((line) => !isOwn(line)), ...changed].sort()
     writeFileSync(CHANGED, `${lines.join('\n')}\n`)
   }
   expect(changed.sort(), 'changed-runs.txt (UPDATE_GOLDEN=1 rewrites it)').toEqual(
-    changedLines().filter(isOwn),
+    linesOf(CHANGED).filter(isOwn),
   )
 })

@@ -1,0 +1,2 @@
+app: main.o util.o
+	$(CC) -o $@ $^

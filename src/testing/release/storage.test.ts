@@ -1,0 +1,50 @@
+// What a release left in the browser's storage is read back.
+import { afterEach, expect, test, vi } from 'vitest'
+import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { known } from '../../runner/known.ts'
+import { readLink } from '../../ui/store/link.ts'
+import { recall, wasPresenting } from '../../ui/store/memory.ts'
+import { createAppStore } from '../../ui/store/store.ts'
+import { corpus } from './corpus.ts'
+
+vi.mock('../../ui/library.ts', () => ({ findScenario: libraryDocument }))
+vi.mock('../../ui/store/own-document.ts', () => ({}))
+afterEach(() => vi.unstubAllGlobals())
+
+function restore(entry) {
+  for (const name of ['localStorage', 'sessionStorage']) {
+    const keys = Object.keys(entry[name])
+    const getItem = (key) => entry[name][key] ?? null
+    vi.stubGlobal(name, { getItem, key: (i) => keys[i], length: keys.length })
+  }
+}
+
+test.each(corpus('preferences'))('the preferences of $release are restored: $state', (entry) => {
+  vi.stubGlobal('requestAnimationFrame', () => 0)
+  restore(entry)
+  const { theme, singleKeys } = createAppStore(libraryDocument).getState()
+  expect({ theme, singleKeys, presenting: wasPresenting() }).toEqual(entry.state)
+  expect(recall('public-address')).toBe(entry.publicAddress ?? null)
+})
+
+test.each(corpus('work'))('drafts and lecture %# of $release open whole', async (entry) => {
+  restore(entry)
+  // Both modules keep what they first read.
+  vi.resetModules()
+  const { listDrafts, resumeDraft, useDrafts } = await import('../../ui/editor/drafts.ts')
+  const { useLecture } = await import('../../ui/lecture/stored-lecture.ts')
+  expect(listDrafts()).toEqual(entry.drafts)
+  expect(resumeDraft()).toBe(true)
+  expect(useDrafts.getState().current.id).toBe(entry.current)
+  const loads = ({ text }) => loadDocument(text, { hosts: HOST_LIMITS.file }, known()).ok
+  expect(
+    listDrafts()
+      .filter(loads)
+      .map(({ id }) => id),
+  ).toEqual(entry.loadable)
+  const { contents } = useLecture.getState()
+  expect(contents).toEqual(entry.lecture)
+  for (const { link } of contents.lessons)
+    expect((await readLink(link.join(''), libraryDocument)).sentence).toBeUndefined()
+})
