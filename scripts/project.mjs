@@ -10,9 +10,10 @@ import {
   rmSync,
   statSync,
 } from 'node:fs'
-import { basename, isAbsolute, join } from 'node:path'
+import { basename, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { generateRegistry } from './registry.mjs'
+import { missingInstall, nodeProblem } from './requirements.mjs'
 
 export const root = fileURLToPath(new URL('..', import.meta.url))
 export const cache = join(root, 'node_modules/.cache/one-machine')
@@ -45,37 +46,38 @@ export function runTool(name, args, options) {
   return run(process.execPath, [join(folder, file), ...args], options)
 }
 
-// Compares what is installed with the lock, package by package, so that a pulled change
-// to the lock is noticed and an install by hand is not thrown away.
-function isInstalled() {
-  // npm writes this file last: without it an install was interrupted.
-  if (!existsSync(join(root, 'node_modules/.package-lock.json'))) return false
-  const lock = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8'))
-  return Object.entries(lock.packages).every(([path, { version, optional, devOptional }]) => {
-    if (path === '') return true
-    const file = join(root, path, 'package.json')
-    if (!existsSync(file)) return Boolean(optional || devOptional)
-    return JSON.parse(readFileSync(file, 'utf8')).version === version
-  })
+/**
+ * The program and arguments that start npm. On Windows `npm` is a batch file, which would need a shell.
+ * @param {string[]} args
+ * @returns {[string, string[]]}
+ */
+export function npmCommand(...args) {
+  const beside = join(dirname(process.execPath), 'node_modules/npm/bin/npm-cli.js')
+  const script = [process.env.npm_execpath ?? '', beside].find(
+    (path) => /npm(-cli)?\.js$/.test(basename(path)) && existsSync(path),
+  )
+  return script ? [process.execPath, [script, ...args]] : ['npm', args]
 }
 
 /** @returns {boolean} whether everything is there now */
 export function ensureInstalled() {
-  if (isInstalled()) return true
+  const problem = nodeProblem(root) ?? (missingInstall(root) && install())
+  if (problem) console.error(problem)
+  return !problem
+}
+
+/** @returns {string | null} what went wrong */
+function install() {
   console.error('Installing dependencies (npm ci) …')
-  const args = [
-    'ci',
-    '--no-audit',
-    '--no-fund',
-    '--include=dev',
-    '--global=false',
-    '--dry-run=false',
-  ]
-  const npm = process.env.npm_execpath
-  const status = npm?.endsWith('.js')
-    ? run(process.execPath, [npm, ...args], { stdio: [0, 2, 2] })
-    : run('npm', args, { stdio: [0, 2, 2], shell: process.platform === 'win32' })
-  return status === 0
+  const everything = ['--include=dev', '--include=optional', '--global=false', '--dry-run=false']
+  if (
+    run(...npmCommand('ci', '--no-audit', '--no-fund', ...everything), { stdio: [0, 2, 2] }) !== 0
+  )
+    return 'The install failed. Run the command again to retry it.'
+  const missing = missingInstall(root)
+  return (
+    missing && `npm did not install ${missing}. Check the connection and run the command again.`
+  )
 }
 
 /**
@@ -97,6 +99,7 @@ export async function bundle(entry, folders) {
   const target = join(folder, `${name}-${hash.digest('hex').slice(0, 16)}.mjs`)
   if (existsSync(target)) return target
 
+  if (!ensureInstalled()) process.exit(2)
   const { rolldown } = await import('rolldown')
   const build = await rolldown({
     input: join(root, entry),

@@ -10,7 +10,7 @@ import { pathToFileURL } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import { findBrowser } from './browser.mjs'
 import { BROWSER_FLAGS, SANDBOX } from './browser-flags.mjs'
-import { bundle, ensureInstalled, root } from './project.mjs'
+import { bundle, ensureInstalled, npmCommand, root } from './project.mjs'
 
 assert(ensureInstalled())
 const playwright = await import('@playwright/test')
@@ -24,17 +24,19 @@ const released = gunzipSync(readFileSync(join(root, 'src/testing/release/1d5c292
   .split('\n')
   .map((line) => JSON.parse(line))
 const scratch = mkdtempSync(join(tmpdir(), 'one-machine-'))
-const exec = (cwd, program, ...args) =>
+const exec = (cwd, program, args) =>
   execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe' })
 
 function install(name, source) {
   const folder = join(scratch, name)
   mkdirSync(folder)
   writeFileSync(join(folder, 'package.json'), '{"private":true}')
-  exec(folder, 'npm', 'install', '--no-audit', '--no-fund', '--prefer-offline', source)
-  const bin = join(folder, 'node_modules/.bin/one-machine')
+  exec(folder, ...npmCommand('install', '--no-audit', '--no-fund', '--prefer-offline', source))
+  // npm's shim is a batch file on Windows, so Node runs the script itself. `npm exec` tests the shim.
+  const script = join(folder, 'node_modules/one-machine/dist-cli/one-machine.mjs')
+  const bin = (...args) => [process.execPath, [script, ...args]]
   const json = (...args) => {
-    const { status, stdout, stderr } = spawnSync(bin, args, { cwd: folder, encoding: 'utf8' })
+    const { status, stdout, stderr } = spawnSync(...bin(...args), { cwd: folder, encoding: 'utf8' })
     assert(status === 0 || status === 1, stderr)
     return JSON.parse(stdout)
   }
@@ -42,7 +44,10 @@ function install(name, source) {
 }
 
 function checkCommands({ folder, bin, json }) {
-  assert.match(exec(folder, 'npx', '--no', '--', 'one-machine', '--help'), /^one-machine run /m)
+  assert.match(
+    exec(folder, ...npmCommand('exec', '--no', '--', 'one-machine', '--help')),
+    /^one-machine run /m,
+  )
   assert(json('cuts', 'lost-reply', '--json').cuts.length > 0)
   assert(json('lab', 'host-selection').rows.length > 0)
   assert.equal(
@@ -51,7 +56,7 @@ function checkCommands({ folder, bin, json }) {
   )
   writeFileSync(join(folder, 'Makefile'), 'app: app.o util.o\n')
   assert.deepEqual(json('run', '--file', 'Makefile').jobs, ['app.o', 'util.o', 'app'])
-  assert.equal(spawnSync(bin, ['--port', 'eighty']).status, 2)
+  assert.equal(spawnSync(...bin('--port', 'eighty')).status, 2)
 }
 
 /** The page, the command and, unless the revision was raised, the release must agree on the fingerprint. */
@@ -79,12 +84,12 @@ async function play(browser, url, { id, revision, title }, fingerprint) {
 }
 
 async function checkPage({ name, folder, bin, json }, browser, wanted) {
-  const server = spawn(bin, ['--port', '0'], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
+  const server = spawn(...bin('--port', '0'), { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] })
   try {
     const { value: line } = await createInterface(server.stdout)[Symbol.asyncIterator]().next()
     const [url, port] = /http:\/\/127\.0\.0\.1:(\d+)\//.exec(line)
     assert.equal((await fetch(`${url}..%2fpackage.json`)).status, 404)
-    assert.match(String(spawnSync(bin, ['--port', port]).stderr), /is in use/)
+    assert.match(String(spawnSync(...bin('--port', port)).stderr), /is in use/)
     const scenarios = json('list').filter(({ id }) => wanted.length === 0 || wanted.includes(id))
     assert(scenarios.length >= Math.max(1, wanted.length), 'unknown scenario')
     for (const scenario of scenarios) {
@@ -102,8 +107,8 @@ const browser = await playwright.chromium.launch({
   chromiumSandbox: SANDBOX,
 })
 try {
-  exec(root, 'npm', 'pack', '--pack-destination', scratch)
-  const commit = exec(root, 'git', 'rev-parse', 'HEAD').trim()
+  exec(root, ...npmCommand('pack', '--pack-destination', scratch))
+  const commit = exec(root, 'git', ['rev-parse', 'HEAD']).trim()
   for (const [name, source, scenarios] of [
     ['tarball', join(scratch, readdirSync(scratch)[0]), process.argv.slice(2)],
     ['git', `git+${pathToFileURL(root)}#${commit}`, ['lost-reply']],

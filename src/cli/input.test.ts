@@ -72,11 +72,14 @@ test.each([
 test('a makefile sees its directory, and nothing outside it', async () => {
   const path = file(
     'app/Makefile',
-    '# App\ninclude c.mk\n-include ../out.mk link.mk\nall: $O\nother: $X',
+    '# App\ninclude c.mk\n-include ../out.mk link.mk link/out.mk\nall: $O\nother: $X',
   )
   file('app/c.mk', 'O = $(subst .c,.o,$(wildcard src/*.c))')
   file('app/src/a.c')
-  symlinkSync(file('out.mk', 'O += outside.o'), join(folder, 'app/link.mk'))
+  const outside = file('out.mk', 'O += outside.o')
+  // Windows needs a privilege for a symbolic link, but none for a junction.
+  symlinkSync(dirname(file('other/out.mk', 'O += other.o')), join(folder, 'app/link'), 'junction')
+  if (process.platform !== 'win32') symlinkSync(outside, join(folder, 'app/link.mk'))
   expect(await run('--file', path)).toMatchObject({ jobs: ['src/a.o'], notes: [] })
   expect((await run('--file', dirname(path), '--goal=other', '--var=X=x.o')).jobs).toEqual(['x.o'])
 })

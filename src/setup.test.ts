@@ -1,0 +1,117 @@
+// A fresh machine: the version of Node, half an install, and line ends.
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import semver from 'semver'
+import { afterAll, expect, test } from 'vitest'
+import { missingInstall, nodeProblem } from '../scripts/requirements.mjs'
+
+const { engines } = JSON.parse(readFileSync('package.json', 'utf8'))
+const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'))
+const scratch = mkdtempSync(join(tmpdir(), 'one-machine-'))
+afterAll(() => rmSync(scratch, { recursive: true }))
+
+test('the stated and the checked Node range are exactly what the locked packages allow', () => {
+  const ranges = Object.entries(packages)
+    .filter(([path, { optional, os }]) => path !== '' && (!optional || os))
+    .map(([, locked]) => locked.engines?.node ?? '*')
+  const distinct = [...new Set(ranges)]
+  for (let major = 16; major <= 32; major++)
+    for (let minor = 0; minor <= 30; minor++) {
+      const version = `${major}.${minor}.0`
+      const isAllowed = distinct.every((range) => semver.satisfies(version, range))
+      expect(semver.satisfies(version, engines.node), version).toBe(isAllowed)
+      expect(nodeProblem('.', version) === null, version).toBe(isAllowed)
+    }
+  expect(packages[''].engines).toEqual(engines)
+  expect(readFileSync('README.md', 'utf8')).toContain(`\`${engines.node}\``)
+})
+
+const LINUX = { os: 'linux', cpu: 'x64', libc: 'glibc' }
+const native = (os, libc) => ({ version: '1.0.0', optional: true, os: [os], cpu: ['x64'], libc })
+const LOCK = {
+  '': {},
+  'node_modules/vite': { version: '1.0.0' },
+  'node_modules/extra': { version: '1.0.0', optional: true },
+  'node_modules/gnu': native('linux', ['glibc']),
+  'node_modules/musl': native('linux', ['musl']),
+  'node_modules/windows': native('win32'),
+}
+const INSTALLED = {
+  'node_modules/.package-lock.json': '{}',
+  'node_modules/vite/package.json': '{"version":"1.0.0","bin":"vite.js"}',
+  'node_modules/vite/vite.js': 'console.log("serving")',
+  'node_modules/gnu/package.json': '{"version":"1.0.0","main":"binding.node"}',
+  'node_modules/gnu/binding.node': '',
+}
+
+function checkout(files, lock = LOCK) {
+  const root = mkdtempSync(join(scratch, 'checkout-'))
+  const all = { 'package-lock.json': JSON.stringify({ packages: lock }), ...files }
+  for (const [name, text] of Object.entries(all)) {
+    if (text === null) continue
+    mkdirSync(dirname(join(root, name)), { recursive: true })
+    writeFileSync(join(root, name), text)
+  }
+  return root
+}
+
+test.each([
+  ['nothing', {}, LINUX, null],
+  ['an interrupted install', { 'node_modules/.package-lock.json': null }, LINUX, 'node_modules'],
+  ['a lost package', { 'node_modules/vite/package.json': null }, LINUX, 'node_modules/vite'],
+  ['a cut-off file', { 'node_modules/vite/package.json': '{"ver' }, LINUX, 'node_modules/vite'],
+  ['another version', { 'node_modules/vite/package.json': '{}' }, LINUX, 'node_modules/vite'],
+  ['no native package', { 'node_modules/gnu/package.json': null }, LINUX, 'node_modules/gnu'],
+  ['no native binary', { 'node_modules/gnu/binding.node': null }, LINUX, 'node_modules/gnu'],
+  ['another C library', {}, { ...LINUX, libc: 'musl' }, 'node_modules/musl'],
+  ['another system', {}, { os: 'win32', cpu: 'x64' }, 'node_modules/windows'],
+])('the check of an install finds %s', (_, damage, platform, path) => {
+  expect(missingInstall(checkout({ ...INSTALLED, ...damage }), platform)).toBe(path)
+})
+
+/** `npm start` without its native package, and with an npm that runs `install`. */
+function start(node, install) {
+  const here = { ...native(process.platform), cpu: [process.arch] }
+  const root = checkout(
+    {
+      ...INSTALLED,
+      'package.json': JSON.stringify({ engines: { node } }),
+      'npm.js': `console.error('npm', process.argv[2]); ${install}`,
+      'src/systems/.keep': '',
+    },
+    { 'node_modules/native': here },
+  )
+  cpSync('scripts', join(root, 'scripts'), { recursive: true })
+  const env = { ...process.env, npm_execpath: join(root, 'npm.js') }
+  return spawnSync(process.execPath, ['scripts/start.mjs'], { cwd: root, env, encoding: 'utf8' })
+}
+
+test('npm start refuses another Node before it installs', () => {
+  const { status, stderr } = start('^4.2.0 || >=900.0.0', '')
+  expect(status).toBe(1)
+  expect(stderr).toContain('needs Node 4.x from 4.2, or 900.0 and newer.')
+  expect(stderr).not.toContain('npm ci')
+})
+
+test('npm start installs again if a native package is missing, and says if that did not help', () => {
+  const copy = `require('fs').cpSync('node_modules/gnu', 'node_modules/native', { recursive: true })`
+  expect(start(engines.node, copy)).toMatchObject({ status: 0, stdout: 'serving\n' })
+  const { status, stderr } = start(engines.node, '')
+  expect(status).toBe(1)
+  expect(stderr).toContain('npm did not install node_modules/native')
+})
+
+test('Git checks text out with LF and leaves binary files alone', () => {
+  const files = { 'a.ts': 'a\nb\n', 'a.gz': 'a\r\nb\n', 'a.png': 'a\r\nb\n' }
+  const cwd = checkout({ ...files, '.gitattributes': readFileSync('.gitattributes') })
+  // A Git hook's variables would point at the real repository.
+  const env = { PATH: process.env.PATH }
+  const git = (...args) => spawnSync('git', ['-c', 'core.autocrlf=true', ...args], { cwd, env })
+  git('init')
+  git('add', '.')
+  git('checkout-index', '--all', '--prefix=out/')
+  for (const [name, text] of Object.entries(files))
+    expect(readFileSync(join(cwd, 'out', name), 'utf8')).toBe(text)
+})
