@@ -78,7 +78,7 @@ export const bullyElection = `{
       "text": "P4 has crashed, and P1 is the first to miss its heartbeat.",
       "highlight": ["timeout", "crashed"], "ask": "winner" },
     { "id": "election", "title": "Higher processes take over",
-      "at": { "kind": "change:text", "entity": "P2.node/state", "where": { "b": "waiting" } },
+      "at": { "kind": "change:text", "entity": "P2.node/state", "where": { "after": "waiting" } },
       "when": [{ "switch": "timeoutMs", "is": "=", "value": "20" }],
       "text": "P1 sends ELECTION to every higher process. Each live one answers OK and calls its own election. A process that gets an OK waits for the result.",
       "highlight": ["P1: ELECTION", "OK"] },

@@ -77,12 +77,12 @@ export const ricartAgrawala = `{
       "text": "P1 and P2 request at the same time, both with timestamp 1.",
       "highlight": ["REQUEST*"], "ask": "first" },
     { "id": "defer", "title": "The earlier request wins",
-      "at": { "kind": "change:text", "where": { "b": "held" } },
+      "at": { "kind": "change:text", "where": { "after": "held" } },
       "when": [{ "switch": "tie", "is": "=", "value": "number" }],
       "text": "A process defers its OK if it holds the lock or its own request comes first. P{metric:firstHolder} has an OK from everyone and enters.",
       "highlight": ["defer *", "held"] },
     { "id": "release", "title": "Leaving sends the deferred replies",
-      "at": { "kind": "change:text", "where": { "b": "held" }, "nth": 2 },
+      "at": { "kind": "change:text", "where": { "after": "held" }, "nth": 2 },
       "when": [{ "switch": "tie", "is": "=", "value": "number" }],
       "text": "On leaving, the holder answers every request that it deferred. The next process now has all its replies.",
       "highlight": ["OK", "held"] },
@@ -106,7 +106,7 @@ export const ricartAgrawala = `{
         { "text": "Two: each grants the other", "test": { "is": ">", "value": 1 } }
       ],
       "because": "Both order the requests by (timestamp, process number), so P2 grants and P1 defers.",
-      "reveal": { "to": { "kind": "change:text", "where": { "b": "held" } }, "highlight": ["held"] } }
+      "reveal": { "to": { "kind": "change:text", "where": { "after": "held" } }, "highlight": ["held"] } }
   ],
   "suggestions": [
     { "label": "Grant on a tie", "set": { "tie": "grant" } },

@@ -39,12 +39,12 @@ export const FAILURES: readonly Outcome[] = [
     lesson: 'lost-reply',
   }),
   outcome('A call fails', {
-    when: [{ occurs: { kind: 'siteCallEnded', where: { b: 'failed' } } }],
+    when: [{ occurs: { kind: 'siteCallEnded', where: { outcome: 'failed' } } }],
     text: 'The client gets an error, and cannot tell whether the server executed its call. No call was executed twice.',
     lesson: 'lost-reply',
   }),
   outcome('A service cannot be located', {
-    when: [{ occurs: { kind: 'siteCallEnded', where: { b: 'not found' } } }],
+    when: [{ occurs: { kind: 'siteCallEnded', where: { outcome: 'not found' } } }],
     text: 'A LOCATE got no answer, so the client gets an error.',
   }),
 ]

@@ -12,7 +12,7 @@ export const withoutTimeout = (fault: string): Mutation => ({
 })
 
 const ended = (entity: string, result: string): Outcome['when'] => [
-  { occurs: { kind: 'sendClose', entity, where: { a: result } } },
+  { occurs: { kind: 'sendClose', entity, where: { result } } },
 ]
 
 /** The ways in which the Sends that match `sends` can end without a reply. */
@@ -45,7 +45,7 @@ export const failedSends = (sends: string): readonly Outcome[] => [
 /** For runs that match none of `failedSends`. */
 export const OTHER_OUTCOMES: readonly Outcome[] = [
   outcome('No request completes', {
-    when: [{ never: { kind: 'sendClose', entity: '*/send*', where: { a: 'replied' } } }],
+    when: [{ never: { kind: 'sendClose', entity: '*/send*', where: { result: 'replied' } } }],
     text: 'The fault stops the client before it completes a request.',
   }),
   outcome('Retransmission masks the fault', {

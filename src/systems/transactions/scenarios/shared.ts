@@ -37,7 +37,7 @@ export const limitOutcomes = (blocking?: string): readonly Outcome[] =>
   Object.entries(LIMITS).map(([limit, [title, text]]) => {
     const lesson = limit.endsWith('-lost') ? 'stable-storage' : blocking
     return {
-      when: [{ occurs: { kind: 'limit', where: { a: limit } } }],
+      when: [{ occurs: { kind: 'limit', where: { limit } } }],
       title,
       text,
       ...(lesson ? { lesson } : {}),

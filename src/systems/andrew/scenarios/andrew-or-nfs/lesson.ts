@@ -13,7 +13,7 @@ import {
 
 const AFS2 = is('design', 'afs-2')
 const read = (nth: number): Beat['at'] => ({ kind: 'contentsRead', entity: 'R.reader', nth })
-const DONE = { kind: 'benchmarkPhase', where: { a: 'done' }, nth: -1 }
+const DONE = { kind: 'benchmarkPhase', where: { phase: 'done' }, nth: -1 }
 const USUAL = {
   files: 7,
   cache: 'cold',

@@ -81,7 +81,7 @@ export const lesson: Lesson = {
       question:
         'Without locks, A and B both load 0. A writes back 1, then B writes back 10. What is on disk?',
       overrides: { ...FIXED, locking: 'off', updates: 'on', pages: 3 },
-      premise: [{ occurs: { kind: 'mappedStore', where: { b: 10 } } }],
+      premise: [{ occurs: { kind: 'mappedStore', where: { value: 10 } } }],
       metric: 'storedCounter',
       choices: [
         answer('1, and B is told of a clash', '=', 1),
@@ -117,11 +117,11 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('Memory can fail like a network', {
-      when: [{ occurs: { kind: 'mappingClosed', where: { b: 'unreachable' } } }],
+      when: [{ occurs: { kind: 'mappingClosed', where: { outcome: 'unreachable' } } }],
       text: 'The home node did not answer, so using the mapped object ends in an error.',
     }),
     outcome('The lock is not released', {
-      when: [{ occurs: { kind: 'mappingClosed', where: { b: 'still locked' } } }],
+      when: [{ occurs: { kind: 'mappingClosed', where: { outcome: 'still locked' } } }],
       text: 'These locks do not expire. Another client retried for 20 s and then reported an error.',
     }),
   ],

@@ -39,7 +39,7 @@ export const lesson: Lesson = {
       highlight: ['R2: Delivered'],
     }),
     step('swapped', 'The logs diverge', {
-      at: { kind: 'logged', entity: 'R3.member', where: { b: 'A1' } },
+      at: { kind: 'logged', entity: 'R3.member', where: { message: 'A1' } },
       when: [OFF, TWO],
       text: 'R3 delivered B1 before A1, but R2 started with A1. Neither can detect that their replicas now differ.',
       highlight: ['R2', 'R3'],
@@ -65,13 +65,13 @@ export const lesson: Lesson = {
       highlight: ['DATA *', 'sequencer'],
     }),
     step('delivered', 'The sequencer assigns a number', {
-      at: { kind: 'logged', where: { a: 1 }, nth: -1 },
+      at: { kind: 'logged', where: { position: 1 }, nth: -1 },
       when: [ORDERED, R0],
       text: 'R1 multicasts **sequence number** #1. Members deliver messages strictly in the order of these numbers; a box on a lane is a delivery. Even the sender waits for the number before it delivers its own message.',
       highlight: ['R1: * #1*', 'R*: Delivered'],
     }),
     step('accepted', 'Store first, then deliver', {
-      at: { kind: 'logged', where: { a: 1 }, nth: 3 },
+      at: { kind: 'logged', where: { position: 1 }, nth: 3 },
       when: [ORDERED, RESILIENT, AWAITED],
       text: 'R1 multicasts sequence number #1 as TENTATIVE and waits for ACKs from r = {switch:resilience} of the members. Only its ACCEPT allows delivery.',
       highlight: ['TENTATIVE #1 *', 'ACK *', 'ACCEPT *'],
@@ -159,7 +159,7 @@ export const lesson: Lesson = {
         letters: 3,
       },
       premise: [
-        { occurs: { kind: 'logged', entity: 'R1.member', where: { b: 'C1' } } },
+        { occurs: { kind: 'logged', entity: 'R1.member', where: { message: 'C1' } } },
         { occurs: { kind: 'crash', entity: 'R1' } },
         { occurs: { kind: 'lost', entity: 'R1.member/letter1/ORDERED.1' } },
       ],
@@ -192,12 +192,12 @@ export const lesson: Lesson = {
         letters: 3,
       },
       premise: [
-        { occurs: { kind: 'logged', entity: 'R1.member', where: { b: 'C1' } } },
+        { occurs: { kind: 'logged', entity: 'R1.member', where: { message: 'C1' } } },
         {
           occurs: {
             kind: 'logged',
             entity: 'R2.member',
-            where: { b: 'C1' },
+            where: { message: 'C1' },
             after: { kind: 'crash', entity: 'R1' },
           },
         },
@@ -208,7 +208,7 @@ export const lesson: Lesson = {
         'R1 had multicast C1 as TENTATIVE and waited for an ACK. The survivors elect a sequencer, which finds C1 and announces a NEW VIEW. The price is 3 + r frames per multicast instead of 2.',
       reveal: {
         from: { kind: 'broadcast', entity: 'R1.member/letter1' },
-        to: { kind: 'logged', where: { b: 'C1' }, nth: -1 },
+        to: { kind: 'logged', where: { message: 'C1' }, nth: -1 },
         highlight: ['TENTATIVE * C1', 'ACK #3', 'NEW VIEW', 'C1'],
         figure: 'sequence',
       },
@@ -236,11 +236,11 @@ export const lesson: Lesson = {
       text: 'A message that one member delivered never reached a member that is still running. With resilience r, a message is certain to survive only r failures, and a member that stays disconnected cannot catch up.',
     }),
     outcome('A member could not rejoin', {
-      when: [{ occurs: { kind: 'memberStopped', where: { a: 'diverged' } } }],
+      when: [{ occurs: { kind: 'memberStopped', where: { reason: 'diverged' } } }],
       text: 'While disconnected, it delivered a message that the majority does not have at that position. A delivery cannot be undone, so it left the group.',
     }),
     outcome('The minority stopped', {
-      when: [{ occurs: { kind: 'memberStopped', where: { a: 'noMajority' } } }],
+      when: [{ occurs: { kind: 'memberStopped', where: { reason: 'noMajority' } } }],
       text: 'A member that cannot reach a majority must not order messages: the others may be doing so too. After repeated attempts it left the group.',
       lesson: 'price-of-consistency',
     }),

@@ -34,32 +34,37 @@ export const lesson: Lesson = {
       highlight: ['R1', 'DATA X1'],
     }),
     step('data', 'Senders broadcast their data', {
-      at: { kind: 'packetIn', where: { a: 'R1' } },
+      at: { kind: 'packetIn', where: { receiver: 'R1' } },
       when: [UP],
       text: 'A sender broadcasts DATA to all sites. Any of them may lose it, so nobody delivers it yet. The sender will retransmit until a token site acknowledges it.\n\nThe letter names the sender: B1 is R2’s first message, and C1 is R3’s.',
       highlight: ['DATA *'],
     }),
     step('one-packet', 'One ACK does three jobs', {
-      at: { kind: 'tokenAccepted', entity: 'R2.site', where: { a: 1 } },
+      at: { kind: 'tokenAccepted', entity: 'R2.site', where: { timestamp: 1 } },
       when: [UP],
       text: 'R1 broadcasts one ACK. It acknowledges the first message that R1 received, gives it **sequence number** #1 (the paper’s timestamp), and passes the token to R2.',
       highlight: ['ACK #1 *', 'R2: token'],
       look: ['R1.site', 'R2.site'],
     }),
     step('delivered', 'Taking the token proves receipt', {
-      at: { kind: 'logged', where: { a: 1 }, nth: 3 },
+      at: { kind: 'logged', where: { position: 1 }, nth: 3 },
       when: [UP, GUARDED, RESILIENT],
       text: 'A site accepts the token only if it has every numbered message, so each pass proves one more copy.\n\nA message is held back for L\u00a0=\u00a0{switch:resilience} of these passes. Then L\u00a0+\u00a01 sites have it, and it is **delivered** (a box on the lane).',
       highlight: ['token', 'R*: Delivered'],
     }),
     step('gap', 'Only a site with a gap sends a NACK', {
-      at: { kind: 'logged', where: { a: 1 }, nth: -1, after: { kind: 'gapSeen', where: { a: 1 } } },
+      at: {
+        kind: 'logged',
+        where: { position: 1 },
+        nth: -1,
+        after: { kind: 'gapSeen', where: { first: 1 } },
+      },
       when: [CALM, GUARDED, LOSS],
       text: 'An ACK for a message that it never received shows a site its **gap**. It sends a NACK to the site that acknowledged, which retransmits the DATA.',
       highlight: ['gap at #1', 'NACK #1', 'DATA #1 *'],
     }),
     step('not-heard', 'A lost ACK leaves a gap', {
-      at: { kind: 'gapSeen', where: { a: 1 } },
+      at: { kind: 'gapSeen', where: { first: 1 } },
       when: [ACK_LOST],
       text: 'R1 retransmitted its ACK only to R2. The other sites see #2, detect the gap at #1 and will ask for it.',
       highlight: ['gap at #1'],
@@ -83,7 +88,7 @@ export const lesson: Lesson = {
       highlight: ['NEW-LIST'],
     }),
     step('two-lists', 'Split brain', {
-      at: { kind: 'installed', entity: 'R1.site', where: { b: 1 } },
+      at: { kind: 'installed', entity: 'R1.site', where: { members: 1 } },
       when: [CUT, SPLIT],
       text: 'Without the majority rule R1 forms a list alone. Two tokens can now give the same number to different messages.',
       highlight: ['R1: 1 member'],
@@ -133,7 +138,7 @@ export const lesson: Lesson = {
         'The ACK carries the token, and the next ACK confirms that the token arrived. That is two frames for any number of sites. Only an idle token site needs a third, CONFIRM.',
       reveal: {
         from: { ms: 0 },
-        to: { kind: 'tokenAccepted', where: { a: 2 } },
+        to: { kind: 'tokenAccepted', where: { timestamp: 2 } },
         highlight: ['DATA *', 'ACK *'],
         figure: 'sequence',
       },
@@ -152,7 +157,7 @@ export const lesson: Lesson = {
       premise: [
         { occurs: { kind: 'numbered', entity: 'R1.site/letter1' } },
         { occurs: { kind: 'crash', entity: 'R1' } },
-        { never: { kind: 'held', entity: 'R2.site', where: { b: 'X1' } } },
+        { never: { kind: 'held', entity: 'R2.site', where: { message: 'X1' } } },
       ],
       metric: 'messagesLost',
       choices: [answer('Only R1', '>=', 1), answer('Nobody, not even R1', '=', 0)],
@@ -181,11 +186,11 @@ export const lesson: Lesson = {
       text: 'A message that one member delivered never reached a member that is still running. With resilience L, a message is certain to survive only L failures, and a member that stays disconnected cannot catch up.',
     }),
     outcome('A member could not rejoin', {
-      when: [{ occurs: { kind: 'memberStopped', where: { a: 'diverged' } } }],
+      when: [{ occurs: { kind: 'memberStopped', where: { reason: 'diverged' } } }],
       text: 'While disconnected, it delivered a message that the majority does not have at that position. A delivery cannot be undone, so it left the group.',
     }),
     outcome('The minority stopped', {
-      when: [{ occurs: { kind: 'memberStopped', where: { a: 'noMajority' } } }],
+      when: [{ occurs: { kind: 'memberStopped', where: { reason: 'noMajority' } } }],
       text: 'A member that cannot reach a majority must not order messages: the others may be doing so too. After repeated attempts it left the group.',
       lesson: 'price-of-consistency',
     }),

@@ -153,11 +153,11 @@ export const immutableVersions: ScenarioDocument = {
   ],
   swept: { laterHours: [0, 0, 0, 26], replicas: [2, 1, 3] },
   phases: [
-    { name: 'first save', begins: { kind: 'saveBegun', where: { a: 1 } } },
-    { name: 'saved', begins: { kind: 'saveEnded', where: { a: 1 } } },
+    { name: 'first save', begins: { kind: 'saveBegun', where: { save: 1 } } },
+    { name: 'saved', begins: { kind: 'saveEnded', where: { save: 1 } } },
     { name: 'reading', begins: { kind: 'versionReading' } },
-    { name: 'second save', begins: { kind: 'saveBegun', where: { a: 2 } } },
-    { name: 'saved again', begins: { kind: 'saveEnded', where: { a: 2 } } },
+    { name: 'second save', begins: { kind: 'saveBegun', where: { save: 2 } } },
+    { name: 'saved again', begins: { kind: 'saveEnded', where: { save: 2 } } },
   ],
   metrics: [
     metric('versionsMixed', 'Versions mixed in one read, at most'),

@@ -40,13 +40,13 @@ export const lesson: Lesson = {
       highlight: ['R1: LOOKUP', 'R1: READ v1'],
     }),
     step('name', 'An update creates a new version', {
-      at: { kind: 'saveEnded', where: { a: 2 } },
+      at: { kind: 'saveEnded', where: { save: 2 } },
       when: [IMMUTABLE, CALM],
       text: 'W saves again. F1 stores v2 **beside** v1, and LINK switches the name to v2. Nothing in v1 is touched.',
       highlight: ['LINK v2', 'F1: Files', 'F1: Name'],
     }),
     step('overwritten', 'An update overwrites the file', {
-      at: { kind: 'saveEnded', where: { a: 2 } },
+      at: { kind: 'saveEnded', where: { save: 2 } },
       when: [IN_PLACE, CALM],
       text: 'W writes new bytes into v1 on every server. The same identifier now refers to different contents.',
       highlight: ['W: WRITE v1'],
@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       ask: 'mixed',
     }),
     step('own-copy', 'A cached version is never stale', {
-      at: { kind: 'versionRead', entity: 'R1.reader', where: { b: 'ownCopy' } },
+      at: { kind: 'versionRead', entity: 'R1.reader', where: { outcome: 'ownCopy' } },
       when: [IMMUTABLE],
       text: 'LOOKUP returns a version that R1 has read before, so R1 uses its **cache**. Only the name needs checking; the contents need no validation or invalidation.',
       highlight: ['R1: Cache', 'cache hit *'],
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
         {
           occurs: {
             kind: 'saveBegun',
-            where: { a: 2 },
+            where: { save: 2 },
             after: { kind: 'versionPart', entity: 'R1.reader' },
           },
         },
@@ -133,7 +133,9 @@ export const lesson: Lesson = {
         { time: 6500000000, action: 'reboot', target: 'F1' },
       ],
       premise: [
-        { occurs: { kind: 'crash', entity: 'F1', after: { kind: 'saveEnded', where: { a: 2 } } } },
+        {
+          occurs: { kind: 'crash', entity: 'F1', after: { kind: 'saveEnded', where: { save: 2 } } },
+        },
       ],
       metric: 'recoveredState',
       choices: [
@@ -144,8 +146,8 @@ export const lesson: Lesson = {
       because:
         'The name survived and refers to v2, but v2 was only in RAM. A file must be on disk, or on another server, before a name refers to it.',
       reveal: {
-        from: { kind: 'saveEnded', where: { a: 2 } },
-        to: { kind: 'versionRead', where: { b: 'failed' } },
+        from: { kind: 'saveEnded', where: { save: 2 } },
+        to: { kind: 'versionRead', where: { outcome: 'failed' } },
         highlight: ['NOT FOUND', 'read failed', 'F1: Name'],
       },
     },
@@ -157,7 +159,7 @@ export const lesson: Lesson = {
       label: 'Crash and restart F1 during the save',
       action: 'crash',
       target: 'F1',
-      at: { kind: 'saveBegun', where: { a: 2 } },
+      at: { kind: 'saveBegun', where: { save: 2 } },
       restartMs: 5000,
     },
     {
@@ -174,17 +176,19 @@ export const lesson: Lesson = {
       text: 'A reader received parts of two different saves, because the file was overwritten in place.',
     }),
     outcome('A version was unavailable', {
-      when: [{ occurs: { kind: 'versionRead', where: { b: 'failed' } } }],
+      when: [{ occurs: { kind: 'versionRead', where: { outcome: 'failed' } } }],
       text: 'The name referred to a version that no reachable server could supply. The read failed instead of returning other contents.',
     }),
     outcome('A save failed', {
-      when: [{ occurs: { kind: 'saveEnded', where: { b: 0 } } }],
+      when: [{ occurs: { kind: 'saveEnded', where: { version: 0 } } }],
       text: 'W was told that its save failed. No reader saw a mixture of two saves.',
       lesson: 'swap-the-name',
     }),
     outcome('A name lookup failed', {
       when: [
-        { occurs: { kind: 'note', entity: 'R*', where: { b: 'The name cannot be looked up*' } } },
+        {
+          occurs: { kind: 'note', entity: 'R*', where: { line: 'The name cannot be looked up*' } },
+        },
       ],
       text: 'Only F1 stores the name. Without its answer a reader cannot tell which version is current, even if it has a copy.',
       lesson: 'swap-the-name',

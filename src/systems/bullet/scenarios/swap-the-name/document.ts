@@ -165,8 +165,8 @@ export const swapTheName: ScenarioDocument = {
   swept: { partner: ['there', 'there', 'dies'], servers: [2, 2, 1], editors: [2, 1, 3] },
   phases: [
     { name: 'file made', begins: { kind: 'basedOn' } },
-    { name: 'partner has it', begins: { kind: 'intentionKept', where: { b: 0 } } },
-    { name: 'committed', begins: { kind: 'intentionKept', where: { b: 1 } } },
+    { name: 'partner has it', begins: { kind: 'intentionKept', where: { isOwn: false } } },
+    { name: 'committed', begins: { kind: 'intentionKept', where: { isOwn: true } } },
     { name: 'carried out', begins: { kind: 'rolledForward' } },
     { name: 'reading', begins: { kind: 'versionReading' } },
   ],

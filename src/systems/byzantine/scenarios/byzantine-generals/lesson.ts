@@ -31,12 +31,12 @@ export const lesson: Lesson = {
       highlight: ['G*'],
     }),
     step('order', 'Round 1: the commander’s order', {
-      at: { kind: 'orderAccepted', where: { b: '1' }, nth: -1 },
+      at: { kind: 'orderAccepted', where: { path: '1' }, nth: -1 },
       text: 'G1 sends an order to each lieutenant.\n\nA lieutenant cannot simply obey: a traitorous commander could tell one to attack and another to retreat.',
       highlight: ['G1: *', 'G*: Order'],
     }),
     step('relay', 'Round 2: lieutenants relay the order', {
-      at: { kind: 'orderAccepted', where: { b: '1,2' }, nth: -1 },
+      at: { kind: 'orderAccepted', where: { path: '1,2' }, nth: -1 },
       when: [atLeast('m', 1)],
       text: 'G2 tells the other lieutenants what the commander said. Each of them does the same in turn.',
       highlight: ['G2: *'],

@@ -51,7 +51,7 @@ export const lesson: Lesson = {
       highlight: ['MIGRATE P*', 'S2', 'C: Hint'],
     }),
     step('relocate', 'The stale hint is corrected', {
-      at: { kind: 'portQueued', entity: 'S2.nucleus', where: { b: 'sent' } },
+      at: { kind: 'portQueued', entity: 'S2.nucleus', where: { origin: 'sent' } },
       when: PORT,
       text: 'S1 answers the next message with NOT HERE. C’s kernel locates P again and resends the message to S2. The application notices nothing.',
       highlight: ['NOT HERE', 'HERE', 'C: Hint'],

@@ -87,7 +87,7 @@ export const lesson: Lesson = {
       highlight: ['DATA #2', 'DATA #3'],
     }),
     step('close', 'Closing frees the buffers', {
-      at: { kind: 'linkState', entity: 'B.*', where: { b: 'closed' } },
+      at: { kind: 'linkState', entity: 'B.*', where: { state: 'closed' } },
       when: CIRCUIT,
       text: 'Once the data is acknowledged, each end sends CLOSE, and a last ACK confirms it.\n\nThat makes five frames just to open and close the circuit.',
       highlight: ['CLOSE', '*: Buffers'],
@@ -129,7 +129,7 @@ export const lesson: Lesson = {
       question:
         'A 100-byte request and its reply take seven frames on a new circuit. How many do they take as reliable messages?',
       overrides: { ...SIZES, transport: 'message', workload: 'question-and-answer' },
-      premise: [{ occurs: { kind: 'linkRead', entity: 'A.*', where: { a: 100 } } }],
+      premise: [{ occurs: { kind: 'linkRead', entity: 'A.*', where: { bytes: 100 } } }],
       metric: 'framesPerRequest',
       choices: [answer('Three', '=', 3), answer('Five', '=', 5), answer('Seven as well', '=', 7)],
       because:
@@ -173,12 +173,12 @@ export const lesson: Lesson = {
       text: 'One end still holds buffers for a circuit that its peer no longer has. Without keepalive probes it never finds out.',
     }),
     outcome('The connection breaks', {
-      when: [{ occurs: { kind: 'linkState', where: { b: 'broken' } } }],
+      when: [{ occurs: { kind: 'linkState', where: { state: 'broken' } } }],
       text: 'One end finds that its peer is silent or has lost its state. It reports an error and frees its buffers.',
       lesson: 'slow-or-dead',
     }),
     outcome('The transfer still completes', {
-      when: [{ occurs: { kind: 'linkState', entity: 'A.*', where: { b: 'closed' } } }],
+      when: [{ occurs: { kind: 'linkState', entity: 'A.*', where: { state: 'closed' } } }],
       text: 'B acknowledges every byte. A lost packet is retransmitted, and later ones wait in B’s buffers so that the order is kept.',
     }),
     outcome('The writer is gone', {

@@ -22,7 +22,7 @@ const ARRIVED: Omit<Beat, 'id'> = {
 }
 
 const UNDETECTED: Omit<Beat, 'id'> = {
-  at: { kind: 'damaged', entity: 'S1/frame1', where: { b: 'ownTransmission' } },
+  at: { kind: 'damaged', entity: 'S1/frame1', where: { reason: 'ownTransmission' } },
   title: 'A collision goes undetected',
   text: 'S1’s frame is damaged, but S1 finished before S2’s signal reached it, so it will not retry. The frame is too short for this cable.',
   highlight: ['damaged'],
@@ -104,7 +104,7 @@ export const lesson: Lesson = {
     { ...ARRIVED, id: 'through', when: [is('backoff', 'on')] },
     { ...ARRIVED, id: 'through-by-chance', when: [is('backoff', 'off'), is('start', 'random')] },
     step('given-up', 'S1 gives up', {
-      at: { kind: 'frameDone', entity: 'S1/frame1', where: { a: 1 } },
+      at: { kind: 'frameDone', entity: 'S1/frame1', where: { outcome: 'abandoned' } },
       when: [is('backoff', 'off')],
       text: 'All 16 attempts have collided. S1’s interface **drops the frame** and reports an error.',
       highlight: ['S1: Attempt', 'gave up'],
@@ -118,7 +118,7 @@ export const lesson: Lesson = {
       question:
         'Suppose two stations always wait exactly one slot after a collision. What happens to their two frames?',
       overrides: { ...TWO_FRAMES, backoff: 'off', cableMetres: 2500 },
-      premise: [{ occurs: { kind: 'backoffOpen', where: { a: 1, b: 1 } } }],
+      premise: [{ occurs: { kind: 'backoffOpen', where: { slots: 1, window: 1 } } }],
       reveal: { to: { kind: 'runEnd' }, highlight: ['Attempt', 'gave up'] },
       metric: 'framesAbandoned',
       choices: [
@@ -134,7 +134,7 @@ export const lesson: Lesson = {
       question:
         'With its preamble, a 64-byte frame lasts 57.6 µs, and a signal takes 4.33 µs per km. Above what cable length can S1 miss a collision?',
       overrides: { ...TWO_FRAMES, backoff: 'on', cableMetres: 8000 },
-      premise: [{ occurs: { kind: 'transmitOpen', where: { a: 576 } } }, is('network', 'eth10')],
+      premise: [{ occurs: { kind: 'transmitOpen', where: { bits: 576 } } }, is('network', 'eth10')],
       reveal: { to: { kind: 'damaged', entity: 'S1/frame1' }, highlight: ['damaged'] },
       metric: 'silentLossFromMetres',
       unit: 'm',

@@ -52,7 +52,7 @@ export const lesson: Lesson = {
       layer: 'frame',
     }),
     step('range', 'Backoff adapts to the load', {
-      at: { kind: 'backoffOpen', where: { b: 16 } },
+      at: { kind: 'backoffOpen', where: { window: 16 } },
       text: 'Each collision doubles a station’s **backoff** range. One has now collided four times and draws from 0–15 slots.\n\nThe retries spread out, although no station knows how many others there are.',
       figure: 'backoff',
       highlight: ['0–15 slots'],
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       layer: 'frame',
     }),
     step('first-frame', 'One station acquires the cable', {
-      at: { kind: 'frameDone', where: { a: 0 } },
+      at: { kind: 'frameDone', where: { outcome: 'sent' } },
       text: 'Once a signal has reached every station, the others **defer** until the frame ends.',
       highlight: ['deferring'],
       look: ['*'],

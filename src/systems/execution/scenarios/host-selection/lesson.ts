@@ -95,14 +95,14 @@ export const lesson: Lesson = {
       look: ['*'],
     }),
     step('told', 'The chosen host crashes', {
-      at: { kind: 'change:text', entity: 'U1.user/outcome', where: { b: 'unknown' } },
+      at: { kind: 'change:text', entity: 'U1.user/outcome', where: { after: 'unknown' } },
       when: [is('policy', 'delayed'), is('happens', 'host-dies'), is('unsure', 'told')],
       text: 'START times out. The program may or may not have started, so U1 reports an **unknown outcome** instead of retrying.',
       highlight: ['H6', 'outcome unknown'],
       look: ['*'],
     }),
     step('elsewhere', 'The program starts twice', {
-      at: { kind: 'programStarted', where: { a: 1 }, nth: 2 },
+      at: { kind: 'programStarted', where: { program: 1 }, nth: 2 },
       when: [is('policy', 'delayed'), is('happens', 'host-dies'), is('unsure', 'elsewhere')],
       text: 'After the timeout U1 tries another host. But H6 had accepted the program before it crashed.',
       highlight: ['H6', 'accept'],
@@ -202,16 +202,16 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('The outcome is unknown', {
-      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { b: 'unknown' } } }],
+      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'unknown' } } }],
       text: 'START got no reply. The user cannot tell whether the program started, and retrying elsewhere could run it twice.',
       lesson: 'lost-reply',
     }),
     outcome('No host was found', {
-      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { b: 'no-host' } } }],
+      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'no-host' } } }],
       text: 'After five attempts the user gets an error.',
     }),
     outcome('A host was still found', {
-      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { b: 'started' } } }],
+      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'started' } } }],
       text: 'A host accepted a program and confirmed the start. Selection does not protect it from a later crash.',
       lesson: 'remote-execution',
     }),

@@ -108,7 +108,7 @@ export const lesson: Lesson = {
       look: ['*'],
     }),
     step('refused', 'A single point of failure', {
-      at: { kind: 'jobRefused', where: { b: 'serverSilent' } },
+      at: { kind: 'jobRefused', where: { reason: 'serverSilent' } },
       when: [is('happens', 'server-dies'), is('processors', 'pooled'), is('compute', 'pool')],
       text: 'The processors still work, but only R allocates them. Requests time out, and {metric:jobsRefused} jobs are **rejected** in this run.',
       highlight: ['R', 'rejected'],
@@ -236,13 +236,13 @@ export const lesson: Lesson = {
   outcomes: [
     outcome('The run server recovers', {
       when: [
-        { occurs: { kind: 'jobRefused', where: { b: 'serverSilent' } } },
+        { occurs: { kind: 'jobRefused', where: { reason: 'serverSilent' } } },
         { occurs: { kind: 'hostNamed', after: { kind: 'reboot', entity: 'R' } } },
       ],
       text: 'Jobs were rejected while R did not answer. After its restart R rebuilt the load table by polling and placed jobs again.',
     }),
     outcome('No run server, no placement', {
-      when: [{ occurs: { kind: 'jobRefused', where: { b: 'serverSilent' } } }],
+      when: [{ occurs: { kind: 'jobRefused', where: { reason: 'serverSilent' } } }],
       text: 'Workstations that could not reach R could not start their jobs. Jobs rejected: {metric:jobsRefused}.',
       lesson: 'host-selection',
     }),
@@ -252,7 +252,7 @@ export const lesson: Lesson = {
       lesson: 'parallel-make',
     }),
     outcome('A job is lost', {
-      when: [{ occurs: { kind: 'limit', where: { a: 'job-lost' } } }],
+      when: [{ occurs: { kind: 'limit', where: { limit: 'job-lost' } } }],
       text: 'The pool neither restarts the job nor tells its user. Jobs rejected: {metric:jobsRefused}.',
       lesson: 'parallel-make',
     }),

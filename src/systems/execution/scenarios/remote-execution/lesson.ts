@@ -88,35 +88,35 @@ export const lesson: Lesson = {
       look: ['*'],
     }),
     step('refused', 'Permission denied', {
-      at: { kind: 'programExited', where: { a: 'notAllowed' } },
+      at: { kind: 'programExited', where: { status: 'notAllowed' } },
       when: [is('leftBehind', 'user'), isNot('place', 'here')],
       text: 'The program runs as the host’s owner, who may not open the file. At least this failure is visible.',
       highlight: ['User ID', 'ERROR'],
       look: ['*'],
     }),
     step('told', 'The remote host crashes', {
-      at: { kind: 'change:text', entity: 'U.shell/outcome', where: { b: 'no answer' } },
+      at: { kind: 'change:text', entity: 'U.shell/outcome', where: { after: 'no answer' } },
       when: [is('happens', 'guest-dies'), isNot('place', 'here')],
       text: 'The shell’s request times out. Any output already written stays, and nothing is restarted.',
       highlight: ['G2', 'no answer'],
       look: ['*'],
     }),
     step('interrupted', 'Interrupts follow the program', {
-      at: { kind: 'change:text', entity: 'U.shell/outcome', where: { b: 'interrupted' } },
+      at: { kind: 'change:text', entity: 'U.shell/outcome', where: { after: 'interrupted' } },
       when: [is('happens', 'interrupt')],
       text: 'The user pressed the interrupt key. U’s terminal knows where the program runs and asks that host to kill it.',
       highlight: ['interrupted'],
       look: ['*'],
     }),
     step('owner', 'The owners return', {
-      at: { kind: 'processDestroyed', entity: 'G2.owner', where: { a: 'exit' } },
+      at: { kind: 'processDestroyed', entity: 'G2.owner', where: { reason: 'exit' } },
       when: [is('happens', 'owner-returns')],
       text: 'The owners compute for 200 ms. A guest stays on its host, at a priority **{switch:guests}**.',
       highlight: ['owner computes'],
       look: ['*'],
     }),
     step('cleared', 'The host cleans up', {
-      at: { kind: 'change:text', entity: 'U.shell/outcome', where: { b: 'done' } },
+      at: { kind: 'change:text', entity: 'U.shell/outcome', where: { after: 'done' } },
       when: [
         is('leftBehind', 'nothing'),
         isNot('place', 'here'),
@@ -168,9 +168,13 @@ export const lesson: Lesson = {
       overrides: { ...DEFAULTS, place: 'named', happens: 'guest-dies' },
       premise: [
         {
-          occurs: { kind: 'crash', entity: 'G2', after: { kind: 'lineWritten', where: { b: 2 } } },
+          occurs: {
+            kind: 'crash',
+            entity: 'G2',
+            after: { kind: 'lineWritten', where: { lines: 2 } },
+          },
         },
-        { never: { kind: 'lineWritten', where: { b: 3 } } },
+        { never: { kind: 'lineWritten', where: { lines: 3 } } },
       ],
       reveal: {
         from: { kind: 'programBegun' },
@@ -200,7 +204,7 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('The command completes', {
-      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { b: 'done' } } }],
+      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'done' } } }],
       text: 'The program exited normally, and the shell received its exit status.',
     }),
     outcome('The program became an orphan', {
@@ -208,7 +212,7 @@ export const lesson: Lesson = {
         {
           occurs: {
             kind: 'programExited',
-            where: { a: 'lostTouch' },
+            where: { status: 'lostTouch' },
             after: { kind: 'crash', entity: 'U' },
           },
         },
@@ -217,7 +221,9 @@ export const lesson: Lesson = {
       lesson: 'slow-or-dead',
     }),
     outcome('The program could not be loaded', {
-      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { b: 'not loaded' } } }],
+      when: [
+        { occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'not loaded' } } },
+      ],
       text: 'Its code did not arrive from F, and the shell reports the error.',
     }),
     outcome('The command fails visibly', {

@@ -130,7 +130,7 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('Requests fail', {
-      when: [{ occurs: { kind: 'loadAnswered', where: { b: 0 } } }],
+      when: [{ occurs: { kind: 'loadAnswered', where: { isSuccess: false } } }],
       text: 'A workstation has no disk and no second server to turn to. Throughput in this run: {metric:requestsPerSecond}.',
       lesson: 'price-of-consistency',
     }),

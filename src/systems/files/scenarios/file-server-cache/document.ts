@@ -151,8 +151,8 @@ export const fileServerCache: ScenarioDocument = {
   // Ten thousand runs with four clients take ten minutes.
   swept: { clients: [2], writes: ['through', 'through', 'delayed'] },
   phases: [
-    { name: 'disk reads', begins: { kind: 'diskOpen', where: { b: 0 } } },
-    { name: 'disk writes', begins: { kind: 'diskOpen', where: { b: 1 } } },
+    { name: 'disk reads', begins: { kind: 'diskOpen', where: { access: 'read' } } },
+    { name: 'disk writes', begins: { kind: 'diskOpen', where: { access: 'write' } } },
     { name: 'disk idle', begins: { kind: 'diskClose' } },
     { name: 'requested', begins: { kind: 'readBegun' } },
     { name: 'requested', begins: { kind: 'writeBegun' } },

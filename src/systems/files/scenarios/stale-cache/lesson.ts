@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       highlight: ['W2: Cache', 'F: File'],
     }),
     step('old-copy', 'A stale read', {
-      at: { kind: 'violation', entity: 'current-at-open', where: { b: 'W2.user*' } },
+      at: { kind: 'violation', entity: 'current-at-open', where: { explanation: 'W2.user*' } },
       when: [is('policy', 'none'), SHARING],
       text: 'F has version 1, but W2 reads version 0 from its cache. Without validation or invalidation it never finds out.',
       highlight: ['W2: Cache', 'F: File'],
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
         'F reboots without telling anyone. Then W1 stores version 2. What do W2 and W3, which hold callbacks, read next?',
       overrides: { policy: 'callback', restart: 'silent', workstations: 3, opens: 0 },
       premise: [
-        { occurs: { ...SAVED, where: { b: 2 }, after: REBOOT } },
+        { occurs: { ...SAVED, where: { version: 2 }, after: REBOOT } },
         { occurs: { kind: 'fileOpened', entity: 'W3.user', after: REBOOT } },
       ],
       reveal: {
@@ -162,7 +162,7 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('An invalidation does not arrive', {
-      when: [STALE, { occurs: { kind: 'limit', where: { a: 'invalidation-undelivered' } } }],
+      when: [STALE, { occurs: { kind: 'limit', where: { limit: 'invalidation-undelivered' } } }],
       text: 'F times out, presumes the workstation dead and acknowledges the store. The workstation still trusts its callback. Stale reads: **{metric:staleReads}**.',
     }),
     outcome('The callback table is lost', {

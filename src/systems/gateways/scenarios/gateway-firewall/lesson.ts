@@ -130,7 +130,7 @@ export const lesson: Lesson = {
           occurs: {
             kind: 'siteCallEnded',
             entity: 'A.local/*',
-            where: { b: 'ok' },
+            where: { outcome: 'ok' },
             after: { kind: 'crash', entity: 'G*' },
           },
         },

@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       highlight: ['G2'],
     }),
     step('collapse', 'Congestion collapse', {
-      at: { ...DONE, where: { b: 'failed' } },
+      at: { ...DONE, where: { outcome: 'failed' } },
       when: [BRIDGE, atMost('wanKbps', 80), atLeast('fileKB', 64)],
       text: 'S resends faster than this line can carry the copies. They queue at G2 and delay each ACK further, until the retries run out and **the call fails**.',
       figure: 'progress',
@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       interventions: [{ time: 0, action: 'lose', target: LAST_PACKET }],
       premise: [
         { occurs: { kind: 'lost', entity: LAST_PACKET } },
-        { never: { kind: 'packetFilled', where: { a: 66 } } },
+        { never: { kind: 'packetFilled', where: { sequence: 66 } } },
       ],
       metric: 'executions',
       choices: [answer('Once', '=', 1), answer('Twice', '>', 1)],
@@ -145,7 +145,7 @@ export const lesson: Lesson = {
   outcomes: [
     ...FAILURES,
     outcome('The file arrives', {
-      when: [{ occurs: { ...DONE, where: { b: 'ok' } } }],
+      when: [{ occurs: { ...DONE, where: { outcome: 'ok' } } }],
       text: 'The transfer took {metric:transferMs}, and S executed the request once.',
     }),
   ],

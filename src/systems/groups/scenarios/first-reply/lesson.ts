@@ -15,13 +15,13 @@ export const lesson: Lesson = {
       look: ['A.client'],
     }),
     step('first', 'The first reply ends the Send', {
-      at: { kind: 'change:text', entity: 'A.client/outcome', where: { b: 'one-heard' } },
+      at: { kind: 'change:text', entity: 'A.client/outcome', where: { after: 'one-heard' } },
       text: 'One replica applies the update and sends ACK. The Send returns OK, and the kernel stops retransmitting.\n\nIt has no list of members, so it cannot know whose ACK is missing.',
       highlight: ['ACK', 'A: OK'],
       look: ['A.client'],
     }),
     step('predict', 'What about a replica that missed it?', {
-      at: { kind: 'change:text', entity: 'A.client/outcome', where: { b: 'one-heard' } },
+      at: { kind: 'change:text', entity: 'A.client/outcome', where: { after: 'one-heard' } },
       text: 'A goes on to its next update.',
       highlight: ['Replica group'],
       look: ['A.client'],
@@ -35,7 +35,7 @@ export const lesson: Lesson = {
       look: ['A.client'],
     }),
     step('half-way', 'Success does not mean agreement', {
-      at: { kind: 'change:value', entity: 'A.client/query', where: { b: 11 } },
+      at: { kind: 'change:value', entity: 'A.client/query', where: { after: 11 } },
       text: 'The top row is all that A knows after ten updates. The other rows show what happened.\n\nEach loss leaves that replica’s x one too low, and nothing ever repairs it.',
       highlight: ['A', 'x = *'],
       look: ['A.client'],
@@ -58,11 +58,11 @@ export const lesson: Lesson = {
       overrides: { lossPercent: 0, members: 5, serviceSpreadMs: 10, nextSendMs: 30 },
       interventions: [{ time: 0, action: 'lose', target: 'A.client/send1/SEND.1@S5' }],
       premise: [
-        { occurs: { kind: 'lost', where: { a: 'S5' } } },
+        { occurs: { kind: 'lost', where: { receiver: 'S5' } } },
         { never: { kind: 'lost', nth: 2 } },
       ],
       reveal: {
-        to: { kind: 'updateApplied', where: { a: 2 }, nth: -1 },
+        to: { kind: 'updateApplied', where: { update: 2 }, nth: -1 },
         highlight: ['S5', 'UPDATE #1', 'UPDATE #2'],
       },
       metric: 'membersMissedPercent',
@@ -115,7 +115,7 @@ export const lesson: Lesson = {
       lesson: 'lost-reply',
     }),
     outcome('A group Send fails', {
-      when: [{ occurs: { kind: 'sendClose', where: { a: 'noAnswer' } } }],
+      when: [{ occurs: { kind: 'sendClose', where: { result: 'noAnswer' } } }],
       text: 'For at least one update no ACK arrives, and A gives up after five retransmissions. It cannot tell whether the update or only the replies were lost.',
       lesson: 'lost-reply',
     }),

@@ -88,7 +88,7 @@ export const jobAsAGroup: ScenarioDocument = {
     { name: 'search begun', begins: { kind: 'searchBegun' } },
     { name: 'better tour found', begins: { kind: 'boundKnown' } },
     { name: 'suspend requested', begins: { kind: 'controlAsked', entity: 'O.operator/suspend*' } },
-    { name: 'suspended', begins: { kind: 'change:state', where: { b: 'suspended' } } },
+    { name: 'suspended', begins: { kind: 'change:state', where: { after: 'suspended' } } },
     { name: 'resume requested', begins: { kind: 'controlAsked', entity: 'O.operator/resume*' } },
   ],
   metrics: [

@@ -18,21 +18,21 @@ export const lesson: Lesson = {
       look: ['O.operator'],
     }),
     step('tasks', 'Master and workers', {
-      at: { kind: 'sendClose', entity: 'W*.worker/send1', where: { a: 'replied' }, nth: 2 },
+      at: { kind: 'sendClose', entity: 'W*.worker/send1', where: { result: 'replied' }, nth: 2 },
       when: [atLeast('workers', 2)],
       text: 'The master splits the search into 56 tasks. A worker sends GET TASK whenever it is idle, so faster workers do more of them.',
       highlight: ['GET TASK', 'TASK*'],
       look: ['O.operator'],
     }),
     step('bound', 'Workers multicast their best result', {
-      at: { kind: 'boundKnown', entity: 'W*.worker', where: { b: 0 }, nth: 3 },
+      at: { kind: 'boundKnown', entity: 'W*.worker', where: { origin: 'heard' }, nth: 3 },
       when: [is('share', 'on-improvement'), atLeast('workers', 2)],
       text: 'A worker that finds a shorter tour multicasts its length as a BOUND. The others skip any branch that cannot beat it: **branch and bound**.\n\nNobody acknowledges it. A lost BOUND costs time, not correctness.',
       highlight: ['BOUND*', 'W*: Best'],
       look: ['O.operator'],
     }),
     step('unshared', 'Workers keep their results private', {
-      at: { kind: 'boundKnown', entity: 'W*.worker', where: { b: 1 } },
+      at: { kind: 'boundKnown', entity: 'W*.worker', where: { origin: 'found' } },
       when: [is('share', 'never')],
       text: 'Each worker prunes the search only with its own best tour, so it explores branches that another worker could have ruled out.',
       highlight: ['W*: Best'],
@@ -102,7 +102,7 @@ export const lesson: Lesson = {
         'The job has three workers. DESTROY is lost at W1, and O waits for one ACK. Which processes survive?',
       overrides: { workers: 3, lossPercent: 0, destroyAtMs: 0, destroy: '1-reliable' },
       interventions: [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }],
-      premise: [{ occurs: { kind: 'lost', entity: 'O.operator/end*', where: { a: 'W1' } } }],
+      premise: [{ occurs: { kind: 'lost', entity: 'O.operator/end*', where: { receiver: 'W1' } } }],
       reveal: {
         from: { kind: 'controlAsked', entity: 'O.operator/end*' },
         to: { kind: 'runEnd' },
@@ -123,7 +123,7 @@ export const lesson: Lesson = {
         'DESTROY is lost at W1 again, but O now checks the ACKs against its list. Which processes survive?',
       overrides: { workers: 3, lossPercent: 0, destroyAtMs: 0, destroy: 'all-reliable' },
       interventions: [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }],
-      premise: [{ occurs: { kind: 'lost', entity: 'O.operator/end*', where: { a: 'W1' } } }],
+      premise: [{ occurs: { kind: 'lost', entity: 'O.operator/end*', where: { receiver: 'W1' } } }],
       reveal: {
         from: { kind: 'controlAsked', entity: 'O.operator/end*' },
         to: { kind: 'runEnd' },

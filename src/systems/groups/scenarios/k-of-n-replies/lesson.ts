@@ -53,7 +53,7 @@ export const lesson: Lesson = {
       look: ['A.client'],
     }),
     step('deadline', 'Too few replies by the deadline', {
-      at: { kind: 'gotReply', entity: 'A.client/send1', where: { a: -1 } },
+      at: { kind: 'gotReply', entity: 'A.client/send1', where: { replier: -1 } },
       when: [is('class', 'k')],
       text: 'A times out with fewer than k = {switch:k} replies. It cannot tell whether its request or the replies were lost, so it will multicast the request again.',
       highlight: ['timeout', 'A: Replies'],
@@ -126,9 +126,12 @@ export const lesson: Lesson = {
         counts: 'members',
       },
       interventions: [{ time: 0, action: 'lose', target: 'A.client/send1/SEND.1@R1' }],
-      premise: [{ occurs: { kind: 'lost', where: { a: 'R1' } } }, metricIs('timeouts', '=', 1)],
+      premise: [
+        { occurs: { kind: 'lost', where: { receiver: 'R1' } } },
+        metricIs('timeouts', '=', 1),
+      ],
       reveal: {
-        to: { kind: 'change:value', entity: 'A.client/query', where: { b: 2 } },
+        to: { kind: 'change:value', entity: 'A.client/query', where: { after: 2 } },
         highlight: ['UPDATE #1', 'timeout', 'x = 2'],
       },
       metric: 'duplicateUpdates',
@@ -182,17 +185,17 @@ export const lesson: Lesson = {
       lesson: 'lost-reply',
     }),
     outcome('Fewer than k replicas reply', {
-      when: [{ occurs: { kind: 'change:text', where: { b: 'too-few' } } }],
+      when: [{ occurs: { kind: 'change:text', where: { after: 'too-few' } } }],
       text: 'At least one request fails after three attempts. Any replica that did receive it has still executed it.',
       lesson: 'price-of-consistency',
     }),
     outcome('A replica on the list does not reply', {
-      when: [{ occurs: { kind: 'change:text', where: { b: 'some-missing' } } }],
+      when: [{ occurs: { kind: 'change:text', where: { after: 'some-missing' } } }],
       text: 'A retries it by unicast and then reports failure. The request is not undone at the other replicas.',
       lesson: 'two-phase-commit',
     }),
     outcome('No replica replies', {
-      when: [{ occurs: { kind: 'change:text', where: { b: 'no-answer' } } }],
+      when: [{ occurs: { kind: 'change:text', where: { after: 'no-answer' } } }],
       text: 'At least one Send times out. A cannot tell whether any replica received it.',
       lesson: 'first-reply',
     }),
@@ -206,7 +209,7 @@ export const lesson: Lesson = {
           occurs: {
             kind: 'change:text',
             entity: 'A.client/outcome',
-            after: { kind: 'change:value', entity: 'A.client/query', where: { b: 4 } },
+            after: { kind: 'change:value', entity: 'A.client/query', where: { after: 4 } },
             nth: 2,
           },
         },

@@ -31,7 +31,7 @@ export const lesson: Lesson = {
       look: ['A.client'],
     }),
     step('unicast', 'One exchange per member', {
-      at: { kind: 'sendClose', entity: 'A.client/send2', where: { a: 'replied' } },
+      at: { kind: 'sendClose', entity: 'A.client/send2', where: { result: 'replied' } },
       when: [is('transport', 'unicast')],
       text: 'A sends QUERY to M1 alone and blocks until the REPLY arrives. Only then can it query the next member.',
       highlight: ['QUERY', 'REPLY', 'M1'],
@@ -145,7 +145,7 @@ export const lesson: Lesson = {
       lesson: 'slow-or-dead',
     }),
     outcome('A reply is missing', {
-      when: [{ occurs: { kind: 'gotReply', where: { a: -1 } } }],
+      when: [{ occurs: { kind: 'gotReply', where: { replier: -1 } } }],
       text: 'A times out while it waits for a further REPLY. Its kernel does not retransmit a multicast once any member has replied.',
       lesson: 'first-reply',
     }),

@@ -81,7 +81,7 @@ export const replyImplosion: ScenarioDocument = {
   phases: [
     { name: 'query sent', begins: { kind: 'sendOpen' } },
     { name: 'members reply', begins: { kind: 'replied' } },
-    { name: 'buffer filled', begins: { kind: 'accepted', where: { a: 'A' } } },
+    { name: 'buffer filled', begins: { kind: 'accepted', where: { receiver: 'A' } } },
     { name: 'no buffer free', begins: { kind: 'overrun' } },
     { name: 'Send complete', begins: { kind: 'sendClose' } },
   ],

@@ -31,14 +31,14 @@ export const lesson: Lesson = {
       figure: 'buffers',
     }),
     step('taken', 'Replies fill the buffers', {
-      at: { kind: 'accepted', where: { a: 'A' }, nth: 2 },
+      at: { kind: 'accepted', where: { receiver: 'A' }, nth: 2 },
       text: 'The members take turns on the Ethernet, which can deliver a reply every 0.1 to 0.2 ms.\n\nEach one needs a free buffer. A’s kernel needs {switch:drainMicros} to process each frame.',
       highlight: ['A: Buffers'],
       look: ['A.client'],
       figure: 'buffers',
     }),
     step('predict', 'Can A keep up?', {
-      at: { kind: 'accepted', where: { a: 'A' }, nth: 2 },
+      at: { kind: 'accepted', where: { receiver: 'A' }, nth: 2 },
       text: 'The cable itself loses nothing.',
       highlight: ['A: Buffers'],
       look: ['A.client'],

@@ -10,8 +10,8 @@ import {
 } from '../../../../document/shorthand.ts'
 import { failedSends, OTHER_OUTCOMES } from '../shared.ts'
 
-const ANSWERED = { kind: 'sendClose', entity: 'A.client/send1', where: { a: 'replied' } }
-const EXECUTED_AGAIN = { kind: 'executed', entity: 'A.client/send1', where: { b: 2 } }
+const ANSWERED = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'replied' } }
+const EXECUTED_AGAIN = { kind: 'executed', entity: 'A.client/send1', where: { executions: 2 } }
 const FILTERED = isNot('duplicateTable', 'off')
 const ONE_ADD = { operation: 'not', lossPercent: 0, requests: 1 }
 const EXECUTED = { kind: 'executed', entity: 'A.client/send1' }
@@ -28,7 +28,7 @@ export const lesson: Lesson = {
       layer: 'transaction',
     }),
     step('bound', 'The client finds the server', {
-      at: { kind: 'sendClose', entity: 'A.client/getpid1', where: { a: 'replied' } },
+      at: { kind: 'sendClose', entity: 'A.client/getpid1', where: { result: 'replied' } },
       text: 'A broadcasts a LOOKUP for the account service, and S answers FOUND. This is **binding**: A now knows where to send its request.',
       highlight: ['LOOKUP', 'FOUND'],
       look: ['A.client', 'S.server'],
@@ -42,7 +42,7 @@ export const lesson: Lesson = {
       layer: 'message',
     }),
     step('lost', 'The reply is lost', {
-      at: { kind: 'lost', entity: 'A.client/send1/REPLY.1', where: { b: 'intervention' } },
+      at: { kind: 'lost', entity: 'A.client/send1/REPLY.1', where: { reason: 'intervention' } },
       text: 'The REPLY never reaches A, which stays blocked.\n\nTo A, a lost reply looks the same as a lost request or a crashed server. It cannot tell whether S executed the request.',
       highlight: ['lost', 'blocked in Send'],
       look: ['A.client/send1/REPLY.1', 'A.client'],

@@ -3,9 +3,9 @@ import { failedSends, OTHER_OUTCOMES } from '../shared.ts'
 
 const REMOTE = is('place', 'remote')
 const LOCAL = is('place', 'local')
-const BLOCKED = { kind: 'change:state', entity: 'A.client', where: { b: 'awaiting-reply' } }
+const BLOCKED = { kind: 'change:state', entity: 'A.client', where: { after: 'awaiting-reply' } }
 const RECEIVED = { kind: 'received', entity: 'A.client/send1' }
-const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { a: 'replied' } }
+const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'replied' } }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
 
 export const lesson: Lesson = {
@@ -43,7 +43,7 @@ export const lesson: Lesson = {
       ask: 'frames',
     }),
     step('crossing', 'The request crosses the network', {
-      at: { kind: 'transmitClose', entity: 'A.client/send1/SEND.1/*', where: { b: 'whole' } },
+      at: { kind: 'transmitClose', entity: 'A.client/send1/SEND.1/*', where: { outcome: 'whole' } },
       when: [REMOTE],
       text: 'A’s kernel transmits the REQUEST in one Ethernet frame, which takes **{metric:frameMicros}**. The server is blocked in Receive, waiting for any client.',
       highlight: ['REQUEST', 'blocked in Receive'],

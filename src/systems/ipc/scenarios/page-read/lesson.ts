@@ -13,7 +13,7 @@ const READ = is('direction', 'read')
 const WRITE = is('direction', 'write')
 const PIGGYBACKED = is('segments', 'on')
 const FAULTY_SERVER = isNot('trespass', 'none')
-const REPLIED = { kind: 'sendClose', entity: 'W.client/send1', where: { a: 'replied' } }
+const REPLIED = { kind: 'sendClose', entity: 'W.client/send1', where: { result: 'replied' } }
 const RETURNED = { kind: 'sendClose', entity: 'W.client/send1' }
 
 export const lesson: Lesson = {
@@ -83,7 +83,7 @@ export const lesson: Lesson = {
       ask: 'wire',
     }),
     step('refused', 'The kernel protects the client’s memory', {
-      at: { kind: 'change:text', entity: 'F.server/trespass', where: { b: 'refused' } },
+      at: { kind: 'change:text', entity: 'F.server/trespass', where: { after: 'refused' } },
       when: [is('grantCheck', 'on'), FAULTY_SERVER],
       text: 'On the second page, a bug makes the server call MoveTo on memory for which it has no grant. Its kernel **denies access**. Only the page that W asked for is transferred.',
       highlight: ['access denied', 'Illegal MoveTo'],
@@ -91,7 +91,7 @@ export const lesson: Lesson = {
       layer: 'message',
     }),
     step('trespassed', 'The server corrupts the client’s memory', {
-      at: { kind: 'change:text', entity: 'F.server/trespass', where: { b: 'done' } },
+      at: { kind: 'change:text', entity: 'F.server/trespass', where: { after: 'done' } },
       when: [is('grantCheck', 'off'), FAULTY_SERVER],
       text: 'On the second page, a bug makes the server call MoveTo on memory for which it has no grant. Nothing checks it, so the DATA **overwrites** W’s memory.',
       highlight: ['DATA', 'Illegal MoveTo'],
@@ -111,7 +111,7 @@ export const lesson: Lesson = {
         direction: 'read',
         pageBytes: 512,
       },
-      premise: [{ occurs: { kind: 'moveOpen', where: { b: 512 } } }],
+      premise: [{ occurs: { kind: 'moveOpen', where: { bytes: 512 } } }],
       reveal: { to: RETURNED, highlight: ['DATA', 'ACK'] },
       metric: 'framesPerPage',
       choices: [

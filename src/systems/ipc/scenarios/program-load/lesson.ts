@@ -30,7 +30,7 @@ export const lesson: Lesson = {
       layer: 'message',
     }),
     step('placed', 'Blast: send without waiting', {
-      at: { kind: 'packetOut', where: { a: 'DATA' }, nth: -1 },
+      at: { kind: 'packetOut', where: { packetType: 'DATA' }, nth: -1 },
       when: [is('protocol', 'blast')],
       text: 'In a **blast protocol**, F sends the DATA packets back to back, without waiting for acknowledgements.',
       highlight: ['DATA', 'Packets received'],
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       ask: 'resent',
     }),
     step('loaded', 'The program is loaded', {
-      at: { kind: 'sendClose', entity: 'W.loader/send1', where: { a: 'replied' } },
+      at: { kind: 'sendClose', entity: 'W.loader/send1', where: { result: 'replied' } },
       text: 'F’s REPLY ends the call after **{metric:loadMs}**, at {metric:throughputKBps}.\n\nData packets: {metric:packetsSent}. Acknowledgements: {metric:acksSent}.',
       highlight: ['REPLY', 'Bytes loaded'],
       look: ['W.loader'],
@@ -127,7 +127,7 @@ export const lesson: Lesson = {
   outcomes: [
     ...failedSends('W.*/send*'),
     outcome('The transfer fails', {
-      when: [{ occurs: { kind: 'moveClose', where: { a: 'noAnswer' } } }],
+      when: [{ occurs: { kind: 'moveClose', where: { result: 'noAnswer' } } }],
       text: 'F runs out of retries without an acknowledgement of progress, and abandons the transfer.',
     }),
     outcome('The receiver is overrun', {

@@ -12,7 +12,7 @@ import { failedSends } from '../shared.ts'
 
 const SLOW = is('world', 'slow')
 const BARE = is('liveness', 'bare-timeout')
-const TIMED_OUT = { kind: 'sendClose', entity: 'A.client/send1', where: { a: 'noAnswer' } }
+const TIMED_OUT = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'noAnswer' } }
 const JOB = 'A.client/send1'
 
 export const lesson: Lesson = {
@@ -66,7 +66,7 @@ export const lesson: Lesson = {
     ...['reply-pending', 'probe'].map(
       (detector): Beat =>
         step(`answered-${detector}`, 'The reply arrives', {
-          at: { kind: 'sendClose', entity: 'A.client/send1', where: { a: 'replied' } },
+          at: { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'replied' } },
           when: [SLOW, is('liveness', detector)],
           text: 'A has waited as long as the job took. The REPLY tells it that the job **was executed**.',
           highlight: ['REPLY', 'A: Job'],
@@ -125,7 +125,7 @@ export const lesson: Lesson = {
       layer: 'message',
     }),
     step('refused', 'A rejection says more than silence', {
-      at: { kind: 'sendClose', entity: 'A.client/send2', where: { a: 'noSuchProcess' } },
+      at: { kind: 'sendClose', entity: 'A.client/send2', where: { result: 'noSuchProcess' } },
       when: [SLOW],
       text: 'For comparison, A sends a PING to a process that has exited. S’s kernel rejects it with a **NACK**, so A knows that this request was not executed.',
       highlight: ['PING', 'NACK', 'A: Ping'],

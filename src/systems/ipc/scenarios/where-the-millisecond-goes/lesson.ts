@@ -7,7 +7,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { failedSends, OTHER_OUTCOMES } from '../shared.ts'
 
-const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { a: 'replied' } }
+const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'replied' } }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
 
 export const lesson: Lesson = {
@@ -28,7 +28,7 @@ export const lesson: Lesson = {
       layer: 'packet',
     }),
     step('wire', 'Network hardware', {
-      at: { kind: 'change:buffersUsed', entity: 'S/interface', where: { b: 0 } },
+      at: { kind: 'change:buffersUsed', entity: 'S/interface', where: { after: 0 } },
       text: 'The **hardware** takes {switch:hardwareMicros} to carry the packet to S. Transmission accounts for {metric:frameMicros} of that, and the two network interfaces for the rest.',
       figure: 'timing',
       highlight: ['hardware'],

@@ -119,7 +119,7 @@ export const lesson: Lesson = {
       text: 'The failed service had its own address space, so the rest of S keeps running.',
     }),
     outcome('A read fails', {
-      when: [{ occurs: { ...DONE, where: { b: -1 } } }],
+      when: [{ occurs: { ...DONE, where: { word: -1 } } }],
       text: 'A read needs every process on its route. One did not answer, so the client gets an error.',
     }),
   ],

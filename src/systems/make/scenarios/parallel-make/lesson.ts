@@ -54,7 +54,7 @@ export const lesson: Lesson = {
       look: ['*'],
     }),
     step('shared', 'Two jobs share one host', {
-      at: { kind: 'jobTaken', where: { a: 2 } },
+      at: { kind: 'jobTaken', where: { jobs: 2 } },
       when: [is('placement', 'run-server')],
       text: 'R learns that a job has finished only when it polls. For {metric:idleWhileSharedPercent} of this build, one host has several jobs while another is idle.',
       figure: 'load-table',
@@ -75,7 +75,7 @@ export const lesson: Lesson = {
       look: ['*'],
     }),
     step('biggest-last', 'A straggler holds up the build', {
-      at: { kind: 'change:value', entity: 'M.master/jobs*', where: { b: 2 } },
+      at: { kind: 'change:value', entity: 'M.master/jobs*', where: { after: 2 } },
       when: [
         is('program', 'lesson'),
         is('order', 'as-given'),
@@ -187,7 +187,7 @@ export const lesson: Lesson = {
             after: { kind: 'jobOpen', entity: 'P2.builder/job2' },
           },
         },
-        { never: { kind: 'jobClose', entity: 'P2.builder/job2', where: { a: 1 } } },
+        { never: { kind: 'jobClose', entity: 'P2.builder/job2', where: { wasBuilt: true } } },
       ],
       reveal: {
         from: { ms: 0 },

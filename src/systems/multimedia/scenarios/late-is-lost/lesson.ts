@@ -19,8 +19,8 @@ const FIXED = {
   frameKB: 4,
   frames: 30,
 }
-const due = (a: number) => ({ kind: 'videoDue', where: { a } })
-const MISSED = { kind: 'videoDue', where: { b: 'missed' } }
+const due = (a: number) => ({ kind: 'videoDue', where: { frame: a } })
+const MISSED = { kind: 'videoDue', where: { outcome: 'missed' } }
 const LAST = { kind: 'videoDue', nth: -1 }
 const LOSSY = [is('delivery', 'real-time'), atLeast('lossPercent', 2), is('bulk', 0)]
 const ONE_LOSS = {

@@ -19,8 +19,8 @@ const FIXED = {
   blocks: 8,
   streams: 4,
 }
-const playing = (a: number) => ({ kind: 'filmPlaying', entity: 'V1.viewer', where: { a } })
-const buffered = (a: number) => ({ kind: 'filmBuffered', where: { a }, nth: -1 })
+const playing = (a: number) => ({ kind: 'filmPlaying', entity: 'V1.viewer', where: { block: a } })
+const buffered = (a: number) => ({ kind: 'filmBuffered', where: { block: a }, nth: -1 })
 const END = { kind: 'runEnd' }
 const premise = [is('streams', 4), is('streamKbps', 3400)]
 
@@ -40,7 +40,7 @@ export const lesson: Lesson = {
       highlight: ['reserved'],
     }),
     step('refused', 'The newcomer is refused', {
-      at: { kind: 'filmClosed', where: { b: 'refused' } },
+      at: { kind: 'filmClosed', where: { outcome: 'refused' } },
       when: [
         is('admission', 'on'),
         atLeast('streams', 6),
@@ -128,7 +128,7 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('A stream fails', {
-      when: [{ occurs: { kind: 'filmClosed', where: { b: 'failed' } } }],
+      when: [{ occurs: { kind: 'filmClosed', where: { outcome: 'failed' } } }],
       text: 'A viewer asked ten times without getting its data, and reported an error.',
     }),
     outcome('A film freezes', {

@@ -165,7 +165,7 @@ export const lesson: Lesson = {
       text: 'Four attempts timed out, and the caller reports an error.',
     }),
     outcome('The second network takes over', {
-      when: [{ occurs: { kind: 'pingReturned', where: { b: 'spare' } } }],
+      when: [{ occurs: { kind: 'pingReturned', where: { network: 'spare' } } }],
       text: 'A call timed out on the first network and succeeded on the spare one.',
     }),
   ],

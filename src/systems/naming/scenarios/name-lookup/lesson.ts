@@ -20,7 +20,7 @@ const ONE_CLIENT = {
   variety: 1,
   lossPercent: 0,
 }
-const MOVED = { kind: 'nameHeld', entity: 'F2.manager', where: { a: 0, b: 1 } }
+const MOVED = { kind: 'nameHeld', entity: 'F2.manager', where: { entry: 0, isManager: true } }
 
 export const lesson: Lesson = {
   story: [
@@ -31,48 +31,53 @@ export const lesson: Lesson = {
       look: ['C1.client'],
     }),
     step('multicast', 'Only the owner replies', {
-      at: { kind: 'nameSought', entity: 'C1.client', where: { b: 0 } },
+      at: { kind: 'nameSought', entity: 'C1.client', where: { method: 'hint' } },
       when: [is('scheme', 'multicast')],
       text: 'C1 multicasts LOOKUP n0 to the file servers. F1 owns n0 and replies FOUND; the others stay silent.\n\nN is not involved.',
       highlight: ['LOOKUP n0', 'FOUND', 'F1: Owns'],
       look: ['C1.client'],
     }),
     step('central', 'The name server replies', {
-      at: { kind: 'nameSought', entity: 'C1.client', where: { b: 0 } },
+      at: { kind: 'nameSought', entity: 'C1.client', where: { method: 'hint' } },
       when: [is('scheme', 'central')],
       text: 'Every file server has registered its names with N. C1 sends LOOKUP n0 to N, which replies with the owner, F1.',
       highlight: ['LOOKUP n0', 'FOUND', 'N'],
       look: ['C1.client'],
     }),
     step('cached', 'The client caches the binding', {
-      at: { kind: 'nameOpened', entity: 'C1.client', where: { b: 1 } },
+      at: { kind: 'nameOpened', entity: 'C1.client', where: { outcome: 'opened' } },
       when: [is('hints', 'on')],
       text: 'C1 sends OPEN to F1, and stores the **binding** n0→F1 in its **name cache**.',
       highlight: ['OPEN n0', 'C1: Cache'],
       look: ['C1.client'],
     }),
     step('hit', 'A cache hit needs no lookup', {
-      at: { kind: 'nameOpened', entity: 'C1.client', where: { a: 0, b: 1 }, nth: 2 },
+      at: {
+        kind: 'nameOpened',
+        entity: 'C1.client',
+        where: { entry: 0, outcome: 'opened' },
+        nth: 2,
+      },
       when: [is('hints', 'on')],
       text: 'The next OPEN of n0 goes straight to the cached server. It takes two frames and interrupts no other server.',
       highlight: ['OPEN n0', 'C1: Cache'],
       look: ['C1.client'],
     }),
     step('uncached', 'Without a cache', {
-      at: { kind: 'nameOpened', entity: 'C1.client', where: { b: 1 }, nth: 2 },
+      at: { kind: 'nameOpened', entity: 'C1.client', where: { outcome: 'opened' }, nth: 2 },
       when: [is('hints', 'off')],
       text: 'C1 remembers nothing, so every OPEN needs a LOOKUP first.',
       highlight: ['C1: LOOKUP*', 'C1: Cache'],
       look: ['C1.client'],
     }),
     step('moved', 'The name moves', {
-      at: { kind: 'sendClose', entity: 'O.mover/send2', where: { a: 'replied' } },
+      at: { kind: 'sendClose', entity: 'O.mover/send2', where: { result: 'replied' } },
       text: 'Operator O moves F1’s names to F2 and tells no client. Any cache entry that points to F1 is now **stale**.',
       highlight: ['RELEASE', 'TAKE', 'F2: Owns', 'C1: Cache'],
       look: ['C1.client'],
     }),
     step('predict', 'What does a stale entry cost?', {
-      at: { kind: 'sendClose', entity: 'O.mover/send2', where: { a: 'replied' } },
+      at: { kind: 'sendClose', entity: 'O.mover/send2', where: { result: 'replied' } },
       text: 'F1 keeps no record of where its names went.',
       highlight: ['C1: Cache'],
       look: ['C1.client'],
@@ -82,8 +87,8 @@ export const lesson: Lesson = {
       at: {
         kind: 'nameOpened',
         entity: 'C1.client',
-        where: { b: 1 },
-        after: { kind: 'nameOpened', entity: 'C1.client', where: { b: 2 } },
+        where: { outcome: 'opened' },
+        after: { kind: 'nameOpened', entity: 'C1.client', where: { outcome: 'hintFailed' } },
       },
       when: [is('hints', 'on'), is('hintCheck', 'by-use')],
       text: 'The server checks every OPEN against its own table, so a stale entry costs time but never opens the wrong file.\n\nSuch an entry is called a **hint**. It needs no invalidation messages.',
@@ -125,11 +130,18 @@ export const lesson: Lesson = {
       question: 'C1 opens n0 again, using its stale cache entry. What happens?',
       overrides: { ...ONE_CLIENT, scheme: 'multicast', dies: 'nobody' },
       premise: [
-        { occurs: { kind: 'received', entity: 'C1.*', where: { a: 'F1.manager' }, after: MOVED } },
+        {
+          occurs: {
+            kind: 'received',
+            entity: 'C1.*',
+            where: { receiver: 'F1.manager' },
+            after: MOVED,
+          },
+        },
       ],
       reveal: {
         from: MOVED,
-        to: { kind: 'nameOpened', where: { b: 1 }, after: MOVED },
+        to: { kind: 'nameOpened', where: { outcome: 'opened' }, after: MOVED },
         highlight: ['NOT HERE', 'LOOKUP n0', 'C1: Cache'],
       },
       metric: 'staleHintExtraFrames',
@@ -152,7 +164,7 @@ export const lesson: Lesson = {
       ],
       reveal: {
         from: { ...MOVED, entity: 'F3.manager' },
-        to: { kind: 'nameOpened', where: { b: 0 } },
+        to: { kind: 'nameOpened', where: { outcome: 'failed' } },
         highlight: ['N', 'NOT HERE', 'LOOKUP n0', 'open fails', 'F3: Owns'],
       },
       metric: 'opensFailed',

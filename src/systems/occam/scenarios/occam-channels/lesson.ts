@@ -13,7 +13,7 @@ export const lesson: Lesson = {
       highlight: ['T*'],
     }),
     step('waits', 'An output waits', {
-      at: { kind: 'occamWaits', where: { b: 1 } },
+      at: { kind: 'occamWaits', where: { direction: 'output' } },
       text: 'The outputs start and block. In the **wait-for graph**, an arrow leads to the Transputer that must act next. The arrows form a cycle, which is harmless only if some Transputer on it can still input.',
       figure: 'wait-for',
       highlight: ['T*'],

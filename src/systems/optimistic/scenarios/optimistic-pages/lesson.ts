@@ -22,7 +22,7 @@ const TOUR = [
 const TWO = { clerks: 2, pages: 20, slowMs: 0, testAndSet: 'atomic' }
 const committed = (nth: number): Beat['at'] => ({
   kind: 'bookingEnded',
-  where: { a: 'committed' },
+  where: { outcome: 'committed' },
   nth,
 })
 const END = { kind: 'runEnd' }
@@ -106,7 +106,7 @@ export const lesson: Lesson = {
         'Validation is off. Two concurrent clerks each read 0 seats sold from page 0, add one and commit. What does the page hold?',
       overrides: { ...TWO, validation: 'off', workload: 'same-page', pagesTouched: 1, rounds: 1 },
       premise: [
-        { occurs: { kind: 'bookingRead', entity: 'C*', where: { a: 0, b: 0 }, nth: 2 } },
+        { occurs: { kind: 'bookingRead', entity: 'C*', where: { page: 0, value: 0 }, nth: 2 } },
         metricIs('commits', '=', 2),
       ],
       reveal: { to: END, figure: 'trees', highlight: ['page 0'] },
@@ -150,12 +150,12 @@ export const lesson: Lesson = {
       text: 'Acknowledged bookings missing from the final version: {metric:lostUpdates}.',
     }),
     outcome('A clerk does not learn the outcome', {
-      when: [{ occurs: { kind: 'bookingEnded', where: { a: 'unknown' } } }],
+      when: [{ occurs: { kind: 'bookingEnded', where: { outcome: 'unknown' } } }],
       text: 'A commit request failed. The version is either in the chain or not, but the clerk cannot tell which, so it reports an error.',
       lesson: 'lost-reply',
     }),
     outcome('A transaction fails', {
-      when: [{ occurs: { kind: 'bookingEnded', entity: 'C*', where: { a: 'failed' } } }],
+      when: [{ occurs: { kind: 'bookingEnded', entity: 'C*', where: { outcome: 'failed' } } }],
       text: 'A request failed before the commit. The private version is abandoned, and there is nothing to undo.',
     }),
     outcome('A crashed clerk blocks nobody', {

@@ -160,10 +160,10 @@ export const lesson: Lesson = {
           occurs: {
             kind: 'reboot',
             entity: 'C',
-            after: { kind: 'recordTaken', entity: 'C.check', where: { a: 45 } },
+            after: { kind: 'recordTaken', entity: 'C.check', where: { item: 45 } },
           },
         },
-        { never: { kind: 'recordTaken', entity: 'D.print', where: { a: 45 } } },
+        { never: { kind: 'recordTaken', entity: 'D.print', where: { item: 45 } } },
       ],
       reveal: { from: { ms: 1400 }, to: { ms: 1650 }, highlight: ['check: #45', 'down'] },
       metric: 'recordsLost',

@@ -75,14 +75,14 @@ export const lesson: Lesson = {
       highlight: ['WRITE v1'],
     }),
     step('they-meet', 'A read takes the highest version', {
-      at: { kind: 'copyReadEnded', entity: 'B/file', where: { a: 1 } },
+      at: { kind: 'copyReadEnded', entity: 'B/file', where: { version: 1 } },
       when: [QUORUM, MIXED, CALM, FIVE, R3, W3],
       text: 'B reads from a **read quorum** of R = 3. S5 and S4 reply v0, but S3 replies v1, so B returns v1.',
       highlight: ['READ', 'S3: v1', 'read v1'],
       look: ['B.far', 'S3.copy'],
     }),
     step('overlap', 'R + W > N: the quorums overlap', {
-      at: { kind: 'copyReadEnded', entity: 'A/file', where: { a: 1 } },
+      at: { kind: 'copyReadEnded', entity: 'A/file', where: { version: 1 } },
       when: [QUORUM, MIXED, CALM, FIVE, R3, W3],
       text: '3 + 3 > 5, so every read quorum shares at least one replica with every write quorum. For B that replica is S3.\n\nA smaller R makes reads cheaper, but then W must grow.',
       highlight: ['S3', 'stored v1', '* B: v1'],
@@ -101,7 +101,7 @@ export const lesson: Lesson = {
       highlight: ['S1: Disk'],
     }),
     step('empty', 'S3 restarts with an empty disk', {
-      at: { kind: 'copyFound', entity: 'S3/copy', where: { b: 'forgotten' } },
+      at: { kind: 'copyFound', entity: 'S3/copy', where: { state: 'forgotten' } },
       when: [EMPTY, FIVE],
       text: 'S3 has lost versions that it acknowledged. If it answers before catching up, overlapping quorums no longer guarantee a current read.',
       highlight: ['S3: Disk'],
@@ -148,7 +148,7 @@ export const lesson: Lesson = {
         writeBack: 'off',
       },
       premise: [
-        { occurs: { kind: 'copyWriteCommitted', where: { b: 2 } } },
+        { occurs: { kind: 'copyWriteCommitted', where: { copies: 2 } } },
         {
           occurs: {
             kind: 'copyReadEnded',
@@ -195,7 +195,7 @@ export const lesson: Lesson = {
           occurs: {
             kind: 'copyReadEnded',
             entity: 'A/file',
-            where: { a: 1 },
+            where: { version: 1 },
             after: { kind: 'copyWriteRefused', entity: 'A/file' },
           },
         },
@@ -209,7 +209,7 @@ export const lesson: Lesson = {
         to: {
           kind: 'copyReadEnded',
           entity: 'B/file',
-          after: { kind: 'copyReadEnded', entity: 'A/file', where: { a: 1 } },
+          after: { kind: 'copyReadEnded', entity: 'A/file', where: { version: 1 } },
         },
         highlight: ['stored v1', 'read v1', 'read older v0'],
         figure: 'quorums',
@@ -238,7 +238,7 @@ export const lesson: Lesson = {
           occurs: {
             kind: 'copyReadEnded',
             entity: 'A/file',
-            where: { a: 1 },
+            where: { version: 1 },
             after: { kind: 'copyWriteRefused', entity: 'A/file' },
           },
         },
@@ -249,7 +249,7 @@ export const lesson: Lesson = {
         'A’s read write-back completes the failed write. Three replicas have v1 before A returns it, so every later read quorum finds it. The price is a second round in such reads.',
       reveal: {
         from: { kind: 'copyWriteRefused', entity: 'A/file' },
-        to: { kind: 'copyReadEnded', entity: 'A/file', where: { a: 1 } },
+        to: { kind: 'copyReadEnded', entity: 'A/file', where: { version: 1 } },
         highlight: ['WRITE-BACK v1', 'read v1'],
         figure: 'sequence',
       },

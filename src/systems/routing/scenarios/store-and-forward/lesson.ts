@@ -39,14 +39,14 @@ export const lesson: Lesson = {
       highlight: ['GA: DATA #1', 'Destination', 'Hop count'],
     }),
     step('setup', 'A virtual circuit fixes the path', {
-      at: { kind: 'circuitCall', where: { b: 'connected' } },
+      at: { kind: 'circuitCall', where: { state: 'connected' } },
       when: [is('service', 'circuit'), CORRECT],
       text: 'SETUP leaves a **circuit entry** in each gateway, and ACCEPT returns after {metric:setupMs}. Data packets then need only a short label instead of an address.',
       figure: 'sequence',
       highlight: ['SETUP', 'circuit entry'],
     }),
     step('setup-loop', 'A loop stops the call', {
-      at: { kind: 'circuitCall', where: { b: 'broken' } },
+      at: { kind: 'circuitCall', where: { state: 'broken' } },
       when: [is('service', 'circuit'), is('routes', 'loop'), HAS_G1],
       text: 'A wrong static route at G1 sends SETUP back to GA, again and again, up to the **hop limit**. The call fails before A has sent any data.',
       figure: 'sequence',
@@ -78,7 +78,7 @@ export const lesson: Lesson = {
       ask: 'reboot',
     }),
     step('loop', 'A routing loop', {
-      at: { kind: 'pupDiscarded', where: { b: 'hop limit' } },
+      at: { kind: 'pupDiscarded', where: { reason: 'hop limit' } },
       when: [is('routes', 'loop'), DATAGRAMS, HAS_G1, is('lineKbps', 56)],
       text: 'A wrong static route overrides G1’s table and sends packets back to GA. Each gateway increments the hop count, and the sixteenth discards the packet: the **hop limit**.',
       highlight: ['hop limit'],
@@ -147,7 +147,7 @@ export const lesson: Lesson = {
         'G2 has lost its circuit entry, so the label means nothing to it. A RESET tells A that the circuit is broken. Datagrams would have continued: they need only the routes.',
       reveal: {
         from: { ms: 2200 },
-        to: { kind: 'circuitCall', where: { b: 'broken' } },
+        to: { kind: 'circuitCall', where: { state: 'broken' } },
         highlight: ['RESET', 'no circuit', 'broken'],
       },
     },
@@ -161,7 +161,7 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('The circuit fails', {
-      when: [{ occurs: { kind: 'circuitCall', where: { b: 'broken' } } }],
+      when: [{ occurs: { kind: 'circuitCall', where: { state: 'broken' } } }],
       text: 'B received {metric:bytesDelivered}. A knows of the failure, and would have to set up a new circuit.',
     }),
     outcome('The routes change', {

@@ -103,7 +103,12 @@ export const lesson: Lesson = {
         'With x = 1, a local swapAdd(x, x) by reference leaves x = 0. Does the remote call, by copy-restore, do the same?',
       overrides: { ...USUAL, aliased: 'yes' },
       premise: [
-        { occurs: { kind: 'callerVariables', where: { a: 1, b: 'x = 0; y = 255; sum = 2' } } },
+        {
+          occurs: {
+            kind: 'callerVariables',
+            where: { moment: 'afterLocal', values: 'x = 0; y = 255; sum = 2' },
+          },
+        },
       ],
       metric: 'remoteResultState',
       choices: [

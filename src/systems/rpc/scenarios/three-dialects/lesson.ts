@@ -143,7 +143,7 @@ export const lesson: Lesson = {
       lesson: 'lost-reply',
     }),
     outcome('The server gives up on its client', {
-      when: [{ occurs: { kind: 'replyReleased', where: { b: 'client silent' } } }],
+      when: [{ occurs: { kind: 'replyReleased', where: { reason: 'client silent' } } }],
       text: 'No acknowledgement arrives. After ten retries the server frees the saved reply anyway.',
     }),
     outcome('The protocol masks the loss', {

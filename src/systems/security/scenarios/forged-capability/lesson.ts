@@ -90,7 +90,7 @@ export const lesson: Lesson = {
         transfer: 'clear',
         reads: 1,
       },
-      premise: [{ occurs: { kind: 'attackTried', where: { b: 'guess' } } }],
+      premise: [{ occurs: { kind: 'attackTried', where: { attack: 'guess' } } }],
       metric: 'guessesNeeded',
       choices: [
         answer('She fails: she still does not know R', '=', 'none'),
@@ -135,7 +135,7 @@ export const lesson: Lesson = {
       question:
         'Mallory taps the cable, copies A’s own capability from the unencrypted RESTRICT request, and uses it to write. What does S do?',
       overrides: { attack: 'copy', transfer: 'clear', reads: 1 },
-      premise: [{ occurs: { kind: 'attackTried', where: { b: 'use a copy' } } }],
+      premise: [{ occurs: { kind: 'attackTried', where: { attack: 'use a copy' } } }],
       metric: 'operationsRefused',
       choices: [
         answer('It refuses: Mallory is not the owner', '=', 1),
@@ -158,7 +158,7 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('Mallory overwrites the file', {
-      when: [{ occurs: { kind: 'objectStored', where: { b: 0 } } }],
+      when: [{ occurs: { kind: 'objectStored', where: { value: 0 } } }],
       text: 'S accepts a capability that nobody gave to Mallory.',
     }),
     outcome('A request reaches Mallory', {

@@ -6,7 +6,7 @@ import { COMMAND_OUTCOMES, ON_TOUR } from '../shared.ts'
 const DISTRIBUTED = [ON_TOUR, is('regime', 'distributed')]
 const NETWORK = [ON_TOUR, is('regime', 'network')]
 const MOVED: Condition[] = [is('change', 'move'), is('copies', 1), atLeast('fileServers', 2)]
-const ended = (a: number): RecordPredicate => ({ kind: 'commandEnded', where: { a } })
+const ended = (a: number): RecordPredicate => ({ kind: 'commandEnded', where: { command: a } })
 const READ_AFTER_HINT = { kind: 'quorumReadEnded', after: { kind: 'hintFailed' } }
 
 export const lesson: Lesson = {
@@ -75,7 +75,7 @@ export const lesson: Lesson = {
       ],
       because:
         'Each name still points to F1, which no longer has the files. Every script with such a name must be edited.',
-      premise: [{ occurs: { kind: 'replicaAssigned', entity: 'F2.files', where: { a: 1 } } }],
+      premise: [{ occurs: { kind: 'replicaAssigned', entity: 'F2.files', where: { replica: 1 } } }],
       reveal: { from: { ms: 4900 }, to: ended(9), highlight: ['NO FILE'] },
     },
     {

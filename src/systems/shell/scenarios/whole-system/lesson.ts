@@ -39,7 +39,7 @@ export const lesson: Lesson = {
       highlight: ['WRITE note', 'PREPARE', 'COMMIT'],
     }),
     step('read', 'W2 sees the same file', {
-      at: { kind: 'commandEnded', entity: 'W2.shell', where: { b: 0 } },
+      at: { kind: 'commandEnded', entity: 'W2.shell', where: { status: 0 } },
       when: [ON_TOUR, atLeast('workstations', 2)],
       text: 'W2 locates the file servers by multicast and reads from a **majority**. Writes need a majority too, so one reply is always current.',
       figure: 'sequence',

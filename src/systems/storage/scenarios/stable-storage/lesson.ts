@@ -98,7 +98,7 @@ export const lesson: Lesson = {
       highlight: ['S: Disk *'],
     }),
     step('interval', 'A block decays', {
-      at: { kind: 'change:blockState', where: { b: 'decayed' } },
+      at: { kind: 'change:blockState', where: { after: 'decayed' } },
       when: [CHECKED, atLeast('decayPerDay', 0.5)],
       text: 'A good block can go bad by itself. The hourly Cleanup repairs it from the other disk, **provided that** the other copy survives until then.',
       highlight: ['decayed'],
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
         'S crashes when disk 1 holds 70 and disk 2 still holds 100. What is the balance after Cleanup?',
       overrides: { ...CORRECT, cutAfter: 2.5 },
       premise: [
-        { occurs: { kind: 'cleanupRule', where: { b: 'firstToSecond' } } },
+        { occurs: { kind: 'cleanupRule', where: { rule: 'firstToSecond' } } },
         { never: { kind: 'blockTorn' } },
         { never: { kind: 'blockDecayed' } },
       ],

@@ -12,7 +12,7 @@ import {
 const TIMING = { capacity: 2, producers: 1, consumers: 2, items: 6, staggerMs: 5, processors: 4 }
 const MONITOR = [is('notation', 'modula')]
 const OVERTAKES = [...MONITOR, ...Object.entries(TIMING).map(([key, value]) => is(key, value))]
-const activity = (label: string) => ({ kind: 'threadActivity', where: { b: label } })
+const activity = (label: string) => ({ kind: 'threadActivity', where: { label } })
 const DONE = { kind: 'threadActivity', nth: -1 }
 const ENDED = { kind: 'parallelEnded' }
 
@@ -102,14 +102,14 @@ export const lesson: Lesson = {
       question:
         'With IF, consumer 1 is signalled but consumer 2 takes the item first. What does consumer 1 do?',
       overrides: { ...TIMING, notation: 'modula', waitingTest: 'if' },
-      premise: [{ occurs: { kind: 'itemTaken', entity: 'M.sum-consumer2', where: { b: 1 } } }],
+      premise: [{ occurs: { kind: 'itemTaken', entity: 'M.sum-consumer2', where: { item: 1 } } }],
       metric: 'underflows',
       choices: [
         answer('It waits for the next item', '=', 0),
         answerBetween('It takes from the empty buffer', 1, 1000),
       ],
       reveal: {
-        to: { kind: 'itemTaken', where: { b: 0 } },
+        to: { kind: 'itemTaken', where: { item: 0 } },
         figure: 'sequence',
         highlight: ['Signal', 'underflow'],
       },

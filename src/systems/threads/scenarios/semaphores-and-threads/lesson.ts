@@ -21,9 +21,9 @@ const USUAL = {
   forgetAt: 0,
   slowMs: 0,
 }
-const ON_DISK = { kind: 'threadActivity', where: { b: 'disk*' } }
-const BLOCKED = { kind: 'threadActivity', where: { b: 'P(mutex)' } }
-const ENTERED = { kind: 'threadActivity', where: { b: 'update' } }
+const ON_DISK = { kind: 'threadActivity', where: { label: 'disk*' } }
+const BLOCKED = { kind: 'threadActivity', where: { label: 'P(mutex)' } }
+const ENTERED = { kind: 'threadActivity', where: { label: 'update' } }
 const DONE = { kind: 'replied', nth: -1 }
 
 export const lesson: Lesson = {

@@ -20,7 +20,7 @@ const FIXED = {
 }
 const delivered = (nth: number) => ({ kind: 'bulkDelivered', entity: 'R1.receiver', nth })
 const END = { kind: 'bulkEnded', nth: -1 }
-const premise = [{ occurs: { kind: 'bulkEnded', where: { a: 1 } } }]
+const premise = [{ occurs: { kind: 'bulkEnded', where: { isComplete: true } } }]
 
 export const lesson: Lesson = {
   story: [
@@ -157,7 +157,7 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('A transfer fails', {
-      when: [{ occurs: { kind: 'bulkEnded', where: { a: 0 } } }],
+      when: [{ occurs: { kind: 'bulkEnded', where: { isComplete: false } } }],
       text: 'After eight attempts without progress, the sender reports an error.',
     }),
     outcome('The sender goes back', {

@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       highlight: ['log PREPARED', 'P1: Page'],
     }),
     step('read-only', 'Readers leave early', {
-      at: { kind: 'voted', where: { a: 'readOnly' } },
+      at: { kind: 'voted', where: { vote: 'readOnly' } },
       when: [is('variant', 'read-only'), atLeast('readOnlyPercent', 50)],
       text: 'A participant that changed nothing votes **read-only**. It logs nothing and skips phase 2.',
       highlight: ['read-only'],
@@ -155,7 +155,7 @@ export const lesson: Lesson = {
       ],
       premise: [
         { occurs: { kind: 'crash', after: { kind: 'decided', entity: 'P1/T*' } } },
-        { occurs: { kind: 'recovered', where: { a: 'prepared' } } },
+        { occurs: { kind: 'recovered', where: { state: 'prepared' } } },
       ],
       reveal: {
         from: C_DECIDES,
@@ -181,7 +181,7 @@ export const lesson: Lesson = {
         {
           occurs: {
             kind: 'crash',
-            after: { kind: 'recordOf', entity: 'P1/T*', where: { b: 'precommit' } },
+            after: { kind: 'recordOf', entity: 'P1/T*', where: { recordType: 'precommit' } },
           },
         },
         { never: C_DECIDES },
@@ -218,7 +218,7 @@ export const lesson: Lesson = {
       lesson: 'coordinator-in-doubt',
     }),
     outcome('A transaction still commits', {
-      when: [{ occurs: { kind: 'decided', where: { a: 'commit' } } }],
+      when: [{ occurs: { kind: 'decided', where: { decision: 'commit' } } }],
       text: 'With this fault the run takes {metric:messagesSent} protocol messages and {metric:forcedWrites} forced records.',
     }),
     outcome('Nothing is committed', {

@@ -137,7 +137,7 @@ export const coordinatorInDoubt: ScenarioDocument = {
   phases: [
     { name: 'updating', begins: { kind: 'sendOpen', entity: 'C.client/send1' } },
     { name: 'voting', begins: { kind: 'commitBegun' } },
-    { name: 'in doubt', begins: { kind: 'voted', where: { a: 1 } } },
+    { name: 'in doubt', begins: { kind: 'voted', where: { vote: 'yes' } } },
     { name: 'decided', begins: { kind: 'decided', entity: 'C/T*' } },
   ],
   metrics: [

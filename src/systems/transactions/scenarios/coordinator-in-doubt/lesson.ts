@@ -65,7 +65,7 @@ export const lesson: Lesson = {
       highlight: ['C', 'partition'],
     }),
     step('queue', 'The blocking spreads', {
-      at: { kind: 'change:lockWaiters', where: { b: 2 } },
+      at: { kind: 'change:lockWaiters', where: { after: 2 } },
       when: [...BLOCKED],
       text: 'Clients A and B want to read x at P2. P2 is up and idle, but the in-doubt transaction holds the lock, so both are **blocked** too.',
       highlight: ['READ', 'P2: Waiting'],
@@ -78,19 +78,19 @@ export const lesson: Lesson = {
       highlight: ['DECISION?', 'P*: in doubt'],
     }),
     step('others', 'Cooperative termination', {
-      at: { kind: 'inquired', entity: 'P2/T*', where: { a: 'P*' } },
+      at: { kind: 'inquired', entity: 'P2/T*', where: { recipient: 'P*' } },
       when: [FAILS, COOPERATIVE, LONG, ALL_VOTED],
       text: 'C does not reply, so P2 asks the other participants. One that knows the decision is enough. If **all are in doubt**, they still block.',
       highlight: ['P2'],
     }),
     step('freed', 'A peer knows the decision', {
-      at: { kind: 'decided', where: { b: 'participant' } },
+      at: { kind: 'decided', where: { source: 'participant' } },
       when: [COOPERATIVE, LONG, is('crashPoint', 'after-one-decision')],
       text: 'P1 had received COMMIT and passes it on, while C is still unreachable.',
       highlight: ['COMMITTED'],
     }),
     step('enough', 'P3 aborts unilaterally', {
-      at: { kind: 'decided', entity: 'P3/T*', where: { b: 'impatience' } },
+      at: { kind: 'decided', entity: 'P3/T*', where: { source: 'impatience' } },
       when: [FAILS, ALL_VOTED, LONG, is('participant', 'impatient')],
       text: 'P3 times out, aborts and releases x. It no longer blocks, but C may have decided to commit.',
       highlight: ['unilateral abort'],
@@ -124,7 +124,7 @@ export const lesson: Lesson = {
         {
           occurs: {
             ...C_CRASHES,
-            after: { kind: 'decided', entity: 'C/T*', where: { a: 'commit' } },
+            after: { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } },
           },
         },
       ],
@@ -148,7 +148,7 @@ export const lesson: Lesson = {
       overrides: { ...OUTAGE, crashPoint: 'after-votes', participant: 'cooperative' },
       premise: [
         { occurs: { ...C_CRASHES, after: { kind: 'voted', entity: 'P3/T*' } } },
-        { occurs: { kind: 'inquired', where: { a: 'P*' } } },
+        { occurs: { kind: 'inquired', where: { recipient: 'P*' } } },
       ],
       reveal: { from: C_CRASHES, to: { ms: 1500 }, highlight: ['UNDECIDED'] },
       metric: 'inDoubtMs',
@@ -180,7 +180,7 @@ export const lesson: Lesson = {
       text: 'C reaches the commit point, and no site decides otherwise. The longest time in doubt is {metric:inDoubtMs}.',
     }),
     outcome('Nothing is committed', {
-      when: [{ never: { kind: 'decided', where: { a: 'commit' } } }],
+      when: [{ never: { kind: 'decided', where: { decision: 'commit' } } }],
       text: 'C never announces a commit, so no update takes effect. The longest time in doubt is {metric:inDoubtMs}.',
     }),
   ],

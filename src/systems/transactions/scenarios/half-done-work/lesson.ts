@@ -49,7 +49,7 @@ export const lesson: Lesson = {
       highlight: ['debit on disk', 'F: Disk'],
     }),
     step('answered', 'Acknowledged, but not durable', {
-      at: { kind: 'workEnded', where: { a: 'done' } },
+      at: { kind: 'workEnded', where: { outcome: 'done' } },
       when: [DIRECT, is('writePolicy', 'back')],
       text: 'With **write-back** caching, F replies before it writes. C believes that the transfer is done, but it exists only in the cache.',
       highlight: ['F: Cache', 'C: Outcome'],
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
       overrides: { ...DIRECT_RUN, writePolicy: 'through', failAtMs: 170 },
       premise: [
         { occurs: { kind: 'crash', after: { kind: 'change:value', entity: 'C.client/written' } } },
-        { occurs: { kind: 'workEnded', where: { a: 'interrupted' } } },
+        { occurs: { kind: 'workEnded', where: { outcome: 'interrupted' } } },
       ],
       reveal: {
         from: { kind: 'workBegun' },
@@ -177,7 +177,7 @@ export const lesson: Lesson = {
       text: 'The auditor on C does not finish. F’s card shows what is on the disk.',
     }),
     outcome('A damaged block breaks atomicity', {
-      when: [{ occurs: { kind: 'limit', where: { a: 'media-failure' } } }],
+      when: [{ occurs: { kind: 'limit', where: { limit: 'media-failure' } } }],
       text: 'The audit finds neither the old state nor the new. The journal is only as reliable as the one disk that holds it.',
       lesson: 'stable-storage',
     }),

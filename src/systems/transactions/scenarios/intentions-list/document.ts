@@ -126,9 +126,9 @@ export const intentionsList: ScenarioDocument = {
   ],
   phases: [
     { name: 'starting', begins: { kind: 'recoveryOpen' } },
-    { name: 'redoing', begins: { kind: 'transactionOpen', where: { b: 1 } } },
+    { name: 'redoing', begins: { kind: 'transactionOpen', where: { isRedo: true } } },
     { name: 'ready', begins: { kind: 'recoveryClose' } },
-    { name: 'writing the list', begins: { kind: 'transactionOpen', where: { b: 0 } } },
+    { name: 'writing the list', begins: { kind: 'transactionOpen', where: { isRedo: false } } },
     { name: 'setting the flag', begins: { kind: 'flagBegun' } },
     { name: 'applying', begins: { kind: 'flagSet' } },
     { name: 'ended', begins: { kind: 'transactionClose' } },

@@ -38,7 +38,7 @@ export const lesson: Lesson = {
       look: ['F.server/T1'],
     }),
     step('told-early', 'F replies too early', {
-      at: { kind: 'reported', where: { a: 'committed' } },
+      at: { kind: 'reported', where: { outcome: 'committed' } },
       when: [COMMITS, is('reply', 'before')],
       text: 'F reports the commit before the flag is set. A crash now would discard a transaction that the client believes committed.',
       highlight: ['F: Flag'],
@@ -139,7 +139,7 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('Stable storage fails', {
-      when: [{ occurs: { kind: 'stableGetClose', where: { a: 'lost' } } }],
+      when: [{ occurs: { kind: 'stableGetClose', where: { outcome: 'lost' } } }],
       text: 'Both copies of a page are bad. An intentions list cannot recover from that.',
       lesson: 'stable-storage',
     }),

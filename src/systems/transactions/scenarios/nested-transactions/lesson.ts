@@ -43,19 +43,19 @@ export const lesson: Lesson = {
       highlight: ['A: Log'],
     }),
     step('child-aborts', 'Only the failed child aborts', {
-      at: { kind: 'clientEnded', where: { a: 'aborted' } },
+      at: { kind: 'clientEnded', where: { outcome: 'aborted' } },
       when: [NESTED, SERIAL, is('failure', 'crash')],
       text: 'Hotel B has crashed, and the request times out. W aborts that one subtransaction. The parent is still active and keeps its seat at A.',
       highlight: ['timeout', 'abort T*', 'A: Lock'],
     }),
     step('undo', 'Only the rejected booking is undone', {
-      at: { kind: 'clientEnded', where: { a: 'aborted' } },
+      at: { kind: 'clientEnded', where: { outcome: 'aborted' } },
       when: [NESTED, is('failure', 'rejected')],
       text: 'W aborts the subtransaction at hotel B, which restores its old value and releases the lock. The parent is still active.',
       highlight: ['undo', 'B: Booked'],
     }),
     step('flat-aborts', 'The whole transaction aborts', {
-      at: { kind: 'clientEnded', where: { a: 'aborted' } },
+      at: { kind: 'clientEnded', where: { outcome: 'aborted' } },
       when: [is('nesting', 'off'), isNot('failure', 'none')],
       text: 'The booking at B has failed, and a flat transaction cannot undo just that. W gives up the seat too and starts again.',
       highlight: ['T* trip'],
@@ -102,7 +102,13 @@ export const lesson: Lesson = {
         'Without nesting, W books the flight and then gets no reply from B. It wants hotel C instead. What happens to the flight?',
       overrides: { ...ONE_TRIP, nesting: 'off', failure: 'crash', end: 'commit' },
       premise: [
-        { occurs: { kind: 'sendClose', where: { a: 'noAnswer' }, after: { kind: 'bookingMade' } } },
+        {
+          occurs: {
+            kind: 'sendClose',
+            where: { result: 'noAnswer' },
+            after: { kind: 'bookingMade' },
+          },
+        },
       ],
       reveal: { to: { kind: 'forgotten' }, figure: 'tree', highlight: ['flight'] },
       metric: 'actionsRedone',
@@ -118,7 +124,7 @@ export const lesson: Lesson = {
       interventions: [{ time: 500e6, action: 'reboot', target: 'A' }],
       premise: [
         { occurs: { kind: 'lockInherited', entity: 'A.server' } },
-        { occurs: { kind: 'reboot', after: { kind: 'tripEnded', where: { a: 'aborted' } } } },
+        { occurs: { kind: 'reboot', after: { kind: 'tripEnded', where: { outcome: 'aborted' } } } },
       ],
       reveal: { to: { ms: 600 }, figure: 'tree', highlight: ['T* flight at A', 'A: Booked'] },
       metric: 'recoveredState',
@@ -143,17 +149,17 @@ export const lesson: Lesson = {
     ...limitOutcomes('coordinator-in-doubt'),
     outcome('The trip is still booked', {
       when: [
-        { occurs: { kind: 'tripEnded', where: { a: 'committed' } } },
+        { occurs: { kind: 'tripEnded', where: { outcome: 'committed' } } },
         metricIs('topAborts', '=', 0),
       ],
       text: 'The top level commits at the first attempt. Subtransactions aborted: {metric:childAborts}.',
     }),
     outcome('A top-level transaction aborts too', {
-      when: [{ occurs: { kind: 'tripEnded', where: { a: 'committed' } } }],
+      when: [{ occurs: { kind: 'tripEnded', where: { outcome: 'committed' } } }],
       text: 'Nesting cannot contain every failure: a server that crashes loses even its committed children. Another top-level transaction books a trip. Bookings repeated: {metric:actionsRedone}.',
     }),
     outcome('The trip is not booked', {
-      when: [{ never: { kind: 'decided', where: { a: 'commit' } } }],
+      when: [{ never: { kind: 'decided', where: { decision: 'commit' } } }],
       text: 'No top-level transaction commits. The seat at A: **{metric:recoveredState}**.',
     }),
     outcome('The client misses the outcome', {

@@ -120,7 +120,7 @@ export const lesson: Lesson = {
       overrides: { ...USUAL, failure: 'none' },
       premise: [
         { occurs: { kind: 'serverJoined', entity: 'A/T*', nth: 2 } },
-        { occurs: { kind: 'clientEnded', where: { a: 'committed' } } },
+        { occurs: { kind: 'clientEnded', where: { outcome: 'committed' } } },
         metricIs('messagesPerLink', '=', 4),
       ],
       reveal: {

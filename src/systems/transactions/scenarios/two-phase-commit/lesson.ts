@@ -20,8 +20,8 @@ const ALL_UPDATE = is('readOnly', 0)
 const SOME_READ = atLeast('readOnly', 1)
 const ONE_BY_ONE = is('transport', 'unicast')
 const GROUP = is('transport', 'group')
-const P3_VOTES_YES = { kind: 'voted', entity: 'P3/T*', where: { a: 'yes' } }
-const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { a: 1 } }
+const P3_VOTES_YES = { kind: 'voted', entity: 'P3/T*', where: { vote: 'yes' } }
+const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } }
 const C_CRASHES = { kind: 'crash', entity: 'C' }
 const AGREEMENT = metricIs('decisionsDiffering', '=', 0)
 /** Everything that decides when the votes are cast, because the questions crash a machine at a fixed time. */
@@ -57,7 +57,7 @@ export const lesson: Lesson = {
       look: ['C.client', 'C.other'],
     }),
     step('broken', 'A timeout breaks the deadlock', {
-      at: { kind: 'decided', entity: 'P1/T*', where: { a: 'abort', b: 'itself' } },
+      at: { kind: 'decided', entity: 'P1/T*', where: { decision: 'abort', source: 'itself' } },
       when: [DEADLOCK],
       text: 'A participant that has not voted may abort on its own. After a **timeout**, P1 aborts the transaction and releases its lock.',
       highlight: ['P1'],
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       look: ['C.coordinator'],
     }),
     step('no', 'Phase 1: P1 votes NO', {
-      at: { kind: 'voted', entity: 'P1/T*', where: { a: 0 } },
+      at: { kind: 'voted', entity: 'P1/T*', where: { vote: 'no' } },
       when: [SOME_NO],
       text: 'C sends PREPARE to ask for a vote. P1 cannot commit, so it **aborts** and votes NO. One NO aborts the transaction everywhere.',
       highlight: ['P1', 'PREPARE'],
@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       look: ['P1.participant'],
     }),
     step('dark', 'P1 crashes after voting', {
-      at: { kind: 'crash', entity: 'P1', where: { b: 0 } },
+      at: { kind: 'crash', entity: 'P1', where: { failure: 'power' } },
       when: [CRASHES, ALL_YES, ALL_UPDATE],
       text: 'P1 loses its memory, with its locks. The PREPARED record survives in its log. Its YES vote was already sent, so C carries on.',
       highlight: ['P1'],
@@ -107,21 +107,21 @@ export const lesson: Lesson = {
       layer: 'packet',
     }),
     step('together', 'Participants prepare in parallel', {
-      at: { kind: 'voted', entity: 'P2/T*', where: { a: 'yes' } },
+      at: { kind: 'voted', entity: 'P2/T*', where: { vote: 'yes' } },
       when: [GROUP, NOTHING, ALL_YES, ALL_UPDATE],
       text: 'C sent PREPARE as one **multicast**, so the log writes overlap. A participant that votes YES is **in doubt**: it may no longer decide alone.',
       highlight: ['PREPARE', 'P*: Log'],
       look: ['P1.participant'],
     }),
     step('both-aborted', 'Both transactions abort', {
-      at: { kind: 'decided', entity: 'C/T*', where: { a: 'abort' }, nth: 2 },
+      at: { kind: 'decided', entity: 'C/T*', where: { decision: 'abort' }, nth: 2 },
       when: [DEADLOCK, ALL_YES, ALL_UPDATE],
       text: 'Each transaction timed out at some participant, which then voted NO. No update takes effect, and the clients may retry.',
       highlight: ['C'],
       look: ['C.coordinator'],
     }),
     step('instant', 'The commit point', {
-      at: { kind: 'decided', entity: 'C/T*', where: { a: 1 } },
+      at: { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } },
       when: [ALL_YES, ALL_UPDATE, UNDISTURBED],
       text: 'Every participant voted YES, so the coordinator forces a COMMIT record to its log. From this **commit point** on, the transaction is committed, even if every machine crashes.\n\nSo far only C knows.',
       highlight: ['YES', 'C: Log', 'log COMMIT'],
@@ -132,28 +132,28 @@ export const lesson: Lesson = {
       look: ['C.coordinator'],
     }),
     step('only-read', 'The read-only optimisation', {
-      at: { kind: 'voted', where: { a: 2 } },
+      at: { kind: 'voted', where: { vote: 'readOnly' } },
       when: [SOME_READ, ALL_YES, UNDISTURBED],
       text: 'A participant that only read has nothing to commit or undo. It votes **read-only**, releases its lock, logs nothing and skips phase 2.',
       highlight: ['P*'],
       look: ['C.coordinator'],
     }),
     step('commits', 'No NO vote: C commits', {
-      at: { kind: 'decided', entity: 'C/T*', where: { a: 1 } },
+      at: { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } },
       when: [SOME_READ, ALL_YES, UNDISTURBED],
       text: 'C forces a COMMIT record only if some participant has an update, because only such a participant can ask for the decision after a crash.',
       highlight: ['C'],
       look: ['C.coordinator'],
     }),
     step('aborted', 'Presumed abort', {
-      at: { kind: 'decided', entity: 'C/T*', where: { a: 0 } },
+      at: { kind: 'decided', entity: 'C/T*', where: { decision: 'abort' } },
       when: [SOME_NO],
       text: 'C aborts and logs nothing. Asked later about a transaction that is not in its log, it answers ABORT. This rule is called **presumed abort**.',
       highlight: ['C'],
       look: ['C.coordinator'],
     }),
     step('told', 'Phase 2: the decision', {
-      at: { kind: 'decided', entity: 'P1/T*', where: { a: 1 } },
+      at: { kind: 'decided', entity: 'P1/T*', where: { decision: 'commit' } },
       when: [NOTHING, ALL_YES, ALL_UPDATE],
       text: 'C sends COMMIT. P1 logs the decision and releases its lock on x. It is no longer in doubt.',
       highlight: ['COMMIT', 'P1'],
@@ -167,7 +167,7 @@ export const lesson: Lesson = {
       look: ['C.coordinator'],
     }),
     step('found', 'P1 recovers from its log', {
-      at: { kind: 'recovered', entity: 'P1/T*', where: { a: 'prepared' } },
+      at: { kind: 'recovered', entity: 'P1/T*', where: { state: 'prepared' } },
       when: [CRASHES, ALL_YES, ALL_UPDATE],
       text: 'P1 reboots and finds PREPARED without a decision. It is still in doubt, so it locks x again and must get the decision from C.',
       highlight: ['P1: Log'],
@@ -261,7 +261,7 @@ export const lesson: Lesson = {
       text: 'C reaches the **commit point**, and no machine decides otherwise.',
     }),
     outcome('Nothing is committed', {
-      when: [{ never: { kind: 'decided', where: { a: 1 } } }],
+      when: [{ never: { kind: 'decided', where: { decision: 'commit' } } }],
       text: 'C never reaches the **commit point**, so no update takes effect on any machine. That is atomic too.',
     }),
   ],
@@ -279,7 +279,7 @@ export const lesson: Lesson = {
       hint: 'A participant that has voted YES may not decide alone.',
       budget: { faults: 1, actions: ['crash'] },
       metWhen: [
-        { occurs: { kind: 'voted', where: { a: 'yes' }, nth: 3 } },
+        { occurs: { kind: 'voted', where: { vote: 'yes' }, nth: 3 } },
         { never: { kind: 'decided', entity: 'P*' } },
       ],
     },

@@ -20,7 +20,7 @@ const USUAL = { service: 'all', sizes: 'fixed', opens: 1, serverMemoryMB: 8 }
 
 /** A service's step, whether it runs alone or with the others. */
 function firstRead(service: string, step: Pick<Beat, 'title' | 'text' | 'highlight'>): Beat[] {
-  const at = { kind: 'sampleRead', where: { b: `${service}*` } }
+  const at = { kind: 'sampleRead', where: { path: `${service}*` } }
   return [
     { ...step, at, id: service, when: [ALL] },
     { ...step, at, id: `${service}-alone`, when: [is('service', service)] },
@@ -121,10 +121,10 @@ export const lesson: Lesson = {
           occurs: {
             kind: 'crash',
             entity: 'C',
-            after: { kind: 'sampleEdited', where: { b: 'immutable*' } },
+            after: { kind: 'sampleEdited', where: { path: 'immutable*' } },
           },
         },
-        { never: { kind: 'sampleEdited', where: { a: 1 } } },
+        { never: { kind: 'sampleEdited', where: { isClosed: true } } },
       ],
       reveal: { from: { ms: 199_000 }, to: END, highlight: ['WRITE', 'file is *'] },
       metric: 'recoveredState',
@@ -144,7 +144,7 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     outcome('P holds a half-written file', {
-      when: [{ occurs: { kind: 'sampleFound', where: { a: 'mixed', b: 'pages*' } } }],
+      when: [{ occurs: { kind: 'sampleFound', where: { state: 'mixed', path: 'pages*' } } }],
       text: 'Only some of the new pages are on P. Page-by-page writes are not atomic.',
       lesson: 'half-done-work',
     }),
@@ -153,12 +153,12 @@ export const lesson: Lesson = {
       text: 'All three servers hold the new file.',
     }),
     outcome('A file call fails', {
-      when: [{ occurs: { kind: 'fileCallEnded', where: { a: 0 } } }],
+      when: [{ occurs: { kind: 'fileCallEnded', where: { isSuccess: false } } }],
       text: 'The program gets an error. Each file has only one server.',
       lesson: 'price-of-consistency',
     }),
     outcome('The old file remains', {
-      when: [{ occurs: { kind: 'sampleFound', where: { a: 'old' } } }],
+      when: [{ occurs: { kind: 'sampleFound', where: { state: 'old' } } }],
       text: 'The edit did not reach every server.',
     }),
   ],
