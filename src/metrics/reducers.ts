@@ -1,28 +1,34 @@
 /** Metrics that reduce the records of one kind. */
 import type { Emission, FoldContext, Metric } from '../trace/fold.ts'
+import { kindNumber, type RecordName, type RecordOf } from '../trace/named-record.ts'
 
-type Value = (emission: Emission, context: FoldContext) => number
+type Reader<K extends RecordName, Value> = (
+  record: RecordOf<K> & Emission,
+  context: FoldContext,
+) => Value
 
-export function countOf(
-  kind: number,
-  where: (emission: Emission, context: FoldContext) => boolean = () => true,
+export function countOf<K extends RecordName>(
+  kind: K | number,
+  where: Reader<K, boolean> = () => true,
 ): Metric['start'] {
   return (context) => {
     let count = 0
-    context.observe([kind], (emission) => {
-      if (where(emission, context)) count++
+    context.observe([typeof kind === 'number' ? kind : kindNumber(kind)], (raw) => {
+      const record = raw as RecordOf<K> & Emission
+      if (where(record, context)) count++
     })
     return () => count
   }
 }
 
 function reducer(combine: (soFar: number, next: number, count: number) => number) {
-  return (kind: number, value: Value): Metric['start'] =>
+  return <K extends RecordName>(kind: K | number, value: Reader<K, number>): Metric['start'] =>
     (context) => {
       let result: number | null = null
       let count = 0
-      context.observe([kind], (emission) => {
-        const next = value(emission, context)
+      context.observe([typeof kind === 'number' ? kind : kindNumber(kind)], (raw) => {
+        const record = raw as RecordOf<K> & Emission
+        const next = value(record, context)
         result = combine(result ?? next, next, ++count)
       })
       return () => result
