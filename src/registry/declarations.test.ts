@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
+import { Kind } from '../trace/kinds.ts'
 import { rejectDuplicateDeclarations } from './declarations.ts'
 import { rejectDuplicates } from './duplicates.ts'
 import { checkers } from './generated/checkers.ts'
@@ -37,4 +38,14 @@ test('lesson triggers name programs that exist', () => {
     ...(unless?.programs ?? []),
   ])
   expect(named.filter((name) => !PROGRAMS.has(name))).toEqual([])
+})
+
+test('a duplicate record id names both systems', () => {
+  const [name] = Object.keys(records.chorus)
+  records.copy = { another: records.chorus[name] }
+  Kind.another = Kind[name]
+  onTestFinished(() => delete records.copy && delete Kind.another)
+  expect(rejectDuplicateDeclarations).toThrow(
+    `The record id “${Kind[name]}” is declared by both chorus and copy`,
+  )
 })
