@@ -34,7 +34,7 @@ export interface ServerOptions {
   readonly perClientNs: number
   /** Created if missing. Null is a directory. */
   readonly initial: readonly (readonly [path: string, bytes: Uint8Array | null])[]
-  readonly omit: string
+  readonly omit: 'retry' | 'nothing' | 'break' | 'store-reply' | 'last-byte' | 'transfer'
 }
 
 const BUFFER_BYTES = 32 * 1024

@@ -73,7 +73,7 @@ export const orderedMemberProgram = defineProgram({
         ordering === 'pb' ? Number.POSITIVE_INFINITY : ordering === 'bb' ? 0 : args.largeBytes,
       resubmits: args.resubmit,
       resilience: args.resilience,
-      acks: args.acks === 'awaited' ? 'awaited' : 'not-awaited',
+      acks: args.acks,
       historyTransfer: args.historyTransfer ? 'on' : 'off',
       historySize: args.historySize,
       retryNs: fromMs(args.retryMs) * scale,

@@ -71,10 +71,10 @@ export const tokenSiteProgram = defineProgram({
     const me = sites.indexOf(self)
     const options: TokenOptions = {
       resilience: args.resilience,
-      delivery: args.delivery === 'resilient' ? 'resilient' : 'at-once',
-      tokenGuard: args.tokenGuard === 'complete' ? 'complete' : 'unchecked',
-      majority: args.majority === 'required' ? 'required' : 'not-required',
-      newTokenSite: args.newTokenSite === 'caller' ? 'caller' : 'longest-history',
+      delivery: args.delivery,
+      tokenGuard: args.tokenGuard,
+      majority: args.majority,
+      newTokenSite: args.newTokenSite,
       historySize: args.historySize,
       retryNs: fromMs(args.retryMs),
       triesMax: args.tries,

@@ -29,7 +29,7 @@ export const directoryProgram = defineProgram({
       names: args.names,
       compares: args.compares,
       timeoutNs: Math.round(args.partnerTimeoutSeconds * 1e9),
-      intentions: args.intentions === 'relative' ? 'relative' : 'absolute',
+      intentions: args.intentions,
     })
   },
 })

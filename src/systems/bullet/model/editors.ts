@@ -211,7 +211,7 @@ export const editorProgram = defineProgram({
       place,
       editors: editors.length,
       length: Math.max(1, Math.round(args.fileKB * 1024)),
-      order: args.order === 'name-first' ? 'name-first' : 'file-first',
+      order: args.order,
       firstNs: nsOf(args.firstMs),
       editNs: nsOf(args.editMs),
       workNs: nsOf(args.workMs),

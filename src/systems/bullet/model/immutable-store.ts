@@ -28,7 +28,7 @@ export const immutableStoreProgram = defineProgram({
       slots: args.files,
       dataBlocks: args.diskBlocks,
       ttlHours: args.ttlHours,
-      changes: args.changes === 'always' ? 'always' : 'until-committed',
+      changes: args.changes,
       sweepNs: Math.round(args.sweepSeconds * 1e9),
     }),
 })

@@ -194,7 +194,6 @@ const FILE_ARGS = {
   ),
 }
 const bytesOf = (kilobytes: number) => Math.max(1, Math.round(kilobytes * 1024))
-const waysOf = (word: string) => (word === 'in-place' ? 'in-place' : 'immutable')
 const msOf = (times: readonly number[]) => times.map((ms) => Math.round(ms * 1e6))
 
 export const versionWriterProgram = defineProgram({
@@ -212,7 +211,7 @@ export const versionWriterProgram = defineProgram({
       servers: args.servers,
       length: bytesOf(args.fileKB),
       safe: args.safe,
-      ways: waysOf(args.files),
+      ways: args.files,
       keepsBefore: args.keepsBefore === 'on',
       saves: msOf([args.firstMs, args.secondMs + args.secondAfterMs]),
     }),
@@ -237,7 +236,7 @@ export const versionReaderProgram = defineProgram({
       place,
       length: bytesOf(args.fileKB),
       pauseNs: fromMs(args.pauseMs),
-      validates: waysOf(args.files) === 'in-place',
+      validates: args.files === 'in-place',
       opens: msOf(opens),
     })
   },

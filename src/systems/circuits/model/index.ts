@@ -36,7 +36,7 @@ const SHARED = {
 }
 
 function* listen(args: Arguments<typeof SHARED>, self: Pid, port: Pid): Step<Channel> {
-  const kind = args.transport === 'circuit' ? 'circuit' : 'message'
+  const kind = args.transport
   const dataBytes = Math.floor(args.packetBytes) - CIRCUIT_FORMAT.headerBytes
   const windowPackets = args.bufferPackets
   if (Math.min(dataBytes, windowPackets, args.readBytes) < 1)

@@ -31,7 +31,7 @@ export interface LinkOptions {
   /** Silence after which a circuit probes its peer and a message link expires; may be NEVER. */
   readonly idleNs: number
   /** For mutation tests. */
-  readonly defect?: string
+  readonly defect?: 'none' | 'no-reordering' | 'no-reassembly' | 'no-release' | 'no-keepalive'
 }
 
 export type LinkState = 'opening' | 'open' | 'closed' | 'broken'

@@ -29,7 +29,7 @@ interface CommandOptions {
   readonly names: Pid
   readonly terminal: Pid
   readonly user: number
-  readonly leftBehind: string
+  readonly leftBehind: 'nothing' | 'files' | 'user' | 'names' | 'terminal'
   readonly afterNs: number
 }
 

@@ -20,14 +20,14 @@ const TRIES = 5
 const AGAIN_NS = 20_000_000
 
 interface Using {
-  readonly policy: string
+  readonly policy: 'polled' | 'first' | 'delayed'
   /** The group of managers, or the run server. */
   readonly ask: Pid
   readonly self: Pid
   readonly afterNs: number
   readonly programMs: number
   /** The policy when a start times out. */
-  readonly unsure: string
+  readonly unsure: 'told' | 'elsewhere'
 }
 
 /** Ends with the outcome `started`, `unknown` or `no-host`. */

@@ -147,7 +147,7 @@ interface PoolUser {
   readonly jobNs: number
   /** Time of the burst in which every user submits a job; 0 for none. */
   readonly togetherNs: number
-  readonly unsure: string
+  readonly unsure: 'told' | 'elsewhere'
   /** Includes the program text. */
   readonly neededKB: number
 }

@@ -27,7 +27,7 @@ const HELD_NS = 200_000_000
 
 interface ManagerOptions {
   readonly group: Pid
-  readonly policy: string
+  readonly policy: 'delayed' | 'polled' | 'first'
   /** Slots for guest programs. */
   readonly environments: readonly Pid[]
   /** No offer at or above this load. */

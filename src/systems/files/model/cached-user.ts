@@ -1,5 +1,5 @@
 /** The programs of the client cache: user, callback handler and server. */
-import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -11,7 +11,7 @@ import {
   Random,
   Show,
 } from '../../../kernel/api.ts'
-import { ClientCache, type Copy, POLICIES, type Policy } from './client-cache/cache.ts'
+import { ClientCache, type Copy, POLICIES } from './client-cache/cache.ts'
 import { receiveCallbacks } from './client-cache/callbacks.ts'
 import { cacheServer } from './client-cache/server.ts'
 import { HEADER_BYTES } from './client-cache/versions.ts'
@@ -25,18 +25,13 @@ const WORK_MS = 7000
 const APART_NS = 150_000_000
 const OWN_FILES = 2
 
-interface Use {
-  readonly policy: Policy
+interface Use extends Arguments<typeof USER_ARGS> {
   readonly timeoutNs: number
-  readonly server: Pid
   readonly callbacks: Pid
   readonly place: number
   readonly fileBytes: number
-  readonly opens: number
   /** Mean time between opens. */
   readonly everyMicros: number
-  readonly sharedPercent: number
-  readonly savePercent: number
 }
 
 export function* cacheUser(use: Use): Program {
@@ -90,32 +85,30 @@ function* edit(user: User, file: number): Step<void> {
   if (!(yield* user.cache.save(file, bytes))) yield* Note(`File ${file} may not be saved`)
 }
 
+const USER_ARGS = {
+  server: arg.process('the file server'),
+  promises: arg.process('this machine’s callback handler'),
+  users: arg.processes('all users; the first of them saves the shared file'),
+  policy: arg.oneOf(POLICIES, 'validation policy'),
+  timeoutSeconds: arg.number('time to live, s', 30),
+  fileKB: arg.number('size of each file, KB', 4),
+  opens: arg.number('random opens after the fixed ones', 40),
+  opensPerMinute: arg.number('opens in a minute', 60),
+  sharedPercent: arg.number('opens that are of the shared file', 5),
+  savePercent: arg.number('opens after which it is saved', 20),
+}
+
 export const cacheUserProgram = defineProgram({
   name: 'cache-user',
-  args: {
-    server: arg.process('the file server'),
-    promises: arg.process('this machine’s callback handler'),
-    users: arg.processes('all users; the first of them saves the shared file'),
-    policy: arg.oneOf(POLICIES, 'validation policy'),
-    timeoutSeconds: arg.number('time to live, s', 30),
-    fileKB: arg.number('size of each file, KB', 4),
-    opens: arg.number('random opens after the fixed ones', 40),
-    opensPerMinute: arg.number('opens in a minute', 60),
-    sharedPercent: arg.number('opens that are of the shared file', 5),
-    savePercent: arg.number('opens after which it is saved', 20),
-  },
+  args: USER_ARGS,
   create: (args, self) =>
     cacheUser({
-      policy: args.policy,
+      ...args,
       timeoutNs: Math.round(args.timeoutSeconds * 1e9),
-      server: args.server,
       callbacks: args.promises,
       place: args.users.indexOf(self),
       fileBytes: Math.round(args.fileKB * 1024),
-      opens: args.opens,
       everyMicros: Math.round(60e6 / args.opensPerMinute),
-      sharedPercent: args.sharedPercent,
-      savePercent: args.savePercent,
     }),
 })
 

@@ -1,5 +1,5 @@
 /** Reads a file page by page, sequentially or at random. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Program } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -15,14 +15,9 @@ import {
 import { Kind } from '../../../trace/kinds.ts'
 import { pageNumber, readPage } from '../../ipc/model/page-requests.ts'
 
-interface Reading {
-  readonly server: Pid
+interface Reading extends Arguments<typeof READER_ARGS> {
   readonly file: number
-  readonly pages: number
-  readonly filePages: number
-  readonly pageBytes: number
   readonly random: boolean
-  readonly passes: number
   /** Mean think time. */
   readonly pauseNs: number
   /** A new pass begins only within this time, ns. */
@@ -46,31 +41,29 @@ export function* fileReader(reading: Reading): Program {
   }
 }
 
+const READER_ARGS = {
+  server: arg.process('the file server'),
+  readers: arg.processes('all readers; each has its own file'),
+  firstFile: arg.number('the file of the first of them', 0),
+  pages: arg.number('pages of a pass', 60),
+  filePages: arg.number('pages of the file, for a random choice', 60),
+  pageBytes: arg.number('bytes of a page', 512),
+  access: arg.oneOf(['sequential', 'random'], 'access pattern', 'sequential'),
+  passes: arg.number('passes through the file', 1),
+  pagesPerSecond: arg.number('pages in a second; 0: as fast as it can', 0),
+  forMs: arg.number('for how long, ms', 1e6),
+}
+
 export const fileReaderProgram = defineProgram({
   name: 'file-reader',
-  args: {
-    server: arg.process('the file server'),
-    readers: arg.processes('all readers; each has its own file'),
-    firstFile: arg.number('the file of the first of them', 0),
-    pages: arg.number('pages of a pass', 60),
-    filePages: arg.number('pages of the file, for a random choice', 60),
-    pageBytes: arg.number('bytes of a page', 512),
-    access: arg.oneOf(['sequential', 'random'], 'access pattern', 'sequential'),
-    passes: arg.number('passes through the file', 1),
-    pagesPerSecond: arg.number('pages in a second; 0: as fast as it can', 0),
-    forMs: arg.number('for how long, ms', 1e6),
-  },
+  args: READER_ARGS,
   create: (args, self) => {
     const perSecond = args.pagesPerSecond
     const place = args.readers.indexOf(self)
     return fileReader({
-      server: args.server,
+      ...args,
       file: args.firstFile + Math.max(0, place),
-      pages: args.pages,
-      filePages: args.filePages,
-      pageBytes: args.pageBytes,
       random: args.access === 'random',
-      passes: args.passes,
       pauseNs: perSecond > 0 ? Math.round(1e9 / perSecond) : 0,
       forNs: fromMs(args.forMs),
     })

@@ -1,5 +1,5 @@
 /** File server clients: a random workload with locality, and a single write that is read back. */
-import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -14,19 +14,12 @@ import {
 import { Kind } from '../../../trace/kinds.ts'
 import { fillOwn, pageNumber, readPage, writePage } from '../../ipc/model/page-requests.ts'
 
-interface Work {
-  readonly server: Pid
+interface Work extends Arguments<typeof WORKER_ARGS> {
   /** Which of the users this one is, and how many there are. */
   readonly place: number
   readonly users: number
-  readonly requests: number
   readonly pageBytes: number
-  readonly files: number
   readonly filePages: number
-  /** The share of requests that go to the hot files. */
-  readonly localityPercent: number
-  readonly hotFiles: number
-  readonly writePercent: number
   readonly thinkNs: number
 }
 
@@ -79,34 +72,31 @@ export function* fileSaver({ server, page, pageBytes, mark, waitNs }: Saving): P
   yield* Show('page', unread ?? 'read again')
 }
 
+const WORKER_ARGS = {
+  server: arg.process('the file server'),
+  workers: arg.processes('all workers'),
+  requests: arg.number('number of requests', 50),
+  blockKB: arg.number('what a request asks for, KB', 4),
+  files: arg.number('number of files', 32),
+  fileKB: arg.number('size of each, KB', 64),
+  hotFiles: arg.number('number of hot files', 4),
+  localityPercent: arg.number('requests that go to these', 80),
+  writePercent: arg.number('requests that write', 20),
+  thinkMs: arg.number('mean think time, ms', 0),
+}
+
 export const fileWorkerProgram = defineProgram({
   name: 'file-worker',
-  args: {
-    server: arg.process('the file server'),
-    workers: arg.processes('all workers'),
-    requests: arg.number('number of requests', 50),
-    blockKB: arg.number('what a request asks for, KB', 4),
-    files: arg.number('number of files', 32),
-    fileKB: arg.number('size of each, KB', 64),
-    hotFiles: arg.number('number of hot files', 4),
-    localityPercent: arg.number('requests that go to these', 80),
-    writePercent: arg.number('requests that write', 20),
-    thinkMs: arg.number('mean think time, ms', 0),
-  },
+  args: WORKER_ARGS,
   create: (args, self) => {
     const workers = args.workers
     const blockKB = args.blockKB
     return fileWorker({
-      server: args.server,
+      ...args,
       place: workers.indexOf(self),
       users: workers.length,
-      requests: args.requests,
       pageBytes: Math.round(blockKB * 1024),
-      files: args.files,
       filePages: Math.floor(args.fileKB / blockKB),
-      hotFiles: args.hotFiles,
-      localityPercent: args.localityPercent,
-      writePercent: args.writePercent,
       thinkNs: fromMs(args.thinkMs),
     })
   },

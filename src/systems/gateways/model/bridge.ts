@@ -17,7 +17,7 @@ import { CIRCUIT_FORMAT } from '../../circuits/model/extension.ts'
 
 const QUEUE_MAX = 32
 
-function* bridge(forwards: string): Program {
+function* bridge(forwards: 'nothing' | 'all' | 'broadcasts'): Program {
   const interfaces = yield* Interfaces()
   const sides = new Map<number, number>()
   const counts = { blocked: 0, forwarded: 0, dropped: 0 }

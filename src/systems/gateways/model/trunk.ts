@@ -39,7 +39,7 @@ export interface TrunkOptions {
   readonly port: Pid
   readonly windowPackets: number
   readonly delayNs: number
-  readonly defect: string
+  readonly defect: 'none' | 'no-reordering' | 'no-keepalive'
 }
 
 export function trunkOptions(

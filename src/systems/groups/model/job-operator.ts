@@ -26,7 +26,7 @@ interface OperatorOptions {
   readonly master: Pid
   /** The operator’s own list; no kernel has one. */
   readonly members: readonly Pid[]
-  readonly sure: string
+  readonly sure: '1-reliable' | 'all-reliable'
   readonly suspendAtNs: number
   readonly pauseNs: number
   /** 0: when the search has ended. */

@@ -1,5 +1,5 @@
 /** Queries n members by one multicast or by n unicasts. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
 import {
   arg,
   Delay,
@@ -12,11 +12,7 @@ import {
   Show,
 } from '../../../kernel/api.ts'
 
-interface QueryOptions {
-  readonly group: Pid
-  readonly members: readonly Pid[]
-  readonly transport: string
-  readonly queries: number
+interface QueryOptions extends Arguments<typeof QUESTIONER_ARGS> {
   readonly timeoutNs: number
   readonly thinkNs: number
 }
@@ -56,27 +52,22 @@ function* queryByUnicast(members: readonly Pid[], n: number): Program {
   }
 }
 
+const QUESTIONER_ARGS = {
+  group: arg.process('the group'),
+  members: arg.processes('its members'),
+  transport: arg.oneOf(
+    ['group', 'unicast'],
+    'one Send to the group, or one to each member',
+    'group',
+  ),
+  queries: arg.number('number of queries', 1),
+  patienceMs: arg.number('wait for each further reply, ms', 50),
+  thinkMs: arg.number('pause after the initial query and each later one, ms', 50),
+}
+
 export const questionerProgram = defineProgram({
   name: 'questioner',
-  args: {
-    group: arg.process('the group'),
-    members: arg.processes('its members'),
-    transport: arg.oneOf(
-      ['group', 'unicast'],
-      'one Send to the group, or one to each member',
-      'group',
-    ),
-    queries: arg.number('number of queries', 1),
-    patienceMs: arg.number('wait for each further reply, ms', 50),
-    thinkMs: arg.number('pause after the initial query and each later one, ms', 50),
-  },
+  args: QUESTIONER_ARGS,
   create: (args) =>
-    questioner({
-      group: args.group,
-      members: args.members,
-      transport: args.transport,
-      queries: args.queries,
-      timeoutNs: fromMs(args.patienceMs),
-      thinkNs: fromMs(args.thinkMs),
-    }),
+    questioner({ ...args, timeoutNs: fromMs(args.patienceMs), thinkNs: fromMs(args.thinkMs) }),
 })

@@ -27,7 +27,7 @@ interface MasterOptions {
   readonly group: Pid
   readonly cities: number
   readonly shares: boolean
-  readonly ends: string
+  readonly ends: 'empty-queue' | 'all-parts'
   readonly reassigns: boolean
 }
 interface SearchState {

@@ -20,17 +20,17 @@ interface UpdaterOptions {
   readonly group: Pid
   /** The application’s own list; the kernel has none. */
   readonly members: readonly Pid[]
-  readonly sureOf: string
+  readonly sureOf: (typeof RELIABILITY)[number]
   readonly k: number
   readonly deadlineNs: number
   /** Sends of one update before it is given up. */
   readonly rounds: number
   /** Whether k counts members or any replies. */
-  readonly counts: string
+  readonly counts: 'members' | 'replies'
   readonly updates: number
   readonly periodNs: number
   /** `counter` or `time`. */
-  readonly about: string
+  readonly about: 'counter' | 'time'
   /** A restarted client has the same pid and numbers from 1 again; its start time keeps update ids unique. */
   readonly incarnation: string
 }

@@ -1,4 +1,5 @@
 /** An account server and its client. Adding reveals a repeated execution; setting is idempotent. */
+import type { Arguments, Program } from '../../../kernel/api.ts'
 import {
   arg,
   Compute,
@@ -10,7 +11,6 @@ import {
   message,
   NO_PROCESS,
   Note,
-  type Program,
   Receive,
   Reply,
   Request,
@@ -23,11 +23,7 @@ import { resultWords } from '../../../trace/send-results.ts'
 
 const OPERATIONS = ['add', 'set'] as const
 
-interface ClientOptions {
-  readonly logicalId: number
-  readonly operation: string
-  readonly amount: number
-  readonly requests: number
+interface ClientOptions extends Arguments<typeof CLIENT_ARGS> {
   readonly thinkNs: number
 }
 
@@ -70,23 +66,18 @@ export function* accountServer(logicalId: number, opening: number, serviceNs: nu
   }
 }
 
+const CLIENT_ARGS = {
+  logicalId: arg.number('the name under which the account is registered', 1),
+  operation: arg.oneOf(OPERATIONS, 'add an amount, or set the balance', 'add'),
+  amount: arg.number('the amount to add or set', 5),
+  requests: arg.number('number of requests', 1),
+  thinkMs: arg.number('pause between two requests, ms', 0),
+}
+
 export const accountClientProgram = defineProgram({
   name: 'account-client',
-  args: {
-    logicalId: arg.number('the name under which the account is registered', 1),
-    operation: arg.oneOf(OPERATIONS, 'add an amount, or set the balance', 'add'),
-    amount: arg.number('the amount to add or set', 5),
-    requests: arg.number('number of requests', 1),
-    thinkMs: arg.number('pause between two requests, ms', 0),
-  },
-  create: (args) =>
-    accountClient({
-      logicalId: args.logicalId,
-      operation: args.operation,
-      amount: args.amount,
-      requests: args.requests,
-      thinkNs: fromMs(args.thinkMs),
-    }),
+  args: CLIENT_ARGS,
+  create: (args) => accountClient({ ...args, thinkNs: fromMs(args.thinkMs) }),
 })
 
 export const accountServerProgram = defineProgram({

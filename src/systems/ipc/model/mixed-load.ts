@@ -1,5 +1,5 @@
 /** The 1983 file server workload: page reads with occasional program loads. */
-import type { Grant, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Grant, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -24,10 +24,7 @@ import { sendPage } from './send-page.ts'
 const PAGE_BYTES = 512
 const KB = 1024
 
-interface ClientOptions {
-  readonly server: Pid
-  readonly rounds: number
-  readonly pagesPerLoad: number
+interface ClientOptions extends Arguments<typeof CLIENT_ARGS> {
   readonly programBytes: number
   readonly pauseNs: number
 }
@@ -89,20 +86,20 @@ function* load(from: Pid, grant: Grant, program: { start: number; length: number
   yield* Reply(message(moved === 'done' ? Result.ok : Result.refused, count), from)
 }
 
+const CLIENT_ARGS = {
+  server: arg.process('the file server'),
+  rounds: arg.number('programs that it loads, each after its pages', 2),
+  pagesPerLoad: arg.number('pages it reads before each program', 9),
+  kilobytes: arg.number('size of a program, KB', 64),
+  pauseMicros: arg.number('pause after each request, µs', 0),
+}
+
 export const mixedClientProgram = defineProgram({
   name: 'mixed-client',
-  args: {
-    server: arg.process('the file server'),
-    rounds: arg.number('programs that it loads, each after its pages', 2),
-    pagesPerLoad: arg.number('pages it reads before each program', 9),
-    kilobytes: arg.number('size of a program, KB', 64),
-    pauseMicros: arg.number('pause after each request, µs', 0),
-  },
+  args: CLIENT_ARGS,
   create: (args) =>
     mixedClient({
-      server: args.server,
-      rounds: args.rounds,
-      pagesPerLoad: args.pagesPerLoad,
+      ...args,
       programBytes: Math.round(args.kilobytes * KB),
       pauseNs: Math.round(args.pauseMicros * 1000),
     }),

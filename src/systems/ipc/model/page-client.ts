@@ -1,5 +1,5 @@
 /** A workstation without a disk: reads or writes the pages of a file one by one. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Program } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -15,13 +15,7 @@ import {
 import { fillPages } from './page-content.ts'
 import { whyNot } from './page-requests.ts'
 
-interface ClientOptions {
-  readonly server: Pid
-  readonly direction: string
-  /** file * 65536 + page */
-  readonly firstPage: number
-  readonly pages: number
-  readonly pageBytes: number
+interface ClientOptions extends Arguments<typeof CLIENT_ARGS> {
   readonly thinkNs: number
 }
 
@@ -45,23 +39,17 @@ export function* pageClient(options: ClientOptions): Program {
   }
 }
 
+const CLIENT_ARGS = {
+  server: arg.process('the page server'),
+  direction: arg.oneOf(['read', 'write'], 'whether to read or write', 'read'),
+  firstPage: arg.number('the first page: file × 65,536 + page', 0),
+  pages: arg.number('number of consecutive pages', 1),
+  pageBytes: arg.number('bytes of a page', 512),
+  thinkMicros: arg.number('pause between two pages, µs', 0),
+}
+
 export const pageClientProgram = defineProgram({
   name: 'page-client',
-  args: {
-    server: arg.process('the page server'),
-    direction: arg.oneOf(['read', 'write'], 'whether to read or write', 'read'),
-    firstPage: arg.number('the first page: file × 65,536 + page', 0),
-    pages: arg.number('number of consecutive pages', 1),
-    pageBytes: arg.number('bytes of a page', 512),
-    thinkMicros: arg.number('pause between two pages, µs', 0),
-  },
-  create: (args) =>
-    pageClient({
-      server: args.server,
-      direction: args.direction,
-      firstPage: args.firstPage,
-      pages: args.pages,
-      pageBytes: args.pageBytes,
-      thinkNs: Math.round(args.thinkMicros * 1000),
-    }),
+  args: CLIENT_ARGS,
+  create: (args) => pageClient({ ...args, thinkNs: Math.round(args.thinkMicros * 1000) }),
 })

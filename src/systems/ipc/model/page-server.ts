@@ -1,5 +1,5 @@
 /** Serves pages from memory, piggybacked or by a separate transfer. */
-import type { Grant, Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Grant, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -23,14 +23,8 @@ import { sendPage } from './send-page.ts'
 
 const TRESPASSES = ['none', 'after-reply', 'outside'] as const
 
-interface ServerOptions {
+interface ServerOptions extends Arguments<typeof SERVER_ARGS> {
   readonly pages: number
-  readonly pageBytes: number
-  /** Whether pages go with messages and replies, as far as a packet holds them. */
-  readonly segments: boolean
-  readonly trespass: string
-  /** The request that triggers the illegal transfer, counted from 1. */
-  readonly trespassAt: number
   readonly serviceNs: number
 }
 
@@ -102,23 +96,22 @@ function* trespass(from: Pid, { start, length }: Grant, page: number): Step<bool
   return result === 'done'
 }
 
+const SERVER_ARGS = {
+  pages: arg.number('pages of the file it keeps in memory', 8),
+  pageBytes: arg.number('bytes of a page', 512),
+  segments: arg.flag('whether a page goes with a message or a reply', 'on'),
+  trespass: arg.oneOf(TRESPASSES, 'an illegal transfer, attempted once', 'none'),
+  trespassAt: arg.number('the request that triggers the illegal transfer', 1),
+  serviceMicros: arg.number('processor time for one request, µs', 0),
+}
+
 export const pageServerProgram = defineProgram({
   name: 'page-server',
-  args: {
-    pages: arg.number('pages of the file it keeps in memory', 8),
-    pageBytes: arg.number('bytes of a page', 512),
-    segments: arg.flag('whether a page goes with a message or a reply', 'on'),
-    trespass: arg.oneOf(TRESPASSES, 'an illegal transfer, attempted once', 'none'),
-    trespassAt: arg.number('the request that triggers the illegal transfer', 1),
-    serviceMicros: arg.number('processor time for one request, µs', 0),
-  },
+  args: SERVER_ARGS,
   create: (args) =>
     pageServer({
+      ...args,
       pages: Math.max(1, args.pages),
-      pageBytes: args.pageBytes,
-      segments: args.segments,
-      trespass: args.trespass,
-      trespassAt: args.trespassAt,
       serviceNs: Math.round(args.serviceMicros * 1000),
     }),
 })

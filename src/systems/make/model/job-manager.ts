@@ -1,5 +1,5 @@
 /** A pool host's manager forwards each job to a free slot. Slots share the CPU and reply directly. */
-import type { Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { Arguments, Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -81,12 +81,9 @@ function* whatBecame(sent: Map<Pid, Sent>, from: Pid, file: number): Step<number
   return Result.unheardOf
 }
 
-interface SlotOptions {
+interface SlotOptions extends Arguments<typeof PLACE_ARGS> {
   readonly manager: Pid
-  readonly server: Pid
   readonly pages: number
-  readonly pageBytes: number
-  readonly answers: string
 }
 
 export function* jobPlace({ manager, server, pages, pageBytes, answers }: SlotOptions): Program {
@@ -120,21 +117,17 @@ export const jobManagerProgram = defineProgram({
   create: (args, self) => jobManager(beside(self, args.places)),
 })
 
+const PLACE_ARGS = {
+  managers: arg.processes('managers of all machines'),
+  server: arg.process('the file server'),
+  filePages: arg.number('pages of each file', 4),
+  pageBytes: arg.number('bytes of a page', 4096),
+  answers: arg.oneOf(ANSWERS, 'when it replies', 'when-done'),
+}
+
 export const jobPlaceProgram = defineProgram({
   name: 'job-place',
-  args: {
-    managers: arg.processes('managers of all machines'),
-    server: arg.process('the file server'),
-    filePages: arg.number('pages of each file', 4),
-    pageBytes: arg.number('bytes of a page', 4096),
-    answers: arg.oneOf(ANSWERS, 'when it replies', 'when-done'),
-  },
+  args: PLACE_ARGS,
   create: (args, self) =>
-    jobPlace({
-      manager: beside(self, args.managers)[0] as Pid,
-      server: args.server,
-      pages: args.filePages,
-      pageBytes: args.pageBytes,
-      answers: args.answers,
-    }),
+    jobPlace({ ...args, manager: beside(self, args.managers)[0] as Pid, pages: args.filePages }),
 })

@@ -1,5 +1,5 @@
 /** Incremental rebuild from modification times. */
-import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -44,11 +44,8 @@ export function* dueJobs(graph: MakeGraph, server: Pid): Step<readonly number[] 
   return due
 }
 
-interface Editing {
-  readonly master: Pid
-  readonly server: Pid
+interface Editing extends Arguments<typeof EDITOR_ARGS> {
   readonly pages: number
-  readonly pageBytes: number
   readonly afterNs: number
 }
 
@@ -71,21 +68,17 @@ export function* makeEditor({ master, server, pages, pageBytes, afterNs }: Editi
   yield* Send(master, message(Request.makeAgain, file))
 }
 
+const EDITOR_ARGS = {
+  master: arg.process('the make master'),
+  server: arg.process('the file server'),
+  filePages: arg.number('pages of each file', 4),
+  pageBytes: arg.number('bytes of a page', 4096),
+  afterMs: arg.number('delay between the build and the edit, ms', 2000),
+}
+
 export const makeEditorProgram = defineProgram({
   name: 'make-editor',
-  args: {
-    master: arg.process('the make master'),
-    server: arg.process('the file server'),
-    filePages: arg.number('pages of each file', 4),
-    pageBytes: arg.number('bytes of a page', 4096),
-    afterMs: arg.number('delay between the build and the edit, ms', 2000),
-  },
+  args: EDITOR_ARGS,
   create: (args) =>
-    makeEditor({
-      master: args.master,
-      server: args.server,
-      pages: args.filePages,
-      pageBytes: args.pageBytes,
-      afterNs: Math.max(0, fromMs(args.afterMs)),
-    }),
+    makeEditor({ ...args, pages: args.filePages, afterNs: Math.max(0, fromMs(args.afterMs)) }),
 })

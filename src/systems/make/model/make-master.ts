@@ -328,7 +328,7 @@ export const makeMasterProgram = defineProgram({
       rules: {
         order: args.order,
         usualMs: args.usualMs,
-        leaves: args.leaves === 'when-done' ? 'when-done' : 'when-given',
+        leaves: args.leaves,
       },
     }),
 })

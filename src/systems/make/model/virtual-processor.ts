@@ -1,5 +1,5 @@
 /** A virtual processor runs one job at a time on a host chosen by the run server. */
-import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
@@ -25,11 +25,7 @@ import { Request } from './protocol.ts'
 /** On a timeout: query the job's status, or return the job at once. */
 const IN_DOUBT = ['asks', 'gives-back'] as const
 
-interface PlacementOptions {
-  readonly master: Pid
-  readonly runServer: Pid
-  /** Bytes of a job's description, at most. */
-  readonly sheetBytes: number
+interface PlacementOptions extends Arguments<typeof PROCESSOR_ARGS> {
   /** Retry interval. */
   readonly againNs: number
   readonly asksInDoubt: boolean
@@ -109,20 +105,20 @@ function* whatBecame({ againNs }: PlacementOptions, manager: Pid, file: number):
   return Result.unheardOf
 }
 
+const PROCESSOR_ARGS = {
+  master: arg.process('the make master'),
+  runServer: arg.process('the run server'),
+  sheetBytes: arg.number('bytes of a job’s description, at most', 60_064),
+  againMs: arg.number('retry interval, ms', 1000),
+  inDoubt: arg.oneOf(IN_DOUBT, 'on a timeout: query the job’s status, or return the job', 'asks'),
+}
+
 export const virtualProcessorProgram = defineProgram({
   name: 'virtual-processor',
-  args: {
-    master: arg.process('the make master'),
-    runServer: arg.process('the run server'),
-    sheetBytes: arg.number('bytes of a job’s description, at most', 60_064),
-    againMs: arg.number('retry interval, ms', 1000),
-    inDoubt: arg.oneOf(IN_DOUBT, 'on a timeout: query the job’s status, or return the job', 'asks'),
-  },
+  args: PROCESSOR_ARGS,
   create: (args) =>
     virtualProcessor({
-      master: args.master,
-      runServer: args.runServer,
-      sheetBytes: args.sheetBytes,
+      ...args,
       againNs: Math.max(1, fromMs(args.againMs)),
       asksInDoubt: args.inDoubt === 'asks',
     }),

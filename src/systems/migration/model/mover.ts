@@ -36,13 +36,13 @@ export interface Moving {
   readonly taker: Pid
   readonly room: Pid
   readonly kilobytes: number
-  readonly method: string
+  readonly method: 'pre-copy' | 'freeze-and-copy'
   readonly roundsMax: number
   /** Copying has kernel priority and would starve the program without pauses. */
   readonly pauseNs: number
-  readonly oldCopy: string
+  readonly oldCopy: 'deleted' | 'kept'
   /** One of IN_DOUBT. */
-  readonly inDoubt: string
+  readonly inDoubt: 'asks' | 'goes-on' | 'gives-up'
   /** Whether the pages that are left are copied while it is frozen. */
   readonly rest: boolean
   readonly answers: boolean

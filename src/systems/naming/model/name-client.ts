@@ -30,7 +30,7 @@ interface Known {
 }
 
 interface ClientOptions {
-  readonly scheme: string
+  readonly scheme: 'central' | 'multicast'
   readonly group: Pid
   /** The client's index, which is also the first name that it opens. */
   readonly place: number

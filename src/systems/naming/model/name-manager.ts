@@ -1,5 +1,5 @@
 /** Decentralised naming: each server answers lookups for its own names and ignores the rest. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
 import {
   arg,
   Compute,
@@ -27,16 +27,10 @@ const setOf = (names: Iterable<number>) => [...names].reduce((set, name) => set 
 export const namesIn = (set: number) =>
   Array.from({ length: NAMES }, (_, name) => name).filter((name) => (set >> name) & 1)
 
-interface ManagerOptions {
-  readonly scheme: string
-  readonly group: Pid
+interface ManagerOptions extends Omit<Arguments<typeof MANAGER_ARGS>, 'managers'> {
   /** The server's index; names are assigned round-robin. */
   readonly place: number
   readonly managers: number
-  /** Whether a released name is removed from the table. */
-  readonly handOver: string
-  /** Whether an open is looked up in the table before it is carried out. */
-  readonly hintCheck: string
   readonly openNs: number
 }
 
@@ -97,33 +91,32 @@ export function* nameMover(managers: readonly Pid[], everyNs: number, forNs: num
   }
 }
 
+const MANAGER_ARGS = {
+  scheme: arg.oneOf(['central', 'multicast'], 'how names are found'),
+  group: arg.process('the group of all managers'),
+  managers: arg.processes('the servers that share the names'),
+  handOver: arg.oneOf(
+    ['struck', 'kept'],
+    'whether a name that was given up leaves the table',
+    'struck',
+  ),
+  hintCheck: arg.oneOf(
+    ['by-use', 'trusted'],
+    'whether an open is looked up in the table first',
+    'by-use',
+  ),
+  openMicros: arg.number('processor time for one open, µs', 500),
+}
+
 export const nameManagerProgram = defineProgram({
   name: 'name-manager',
-  args: {
-    scheme: arg.oneOf(['central', 'multicast'], 'how names are found'),
-    group: arg.process('the group of all managers'),
-    managers: arg.processes('the servers that share the names'),
-    handOver: arg.oneOf(
-      ['struck', 'kept'],
-      'whether a name that was given up leaves the table',
-      'struck',
-    ),
-    hintCheck: arg.oneOf(
-      ['by-use', 'trusted'],
-      'whether an open is looked up in the table first',
-      'by-use',
-    ),
-    openMicros: arg.number('processor time for one open, µs', 500),
-  },
+  args: MANAGER_ARGS,
   create: (args, self) => {
     const managers = args.managers
     return nameManager({
-      scheme: args.scheme,
-      group: args.group,
+      ...args,
       place: managers.indexOf(self),
       managers: managers.length,
-      handOver: args.handOver,
-      hintCheck: args.hintCheck,
       openNs: Math.round(args.openMicros * 1000),
     })
   },

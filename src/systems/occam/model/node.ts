@@ -42,7 +42,7 @@ function* take(flows: readonly Flow[]): Occam {
   }
 }
 
-function* shift(flows: readonly Flow[], order: string): Occam {
+function* shift(flows: readonly Flow[], order: 'par' | 'output-first' | 'one-reversed'): Occam {
   if (order === 'par') {
     yield { par: [...flows.map(({ output, value }) => put(output, value)), take(flows)] }
     return

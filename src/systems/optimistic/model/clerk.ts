@@ -22,7 +22,7 @@ export interface ClerkOptions {
   readonly pages: number
   readonly touched: number
   readonly rounds: number
-  readonly workload: string
+  readonly workload: 'random' | 'remove' | 'alternating' | 'same-page' | 'write-skew' | 'every-pair'
   /** Extra time that the last clerk keeps each transaction open. */
   readonly slowNs: number
   readonly retries: boolean

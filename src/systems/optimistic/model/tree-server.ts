@@ -10,7 +10,7 @@ import { type PageStore, Version } from './version.ts'
 export interface TreeOptions {
   readonly blocks: Pid
   readonly pages: number
-  readonly validation: string
+  readonly validation: 'off' | 'writes' | 'reads-and-writes'
   readonly isAtomic: boolean
   readonly merges: boolean
 }

@@ -1,5 +1,5 @@
 /** Failure detector for a pipe: probes a writer or reader that has been inactive for a whole round. */
-import type { Pid, Program, Step } from '../../../kernel/api.ts'
+import type { Arguments, Program, Step } from '../../../kernel/api.ts'
 import {
   arg,
   Delay,
@@ -15,11 +15,7 @@ import { Kind } from '../../../trace/kinds.ts'
 import { MISSED } from './pipe.ts'
 import { Request } from './protocol.ts'
 
-interface Ends {
-  readonly pipe: Pid
-  readonly writer: Pid
-  readonly reader: Pid
-}
+type Ends = Arguments<typeof WATCHER_ARGS>
 
 /** Runs until the pipe closes. */
 export function* streamWatcher(its: Ends, everyNs: number): Program {
@@ -48,21 +44,15 @@ function* askForReader({ pipe, reader }: Ends): Step<void> {
   yield* Send(pipe, message(Request.readerGone))
 }
 
+const WATCHER_ARGS = {
+  pipe: arg.process('the pipe'),
+  writer: arg.process('its writer'),
+  reader: arg.process('its reader, on this host'),
+  everyMs: arg.number('probe interval, ms', 2000),
+}
+
 export const streamWatcherProgram = defineProgram({
   name: 'stream-watcher',
-  args: {
-    pipe: arg.process('the pipe'),
-    writer: arg.process('its writer'),
-    reader: arg.process('its reader, on this host'),
-    everyMs: arg.number('probe interval, ms', 2000),
-  },
-  create: (args) =>
-    streamWatcher(
-      {
-        pipe: args.pipe,
-        writer: args.writer,
-        reader: args.reader,
-      },
-      Math.max(1, fromMs(args.everyMs)),
-    ),
+  args: WATCHER_ARGS,
+  create: (args) => streamWatcher({ ...args }, Math.max(1, fromMs(args.everyMs))),
 })

@@ -43,7 +43,7 @@ const quorumOptions = (args: Arguments<typeof QUORUM_ARGS>): QuorumOptions => ({
   scheme: args.scheme,
   r: args.r,
   w: args.w,
-  whenShort: args.whenShort === 'goes-on' ? 'goes-on' : 'refuses',
+  whenShort: args.whenShort,
 })
 
 function catchUpOf(args: Arguments<typeof SERVER_ARGS>): ReplicaOptions['catchUp'] {
@@ -67,7 +67,7 @@ export const copyServerProgram = defineProgram({
       courier: args.couriers[args.replicas.indexOf(self)] ?? NO_PROCESS,
       catchUp: catchUpOf(args),
       passesOn: args.scheme === 'lazy',
-      accepts: args.accepts === 'any' ? 'any' : 'newer',
+      accepts: args.accepts,
     }),
 })
 

@@ -19,7 +19,7 @@ const DATA_BYTES = 32
 const INTERVAL_NS = 1e9
 
 interface Options {
-  readonly algorithm: string
+  readonly algorithm: 'extended' | 'flood' | 'separate' | 'basic'
   readonly members: readonly Pid[]
   readonly broadcasts: number
   readonly firstNs: number

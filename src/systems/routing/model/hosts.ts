@@ -93,7 +93,7 @@ function* send(
   yield* Emit(Kind.circuitCall, null, label, 'cleared')
 }
 
-function* receive(self: Pid, ignores: string): Program {
+function* receive(self: Pid, ignores: 'nothing' | 'socket' | 'gaps'): Program {
   const interfaces = yield* Interfaces()
   /** The next sequence number of each circuit; null once it has ended. */
   const circuits = new Map<string, number | null>()

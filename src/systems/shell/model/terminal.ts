@@ -1,6 +1,6 @@
 /** The terminal server: it owns the keyboard and the screen, and programs on any host send it requests. */
 
-import type { Pid, Program, Received, Step, TypedLine } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program, Received, Step, TypedLine } from '../../../kernel/api.ts'
 import {
   arg,
   Destroy,
@@ -17,10 +17,7 @@ import { Request } from './protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from './rpc.ts'
 import { RunsHere } from './system-calls.ts'
 
-interface TerminalOptions {
-  readonly heedsFocus: boolean
-  readonly checksReader: boolean
-}
+type TerminalOptions = Arguments<typeof SERVER_ARGS>
 
 class Terminal {
   private readonly lines: TypedLine[] = []
@@ -71,7 +68,7 @@ class Terminal {
   *deliver(): Step {
     const [line] = this.lines
     const reader =
-      this.focus !== NO_PROCESS && this.options.heedsFocus
+      this.focus !== NO_PROCESS && this.options.focus
         ? this.readers.get(this.focus)
         : [...this.readers.values()][0]
     if (!line || !reader) return
@@ -79,7 +76,7 @@ class Terminal {
     this.readers.delete(process)
     // A Reply is not acknowledged, so a line sent to a crashed host would be lost.
     if (
-      this.options.checksReader &&
+      this.options.readerCheck &&
       !(yield* RunsHere(process)) &&
       !(yield* QueryProcess(process)).message
     ) {
@@ -111,15 +108,13 @@ function* terminalServer(self: Pid, options: TerminalOptions): Program {
   }
 }
 
+const SERVER_ARGS = {
+  focus: arg.flag('whether only the program with the focus gets input', 'on'),
+  readerCheck: arg.flag('whether it checks that a remote reader is alive', 'on'),
+}
+
 export const terminalProgram = defineProgram({
   name: 'terminal-server',
-  args: {
-    focus: arg.flag('whether only the program with the focus gets input', 'on'),
-    readerCheck: arg.flag('whether it checks that a remote reader is alive', 'on'),
-  },
-  create: (args, self) =>
-    terminalServer(self, {
-      heedsFocus: args.focus,
-      checksReader: args.readerCheck,
-    }),
+  args: SERVER_ARGS,
+  create: (args, self) => terminalServer(self, { ...args }),
 })

@@ -34,7 +34,7 @@ const bitmapBytes = (
 ): number => (args.style === 'bitmap' ? Math.round(args.screenKbit * 128) : 0)
 
 interface Typing {
-  readonly style: string
+  readonly style: 'server' | 'circuit' | 'bitmap'
   readonly terminal: Pid
   readonly login: Pid
   readonly applications: readonly Pid[]

@@ -99,7 +99,7 @@ export const stableStoreProgram = defineProgram({
   },
   create: (args) =>
     stableStore({
-      copies: args.copies === 'concurrent' ? 'concurrent' : 'one-after-the-other',
+      copies: args.copies,
       readBack: args.readBack,
       reads: args.reads,
       compares: args.compares,

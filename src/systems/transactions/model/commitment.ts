@@ -51,7 +51,7 @@ export const coordinatorProgram = defineProgram({
       group: groupOf(args),
       repliesNs: fromMs(args.repliesMs),
       logBlocks: args.logBlocks,
-      tell: args.tell === 'after-force' ? 'after-force' : 'before-force',
+      tell: args.tell,
     }),
 })
 
@@ -82,8 +82,8 @@ export const participantProgram = defineProgram({
       group: groupOf(args),
       logBlocks: args.logBlocks,
       votesNo: place < args.noVotes,
-      vote: args.vote === 'after-force' ? 'after-force' : 'before-force',
-      locks: args.locks === 'until-decided' ? 'until-decided' : 'until-voted',
+      vote: args.vote,
+      locks: args.locks,
     })
   },
 })

@@ -16,8 +16,8 @@ export const numberServerProgram = defineProgram({
     numberServer({
       silentAbort: !args.abortReply,
       logicalId: args.logicalId,
-      writes: args.writes === 'back' ? 'back' : 'through',
-      recovery: args.recovery === 'replay' ? 'replay' : 'scan',
+      writes: args.writes,
+      recovery: args.recovery,
     }),
 })
 

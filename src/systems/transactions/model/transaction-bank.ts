@@ -70,9 +70,9 @@ export const transactionServerProgram = defineProgram({
   },
   create: (args) =>
     transactionServer(accountsOf(count(args.accounts)), {
-      flag: args.flag === 'before-list' ? 'before-list' : 'after-list',
-      reply: args.reply === 'before-flag' ? 'before-flag' : 'after-flag',
-      intentions: args.intentions === 'relative' ? 'relative' : 'absolute',
+      flag: args.flag,
+      reply: args.reply,
+      intentions: args.intentions,
       silentAbort: !args.abortReply,
       room: count(args.room),
       stable: { copies: 'one-after-the-other', readBack: true, compares: true },
@@ -92,6 +92,6 @@ export const transferClientProgram = defineProgram({
       server: args.server,
       operations: count(args.operations),
       amount: args.amount,
-      end: args.end === 'abort' ? 'abort' : 'commit',
+      end: args.end,
     }),
 })

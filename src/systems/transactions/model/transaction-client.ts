@@ -1,5 +1,5 @@
 /** Clients of two-phase commit: one updates an item at every participant, the other only reads. */
-import type { Pid, Program } from '../../../kernel/api.ts'
+import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
 import {
   arg,
   Delay,
@@ -12,16 +12,7 @@ import {
 } from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 
-interface ClientOptions {
-  readonly coordinator: Pid
-  readonly participants: readonly Pid[]
-  /** From the last participant to the first. */
-  readonly backwards: boolean
-  /** How many, from the last, are only read. */
-  readonly readOnly: number
-  readonly item: string
-  readonly value: number
-}
+type ClientOptions = Arguments<typeof CLIENT_ARGS>
 
 export function* application(options: ClientOptions): Program {
   const { coordinator, participants, readOnly, item, value } = options
@@ -30,7 +21,7 @@ export function* application(options: ClientOptions): Program {
   const tid = begun.message.value
   let sites = 0
   const places = participants.map((_, place) => place)
-  for (const place of options.backwards ? places.reverse() : places) {
+  for (const place of options.order === 'last-to-first' ? places.reverse() : places) {
     const participant = participants[place] as Pid
     const isRead = place >= participants.length - readOnly
     const text = isRead ? `${item}? 1` : `${item}=${value} 1`
@@ -56,29 +47,23 @@ export function* observer(participant: Pid, item: string, looks: number, pauseNs
 
 const item = arg.text('the item’s name', 'x')
 
+const CLIENT_ARGS = {
+  coordinator: arg.process('the coordinator'),
+  participants: arg.processes('where the item is changed'),
+  readOnly: arg.number('how many of them, from the last, are only read', 0),
+  order: arg.oneOf(
+    ['first-to-last', 'last-to-first'],
+    'in which order it changes them',
+    'first-to-last',
+  ),
+  item,
+  value: arg.number('the item’s new value', 7),
+}
+
 export const applicationProgram = defineProgram({
   name: 'transaction-client',
-  args: {
-    coordinator: arg.process('the coordinator'),
-    participants: arg.processes('where the item is changed'),
-    readOnly: arg.number('how many of them, from the last, are only read', 0),
-    order: arg.oneOf(
-      ['first-to-last', 'last-to-first'],
-      'in which order it changes them',
-      'first-to-last',
-    ),
-    item,
-    value: arg.number('the item’s new value', 7),
-  },
-  create: (args) =>
-    application({
-      coordinator: args.coordinator,
-      participants: args.participants,
-      backwards: args.order === 'last-to-first',
-      readOnly: args.readOnly,
-      item: args.item,
-      value: args.value,
-    }),
+  args: CLIENT_ARGS,
+  create: (args) => application({ ...args }),
 })
 
 export const readerProgram = defineProgram({

@@ -162,7 +162,7 @@ export const transferProgram = defineProgram({
     transfer({
       ...workOf(args),
       atomic: args.atomic,
-      ending: args.ending === 'abort' ? 'abort' : 'commit',
+      ending: args.ending,
     }),
 })
 

@@ -39,7 +39,7 @@ export interface FileServerOptions extends Caching {
   /** Processor time for one request beside the kernel's, ns. */
   readonly serviceNs: number
   readonly threads?: number
-  readonly omit?: string
+  readonly omit?: 'nothing' | 'error-reply' | 'disk-read' | 'service'
 }
 
 interface Memory {
