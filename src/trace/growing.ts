@@ -4,6 +4,8 @@
  *
  * A long list is kept in pages, so that growing never copies more than one of them.
  */
+import { bisect } from './search.ts'
+
 const PAGE_BITS = 14
 export const PAGE = 1 << PAGE_BITS
 /** Most lists are short: their one page is as long as they need. */
@@ -61,13 +63,8 @@ export class Growing {
       if (this.found === 0 || this.value(this.found - 1) < limit) low = this.found
       if (this.found < length && this.value(this.found) >= limit) high = this.found
     }
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (this.value(middle) < limit) low = middle + 1
-      else high = middle
-    }
-    this.found = low
-    return low
+    this.found = bisect(low, high, (i) => this.value(i) < limit)
+    return this.found
   }
 
   /** A copy of a stretch, as an array to go through. */

@@ -29,6 +29,7 @@ import {
   type TraceRecord,
 } from './record.ts'
 import { rowsWith } from './rows.ts'
+import { bisect } from './search.ts'
 
 export class Trace {
   length = 0
@@ -127,14 +128,7 @@ export class Trace {
   // Places ------------------------------------------------------------------------------------------
   /** Position of the first record at or after `time`. */
   firstAt(time: number): RecordIndex {
-    let low = 0
-    let high = this.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (this.time(middle) < time) low = middle + 1
-      else high = middle
-    }
-    return low
+    return bisect(0, this.length, (i) => this.time(i) < time)
   }
   /** How many records have happened at a cursor: the trace's prefix that is on the screen. */
   prefix(cursor: Cursor): number {

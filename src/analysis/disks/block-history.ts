@@ -1,5 +1,6 @@
 /** What became of each block of one disk, in order, so that its state at any instant is a few steps away. */
 import type { RecordIndex } from '../../trace/record.ts'
+import { countBelow } from '../../trace/search.ts'
 
 /** Of several blocks in one place of a map the last of these is shown. */
 export const BLOCK_MARKS = ['untouched', 'read', 'written', 'blank', 'decayed', 'torn'] as const
@@ -76,14 +77,7 @@ export class BlockHistory {
   }
 
   private entriesBelow(prefix: number): number {
-    let low = 0
-    let high = this.records.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if ((this.records[middle] as number) < prefix) low = middle + 1
-      else high = middle
-    }
-    return low
+    return countBelow(this.records, prefix)
   }
 
   /** What was last done to a block before `prefix`; null where nothing was. */

@@ -5,6 +5,7 @@
 import { BLOCK_STATES, CHANGE, Field } from '../../trace/fields.ts'
 import { DiskEnd, Kind } from '../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import { countBelow, countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { perTrace } from '../per-trace.ts'
 import { BlockHistory } from './block-history.ts'
@@ -124,12 +125,12 @@ class DiskIndex {
   /** How many of a disk's named blocks are not good. */
   badOf(disk: EntityId, prefix: number): number {
     const list = this.bad.get(disk) ?? []
-    return list[countBelow(list, prefix, ({ record }) => record) - 1]?.count ?? 0
+    return list[countWhile(list, ({ record }) => record < prefix) - 1]?.count ?? 0
   }
 
   /** How many of a disk's blocks have a name: the first so many of `blocksOf`. */
   namedOf(disk: EntityId, prefix: number): number {
-    return countBelow(this.blocksOf(disk), prefix, ({ labels }) => labels[0]?.record ?? prefix)
+    return countWhile(this.blocksOf(disk), ({ labels }) => (labels[0]?.record ?? prefix) < prefix)
   }
 
   /** In the order in which they were named. */
@@ -150,27 +151,11 @@ class DiskIndex {
   /** The last access that a disk had begun before `prefix`. */
   lastAccess(disk: EntityId, prefix: number): RecordIndex | undefined {
     const list = this.accesses.get(disk) ?? []
-    return list[countBelow(list, prefix, (record) => record) - 1]
+    return list[countBelow(list, prefix) - 1]
   }
 }
 
 export type { DiskIndex }
-
-/** How many of a list, which is in the order of its records, come before `prefix`. */
-function countBelow<T>(
-  list: readonly T[],
-  prefix: number,
-  recordOf: (each: T) => RecordIndex,
-): number {
-  let low = 0
-  let high = list.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (recordOf(list[middle] as T) < prefix) low = middle + 1
-    else high = middle
-  }
-  return low
-}
 
 function pushTo<T>(map: Map<EntityId, T[]>, key: EntityId, value: T): void {
   const list = map.get(key)

@@ -1,9 +1,10 @@
 /** The built-in Gantt chart: the lanes' spans, to scale. */
 import { NONE } from '../../trace/record.ts'
+import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { FigureSource } from './figure.ts'
 import type { Item, LessonNode } from './model.ts'
-import { countWhile, Intervals } from './sorted.ts'
+import { Intervals } from './sorted.ts'
 
 const SPANS_IN_VIEW = 60
 

@@ -1,7 +1,8 @@
 /** A story step names what it highlights by the labels on screen: `PREPARE`, `P*: in doubt`. */
+
+import { countWhile } from '../../trace/search.ts'
 import { identityMatcher } from '../matching.ts'
 import type { Item, LessonModel } from './model.ts'
-import { countWhile } from './sorted.ts'
 
 const ITEMS_SEARCHED = 1000
 /** Items that began before the step may still last into it. */

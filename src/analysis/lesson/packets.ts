@@ -4,13 +4,14 @@ import { EntityType } from '../../trace/entities.ts'
 import { IgnoreReason, Kind, LossReason, PACKET_NAMES } from '../../trace/kinds.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { isAnswer } from '../names.ts'
 import { sentTo } from '../stage/sent-to.ts'
 import type { Arrival, LessonRun, Packet } from './description.ts'
 import { PacketFields } from './packet-fields.ts'
 import { indexesOf, programsOf } from './records.ts'
-import { countWhile, pushTo } from './sorted.ts'
+import { pushTo } from './sorted.ts'
 
 const GROUP_BIT = 0x8000
 

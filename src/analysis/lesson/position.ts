@@ -1,7 +1,7 @@
 /** Pacing by order: at position n, the first n events of the model have happened. */
 import type { Cursor } from '../../trace/cursor.ts'
+import { countWhile } from '../../trace/search.ts'
 import type { LessonModel } from './model.ts'
-import { countWhile } from './sorted.ts'
 
 function timesAround({ trace, events }: LessonModel, passed: number): [number, number] {
   const before = trace.time(events[passed - 1] ?? 0)

@@ -1,6 +1,7 @@
 /** Collapses packet trains and other consecutive repeats into their first round. */
+
+import { countWhile } from '../../trace/search.ts'
 import type { Item } from './model.ts'
-import { countWhile } from './sorted.ts'
 
 const LONGEST_ROUND = 8
 const FEWEST_ROUNDS = 4

@@ -1,17 +1,6 @@
 /** Lookups whose cost hardly grows with the length of a run. */
 import type { RecordIndex } from '../../trace/record.ts'
-
-/** How many leading elements satisfy `test`, which must hold for a prefix of the list. */
-export function countWhile<T>(list: readonly T[], test: (element: T) => boolean): number {
-  let low = 0
-  let high = list.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (test(list[middle] as T)) low = middle + 1
-    else high = middle
-  }
-  return low
-}
+import { countWhile } from '../../trace/search.ts'
 
 export interface Timed {
   readonly at: RecordIndex

@@ -1,11 +1,12 @@
 /** The built-in space-time diagram: the last few transmissions as they spread along the cable. */
+
+import { countWhile } from '../../trace/search.ts'
 import { count } from '../numbers.ts'
 import { WireIndex } from '../wire/wire-index.ts'
 import { WireWindows } from '../wire/wire-window.ts'
 import type { LessonRun } from './description.ts'
 import type { FigureSource, SpaceTime } from './figure.ts'
 import { indexesOf, recordsOf } from './records.ts'
-import { countWhile } from './sorted.ts'
 
 const TRANSMISSIONS_IN_VIEW = 6
 const MARKS_IN_VIEW = 24

@@ -1,4 +1,5 @@
 import type { RecordIndex } from '../../trace/record.ts'
+import { countBelow } from '../../trace/search.ts'
 
 /** Opens and closes between two notes of everything that is open. */
 const STRIDE = 128
@@ -25,7 +26,7 @@ export class OpenSpans {
   }
 
   at(prefix: number): readonly RecordIndex[] {
-    const count = lowerBound(this.records, prefix)
+    const count = countBelow(this.records, prefix)
     const noted = Math.floor(count / STRIDE)
     const result = new Set(this.notes[noted])
     for (let i = noted * STRIDE; i < count; i++) {
@@ -41,16 +42,4 @@ export class OpenSpans {
     this.effects.push(effect)
     if (this.records.length % STRIDE === 0) this.notes.push([...this.open])
   }
-}
-
-/** How many of an ascending list are below `limit`. */
-export function lowerBound(list: readonly number[], limit: number): number {
-  let low = 0
-  let high = list.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((list[middle] as number) < limit) low = middle + 1
-    else high = middle
-  }
-  return low
 }

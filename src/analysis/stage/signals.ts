@@ -1,12 +1,12 @@
 /** The signals behind the stage's waves, as physics: where each has been, and where their fronts have met. */
 import { Kind } from '../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import { countBelow } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { meetsOf, type Sent } from '../meets.ts'
 import { metresWords } from '../numbers.ts'
 import { acrossNs, heldNs, type Line, lineOf } from '../signal.ts'
 import { stripsOf } from '../strips.ts'
-import { lowerBound } from './open-spans.ts'
 import type { StageIndex } from './stage-index.ts'
 import type { StageMeet, StageRun, StageWave } from './stage-model.ts'
 
@@ -44,7 +44,7 @@ export function signalsAt(
   const { cable } = run.setup
   const longest = (index.longestBits + cable.jamBits) * cable.bitNs + acrossNs(cable)
   const signals: StageSignal[] = []
-  for (let i = lowerBound(index.transmits, prefix) - 1; i >= 0; i--) {
+  for (let i = countBelow(index.transmits, prefix) - 1; i >= 0; i--) {
     const open = index.transmits[i] as RecordIndex
     if (run.trace.time(open) < time - 2 * longest) break
     const repeaterNs = heldNs(cable, index.idle[i] as number)

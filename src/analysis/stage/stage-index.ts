@@ -7,9 +7,10 @@ import { EntityType } from '../../trace/entities.ts'
 import { Growing } from '../../trace/growing.ts'
 import { FrameOutcome, Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { countBelow } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { perTrace } from '../per-trace.ts'
-import { lowerBound, OpenSpans } from './open-spans.ts'
+import { OpenSpans } from './open-spans.ts'
 
 export interface CableCut {
   readonly metre: number
@@ -111,13 +112,13 @@ export class StageIndex {
   load(host: EntityId, prefix: number): LoadCounts {
     const load = this.loads.get(host)
     if (!load) return { queued: 0, left: 0, sent: 0, abandoned: 0, head: NONE }
-    const queued = lowerBound(load.queued, prefix)
-    const left = lowerBound(load.left, prefix)
+    const queued = countBelow(load.queued, prefix)
+    const left = countBelow(load.left, prefix)
     return {
       queued,
       left,
-      sent: lowerBound(load.sent, prefix),
-      abandoned: lowerBound(load.abandoned, prefix),
+      sent: countBelow(load.sent, prefix),
+      abandoned: countBelow(load.abandoned, prefix),
       // A queue: what came first leaves first.
       head: left < queued ? this.trace.entity(load.queued[left] as RecordIndex) : NONE,
     }

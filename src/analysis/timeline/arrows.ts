@@ -1,6 +1,6 @@
 /** Arrows across lanes, in the order in which they arrive. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
-import { firstBeyond } from './points.ts'
+import { countBelow } from '../../trace/search.ts'
 import { copied } from './spans.ts'
 
 export const ArrowKind = { request: 1, reply: 2, lost: 3 } as const
@@ -68,7 +68,7 @@ export class Arrows {
     const put = (i: number): void => {
       if (!own.has(i)) shown.push(i)
     }
-    const lostBelow = (end: number): number => firstBeyond(this.lost, 0, (i) => i >= end)
+    const lostBelow = (end: number): number => countBelow(this.lost, end)
     shown.push(...own)
     sample(lostBelow(low), lostBelow(high), part, (n) => put(this.lost[n] as number))
     sample(low, low + all, part, (i) => {
@@ -89,25 +89,12 @@ export class Arrows {
 
   /** The arrow that a record made, or -1: records come in order. */
   private of(record: RecordIndex): number {
-    let low = 0
-    let high = this.count
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if ((this.record[middle] as number) < record) low = middle + 1
-      else high = middle
-    }
-    return this.record[low] === record && low < this.count ? low : -1
+    const arrow = countBelow(this.record, record, this.count)
+    return this.record[arrow] === record && arrow < this.count ? arrow : -1
   }
 
   private below(time: number): number {
-    let low = 0
-    let high = this.count
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if ((this.arrives[middle] as number) < time) low = middle + 1
-      else high = middle
-    }
-    return low
+    return countBelow(this.arrives, time, this.count)
   }
 
   private grow(): void {

@@ -1,6 +1,8 @@
 /** Ticks of the whole run, merged where they would touch. */
+
+import { countWhile } from '../../trace/search.ts'
 import type { Axis } from '../axis.ts'
-import { firstBeyond, PointKind, type Points } from './points.ts'
+import { PointKind, type Points } from './points.ts'
 
 export interface OverviewTick {
   readonly kind: PointKind
@@ -82,7 +84,7 @@ function merged(
     const { near, widest: wanted } = reachOf(kind)
     // A stretch narrower than its count would be joined with the next, and be twice as wide.
     const widest = Math.max(wanted, 2 * halfWidth({ kind, count: list.length }, large) + 2 * AIR)
-    const stop = firstBeyond(list, 0, (i) => time(i) > until)
+    const stop = countWhile(list, (i) => time(i) <= until)
     for (let next = 0; next < stop; ) {
       const begin = next
       const i = list[begin] as number
@@ -92,7 +94,7 @@ function merged(
       for (let end = begin + 1; ; ) {
         const reach = Math.min(last + near, first + widest)
         const far = reach > axis.width ? Number.POSITIVE_INFINITY : axis.time(reach)
-        const beyond = firstBeyond(list, end, (j) => time(j) >= far)
+        const beyond = countWhile(list, (j) => time(j) < far, end)
         next = Math.min(stop, beyond)
         if (next === end) break
         end = next

@@ -1,5 +1,6 @@
 /** Instants in typed columns: marks on a row, ticks of the overview. In order of time. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import { countBelow } from '../../trace/search.ts'
 import { copied } from './spans.ts'
 
 export const PointKind = {
@@ -63,29 +64,6 @@ export class Points {
 
   /** First position at or after `time`. */
   from(time: number): number {
-    let low = 0
-    let high = this.count
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if ((this.time[middle] as number) < time) low = middle + 1
-      else high = middle
-    }
-    return low
+    return countBelow(this.time, time, this.count)
   }
-}
-
-/** The first index of a list, from `low` on, whose entry is beyond what is asked for; entries before it are not. */
-export function firstBeyond(
-  list: readonly number[],
-  low: number,
-  isBeyond: (entry: number) => boolean,
-): number {
-  let from = low
-  let to = list.length
-  while (from < to) {
-    const middle = (from + to) >>> 1
-    if (isBeyond(list[middle] as number)) to = middle
-    else from = middle + 1
-  }
-  return from
 }

@@ -3,6 +3,7 @@
  * an open span ends at infinity, so what is in flight shows.
  */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import { bisect } from '../../trace/search.ts'
 import { Density } from './density.ts'
 
 export const SpanKind = {
@@ -161,14 +162,7 @@ export class Spans {
 
   /** First slot that begins after `time`. */
   after(time: number): number {
-    let low = 0
-    let high = this.count
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (this.start(middle) <= time) low = middle + 1
-      else high = middle
-    }
-    return low
+    return bisect(0, this.count, (slot) => this.start(slot) <= time)
   }
 
   /** Calls for every span that touches [from, to] and lasts `least` ns or more, in order of beginning. */

@@ -1,6 +1,7 @@
 /** What became of a signal at a tap, as a sign with a word: instants in typed columns, in the order of the run. */
 import { DamageReason, LossReason } from '../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import { countWhile } from '../../trace/search.ts'
 
 export const SignKind = {
   /** Its sender hears another signal, and jams. */
@@ -68,13 +69,6 @@ export class Signs {
   }
   /** Position of the first sign at or after a moment. */
   from(time: number): number {
-    let low = 0
-    let high = this.list.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (this.at(middle).time < time) low = middle + 1
-      else high = middle
-    }
-    return low
+    return countWhile(this.list, (sign) => sign.time < time)
   }
 }

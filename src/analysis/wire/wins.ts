@@ -2,6 +2,8 @@
  * Capture: who wins runs of frames. A win is a frame sent whole while another machine wanted the cable; wins of
  * one machine without another's between them are one run.
  */
+import { bisect } from '../../trace/search.ts'
+
 export interface WinRun {
   readonly host: number
   /** ns: its first frame's first bit, its last frame's last. */
@@ -40,8 +42,12 @@ export class Wins {
 
   /** The runs that touch a window, in order; wins that lie after `until` are not in them. */
   within(from: number, to: number, until = Number.POSITIVE_INFINITY): WinRun[] {
-    const won = below(this.times.length, (i) => this.timeOf(i) <= until)
-    const first = below(this.runs.length, (i) => this.timeOf((this.runs[i] as Run).end - 1) < from)
+    const won = bisect(0, this.times.length, (i) => this.timeOf(i) <= until)
+    const first = bisect(
+      0,
+      this.runs.length,
+      (i) => this.timeOf((this.runs[i] as Run).end - 1) < from,
+    )
     const found: WinRun[] = []
     for (let i = first; i < this.runs.length; i++) {
       const run = this.runs[i] as Run
@@ -56,16 +62,4 @@ export class Wins {
   private timeOf(i: number): number {
     return this.times[i] as number
   }
-}
-
-/** How many of the first positions hold; those that do come first. */
-function below(count: number, holds: (i: number) => boolean): number {
-  let low = 0
-  let high = count
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (holds(middle)) low = middle + 1
-    else high = middle
-  }
-  return low
 }

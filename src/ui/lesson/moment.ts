@@ -2,8 +2,8 @@
 import { Highlights } from '../../analysis/lesson/highlights.ts'
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { positionAt } from '../../analysis/lesson/position.ts'
-import { countWhile } from '../../analysis/lesson/sorted.ts'
 import type { Cursor } from '../../trace/cursor.ts'
+import { countWhile } from '../../trace/search.ts'
 import { clamp } from './sketch.ts'
 
 export interface PictureStep {

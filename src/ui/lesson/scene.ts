@@ -1,7 +1,7 @@
 /** Divides the picture among runs, machines and diagrams. A pure function of its arguments. */
 
 import type { Figure, FigureSource } from '../../analysis/lesson/figure.ts'
-import { countWhile } from '../../analysis/lesson/sorted.ts'
+import { countWhile } from '../../trace/search.ts'
 import { drawFigure } from './figures/figure.ts'
 import { heightOf, sectionsOf } from './machines/sections.ts'
 import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'

@@ -1,8 +1,9 @@
 /** Instants on the lanes: what was lost, crashed, collided; the chain of causes; where two runs part. */
 import type { FirstDifference } from '../../analysis/timeline/first-difference.ts'
-import { firstBeyond, PointKind, type Points } from '../../analysis/timeline/points.ts'
+import { PointKind, type Points } from '../../analysis/timeline/points.ts'
 import type { Row } from '../../analysis/timeline/rows.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { countWhile } from '../../trace/search.ts'
 import { diamond, drawBolt, drawCross, drawNothing, drawStar } from '../theme/canvas-signs.ts'
 import { textWidth } from './draw-spans.ts'
 import { isAtLeast, middle, rowFor, type Scene } from './scene.ts'
@@ -56,7 +57,7 @@ function drawKind(
 ): void {
   const time = (i: number): number => points.time[i] as number
   const until = Math.min(scene.to, scene.until)
-  let next = firstBeyond(list, 0, (i) => time(i) >= scene.from)
+  let next = countWhile(list, (i) => time(i) < scene.from)
   while (next < list.length) {
     const i = list[next] as number
     if (time(i) > until) break
@@ -74,7 +75,8 @@ function drawKind(
     ringPoint(scene, row, points.entity[i] as number, points.record[i] as number, x, y)
     const far = (j: number): boolean => scene.axis.x(time(j)) >= x + LEAST_APART
     next++
-    if (next < list.length && !far(list[next] as number)) next = firstBeyond(list, next, far)
+    if (next < list.length && !far(list[next] as number))
+      next = countWhile(list, (i) => !far(i), next)
   }
 }
 
@@ -91,11 +93,11 @@ function crowdEnd(
   until: number,
 ): number {
   const time = (at: number): number => points.time[list[at] as number] as number
-  const end = firstBeyond(list, first, (i) => (points.time[i] as number) > until)
+  const end = countWhile(list, (i) => (points.time[i] as number) <= until, first)
   let last = first
   for (;;) {
     const x = scene.axis.x(time(last)) + CROWD_APART
-    const after = firstBeyond(list, last, (i) => scene.axis.x(points.time[i] as number) > x)
+    const after = countWhile(list, (i) => scene.axis.x(points.time[i] as number) <= x, last)
     if (Math.min(after, end) === last + 1) return last + 1
     last = Math.min(after, end) - 1
   }
@@ -142,7 +144,7 @@ function ringCrowd(
 ): void {
   for (const { future, record } of scene.focus) {
     if (future !== row.future || record === NONE) continue
-    const at = firstBeyond(list, first, (i) => (points.record[i] as number) >= record)
+    const at = countWhile(list, (i) => (points.record[i] as number) < record, first)
     const i = list[at]
     if (at >= after || i === undefined || points.record[i] !== record) continue
     const x = scene.axis.x(points.time[i] as number)

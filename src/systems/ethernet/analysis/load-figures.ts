@@ -1,8 +1,8 @@
 /** Figures for a loaded Ethernet: goodput, each station's share, and the backoff ranges. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { FigureSource } from '../../../analysis/lesson/figure.ts'
-import { countWhile } from '../../../analysis/lesson/sorted.ts'
 import { FrameOutcome } from '../../../trace/kinds.ts'
+import { countWhile } from '../../../trace/search.ts'
 
 const SAMPLES = 80
 

@@ -1,4 +1,6 @@
 /** The master's schedule: waiting, ready, assigned and finished jobs. */
+
+import { countWhile } from '../../../trace/search.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 
 /** Makefile order, or critical path first. */
@@ -166,14 +168,8 @@ export class Board<Worker> {
 
   private enter(file: number): void {
     const rank = this.rank[file] as number
-    let from = 0
-    let to = this.ready.length
-    while (from < to) {
-      const middle = (from + to) >> 1
-      if ((this.rank[this.ready[middle] as number] as number) > rank) from = middle + 1
-      else to = middle
-    }
-    this.ready.splice(from, 0, file)
+    const place = countWhile(this.ready, (other) => (this.rank[other] as number) > rank)
+    this.ready.splice(place, 0, file)
   }
 
   /** A smaller rank comes first. */

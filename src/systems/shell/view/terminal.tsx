@@ -9,7 +9,6 @@ import {
   useRef,
   useState,
 } from 'react'
-import { countWhile } from '../../../analysis/lesson/sorted.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useApp } from '../../../ui/store/context.ts'
@@ -17,6 +16,7 @@ import { type ScreenLine, terminalRecords, terminalState } from '../analysis/scr
 import { Effects } from './effects.tsx'
 import { Prompt } from './prompt.tsx'
 import './terminal.css'
+import { countWhile } from '../../../trace/search.ts'
 
 const SCROLLBACK = 1000
 

@@ -5,8 +5,9 @@ import {
   chipTone,
   type FigureSource,
 } from '../../../analysis/lesson/figure.ts'
-import { countWhile, pushTo } from '../../../analysis/lesson/sorted.ts'
+import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import { countWhile } from '../../../trace/search.ts'
 
 const ROWS_SHOWN = 10
 

@@ -1,7 +1,8 @@
 /** Chooses what is in view: the highlighted items first, then as many recent ones as fit. */
 import type { Item } from '../../../analysis/lesson/model.ts'
-import { byRecord, countWhile } from '../../../analysis/lesson/sorted.ts'
+import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { NONE } from '../../../trace/record.ts'
+import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
 import { type Grid, type Spacing, spaceItems } from './spacing.ts'
 
