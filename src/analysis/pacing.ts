@@ -4,6 +4,7 @@
  */
 import { Growing } from '../trace/growing.ts'
 import { Kind } from '../trace/kinds.ts'
+import { LruCache } from '../trace/lru-cache.ts'
 import type { Layer } from '../trace/record.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
@@ -75,17 +76,14 @@ class Gathered {
   }
 }
 
-const gathered = new Map<Trace, Gathered>()
 /** Runs that are kept in mind: the one on the screen, the one before it, and one that is just arriving. */
-const KEPT = 3
+const gathered = new LruCache<Trace, Gathered>(3)
 
 function gather(trace: Trace): Gathered {
   let its = gathered.get(trace)
   if (!its) {
     its = new Gathered()
     gathered.set(trace, its)
-    const [oldest] = gathered.keys()
-    if (gathered.size > KEPT && oldest) gathered.delete(oldest)
   }
   return its.update(trace)
 }

@@ -15,6 +15,7 @@ import { scriptMetric } from '../metrics/script-metric.ts'
 import { EntityType } from '../trace/entities.ts'
 import type { Checker, FoldContext, Metric } from '../trace/fold.ts'
 import { EndReason, Kind } from '../trace/kinds.ts'
+import { LruCache } from '../trace/lru-cache.ts'
 import { type Chunk, type EntityId, NONE, type RecordingLevel } from '../trace/record.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import { SHELL_PROGRAM } from '../trace/terminal.ts'
@@ -301,8 +302,7 @@ function isSame(
 }
 
 /** What companions gave, the last few of them: all runs of a sweep are held against the same one. */
-const companions = new Map<string, RunSummary['metrics'] | null>()
-const COMPANIONS_MAX = 8
+const companions = new LruCache<string, RunSummary['metrics'] | null>(8)
 
 /** Null where it cannot be run: a fault may strike a machine that it does not have. */
 function* companion(
@@ -314,8 +314,6 @@ function* companion(
   const key = JSON.stringify([document, tuple, options])
   const known = companions.get(key)
   if (known !== undefined) return known
-  const [oldest] = companions.keys()
-  if (companions.size >= COMPANIONS_MAX && oldest !== undefined) companions.delete(oldest)
   const found = yield* ran(registry, document, tuple, options)
   companions.set(key, found)
   return found

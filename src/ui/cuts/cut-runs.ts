@@ -2,6 +2,7 @@
 
 import { changedSwitches } from '../../document/switches.ts'
 import type { CutOutcome, Enumeration } from '../../lab/cuts.ts'
+import { LruCache } from '../../trace/lru-cache.ts'
 import { type CutsJob, runCuts } from '../../worker/client-pool.ts'
 
 export interface CutProgress {
@@ -24,7 +25,7 @@ export function cutsKey({ document, tuple }: CutsJob): string {
 }
 
 class CutRuns {
-  private readonly kept = new Map<string, CutProgress>()
+  private readonly kept = new LruCache<string, CutProgress>(KEPT_MAX)
   private readonly listeners = new Set<() => void>()
   private abort: (() => void) | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
@@ -77,10 +78,7 @@ class CutRuns {
   }
 
   private keep(key: string, progress: CutProgress): void {
-    this.kept.delete(key)
     this.kept.set(key, progress)
-    const [oldest] = this.kept.keys()
-    if (this.kept.size > KEPT_MAX && oldest !== undefined) this.kept.delete(oldest)
     for (const listener of this.listeners) listener()
   }
 }

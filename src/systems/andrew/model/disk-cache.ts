@@ -1,6 +1,7 @@
 /** Whole files on a workstation's disk. They are written in the background, and recent ones stay in memory. */
 
 import { contentHash, DiskRead, DiskWrite, Fork, type Step } from '../../../kernel/api.ts'
+import { LruCache } from '../../../trace/lru-cache.ts'
 import { blocksOf } from './contents.ts'
 import { type Attributes, BLOCK_BYTES } from './protocol.ts'
 
@@ -13,8 +14,7 @@ interface Copy {
 
 export class DiskCache {
   private readonly copies = new Map<number, Copy>()
-  /** Least recently used first. */
-  private readonly memory = new Map<Copy, Uint8Array>()
+  private readonly memory = new LruCache<Copy, Uint8Array>()
   private freeBytes: number
   private nextBlock = 0
 
@@ -52,7 +52,7 @@ export class DiskCache {
   }
 
   private touch(copy: Copy, bytes: Uint8Array): void {
-    if (!this.memory.delete(copy)) this.freeBytes -= copy.size
+    if (!this.memory.has(copy)) this.freeBytes -= copy.size
     this.memory.set(copy, bytes)
     for (const oldest of this.memory.keys()) {
       if (this.freeBytes >= 0) return

@@ -1,5 +1,6 @@
 /** An NFS-like client: blocks on demand, attributes checked at every open, and synchronous writes. */
 import { GetTime, type Step } from '../../../kernel/api.ts'
+import { LruCache } from '../../../trace/lru-cache.ts'
 import {
   FileError,
   type FileStatus,
@@ -13,16 +14,15 @@ const ATTRIBUTES_NS = 3e9
 
 export class NfsClient implements DirectoryClient {
   private readonly server: Connection
-  private readonly capacity: number
   /** Never stale, because files are neither removed nor renamed. */
   private readonly names = new Map<string, number>()
   private readonly attributes = new Map<number, Status & { time: number }>()
-  /** By file, version and offset; least recently used first. */
-  private readonly blocks = new Map<string, Uint8Array>()
+  /** By file, version and offset. */
+  private readonly blocks: LruCache<string, Uint8Array>
 
   constructor(server: Connection, memoryBytes: number) {
     this.server = server
-    this.capacity = memoryBytes / BLOCK_BYTES
+    this.blocks = new LruCache(memoryBytes / BLOCK_BYTES)
   }
 
   stat(path: string): Step<FileStatus | null> {
@@ -85,9 +85,7 @@ export class NfsClient implements DirectoryClient {
       const key = `${fid} ${version} ${at}`
       const block =
         this.blocks.get(key) ?? (yield* this.server.read(Request.readBlock, fid, String(at))).bytes
-      this.blocks.delete(key)
-      const [oldest = key] = this.blocks.set(key, block).keys()
-      if (this.blocks.size > this.capacity) this.blocks.delete(oldest)
+      this.blocks.set(key, block)
       bytes.set(block.subarray(Math.max(0, offset - at), end - at), Math.max(0, at - offset))
     }
     return bytes

@@ -13,6 +13,7 @@ import {
   Send,
 } from '../../../kernel/api.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { LruCache } from '../../../trace/lru-cache.ts'
 import { Code, PAGES_MAX } from './protocol.ts'
 
 export const MAPPER_ARGS = {
@@ -44,8 +45,7 @@ interface ResidentPage {
 }
 
 export class Mapping {
-  /** Least recently used first. */
-  private readonly resident = new Map<number, ResidentPage>()
+  private readonly resident = new LruCache<number, ResidentPage>()
   private readonly args: Arguments<typeof MAPPER_ARGS>
   private readonly buffer: Segment
   private readonly remote: boolean
@@ -99,7 +99,6 @@ export class Mapping {
   /** Loads the first byte of a page. */
   *touch(page: number): Step<ResidentPage> {
     const copy = this.resident.get(page) ?? (yield* this.fault(page))
-    this.resident.delete(page)
     this.resident.set(page, copy)
     yield* Compute(1000)
     yield* Emit(Kind.mappedLoad, null, page, copy.bytes[0])
@@ -109,7 +108,7 @@ export class Mapping {
   private *fault(page: number): Step<ResidentPage> {
     const start = yield* GetTime()
     yield* Emit(Kind.mappedFault, null, page)
-    const [oldest = 0] = this.resident.keys()
+    const oldest = this.resident.oldestKey() ?? 0
     if (this.resident.size >= this.args.residentPages) yield* this.drop(oldest, 'evicted')
     const { value } = yield* this.call(Code.pageIn, page, 'write')
     yield* Emit(

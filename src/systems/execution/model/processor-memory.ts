@@ -2,6 +2,7 @@
 import { type Arguments, arg, Emit, type Step } from '../../../kernel/api.ts'
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import { Kind } from '../../../trace/kinds.ts'
+import { LruCache } from '../../../trace/lru-cache.ts'
 import { programOf } from './job-number.ts'
 import { memoryText } from './run-server/load-report.ts'
 
@@ -23,8 +24,7 @@ interface Text {
 export class ProcessorMemory {
   readonly size: MemorySize
   private jobs = 0
-  /** Least recently used first. */
-  private readonly texts = new Map<number, Text>()
+  private readonly texts = new LruCache<number, Text>()
 
   constructor(size: MemorySize) {
     this.size = size
@@ -49,7 +49,6 @@ export class ProcessorMemory {
     const text = this.texts.get(program)
     const tookKB = jobKB + (text ? 0 : textKB)
     this.jobs++
-    this.texts.delete(program)
     if (textKB > 0)
       this.texts.set(program, { users: (text?.users ?? 0) + 1, loaded: text?.loaded ?? false })
     const dropped: number[] = []

@@ -1,4 +1,6 @@
 /** An LRU cache of disk blocks. */
+import { LruCache } from '../../../../trace/lru-cache.ts'
+
 export interface CachedBlock {
   readonly block: number
   bytes: Uint8Array
@@ -10,8 +12,7 @@ export interface CachedBlock {
 
 export class BlockCache {
   readonly capacity: number
-  /** Least recently used first. */
-  private readonly kept = new Map<number, CachedBlock>()
+  private readonly kept = new LruCache<number, CachedBlock>()
 
   constructor(capacity: number) {
     this.capacity = capacity
@@ -28,9 +29,7 @@ export class BlockCache {
   /** Marks the block as most recently used. */
   use(block: number): CachedBlock | undefined {
     const found = this.kept.get(block)
-    if (!found) return undefined
-    this.kept.delete(block)
-    this.kept.set(block, found)
+    if (found) this.kept.set(block, found)
     return found
   }
 
@@ -43,7 +42,6 @@ export class BlockCache {
 
   /** The caller has made room. */
   put(kept: CachedBlock): void {
-    this.kept.delete(kept.block)
     this.kept.set(kept.block, kept)
   }
 
