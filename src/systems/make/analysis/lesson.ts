@@ -80,7 +80,7 @@ function describeWorkers(lesson: Lesson, hosts: readonly string[]): Loads {
     const worker = type === 'processDestroyed' ? entity : lesson.trace.parentOf(entity)
     if (type === 'jobOpen') {
       const slot = [...jobs, null].indexOf(null)
-      const name = baseName(record.text)
+      const name = baseName(record.label)
       jobs[slot] = { worker, name }
       schedule.begin(record, rowOf(slot), name)
       lesson.span(record, lesson.trace.closeOf(index), host, name)
@@ -110,13 +110,13 @@ function describeWorkers(lesson: Lesson, hosts: readonly string[]): Loads {
 function describeMaster(lesson: Lesson): void {
   const ready = new Map<number, number>()
   for (const record of lesson.records('jobReady', 'jobGiven', 'jobLost', 'jobReturned')) {
-    const { type, entity, b } = record
+    const { type, entity, file } = record
     const jobs = Math.max(0, (ready.get(entity) ?? 0) + (type === 'jobGiven' ? -1 : 1))
     ready.set(entity, jobs)
     lesson.row(record, entity, 'Ready', [count(jobs, 'job')])
     if (type === 'jobLost' || type === 'jobReturned')
       lesson.row(record, entity, 'Requeued', [
-        { text: baseName(madeName(lesson.trace, entity, b)), tone: 'loss' },
+        { text: baseName(madeName(lesson.trace, entity, file)), tone: 'loss' },
       ])
   }
   for (const record of lesson.records('makeBegun', 'remakeBegun', 'change:value'))
@@ -124,7 +124,7 @@ function describeMaster(lesson: Lesson): void {
       lesson.status(
         record,
         record.host,
-        `${count(record.type === 'change:value' ? record.b : record.a, 'job')} left`,
+        `${count(record.type === 'change:value' ? record.after : record.jobs, 'job')} left`,
         'pending',
       )
   for (const record of lesson.records('makeEnded', 'remakeEnded'))
@@ -133,7 +133,7 @@ function describeMaster(lesson: Lesson): void {
     lesson.status(record, record.host, 'build failed', 'loss')
   for (const record of lesson.records('fileTouched'))
     lesson.row(record, record.host, 'Edited', [
-      baseName(madeName(lesson.trace, record.entity, record.a)),
+      baseName(madeName(lesson.trace, record.entity, record.file)),
     ])
 }
 
@@ -142,7 +142,7 @@ function describeFileServer(lesson: Lesson): void {
   const { trace, setup } = lesson
   const servers = new Map<string, { readers: Set<string>; built: number }>()
   for (const record of lesson.records('inputOpened', 'inputRead', 'jobClose', 'processDestroyed')) {
-    const { type, entity, index, a } = record
+    const { type, entity, index } = record
     const worker = trace.nameOf(entity).replace(/[#/].*/, '')
     const server = setup.programs?.[worker]?.args.server
     if (typeof server !== 'string') continue
@@ -151,11 +151,11 @@ function describeFileServer(lesson: Lesson): void {
     if (type === 'inputOpened') state.readers.add(worker)
     if (type === 'inputOpened' || state.readers.delete(worker))
       lesson.row(record, server, 'Reading', [count(state.readers.size, 'worker')])
-    if (type === 'jobClose' && a === 1)
+    if (type === 'jobClose' && record.wasBuilt)
       lesson.row(record, server, 'Built', [count(++state.built, 'file')], { durable: true })
     if (type === 'inputRead')
       lesson.message(index - 1, server, [{ to: entity, at: index }], {
-        label: `file ${baseName(madeName(trace, entity, a))}`,
+        label: `file ${baseName(madeName(trace, entity, record.file))}`,
         tone: 'reply',
       })
   }

@@ -2,7 +2,7 @@
 
 import { perTrace } from '../../../analysis/per-trace.ts'
 import { Growing } from '../../../trace/growing.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import { kindNumber, type RecordName } from '../../../trace/named-record.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
 import type { Trace } from '../../../trace/trace.ts'
 
@@ -31,13 +31,21 @@ const STEPS = Object.keys(JOB_STEPS) as JobStep[]
 /** The last record of each step that a job has taken, -1 where there is none, and how often it was lost. */
 export type StepsTaken = Record<JobStep, RecordIndex> & { losses: number }
 
-/** Make records outside the contiguous range. */
-const LATER_KINDS: ReadonlySet<number> = new Set([
-  Kind.jobStale,
-  Kind.jobReturned,
-  Kind.jobFailed,
-  Kind.jobPlaced,
-])
+const STEP_RECORDS = {
+  jobStale: 'stale',
+  jobReady: 'ready',
+  jobGiven: 'given',
+  jobOpen: 'opened',
+  jobDone: 'done',
+  jobFailed: 'failed',
+  jobLost: 'lost',
+  jobReturned: 'lost',
+} as const satisfies Partial<Record<RecordName, JobStep>>
+const KINDS = [
+  ...(Object.keys(STEP_RECORDS) as (keyof typeof STEP_RECORDS)[]),
+  ...(['makeBegun', 'makeEnded', 'fileNamed', 'fileNeeds', 'jobKnown', 'jobPlaced'] as const),
+]
+const KIND_NUMBERS: ReadonlySet<number> = new Set(KINDS.map((name) => kindNumber(name)))
 
 const NOT_TAKEN: StepsTaken = {
   stale: -1,
@@ -117,29 +125,22 @@ export class MakeIndex {
 
   private take(i: RecordIndex): void {
     const { trace } = this
-    const kind = trace.kind(i)
-    if ((kind < Kind.makeBegun || kind > Kind.programRead) && !LATER_KINDS.has(kind)) return
-    const [a, b] = [trace.a(i), trace.b(i)]
-    const entity = trace.entity(i)
-    if (kind === Kind.fileNamed && !this.names.has(entity)) this.names.set(entity, [])
+    if (!KIND_NUMBERS.has(trace.kind(i))) return
+    const record = trace.read(i, KINDS)
+    const { type, entity } = record
+    if (type === 'fileNamed' && !this.names.has(entity)) this.names.set(entity, [])
     const names = this.namesFor(entity)
-    if (names && kind === Kind.fileNamed) names[a] = trace.string(b)
-    if (names && kind === Kind.jobGiven) this.names.set(a, names)
-    if (names && kind === Kind.jobPlaced) this.names.set(trace.parentOf(a), names)
+    if (names && type === 'fileNamed') names[record.file] = record.label
+    if (names && type === 'jobGiven') this.names.set(record.worker, names)
+    if (names && type === 'jobPlaced') this.names.set(trace.parentOf(record.manager), names)
     this.first ??= names
     if (names !== this.first) return
-    if (kind === Kind.makeBegun) this.begun = i
-    else if (kind === Kind.makeEnded) this.ended = i
-    else if (kind === Kind.fileNamed) this.file(a).name = trace.string(b)
-    else if (kind === Kind.fileNeeds) this.file(a).needs.push(b)
-    else if (kind === Kind.jobKnown) this.file(a).ms = b
-    else if (kind === Kind.jobOpen) this.add('opened', i, a)
-    else if (kind === Kind.jobStale) this.add('stale', i, a)
-    else if (kind === Kind.jobReady) this.add('ready', i, a)
-    else if (kind === Kind.jobGiven) this.add('given', i, b)
-    else if (kind === Kind.jobDone) this.add('done', i, b)
-    else if (kind === Kind.jobFailed) this.add('failed', i, b)
-    else if (kind === Kind.jobLost || kind === Kind.jobReturned) this.add('lost', i, b)
+    if (type === 'makeBegun') this.begun = i
+    else if (type === 'makeEnded') this.ended = i
+    else if (type === 'fileNamed') this.file(record.file).name = record.label
+    else if (type === 'fileNeeds') this.file(record.file).needs.push(record.prerequisite)
+    else if (type === 'jobKnown') this.file(record.file).ms = record.durationMs
+    else if (type !== 'jobPlaced') this.add(STEP_RECORDS[type], i, record.file)
   }
 
   private add(step: JobStep, record: RecordIndex, file: number): void {

@@ -1,14 +1,13 @@
 /** File names and recipe times, for the checks. */
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 export class MadeFiles {
   private readonly names = new Map<number, string>()
   private readonly ms = new Map<number, number>()
 
   constructor(context: FoldContext) {
-    context.observe([Kind.fileNamed], ({ a, b }) => void this.names.set(a, context.stringOf(b)))
-    context.observe([Kind.jobKnown], ({ a, b }) => void this.ms.set(a, b))
+    context.on('fileNamed', ({ file, label }) => void this.names.set(file, label))
+    context.on('jobKnown', ({ file, durationMs }) => void this.ms.set(file, durationMs))
   }
 
   name(file: number): string {

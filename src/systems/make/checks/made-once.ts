@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { MadeFiles } from './made-files.ts'
 
@@ -10,22 +9,23 @@ export const madeOnce: Checker = {
   start(context, verdict) {
     const files = new MadeFiles(context)
     const given = new Map<number, EntityId>()
-    context.observe([Kind.jobReturned], ({ a, b }) => {
-      if (given.get(b) === a) given.delete(b)
+    context.on('jobReturned', ({ worker, file }) => {
+      if (given.get(file) === worker) given.delete(file)
     })
-    context.observe([Kind.jobLost], ({ a, b }) => {
+    context.on('jobLost', ({ worker, file }) => {
       // A restarted worker is a new process on the same host.
-      const before = given.get(b)
-      if (before !== undefined && context.parentOf(before) === context.parentOf(a)) given.delete(b)
+      const before = given.get(file)
+      if (before !== undefined && context.parentOf(before) === context.parentOf(worker))
+        given.delete(file)
     })
-    context.observe([Kind.remakeBegun], () => given.clear())
-    context.observe([Kind.jobGiven], ({ a, b, index }) => {
+    context.on('remakeBegun', () => given.clear())
+    context.on('jobGiven', ({ worker, file, index }) => {
       verdict.exercised()
-      const before = given.get(b)
-      given.set(b, a)
+      const before = given.get(file)
+      given.set(file, worker)
       if (before === undefined) return
-      const [one, two] = [context.nameOf(before), context.nameOf(a)]
-      verdict.broken(`${files.name(b)} was given to ${two}, and ${one} had it.`, index)
+      const [one, two] = [context.nameOf(before), context.nameOf(worker)]
+      verdict.broken(`${files.name(file)} was given to ${two}, and ${one} had it.`, index)
     })
     return {}
   },

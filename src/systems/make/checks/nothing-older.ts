@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { MadeFiles } from './made-files.ts'
 
@@ -16,21 +15,21 @@ export const nothingOlder: Checker = {
     /** Input checksums of each target's last build. */
     const read = new Map<number, Map<number, number>>()
     const now = new Map<number, number>()
-    context.observe([Kind.jobOpen], ({ entity, a }) => {
-      at.set(context.parentOf(entity), a)
-      making.set(entity, a)
-      read.set(a, new Map())
+    context.on('jobOpen', ({ entity, file }) => {
+      at.set(context.parentOf(entity), file)
+      making.set(entity, file)
+      read.set(file, new Map())
     })
-    context.observe([Kind.inputRead], ({ entity, a, b }) => {
+    context.on('inputRead', ({ entity, file: input, checksum }) => {
       const file = at.get(entity)
-      if (file !== undefined) read.get(file)?.set(a, b)
+      if (file !== undefined) read.get(file)?.set(input, checksum)
     })
-    context.observe([Kind.jobClose], ({ entity, a, b }) => {
+    context.on('jobClose', ({ entity, wasBuilt, checksum }) => {
       const file = making.get(entity)
-      if (file !== undefined && a === 1) now.set(file, b)
+      if (file !== undefined && wasBuilt) now.set(file, checksum)
     })
-    context.observe([Kind.fileTouched], ({ a, b }) => void now.set(a, b))
-    context.observe([Kind.remakeEnded], ({ index }) => {
+    context.on('fileTouched', ({ file, checksum }) => void now.set(file, checksum))
+    context.on('remakeEnded', ({ index }) => {
       verdict.exercised()
       for (const [file, inputs] of read)
         for (const [input, sum] of inputs)

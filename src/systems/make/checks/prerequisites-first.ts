@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { MadeFiles } from './made-files.ts'
 
 export const prerequisitesFirst: Checker = {
@@ -9,14 +8,14 @@ export const prerequisitesFirst: Checker = {
   start(context, verdict) {
     const files = new MadeFiles(context)
     const made = new Set<number>()
-    context.observe([Kind.jobDone], ({ b }) => void made.add(b))
-    context.observe([Kind.jobStale], ({ a }) => void made.delete(a))
-    context.observe([Kind.inputOpened], ({ entity, a, index }) => {
-      if (!files.isMade(a)) return
+    context.on('jobDone', ({ file }) => void made.add(file))
+    context.on('jobStale', ({ file }) => void made.delete(file))
+    context.on('inputOpened', ({ entity, file, index }) => {
+      if (!files.isMade(file)) return
       verdict.exercised()
-      if (made.has(a)) return
+      if (made.has(file)) return
       const who = context.nameOf(entity)
-      verdict.broken(`${who} opened ${files.name(a)} before it was built.`, index)
+      verdict.broken(`${who} opened ${files.name(file)} before it was built.`, index)
     })
     return {}
   },

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { MadeFiles } from './made-files.ts'
 
@@ -16,27 +15,27 @@ export const sameOutput: Checker = {
     const early = new Map<number, { readonly sum: number; readonly who: string }>()
     const differs = (file: number, who: string, index: number): void =>
       verdict.broken(`${who} read ${files.name(file)} as it was before this make.`, index)
-    context.observe([Kind.jobOpen], ({ entity, a }) => void job.set(entity, a))
-    context.observe([Kind.jobClose], ({ entity, a, b, index }) => {
+    context.on('jobOpen', ({ entity, file }) => void job.set(entity, file))
+    context.on('jobClose', ({ entity, wasBuilt, checksum, index }) => {
       const file = job.get(entity)
-      if (file === undefined || a === 0) return
+      if (file === undefined || !wasBuilt) return
       verdict.exercised()
       const before = written.get(file)
-      if (before !== undefined && before !== b)
+      if (before !== undefined && before !== checksum)
         verdict.broken(`Two builds of ${files.name(file)} wrote different bytes.`, index)
-      written.set(file, b)
+      written.set(file, checksum)
       const read = early.get(file)
-      if (read && read.sum !== b) differs(file, read.who, index)
+      if (read && read.sum !== checksum) differs(file, read.who, index)
       early.delete(file)
     })
     // An input was edited, so the contents may change.
-    context.observe([Kind.jobStale], ({ a }) => void written.delete(a))
-    context.observe([Kind.inputRead], ({ entity, a, b, index }) => {
-      if (!files.isMade(a)) return
-      const sum = written.get(a)
+    context.on('jobStale', ({ file }) => void written.delete(file))
+    context.on('inputRead', ({ entity, file, checksum, index }) => {
+      if (!files.isMade(file)) return
+      const sum = written.get(file)
       const who = context.nameOf(entity)
-      if (sum === undefined) early.set(a, { sum: b, who })
-      else if (sum !== b) differs(a, who, index)
+      if (sum === undefined) early.set(file, { sum: checksum, who })
+      else if (sum !== checksum) differs(file, who, index)
     })
     return {}
   },

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { MadeFiles } from './made-files.ts'
@@ -13,18 +12,18 @@ export const speedupBounded: Checker = {
     const needs = new Map<number, number[]>()
     const machines = new Set<EntityId>()
     let begun = 0
-    context.observe([Kind.fileNeeds], ({ a, b }) => {
-      const its = needs.get(a)
-      if (its) its.push(b)
-      else needs.set(a, [b])
+    context.on('fileNeeds', ({ file, prerequisite }) => {
+      const its = needs.get(file)
+      if (its) its.push(prerequisite)
+      else needs.set(file, [prerequisite])
     })
-    context.observe([Kind.makeBegun], ({ time }) => {
+    context.on('makeBegun', ({ time }) => {
       begun = time
     })
-    context.observe([Kind.jobOpen], ({ entity }) => {
+    context.on('jobOpen', ({ entity }) => {
       machines.add(context.parentOf(context.parentOf(entity)))
     })
-    context.observe([Kind.makeEnded], ({ time, index }) => {
+    context.on('makeEnded', ({ time, index }) => {
       verdict.exercised()
       const elapsed = (time - begun) / NS_PER_MS
       let work = 0

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { MadeFiles } from './made-files.ts'
 
@@ -19,17 +18,15 @@ export const virtualProcessors: Checker = {
     const end = (isGone: (operation: EntityId) => boolean): void => {
       for (const operation of [...running.keys()]) if (isGone(operation)) running.delete(operation)
     }
-    context.observe([Kind.processCreated], ({ b }) => {
-      if (context.stringOf(b) === PROGRAM) most++
+    context.on('processCreated', ({ program }) => {
+      if (program === PROGRAM) most++
     })
-    context.observe([Kind.crash], ({ entity }) => end((each) => hostOf(each) === entity))
-    context.observe([Kind.processDestroyed], ({ entity }) =>
-      end((each) => builderOf(each) === entity),
-    )
+    context.on('crash', ({ entity }) => end((each) => hostOf(each) === entity))
+    context.on('processDestroyed', ({ entity }) => end((each) => builderOf(each) === entity))
     /** Jobs that keep running after a failure detector gave up on them. */
     const orphans = new Set<EntityId>()
-    context.observe([Kind.jobLost, Kind.hostSuspected], ({ b }) => {
-      for (const [job, file] of running) if (file === b) orphans.add(job)
+    context.on(['jobLost', 'hostSuspected'], ({ file }) => {
+      for (const [job, target] of running) if (target === file) orphans.add(job)
     })
     const report = (says: string, byOrphan: boolean, because: number): void => {
       if (!byOrphan) verdict.broken(says, because)
@@ -40,15 +37,15 @@ export const virtualProcessors: Checker = {
           because,
         })
     }
-    context.observe([Kind.jobClose], ({ entity }) => void running.delete(entity))
-    context.observe([Kind.jobOpen], ({ entity, a, index }) => {
+    context.on('jobClose', ({ entity }) => void running.delete(entity))
+    context.on('jobOpen', ({ entity, file, index }) => {
       verdict.exercised()
-      const other = [...running].find(([, file]) => file === a)?.[0]
-      running.set(entity, a)
+      const other = [...running].find(([, target]) => target === file)?.[0]
+      running.set(entity, file)
       if (other !== undefined) {
         const [one, two] = [hostOf(other), hostOf(entity)].map((each) => context.nameOf(each))
         report(
-          `${two} started ${files.name(a)} while ${one} was building it.`,
+          `${two} started ${files.name(file)} while ${one} was building it.`,
           orphans.has(other),
           index,
         )

@@ -1,6 +1,5 @@
 /** Utilisation of the pool during a make. */
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { makeOf, took } from './makes.ts'
 
@@ -22,14 +21,14 @@ class Machines {
   ) {
     const { jobs } = this
     const hostOf = (operation: EntityId) => context.parentOf(context.parentOf(operation))
-    context.observe([Kind.processCreated], ({ entity, b, time }) => {
-      if (!PROGRAMS.has(context.stringOf(b))) return
+    context.on('processCreated', ({ entity, program, time }) => {
+      if (!PROGRAMS.has(program)) return
       before(time)
       const host = context.parentOf(entity)
       this.all.add(host)
       if (!jobs.has(host)) this.set(host, 0)
     })
-    context.observe([Kind.crash], ({ entity, time }) => {
+    context.on('crash', ({ entity, time }) => {
       before(time)
       this.set(entity, null)
     })
@@ -41,8 +40,8 @@ class Machines {
       this.set(host, had + by)
       after(host, had + by, time)
     }
-    context.observe([Kind.jobOpen], ({ entity, time }) => count(entity, 1, time))
-    context.observe([Kind.jobClose], ({ entity, time }) => count(entity, -1, time))
+    context.on('jobOpen', ({ entity, time }) => count(entity, 1, time))
+    context.on('jobClose', ({ entity, time }) => count(entity, -1, time))
   }
 
   /** Null for a crashed host. */
@@ -72,7 +71,7 @@ export const processorsIdlePercent: Metric = {
         since.delete(host)
       },
     )
-    context.observe([Kind.crash], ({ entity }) => void since.delete(entity))
+    context.on('crash', ({ entity }) => void since.delete(entity))
     return () => {
       const nanos = took(make)
       if (nanos === null || nanos === 0 || all.size === 0) return null

@@ -1,11 +1,8 @@
 /** Build time and its lower bounds. */
-import { CHANGE, Field, PROCESS_STATES } from '../../../trace/fields.ts'
+import { lastOf } from '../../../metrics/reducers.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { MS_PER_SECOND, NS_PER_SECOND } from '../../../trace/time-units.ts'
-
-const RECEIVING = PROCESS_STATES.indexOf('receiving')
 
 export interface Make {
   begun: number | null
@@ -15,11 +12,11 @@ export interface Make {
 
 export function makeOf(context: FoldContext): Make {
   const make: Make = { begun: null, ended: null, jobs: 0 }
-  context.observe([Kind.makeBegun], ({ time, a }) => {
+  context.on('makeBegun', ({ time, jobs }) => {
     make.begun = time
-    make.jobs = a
+    make.jobs = jobs
   })
-  context.observe([Kind.makeEnded], ({ time }) => {
+  context.on('makeEnded', ({ time }) => {
     make.ended = time
   })
   return make
@@ -57,12 +54,12 @@ export const jobsPerMinute: Metric = {
 function times(context: FoldContext): () => { readonly work: number; readonly path: number } {
   const needs = new Map<number, number[]>()
   const ms = new Map<number, number>()
-  context.observe([Kind.fileNeeds], ({ a, b }) => {
-    const its = needs.get(a)
-    if (its) its.push(b)
-    else needs.set(a, [b])
+  context.on('fileNeeds', ({ file, prerequisite }) => {
+    const its = needs.get(file)
+    if (its) its.push(prerequisite)
+    else needs.set(file, [prerequisite])
   })
-  context.observe([Kind.jobKnown], ({ a, b }) => void ms.set(a, b))
+  context.on('jobKnown', ({ file, durationMs }) => void ms.set(file, durationMs))
   return () => {
     let work = 0
     for (const each of ms.values()) work += each
@@ -106,17 +103,17 @@ export const workSeconds: Metric = {
 function serverBusy(context: FoldContext, make: Make): () => number {
   const servers = new Map<EntityId, number | null>()
   let busy = 0
-  context.observe([Kind.processCreated], ({ entity, b, time }) => {
-    if (context.stringOf(b) === 'file-server') servers.set(entity, time)
+  context.on('processCreated', ({ entity, program, time }) => {
+    if (program === 'file-server') servers.set(entity, time)
   })
   const add = (since: number, until: number): void => {
     if (make.begun === null) return
     busy += Math.max(0, Math.min(until, make.ended ?? until) - Math.max(since, make.begun))
   }
-  context.observe([CHANGE + Field.state], ({ entity, b, time }) => {
+  context.on('change:state', ({ entity, after, time }) => {
     const since = servers.get(entity)
     if (since === undefined) return
-    if (b === RECEIVING) {
+    if (after === 'receiving') {
       if (since !== null) add(since, time)
       servers.set(entity, null)
     } else if (since === null) servers.set(entity, time)
@@ -179,10 +176,10 @@ export const targetsRebuilt: Metric = {
   start(context) {
     const begun = new Set<number>()
     let again = 0
-    context.observe([Kind.remakeBegun], () => begun.clear())
-    context.observe([Kind.jobOpen], ({ a }) => {
-      if (begun.has(a)) again++
-      begun.add(a)
+    context.on('remakeBegun', () => begun.clear())
+    context.on('jobOpen', ({ file }) => {
+      if (begun.has(file)) again++
+      begun.add(file)
     })
     return () => again
   },
@@ -193,8 +190,8 @@ export const programState: Metric = {
   name: 'programState',
   start(context) {
     let sum: number | null = null
-    context.observe([Kind.programRead], ({ b }) => {
-      sum = b
+    context.on('programRead', ({ checksum }) => {
+      sum = checksum
     })
     return () => (sum === null ? null : (sum >>> 0).toString(16).padStart(8, '0'))
   },
@@ -206,10 +203,10 @@ export const remakeSeconds: Metric = {
   start(context) {
     let from: number | null = null
     let until: number | null = null
-    context.observe([Kind.fileTouched], ({ time }) => {
+    context.on('fileTouched', ({ time }) => {
       from = time
     })
-    context.observe([Kind.remakeEnded], ({ time }) => {
+    context.on('remakeEnded', ({ time }) => {
       until = time
     })
     return () => (from === null || until === null ? null : (until - from) / NS_PER_SECOND)
@@ -218,13 +215,7 @@ export const remakeSeconds: Metric = {
 /** Targets that are out of date after an edit. */
 export const jobsMadeAgain: Metric = {
   name: 'jobsMadeAgain',
-  start(context) {
-    let jobs: number | null = null
-    context.observe([Kind.remakeBegun], ({ a }) => {
-      jobs = a
-    })
-    return () => jobs
-  },
+  start: lastOf('remakeBegun', ({ jobs }) => jobs),
 }
 
 /** Found by a sweep over the processors. */

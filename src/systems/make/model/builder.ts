@@ -3,18 +3,16 @@ import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
-  CloseSpan,
+  BeginSpan,
   computeInTurns,
   defineProgram,
   Emit,
   message,
   Note,
-  OpenSpan,
   Result,
   Send,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { resultWords } from '../../../trace/send-results.ts'
 import { folded, sumOf } from './contents.ts'
 import { type Paging, readFile, tried, writeFile } from './file-pages.ts'
@@ -78,9 +76,9 @@ export function* build(
   file: number,
   job: JobDescription,
 ): Step<boolean> {
-  const span = yield* OpenSpan(Kind.jobOpen, 'job', file, job.name)
+  const span = yield* BeginSpan('jobOpen', { file, label: job.name }, 'job')
   const sum = yield* made(building, paging, file, job)
-  yield* CloseSpan(span, Kind.jobClose, sum === null ? 0 : 1, sum ?? 0)
+  yield* Emit('jobClose', { wasBuilt: sum !== null, checksum: sum ?? 0 }, span)
   return sum !== null
 }
 
@@ -93,10 +91,10 @@ function* made(
   if (building.takesExisting) return yield* readFile(paging, file)
   let read = sumOf(job.name)
   for (const each of job.reads) {
-    yield* Emit(Kind.inputOpened, null, each)
+    yield* Emit('inputOpened', { file: each })
     const sum = yield* readFile(paging, each)
     if (sum === null) return null
-    yield* Emit(Kind.inputRead, null, each, sum)
+    yield* Emit('inputRead', { file: each, checksum: sum })
     read = folded(read, sum)
   }
   yield* computeInTurns(Math.round(job.ms * 1e6), building.turnNs)

@@ -16,7 +16,6 @@ import {
   Send,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { beside } from '../../execution/model/machine-owner.ts'
 import { build } from './builder.ts'
 import type { Paging } from './file-pages.ts'
@@ -60,7 +59,7 @@ function* passOn(free: Pid[], sent: Map<Pid, Sent>, from: Pid, request: Message)
   }
   sent.set(from, { file: request.value, place, result: null })
   if (yield* Forward(request, from, place)) {
-    yield* Emit(Kind.jobTaken, null, jobsOf(sent), request.value)
+    yield* Emit('jobTaken', { jobs: jobsOf(sent), file: request.value })
     return
   }
   sent.delete(from)

@@ -12,7 +12,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 import { sumOf } from './contents.ts'
 import { type Paging, tried, writeFile } from './file-pages.ts'
@@ -32,14 +31,14 @@ export function* dueJobs(graph: MakeGraph, server: Pid): Step<readonly number[] 
     })
     if (!isTold) return null
     times.set(file, ms)
-    yield* Emit(Kind.writtenAt, null, file, ms)
+    yield* Emit('writtenAt', { file, modifiedMs: ms })
   }
   const stale = staleJobs(graph, (file) => times.get(file) ?? 0)
   const due: number[] = []
   for (const [file, older] of stale) {
     if (graph.files[file]?.kind !== 'job') continue
     due.push(file)
-    yield* Emit(Kind.jobStale, null, file, older)
+    yield* Emit('jobStale', { file, prerequisite: older })
   }
   return due
 }
@@ -64,7 +63,7 @@ export function* makeEditor({ master, server, pages, pageBytes, afterNs }: Editi
     yield* Send(master, message(Request.notEdited, file))
     return
   }
-  yield* Emit(Kind.fileTouched, null, file, sum)
+  yield* Emit('fileTouched', { file, checksum: sum })
   yield* Send(master, message(Request.makeAgain, file))
 }
 

@@ -18,7 +18,6 @@ import {
   SEGMENT_BYTES_MAX,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 import { Board, type BoardRules, JOB_ORDERS, type Out } from './board.ts'
 import { folded, sumOf } from './contents.ts'
@@ -88,8 +87,8 @@ export function* makeMaster(making: Making): Program {
   if ((yield* readFile(paging, 0)) === null) return yield* Note('The makefile cannot be read.')
   yield* emitGraph(state.board)
   const goal = graph.files[graph.goal]?.name ?? ''
-  yield* Emit(Kind.makeBegun, null, graph.order.length, goal)
-  for (const file of state.board.begin()) yield* Emit(Kind.jobReady, null, file)
+  yield* Emit('makeBegun', { jobs: graph.order.length, goal })
+  for (const file of state.board.begin()) yield* Emit('jobReady', { file })
   for (;;) {
     const { from, message: request } = yield* Receive()
     if (request.code === Request.whoIsOut) yield* nextAssignment(state, from, request)
@@ -110,9 +109,9 @@ function* emitGraph(board: Board<Pid>): Step<void> {
   const { graph } = board
   let told = 0
   for (const [number, file] of graph.files.entries()) {
-    yield* Emit(Kind.fileNamed, null, number, file.name)
-    for (const each of file.needs) yield* Emit(Kind.fileNeeds, null, number, each)
-    if (file.kind === 'job') yield* Emit(Kind.jobKnown, null, number, board.ms(number))
+    yield* Emit('fileNamed', { file: number, label: file.name })
+    for (const each of file.needs) yield* Emit('fileNeeds', { file: number, prerequisite: each })
+    if (file.kind === 'job') yield* Emit('jobKnown', { file: number, durationMs: board.ms(number) })
     told += 2 + file.needs.length
     if (told < RECORDS_PER_BURST && number < graph.files.length - 1) continue
     yield* Compute(told * LINE_NS)
@@ -128,7 +127,7 @@ function* takeIn(state: MasterState, workers: Workers, from: Pid, request: Messa
   const host = logicalHostOf(from)
   const isSame = (each: Pid) =>
     workers === 'machines' ? logicalHostOf(each) === host : each === from
-  const why = workers === 'machines' ? Kind.jobLost : Kind.jobReturned
+  const why = workers === 'machines' ? 'jobLost' : 'jobReturned'
   for (const job of board.heldBy(isSame))
     if (job.file !== finished || job.worker !== from) yield* requeue(state, job, why)
   const earlier = idle.findIndex((each) => each.from === from)
@@ -137,15 +136,15 @@ function* takeIn(state: MasterState, workers: Workers, from: Pid, request: Messa
   if (finished === 0) return false
   const begun = board.end(finished, from)
   if (!begun) return false
-  yield* Emit(Kind.jobDone, null, { process: from }, finished)
+  yield* Emit('jobDone', { worker: from, file: finished })
   yield* Show('jobs left', board.left)
-  for (const file of begun) yield* Emit(Kind.jobReady, null, file)
+  for (const file of begun) yield* Emit('jobReady', { file })
   return board.isOver
 }
 
 /** Like make without -k: assigns no more jobs and waits for the running ones. */
 function* takeFailed({ board }: MasterState, from: Pid, { value }: Message): Step<void> {
-  if (board.fail(value, from)) yield* Emit(Kind.jobFailed, null, { process: from }, value)
+  if (board.fail(value, from)) yield* Emit('jobFailed', { worker: from, file: value })
   yield* Reply(message(Result.ok), from)
 }
 
@@ -167,15 +166,15 @@ function* fail(state: MasterState): Step<void> {
   state.failureReported = true
   state.more = false
   yield* Show('make', 'failed')
-  yield* Emit(Kind.makeFailed, null, state.board.done, state.board.left)
+  yield* Emit('makeFailed', { jobs: state.board.done, abandoned: state.board.left })
 }
 
 function* requeue(
   { board }: MasterState,
   { file, worker, assignment }: Out<Pid>,
-  why: number,
+  why: 'jobLost' | 'jobReturned',
 ): Step<void> {
-  if (board.lose(file, worker, assignment)) yield* Emit(why, null, { process: worker }, file)
+  if (board.lose(file, worker, assignment)) yield* Emit(why, { worker, file })
 }
 
 /** Matches ready jobs with idle workers, or dismisses the workers at the end. */
@@ -188,7 +187,7 @@ function* assignJobs({ board, sheet, idle, more }: MasterState): Step<void> {
       yield* Reply(message(Result.refused), from)
       continue
     }
-    yield* Emit(Kind.jobGiven, null, { process: from }, file)
+    yield* Emit('jobGiven', { worker: from, file })
     const its = board.graph.files[file]
     const bytes = encodeSheet({
       ms: board.ms(file),
@@ -197,7 +196,7 @@ function* assignJobs({ board, sheet, idle, more }: MasterState): Step<void> {
     })
     if (!(yield* sendSheet(sheet, bytes, from, request, file))) {
       board.lose(file, from)
-      yield* Emit(Kind.jobLost, null, { process: from }, file)
+      yield* Emit('jobLost', { worker: from, file })
     }
   }
 }
@@ -234,7 +233,7 @@ function* takeBack(state: MasterState, from: Pid, { value, text }: Message): Ste
   // The assignment number protects a job that was reassigned to the rebooted host.
   const [worker, assignment] = text.split(' ').map(Number)
   const job = { file: value, worker: worker as Pid, assignment: assignment ?? 0 }
-  yield* requeue(state, job, Kind.jobLost)
+  yield* requeue(state, job, 'jobLost')
   yield* Reply(message(Result.ok), from)
 }
 
@@ -253,8 +252,8 @@ function* makeAgain(state: MasterState, { graph, rules, server }: Making, from: 
   const due = yield* dueJobs(graph, server)
   if (due === null) return yield* Note('The file server does not say when files were written.')
   state.board = new Board<Pid>(graph, rules, due)
-  yield* Emit(Kind.remakeBegun, null, due.length, graph.order.length - due.length)
-  for (const file of state.board.begin()) yield* Emit(Kind.jobReady, null, file)
+  yield* Emit('remakeBegun', { jobs: due.length, upToDate: graph.order.length - due.length })
+  for (const file of state.board.begin()) yield* Emit('jobReady', { file })
   state.second = true
   if (state.board.isOver) yield* finish(state)
 }
@@ -267,7 +266,7 @@ function* cancelRebuild(state: MasterState, from: Pid): Step<void> {
 /** Reads the output back to compute its checksum. */
 function* finish(state: MasterState): Step<void> {
   const { board, paging } = state
-  yield* Emit(state.second ? Kind.remakeEnded : Kind.makeEnded, null, board.done)
+  yield* Emit(state.second ? 'remakeEnded' : 'makeEnded', { jobs: board.done })
   yield* assignJobs(state)
   const products = productsOf(board.graph)
   let sum = sumOf('')
@@ -276,7 +275,7 @@ function* finish(state: MasterState): Step<void> {
     if (its === null) return yield* Note('The build output cannot be read.')
     sum = folded(sum, its)
   }
-  yield* Emit(Kind.programRead, null, products.length, sum)
+  yield* Emit('programRead', { files: products.length, checksum: sum })
 }
 
 /** The goal’s file, or those that its name stands for. */

@@ -15,9 +15,7 @@ import {
   Send,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { outcomeOf } from '../../../trace/send-results.ts'
-import { NoMachine } from '../records.ts'
 import { askForJob } from './builder.ts'
 import { decodeSheet, sheetBytes } from './order.ts'
 import { Request } from './protocol.ts'
@@ -52,10 +50,10 @@ function* runRemotely(placing: PlacementOptions, sheet: Segment, file: number): 
   for (;;) {
     const manager = yield* named(placing, file)
     if (manager === null) return Result.failed
-    yield* Emit(Kind.jobPlaced, null, { process: manager }, file)
+    yield* Emit('jobPlaced', { manager, file })
     const answer = yield* Send(manager, message(Request.runJob, file, '', grant))
     if (answer.message?.code === Result.retry) {
-      yield* Emit(Kind.noMachine, null, file, NoMachine.noRoom)
+      yield* Emit('noMachine', { file, reason: 'noRoom' })
       yield* Delay(placing.againNs)
       continue
     }
@@ -64,7 +62,7 @@ function* runRemotely(placing: PlacementOptions, sheet: Segment, file: number): 
     const became =
       doubtful && placing.asksInDoubt ? yield* whatBecame(placing, manager, file) : Result.unheardOf
     if (became === Result.ok || became === Result.failed) return became
-    yield* Emit(Kind.machineGone, null, { process: manager }, file)
+    yield* Emit('machineGone', { manager, file })
     return became
   }
 }
@@ -78,7 +76,7 @@ function* named({ runServer, againNs }: PlacementOptions, file: number): Step<Pi
     const { message: answer } = yield* Send(runServer, message(Request.whichHost, file))
     const manager = (answer?.value ?? NO_PROCESS) as Pid
     if (manager !== NO_PROCESS) return manager
-    yield* Emit(Kind.noMachine, null, file, answer ? NoMachine.noneKnown : NoMachine.serverSilent)
+    yield* Emit('noMachine', { file, reason: answer ? 'noneKnown' : 'serverSilent' })
     const now = yield* GetTime()
     since ??= now
     if (now - since >= NO_HOST_NS) return null
@@ -101,7 +99,7 @@ function* whatBecame({ againNs }: PlacementOptions, manager: Pid, file: number):
     else break
     yield* Delay(againNs)
   }
-  yield* Emit(Kind.hostSuspected, null, { process: manager }, file)
+  yield* Emit('hostSuspected', { manager, file })
   return Result.unheardOf
 }
 

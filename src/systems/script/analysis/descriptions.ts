@@ -3,16 +3,17 @@ import type { Descriptions } from '../../../analysis/told.ts'
 import { EntityType } from '../../../trace/entities.ts'
 
 export const descriptions = {
-  messagePosted: ({ trace, entity, a, b }) => {
+  messagePosted: ({ trace, entity, recipient, message }) => {
     const sender = processName(trace, trace.within(entity, EntityType.process))
-    return `${sender} sends ${trace.string(b)}${a < 0 ? '' : ` to ${trace.nameOf(a)}`}.`
+    return `${sender} sends ${message}${recipient < 0 ? '' : ` to ${trace.nameOf(recipient)}`}.`
   },
-  messageTaken: ({ trace, a, b }) => `${processName(trace, a)} receives ${trace.string(b)}.`,
+  messageTaken: ({ trace, recipient, message }) =>
+    `${processName(trace, recipient)} receives ${message}.`,
   waitTimedOut: ({ trace, entity }) => `${processName(trace, entity)} times out.`,
-  variableSaved: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} writes ${trace.string(b)} to stable storage.`,
-  scriptMarked: ({ trace, entity, b }) => `${processName(trace, entity)}: ${trace.string(b)}.`,
-  scriptShows: ({ trace, entity, b }) => `${processName(trace, entity)} shows ${trace.string(b)}.`,
-  scriptFailed: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} **fails**. ${trace.string(b).replace(/\.?$/, '.')}`,
+  variableSaved: ({ trace, entity, assignment }) =>
+    `${processName(trace, entity)} writes ${assignment} to stable storage.`,
+  scriptMarked: ({ trace, entity, label }) => `${processName(trace, entity)}: ${label}.`,
+  scriptShows: ({ trace, entity, label }) => `${processName(trace, entity)} shows ${label}.`,
+  scriptFailed: ({ trace, entity, error }) =>
+    `${processName(trace, entity)} **fails**. ${error.replace(/\.?$/, '.')}`,
 } satisfies Descriptions

@@ -4,7 +4,6 @@ import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.
 import { EntityType } from '../../../trace/entities.ts'
 import { formatValue, readValue } from '../../../trace/expression/syntax.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { SHOWN_AS } from '../records.ts'
 
 export function describeLesson(lesson: Lesson): void {
   splitLocalLanes(lesson)
@@ -12,22 +11,22 @@ export function describeLesson(lesson: Lesson): void {
   describeVariables(lesson)
   describeSaved(lesson)
   for (const record of lesson.records('scriptMarked'))
-    lesson.mark(record, record.entity, record.text)
+    lesson.mark(record, record.entity, record.label)
   for (const record of lesson.records('scriptFailed'))
     lesson.mark(record, record.entity, 'script error', 'loss')
 }
 
 function describeMessages(lesson: Lesson): void {
   const posted = new Map(lesson.records('messagePosted').map((record) => [record.entity, record]))
-  lesson.nameMessages(({ exchange }) => posted.get(exchange)?.text)
+  lesson.nameMessages(({ exchange }) => posted.get(exchange)?.message)
   // A message within one machine has no frame.
-  for (const { entity, index, a: to, text } of lesson.records('messageTaken')) {
+  for (const { entity, index, recipient: to, message } of lesson.records('messageTaken')) {
     const sent = posted.get(entity)
     const from = lesson.trace.parentOf(entity)
     if (!sent || lesson.trace.parentOf(from) !== lesson.trace.parentOf(to)) continue
     lesson.node(from)
     lesson.node(to)
-    lesson.message(sent, from, [{ to, at: index }], text)
+    lesson.message(sent, from, [{ to, at: index }], message)
   }
 }
 
@@ -41,11 +40,12 @@ function rowLabel({ trace, setup }: Lesson, process: EntityId, label: string): s
 function describeVariables(lesson: Lesson): void {
   lesson.omit('variables')
   const chosen = new Map<EntityId, Set<string>>()
-  for (const { entity, a, text } of lesson.records('scriptShows'))
-    chosen.set(entity, (chosen.get(entity) ?? new Set()).add(`${SHOWN_AS[a]} ${text}`))
-  const bars = new Map<EntityId, LessonRecord>()
+  for (const { entity, display, label } of lesson.records('scriptShows'))
+    chosen.set(entity, (chosen.get(entity) ?? new Set()).add(`${display} ${label}`))
+  const bars = new Map<EntityId, LessonRecord<'change:value' | 'change:text'>>()
   for (const record of lesson.records('change:value', 'change:text')) {
-    const { name, text } = record
+    const { name } = record
+    const text = String(record.after)
     const process = lesson.trace.parentOf(record.entity)
     const shown = chosen.get(process)
     if (!shown || shown.has(`row ${name}`)) {
@@ -57,11 +57,11 @@ function describeVariables(lesson: Lesson): void {
     const isBar = shown.has(`bar ${text}`)
     lesson.status(record, process, text, isBar ? 'strong' : 'plain')
     const open = bars.get(process)
-    if (open) lesson.span(open, record, process, open.text)
+    if (open) lesson.span(open, record, process, String(open.after))
     if (isBar) bars.set(process, record)
     else bars.delete(process)
   }
-  for (const [process, open] of bars) lesson.span(open, undefined, process, open.text)
+  for (const [process, open] of bars) lesson.span(open, undefined, process, String(open.after))
 }
 
 function describeSaved(lesson: Lesson): void {
@@ -70,7 +70,7 @@ function describeSaved(lesson: Lesson): void {
     const label = rowLabel(lesson, record.entity, 'saved')
     const key = `${record.host} ${label}`
     const row = rows.get(key) ?? new Map<string, string>()
-    rows.set(key, row.set(record.text.split(' ')[0] as string, record.text))
+    rows.set(key, row.set(record.assignment.split(' ')[0] as string, record.assignment))
     lesson.row(record, record.entity, label, [...row.values()], { durable: true })
   }
 }

@@ -3,7 +3,6 @@ import type { Step } from '../../../kernel/api.ts'
 import { Emit, ReceiveDatagram, SEGMENT_BYTES_MAX, Transmit } from '../../../kernel/api.ts'
 import { asNumber } from '../../../trace/expression/evaluate.ts'
 import { formatValue, type Value } from '../../../trace/expression/syntax.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { PostOp, Timeout } from '../../../trace/script.ts'
 import { NO_MESSAGE, ScriptError } from './script-expressions.ts'
 import { pidFor, type ScriptState } from './script-values.ts'
@@ -29,7 +28,7 @@ export function* post({ post: what }: PostOp, state: ScriptState): Step {
     const number = (lasting.posted.get(name) ?? 0) + 1
     lasting.posted.set(name, number)
     const about = { of: self, what: name, number }
-    yield* Emit(Kind.messagePosted, about, { process: to }, labelOf(name, fields))
+    yield* Emit('messagePosted', { recipient: to, message: labelOf(name, fields) }, about)
     yield* Transmit(to, { type: 'POST', words: [], text, filler: 0, about })
   }
 }
@@ -45,7 +44,7 @@ export function timeoutNs(timeoutMs: Timeout | undefined, { scope }: ScriptState
 
 export function* timedOut(state: ScriptState): Step {
   state.scope.incoming = NO_MESSAGE
-  yield* Emit(Kind.waitTimedOut, null)
+  yield* Emit('waitTimedOut', {})
 }
 
 /** Returns the message's name, or null after a timeout. */
@@ -62,7 +61,7 @@ export function* take(timeoutMs: Timeout | undefined, state: ScriptState): Step<
     const [name, fields] = JSON.parse(text) as [string, Fields]
     const sender = state.scripts.indexOf(datagram.from) + 1
     state.scope.incoming = { name, sender, fields: new Map(fields) }
-    yield* Emit(Kind.messageTaken, about, { process: state.self }, labelOf(name, fields))
+    yield* Emit('messageTaken', { recipient: state.self, message: labelOf(name, fields) }, about)
     return name
   }
 }

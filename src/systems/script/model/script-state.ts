@@ -1,7 +1,6 @@
 /** The operations that set, save and display a script's variables. */
 import { Emit, Random, type Step } from '../../../kernel/api.ts'
 import { formatValue } from '../../../trace/expression/syntax.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { ScriptOp, StateOp } from '../../../trace/script.ts'
 import { SHOWN_AS } from '../records.ts'
 import { keep, numberOf, type ScriptState } from './script-values.ts'
@@ -19,17 +18,17 @@ export function* stateOperation(op: StateOp, state: ScriptState): Step {
       yield* Random(numberOf(op.random.below, state, [1, 0x1_0000_0000])),
       state,
     )
-  else if ('mark' in op) yield* Emit(Kind.scriptMarked, null, 0, state.scope.text(op.mark))
+  else if ('mark' in op) yield* Emit('scriptMarked', { label: state.scope.text(op.mark) })
   else if ('save' in op)
     for (const name of op.save) {
       const value = state.variables.get(name) ?? 0
       state.lasting.saved.set(name, value)
-      yield* Emit(Kind.variableSaved, null, 0, `${name} = ${formatValue(value)}`)
+      yield* Emit('variableSaved', { assignment: `${name} = ${formatValue(value)}` })
     }
   else {
     const { rows = [], status, bars = [] } = op.show
     const chosen = { row: rows, status: status === undefined ? [] : [status], bar: bars }
-    for (const [i, how] of SHOWN_AS.entries())
-      for (const name of chosen[how]) yield* Emit(Kind.scriptShows, null, i, name)
+    for (const display of SHOWN_AS)
+      for (const label of chosen[display]) yield* Emit('scriptShows', { display, label })
   }
 }

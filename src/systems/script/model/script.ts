@@ -30,7 +30,6 @@ import {
   Suspend,
 } from '../../../kernel/api.ts'
 import { asList, isTrue } from '../../../trace/expression/evaluate.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type {
   ForOp,
   PostOp,
@@ -89,7 +88,7 @@ function* script(
   try {
     yield* carryOut(operations, state)
   } catch (error) {
-    if (error instanceof ScriptError) yield* Emit(Kind.scriptFailed, null, 0, error.message)
+    if (error instanceof ScriptError) yield* Emit('scriptFailed', { error: error.message })
     throw error
   }
 }

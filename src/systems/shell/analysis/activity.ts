@@ -30,20 +30,17 @@ const CHART_CHARACTERS = 90
 function transactionsOf(lesson: Lesson): Activity[] {
   const all: Activity[] = []
   const stacks = new Map<EntityId, Activity[]>()
-  for (const { type, entity, host, index, a, b } of lesson.records(
-    'workspaceOpened',
-    'workspaceClosed',
-    'processDestroyed',
-  )) {
+  for (const record of lesson.records('workspaceOpened', 'workspaceClosed', 'processDestroyed')) {
+    const { type, entity, host, index } = record
     const open = stacks.get(entity) ?? []
     if (type === 'workspaceOpened') {
-      const label = a > 1 ? 'nested transaction' : 'transaction'
+      const label = record.depth > 1 ? 'nested transaction' : 'transaction'
       const activity: Activity = { host, label, from: index, to: NONE, tone: 'pending' }
       stacks.set(entity, [...open, activity])
       all.push(activity)
       continue
     }
-    const isCommitted = type === 'workspaceClosed' && b === 1
+    const isCommitted = type === 'workspaceClosed' && record.wasCommitted
     for (const activity of open.splice(type === 'workspaceClosed' ? -1 : 0)) {
       activity.to = index
       activity.ending = isCommitted
@@ -56,12 +53,15 @@ function transactionsOf(lesson: Lesson): Activity[] {
 
 function outagesOf(lesson: Lesson): Activity[] {
   const repairs = lesson.records('reboot', 'cableHealed')
-  return lesson.records('crash', 'cableCut').map(({ type, entity, host, index, a }) => {
-    const isCrash = type === 'crash'
+  return lesson.records('crash', 'cableCut').map((fault) => {
+    const { entity, host, index } = fault
+    const isCrash = fault.type === 'crash'
     const repair = repairs.find(
       (each) =>
         each.index > index &&
-        (isCrash ? each.host === host : each.entity === entity && each.a === a),
+        (isCrash
+          ? each.host === host
+          : each.entity === entity && each.type === 'cableHealed' && each.metre === fault.metre),
     )
     return {
       host: isCrash ? host : NETWORK,
@@ -74,10 +74,10 @@ function outagesOf(lesson: Lesson): Activity[] {
 }
 
 /** The files of one commit reach a server's disk together, and share a mark. */
-function writesOf(stored: readonly LessonRecord[]): Write[] {
+function writesOf(stored: readonly LessonRecord<'replicaStored'>[]): Write[] {
   const writes: Write[] = []
-  for (const { index, time, host, text, a: version } of stored) {
-    const name = `${/[^/]+\/?$/.exec(text)?.[0] ?? text}${version < 0 ? ' deleted' : ''}`
+  for (const { index, time, host, path, version } of stored) {
+    const name = `${/[^/]+\/?$/.exec(path)?.[0] ?? path}${version < 0 ? ' deleted' : ''}`
     const last = writes.at(-1)
     if (last?.host === host && last.time === time) last.names.push(name)
     else writes.push({ index, time, host, names: [name] })
@@ -112,7 +112,7 @@ export function activityFigure(
   lesson: Lesson,
   programs: readonly Activity[],
   servers: readonly string[],
-  stored: readonly LessonRecord[],
+  stored: readonly LessonRecord<'replicaStored'>[],
 ): FigureSource {
   const { trace, setup } = lesson
   const timeOf = (index: RecordIndex): number =>

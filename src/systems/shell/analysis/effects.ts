@@ -21,6 +21,8 @@ export interface CommandEffects {
   readonly lessons: readonly string[]
 }
 
+const OUTCOMES = { abort: 'aborted', commit: 'committed' }
+
 const LESSONS: Readonly<Record<string, string>> = {
   LOCATE: 'name-lookup',
   READ: 'price-of-consistency',
@@ -38,16 +40,14 @@ const LESSONS: Readonly<Record<string, string>> = {
 function ownership(trace: Trace, command: number): (process: EntityId, at: RecordIndex) => boolean {
   const processes = new Set<EntityId>()
   const images = new Set<number>()
-  for (const { type, entity, a, b } of recordsOf(trace, [
-    'commandJoined',
-    'guestFrozen',
-    'guestThawed',
-  ])) {
-    if (type === 'guestFrozen' && processes.has(entity)) images.add(b)
-    else if (type === 'commandJoined' ? a === command : images.has(b)) processes.add(entity)
+  for (const record of recordsOf(trace, ['commandJoined', 'guestFrozen', 'guestThawed'])) {
+    const { type, entity } = record
+    if (type === 'guestFrozen' && processes.has(entity)) images.add(record.digest)
+    else if (type === 'commandJoined' ? record.command === command : images.has(record.digest))
+      processes.add(entity)
   }
   const [begun, ended] = recordsOf(trace, ['commandBegun', 'commandEnded']).filter(
-    ({ a }) => a === command,
+    (record) => record.command === command,
   )
   return (process, at) => {
     const isShell =
@@ -64,19 +64,18 @@ function ownership(trace: Trace, command: number): (process: EntityId, at: Recor
 export function commandEffects(run: LessonRun, command: number): CommandEffects {
   const { trace } = run
   const owns = ownership(trace, command)
-  const all = (type: RecordName): LessonRecord[] => recordsOf(trace, [type])
-  const own = (type: RecordName): LessonRecord[] =>
-    all(type).filter(({ entity, index }) => owns(entity, index))
+  const own = <K extends RecordName>(type: K): LessonRecord<K>[] =>
+    recordsOf(trace, [type]).filter(({ entity, index }) => owns(entity, index))
   const proposals = own('changeProposed')
   const writes = own('changeWrites')
-  const decisions = all('decided')
-  const transactions = proposals.map(({ b, index }, i) => {
-    const decision = decisions.find(({ name }) => name === `T${b}`)
+  const decisions = recordsOf(trace, ['decided'])
+  const transactions = proposals.map(({ transaction, index }, i) => {
+    const decision = decisions.find(({ name }) => name === `T${transaction}`)
     const paths = writes
       .filter((write) => write.index > index && write.index < (proposals[i + 1]?.index ?? NONE))
-      .map(({ text }) => text)
+      .map(({ path }) => path)
     return {
-      label: `T${b} ${paths.join(' ')}: ${decision ? ['aborted', 'committed'][decision.a] : 'undecided'}`,
+      label: `T${transaction} ${paths.join(' ')}: ${decision ? OUTCOMES[decision.decision] : 'undecided'}`,
       record: decision?.index ?? index,
     }
   })
@@ -89,7 +88,7 @@ export function commandEffects(run: LessonRun, command: number): CommandEffects 
   for (const packet of packets) {
     const isOwn =
       packet.program === 'file-coordinator'
-        ? proposals.some(({ b }) => b === packet.value)
+        ? proposals.some(({ transaction }) => transaction === packet.value)
         : owns(trace.parentOf(packet.exchange), packet.sent)
     const name = isOwn && nameOf({ ...packet, text: '' })
     if (!name) continue
@@ -122,7 +121,7 @@ export function commandEffects(run: LessonRun, command: number): CommandEffects 
       { title: 'Transactions', items: transactions },
     ],
     lessons: [
-      ...(tasks.some(({ text }) => text.startsWith('make')) ? ['parallel-make'] : []),
+      ...(tasks.some(({ line }) => line.startsWith('make')) ? ['parallel-make'] : []),
       ...[...messages.keys()].flatMap((name) => LESSONS[name] ?? []),
       'terminal-as-server',
     ],

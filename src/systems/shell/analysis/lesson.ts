@@ -36,7 +36,7 @@ function describeMachines(lesson: Lesson): void {
   const [runServer] = lesson.processes('run-server')
   const loads = new Map<EntityId, number>()
   for (const record of lesson.records('loadReported')) {
-    loads.set(lesson.trace.parentOf(record.a), record.b)
+    loads.set(lesson.trace.parentOf(record.manager), record.load)
     const up = [...loads.values()].filter((load) => load >= 0)
     const busy = up.filter((load) => load > 0).length
     if (runServer !== undefined)
@@ -62,15 +62,15 @@ function describePrograms(lesson: Lesson): Activity[] {
     'printEnded',
     'processDestroyed',
   )) {
-    const { type, entity, host, index, b } = record
+    const { type, entity, host, index } = record
     const current = running.get(entity)
     const label =
       type === 'guestThawed'
-        ? frozen.get(b)
-        : type.endsWith('Begun')
-          ? shortLabel(record.text)
+        ? frozen.get(record.digest)
+        : type === 'taskBegun' || type === 'printBegun'
+          ? shortLabel(type === 'taskBegun' ? record.line : record.file)
           : undefined
-    if (type === 'guestFrozen') frozen.set(b, current?.label)
+    if (type === 'guestFrozen') frozen.set(record.digest, current?.label)
     if (current) {
       current.to = index
       running.delete(entity)
@@ -90,17 +90,22 @@ function describeServers(lesson: Lesson, servers: readonly string[]): void {
     lesson.status(
       record,
       record.host,
-      record.text !== record.host ? `now ${record.text}` : record.a > 0 ? 'has files' : 'no files',
-      record.a > 0 ? 'plain' : 'muted',
+      record.machine !== record.host
+        ? `now ${record.machine}`
+        : record.replica > 0
+          ? 'has files'
+          : 'no files',
+      record.replica > 0 ? 'plain' : 'muted',
     )
   for (const record of lesson.records('replicaCaughtUp'))
     lesson.status(record, record.host, 'caught up', 'strong')
   for (const record of lesson.records('voted'))
-    if (record.a === 1) lesson.status(record, record.host, 'prepared', 'pending')
+    if (record.vote === 'yes') lesson.status(record, record.host, 'prepared', 'pending')
   for (const record of lesson.records('decided'))
     if (servers.includes(record.host))
-      lesson.status(record, record.host, record.a === 1 ? 'committed' : 'aborted')
-    else lesson.mark(record, record.host, record.a === 1 ? 'commit' : 'abort', 'strong')
+      lesson.status(record, record.host, record.decision === 'commit' ? 'committed' : 'aborted')
+    else
+      lesson.mark(record, record.host, record.decision === 'commit' ? 'commit' : 'abort', 'strong')
   for (const record of lesson.records('hintFailed'))
     lesson.mark(record, record.host, 'stale hint', 'timer')
 }
@@ -122,7 +127,7 @@ function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource
   const stored = lesson
     .records('replicaStored')
     .filter(
-      (record) => !record.text.endsWith('/') && (!record.name.includes('#') || isServing(record)),
+      (record) => !record.path.endsWith('/') && (!record.name.includes('#') || isServing(record)),
     )
   const isRemote = servers.map((server) =>
     lesson.setup.hosts.some(
@@ -131,8 +136,11 @@ function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource
   )
   return (now) => {
     const files = new Map<string, number[]>()
-    for (const { text, host, a } of now.past(stored))
-      files.set(text, (files.get(text) ?? servers.map(() => 0)).with(servers.indexOf(host), a))
+    for (const { path, host, version } of now.past(stored))
+      files.set(
+        path,
+        (files.get(path) ?? servers.map(() => 0)).with(servers.indexOf(host), version),
+      )
     const rows = [...files].map(([label, versions]) => ({
       label,
       cells: versions.map(
@@ -169,10 +177,13 @@ export function describeLesson(lesson: Lesson): void {
   lesson.figure('replicas', replicas)
   // A typed session has no story step to choose the figure, so `where` does.
   lesson.figure('activity', (now) =>
-    (now.past(tasks, 1)[0]?.text.startsWith('where ') ? replicas : activity)(now),
+    (now.past(tasks, 1)[0]?.line.startsWith('where ') ? replicas : activity)(now),
   )
   for (const record of lesson.records('commandBegun', 'textShown'))
-    lesson.event(record, `${record.host}: ${record.text}`)
+    lesson.event(
+      record,
+      `${record.host}: ${record.type === 'textShown' ? record.output : record.line}`,
+    )
   for (const record of lesson.records('promptShown'))
     lesson.event(record, `The shell on ${record.host} is ready.`)
 }

@@ -26,11 +26,12 @@ export interface TerminalState {
   readonly status: 'ready' | 'busy' | 'down'
 }
 
-export const terminalRecords = perTrace((trace) =>
-  recordsOf(trace, ['lineTyped', 'promptShown', 'commandBegun', 'textShown', 'crash', 'reboot']),
-)
+const KINDS = ['lineTyped', 'promptShown', 'commandBegun', 'textShown', 'crash', 'reboot'] as const
+type TerminalRecord = LessonRecord<(typeof KINDS)[number]>
 
-export function terminalState(records: readonly LessonRecord[], host: string): TerminalState {
+export const terminalRecords = perTrace((trace) => recordsOf(trace, KINDS))
+
+export function terminalState(records: readonly TerminalRecord[], host: string): TerminalState {
   const lines: ScreenLine[] = []
   const history: string[] = []
   const typedAhead: string[] = []
@@ -39,8 +40,11 @@ export function terminalState(records: readonly LessonRecord[], host: string): T
     depth: 0,
     status: 'ready',
   }
-  for (const { type, kind, index, a, text } of records.filter((record) => record.host === host)) {
-    if (type === 'promptShown') state = { directory: text, depth: a, status: 'ready' }
+  for (const record of records.filter((each) => each.host === host)) {
+    const { type, kind, index } = record
+    const text = 'line' in record ? record.line : 'output' in record ? record.output : ''
+    if (type === 'promptShown')
+      state = { directory: record.directory, depth: record.depth, status: 'ready' }
     else if (text === CLEAR_SCREEN) lines.length = 0
     else if (type === 'lineTyped') {
       if (text !== INTERRUPT) typedAhead.push(text)
@@ -48,7 +52,7 @@ export function terminalState(records: readonly LessonRecord[], host: string): T
     } else {
       if (type !== 'textShown') state = { ...state, status: type === 'crash' ? 'down' : 'busy' }
       typedAhead.splice(0, type === 'crash' ? typedAhead.length : Number(type === 'commandBegun'))
-      const command = type === 'crash' || type === 'reboot' ? 0 : a
+      const command = 'command' in record ? record.command : 0
       for (const [i, line] of screenText(kind, host, text).replace(/\n$/, '').split('\n').entries())
         lines.push({ key: `${index}-${i}`, record: index, command, text: line })
     }
@@ -57,13 +61,16 @@ export function terminalState(records: readonly LessonRecord[], host: string): T
 }
 
 function committedPaths(trace: Trace, prefix: number): string[] {
-  const newest = new Map<string, LessonRecord>()
+  const newest = new Map<string, LessonRecord<'replicaStored'>>()
   for (const record of recordsOf(trace, ['replicaStored'])) {
-    const path = record.text.replace(/\/$/, '')
-    if (record.index < prefix && Math.abs(record.a) > Math.abs(newest.get(path)?.a ?? 0))
+    const path = record.path.replace(/\/$/, '')
+    if (
+      record.index < prefix &&
+      Math.abs(record.version) > Math.abs(newest.get(path)?.version ?? 0)
+    )
       newest.set(path, record)
   }
-  return [...newest.values()].filter(({ a }) => a > 0).map(({ text }) => text)
+  return [...newest.values()].filter(({ version }) => version > 0).map(({ path }) => path)
 }
 
 /** Extends the last word as far as all candidates agree. */

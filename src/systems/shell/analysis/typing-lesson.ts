@@ -35,7 +35,7 @@ export function describeLesson(lesson: Lesson): void {
   const lines: string[] = []
   for (const record of lesson.records('keyPressed', 'lineDelivered')) {
     if (record.type === 'lineDelivered') lines.shift()
-    else if (record.text !== '\n') partial += record.text
+    else if (record.key !== '\n') partial += record.key
     else {
       lines.push(head(partial))
       partial = ''
@@ -45,14 +45,14 @@ export function describeLesson(lesson: Lesson): void {
     if (isServer) lesson.row(record, record.host, 'Unread', lines)
   }
   for (const record of lesson.records('focusChanged')) {
-    const host = trace.localName(trace.parentOf(record.a))
+    const host = trace.localName(trace.parentOf(record.focus))
     lesson.row(record, record.host, 'Focus', [host])
     lesson.mark(record, record.host, `focus ${host}`)
   }
   for (const record of lesson.records('inputAwaited'))
-    lesson.status(record, record.a, 'waits for input', 'pending')
+    lesson.status(record, record.reader, 'waits for input', 'pending')
   for (const record of lesson.records('readerWithdrawn'))
     lesson.mark(record, record.host, 'line kept', 'strong')
   for (const record of lesson.records('lineConsumed'))
-    lesson.row(record, record.host, 'Read', [head(record.text)])
+    lesson.row(record, record.host, 'Read', [head(record.line)])
 }

@@ -2,7 +2,6 @@
 
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { hostsNamedIn } from '../../../trace/terminal.ts'
 
 export const commandsEnd = livenessCheck({
@@ -11,10 +10,10 @@ export const commandsEnd = livenessCheck({
   says: 'Every command of a surviving shell finishes or reports an error.',
   deadlineMs: 30_000,
   track(context, operations) {
-    context.observe([Kind.commandBegun], (at) =>
-      operations.begin([at.entity, at.a], at, { what: `“${context.stringOf(at.b)}”` }),
+    context.on('commandBegun', (at) =>
+      operations.begin([at.entity, at.command], at, { what: `“${at.line}”` }),
     )
-    context.observe([Kind.commandEnded], ({ entity, a }) => operations.finish([entity, a]))
+    context.on('commandEnded', ({ entity, command }) => operations.finish([entity, command]))
   },
 })
 
@@ -23,8 +22,7 @@ export const noAddressInProgram: Checker = {
   label: 'no command names a host',
   says: 'No command line contains the name of a machine.',
   start(context, verdict) {
-    context.observe([Kind.commandBegun], ({ b, index }) => {
-      const line = context.stringOf(b)
+    context.on('commandBegun', ({ line, index }) => {
       const [host] = hostsNamedIn(line, context.setup)
       verdict.exercised()
       if (host) verdict.broken(`“${line}” names the host ${host}.`, index)
@@ -39,11 +37,10 @@ export const printedOnce: Checker = {
   says: 'A device starts each print job at most once, even across a reboot.',
   start(context, verdict) {
     const started = new Set<string>()
-    context.observe([Kind.printBegun], ({ entity, a, b, index }) => {
-      const key = `${context.parentOf(entity)} ${a}`
+    context.on('printBegun', ({ entity, ticket, file, index }) => {
+      const key = `${context.parentOf(entity)} ${ticket}`
       verdict.exercised()
-      if (started.has(key))
-        verdict.broken(`${context.stringOf(b)} is printed a second time.`, index)
+      if (started.has(key)) verdict.broken(`${file} is printed a second time.`, index)
       started.add(key)
     })
     return {}

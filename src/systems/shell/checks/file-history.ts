@@ -1,10 +1,9 @@
 /** The committed versions of each file, as the coordinators' decisions establish them. */
 
 import { Faults } from '../../../checks/faults.ts'
-import type { Emission, FoldContext, Verdict } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { FoldContext, Verdict } from '../../../trace/fold.ts'
 import { programOf } from '../../../trace/per-instance.ts'
-import type { EntityId, RecordIndex } from '../../../trace/record.ts'
+import type { EntityId, RecordHead, RecordIndex } from '../../../trace/record.ts'
 
 type Versions = [path: string, version: number][]
 
@@ -23,52 +22,52 @@ export class FileHistory {
   private readonly latest = new Map<string, { version: number; hosts: Set<EntityId> }>()
   private readonly damaged = new Set<EntityId>()
 
-  constructor(context: FoldContext, onCommit?: (proposal: Proposal, at: Emission) => void) {
+  constructor(context: FoldContext, onCommit?: (proposal: Proposal, at: RecordHead) => void) {
     this.context = context
     this.faults = new Faults(context)
     this.followProcesses()
     const proposals = new Map<string, Proposal>()
     let current: Proposal | undefined
-    context.observe([Kind.changeProposed], ({ entity, a, b }) => {
+    context.on('changeProposed', ({ entity, coordinator, transaction }) => {
       current = { client: entity, reads: [], writes: [] }
-      proposals.set(`${this.faults.hostOf(a)} T${b}`, current)
+      proposals.set(`${this.faults.hostOf(coordinator)} T${transaction}`, current)
     })
-    context.observe([Kind.changeReads, Kind.changeWrites], ({ kind, a, b }) =>
-      current?.[kind === Kind.changeReads ? 'reads' : 'writes'].push([context.stringOf(b), a]),
+    context.on(['changeReads', 'changeWrites'], ({ type, version, path }) =>
+      current?.[type === 'changeReads' ? 'reads' : 'writes'].push([path, version]),
     )
     const voters = new Map<string, EntityId[]>()
-    context.observe([Kind.voted], ({ entity }) =>
+    context.on('voted', ({ entity }) =>
       voters.set(context.localName(entity), [
         ...(voters.get(context.localName(entity)) ?? []),
         this.faults.hostOf(entity),
       ]),
     )
-    context.observe([Kind.decided], (at) => {
+    context.on('decided', (at) => {
       const host = this.faults.hostOf(at.entity)
       const name = context.localName(at.entity)
       const proposal = proposals.get(`${host} ${name}`)
       proposals.delete(`${host} ${name}`)
-      if (!proposal || at.a !== 1) return
+      if (!proposal || at.decision !== 'commit') return
       onCommit?.(proposal, at)
       const hosts = new Set([host, ...(voters.get(name) ?? [])])
       for (const [path, version] of proposal.writes)
         this.latest.set(this.key(proposal.client, path), { version, hosts })
     })
-    context.observe([Kind.diskReplaced, Kind.blockDecayed], ({ entity }) =>
+    context.on(['diskReplaced', 'blockDecayed'], ({ entity }) =>
       this.damaged.add(this.faults.hostOf(entity)),
     )
   }
 
   private followProcesses(): void {
     const { context, commands } = this
-    context.observe([Kind.commandBegun], ({ entity, a }) =>
-      this.systems.set(a, this.systemOf(entity)),
+    context.on('commandBegun', ({ entity, command }) =>
+      this.systems.set(command, this.systemOf(entity)),
     )
-    context.observe([Kind.commandJoined], ({ entity, a }) => commands.set(entity, a))
+    context.on('commandJoined', ({ entity, command }) => commands.set(entity, command))
     // A migrated program is a new entity with the same memory.
     const frozen = new Map<number, number>()
-    context.observe([Kind.guestFrozen], ({ entity, b }) => frozen.set(b, commands.get(entity) ?? 0))
-    context.observe([Kind.guestThawed], ({ entity, b }) => commands.set(entity, frozen.get(b) ?? 0))
+    context.on('guestFrozen', ({ entity, digest }) => frozen.set(digest, commands.get(entity) ?? 0))
+    context.on('guestThawed', ({ entity, digest }) => commands.set(entity, frozen.get(digest) ?? 0))
   }
 
   private systemOf(process: EntityId): string {

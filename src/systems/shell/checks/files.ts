@@ -1,7 +1,6 @@
 /** Invariants of the replicated file service. */
 
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { FileHistory } from './file-history.ts'
 
@@ -12,19 +11,18 @@ export const readsSeeCommits: Checker = {
   start(context, verdict) {
     const history = new FileHistory(context)
     const floors = new Map<EntityId, number>()
-    context.observe([Kind.quorumReadBegun], ({ entity, b }) =>
-      floors.set(entity, history.version(entity, context.stringOf(b)) ?? 0),
+    context.on('quorumReadBegun', ({ entity, path }) =>
+      floors.set(entity, history.version(entity, path) ?? 0),
     )
-    context.observe([Kind.quorumReadEnded], ({ entity, a, b, index }) => {
-      const path = context.stringOf(b)
+    context.on('quorumReadEnded', ({ entity, version, path, index }) => {
       const latest = history.version(entity, path) ?? 1
       verdict.exercised()
-      if (a < (floors.get(entity) ?? 0) || a > latest)
+      if (version < (floors.get(entity) ?? 0) || version > latest)
         history.report(
           verdict,
           entity,
           path,
-          `${context.nameOf(entity)} read version ${a} of ${path}, but version ${latest} is committed.`,
+          `${context.nameOf(entity)} read version ${version} of ${path}, but version ${latest} is committed.`,
           index,
         )
       floors.delete(entity)

@@ -2,7 +2,6 @@
 
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 interface Keyboard {
@@ -26,13 +25,12 @@ function followKeyboards(context: FoldContext): (process: EntityId) => Keyboard 
     keyboards.set(context.parentOf(process), keyboard)
     return keyboard
   }
-  context.observe([Kind.focusChanged], ({ entity, a }) => {
-    keyboardOf(entity).focus = identityOf(context, a)
+  context.on('focusChanged', ({ entity, focus }) => {
+    keyboardOf(entity).focus = identityOf(context, focus)
   })
-  context.observe([Kind.crash], ({ entity }) => keyboards.delete(entity))
-  context.observe([Kind.keyPressed], ({ entity, b, time }) => {
+  context.on('crash', ({ entity }) => keyboards.delete(entity))
+  context.on('keyPressed', ({ entity, key, time }) => {
     const keyboard = keyboardOf(entity)
-    const key = context.stringOf(b)
     if (key === '\n') keyboard.lines.push({ text: keyboard.partial, time })
     keyboard.partial = key === '\n' ? '' : keyboard.partial + key
   })
@@ -45,13 +43,13 @@ export const oneReader: Checker = {
   says: 'The terminal server delivers each line once, in order, to the program that has the focus.',
   start(context, verdict) {
     const keyboardOf = followKeyboards(context)
-    context.observe([Kind.lineDelivered], ({ entity, a, b, index }) => {
+    context.on('lineDelivered', ({ entity, reader, line, index }) => {
       const { focus, lines } = keyboardOf(entity)
       verdict.exercised()
-      if (lines.shift()?.text !== context.stringOf(b))
-        verdict.broken(`“${context.stringOf(b)}” is not the next line that was typed.`, index)
-      if (identityOf(context, a) !== focus)
-        verdict.broken(`${context.nameOf(a)} got a line while ${focus} had the focus.`, index)
+      if (lines.shift()?.text !== line)
+        verdict.broken(`“${line}” is not the next line that was typed.`, index)
+      if (identityOf(context, reader) !== focus)
+        verdict.broken(`${context.nameOf(reader)} got a line while ${focus} had the focus.`, index)
     })
     return {}
   },
@@ -64,12 +62,12 @@ export const inputOutlivesReader: Checker = {
   start(context, verdict) {
     const keyboardOf = followKeyboards(context)
     const deaths = new Map<EntityId, number>()
-    context.observe([Kind.processDestroyed], ({ entity, time }) => deaths.set(entity, time))
-    context.observe([Kind.lineDelivered], ({ entity, a, index }) => {
+    context.on('processDestroyed', ({ entity, time }) => deaths.set(entity, time))
+    context.on('lineDelivered', ({ entity, reader, index }) => {
       const typed = keyboardOf(entity).lines.shift()?.time ?? 0
       verdict.exercised()
-      if ((deaths.get(a) ?? typed) < typed)
-        verdict.broken(`A line was sent to ${context.nameOf(a)}, which had crashed.`, index)
+      if ((deaths.get(reader) ?? typed) < typed)
+        verdict.broken(`A line was sent to ${context.nameOf(reader)}, which had crashed.`, index)
     })
     return {}
   },
@@ -84,28 +82,28 @@ export const linesAreRead = livenessCheck({
     const focus = new Map<EntityId, EntityId>()
     const waiting = new Map<EntityId, number[]>()
     const lastKey = new Map<EntityId, number>()
-    context.observe([Kind.focusChanged], ({ entity, a }) => focus.set(context.parentOf(entity), a))
-    context.observe([Kind.keyPressed], (at) => {
+    context.on('focusChanged', ({ entity, focus: process }) =>
+      focus.set(context.parentOf(entity), process),
+    )
+    context.on('keyPressed', (at) => {
       const host = context.parentOf(at.entity)
-      lastKey.set(host, at.a)
-      if (context.stringOf(at.b) !== '\n') return
-      if (!waiting.get(host)?.push(at.a)) waiting.set(host, [at.a])
-      operations.begin([host, at.a], at, {
+      lastKey.set(host, at.keystroke)
+      if (at.key !== '\n') return
+      if (!waiting.get(host)?.push(at.keystroke)) waiting.set(host, [at.keystroke])
+      operations.begin([host, at.keystroke], at, {
         client: host,
-        what: `the line ending in key ${at.a}`,
+        what: `the line ending in key ${at.keystroke}`,
         needs: () => [focus.get(host) ?? host, ...(terminals.get(host) ?? [])],
       })
     })
     const terminals = new Map<EntityId, EntityId[]>()
-    context.observe([Kind.inputAwaited], ({ entity }) =>
-      terminals.set(faults.hostOf(entity), [entity]),
-    )
-    context.observe([Kind.lineDelivered], ({ entity }) =>
+    context.on('inputAwaited', ({ entity }) => terminals.set(faults.hostOf(entity), [entity]))
+    context.on('lineDelivered', ({ entity }) =>
       operations.finish([faults.hostOf(entity), waiting.get(faults.hostOf(entity))?.shift() ?? 0]),
     )
     // A remote echo proves that the program has the key.
-    context.observe([Kind.keyEchoed], ({ entity, a, b }) => {
-      if (a < 0 || b > 0)
+    context.on('keyEchoed', ({ entity, latencyUs, bytes }) => {
+      if (latencyUs < 0 || bytes > 0)
         operations.finish([faults.hostOf(entity), lastKey.get(faults.hostOf(entity)) ?? 0])
     })
   },

@@ -1,43 +1,40 @@
 /** Measurements of commands and of keyboard input. */
 
-import type { Emission, FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { FoldContext, Metric } from '../../../trace/fold.ts'
+import type { RecordName, RecordOf } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { hostsNamedIn, SHELL_PROGRAM } from '../../../trace/terminal.ts'
 
-function total(
+function total<K extends RecordName>(
   context: FoldContext,
-  kind: number,
-  amount: (at: Emission) => number = () => 1,
+  kind: K,
+  amount: (record: RecordOf<K>) => number = () => 1,
 ): () => number {
   let sum = 0
-  context.observe([kind], (at) => {
-    sum += amount(at)
+  context.on(kind, (record) => {
+    sum += amount(record)
   })
   return () => sum
 }
-
-const linesTyped = (context: FoldContext): (() => number) =>
-  total(context, Kind.keyPressed, ({ b }) => Number(context.stringOf(b) === '\n'))
 
 function countLookups(context: FoldContext): () => number {
   const sends = new Map<EntityId, number>()
   const seeking = new Set<EntityId>()
   let count = 0
-  context.observe([Kind.serversSought], ({ entity }) => seeking.add(entity))
+  context.on('serversSought', ({ entity }) => seeking.add(entity))
   const queries = new Set<EntityId>()
-  context.observe([Kind.sendOpen], ({ entity }) => {
+  context.on('sendOpen', ({ entity }) => {
     const process = context.parentOf(entity)
     if (seeking.delete(process)) queries.add(entity)
     sends.set(process, 0)
   })
-  context.observe([Kind.packetOut], ({ entity }) => {
+  context.on('packetOut', ({ entity }) => {
     const exchange = context.parentOf(entity)
     const process = context.parentOf(exchange)
     if (queries.has(exchange)) count++
     else sends.set(process, (sends.get(process) ?? 0) + 1)
   })
-  context.observe([Kind.hintFailed], ({ entity }) => {
+  context.on('hintFailed', ({ entity }) => {
     count += sends.get(entity) ?? 0
   })
   return () => count
@@ -46,31 +43,26 @@ function countLookups(context: FoldContext): () => number {
 /** Lines that a shell began to run. */
 const commandsRun: Metric = {
   name: 'commandsRun',
-  start: (context) => total(context, Kind.commandBegun),
+  start: (context) => total(context, 'commandBegun'),
 }
 
 /** Lines that ended with a nonzero exit status. */
 const commandsFailed: Metric = {
   name: 'commandsFailed',
-  start: (context) => total(context, Kind.commandEnded, ({ b }) => Number(b !== 0)),
+  start: (context) => total(context, 'commandEnded', ({ status }) => Number(status !== 0)),
 }
 
 /** Recipes that make started again after losing contact. */
 const recipesRetried: Metric = {
   name: 'recipesRetried',
-  start: (context) =>
-    total(context, Kind.taskBegun, ({ b }) => Number(context.stringOf(b).endsWith('(retry)'))),
+  start: (context) => total(context, 'taskBegun', ({ line }) => Number(line.endsWith('(retry)'))),
 }
 
 /** Host names in command lines. */
 const hostNamesTyped: Metric = {
   name: 'hostNamesTyped',
   start: (context) =>
-    total(
-      context,
-      Kind.commandBegun,
-      ({ b }) => hostsNamedIn(context.stringOf(b), context.setup).length,
-    ),
+    total(context, 'commandBegun', ({ line }) => hostsNamedIn(line, context.setup).length),
 }
 
 /** Frames of group queries for file servers, and of requests that followed a wrong hint. */
@@ -85,8 +77,12 @@ const scriptMs: Metric = {
   name: 'scriptMs',
   start(context) {
     const begun = new Map<number, number>()
-    context.observe([Kind.commandBegun], ({ a, time }) => begun.set(a, time))
-    return total(context, Kind.commandEnded, ({ a, time }) => (time - (begun.get(a) ?? time)) / 1e6)
+    context.on('commandBegun', ({ command, time }) => begun.set(command, time))
+    return total(
+      context,
+      'commandEnded',
+      ({ command, time }) => (time - (begun.get(command) ?? time)) / 1e6,
+    )
   },
 }
 
@@ -95,14 +91,14 @@ const framesPerLine: Metric = {
   name: 'framesPerLine',
   start(context) {
     // Counts until the last line is read, so that the idle end of the run does not.
-    const frames = total(context, Kind.packetOut)
-    const lines = linesTyped(context)
+    const frames = total(context, 'packetOut')
+    const lines = total(context, 'keyPressed', ({ key }) => Number(key === '\n'))
     let counted = 0
     let untilNs = 0
-    context.observe([Kind.keyPressed, Kind.lineConsumed], ({ time }) => {
+    context.on(['keyPressed', 'lineConsumed'], ({ time }) => {
       untilNs = time + 1e9
     })
-    context.observe([Kind.packetOut], ({ time }) => {
+    context.on('packetOut', ({ time }) => {
       if (time <= untilNs) counted = frames()
     })
     return () => (lines() > 0 ? counted / lines() : null)
@@ -114,7 +110,7 @@ const echoP95Ms: Metric = {
   name: 'echoP95Ms',
   start(context) {
     const times: number[] = []
-    context.observe([Kind.keyEchoed], ({ a }) => a >= 0 && times.push(a / 1000))
+    context.on('keyEchoed', ({ latencyUs }) => latencyUs >= 0 && times.push(latencyUs / 1000))
     return () => times.sort((a, b) => a - b)[Math.ceil(0.95 * times.length) - 1] ?? null
   },
 }
@@ -124,11 +120,11 @@ const displayMbps: Metric = {
   name: 'displayMbps',
   start(context) {
     let lastNs = 0
-    const bytes = total(context, Kind.keyEchoed, ({ b, time }) => {
+    const echoed = total(context, 'keyEchoed', ({ bytes, time }) => {
       lastNs = time
-      return b
+      return bytes
     })
-    return () => (lastNs > 0 ? (bytes() * 8000) / lastNs : null)
+    return () => (lastNs > 0 ? (echoed() * 8000) / lastNs : null)
   },
 }
 
@@ -136,15 +132,15 @@ const displayMbps: Metric = {
 const linesLost: Metric = {
   name: 'linesLost',
   start(context) {
-    const delivered = total(context, Kind.lineDelivered)
-    const consumed = total(context, Kind.lineConsumed)
-    let key = ''
-    context.observe([Kind.keyPressed], ({ b }) => {
-      key = context.stringOf(b)
+    const delivered = total(context, 'lineDelivered')
+    const consumed = total(context, 'lineConsumed')
+    let isEnter = false
+    context.on('keyPressed', ({ key }) => {
+      isEnter = key === '\n'
     })
     // A line that still waits in the terminal server is not lost.
-    const sent = total(context, Kind.keyEchoed, ({ a, b }) =>
-      Number(key === '\n' && (a < 0 || b > 0)),
+    const sent = total(context, 'keyEchoed', ({ latencyUs, bytes }) =>
+      Number(isEnter && (latencyUs < 0 || bytes > 0)),
     )
     return () => Math.max(0, delivered() + sent() - consumed())
   },

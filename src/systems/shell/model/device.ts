@@ -11,7 +11,6 @@ import {
   JoinGroup,
   NS_PER_MS,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { linesOf, toUtf8 } from './encoding.ts'
 import { Request } from './protocol.ts'
 import { Rpc, replyError, replyOk } from './rpc.ts'
@@ -39,9 +38,9 @@ function* deviceServer(group: Pid, name: string, checksTickets: boolean): Progra
       tickets.add(last)
       yield* replyOk(request, last)
     } else if (job && (tickets.delete(job.ticket) || !checksTickets)) {
-      yield* Emit(Kind.printBegun, null, job.ticket, job.name)
+      yield* Emit('printBegun', { ticket: job.ticket, file: job.name })
       yield* Delay((200 + 10 * linesOf(job.text).length) * NS_PER_MS)
-      yield* Emit(Kind.printEnded, null, job.ticket, contentHash(toUtf8(job.text)))
+      yield* Emit('printEnded', { ticket: job.ticket, digest: contentHash(toUtf8(job.text)) })
       yield* replyOk(request)
     } else yield* replyError(request, 'unreachable')
   }

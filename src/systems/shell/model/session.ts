@@ -1,7 +1,6 @@
 /** What a program inherits from its shell. It travels with the request to start the program, so the host makes no difference. */
 import type { Arguments, Pid, Step } from '../../../kernel/api.ts'
 import { arg, Emit, JoinGroup, NO_PROCESS } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { Volume } from './files/quorum-store.ts'
 import { Request } from './protocol.ts'
 import type { Rpc } from './rpc.ts'
@@ -74,7 +73,7 @@ export function sessionOf(args: Arguments<typeof SESSION_ARGUMENTS>): Session {
 }
 
 export function* joinJob({ job, command }: Session): Step {
-  yield* Emit(Kind.commandJoined, null, command)
+  yield* Emit('commandJoined', { command })
   yield* JoinGroup(job)
 }
 

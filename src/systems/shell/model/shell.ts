@@ -16,7 +16,6 @@ import {
   NS_PER_MS,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import { BUILTINS } from './builtins.ts'
 import { COMMANDS } from './commands/index.ts'
@@ -202,7 +201,7 @@ function* runShell(session: Session, keepsHints: boolean, reportsErrors: boolean
   const rpc = yield* Rpc.open()
   const shell = new Shell(rpc, session)
   for (;;) {
-    yield* Emit(Kind.promptShown, null, session.transactions.length, session.directory)
+    yield* Emit('promptShown', { depth: session.transactions.length, directory: session.directory })
     const line = yield* rpc.call<TypedLine>(session.terminal, Request.getLine, '', {
       replyBytes: 2048,
     })
@@ -210,13 +209,13 @@ function* runShell(session: Session, keepsHints: boolean, reportsErrors: boolean
     const { command, text } = line.body
     session.command = command
     if (!keepsHints) for (const volume of session.volumes) volume.hints = []
-    yield* Emit(Kind.commandBegun, null, command, text)
+    yield* Emit('commandBegun', { command, line: text })
     let status = yield* shell.runLine(text)
     while (status !== 0 && !reportsErrors) {
       yield* Delay(1000 * NS_PER_MS)
       status = yield* shell.runLine(text)
     }
-    yield* Emit(Kind.commandEnded, null, command, status)
+    yield* Emit('commandEnded', { command, status })
   }
 }
 

@@ -11,7 +11,6 @@ import {
   QueryProcess,
   ReadKeyboard,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { INTERRUPT } from '../../../trace/terminal.ts'
 import { Request } from './protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from './rpc.ts'
@@ -41,13 +40,14 @@ class Terminal {
     if (code === Request.getLine) {
       this.readers.set(request.from, request)
       this.foreground = NO_PROCESS
-      return yield* Emit(Kind.inputAwaited, null, { process: request.from })
+      return yield* Emit('inputAwaited', { reader: request.from })
     }
     if (code === Request.keyInput) yield* this.input(body)
-    else if (code === Request.putText) yield* Emit(Kind.textShown, null, body.command, body.text)
+    else if (code === Request.putText)
+      yield* Emit('textShown', { command: body.command, output: body.text })
     else if (code === Request.setFocus) {
       this.focus = (value >>> 0) as Pid
-      yield* Emit(Kind.focusChanged, null, { process: this.focus })
+      yield* Emit('focusChanged', { focus: this.focus })
     } else if (code === Request.foreground) this.foreground = (value >>> 0) as Pid
     // The shell notices that the job's leader is gone, and destroys the rest of its group.
     if (this.isInterrupted && (yield* RunsHere(this.foreground))) yield* Destroy(this.foreground)
@@ -57,7 +57,7 @@ class Terminal {
   private *input({ command, text }: TypedLine): Step {
     if (text === `${INTERRUPT}\n`) {
       this.isInterrupted = true
-      return yield* Emit(Kind.textShown, null, command, text)
+      return yield* Emit('textShown', { command, output: text })
     }
     this.partial += text
     if (!text.endsWith('\n')) return
@@ -80,12 +80,12 @@ class Terminal {
       !(yield* RunsHere(process)) &&
       !(yield* QueryProcess(process)).message
     ) {
-      yield* Emit(Kind.readerWithdrawn, null, { process })
+      yield* Emit('readerWithdrawn', { reader: process })
       return yield* replyError(reader, 'unreachable')
     }
     this.lines.shift()
     this.isInterrupted = false
-    yield* Emit(Kind.lineDelivered, null, { process }, line.text)
+    yield* Emit('lineDelivered', { reader: process, line: line.text })
     yield* this.rpc.reply(reader, line, line.text)
   }
 }

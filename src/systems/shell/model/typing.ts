@@ -23,7 +23,6 @@ import {
   type Step,
   type TypedLine,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 import { Rpc, replyOk } from './rpc.ts'
 
@@ -76,21 +75,20 @@ function* typist(typing: Typing): Program {
         process = applications[(k === 0 ? i : 1) % applications.length] ?? NO_PROCESS
         if (typing.style === 'server')
           yield* Send(typing.terminal, message(Request.setFocus, process))
-        else yield* Emit(Kind.focusChanged, null, { process })
+        else yield* Emit('focusChanged', { focus: process })
       }
       for (let move = 0; move < typing.movesPerKey; move++)
         isConnected &&= yield* sendKey(typing, rpc, screen, process, '')
-      yield* Emit(Kind.keyPressed, null, ++count, key)
+      yield* Emit('keyPressed', { keystroke: ++count, key })
       isConnected &&= yield* sendKey(typing, rpc, screen, process, key)
       const micros = Math.round(((yield* GetTime()) - dueNs) / 1000)
-      yield* Emit(
-        Kind.keyEchoed,
-        null,
-        isConnected ? micros : -1,
-        isConnected && typing.style !== 'server'
-          ? (screen.length || 1) * (1 + typing.movesPerKey)
-          : 0,
-      )
+      yield* Emit('keyEchoed', {
+        latencyUs: isConnected ? micros : -1,
+        bytes:
+          isConnected && typing.style !== 'server'
+            ? (screen.length || 1) * (1 + typing.movesPerKey)
+            : 0,
+      })
     }
   }
 }
@@ -107,7 +105,7 @@ function* askForLines(terminal: Pid, asksAgain: boolean): Program {
   const rpc = yield* Rpc.open(2048)
   do {
     const line = yield* rpc.call<TypedLine>(terminal, Request.getLine, '', { replyBytes: 256 })
-    if (line.ok) yield* Emit(Kind.lineConsumed, null, { process: terminal }, line.body.text)
+    if (line.ok) yield* Emit('lineConsumed', { supplier: terminal, line: line.body.text })
     else yield* Delay(500 * NS_PER_MS)
   } while (asksAgain)
 }
@@ -117,7 +115,7 @@ function* echoKeys(screenBytes: number): Program {
   for (let line = ''; ; ) {
     const request = yield* Receive()
     const { text, grant } = request.message
-    if (text === '\n') yield* Emit(Kind.lineConsumed, null, { process: request.from }, line)
+    if (text === '\n') yield* Emit('lineConsumed', { supplier: request.from, line })
     line = text === '\n' ? '' : line + text
     if (grant) yield* MoveTo(request.from, grant.start, screen.start, screen.length)
     yield* replyOk(request, 0, text)

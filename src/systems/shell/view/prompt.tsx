@@ -55,7 +55,8 @@ function useLineEditor({ run, host, state, onType }: PromptProps): LineEditor {
       run,
       run.trace.prefix(store.getState().cursor),
       state.directory ||
-        (terminalRecords(run.trace).find(({ type }) => type === 'promptShown')?.text ?? '/'),
+        (terminalRecords(run.trace).find((record) => record.type === 'promptShown')?.directory ??
+          '/'),
       line,
     )
     const choices = found.candidates.length > 1 ? found.candidates.join('  ') : ''

@@ -2,7 +2,6 @@
 
 import type { Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Delay, Emit, message, Note, NS_PER_MS } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { BUFFER_BYTES, type CallResult, gather, Rpc } from '../rpc.ts'
 import type { ReplicaReply } from './quorum-store.ts'
@@ -52,7 +51,7 @@ export function* catchUpReplica(server: Pid, group: Pid, copies: number): Progra
       done.add(from)
     }
   }
-  if (done.size > 1) yield* Emit(Kind.replicaCaughtUp, null, files)
+  if (done.size > 1) yield* Emit('replicaCaughtUp', { files })
 }
 
 function* assign(rpc: Rpc, server: Pid, assignment: Partial<Assignment>): Step<boolean> {

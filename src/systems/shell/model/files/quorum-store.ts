@@ -2,7 +2,6 @@
 
 import type { LateReply, Pid, Step } from '../../../../kernel/api.ts'
 import { Delay, Emit, message, NS_PER_MS, Random, Result, Send } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { FileError, type FileErrorCode } from '../../../files/model/file-client.ts'
 import { withSite } from '../../../transactions/model/commitment/transaction.ts'
 import { Request } from '../protocol.ts'
@@ -59,7 +58,7 @@ export class QuorumStore implements Store {
   }
 
   *locate(volume: Volume): Step<LateReply[]> {
-    yield* Emit(Kind.serversSought, null)
+    yield* Emit('serversSought', {})
     const replies = yield* gather(
       volume.group,
       message(Request.locateServer, 0, this.host),
@@ -71,7 +70,7 @@ export class QuorumStore implements Store {
   }
 
   *get(path: string): Step<Entry> {
-    yield* Emit(Kind.quorumReadBegun, null, 0, path)
+    yield* Emit('quorumReadBegun', { path })
     const replies = yield* this.fromQuorum<Entry>(this.volumeOf(path), {
       code: Request.readEntry,
       body: path,
@@ -81,7 +80,7 @@ export class QuorumStore implements Store {
     const newest = replies
       .map(({ value }) => value)
       .reduce((a, b) => (b.version > a.version ? b : a))
-    yield* Emit(Kind.quorumReadEnded, null, newest.version, path)
+    yield* Emit('quorumReadEnded', { version: newest.version, path })
     for (const { server, value } of replies)
       if (value.version < newest.version)
         yield* this.rpc.call(server, Request.installEntry, newest, { label: baseName(path) })
@@ -129,10 +128,9 @@ export class QuorumStore implements Store {
     const { message: begun } = yield* Send(this.coordinator, message(Request.begin))
     if (begun?.code !== Result.ok) throw new FileError('unreachable', 'transaction coordinator')
     const tid = begun.value
-    yield* Emit(Kind.changeProposed, null, { process: this.coordinator }, tid)
-    for (const [path, version] of change.reads) yield* Emit(Kind.changeReads, null, version, path)
-    for (const { path, version } of change.writes)
-      yield* Emit(Kind.changeWrites, null, version, path)
+    yield* Emit('changeProposed', { coordinator: this.coordinator, transaction: tid })
+    for (const [path, version] of change.reads) yield* Emit('changeReads', { version, path })
+    for (const { path, version } of change.writes) yield* Emit('changeWrites', { version, path })
     let sites = 0
     for (const [volume, part] of this.byVolume(change)) {
       const query = {
@@ -183,7 +181,7 @@ export class QuorumStore implements Store {
           !result.ok &&
           (result.error === 'unreachable' || (result.error === 'missing' && !this.host))
         ) {
-          yield* Emit(Kind.hintFailed, null, { process: server })
+          yield* Emit('hintFailed', { server })
           volume.hints = volume.hints.filter((each) => each !== server)
           continue
         }

@@ -1,7 +1,6 @@
 /** A file server is a two-phase-commit participant whose items are files. Their bytes are in its write-ahead log. */
 
 import { Emit, JoinGroup, type Pid, type Received, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import { type Branch, Site } from '../../../transactions/model/commitment/site.ts'
@@ -60,7 +59,10 @@ export class ReplicaSite extends Site {
     }
     if (this.entries.size === 0 && this.assignment.replica > 0)
       yield* this.install(this.options.image)
-    yield* Emit(Kind.replicaAssigned, null, this.assignment.replica, this.assignment.name)
+    yield* Emit('replicaAssigned', {
+      replica: this.assignment.replica,
+      machine: this.assignment.name,
+    })
     yield* JoinGroup(this.options.group)
   }
 
@@ -178,7 +180,7 @@ export class ReplicaSite extends Site {
     const assignment = { ...this.assignment, ...changed }
     if (!(yield* writeValue(this.log, 0, assignment, 'force'))) throw new FileError('unreachable')
     this.assignment = assignment
-    yield* Emit(Kind.replicaAssigned, null, assignment.replica, assignment.name)
+    yield* Emit('replicaAssigned', { replica: assignment.replica, machine: assignment.name })
   }
 
   /** Stores versions that were committed elsewhere. */
@@ -192,12 +194,10 @@ export class ReplicaSite extends Site {
       const { path, version, type } = entry
       if (version <= (this.entries.get(path)?.version ?? 0)) continue
       this.entries.set(path, entry)
-      yield* Emit(
-        Kind.replicaStored,
-        null,
-        type === 'absent' ? -version : version,
-        type === 'directory' ? `${path}/` : path,
-      )
+      yield* Emit('replicaStored', {
+        version: type === 'absent' ? -version : version,
+        path: type === 'directory' ? `${path}/` : path,
+      })
     }
   }
 }

@@ -1,6 +1,5 @@
 /** Holds the workspaces that a shell's `begin` opens, so that its programs see them from any host. */
 import { Emit, type Program, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { Request } from '../protocol.ts'
 import { Rpc, replyError } from '../rpc.ts'
@@ -22,17 +21,17 @@ function* end(
   commits: boolean,
 ): Step<boolean> {
   if (!commits || hasFailed) {
-    yield* Emit(Kind.workspaceClosed, null, depth, 0)
+    yield* Emit('workspaceClosed', { depth, wasCommitted: false })
     return false
   }
   try {
     if (depth === 1) yield* workspace.redate()
     yield* workspace.finish()
   } catch (error) {
-    yield* Emit(Kind.workspaceClosed, null, depth, 0)
+    yield* Emit('workspaceClosed', { depth, wasCommitted: false })
     throw error
   }
-  yield* Emit(Kind.workspaceClosed, null, depth, 1)
+  yield* Emit('workspaceClosed', { depth, wasCommitted: true })
   return true
 }
 
@@ -45,7 +44,7 @@ export function* transactionServer(session: Session): Program {
     const top = open.at(-1)
     if (code === Request.begin) {
       open.push({ id, workspace: new Workspace(top?.workspace ?? replicas), hasFailed: false })
-      return yield* Emit(Kind.workspaceOpened, null, open.length)
+      return yield* Emit('workspaceOpened', { depth: open.length })
     }
     // Also shuts out an orphan of a transaction that has ended.
     if (top?.id !== id) throw new FileError('aborted')

@@ -2,7 +2,6 @@
 
 import type { Pid, Step } from '../../../../kernel/api.ts'
 import { Emit, GetPid, message, NO_PROCESS, Send } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { SystemFault } from '../faults.ts'
 import type { Volume } from '../files/quorum-store.ts'
 import { Request } from '../protocol.ts'
@@ -38,7 +37,7 @@ export class HostLost extends SystemFault {}
 
 export function* reportLoad(runServer: Pid, manager: Pid, load: number): Step {
   const { message: reply } = yield* Send(runServer, message(Request.status, manager, String(load)))
-  if (reply) yield* Emit(Kind.loadReported, null, { process: manager }, load)
+  if (reply) yield* Emit('loadReported', { manager, load })
 }
 
 /** By multicast: the named host answers, or for `*` the least loaded pool processor answers first. */

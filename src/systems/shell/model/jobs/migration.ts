@@ -10,7 +10,6 @@ import {
   Receive,
   Send,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { taker } from '../../../migration/model/hand-over.ts'
 import { type Moving, moveTo, room } from '../../../migration/model/mover.ts'
 import { Request } from '../protocol.ts'
@@ -61,7 +60,7 @@ export function senderProcesses(guest: Pid, receiver: Pid, command: number): Gue
   function* sender(): Program {
     const state = yield* Allocate(BUFFER_BYTES)
     const request = yield* Receive()
-    yield* Emit(Kind.commandJoined, null, command)
+    yield* Emit('commandJoined', { command })
     const end = yield* moveTo(moving, guest, state.start)
     yield* Send(yield* GetPid(LOCAL_MANAGER, 'local'), message(Request.exited))
     yield* replyOk(request, end)

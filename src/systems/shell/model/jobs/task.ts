@@ -2,7 +2,6 @@
 
 import type { GuestProcess, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Emit, GetPid, message, Send } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { FileError, writeWhole } from '../../../files/model/file-client.ts'
 import { COMMANDS } from '../commands/index.ts'
 import { Io } from '../commands/io.ts'
@@ -49,12 +48,10 @@ function* main(self: Pid, task: Task): Program {
   yield* joinJob(session)
   const parent = yield* rpc.receive()
   yield* Send(yield* GetPid(LOCAL_MANAGER, 'local'), message(Request.start))
-  yield* Emit(
-    Kind.taskBegun,
-    null,
-    session.command,
-    `${words.join(' ')}${task.isRetry ? ' (retry)' : ''}`,
-  )
+  yield* Emit('taskBegun', {
+    command: session.command,
+    line: `${words.join(' ')}${task.isRetry ? ' (retry)' : ''}`,
+  })
   let status: number
   try {
     status = yield* execute(new Io(self, rpc, task))
@@ -62,7 +59,7 @@ function* main(self: Pid, task: Task): Program {
     status = exitStatusOf(error)
     yield* display(rpc, session, `${words[0]}: ${errorText(error)}\n`)
   }
-  yield* Emit(Kind.taskEnded, null, session.command, status)
+  yield* Emit('taskEnded', { command: session.command, status })
   yield* Send(yield* GetPid(LOCAL_MANAGER, 'local'), message(Request.exited))
   yield* rpc.reply(parent, { status, volumes: session.volumes })
 }
