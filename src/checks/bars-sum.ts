@@ -1,11 +1,10 @@
-import { CHANGE, Field, PROCESS_STATES } from '../trace/fields.ts'
-import type { Checker, Emission, FoldContext, Verdict } from '../trace/fold.ts'
-import { Kind, PacketType, SendResult } from '../trace/kinds.ts'
+import type { Checker, FoldContext, Verdict } from '../trace/fold.ts'
+import type { RecordOf } from '../trace/named-record.ts'
 import type { EntityId } from '../trace/record.ts'
 import { isSend } from './sends.ts'
 
 const PRESET = 'survey'
-const PROTOCOL_STAGES = [
+const PROTOCOL_STAGES: ReadonlySet<string> = new Set([
   'Send',
   'Reply',
   'copy message',
@@ -13,13 +12,8 @@ const PROTOCOL_STAGES = [
   'protocol in',
   'to interface',
   'from interface',
-]
-const OFF_PATH_STAGES = ['after Send', 'after Reply']
-
-const READY = PROCESS_STATES.indexOf('ready')
-const RUNNING = PROCESS_STATES.indexOf('running')
-const RECEIVING = PROCESS_STATES.indexOf('receiving')
-const DELAYING = PROCESS_STATES.indexOf('delaying')
+])
+const OFF_PATH_STAGES: ReadonlySet<string> = new Set(['after Send', 'after Reply'])
 
 interface Bars {
   hardware: number
@@ -47,7 +41,7 @@ interface Alone {
 interface Burst {
   open: boolean
   since: number
-  stage: number
+  stage: string
   process: number
 }
 
@@ -70,19 +64,11 @@ class BarsSum {
   /** The last burst of each processor: one object for a processor, since there are millions of bursts. */
   private readonly bursts = new Map<EntityId, Burst>()
   private readonly queuedAt = new Map<EntityId, number>()
-  private readonly protocol: ReadonlySet<number>
-  private readonly offPath: ReadonlySet<number>
-  private readonly switching: number
   private alone: Alone | null = null
 
   constructor(context: FoldContext, verdict: Verdict) {
     this.context = context
     this.verdict = verdict
-    const ids = (stages: readonly string[]) =>
-      new Set(stages.map((stage) => context.stringId(stage)))
-    this.protocol = ids(PROTOCOL_STAGES)
-    this.offPath = ids(OFF_PATH_STAGES)
-    this.switching = context.stringId('switch')
     this.observeExchanges()
     this.observeWork()
     this.observeFrames()
@@ -91,40 +77,40 @@ class BarsSum {
   // The exchange ------------------------------------------------------------------------------------
   private observeExchanges(): void {
     const { context } = this
-    context.observe([Kind.sendOpen], (emission) => this.begin(emission))
-    context.observe([Kind.sendClose], (emission) => {
-      this.open.delete(emission.entity)
-      if (this.alone?.exchange === emission.entity) this.judge(this.alone, emission)
+    context.on('sendOpen', (record) => this.begin(record))
+    context.on('sendClose', (record) => {
+      this.open.delete(record.entity)
+      if (this.alone?.exchange === record.entity) this.judge(this.alone, record)
     })
-    context.observe([Kind.processDestroyed], ({ entity }) => {
+    context.on('processDestroyed', ({ entity }) => {
       this.spoil()
       for (const [exchange, process] of this.open) {
         if (process === entity) this.open.delete(exchange)
       }
     })
-    context.observe([Kind.received], ({ entity, a }) => {
+    context.on('received', ({ entity, receiver }) => {
       const { alone } = this
       if (!alone) return
-      if (entity !== alone.exchange || a !== alone.server || alone.received) this.spoil()
+      if (entity !== alone.exchange || receiver !== alone.server || alone.received) this.spoil()
       alone.received = true
     })
-    context.observe([Kind.replied], ({ entity }) => {
+    context.on('replied', ({ entity }) => {
       if (this.alone?.exchange === entity) this.alone.replied = true
     })
   }
 
-  private begin({ entity, time, a }: Emission): void {
+  private begin({ entity, time, destination }: RecordOf<'sendOpen'>): void {
     const client = this.context.parentOf(entity)
     const quiet = this.open.size === 0 && this.idle()
     this.open.set(entity, client)
     this.spoil()
     this.alone = null
-    if (!quiet || a < 0 || !isSend(this.context, entity)) return
+    if (!quiet || destination < 0 || !isSend(this.context, entity)) return
     this.alone = {
       exchange: entity,
       since: time,
       client,
-      server: a,
+      server: destination,
       bars: { hardware: 0, scheduling: 0, protocol: 0, compute: 0, waiting: 0 },
       sends: 0,
       replies: 0,
@@ -138,7 +124,7 @@ class BarsSum {
   /** No processor has work that could delay an exchange. */
   private idle(): boolean {
     for (const { open, stage } of this.bursts.values())
-      if (open && !this.offPath.has(stage)) return false
+      if (open && !OFF_PATH_STAGES.has(stage)) return false
     return true
   }
 
@@ -146,10 +132,10 @@ class BarsSum {
     if (this.alone) this.alone.spoiled = true
   }
 
-  private judge(alone: Alone, { time, a, index }: Emission): void {
+  private judge(alone: Alone, { time, result, index }: RecordOf<'sendClose'>): void {
     this.alone = null
     const { sends, replies, spoiled, bars } = alone
-    if (spoiled || a !== SendResult.replied || sends > 1 || sends !== replies) return
+    if (spoiled || result !== 'replied' || sends > 1 || sends !== replies) return
     this.verdict.exercised()
     const took = time - alone.since
     const { hardware, scheduling, protocol, compute, waiting } = bars
@@ -164,68 +150,69 @@ class BarsSum {
   // Processors --------------------------------------------------------------------------------------
   private observeWork(): void {
     const { context } = this
-    context.observe([Kind.burstOpen], ({ entity, time, a, b }) => {
+    context.on('burstOpen', ({ entity, time, owner, stage }) => {
       const burst = this.bursts.get(entity)
-      if (!burst) this.bursts.set(entity, { open: true, since: time, stage: b, process: a })
+      if (!burst) this.bursts.set(entity, { open: true, since: time, stage, process: owner })
       else {
         burst.open = true
         burst.since = time
-        burst.stage = b
-        burst.process = a
+        burst.stage = stage
+        burst.process = owner
       }
     })
-    context.observe([Kind.burstClose], ({ entity, time }) => {
+    context.on('burstClose', ({ entity, time }) => {
       const burst = this.bursts.get(entity)
       if (!burst?.open) return
       burst.open = false
       if (this.alone) this.charge(this.alone, burst, time)
     })
-    context.observe([CHANGE + Field.queueLength], ({ b }) => {
-      if (b > 0) this.spoil()
+    context.on('change:queueLength', ({ after }) => {
+      if (after > 0) this.spoil()
     })
-    context.observe([CHANGE + Field.state], (emission) => {
-      if (this.alone) this.moved(this.alone, emission)
+    context.on('change:state', (record) => {
+      if (this.alone) this.moved(this.alone, record)
     })
   }
 
   private charge(alone: Alone, { since, stage, process }: Burst, time: number): void {
     const { bars } = alone
-    if (this.offPath.has(stage)) return
+    if (OFF_PATH_STAGES.has(stage)) return
     if (process >= 0) {
       if (process !== alone.server || alone.replied) this.spoil()
       bars.compute += time - since
-    } else if (stage === this.switching) bars.scheduling += time - since
-    else if (this.protocol.has(stage)) bars.protocol += time - since
+    } else if (stage === 'switch') bars.scheduling += time - since
+    else if (PROTOCOL_STAGES.has(stage)) bars.protocol += time - since
     else this.spoil()
   }
 
-  private moved(alone: Alone, { entity, a, b, time }: Emission): void {
+  private moved(alone: Alone, { entity, before, after, time }: RecordOf<'change:state'>): void {
     if (entity === alone.client) return
     if (entity !== alone.server) return this.spoil()
     if (alone.replied) {
-      if (b !== RECEIVING) this.spoil()
+      if (after !== 'receiving') this.spoil()
     } else if (!alone.received) {
-      const wakes = (a === RECEIVING && b === READY) || (a === READY && b === RUNNING)
+      const wakes =
+        (before === 'receiving' && after === 'ready') || (before === 'ready' && after === 'running')
       if (!wakes) this.spoil()
-    } else if (b === DELAYING) alone.delayingSince = time
-    else if (a === DELAYING) alone.bars.waiting += time - alone.delayingSince
+    } else if (after === 'delaying') alone.delayingSince = time
+    else if (before === 'delaying') alone.bars.waiting += time - alone.delayingSince
   }
 
   // Frames ------------------------------------------------------------------------------------------
   private observeFrames(): void {
     const { context } = this
-    context.observe([Kind.packetOut], ({ entity, a }) => {
+    context.on('packetOut', ({ entity, packetType }) => {
       const { alone } = this
       if (!alone) return
       const own = context.parentOf(entity) === alone.exchange
-      if (own && a === PacketType.SEND) alone.sends++
-      else if (own && a === PacketType.REPLY) alone.replies++
+      if (own && packetType === 'SEND') alone.sends++
+      else if (own && packetType === 'REPLY') alone.replies++
       else this.spoil()
     })
-    context.observe([Kind.frameQueued], ({ entity, time }) => {
+    context.on('frameQueued', ({ entity, time }) => {
       if (this.alone) this.queuedAt.set(entity, time)
     })
-    context.observe([Kind.handed], ({ entity, time }) => {
+    context.on('handed', ({ entity, time }) => {
       const { alone } = this
       if (!alone) return
       const queued = this.queuedAt.get(entity)

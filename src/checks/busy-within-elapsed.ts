@@ -1,7 +1,7 @@
-import type { Checker, Emission, FoldContext } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
+import type { Checker, FoldContext } from '../trace/fold.ts'
+import type { RecordOf } from '../trace/named-record.ts'
 import { frameNetworks } from '../trace/networks.ts'
-import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
+import { type EntityId, NONE, type RecordHead, type RecordIndex } from '../trace/record.ts'
 
 interface Resource {
   /** What it is doing, and since when; -1 while idle. */
@@ -27,7 +27,7 @@ export const busyWithinElapsed: Checker = {
       resources[entity] = resource
       return resource
     }
-    const open = (owner: EntityId, { entity, time, index }: Emission): void => {
+    const open = (owner: EntityId, { entity, time, index }: RecordHead): void => {
       verdict.exercised()
       const resource = at(owner)
       if (resource.what >= 0) {
@@ -40,7 +40,7 @@ export const busyWithinElapsed: Checker = {
       resource.since = time
       resource.index = index
     }
-    const close = (owner: EntityId, { entity, time, index }: Emission): void => {
+    const close = (owner: EntityId, { entity, time, index }: RecordHead): void => {
       const resource = at(owner)
       if (resource.what !== entity) {
         verdict.broken(
@@ -52,19 +52,18 @@ export const busyWithinElapsed: Checker = {
       resource.busyNs += time - resource.since
       resource.what = -1
     }
-    context.observe([Kind.burstOpen], (emission) => open(emission.entity, emission))
-    context.observe([Kind.burstClose], (emission) => close(emission.entity, emission))
-    context.observe([Kind.transmitOpen], (emission) => {
-      const owner = transmitter(emission)
-      sender.set(emission.entity, owner)
-      open(owner, emission)
+    context.on('burstOpen', (record) => open(record.entity, record))
+    context.on('burstClose', (record) => close(record.entity, record))
+    context.on('transmitOpen', (record) => {
+      const owner = transmitter(record)
+      sender.set(record.entity, owner)
+      open(owner, record)
     })
-    context.observe([Kind.transmitClose], (emission) => {
-      const host = sender.get(emission.entity)
-      sender.delete(emission.entity)
-      if (host !== undefined) close(host, emission)
-      else
-        verdict.broken(`${context.nameOf(emission.entity)} ended before it began.`, emission.index)
+    context.on('transmitClose', (record) => {
+      const host = sender.get(record.entity)
+      sender.delete(record.entity)
+      if (host !== undefined) close(host, record)
+      else verdict.broken(`${context.nameOf(record.entity)} ended before it began.`, record.index)
     })
     return {
       end: (endNs) => {
@@ -81,9 +80,10 @@ export const busyWithinElapsed: Checker = {
 }
 
 /** Finds who sends an attempt: the host, or its interface if there are several networks. */
-function transmitters(context: FoldContext): (transmitOpen: Emission) => EntityId {
-  if (!context.setup.networks) return ({ b }) => b
+function transmitters(context: FoldContext): (record: RecordOf<'transmitOpen'>) => EntityId {
+  if (!context.setup.networks) return ({ sender }) => sender
   const networkOf = frameNetworks(context)
-  return ({ entity, b }) =>
-    networkOf(context.parentOf(entity)).attachments.find(({ host }) => host === b)?.interface ?? b
+  return ({ entity, sender }) =>
+    networkOf(context.parentOf(entity)).attachments.find(({ host }) => host === sender)
+      ?.interface ?? sender
 }

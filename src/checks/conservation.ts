@@ -1,5 +1,6 @@
-import type { Checker, Emission } from '../trace/fold.ts'
-import { Action, EndReason, Kind } from '../trace/kinds.ts'
+import type { Checker } from '../trace/fold.ts'
+import { EndReason } from '../trace/kinds.ts'
+import type { RecordOf } from '../trace/named-record.ts'
 import type { EntityId } from '../trace/record.ts'
 
 /** A frame's outcomes at the taps that did not filter it. */
@@ -11,8 +12,7 @@ interface Taps {
   copies: number
 }
 
-/** Totals in a tally are 10 bits each. */
-const TEN_BITS = 0x3ff
+const OUTCOMES = ['accepted', 'lost', 'damaged', 'overrun'] as const
 
 /** The cable's tally of a transmission must agree with the stations' records and with the number of taps. */
 export const conservation: Checker = {
@@ -24,37 +24,35 @@ export const conservation: Checker = {
     const untallied = new Set<EntityId>()
     let duplicated = false
 
-    const outcome = ({ entity, a, kind }: Emission): void => {
-      if (a < 0) return
+    const outcome = ({ entity, receiver, type }: RecordOf<(typeof OUTCOMES)[number]>): void => {
+      if (receiver < 0) return
       let taps = frames.get(entity)
       if (!taps) {
         taps = { accepted: 0, others: 0, hosts: new Set(), copies: 0 }
         frames.set(entity, taps)
       }
-      if (kind === Kind.accepted) taps.accepted++
+      if (type === 'accepted') taps.accepted++
       else taps.others++
-      if (taps.hosts.has(a)) taps.copies++
-      else taps.hosts.add(a)
+      if (taps.hosts.has(receiver)) taps.copies++
+      else taps.hosts.add(receiver)
     }
 
-    const tally = ({ entity, a, b, index }: Emission): void => {
+    const tally = (record: RecordOf<'tally'>): void => {
+      const { entity, taps: passed, accepted, filtered, other: others, index } = record
       verdict.exercised()
       untallied.delete(entity)
       const frame = context.parentOf(entity)
       const taps = frames.get(frame)
       frames.delete(frame)
-      const accepted = b & TEN_BITS
-      const filtered = (b >>> 10) & TEN_BITS
-      const others = (b >>> 20) & TEN_BITS
       const copies = taps?.copies ?? 0
-      if (accepted + filtered + others !== a + copies) {
+      if (accepted + filtered + others !== passed + copies) {
         const sum = `${accepted} accepted, ${filtered} filtered and ${others} otherwise`
-        verdict.broken(`${context.nameOf(entity)} passed ${a} taps, but was ${sum}.`, index)
+        verdict.broken(`${context.nameOf(entity)} passed ${passed} taps, but was ${sum}.`, index)
       }
       if (accepted !== (taps?.accepted ?? 0) || others !== (taps?.others ?? 0)) {
-        const told = `${taps?.accepted ?? 0} and ${taps?.others ?? 0}`
+        const recorded = `${taps?.accepted ?? 0} and ${taps?.others ?? 0}`
         verdict.broken(
-          `${context.nameOf(entity)} was accepted at ${accepted} taps and failed at ${others}, but the stations recorded ${told}.`,
+          `${context.nameOf(entity)} was accepted at ${accepted} taps and failed at ${others}, but the stations recorded ${recorded}.`,
           index,
         )
       }
@@ -66,12 +64,12 @@ export const conservation: Checker = {
       }
     }
 
-    context.observe([Kind.intervention], ({ a }) => {
-      if (a === Action.duplicate) duplicated = true
+    context.on('intervention', ({ action }) => {
+      if (action === 'duplicate') duplicated = true
     })
-    context.observe([Kind.transmitOpen], ({ entity }) => untallied.add(entity))
-    context.observe([Kind.accepted, Kind.lost, Kind.damaged, Kind.overrun], outcome)
-    context.observe([Kind.tally], tally)
+    context.on('transmitOpen', ({ entity }) => untallied.add(entity))
+    context.on(OUTCOMES, outcome)
+    context.on('tally', tally)
     return {
       end: (_endNs, reason) => {
         if (reason !== EndReason.quiescent) return

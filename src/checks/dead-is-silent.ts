@@ -1,6 +1,6 @@
-import type { Checker, Emission } from '../trace/fold.ts'
-import { Kind, kindInfo, PacketType } from '../trace/kinds.ts'
-import type { EntityId, RecordIndex } from '../trace/record.ts'
+import type { Checker } from '../trace/fold.ts'
+import { recordName } from '../trace/named-record.ts'
+import type { EntityId, RecordHead, RecordIndex } from '../trace/record.ts'
 
 /** A crash also discards the frames that were queued for transmission. */
 export const deadIsSilent: Checker = {
@@ -12,43 +12,41 @@ export const deadIsSilent: Checker = {
     const crashedAt = new Map<EntityId, number>()
     const queuedAt = new Map<EntityId, number>()
 
-    const act = (host: EntityId, { entity, kind, time }: Emission): void => {
+    const act = (host: EntityId, { entity, kind, time }: RecordHead): void => {
       const crash = dead.get(host)
       if (crash === undefined) return
-      const what = `${kindInfo(kind)?.name} of ${context.nameOf(entity)}`
+      const what = `${recordName(kind)} of ${context.nameOf(entity)}`
       verdict.broken(`${context.nameOf(host)} is down: ${what} at ${time} ns.`, crash)
     }
 
-    context.observe([Kind.crash], ({ entity, time, index }) => {
+    context.on('crash', ({ entity, time, index }) => {
       verdict.exercised()
       dead.set(entity, index)
       crashedAt.set(entity, time)
     })
-    context.observe([Kind.reboot], ({ entity }) => dead.delete(entity))
-    context.observe([Kind.burstOpen, Kind.processCreated], (emission) =>
-      act(context.parentOf(emission.entity), emission),
+    context.on('reboot', ({ entity }) => dead.delete(entity))
+    context.on(['burstOpen', 'processCreated'], (record) =>
+      act(context.parentOf(record.entity), record),
     )
-    context.observe([Kind.accepted, Kind.handed, Kind.packetIn], (emission) =>
-      act(emission.a, emission),
-    )
-    context.observe([Kind.received, Kind.replied, Kind.executed], (emission) =>
-      act(context.parentOf(emission.a), emission),
-    )
-    // Only a client's own packets say by their name who sends them; the others are known when they are sent.
-    context.observe([Kind.packetOut], (emission) => {
-      if (emission.a !== PacketType.SEND && emission.a !== PacketType.GETPID) return
-      act(context.parentOf(context.parentOf(context.parentOf(emission.entity))), emission)
+    context.on(['accepted', 'handed', 'packetIn'], (record) => act(record.receiver, record))
+    context.on('received', (record) => act(context.parentOf(record.receiver), record))
+    context.on('replied', (record) => act(context.parentOf(record.replier), record))
+    context.on('executed', (record) => act(context.parentOf(record.server), record))
+    // Only a client's own packets have the sender in their names. The others are checked when they are transmitted.
+    context.on('packetOut', (record) => {
+      if (record.packetType !== 'SEND' && record.packetType !== 'GETPID') return
+      act(context.parentOf(context.parentOf(context.parentOf(record.entity))), record)
     })
-    context.observe([Kind.frameQueued], ({ entity, time }) => queuedAt.set(entity, time))
-    context.observe([Kind.frameDone], ({ entity }) => queuedAt.delete(entity))
-    context.observe([Kind.transmitOpen], (emission) => {
-      act(emission.b, emission)
-      const died = crashedAt.get(emission.b)
-      const queued = queuedAt.get(context.parentOf(emission.entity))
+    context.on('frameQueued', ({ entity, time }) => queuedAt.set(entity, time))
+    context.on('frameDone', ({ entity }) => queuedAt.delete(entity))
+    context.on('transmitOpen', (record) => {
+      act(record.sender, record)
+      const died = crashedAt.get(record.sender)
+      const queued = queuedAt.get(context.parentOf(record.entity))
       if (died === undefined || queued === undefined || queued >= died) return
       verdict.broken(
-        `${context.nameOf(emission.b)} sent ${context.nameOf(emission.entity)}, queued at ${queued} ns, after it had crashed at ${died} ns.`,
-        emission.index,
+        `${context.nameOf(record.sender)} sent ${context.nameOf(record.entity)}, queued at ${queued} ns, after it had crashed at ${died} ns.`,
+        record.index,
       )
     })
     return {}

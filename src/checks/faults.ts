@@ -2,7 +2,6 @@
 import { cutMetre } from '../trace/cut-place.ts'
 import { EntityType } from '../trace/entities.ts'
 import type { FoldContext, KnownLimit } from '../trace/fold.ts'
-import { Action, DestroyReason, Kind } from '../trace/kinds.ts'
 import { type NetworkSetup, networksOf } from '../trace/networks.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 
@@ -35,32 +34,30 @@ export class Faults {
   constructor(context: FoldContext) {
     this.context = context
     const { crashes, cuts } = this
-    context.observe([Kind.crash], ({ entity }) => crashes.push({ place: entity, untilNs: ONGOING }))
-    context.observe([Kind.reboot], ({ entity, time }) => repair(crashes, entity, time))
-    context.observe([Kind.cableCut], (cut) =>
+    context.on('crash', ({ entity }) => crashes.push({ place: entity, untilNs: ONGOING }))
+    context.on('reboot', ({ entity, time }) => repair(crashes, entity, time))
+    context.on('cableCut', (cut) =>
       cuts.push({ network: cut.entity, place: cutMetre(cut), untilNs: ONGOING }),
     )
-    context.observe([Kind.cableHealed], (cut) =>
+    context.on('cableHealed', (cut) =>
       repair(
         cuts.filter(({ network }) => network === cut.entity),
         cutMetre(cut),
         cut.time,
       ),
     )
-    context.observe([Kind.diskLost], ({ entity }) => this.lostDisks.add(entity))
-    context.observe([Kind.diskReplaced], ({ entity }) => this.lostDisks.delete(entity))
-    context.observe([Kind.slow], ({ entity, a }) => this.speeds.set(entity, a))
-    context.observe([Kind.processCreated], ({ entity }) =>
-      this.latest.set(this.identityOf(entity), entity),
-    )
+    context.on('diskLost', ({ entity }) => this.lostDisks.add(entity))
+    context.on('diskReplaced', ({ entity }) => this.lostDisks.delete(entity))
+    context.on('slow', ({ entity, percent }) => this.speeds.set(entity, percent))
+    context.on('processCreated', ({ entity }) => this.latest.set(this.identityOf(entity), entity))
     let destroyNs = -1
-    context.observe([Kind.processDestroyed], ({ entity, a, time }) => {
-      if (a === DestroyReason.destroyed && time === destroyNs) this.terminated.add(entity)
-      if (a === DestroyReason.crash || a === DestroyReason.destroyed) this.killed.add(entity)
+    context.on('processDestroyed', ({ entity, reason, time }) => {
+      if (reason === 'destroyed' && time === destroyNs) this.terminated.add(entity)
+      if (reason === 'crash' || reason === 'destroyed') this.killed.add(entity)
     })
-    context.observe([Kind.intervention], ({ time, a, b }) => {
-      const lastsNs = a === Action.pause || a === Action.delay ? b * 1000 : 0
-      if (a === Action.destroy) destroyNs = time
+    context.on('intervention', ({ time, action, amount }) => {
+      const lastsNs = action === 'pause' || action === 'delay' ? amount * 1000 : 0
+      if (action === 'destroy') destroyNs = time
       if (lastsNs > 0) this.stalledUntilNs = Math.max(this.stalledUntilNs, time + lastsNs)
       this.stableSinceNs = Math.max(this.stableSinceNs, time + lastsNs)
     })

@@ -1,12 +1,10 @@
-import { CHANGE, Field, PROCESS_STATES, type ProcessState } from '../trace/fields.ts'
+import type { ProcessState } from '../trace/fields.ts'
 import type { Checker } from '../trace/fold.ts'
 import type { EntityId } from '../trace/record.ts'
 
 /**
- * From each state, where a process may go; to `dead` it may go from anywhere but itself. A blocked process comes
- * back by way of ready, a running one leaves by its own system call or by being pre-empted. Any of them may be
- * suspended, or frozen with its environment, and goes on from wherever its kernel has got with it; of an environment
- * that has moved the copy begins frozen.
+ * The states that a process may enter from each state, besides `dead`. Any live process may also be suspended or frozen,
+ * and resumes in the state that its kernel has reached meanwhile. A migrated copy begins frozen.
  */
 const NEXT: Readonly<Record<ProcessState, readonly ProcessState[]>> = {
   none: ['ready', 'frozen'],
@@ -53,26 +51,22 @@ export const legalStates: Checker = {
   label: 'valid state transitions',
   says: 'A process is in one state at a time, and changes its state only as the documentation allows.',
   start(context, verdict) {
-    const states = new Map<EntityId, number>()
-    const word = (state: number) => PROCESS_STATES[state] ?? `state ${state}`
-    context.observe([CHANGE + Field.state], ({ entity, a, b, index }) => {
+    const states = new Map<EntityId, ProcessState>()
+    context.on('change:state', ({ entity, before, after, index }) => {
       verdict.exercised()
-      const known = states.get(entity) ?? PROCESS_STATES.indexOf('none')
-      states.set(entity, b)
-      if (a !== known) {
+      const known = states.get(entity) ?? 'none'
+      states.set(entity, after)
+      if (before !== known)
         verdict.broken(
-          `${context.nameOf(entity)} left the state ${word(a)} while it was ${word(known)}.`,
+          `${context.nameOf(entity)} left the state ${before} while it was ${known}.`,
           index,
         )
-      }
-      const from = PROCESS_STATES[a]
-      const to = PROCESS_STATES[b]
-      const legal =
-        from !== undefined &&
-        to !== undefined &&
-        (to === 'dead' ? from !== 'dead' : NEXT[from].includes(to) || mayBeStopped(from, to))
-      if (legal) return
-      verdict.broken(`${context.nameOf(entity)} went from ${word(a)} to ${word(b)}.`, index)
+      const isLegal =
+        after === 'dead'
+          ? before !== 'dead'
+          : NEXT[before]?.includes(after) || mayBeStopped(before, after)
+      if (!isLegal)
+        verdict.broken(`${context.nameOf(entity)} went from ${before} to ${after}.`, index)
     })
     return {}
   },

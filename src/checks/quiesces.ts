@@ -1,15 +1,15 @@
 import { EntityType } from '../trace/entities.ts'
 import type { Checker, FoldContext } from '../trace/fold.ts'
-import { ControlOp, EndReason, FrameOutcome, Kind } from '../trace/kinds.ts'
+import { EndReason } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import { Faults } from './faults.ts'
 import { openExchanges } from './sends.ts'
 
 function suspendedProcesses(context: FoldContext): ReadonlySet<EntityId> {
   const suspended = new Set<EntityId>()
-  context.observe([Kind.controlled], ({ a, b }) => {
-    if (b === ControlOp.suspend) suspended.add(a)
-    if (b === ControlOp.resume) suspended.delete(a)
+  context.on('controlled', ({ target, operation }) => {
+    if (operation === 'suspend') suspended.add(target)
+    if (operation === 'resume') suspended.delete(target)
   })
   return suspended
 }
@@ -26,7 +26,9 @@ export const quiesces: Checker = {
   start(context, verdict) {
     const faults = new Faults(context)
     const servers = new Map<EntityId, EntityId>()
-    context.observe([Kind.sendOpen], ({ entity, a }) => servers.set(context.parentOf(entity), a))
+    context.on('sendOpen', ({ entity, destination }) =>
+      servers.set(context.parentOf(entity), destination),
+    )
     /** A live server may hold a request for a local helper, such as a failure detector, that was terminated. */
     const missingHelper = (client: EntityId): EntityId | undefined => {
       const server = servers.get(client) ?? NONE
@@ -40,24 +42,24 @@ export const quiesces: Checker = {
     })
     // Waiting for the user to type is not being stuck.
     const readers = new Set<EntityId>()
-    context.observe([Kind.inputAwaited], ({ a }) => readers.add(a))
-    context.observe([Kind.lineDelivered], ({ a }) => readers.delete(a))
+    context.on('inputAwaited', ({ reader }) => readers.add(reader))
+    context.on('lineDelivered', ({ reader }) => readers.delete(reader))
     const suspended = suspendedProcesses(context)
     const givenUp: EntityId[] = []
     /** Frames that had got through, over all stations, when a frame was first tried. */
     const before = new Map<EntityId, number>()
     let through = 0
-    context.observe([Kind.transmitOpen], ({ entity }) => {
+    context.on('transmitOpen', ({ entity }) => {
       const frame = context.parentOf(entity)
       if (!before.has(frame)) before.set(frame, through)
     })
-    context.observe([Kind.frameDone], ({ entity, a }) => {
+    context.on('frameDone', ({ entity, outcome }) => {
       const others = through - (before.get(entity) ?? through)
       before.delete(entity)
-      if (a === FrameOutcome.sent) through++
+      if (outcome === 'sent') through++
       if (context.typeOf(context.parentOf(entity)) !== EntityType.host) return
       sent = true
-      if (a === FrameOutcome.abandoned && others === 0) givenUp.push(entity)
+      if (outcome === 'abandoned' && others === 0) givenUp.push(entity)
     })
     return {
       end: (endNs, reason) => {

@@ -1,9 +1,6 @@
-import { CHANGE, Field, PROCESS_STATES } from '../trace/fields.ts'
 import type { Checker } from '../trace/fold.ts'
-import { EndReason, Kind } from '../trace/kinds.ts'
+import { EndReason } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
-
-const RUNNING = PROCESS_STATES.indexOf('running')
 
 /** Shows an author's mistakes where the author looks: in the list of invariants. */
 export const scriptsRun: Checker = {
@@ -13,14 +10,14 @@ export const scriptsRun: Checker = {
   start(context, verdict) {
     const scripts = new Set<EntityId>()
     let latest = NONE
-    context.observe([Kind.processCreated], ({ entity, b }) => {
-      if (context.stringOf(b) === 'script') scripts.add(entity)
+    context.on('processCreated', ({ entity, program }) => {
+      if (program === 'script') scripts.add(entity)
     })
-    context.observe([CHANGE + Field.state], ({ entity, b }) => {
-      if (b === RUNNING) latest = entity
+    context.on('change:state', ({ entity, after }) => {
+      if (after === 'running') latest = entity
     })
-    context.observe([Kind.scriptFailed], ({ entity, b, index }) =>
-      verdict.broken(`${context.nameOf(entity)} failed. ${context.stringOf(b)}`, index),
+    context.on('scriptFailed', ({ entity, error, index }) =>
+      verdict.broken(`${context.nameOf(entity)} failed. ${error}`, index),
     )
     return {
       end(_, reason) {

@@ -1,5 +1,4 @@
 import type { Metric } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
 
 /** Peak occupancy of a pipeline's bounded buffer if there is one, otherwise of an interface's receive buffers. */
 export const bufferPeak: Metric = {
@@ -7,11 +6,11 @@ export const bufferPeak: Metric = {
   start(context) {
     let records: number | null = null
     let frames = 0
-    context.observe([Kind.pipeLevel], ({ a }) => {
-      records = Math.max(records ?? 0, a)
+    context.on('pipeLevel', ({ items }) => {
+      records = Math.max(records ?? 0, items)
     })
-    context.observe([Kind.accepted], ({ b }) => {
-      frames = Math.max(frames, b)
+    context.on('accepted', ({ buffers }) => {
+      frames = Math.max(frames, buffers)
     })
     return () => records ?? frames
   },

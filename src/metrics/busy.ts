@@ -1,15 +1,14 @@
 /** Processor time spent while Sends are outstanding. */
 import type { FoldContext } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
-import type { EntityId, StringId } from '../trace/record.ts'
+import type { EntityId } from '../trace/record.ts'
 import type { Sends } from './sends.ts'
 
-type Each = (processor: EntityId, since: number, until: number, stage: StringId) => void
+type Each = (processor: EntityId, since: number, until: number, stage: string) => void
 
 /** Calls back when each burst, or the run, ends. Bursts are the most frequent records, so this avoids allocation. */
 export class Bursts {
   private readonly since: number[] = []
-  private readonly stage: StringId[] = []
+  private readonly stage: string[] = []
   private readonly each: Each
 
   constructor(context: FoldContext, each: Each) {
@@ -17,18 +16,18 @@ export class Bursts {
     for (const { processor } of context.setup.hosts) {
       while (this.since.length <= processor) this.since.push(-1)
     }
-    context.observe([Kind.burstOpen], ({ entity, time, b }) => {
+    context.on('burstOpen', ({ entity, time, stage }) => {
       this.since[entity] = time
-      this.stage[entity] = b
+      this.stage[entity] = stage
     })
-    context.observe([Kind.burstClose], ({ entity, time }) => this.close(entity, time))
+    context.on('burstClose', ({ entity, time }) => this.close(entity, time))
   }
 
   private close(processor: EntityId, time: number): void {
     const since = this.since[processor] ?? -1
     if (since < 0) return
     this.since[processor] = -1
-    this.each(processor, since, time, this.stage[processor] as StringId)
+    this.each(processor, since, time, this.stage[processor] as string)
   }
 
   end(endNs: number): void {

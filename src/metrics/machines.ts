@@ -1,6 +1,5 @@
 /** Metrics of every run: time, processors, and what passed on the cable. */
 import type { Metric } from '../trace/fold.ts'
-import { FrameOutcome, Kind } from '../trace/kinds.ts'
 import { frameNetworks } from '../trace/networks.ts'
 import type { EntityId } from '../trace/record.ts'
 import { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
@@ -32,8 +31,8 @@ export const framesSent: Metric = {
   name: 'framesSent',
   start(context) {
     let sent = 0
-    context.observe([Kind.frameDone], ({ time, a }) => {
-      if (time >= context.warmUpNs && a === FrameOutcome.sent) sent++
+    context.on('frameDone', ({ time, outcome }) => {
+      if (time >= context.warmUpNs && outcome === 'sent') sent++
     })
     return () => sent
   },
@@ -44,11 +43,11 @@ export const framesLost: Metric = {
   name: 'framesLost',
   start(context) {
     const lost = new Set<EntityId>()
-    context.observe([Kind.lost, Kind.damaged, Kind.overrun], ({ time, entity }) => {
+    context.on(['lost', 'damaged', 'overrun'], ({ time, entity }) => {
       if (time >= context.warmUpNs) lost.add(entity)
     })
-    context.observe([Kind.frameDone], ({ time, entity, a }) => {
-      if (time >= context.warmUpNs && a !== FrameOutcome.sent) lost.add(entity)
+    context.on('frameDone', ({ time, entity, outcome }) => {
+      if (time >= context.warmUpNs && outcome !== 'sent') lost.add(entity)
     })
     return () => lost.size
   },
@@ -58,13 +57,13 @@ export const framesLost: Metric = {
 export const bytesOnWire: Metric = {
   name: 'bytesOnWire',
   start(context) {
-    let bits = 0
+    let sentBits = 0
     const networkOf = frameNetworks(context)
-    context.observe([Kind.transmitClose], ({ time, entity, a, b }) => {
-      if (time >= context.warmUpNs && b === 0)
-        bits += a - networkOf(context.parentOf(entity)).preambleBits
+    context.on('transmitClose', ({ time, entity, bits, outcome }) => {
+      if (time >= context.warmUpNs && outcome === 'whole')
+        sentBits += bits - networkOf(context.parentOf(entity)).preambleBits
     })
-    return () => bits / 8
+    return () => sentBits / 8
   },
 }
 
@@ -75,11 +74,11 @@ export const frameMicros: Metric = {
     const begun = new Map<EntityId, number>()
     let frames = 0
     let total = 0
-    context.observe([Kind.transmitOpen], ({ time, entity }) => begun.set(entity, time))
-    context.observe([Kind.transmitClose], ({ time, entity, b }) => {
+    context.on('transmitOpen', ({ time, entity }) => begun.set(entity, time))
+    context.on('transmitClose', ({ time, entity, outcome }) => {
       const since = begun.get(entity)
       begun.delete(entity)
-      if (since === undefined || b !== 0 || time < context.warmUpNs) return
+      if (since === undefined || outcome !== 'whole' || time < context.warmUpNs) return
       frames++
       total += time - since
     })
@@ -107,10 +106,10 @@ export const collisions: Metric = {
   start(context) {
     let count = 0
     const recent: Transmission[] = []
-    context.observe([Kind.transmitOpen], ({ time, entity }) => {
+    context.on('transmitOpen', ({ time, entity }) => {
       recent.push({ attempt: entity, begin: time, end: Number.POSITIVE_INFINITY, tangled: false })
     })
-    context.observe([Kind.transmitClose], ({ time, entity }) => {
+    context.on('transmitClose', ({ time, entity }) => {
       let oldest = time
       for (const each of recent) {
         if (each.attempt === entity) each.end = time
@@ -118,7 +117,7 @@ export const collisions: Metric = {
       }
       forgetUntil(oldest, recent)
     })
-    context.observe([Kind.collision], ({ time, entity }) => {
+    context.on('collision', ({ time, entity }) => {
       const own = recent.find(({ attempt }) => attempt === entity)
       if (!own || own.tangled) return
       const known = recent.some((each) => each.tangled && each.end > own.begin)

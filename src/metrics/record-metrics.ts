@@ -1,5 +1,6 @@
 /** Metrics that summarise one kind of record. */
 import type { Emission, FoldContext, Metric } from '../trace/fold.ts'
+import { kindNumber, type RecordName, type RecordOf } from '../trace/named-record.ts'
 
 type Summary = (values: number[]) => number | null
 
@@ -11,18 +12,18 @@ export const LARGEST: Summary = (values) =>
 
 /** Defines metrics for runs of `program`. The default counts records; a null sample is skipped. */
 export function recordMetrics(program: string) {
-  return (
+  return <K extends RecordName>(
     name: string,
-    kind: number,
-    sample: (record: Emission, context: FoldContext) => number | null = () => 1,
+    kind: K | number,
+    sample: (record: RecordOf<K> & Emission, context: FoldContext) => number | null = () => 1,
     summary: Summary = TOTAL,
   ): Metric => ({
     name,
     programs: [program],
     start(context) {
       const values: number[] = []
-      context.observe([kind], (record) => {
-        const value = sample(record, context)
+      context.observe([typeof kind === 'number' ? kind : kindNumber(kind)], (record) => {
+        const value = sample(record as RecordOf<K> & Emission, context)
         if (value !== null) values.push(value)
       })
       return () => summary(values)

@@ -1,11 +1,12 @@
 /** The Sends that metrics count: those begun after the warm-up, excluding GetPid. */
-import type { Emission, FoldContext } from '../trace/fold.ts'
-import { Kind, SendResult } from '../trace/kinds.ts'
+import type { FoldContext } from '../trace/fold.ts'
+import type { SendResultName } from '../trace/kinds.ts'
+import type { RecordOf } from '../trace/named-record.ts'
 import type { EntityId } from '../trace/record.ts'
 
 export interface SendListener {
   opened?(exchange: EntityId, time: number): void
-  closed?(exchange: EntityId, time: number, result: number): void
+  closed?(exchange: EntityId, time: number, result: SendResultName): void
 }
 
 /** Only the name distinguishes a Send's transaction from a GetPid's. */
@@ -28,8 +29,8 @@ export class Sends {
   constructor(context: FoldContext, listener: SendListener = {}) {
     this.context = context
     this.listener = listener
-    context.observe([Kind.sendOpen], (emission) => this.opened(emission))
-    context.observe([Kind.sendClose], (emission) => this.closed(emission))
+    context.on('sendOpen', (record) => this.opened(record))
+    context.on('sendClose', (record) => this.closed(record))
   }
 
   /** Entity ids increase, so every Send after the first counted one also counts. */
@@ -42,7 +43,7 @@ export class Sends {
     return this.completed === 0 ? null : this.completedNs / this.completed
   }
 
-  private opened({ entity, time }: Emission): void {
+  private opened({ entity, time }: RecordOf<'sendOpen'>): void {
     if (time < this.context.warmUpNs) return
     if (!this.context.localName(entity).startsWith(SEND_NAME)) return
     if (this.first < 0) {
@@ -53,16 +54,16 @@ export class Sends {
     this.listener.opened?.(entity, time)
   }
 
-  private closed({ entity, time, a }: Emission): void {
+  private closed({ entity, time, result }: RecordOf<'sendClose'>): void {
     const since = this.open.get(entity)
     if (since === undefined) return
     this.open.delete(entity)
     this.ended++
     this.lastCloseNs = time
-    if (a === SendResult.replied) {
+    if (result === 'replied') {
       this.completed++
       this.completedNs += time - since
     }
-    this.listener.closed?.(entity, time, a)
+    this.listener.closed?.(entity, time, result)
   }
 }

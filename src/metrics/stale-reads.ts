@@ -2,7 +2,6 @@
 
 import { BY_FILE } from '../systems/replication/records.ts'
 import type { Metric } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
 import { metricPerInstance } from '../trace/per-instance.ts'
 import type { EntityId } from '../trace/record.ts'
 
@@ -17,17 +16,17 @@ export const staleReads: Metric = metricPerInstance({ ...BY_FILE, 'cache-user': 
       if (version < (atLeast.get(entity) ?? 0)) stale++
     }
     const saved = new Map<number, number>()
-    context.observe([Kind.fileSaved], ({ a, b }) => {
-      saved.set(a, Math.max(b, saved.get(a) ?? 0))
+    context.on('fileSaved', ({ file, version }) => {
+      saved.set(file, Math.max(version, saved.get(file) ?? 0))
     })
-    context.observe([Kind.fileOpening], ({ entity, a }) => atLeast.set(entity, saved.get(a) ?? 0))
-    context.observe([Kind.fileOpened], ({ entity, b }) => ended(entity, b))
+    context.on('fileOpening', ({ entity, file }) => atLeast.set(entity, saved.get(file) ?? 0))
+    context.on('fileOpened', ({ entity, version }) => ended(entity, version))
     let committed = 0
-    context.observe([Kind.copyWriteCommitted], ({ a }) => {
-      committed = Math.max(committed, a)
+    context.on('copyWriteCommitted', ({ version }) => {
+      committed = Math.max(committed, version)
     })
-    context.observe([Kind.copyReadBegun], ({ entity }) => atLeast.set(entity, committed))
-    context.observe([Kind.copyReadEnded], ({ entity, a }) => ended(entity, a))
+    context.on('copyReadBegun', ({ entity }) => atLeast.set(entity, committed))
+    context.on('copyReadEnded', ({ entity, version }) => ended(entity, version))
     return () => stale
   },
 })

@@ -1,14 +1,13 @@
 /** What programs have written into a run. What one of them lacks, such as a disk, it says there and nowhere else. */
 import type { FoldContext } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
 
 const MOST = 50
 
 /** Asked at the end of the run, it gives `R.reader: …` for each line, once however often it was written. */
 export function watchNotes(context: FoldContext): () => readonly string[] {
   const lines = new Set<string>()
-  context.observe([Kind.note], ({ entity, b }) => {
-    if (lines.size < MOST) lines.add(`${context.nameOf(entity)}: ${context.stringOf(b)}`)
+  context.on('note', ({ entity, line }) => {
+    if (lines.size < MOST) lines.add(`${context.nameOf(entity)}: ${line}`)
   })
   return () => [...lines]
 }

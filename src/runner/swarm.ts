@@ -4,7 +4,6 @@ import { type Baseline, watchBaseline } from '../swarm/baseline.ts'
 import { drawSwarm } from '../swarm/draw.ts'
 import { type Hit, watchPhases } from '../swarm/phases.ts'
 import type { FoldContext } from '../trace/fold.ts'
-import { DestroyReason, Kind } from '../trace/kinds.ts'
 import type { LimitReached, RunSummary } from '../trace/setup.ts'
 import { type RunTuple, type SwitchValue, written } from '../trace/tuple.ts'
 import { defaultTuple, type RunOptions, runScenario } from './run.ts'
@@ -105,8 +104,8 @@ export function runSeed(
 /** The run survives a program that throws, so the bug would otherwise look like a crash. */
 function watchPrograms(context: FoldContext): readonly Failure[] {
   const failures: Failure[] = []
-  context.observe([Kind.processDestroyed], ({ entity, a, time }) => {
-    if (a !== DestroyReason.failure) return
+  context.on('processDestroyed', ({ entity, reason, time }) => {
+    if (reason !== 'failure') return
     const says = `The program of ${context.nameOf(entity)} failed.`
     failures.push({ check: 'programs-run', time, says })
   })

@@ -1,6 +1,5 @@
 /** Collects the text on each shell's terminal. */
 import type { FoldContext } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
 import type { EntityId } from '../trace/record.ts'
 import { SCREEN_KINDS, SHELL_PROGRAM, screenText } from '../trace/terminal.ts'
 
@@ -8,8 +7,8 @@ export function watchTerminals(context: FoldContext): () => Record<string, strin
   const screens = new Map<string, string>()
   const hostName = (entity: EntityId): string => context.nameOf(entity).split('.')[0] as string
   const shells = new Set<string>()
-  context.observe([Kind.processCreated], ({ entity, b }) => {
-    if (context.stringOf(b) === SHELL_PROGRAM) shells.add(hostName(entity))
+  context.on('processCreated', ({ entity, program }) => {
+    if (program === SHELL_PROGRAM) shells.add(hostName(entity))
   })
   context.observe(SCREEN_KINDS, ({ kind, entity, b }) => {
     const host = hostName(entity)

@@ -2,9 +2,9 @@
 import type { Simulation } from '../engine/simulation.ts'
 import { EntityType } from '../trace/entities.ts'
 import { CHANGE, Field } from '../trace/fields.ts'
-import type { Emission, FoldContext } from '../trace/fold.ts'
+import type { FoldContext } from '../trace/fold.ts'
 import { Kind } from '../trace/kinds.ts'
-import { type EntityId, NONE } from '../trace/record.ts'
+import { type EntityId, NONE, type TraceRecord } from '../trace/record.ts'
 import type { Touch } from '../trace/touch.ts'
 
 /** Records about a frame whose `a` says at which machine it happened. */
@@ -47,9 +47,9 @@ export function watchTouches(
   const isOurs = within(context, name)
   let on = true
   const writes = new Set<number>()
-  context.observe(ALL_KINDS, (emission) => {
-    const { kind, entity, b } = emission
-    if (!isOurs(subject(emission))) return
+  context.observe(ALL_KINDS, (record) => {
+    const { kind, entity, b } = record
+    if (!isOurs(subject(record))) return
     if (kind === CHANGE + Field.power && context.typeOf(entity) === EntityType.host) on = b === 1
     if (kind === Kind.diskOpen && b === WRITE) writes.add(entity)
     else if (kind === Kind.diskClose) writes.delete(entity)
@@ -63,7 +63,7 @@ export function hostPart(target: string): string {
   return target.split(/[./]/)[0] as string
 }
 
-function subject({ kind, entity, a }: Emission): EntityId {
+function subject({ kind, entity, a }: TraceRecord): EntityId {
   return AT_A_HOST.has(kind) ? a : entity
 }
 

@@ -1,7 +1,6 @@
 /** Fault targets and event times, collected from a run without added faults. */
 import { EntityType } from '../trace/entities.ts'
 import type { FoldContext } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import type { RunSetup } from '../trace/setup.ts'
 
@@ -28,19 +27,18 @@ export interface BaselineDisk {
 }
 
 const ACTIVITY = [
-  Kind.sendOpen,
-  Kind.sendClose,
-  Kind.received,
-  Kind.replied,
-  Kind.executed,
-  Kind.packetOut,
-  Kind.packetIn,
-  Kind.burstOpen,
-  Kind.burstClose,
-  Kind.diskOpen,
-  Kind.diskClose,
-]
-const WRITE = 1
+  'sendOpen',
+  'sendClose',
+  'received',
+  'replied',
+  'executed',
+  'packetOut',
+  'packetIn',
+  'burstOpen',
+  'burstClose',
+  'diskOpen',
+  'diskClose',
+] as const
 
 /** Call the returned function after the run. */
 export function watchBaseline(context: FoldContext): () => Baseline {
@@ -50,19 +48,17 @@ export function watchBaseline(context: FoldContext): () => Baseline {
   const writing = new Map<EntityId, number>()
   const blocks = new Map<EntityId, Set<number>>()
   let frames = 0
-  context.observe(ACTIVITY, ({ time }) => {
+  context.on(ACTIVITY, ({ time }) => {
     if (instants[instants.length - 1] !== time) instants.push(time)
   })
-  context.observe([Kind.packetOut], () => {
+  context.on('packetOut', () => {
     frames++
   })
-  context.observe([Kind.diskOpen, Kind.diskClose], ({ kind, entity, time, a, b }) => {
-    if (kind === Kind.diskOpen) {
-      if (b === WRITE) writing.set(entity, time)
-      const its = blocks.get(entity) ?? new Set<number>()
-      blocks.set(entity, its.add(a))
-      return
-    }
+  context.on('diskOpen', ({ entity, time, block, access }) => {
+    if (access === 'write') writing.set(entity, time)
+    blocks.set(entity, (blocks.get(entity) ?? new Set<number>()).add(block))
+  })
+  context.on('diskClose', ({ entity, time }) => {
     const fromNs = writing.get(entity)
     writing.delete(entity)
     if (fromNs !== undefined) writes.push({ host: hostOf(context, entity), fromNs, toNs: time })

@@ -2,7 +2,6 @@
 import { observeMeant } from '../analysis/emitted.ts'
 import type { PhasePart } from '../document/document.ts'
 import type { FoldContext } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
 
 /** Default phases: the stages of a message transaction. */
 export const DEFAULT_PHASES: readonly PhasePart[] = [
@@ -31,7 +30,7 @@ export function watchPhases(
       phase = name
     })
   }
-  context.observe([Kind.intervention], ({ entity }) => {
+  context.on('intervention', ({ entity }) => {
     const number = Number(context.localName(entity).split('@')[1])
     hits.push({ place: number - 1, phase })
   })

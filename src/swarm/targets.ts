@@ -1,6 +1,5 @@
 /** Everything that the page lets a user inject a fault into, collected from a baseline run. */
 import type { FoldContext } from '../trace/fold.ts'
-import { Kind } from '../trace/kinds.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { type Baseline, watchBaseline } from './baseline.ts'
 
@@ -19,8 +18,8 @@ export function watchTargets(context: FoldContext, guests: readonly string[]): (
     setup.hosts.flatMap((host) => host.processes.map((name) => `${host.name}.${name}`)),
   )
   const transmissions: number[] = []
-  context.observe([Kind.transmitOpen], ({ time }) => transmissions.push(time))
-  context.observe([Kind.processCreated], ({ entity }) => {
+  context.on('transmitOpen', ({ time }) => transmissions.push(time))
+  context.on('processCreated', ({ entity }) => {
     if (guests.includes(context.localName(entity))) processes.add(context.nameOf(entity))
   })
   return () => {

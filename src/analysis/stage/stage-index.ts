@@ -196,11 +196,16 @@ export class StageIndex {
         this.isPool = true
         break
       case Kind.cableCut:
-        this.cuts.push({ metre: cutMetre(trace.at(record)), cut: record, healed: NONE })
+        this.cuts.push({
+          metre: cutMetre(trace.read(record, 'cableCut')),
+          cut: record,
+          healed: NONE,
+        })
         break
       case Kind.cableHealed:
         for (const cut of this.cuts)
-          if (cut.metre === cutMetre(trace.at(record)) && cut.healed === NONE) cut.healed = record
+          if (cut.metre === cutMetre(trace.read(record, 'cableHealed')) && cut.healed === NONE)
+            cut.healed = record
         break
       default:
         this.takeArrival(record)

@@ -134,8 +134,10 @@ export class TimelineIndex {
       this.endHost(time, this.hostOf(entity))
     } else if (kind === Kind.reboot) this.point(PointKind.reboot, i, time, this.hostOf(entity))
     else if (kind === Kind.slow) this.point(PointKind.slow, i, time, this.hostOf(entity))
-    else if (kind === Kind.cableCut) this.carrier.cut(cutMetre(this.trace.at(i)), time)
-    else if (kind === Kind.cableHealed) this.carrier.healed(cutMetre(this.trace.at(i)), time)
+    else if (kind === Kind.cableCut)
+      this.carrier.cut(cutMetre(this.trace.read(i, 'cableCut')), time)
+    else if (kind === Kind.cableHealed)
+      this.carrier.healed(cutMetre(this.trace.read(i, 'cableHealed')), time)
     else if (kind === Kind.violation) this.overview.push(time, PointKind.violation, i, entity)
     else if (kind === Kind.note) this.point(PointKind.note, i, time, this.hostOf(entity))
   }

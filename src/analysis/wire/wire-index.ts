@@ -136,13 +136,13 @@ export class WireIndex {
     if (kind === CHANGE + Field.nicState) this.becomes(i)
     else if (kind === Kind.cableCut)
       this.cuts.push({
-        metre: cutMetre(this.trace.at(i)),
+        metre: cutMetre(this.trace.read(i, 'cableCut')),
         from: this.trace.time(i),
         to: Number.POSITIVE_INFINITY,
       })
     else if (kind === Kind.cableHealed) {
       for (const cut of this.cuts)
-        if (cut.metre === cutMetre(this.trace.at(i)) && !Number.isFinite(cut.to))
+        if (cut.metre === cutMetre(this.trace.read(i, 'cableHealed')) && !Number.isFinite(cut.to))
           cut.to = this.trace.time(i)
     } else if (kind >= Kind.frameQueued && kind <= Kind.lost) this.takeFrame(kind, i)
   }

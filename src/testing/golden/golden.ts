@@ -152,8 +152,8 @@ const SAYINGS: ReadonlyMap<number, Say> = new Map<number, Say>([
   ],
   [Kind.reboot, (t, { entity, a }) => [name(t, entity), `starts again, incarnation ${a}`]],
   [Kind.slow, (t, { entity, a }) => [name(t, entity), `runs at ${a} % of its speed`]],
-  [Kind.cableCut, (_, cut) => ['cable', `cut at ${cutMetre(cut)} m`]],
-  [Kind.cableHealed, (_, cut) => ['cable', `joined again at ${cutMetre(cut)} m`]],
+  [Kind.cableCut, (t, cut) => ['cable', `cut at ${cutMetre(t.read(cut.index))} m`]],
+  [Kind.cableHealed, (t, cut) => ['cable', `joined again at ${cutMetre(t.read(cut.index))} m`]],
   [Kind.processCreated, (t, { entity, b }) => [name(t, entity), `created: ${t.string(b)}`]],
   [
     Kind.processDestroyed,

@@ -1,6 +1,5 @@
 import { cutMetre } from '../../../trace/cut-place.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 interface Signal {
@@ -19,10 +18,10 @@ interface Cut {
 
 function watchCuts(context: FoldContext): readonly Cut[] {
   const cuts: Cut[] = []
-  context.observe([Kind.cableCut], (cut) =>
+  context.on('cableCut', (cut) =>
     cuts.push({ metre: cutMetre(cut), from: cut.time, until: Number.POSITIVE_INFINITY }),
   )
-  context.observe([Kind.cableHealed], (repair) => {
+  context.on('cableHealed', (repair) => {
     for (const cut of cuts)
       if (cut.metre === cutMetre(repair)) cut.until = Math.min(cut.until, repair.time)
   })
@@ -60,16 +59,16 @@ export const noIntactOverlap: Checker = {
       }
       return [from, to]
     }
-    context.observe([Kind.transmitOpen], ({ time, entity, a, b }) => {
-      longest = Math.max(longest, a * (context.setup.cable.bitNs ?? 0))
+    context.on('transmitOpen', ({ time, entity, bits, sender }) => {
+      longest = Math.max(longest, bits * (context.setup.cable.bitNs ?? 0))
       // Older signals can no longer overlap a new one.
       const since = time - 2 * (across + longest)
       if (signals.length > 64) signals = signals.filter(({ end }) => end >= since)
       const frame = context.parentOf(entity)
       const end = Number.POSITIVE_INFINITY
-      signals.push({ attempt: entity, frame, metre: places.get(b) ?? 0, begin: time, end })
+      signals.push({ attempt: entity, frame, metre: places.get(sender) ?? 0, begin: time, end })
     })
-    context.observe([Kind.transmitClose], ({ time, entity }) => {
+    context.on('transmitClose', ({ time, entity }) => {
       const signal = signals.find(({ attempt }) => attempt === entity)
       if (!signal) return
       signal.end = time
@@ -77,9 +76,9 @@ export const noIntactOverlap: Checker = {
         other !== signal && other.begin < time + across && other.end > signal.begin - across
       if (signals.some(meets)) verdict.exercised()
     })
-    context.observe([Kind.accepted], ({ entity, a, index }) => {
+    context.on('accepted', ({ entity, receiver, index }) => {
       const own = signals.findLast(({ frame }) => frame === entity)
-      const metre = places.get(a)
+      const metre = places.get(receiver)
       if (!own || metre === undefined || own.end === Number.POSITIVE_INFINITY) return
       const there = travel(own.metre, metre)
       for (const other of signals) {
@@ -88,7 +87,7 @@ export const noIntactOverlap: Checker = {
         if (to - from <= slack && cuts.length > 0) continue
         if (from >= own.end + there - slack || to <= own.begin + there + slack) continue
         verdict.broken(
-          `${context.nameOf(a)} accepted ${context.nameOf(entity)}, although ${context.nameOf(other.attempt)} overlapped it at ${metre} m.`,
+          `${context.nameOf(receiver)} accepted ${context.nameOf(entity)}, although ${context.nameOf(other.attempt)} overlapped it at ${metre} m.`,
           index,
         )
       }

@@ -22,11 +22,11 @@ function stageTime(name: string, stages: readonly string[]): Metric {
   return {
     name,
     start(context) {
-      const ids = new Set(stages.map((stage) => context.stringId(stage)))
+      const wanted = new Set(stages)
       const sends = new Sends(context)
       const busy = new BusyTime(sends)
       const bursts = new Bursts(context, (_, since, until, stage) => {
-        if (ids.has(stage)) busy.add(since, until)
+        if (wanted.has(stage)) busy.add(since, until)
       })
       return (endNs) => {
         bursts.end(endNs)

@@ -28,8 +28,7 @@ function suspicions(context: FoldContext, found: (suspicion: Suspicion) => void)
   new Sends(context, {
     opened: (exchange, time) => void since.set(exchange, time),
     closed: (exchange, time, result) => {
-      const name = sendResultName(result)
-      if (!name || outcomeOf(name) !== 'maybe-executed') return
+      if (outcomeOf(result) !== 'maybe-executed') return
       const server = servers.get(exchange) ?? -1
       found({ server, opened: since.get(exchange) ?? time, closed: time })
     },
@@ -126,9 +125,8 @@ const clientOutcomeState: Metric = {
         asked = true
       },
       closed: (_exchange, _time, result) => {
-        const name = sendResultName(result)
-        const outcome = name && outcomeOf(name)
-        if (outcome && outcome !== 'nobody-waits') state ??= outcome
+        const outcome = outcomeOf(result)
+        if (outcome !== 'nobody-waits') state ??= outcome
       },
     })
     context.observe([Kind.sendClose], ({ entity, a }) => {

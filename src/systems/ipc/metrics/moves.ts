@@ -2,7 +2,7 @@
 
 import { Sends } from '../../../metrics/sends.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind, MoveResult, PacketType, SendResult } from '../../../trace/kinds.ts'
+import { Kind, MoveResult, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 
@@ -27,7 +27,7 @@ function pageTime(name: string, right: number): Metric {
           const since = opened.get(exchange)
           opened.delete(exchange)
           if (since === undefined || !granted.delete(exchange)) return
-          if (result !== SendResult.replied) return
+          if (result !== 'replied') return
           total += time - since
           count++
         },

@@ -2,7 +2,7 @@
 
 import { Sends } from '../../../metrics/sends.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
+import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** The most executions of any one request. */
@@ -55,10 +55,7 @@ const sendFailures: Metric = {
     let count = 0
     new Sends(context, {
       closed: (_exchange, _time, result) => {
-        const failed =
-          result !== SendResult.replied &&
-          result !== SendResult.destroyed &&
-          result !== SendResult.crashed
+        const failed = result !== 'replied' && result !== 'destroyed' && result !== 'crashed'
         if (failed) count++
       },
     })

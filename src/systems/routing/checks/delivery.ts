@@ -3,10 +3,9 @@
 import type { Faults } from '../../../checks/faults.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import { cutMetre } from '../../../trace/cut-place.ts'
-import type { Checker, Emission, FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { Checker, FoldContext } from '../../../trace/fold.ts'
 import { networksOf } from '../../../trace/networks.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { EntityId, RecordHead } from '../../../trace/record.ts'
 import { Losses } from './losses.ts'
 
 const NO_PATH = { limit: 'no-path', says: 'No working path led to its destination.' }
@@ -17,10 +16,10 @@ function watchPaths(
   faults: Faults,
 ): (from: EntityId, to: EntityId) => boolean {
   const cuts = new Map<EntityId, number[]>()
-  context.observe([Kind.cableCut], (cut) =>
+  context.on('cableCut', (cut) =>
     cuts.set(cut.entity, [...(cuts.get(cut.entity) ?? []), cutMetre(cut)]),
   )
-  context.observe([Kind.cableHealed], ({ entity }) => cuts.delete(entity))
+  context.on('cableHealed', ({ entity }) => cuts.delete(entity))
   const forwards = (at: EntityId): boolean =>
     !faults.isDown(at) &&
     ![...faults.terminated].some((each) => faults.hostOf(each) === at && faults.obstacle(at, each))
@@ -52,30 +51,29 @@ export function deliveryCheck(
       const isConnected = watchPaths(context, faults)
       const losses = new Losses(context, faults)
       const receivers = new Map<EntityId, EntityId[]>()
-      context.observe([Kind.pupSent], (at) => {
-        const { entity, a } = at
-        receivers.set(entity, [...(receivers.get(entity) ?? []), faults.hostOf(a)])
-        const hasPath = isConnected(entity, a)
-        operations.begin([entity, faults.hostOf(a)], at, {
+      context.on('pupSent', (at) => {
+        const { entity, recipient } = at
+        receivers.set(entity, [...(receivers.get(entity) ?? []), faults.hostOf(recipient)])
+        const hasPath = isConnected(entity, recipient)
+        operations.begin([entity, faults.hostOf(recipient)], at, {
           client: context.parentOf(entity),
-          what: `the delivery of ${context.localName(entity)} to ${context.nameOf(faults.hostOf(a))}`,
-          limit: () => (hasPath ? losses.explain(entity, a) : NO_PATH),
+          what: `the delivery of ${context.localName(entity)} to ${context.nameOf(faults.hostOf(recipient))}`,
+          limit: () => (hasPath ? losses.explain(entity, recipient) : NO_PATH),
         })
       })
-      const seen = (entity: EntityId, at: Emission): void => {
+      const seen = (entity: EntityId, at: RecordHead): void => {
         for (const receiver of receivers.get(entity) ?? [])
           operations.progress([entity, receiver], at)
       }
-      context.observe([Kind.pupForwarded, Kind.pupDiscarded], (at) => seen(at.entity, at))
-      context.observe([Kind.frameDone, Kind.frameDropped, Kind.lost], (at) =>
+      context.on(['pupForwarded', 'pupDiscarded'], (at) => seen(at.entity, at))
+      context.on(['frameDone', 'frameDropped', 'lost'], (at) =>
         seen(context.parentOf(at.entity), at),
       )
-      context.observe([Kind.pupDelivered], ({ entity, a }) =>
-        operations.finish([entity, faults.hostOf(a)]),
+      context.on('pupDelivered', ({ entity, recipient }) =>
+        operations.finish([entity, faults.hostOf(recipient)]),
       )
-      context.observe([Kind.circuitCall], (at) => {
-        if (context.stringOf(at.b) === 'calling')
-          operations.begin([at.entity], at, { what: 'the call set-up' })
+      context.on('circuitCall', (at) => {
+        if (at.state === 'calling') operations.begin([at.entity], at, { what: 'the call set-up' })
         else operations.finish([at.entity])
       })
     },
