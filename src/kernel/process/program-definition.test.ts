@@ -1,6 +1,5 @@
-import { fileURLToPath } from 'node:url'
-import ts from 'typescript'
 import { expect, test } from 'vitest'
+import { expectCompileErrors } from '../../testing/compile.ts'
 import * as arg from './argument-specs.ts'
 import { bindArguments } from './program-definition.ts'
 
@@ -59,8 +58,7 @@ test('an undeclared argument is refused at once', () => {
 })
 
 test('the compiler refuses misspelt arguments and impossible words', () => {
-  // A line that must not compile ends in the code of its error.
-  const lines = `import * as arg from './argument-specs.ts'
+  const source = `import * as arg from './argument-specs.ts'
     import type { Pid } from './pid.ts'
     import { defineProgram } from './program-definition.ts'
     arg.oneOf(['om', 'sm'], '', 'SM') // 2345
@@ -74,16 +72,6 @@ test('the compiler refuses misspelt arguments and impossible words', () => {
         args.algorithm === 'SM' // 2367
         args.traitors satisfies string // 1360
       },
-    })`.split('\n')
-  const name = fileURLToPath(new URL('fixture.ts', import.meta.url)).replaceAll('\\', '/')
-  const options = { noEmit: true, allowImportingTsExtensions: true, lib: ['lib.es2023.d.ts'] }
-  const host = ts.createCompilerHost(options)
-  host.readFile = (file) => (file === name ? lines.join('\n') : ts.sys.readFile(file))
-  const program = ts.createProgram([name], options, host)
-  const errors = program
-    .getSemanticDiagnostics(program.getSourceFile(name))
-    .map(({ file, start, code }) => [file.getLineAndCharacterOfPosition(start).line, code])
-  expect(errors).toEqual(
-    lines.flatMap((line, i) => (line.includes('//') ? [[i, Number(line.slice(-4))]] : [])),
-  )
+    })`
+  expectCompileErrors(import.meta.url, source)
 })
