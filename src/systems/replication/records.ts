@@ -1,7 +1,7 @@
 /** Record kinds of systems/replication. */
 import { entity, number, oneOf, point } from '../../trace/declaration.ts'
 
-/** Whether all that a server ever stored of its copy can be on its disk; not where the disk is new, or a block bad. */
+/** A copy is `forgotten` if its disk is new or has a bad block, so that a stored version may be missing. */
 export const CopyFound = { whole: 0, forgotten: 1 } as const
 
 export const records = {
@@ -34,6 +34,22 @@ export const records = {
   }),
   copyCaughtUp: point(380, 'message', 'copy', { version: number('that it serves from now on') }),
 }
+
+/** The records and the program of each kind of operation. */
+export const READS = {
+  what: 'a read',
+  program: 'copy-client',
+  begins: 'copyReadBegun',
+  ends: 'copyReadEnded',
+  refused: 'copyReadRefused',
+} as const
+export const WRITES = {
+  what: 'a write',
+  program: 'copy-writer',
+  begins: 'copyWriteBegun',
+  ends: 'copyWriteCommitted',
+  refused: 'copyWriteRefused',
+} as const
 
 /** The argument that identifies a process's replicated file. */
 export const BY_FILE = {

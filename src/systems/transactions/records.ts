@@ -20,7 +20,7 @@ export const Vote = { no: 0, yes: 1, readOnly: 2 } as const
 export const DecidedBy = {
   /** The coordinator, by the votes. */
   votes: 0,
-  /** The coordinator told it, by itself or when asked. */
+  /** The coordinator announced it, or answered an inquiry. */
   coordinator: 1,
   /** Another participant knew. */
   participant: 2,
@@ -43,6 +43,7 @@ export const CommitRecord = {
   precommit: 22,
   preabort: 23,
 } as const
+export type CommitRecord = (typeof CommitRecord)[keyof typeof CommitRecord]
 /** The outcome of a transfer as its client sees it. */
 export const WorkEnd = { done: 0, aborted: 1, interrupted: 2 } as const
 export const TransactionEnd = { aborted: 0, committed: 1 } as const
@@ -58,6 +59,8 @@ export const Participation = {
   delayed: 3,
   twoPhase: 4,
 } as const
+
+export type Participation = (typeof Participation)[keyof typeof Participation]
 
 /** Commit protocol messages that get no reply. */
 export const datagrams = { GLOBAL_COMMIT: 115, GLOBAL_ABORT: 116, DECISION_ACK: 117 } as const

@@ -3,7 +3,6 @@ import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { DirectoryMode, VersionRead } from '../records.ts'
 
 type VersionLabel = (version: number) => string
 
@@ -39,7 +38,7 @@ function nameMessages(lesson: Lesson, label: VersionLabel): void {
   const edits = lesson.records('basedOn')
   const swapOf = (editor: EntityId, sent: number): string => {
     const edit = edits.findLast(({ entity, index }) => entity === editor && index < sent)
-    return edit?.b ? `SWAP ${label(edit.b)}→${label(edit.a)}` : 'SWAP'
+    return edit?.base ? `SWAP ${label(edit.base)}→${label(edit.version)}` : 'SWAP'
   }
   lesson.nameMessages(
     ({
@@ -115,15 +114,16 @@ function describeStores(lesson: Lesson, label: VersionLabel): void {
     'crash',
     'diskReplaced',
   )) {
-    const { type, host, a, b } = record
+    const { type, host } = record
     if (type === 'storeMounted' && !stores.has(host)) stores.set(host, new Map())
     const files = stores.get(host)
     if (!files) continue
     if (type === 'crash') {
       for (const [version, onDisk] of files) if (!onDisk) files.delete(version)
     } else if (type === 'diskReplaced') files.clear()
-    else if (type === 'versionGone') files.delete(a)
-    else if (type !== 'storeMounted') files.set(a, type !== 'versionCommitted' || b === 1)
+    else if (type === 'versionGone') files.delete(record.version)
+    else if (type !== 'storeMounted')
+      files.set(record.version, type !== 'versionCommitted' || record.isOnDisk)
     const chips = [...files].map(
       ([version, onDisk]): Chip =>
         onDisk ? label(version) : { text: `${label(version)} in RAM`, tone: 'pending' },
@@ -131,77 +131,92 @@ function describeStores(lesson: Lesson, label: VersionLabel): void {
     lesson.row(record, host, 'Files', chips, { durable: true })
   }
   for (const record of lesson.records('nameLinked')) {
-    if (record.a !== 1) continue
-    lesson.row(record, record.host, 'Name', [{ text: `→ ${label(record.b)}`, tone: 'strong' }], {
-      durable: true,
-    })
-    lesson.mark(record, record.host, `name → ${label(record.b)}`, 'strong')
+    if (record.entry !== 1) continue
+    lesson.row(
+      record,
+      record.host,
+      'Name',
+      [{ text: `→ ${label(record.version)}`, tone: 'strong' }],
+      {
+        durable: true,
+      },
+    )
+    lesson.mark(record, record.host, `name → ${label(record.version)}`, 'strong')
   }
 }
 
 function describeDirectories(lesson: Lesson, label: VersionLabel): void {
   for (const record of lesson.records('rolledForward'))
-    lesson.mark(record, record.host, record.b === 1 ? 'redo' : 'apply')
+    lesson.mark(record, record.host, record.isRecovery ? 'redo' : 'apply')
   for (const record of lesson.records('directoryMode')) {
-    const text = {
-      [DirectoryMode.waits]: 'awaits partner',
-      [DirectoryMode.oneCopy]: 'serves alone',
-    }[record.a]
-    lesson.status(record, record.host, text ?? '', 'pending')
+    const text = { waits: 'awaits partner', oneCopy: 'serves alone', twoCopies: '' }[record.mode]
+    lesson.status(record, record.host, text, 'pending')
   }
   for (const record of lesson.records('intentionKept'))
-    if (record.b === 1) lesson.mark(record, record.host, 'commit block')
+    if (record.isOwn) lesson.mark(record, record.host, 'commit block')
   const readers = lesson.processes('name-reader')
   if (readers.length > 1) lesson.group('Readers', readers, { fold: true })
   const edits = lesson.records('basedOn')
-  const links = lesson.records('nameLinked').filter(({ a, b }) => a === 1 && b !== 0)
+  const links = lesson
+    .records('nameLinked')
+    .filter(({ entry, version }) => entry === 1 && version !== 0)
   for (const record of edits)
-    if (record.b !== 0)
-      lesson.row(record, record.host, 'Edit', [`${label(record.b)} → ${label(record.a)}`])
+    if (record.base !== 0)
+      lesson.row(record, record.host, 'Edit', [`${label(record.base)} → ${label(record.version)}`])
   lesson.figure('versions', ({ past }) => {
     const made = past(edits)
-    const named = new Set(past(links).map(({ b }) => b))
-    const current = [...new Map(past(links).map(({ host, b }) => [host, b]))]
+    const named = new Set(past(links).map(({ version }) => version))
+    const current = [...new Map(past(links).map(({ host, version }) => [host, version]))]
     // An edit survives if a current version descends from it.
     const kept = new Set(current.map(([, version]) => version))
-    for (const { a, b } of made.toReversed()) if (kept.has(a)) kept.add(b)
+    for (const { version, base } of made.toReversed()) if (kept.has(version)) kept.add(base)
     return {
       type: 'graph',
       title: 'Which version each edit started from',
       layout: 'right',
-      nodes: made.map(({ a }) => {
-        const at = current.filter(([, version]) => version === a).map(([host]) => host)
-        const id = label(a)
+      nodes: made.map(({ version }) => {
+        const at = current.filter(([, each]) => each === version).map(([host]) => host)
+        const id = label(version)
         if (at.length > 0) return { id, note: `current at ${at.sort().join(', ')}`, tone: 'strong' }
-        if (!named.has(a)) return { id, note: 'not named', tone: 'pending' }
-        return kept.has(a)
+        if (!named.has(version)) return { id, note: 'not named', tone: 'pending' }
+        return kept.has(version)
           ? { id, note: 'replaced', tone: 'plain' }
           : { id, note: 'edit lost', tone: 'loss' }
       }),
       edges: made
-        .filter(({ b }) => b !== 0)
-        .map(({ a, b, host }) => ({ from: label(b), to: label(a), label: `${host} edits` })),
+        .filter(({ base }) => base !== 0)
+        .map(({ version, base, host }) => ({
+          from: label(base),
+          to: label(version),
+          label: `${host} edits`,
+        })),
     }
   })
 }
 
 function describeReads(lesson: Lesson, label: VersionLabel): void {
-  const saveOf = new Map(lesson.records('savePart').map(({ a, b }) => [b, Math.floor(a / PARTS)]))
-  const reads = new Map<string, LessonRecord[]>()
-  const partsOf = (records: readonly LessonRecord[]): readonly LessonRecord[] =>
-    records.slice(records.findLastIndex(({ type }) => type === 'versionReading') + 1)
+  const saveOf = new Map(lesson.records('savePart').map(({ save, digest }) => [digest, save]))
+  type Progress = LessonRecord<'versionReading' | 'versionPart'>
+  const reads = new Map<string, Progress[]>()
+  const partsOf = (records: readonly Progress[]) =>
+    records
+      .slice(records.findLastIndex(({ type }) => type === 'versionReading') + 1)
+      .filter((each) => each.type === 'versionPart')
   // Beside a directory the readers only observe, so only their failures are marked.
   const hasDirectory = lesson.processes('directory').length > 0
   for (const record of lesson.records('versionReading', 'versionPart', 'versionRead')) {
-    const { type, host, a, b } = record
+    const { type, host, version } = record
     if (type === 'versionRead') {
-      const saves = new Set(partsOf(reads.get(host) ?? []).map((part) => saveOf.get(part.b)))
-      const failure = b === VersionRead.failed ? 'read failed' : saves.size > 1 ? 'torn read' : ''
-      const text = failure || `${b === VersionRead.ownCopy ? 'cache hit' : 'has read'} ${label(a)}`
+      const saves = new Set(partsOf(reads.get(host) ?? []).map((part) => saveOf.get(part.digest)))
+      const failure =
+        record.outcome === 'failed' ? 'read failed' : saves.size > 1 ? 'torn read' : ''
+      const text =
+        failure || `${record.outcome === 'ownCopy' ? 'cache hit' : 'has read'} ${label(version)}`
       lesson.status(record, host, text, failure ? 'loss' : 'plain')
       if (failure || !hasDirectory) lesson.mark(record, host, text, failure ? 'loss' : 'plain')
     } else if (type === 'versionReading' || reads.has(host)) pushTo(reads, host, record)
-    if (type === 'versionReading') lesson.status(record, host, `reading ${label(a)}`, 'pending')
+    if (type === 'versionReading')
+      lesson.status(record, host, `reading ${label(version)}`, 'pending')
   }
   lesson.figure('parts', ({ past }) => {
     const rows = [...reads].map(([host, records]) => {
@@ -209,9 +224,9 @@ function describeReads(lesson: Lesson, label: VersionLabel): void {
       return {
         label: host,
         cells: parts.map(
-          ({ b }): Chip => ({
-            text: `save ${saveOf.get(b) ?? '?'}`,
-            tone: saveOf.get(b) === 1 ? 'plain' : 'strong',
+          ({ digest }): Chip => ({
+            text: `save ${saveOf.get(digest) ?? '?'}`,
+            tone: saveOf.get(digest) === 1 ? 'plain' : 'strong',
           }),
         ),
       }
@@ -229,12 +244,12 @@ function describeReads(lesson: Lesson, label: VersionLabel): void {
 function describeClients(lesson: Lesson, label: VersionLabel): void {
   const writers = new Set(lesson.processes('version-writer'))
   for (const record of lesson.records('saveBegun', 'saveEnded')) {
-    const { type, entity, host, a, b } = record
-    if (type === 'saveEnded' && b === 0) lesson.mark(record, host, 'not saved', 'loss')
+    const { type, entity, host, save } = record
+    if (type === 'saveEnded' && record.version === 0) lesson.mark(record, host, 'not saved', 'loss')
     if (!writers.has(entity)) continue
-    if (type === 'saveBegun') lesson.status(record, host, `save ${a} …`, 'pending')
-    else if (b === 0) lesson.status(record, host, `save ${a} failed`, 'loss')
-    else lesson.status(record, host, `save ${a} is ${label(b)}`, 'plain')
+    if (type === 'saveBegun') lesson.status(record, host, `save ${save} …`, 'pending')
+    else if (record.version === 0) lesson.status(record, host, `save ${save} failed`, 'loss')
+    else lesson.status(record, host, `save ${save} is ${label(record.version)}`, 'plain')
   }
   const caches = new Map(
     lesson.processes('version-reader').map((reader) => [reader, new Set<string>()]),
@@ -242,13 +257,15 @@ function describeClients(lesson: Lesson, label: VersionLabel): void {
   for (const reader of caches.keys()) lesson.row(0, reader, 'Cache', [])
   for (const record of lesson.records('versionRead')) {
     const cache = caches.get(record.entity)
-    if (cache && record.b === VersionRead.whole)
-      lesson.row(record, record.host, 'Cache', [...cache.add(label(record.a))])
+    if (cache && record.outcome === 'whole')
+      lesson.row(record, record.host, 'Cache', [...cache.add(label(record.version))])
   }
 }
 
 export function describeLesson(lesson: Lesson): void {
-  const committed = new Set(lesson.records('versionCommitted', 'basedOn').map(({ a }) => a))
+  const committed = new Set(
+    lesson.records('versionCommitted', 'basedOn').map(({ version }) => version),
+  )
   const numbers = new Map([...committed].map((version, i) => [version, `v${i + 1}`]))
   const label: VersionLabel = (version) =>
     numbers.get(version) ?? (version === 0 ? 'nothing' : 'new')

@@ -1,5 +1,4 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const CLIENTS = ['editor', 'name-reader', 'version-writer', 'version-reader']
@@ -15,24 +14,23 @@ export const fileOperationsFinish = livenessCheck({
     // A running directory server waits for the process that talks to its partner.
     const needs = (): EntityId[] =>
       [...couriers.values()].filter((each) => faults.wasKilled(each) && !faults.isDown(each))
-    context.observe([Kind.processCreated], ({ entity, b }) => {
-      if (CLIENTS.includes(context.stringOf(b))) clients.add(entity)
-      if (context.stringOf(b) === 'directory-courier')
-        couriers.set(context.parentOf(entity), entity)
+    context.on('processCreated', ({ entity, program }) => {
+      if (CLIENTS.includes(program)) clients.add(entity)
+      if (program === 'directory-courier') couriers.set(context.parentOf(entity), entity)
     })
-    context.observe([Kind.saveBegun], (at) =>
-      operations.begin([at.entity, 'save'], at, { what: `save ${at.a}`, needs }),
+    context.on('saveBegun', (at) =>
+      operations.begin([at.entity, 'save'], at, { what: `save ${at.save}`, needs }),
     )
-    context.observe([Kind.saveEnded], ({ entity }) => operations.finish([entity, 'save']))
-    context.observe([Kind.versionReading], (at) =>
+    context.on('saveEnded', ({ entity }) => operations.finish([entity, 'save']))
+    context.on('versionReading', (at) =>
       operations.begin([at.entity, 'read'], at, { what: 'a read' }),
     )
-    context.observe([Kind.versionRead], ({ entity }) => operations.finish([entity, 'read']))
+    context.on('versionRead', ({ entity }) => operations.finish([entity, 'read']))
     // Lookups have no records of their own.
-    context.observe([Kind.sendOpen, Kind.sendClose], (at) => {
+    context.on(['sendOpen', 'sendClose'], (at) => {
       const client = context.parentOf(at.entity)
       if (!clients.has(client)) return
-      if (at.kind === Kind.sendOpen)
+      if (at.type === 'sendOpen')
         operations.begin([client, 'request'], at, { client, what: 'a request', needs })
       else operations.finish([client, 'request'])
       operations.progress([client, 'save'], at)

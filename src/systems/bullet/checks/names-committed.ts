@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 export const namesCommitted: Checker = {
   id: 'names-committed',
@@ -7,13 +6,13 @@ export const namesCommitted: Checker = {
   says: 'What a name refers to is a version that some server has committed.',
   start(context, verdict) {
     const committed = new Set<number>()
-    context.observe([Kind.versionCommitted], ({ a }) => void committed.add(a))
-    context.observe([Kind.nameLinked], ({ entity, a, b, index }) => {
-      if (b === 0) return
+    context.on('versionCommitted', ({ version }) => void committed.add(version))
+    context.on('nameLinked', ({ entity, entry, version, index }) => {
+      if (version === 0) return
       verdict.exercised()
-      if (!committed.has(b))
+      if (!committed.has(version))
         verdict.broken(
-          `At ${context.nameOf(entity)} name ${a} refers to version ${b}, which nobody has committed.`,
+          `At ${context.nameOf(entity)} name ${entry} refers to version ${version}, which nobody has committed.`,
           index,
         )
     })

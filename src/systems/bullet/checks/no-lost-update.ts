@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { watchDiskDamage, watchSplitBrain } from './storage-limits.ts'
 
 export const noLostUpdate: Checker = {
@@ -16,19 +15,19 @@ export const noLostUpdate: Checker = {
         if (each === earlier) return true
       return earlier === 0
     }
-    context.observe([Kind.basedOn], ({ a, b }) => void madeFrom.set(a, b))
-    context.observe([Kind.nameLinked], ({ entity, a, b, index }) => {
-      const key = `${context.parentOf(entity)} ${a}`
+    context.on('basedOn', ({ version, base }) => void madeFrom.set(version, base))
+    context.on('nameLinked', ({ entity, entry, version, index }) => {
+      const key = `${context.parentOf(entity)} ${entry}`
       const before = denotes.get(key) ?? 0
-      denotes.set(key, b)
-      if (before === b || before === 0) return
+      denotes.set(key, version)
+      if (before === version || before === 0) return
       verdict.exercised()
-      if (isMadeFrom(b, before)) return
+      if (isMadeFrom(version, before)) return
       const limit = splitBrain() ?? diskDamage(entity)
       if (limit) verdict.assumptionFailed(limit)
       else
         verdict.broken(
-          `At ${context.nameOf(entity)} name ${a} refers to version ${b} instead of ${before}, from which it was not derived.`,
+          `At ${context.nameOf(entity)} name ${entry} refers to version ${version} instead of ${before}, from which it was not derived.`,
           index,
         )
     })

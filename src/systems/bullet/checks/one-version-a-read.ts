@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { VersionRead } from '../records.ts'
 import { Saves, watchReads } from './saved-versions.ts'
 
 export const oneVersionARead: Checker = {
@@ -8,8 +7,8 @@ export const oneVersionARead: Checker = {
   says: 'A read of a whole file returns the bytes of exactly one save.',
   start(context, verdict) {
     const saves = new Saves(context)
-    watchReads(context, ({ process, how, parts, index }) => {
-      if (how === VersionRead.failed) return
+    watchReads(context, ({ process, hasFailed, parts, index }) => {
+      if (hasFailed) return
       verdict.exercised()
       if (!saves.areOfOne(parts))
         verdict.broken(`${context.nameOf(process)} has read parts of different saves.`, index)

@@ -1,6 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { VersionEnd } from '../records.ts'
 
 export const reachableKept: Checker = {
   id: 'reachable-kept',
@@ -8,14 +6,14 @@ export const reachableKept: Checker = {
   says: 'A version that a name refers to is never deleted.',
   start(context, verdict) {
     const denoted = new Map<number, number>()
-    context.observe([Kind.nameLinked], ({ a, b }) => void denoted.set(a, b))
-    context.observe([Kind.versionGone], ({ entity, a, b, index }) => {
-      if (b !== VersionEnd.collected) return
+    context.on('nameLinked', ({ entry, version }) => void denoted.set(entry, version))
+    context.on('versionGone', ({ entity, version, reason, index }) => {
+      if (reason !== 'collected') return
       verdict.exercised()
-      for (const [name, version] of denoted)
-        if (version === a)
+      for (const [name, current] of denoted)
+        if (current === version)
           verdict.broken(
-            `${context.nameOf(entity)} has collected version ${a}, to which name ${name} refers.`,
+            `${context.nameOf(entity)} has collected version ${version}, to which name ${name} refers.`,
             index,
           )
     })

@@ -1,12 +1,10 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { DirectoryMode } from '../records.ts'
 import { watchDiskDamage } from './storage-limits.ts'
 
 interface Server {
   readonly process: EntityId
-  mode: number
+  isPaired: boolean
   updates: number
   readonly names: Map<number, number>
 }
@@ -22,7 +20,7 @@ export const replicasAgree: Checker = {
       const host = context.parentOf(process)
       const its = servers.get(host) ?? {
         process,
-        mode: DirectoryMode.waits,
+        isPaired: false,
         updates: 0,
         names: new Map(),
       }
@@ -30,7 +28,7 @@ export const replicasAgree: Checker = {
       return its
     }
     const compare = (index: number): void => {
-      const together = [...servers.values()].filter(({ mode }) => mode === DirectoryMode.twoCopies)
+      const together = [...servers.values()].filter(({ isPaired }) => isPaired)
       const [one, other] = together
       if (!one || !other || one.updates !== other.updates || one.updates === 0) return
       verdict.exercised()
@@ -46,18 +44,21 @@ export const replicasAgree: Checker = {
           )
       }
     }
-    context.observe([Kind.nameLinked], ({ entity, a, b }) => void of(entity).names.set(a, b))
-    context.observe([Kind.intentionKept], ({ entity, a }) => {
-      of(entity).updates = a
+    context.on(
+      'nameLinked',
+      ({ entity, entry, version }) => void of(entity).names.set(entry, version),
+    )
+    context.on('intentionKept', ({ entity, updates }) => {
+      of(entity).updates = updates
     })
-    context.observe([Kind.directoryMode], ({ entity, a, b, index }) => {
-      Object.assign(of(entity), { mode: a, updates: b })
+    context.on('directoryMode', ({ entity, mode, updates, index }) => {
+      Object.assign(of(entity), { isPaired: mode === 'twoCopies', updates })
       compare(index)
     })
-    context.observe([Kind.rolledForward], ({ index }) => compare(index))
-    context.observe([Kind.crash], ({ entity }) => {
+    context.on('rolledForward', ({ index }) => compare(index))
+    context.on('crash', ({ entity }) => {
       const its = servers.get(entity)
-      if (its) its.mode = DirectoryMode.waits
+      if (its) its.isPaired = false
     })
     return {}
   },

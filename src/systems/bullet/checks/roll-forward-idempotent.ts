@@ -1,5 +1,4 @@
 import type { Checker, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { watchNameBlocks } from './directory-blocks.ts'
 import { watchDiskDamage } from './storage-limits.ts'
 
@@ -18,17 +17,17 @@ export const rollForwardIdempotent: Checker = {
     /** The changes of each update, by server and update number. */
     const intended = new Map<string, string>()
     let last = ''
-    context.observe([Kind.intentionKept], ({ entity, a }) => {
-      last = `${context.parentOf(entity)} ${a}`
+    context.on('intentionKept', ({ entity, updates }) => {
+      last = `${context.parentOf(entity)} ${updates}`
       intended.set(last, '')
     })
-    context.observe([Kind.nameLinked], ({ a, b }) => {
-      intended.set(last, `${intended.get(last)} ${a}:${b}`)
+    context.on('nameLinked', ({ entry, version }) => {
+      intended.set(last, `${intended.get(last)} ${entry}:${version}`)
     })
-    context.observe([Kind.rolledForward], ({ entity, a, index }) => {
+    context.on('rolledForward', ({ entity, updates, index }) => {
       const now = new Map(blocksOf(context.parentOf(entity)))
       // On the two sides of a partition two updates have one number.
-      const update = `${a}${intended.get(`${context.parentOf(entity)} ${a}`) ?? ''}`
+      const update = `${updates}${intended.get(`${context.parentOf(entity)} ${updates}`) ?? ''}`
       const before = after.get(update)
       const damage = diskDamage(entity)
       if (!damage || !before) after.set(update, { blocks: now, damage })
@@ -40,7 +39,7 @@ export const rollForwardIdempotent: Checker = {
         if (limit) verdict.assumptionFailed(limit)
         else
           verdict.broken(
-            `Applying update ${a} at ${context.nameOf(entity)} gives the block of ${name} different contents than before.`,
+            `Applying update ${updates} at ${context.nameOf(entity)} gives the block of ${name} different contents than before.`,
             index,
           )
       }

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { watchDiskDamage } from './storage-limits.ts'
 
@@ -18,10 +17,10 @@ export const savedSurvives: Checker = {
       all.set(host, its)
       return its
     }
-    context.observe([Kind.versionCommitted], ({ entity, a }) => void of(committed, entity).add(a))
-    context.observe([Kind.versionGone], ({ entity, a }) => void of(committed, entity).delete(a))
-    context.observe([Kind.versionFound], ({ entity, a }) => void of(found, entity).add(a))
-    context.observe([Kind.diskLost, Kind.diskReplaced], ({ entity, index }) => {
+    context.on('versionCommitted', ({ entity, version }) => void of(committed, entity).add(version))
+    context.on('versionGone', ({ entity, version }) => void of(committed, entity).delete(version))
+    context.on('versionFound', ({ entity, version }) => void of(found, entity).add(version))
+    context.on(['diskLost', 'diskReplaced'], ({ entity, index }) => {
       if (of(committed, entity).size === 0) return
       verdict.assumptionFailed({
         limit: 'disk-data-lost',
@@ -29,7 +28,7 @@ export const savedSurvives: Checker = {
         because: index,
       })
     })
-    context.observe([Kind.storeMounted], ({ entity, index }) => {
+    context.on('storeMounted', ({ entity, index }) => {
       const there = of(found, entity)
       for (const version of of(committed, entity)) {
         verdict.exercised()

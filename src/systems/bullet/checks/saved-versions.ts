@@ -1,9 +1,6 @@
 /** Identifies the save that wrote a part by its hash. */
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const PARTS = 16
 
 /** The saves of all writers. */
 export class Saves {
@@ -11,11 +8,11 @@ export class Saves {
   private readonly saves = new Map<string, Set<string>>()
 
   constructor(context: FoldContext) {
-    context.observe([Kind.savePart], ({ entity, a, b }) => {
-      const key = `${a % PARTS} ${b}`
+    context.on('savePart', ({ entity, save, part, digest }) => {
+      const key = `${part} ${digest}`
       const its = this.saves.get(key) ?? new Set()
       this.saves.set(key, its)
-      its.add(`${entity} ${Math.floor(a / PARTS)}`)
+      its.add(`${entity} ${save}`)
     })
   }
 
@@ -27,23 +24,23 @@ export class Saves {
   }
 }
 
-/** Parts of the read that each process is about: their hashes, in order. */
+/** Reports each finished read with the hashes of its parts, in order. */
 export function watchReads(
   context: FoldContext,
   ended: (read: {
     readonly process: EntityId
     readonly version: number
-    readonly how: number
+    readonly hasFailed: boolean
     readonly parts: readonly number[]
     readonly index: number
   }) => void,
 ): void {
   const open = new Map<EntityId, number[]>()
-  context.observe([Kind.versionReading], ({ entity }) => open.set(entity, []))
-  context.observe([Kind.versionPart], ({ entity, b }) => open.get(entity)?.push(b))
-  context.observe([Kind.versionRead], ({ entity, a, b, index }) => {
+  context.on('versionReading', ({ entity }) => open.set(entity, []))
+  context.on('versionPart', ({ entity, digest }) => open.get(entity)?.push(digest))
+  context.on('versionRead', ({ entity, version, outcome, index }) => {
     const parts = open.get(entity) ?? []
     open.delete(entity)
-    ended({ process: entity, version: a, how: b, parts, index })
+    ended({ process: entity, version, hasFailed: outcome === 'failed', parts, index })
   })
 }

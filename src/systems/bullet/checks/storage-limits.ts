@@ -1,19 +1,15 @@
 /** Evidence for the cases in which the file and directory servers guarantee nothing. */
 import { Faults } from '../../../checks/faults.ts'
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { DirectoryMode } from '../records.ts'
 
 /** Whether a server runs on a disk that has decayed, been replaced, or torn a write and reported success. */
 export function watchDiskDamage(context: FoldContext): (server: EntityId) => KnownLimit | null {
   const hosts = new Set<EntityId>()
-  context.observe([Kind.blockDecayed, Kind.diskReplaced], ({ entity }) =>
-    hosts.add(context.parentOf(entity)),
-  )
+  context.on(['blockDecayed', 'diskReplaced'], ({ entity }) => hosts.add(context.parentOf(entity)))
   // A block torn by a crash is no excuse: recovery must cope with it.
   const faults = new Faults(context)
-  context.observe([Kind.blockTorn], ({ entity }) => {
+  context.on('blockTorn', ({ entity }) => {
     if (!faults.isDown(entity)) hosts.add(context.parentOf(entity))
   })
   return (server) => {
@@ -30,8 +26,8 @@ export function watchDiskDamage(context: FoldContext): (server: EntityId) => Kno
 export function watchSplitBrain(context: FoldContext): () => KnownLimit | null {
   const alone = new Set<EntityId>()
   let limit: KnownLimit | null = null
-  context.observe([Kind.directoryMode], ({ entity, a, index }) => {
-    if (a === DirectoryMode.oneCopy) alone.add(context.parentOf(entity))
+  context.on('directoryMode', ({ entity, mode, index }) => {
+    if (mode === 'oneCopy') alone.add(context.parentOf(entity))
     else alone.delete(context.parentOf(entity))
     if (alone.size > 1)
       limit = {

@@ -1,26 +1,16 @@
 /** Metrics of directory updates. */
 
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
-import { BY_DIRECTORY, DirectoryMode } from '../records.ts'
+import { counting } from '../../storage/metrics/counting.ts'
+import { BY_DIRECTORY } from '../records.ts'
 
-function counting(name: string, kind: number): Metric {
-  return {
-    name,
-    start(context) {
-      let count = 0
-      context.observe([kind], () => void count++)
-      return () => count
-    },
-  }
-}
 /** Changes of a name that a server refused. */
-export const swapsRefused = counting('swapsRefused', Kind.swapRefused)
+export const swapsRefused = counting('swapsRefused', 'swapRefused')
 /** Intentions applied. */
-export const rollForwards = counting('rollForwards', Kind.rolledForward)
+export const rollForwards = counting('rollForwards', 'rolledForward')
 
 /** Versions that were once current and are no ancestors of the final one. */
 export const lostUpdates: Metric = {
@@ -29,13 +19,13 @@ export const lostUpdates: Metric = {
     const madeFrom = new Map<number, number>()
     const denoted = new Map<number, Set<number>>()
     const last = new Map<number, number>()
-    context.observe([Kind.basedOn], ({ a, b }) => void madeFrom.set(a, b))
-    context.observe([Kind.nameLinked], ({ a, b }) => {
-      if (b === 0) return
-      const its = denoted.get(a) ?? new Set<number>()
-      denoted.set(a, its)
-      its.add(b)
-      last.set(a, b)
+    context.on('basedOn', ({ version, base }) => void madeFrom.set(version, base))
+    context.on('nameLinked', ({ entry, version }) => {
+      if (version === 0) return
+      const its = denoted.get(entry) ?? new Set<number>()
+      denoted.set(entry, its)
+      its.add(version)
+      last.set(entry, version)
     })
     return () => {
       let lost = 0
@@ -62,16 +52,16 @@ export const namesForked: Metric = {
       for (const [name, version] of one)
         if (other.has(name) && other.get(name) !== version) forked.add(name)
     }
-    context.observe([Kind.nameLinked], ({ entity, a, b }) => {
+    context.on('nameLinked', ({ entity, entry, version }) => {
       const host = context.parentOf(entity)
       const its = denotes.get(host) ?? new Map<number, number>()
       denotes.set(host, its)
-      its.set(a, b)
+      its.set(entry, version)
       compare()
     })
-    context.observe([Kind.directoryMode], ({ entity, a }) => {
+    context.on('directoryMode', ({ entity, mode }) => {
       const host = context.parentOf(entity)
-      if (a === DirectoryMode.oneCopy) alone.add(host)
+      if (mode === 'oneCopy') alone.add(host)
       else alone.delete(host)
       compare()
     })
@@ -86,11 +76,11 @@ export const updateMs: Metric = {
     const since = new Map<EntityId, number>()
     let count = 0
     let nanos = 0
-    context.observe([Kind.basedOn], ({ entity, time }) => void since.set(entity, time))
-    context.observe([Kind.saveEnded], ({ entity, b, time }) => {
+    context.on('basedOn', ({ entity, time }) => void since.set(entity, time))
+    context.on('saveEnded', ({ entity, version, time }) => {
       const from = since.get(entity)
       since.delete(entity)
-      if (b === 0 || from === undefined) return
+      if (version === 0 || from === undefined) return
       count++
       nanos += time - from
     })
@@ -104,10 +94,10 @@ export const oneCopySeconds: Metric = {
   start(context) {
     const since = new Map<EntityId, number>()
     let longest: number | null = null
-    context.observe([Kind.partnerSilent], ({ entity, time }) => void since.set(entity, time))
-    context.observe([Kind.directoryMode], ({ entity, a, time }) => {
+    context.on('partnerSilent', ({ entity, time }) => void since.set(entity, time))
+    context.on('directoryMode', ({ entity, mode, time }) => {
       const from = since.get(entity)
-      if (a === DirectoryMode.oneCopy && from !== undefined)
+      if (mode === 'oneCopy' && from !== undefined)
         longest = Math.max(longest ?? 0, (time - from) / 1e9)
     })
     return () => longest
@@ -126,29 +116,29 @@ export function directoryState(context: FoldContext): () => string | null {
   let found: string | null = null
   let any = false
   const madeFrom = new Map<number, number>()
-  context.observe([Kind.basedOn], ({ a, b }) => void madeFrom.set(a, b))
-  context.observe([Kind.nameLinked], ({ entity, a, b }) => {
-    if (a !== 1) return
-    denotes.set(context.parentOf(entity), b)
-    last = b
+  context.on('basedOn', ({ version, base }) => void madeFrom.set(version, base))
+  context.on('nameLinked', ({ entity, entry, version }) => {
+    if (entry !== 1) return
+    denotes.set(context.parentOf(entity), version)
+    last = version
   })
   const servers = new Set<EntityId>()
-  context.observe([Kind.processCreated], ({ entity, b }) => {
-    if (context.stringOf(b) === 'directory') servers.add(context.parentOf(entity))
+  context.on('processCreated', ({ entity, program }) => {
+    if (program === 'directory') servers.add(context.parentOf(entity))
   })
-  context.observe([Kind.reboot], ({ entity }) => {
+  context.on('reboot', ({ entity }) => {
     if (!servers.has(entity)) return
     restarted = entity
-    // Until its program has read the disk nobody knows.
+    // Its state is unknown until it has read its disk.
     found = 'waits'
   })
   const stateOf = (version: number): string =>
     version === 0 ? 'nothing' : madeFrom.get(version) ? 'new' : 'old'
-  context.observe([Kind.directoryMode], ({ entity, a }) => {
+  context.on('directoryMode', ({ entity, mode }) => {
     any = true
     const host = context.parentOf(entity)
     if (host !== restarted) return
-    found = a === DirectoryMode.waits ? 'waits' : stateOf(denotes.get(host) ?? 0)
+    found = mode === 'waits' ? 'waits' : stateOf(denotes.get(host) ?? 0)
   })
   return () => (any ? (found ?? stateOf(last)) : null)
 }

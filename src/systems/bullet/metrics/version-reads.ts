@@ -1,8 +1,6 @@
 /** Transfer times of reads, without the reader's pauses. */
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { VersionRead } from '../records.ts'
 
 interface Reading {
   /** Total time of completed requests, ns. */
@@ -16,26 +14,26 @@ interface Reading {
 function transfers(context: FoldContext): () => Reading & { readonly count: number } {
   const open = new Map<EntityId, Reading>()
   const sum = { askedNs: 0, bytes: 0, since: null, count: 0 }
-  context.observe([Kind.versionReading], ({ entity }) => {
+  context.on('versionReading', ({ entity }) => {
     open.set(entity, { askedNs: 0, bytes: 0, since: null })
   })
-  context.observe([Kind.sendOpen], ({ entity, time }) => {
+  context.on('sendOpen', ({ entity, time }) => {
     const its = open.get(context.parentOf(entity))
     if (its) its.since = time
   })
-  context.observe([Kind.sendClose], ({ entity, time }) => {
+  context.on('sendClose', ({ entity, time }) => {
     const its = open.get(context.parentOf(entity))
     if (its && its.since !== null) its.askedNs += time - its.since
     if (its) its.since = null
   })
-  context.observe([Kind.moveClose], ({ entity, b }) => {
+  context.on('moveClose', ({ entity, bytes }) => {
     const its = open.get(context.parentOf(context.parentOf(entity)))
-    if (its) its.bytes += b
+    if (its) its.bytes += bytes
   })
-  context.observe([Kind.versionRead], ({ entity, b }) => {
+  context.on('versionRead', ({ entity, outcome }) => {
     const its = open.get(entity)
     open.delete(entity)
-    if (!its || b !== VersionRead.whole) return
+    if (!its || outcome !== 'whole') return
     sum.askedNs += its.askedNs
     sum.bytes += its.bytes
     sum.count++

@@ -1,18 +1,16 @@
 /** Files that never change, and files that do: what a reader gets, and what it costs to keep copies consistent. */
 
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { FieldsOf } from '../../../trace/named-record.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
-import { BY_STORE, VersionEnd, VersionRead } from '../records.ts'
-
-const PARTS = 16
+import { BY_STORE } from '../records.ts'
 
 interface Read {
   /** Numbers of the saves that its parts are of. */
   readonly saves: ReadonlySet<number>
-  readonly how: number
+  readonly outcome: FieldsOf<'versionRead'>['outcome']
   /** From the name's answer to the last byte, ns. */
   readonly took: number
 }
@@ -20,20 +18,20 @@ interface Read {
 function watchReads(context: FoldContext, ended: (read: Read) => void): void {
   const saveOf = new Map<string, number>()
   const open = new Map<EntityId, { readonly since: number; readonly saves: Set<number> }>()
-  context.observe([Kind.savePart], ({ a, b }) => {
-    saveOf.set(`${a % PARTS} ${b}`, Math.floor(a / PARTS))
+  context.on('savePart', ({ save, part, digest }) => {
+    saveOf.set(`${part} ${digest}`, save)
   })
-  context.observe([Kind.versionReading], ({ entity, time }) =>
+  context.on('versionReading', ({ entity, time }) =>
     open.set(entity, { since: time, saves: new Set() }),
   )
-  context.observe([Kind.versionPart], ({ entity, a, b }) => {
-    const save = saveOf.get(`${a % PARTS} ${b}`)
+  context.on('versionPart', ({ entity, part, digest }) => {
+    const save = saveOf.get(`${part} ${digest}`)
     if (save !== undefined) open.get(entity)?.saves.add(save)
   })
-  context.observe([Kind.versionRead], ({ entity, b, time }) => {
+  context.on('versionRead', ({ entity, outcome, time }) => {
     const its = open.get(entity)
     open.delete(entity)
-    if (its) ended({ saves: its.saves, how: b, took: time - its.since })
+    if (its) ended({ saves: its.saves, outcome, took: time - its.since })
   })
 }
 
@@ -53,8 +51,8 @@ export const versionsMixed: Metric = {
 export function wholeReadMs(context: FoldContext): () => number | null {
   let count = 0
   let nanos = 0
-  watchReads(context, ({ how, took }) => {
-    if (how !== VersionRead.whole) return
+  watchReads(context, ({ outcome, took }) => {
+    if (outcome !== 'whole') return
     count++
     nanos += took
   })
@@ -65,8 +63,8 @@ export function wholeReadMs(context: FoldContext): () => number | null {
 export function versionState(context: FoldContext): () => string | null {
   let last = 0
   let found: Read | null = null
-  context.observe([Kind.saveBegun], ({ a }) => {
-    last = Math.max(last, a)
+  context.on('saveBegun', ({ save }) => {
+    last = Math.max(last, save)
   })
   watchReads(context, (read) => {
     found = read
@@ -74,7 +72,7 @@ export function versionState(context: FoldContext): () => string | null {
   return () => {
     const read = found as Read | null
     if (!read) return null
-    if (read.how === VersionRead.failed) return 'lost'
+    if (read.outcome === 'failed') return 'lost'
     if (read.saves.size > 1) return 'mixed'
     return read.saves.has(last) ? 'new' : 'old'
   }
@@ -87,11 +85,11 @@ export const consistencyFrames: Metric = {
     const next = new Set<EntityId>()
     const exchanges = new Set<EntityId>()
     let frames = 0
-    context.observe([Kind.keepsAlike], ({ entity }) => void next.add(entity))
-    context.observe([Kind.sendOpen], ({ entity }) => {
+    context.on('keepsAlike', ({ entity }) => void next.add(entity))
+    context.on('sendOpen', ({ entity }) => {
       if (next.delete(context.parentOf(entity))) exchanges.add(entity)
     })
-    context.observe([Kind.packetOut], ({ entity }) => {
+    context.on('packetOut', ({ entity }) => {
       const parent = context.parentOf(entity)
       if (exchanges.has(parent) || exchanges.has(context.parentOf(parent))) frames++
     })
@@ -110,15 +108,18 @@ export const versionsLive: Metric = {
       has.set(host, its)
       return its
     }
-    context.observe([Kind.versionCommitted], ({ entity, a, b }) => void of(entity).set(a, b === 1))
-    context.observe(
-      [Kind.versionFound, Kind.versionOnDisk],
-      ({ entity, a }) => void of(entity).set(a, true),
+    context.on(
+      'versionCommitted',
+      ({ entity, version, isOnDisk }) => void of(entity).set(version, isOnDisk),
     )
-    context.observe([Kind.versionGone], ({ entity, a, b }) => {
-      if (b !== VersionEnd.neverCommitted) of(entity).delete(a)
+    context.on(
+      ['versionFound', 'versionOnDisk'],
+      ({ entity, version }) => void of(entity).set(version, true),
+    )
+    context.on('versionGone', ({ entity, version, reason }) => {
+      if (reason !== 'neverCommitted') of(entity).delete(version)
     })
-    context.observe([Kind.crash], ({ entity }) => {
+    context.on('crash', ({ entity }) => {
       for (const [version, onDisk] of has.get(entity) ?? [])
         if (!onDisk) has.get(entity)?.delete(version)
     })
@@ -132,11 +133,11 @@ export const memoryAloneSeconds: Metric = {
   start(context) {
     const since = new Map<string, number>()
     let longest: number | null = null
-    context.observe([Kind.versionCommitted], ({ entity, a, b, time }) => {
-      if (b === 0) since.set(`${entity} ${a}`, time)
+    context.on('versionCommitted', ({ entity, version, isOnDisk, time }) => {
+      if (!isOnDisk) since.set(`${entity} ${version}`, time)
     })
-    context.observe([Kind.versionOnDisk], ({ entity, a, time }) => {
-      const from = since.get(`${entity} ${a}`)
+    context.on('versionOnDisk', ({ entity, version, time }) => {
+      const from = since.get(`${entity} ${version}`)
       if (from !== undefined) longest = Math.max(longest ?? 0, (time - from) / 1e9)
     })
     return () => longest
@@ -150,14 +151,14 @@ export const collectedAfterHours: Metric = {
     const denoted = new Map<number, number>()
     const since = new Map<number, number>()
     let hours: number | null = null
-    context.observe([Kind.nameLinked], ({ a, b, time }) => {
-      const before = denoted.get(a)
-      if (before !== undefined && before !== b) since.set(before, time)
-      denoted.set(a, b)
+    context.on('nameLinked', ({ entry, version, time }) => {
+      const before = denoted.get(entry)
+      if (before !== undefined && before !== version) since.set(before, time)
+      denoted.set(entry, version)
     })
-    context.observe([Kind.versionGone], ({ a, b, time }) => {
-      const from = since.get(a)
-      if (b === VersionEnd.collected && from !== undefined)
+    context.on('versionGone', ({ version, reason, time }) => {
+      const from = since.get(version)
+      if (reason === 'collected' && from !== undefined)
         hours = Math.max(hours ?? 0, (time - from) / 3600e9)
     })
     return () => hours
@@ -169,8 +170,8 @@ export const largestMoveBytes: Metric = {
   name: 'largestMoveBytes',
   start(context) {
     let most: number | null = null
-    context.observe([Kind.moveOpen], ({ b }) => {
-      most = Math.max(most ?? 0, b)
+    context.on('moveOpen', ({ bytes }) => {
+      most = Math.max(most ?? 0, bytes)
     })
     return () => most
   },

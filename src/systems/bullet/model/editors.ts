@@ -14,16 +14,14 @@ import {
   State,
 } from '../../../kernel/api.ts'
 import { Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { VersionRead } from '../records.ts'
 import { type Directories, lookUpName, swapNames } from './directory/client.ts'
 import { ROOM_BYTES } from './directory/courier.ts'
 import { Refused } from './directory/server.ts'
 import { ask, createVersion, fillVersion, type Got, readVersion } from './immutable-store/client.ts'
-import { PART_BYTES, PARTS_MAX, partLength, versionName } from './immutable-store/identifiers.ts'
+import { PART_BYTES, partLength, versionName } from './immutable-store/identifiers.ts'
 import { FILE_THING } from './immutable-store/names.ts'
 import { Request } from './protocol.ts'
-import { paint, tellSave } from './version-users.ts'
+import { paint, traceSave } from './version-users.ts'
 
 /** What all edit; and a second name that is given to the first version together with it. */
 const NAME = 1
@@ -91,25 +89,25 @@ function* say(what: string, got: Got): Step<void> {
 function* save(state: EditorState, number: number, base: number): Step<boolean> {
   const { content, length, directories, room, order } = state
   paint(content.bytes, number)
-  yield* tellSave(number, NAME, content, length)
+  yield* traceSave(number, NAME, content, length)
   const made = yield* createSomewhere(state)
   if (!made) {
-    yield* Emit(Kind.saveEnded, null, number, 0)
+    yield* Emit('saveEnded', { save: number, version: 0 })
     return true
   }
   const { server, version } = made
   if (order === 'file-first' && !(yield* fill(state, server, version))) {
-    yield* Emit(Kind.saveEnded, null, number, 0)
+    yield* Emit('saveEnded', { save: number, version: 0 })
     return true
   }
-  yield* Emit(Kind.basedOn, null, version, base)
+  yield* Emit('basedOn', { version, base })
   const swap = { name: NAME, before: base === 0 ? [] : [base], after: [version] }
   const first = { name: FIRST_OF_ALL, before: [], after: [version] }
   const swapped = yield* swapNames(directories, base === 0 ? [swap, first] : [swap], room)
   if (order === 'name-first') yield* fill(state, server, version)
   const isSaved = swapped.value !== null
   if (isSaved) yield* State(FILE_THING, Field.denotes, version, 0)
-  yield* Emit(Kind.saveEnded, null, number, isSaved ? version : 0)
+  yield* Emit('saveEnded', { save: number, version: isSaved ? version : 0 })
   yield* Show('saved', isSaved ? versionName(version) : 'no')
   if (isSaved) return true
   yield* say('Not saved', swapped)
@@ -149,7 +147,7 @@ export function* nameReader({ directories, stores, length, times }: ReaderOption
   const part = function* (version: number, n: number): Step<void> {
     const at = n * PART_BYTES
     const bytes = into.bytes.subarray(at, at + partLength(length, n))
-    yield* Emit(Kind.versionPart, null, version * PARTS_MAX + n, contentHash(bytes))
+    yield* Emit('versionPart', { version, part: n, digest: contentHash(bytes) })
   }
   for (const time of times) {
     if (!(yield* until(time))) continue
@@ -159,11 +157,11 @@ export function* nameReader({ directories, stores, length, times }: ReaderOption
       yield* say('The name is unbound', denoted)
       continue
     }
-    yield* Emit(Kind.versionReading, null, version, NAME)
+    yield* Emit('versionReading', { version, entry: NAME })
     const reading = { servers: stores, into, pauseNs: 0, part: (n: number) => part(version, n) }
     const got = yield* readVersion(version, reading)
-    const how = got.value === null ? VersionRead.failed : VersionRead.whole
-    yield* Emit(Kind.versionRead, null, version, how)
+    const outcome = got.value === null ? 'failed' : 'whole'
+    yield* Emit('versionRead', { version, outcome })
     if (got.value !== null) yield* State(FILE_THING, Field.denotes, version, 0)
   }
 }

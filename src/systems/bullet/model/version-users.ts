@@ -15,16 +15,8 @@ import {
   State,
 } from '../../../kernel/api.ts'
 import { Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { VersionRead } from '../records.ts'
 import { ask, overwritePart, readVersion, saveVersion } from './immutable-store/client.ts'
-import {
-  PART_BYTES,
-  PARTS_MAX,
-  partLength,
-  partsOf,
-  versionName,
-} from './immutable-store/identifiers.ts'
+import { PART_BYTES, partLength, partsOf, versionName } from './immutable-store/identifiers.ts'
 import { FILE_THING } from './immutable-store/names.ts'
 import { Request } from './protocol.ts'
 
@@ -38,18 +30,18 @@ export function paint(bytes: Uint8Array, save: number): void {
   new DataView(bytes.buffer, bytes.byteOffset).setUint8(0, save)
 }
 
-/** Tells the observer what a save is to put into each part. */
-export function* tellSave(
+/** Records what a save will put into each part. */
+export function* traceSave(
   save: number,
   name: number,
   content: Segment,
   length: number,
 ): Step<void> {
-  yield* Emit(Kind.saveBegun, null, save, name)
+  yield* Emit('saveBegun', { save, entry: name })
   for (let part = 0; part < partsOf(length); part++) {
     const at = part * PART_BYTES
     const bytes = content.bytes.subarray(at, at + partLength(length, part))
-    yield* Emit(Kind.savePart, null, save * PARTS_MAX + part, contentHash(bytes))
+    yield* Emit('savePart', { save, part, digest: contentHash(bytes) })
   }
 }
 
@@ -77,13 +69,13 @@ export function* versionWriter(writing: Writing): Program {
     if (!(yield* until(time))) continue
     const save = i + 1
     paint(content.bytes, save)
-    yield* tellSave(save, NAME, content, writing.length)
+    yield* traceSave(save, NAME, content, writing.length)
     const before = yield* ask(writing.servers[0] as Pid, message(Request.lookUp, NAME))
     const overwrites = writing.ways === 'in-place' && before.value !== null
     const version = overwrites
       ? yield* overwrite(writing, content, before.value)
       : yield* replace(writing, content, before.value ?? 0)
-    yield* Emit(Kind.saveEnded, null, save, version)
+    yield* Emit('saveEnded', { save, version })
     yield* Show('saved', version === 0 ? 'no' : versionName(version))
   }
 }
@@ -111,7 +103,7 @@ function* overwrite(
 ): Step<number> {
   for (let part = 0; part < partsOf(length); part++)
     for (const [i, server] of servers.entries()) {
-      if (i > 0) yield* Emit(Kind.keepsAlike, null, version)
+      if (i > 0) yield* Emit('keepsAlike', { version })
       const done = yield* overwritePart({ server, content, length, safe, as: 0 }, version, part)
       if (done.value === null && i === 0) return yield* failed(done.why)
     }
@@ -148,11 +140,11 @@ function* open(reader: Reader, into: Segment, copies: Map<number, Uint8Array>): 
     return
   }
   const version = denoted.value
-  yield* Emit(Kind.versionReading, null, version, NAME)
+  yield* Emit('versionReading', { version, entry: NAME })
   const copy = copies.get(version)
   if (copy && (!reader.validates || (yield* isCurrent(reader, version, copy)))) {
     for (let part = 0; part < partsOf(copy.length); part++) yield* seen(version, part, copy)
-    yield* Emit(Kind.versionRead, null, version, VersionRead.ownCopy)
+    yield* Emit('versionRead', { version, outcome: 'ownCopy' })
     yield* State(FILE_THING, Field.denotes, version, 0)
     return
   }
@@ -161,8 +153,8 @@ function* open(reader: Reader, into: Segment, copies: Map<number, Uint8Array>): 
   const got = yield* readVersion(version, { servers: near, into, pauseNs: reader.pauseNs, part })
   if (got.value === null) yield* Note(`Version ${versionName(version)}: ${got.why}`)
   else copies.set(version, into.bytes.slice(0, got.value))
-  const how = got.value === null ? VersionRead.failed : VersionRead.whole
-  yield* Emit(Kind.versionRead, null, version, how)
+  const outcome = got.value === null ? 'failed' : 'whole'
+  yield* Emit('versionRead', { version, outcome })
   if (got.value !== null) yield* State(FILE_THING, Field.denotes, version, 0)
 }
 
@@ -172,7 +164,7 @@ function nearestFirst({ servers, place }: Reader): readonly Pid[] {
 }
 
 function* isCurrent(reader: Reader, version: number, copy: Uint8Array): Step<boolean> {
-  yield* Emit(Kind.keepsAlike, null, version)
+  yield* Emit('keepsAlike', { version })
   const server = nearestFirst(reader)[0] as Pid
   const hash = yield* ask(server, message(Request.checkVersion, version))
   return hash.value === contentHash(copy)
@@ -181,7 +173,7 @@ function* isCurrent(reader: Reader, version: number, copy: Uint8Array): Step<boo
 function* seen(version: number, part: number, bytes: Uint8Array): Step<void> {
   const at = part * PART_BYTES
   const its = bytes.subarray(at, at + partLength(bytes.length, part))
-  yield* Emit(Kind.versionPart, null, version * PARTS_MAX + part, contentHash(its))
+  yield* Emit('versionPart', { version, part, digest: contentHash(its) })
 }
 
 const FILE_ARGS = {

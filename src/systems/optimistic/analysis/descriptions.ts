@@ -1,13 +1,13 @@
 import { processName } from '../../../analysis/names.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 
-const OUTCOMES = [
-  '**commits**',
-  '**aborts** after a conflict',
-  '**fails** before its commit',
-  'has an **unknown outcome**',
-  'has read every page',
-]
+const OUTCOMES = {
+  committed: '**commits**',
+  conflict: '**aborts** after a conflict',
+  failed: '**fails** before its commit',
+  unknown: 'has an **unknown outcome**',
+  audited: 'has read every page',
+}
 
 /** From the first page and the count that a record's text starts with. */
 export function rangeName(text: string): string {
@@ -17,25 +17,24 @@ export function rangeName(text: string): string {
 }
 
 export const descriptions = {
-  bookingBegun: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} ${b > 1 ? '**retries** its' : 'begins a'} transaction.`,
-  bookingRead: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} reads ${b} from page ${a}.`,
-  bookingWrote: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} writes ${b} to page ${a}.`,
-  bookingEnded: ({ trace, entity, a }) =>
-    `The transaction of ${processName(trace, entity)} ${OUTCOMES[a] ?? 'ends'}.`,
-  treeCreated: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} creates a version based on block ${b}.`,
-  treeFlagged: ({ trace, b }) =>
-    `The copy of ${rangeName(trace.string(b))} now has the flags ${trace.string(b).split(' ')[2] ?? 'cleared'}.`,
-  treeMerged: ({ trace, b }) =>
-    `The successor’s copy of ${rangeName(trace.string(b))} is **merged** in.`,
-  treeConflict: ({ trace, b }) =>
-    `Validation finds a **conflict** on ${rangeName(trace.string(b))}.`,
-  treeOvertaken: ({ b }) => `The base **already has a successor**, in block ${b}.`,
-  treeCommitted: ({ b }) => `The version in block ${b} is **committed**.`,
-  treeBlockStored: ({ trace, entity, a }) => `${processName(trace, entity)} stores block ${a}.`,
-  successorSet: ({ a, b }) =>
-    `The version in block ${b} becomes the **successor** of that in block ${a}.`,
+  bookingBegun: ({ trace, entity, attempt }) =>
+    `${processName(trace, entity)} ${attempt > 1 ? '**retries** its' : 'begins a'} transaction.`,
+  bookingRead: ({ trace, entity, page, value }) =>
+    `${processName(trace, entity)} reads ${value} from page ${page}.`,
+  bookingWrote: ({ trace, entity, page, value }) =>
+    `${processName(trace, entity)} writes ${value} to page ${page}.`,
+  bookingEnded: ({ trace, entity, outcome }) =>
+    `The transaction of ${processName(trace, entity)} ${OUTCOMES[outcome]}.`,
+  treeCreated: ({ trace, entity, base }) =>
+    `${processName(trace, entity)} creates a version based on block ${base}.`,
+  treeFlagged: ({ pages }) =>
+    `The copy of ${rangeName(pages)} now has the flags ${pages.split(' ')[2] ?? 'cleared'}.`,
+  treeMerged: ({ pages }) => `The successor’s copy of ${rangeName(pages)} is **merged** in.`,
+  treeConflict: ({ pages }) => `Validation finds a **conflict** on ${rangeName(pages)}.`,
+  treeOvertaken: ({ successor }) => `The base **already has a successor**, in block ${successor}.`,
+  treeCommitted: ({ root }) => `The version in block ${root} is **committed**.`,
+  treeBlockStored: ({ trace, entity, block }) =>
+    `${processName(trace, entity)} stores block ${block}.`,
+  successorSet: ({ block, successor }) =>
+    `The version in block ${successor} becomes the **successor** of that in block ${block}.`,
 } satisfies Descriptions

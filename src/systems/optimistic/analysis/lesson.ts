@@ -4,12 +4,13 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { advance, type TreeState, treeGraph } from './trees.ts'
 
-const STATUSES = [
-  ['committed', 'strong'],
-  ['aborted', 'loss'],
-  ['failed', 'loss'],
-  ['outcome unknown', 'loss'],
-] as const
+const STATUSES = {
+  committed: ['committed', 'strong'],
+  conflict: ['aborted', 'loss'],
+  failed: ['failed', 'loss'],
+  unknown: ['outcome unknown', 'loss'],
+  audited: null,
+} as const
 
 function nameMessages(lesson: Lesson): void {
   const proposed = new Map<EntityId, number>()
@@ -42,9 +43,9 @@ function describeChain(lesson: Lesson): Map<number, string> {
     lesson.row(0, server, 'Chain', ['v0'], { durable: true })
   for (const record of lesson.records('successorSet')) {
     const name = `v${names.size}`
-    const chain = [...(chains.get(record.a) ?? []), name]
-    names.set(record.b, name)
-    chains.set(record.b, chain)
+    const chain = [...(chains.get(record.block) ?? []), name]
+    names.set(record.successor, name)
+    chains.set(record.successor, chain)
     lesson.row(record, record.host, 'Chain', chain, { durable: true })
   }
   return names
@@ -62,27 +63,30 @@ function describeTrees(lesson: Lesson, clerks: readonly EntityId[]): void {
       'treeOvertaken',
       'treeCommitted',
     )
-    .filter(({ a }) => clerks.includes(a))
+    .filter(({ client }) => clerks.includes(client))
   const authors = new Map(
-    records.filter(({ type }) => type === 'treeCommitted').map(({ a, b }) => [b, hostOf(a)]),
+    records
+      .filter((record) => record.type === 'treeCommitted')
+      .map(({ client, root }) => [root, hostOf(client)]),
   )
   const histories = new Map(clerks.map((clerk): [EntityId, TreeState[]] => [clerk, []]))
   const successors = new Map<EntityId, string>()
   for (const record of records) {
-    const { type, a, b, index } = record
-    const history = histories.get(a) ?? []
+    const { type, client, index } = record
+    const history = histories.get(client) ?? []
     const tree = history.at(-1)
-    if (type === 'treeOvertaken') successors.set(a, authors.get(b) ?? 'successor')
+    if (type === 'treeOvertaken')
+      successors.set(client, authors.get(record.successor) ?? 'successor')
     if (type === 'treeCreated')
       history.push({
         index,
-        clerk: hostOf(a),
-        base: names.get(b) ?? '?',
+        clerk: hostOf(client),
+        base: names.get(record.base) ?? '?',
         outcome: 'open',
         copies: new Map(),
         merged: new Map(),
       })
-    else if (tree) history.push(advance(tree, record, successors.get(a) ?? ''))
+    else if (tree) history.push(advance(tree, record, successors.get(client) ?? ''))
     if (type === 'treeMerged') lesson.mark(record, record.host, 'merge')
     if (type === 'treeConflict') lesson.mark(record, record.host, 'conflict', 'loss')
   }
@@ -111,8 +115,8 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('bookingBegun', 'bookingEnded')) {
     const status =
       record.type === 'bookingEnded'
-        ? STATUSES[record.a]
-        : ([record.b > 1 ? 'retrying' : 'booking', 'pending'] as const)
+        ? STATUSES[record.outcome]
+        : ([record.attempt > 1 ? 'retrying' : 'booking', 'pending'] as const)
     if (status && clerks.includes(record.entity))
       lesson.status(record, record.host, status[0], status[1])
   }

@@ -79,10 +79,15 @@ export function treeGraph(trees: readonly TreeState[], pages: number): Graph {
 /** The state after a record about this version. */
 export function advance(
   tree: TreeState,
-  { type, text, index }: LessonRecord,
+  record: LessonRecord<
+    'treeFlagged' | 'treeMerged' | 'treeConflict' | 'treeOvertaken' | 'treeCommitted'
+  >,
   successor: string,
 ): TreeState {
-  const [first, count, flags = '', value] = text.split(' ')
+  const { type, index } = record
+  if (type === 'treeOvertaken') return { ...tree, index }
+  if (type === 'treeCommitted') return { ...tree, index, outcome: 'committed' }
+  const [first, count, flags = '', value] = record.pages.split(' ')
   const range = `${first} ${count}`
   const withCopy = (note: string, tone: Tone): TreeState => ({
     ...tree,
@@ -95,7 +100,5 @@ export function advance(
       'plain',
     )
   if (type === 'treeConflict') return { ...withCopy('conflict', 'loss'), outcome: 'aborted' }
-  if (type === 'treeMerged')
-    return { ...tree, index, merged: new Map(tree.merged).set(range, successor) }
-  return { ...tree, index, outcome: type === 'treeCommitted' ? 'committed' : tree.outcome }
+  return { ...tree, index, merged: new Map(tree.merged).set(range, successor) }
 }

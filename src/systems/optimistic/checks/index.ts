@@ -5,7 +5,6 @@ import { Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { hostOf, observeDamage, report, serverOf } from '../../files/checks/limits.ts'
-import { ATTEMPT_ENDS } from '../records.ts'
 
 function mirrorLoss(context: FoldContext): (host: string) => KnownLimit | null {
   const damaged = new Set<EntityId>()
@@ -31,23 +30,24 @@ const serializable = checkPerInstance(
       const initial: Record<string, number> = {}
       let audit: { accesses: Access[]; earlier: number } | undefined
       let server = ''
-      context.observe([Kind.bookingBegun], ({ entity }) =>
+      context.on('bookingBegun', ({ entity }) =>
         open.set(entity, { accesses: [], earlier: history.length }),
       )
-      context.observe([Kind.bookingRead, Kind.bookingWrote], ({ kind, entity, a, b }) => {
-        initial[a] = 0
+      context.on(['bookingRead', 'bookingWrote'], ({ type, entity, page, value }) => {
+        initial[page] = 0
         open.get(entity)?.accesses.push({
-          kind: kind === Kind.bookingRead ? 'read' : 'write',
-          key: String(a),
-          value: b,
+          kind: type === 'bookingRead' ? 'read' : 'write',
+          key: String(page),
+          value,
         })
       })
-      context.observe([Kind.bookingEnded, Kind.processDestroyed], ({ kind, entity, a }) => {
+      context.on(['bookingEnded', 'processDestroyed'], (record) => {
+        const { entity } = record
         const ended = open.get(entity)
         if (!ended) return
         open.delete(entity)
         server = serverOf(context, entity)
-        const outcome = kind === Kind.bookingEnded ? ATTEMPT_ENDS[a] : 'unknown'
+        const outcome = record.type === 'bookingEnded' ? record.outcome : 'unknown'
         if (outcome === 'audited') audit = ended
         if (outcome === 'committed' || outcome === 'unknown')
           history.push({ outcome, accesses: ended.accesses })
@@ -87,15 +87,18 @@ const serializable = checkPerInstance(
 )
 
 /** Requires that a block server emits `kind` at most once for each block. */
-function oncePerBlock(kind: number, sentence: (block: number) => string): Checker['start'] {
+function oncePerBlock(
+  kind: 'successorSet' | 'treeBlockStored',
+  sentence: (block: number) => string,
+): Checker['start'] {
   return (context, verdict) => {
     const loss = mirrorLoss(context)
     const seen = new Set<string>()
-    context.observe([kind], ({ entity, a, index }) => {
+    context.on(kind, ({ entity, block, index }) => {
       const host = hostOf(context, entity)
       verdict.exercised()
-      if (seen.has(`${host} ${a}`)) report(verdict, loss(host), sentence(a), index)
-      seen.add(`${host} ${a}`)
+      if (seen.has(`${host} ${block}`)) report(verdict, loss(host), sentence(block), index)
+      seen.add(`${host} ${block}`)
     })
     return {}
   }
@@ -108,7 +111,7 @@ export const checkers: readonly Checker[] = [
     label: 'committed versions form one chain',
     says: 'No version gets a second successor.',
     start: oncePerBlock(
-      Kind.successorSet,
+      'successorSet',
       (block) => `The version in block ${block} has two successors.`,
     ),
   },
@@ -116,7 +119,7 @@ export const checkers: readonly Checker[] = [
     id: 'pages-immutable',
     label: 'stored pages never change',
     says: 'No block is written twice.',
-    start: oncePerBlock(Kind.treeBlockStored, (block) => `Block ${block} was overwritten.`),
+    start: oncePerBlock('treeBlockStored', (block) => `Block ${block} was overwritten.`),
   },
   livenessCheck({
     id: 'bookings-finish',
@@ -125,12 +128,12 @@ export const checkers: readonly Checker[] = [
     deadlineMs: 120_000,
     track(context, operations) {
       const rounds = new Map<EntityId, number>()
-      context.observe([Kind.bookingBegun], (at) => {
-        rounds.set(at.entity, at.a)
-        operations.begin([at.entity, at.a], at, { what: `booking ${at.a}` })
+      context.on('bookingBegun', (at) => {
+        rounds.set(at.entity, at.round)
+        operations.begin([at.entity, at.round], at, { what: `booking ${at.round}` })
       })
-      context.observe([Kind.bookingEnded], ({ entity, a }) => {
-        if (ATTEMPT_ENDS[a] !== 'conflict') operations.finish([entity, rounds.get(entity) ?? 0])
+      context.on('bookingEnded', ({ entity, outcome }) => {
+        if (outcome !== 'conflict') operations.finish([entity, rounds.get(entity) ?? 0])
       })
     },
   }),

@@ -1,41 +1,20 @@
-import type { Emission, FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { Metric } from '../../../trace/fold.ts'
 import { metricPerInstance, programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { ATTEMPT_ENDS } from '../records.ts'
+import { counting } from '../../storage/metrics/counting.ts'
 
 const programs = ['booking-clerk']
 
-function counting(
-  name: string,
-  kind: number,
-  counts: (at: Emission, context: FoldContext) => boolean,
-): Metric {
-  return {
-    name,
-    programs,
-    start(context) {
-      let count = 0
-      context.observe([kind], (at) => {
-        if (counts(at, context)) count++
-      })
-      return () => count
-    },
-  }
-}
-
 /** Commits acknowledged to a clerk. */
-const commits = counting('commits', Kind.bookingEnded, ({ a }) => ATTEMPT_ENDS[a] === 'committed')
+const commits = counting('commits', 'bookingEnded', ({ outcome }) => outcome === 'committed')
 /** Attempts that failed validation. */
-const aborts = counting('aborts', Kind.bookingEnded, ({ a }) => ATTEMPT_ENDS[a] === 'conflict')
+const aborts = counting('aborts', 'bookingEnded', ({ outcome }) => outcome === 'conflict')
 /** Pages copied into the clerks' versions. */
 const pagesCopied = counting(
   'pagesCopied',
-  Kind.treeFlagged,
-  ({ a, b }, context) =>
-    a >= 0 &&
-    context.stringOf(b).includes(' C ') &&
-    programOf(context, a)?.program === 'booking-clerk',
+  'treeFlagged',
+  ({ client, pages }, context) =>
+    client >= 0 && pages.includes(' C ') && programOf(context, client)?.program === 'booking-clerk',
 )
 
 /** The share of comparisons with a concurrent commit that found a conflict. */
@@ -44,8 +23,8 @@ const conflictPercent: Metric = {
   programs,
   start(context) {
     let [comparisons, conflicts] = [0, 0]
-    context.observe([Kind.treeOvertaken], () => comparisons++)
-    context.observe([Kind.treeConflict], () => conflicts++)
+    context.on('treeOvertaken', () => comparisons++)
+    context.on('treeConflict', () => conflicts++)
     return () => (comparisons > 0 ? (100 * conflicts) / comparisons : null)
   },
 }
@@ -62,19 +41,20 @@ const lostUpdates = metricPerInstance(
       const sold = new Map<number, number>()
       let audit: { entity: EntityId; sold: Map<number, number> } | undefined
       let lost: number | null = null
-      context.observe([Kind.bookingBegun], ({ entity, a }) => {
+      context.on('bookingBegun', ({ entity, round }) => {
         written.set(entity, [])
-        if (a === 0) audit = { entity, sold: new Map(sold) }
+        if (round === 0) audit = { entity, sold: new Map(sold) }
       })
-      context.observe([Kind.bookingWrote], ({ entity, a, b }) =>
-        b === 0 ? sold.set(a, Number.NEGATIVE_INFINITY) : written.get(entity)?.push(a),
+      context.on('bookingWrote', ({ entity, page, value }) =>
+        value === 0 ? sold.set(page, Number.NEGATIVE_INFINITY) : written.get(entity)?.push(page),
       )
-      context.observe([Kind.bookingEnded], ({ entity, a }) => {
-        if (ATTEMPT_ENDS[a] === 'committed')
+      context.on('bookingEnded', ({ entity, outcome }) => {
+        if (outcome === 'committed')
           for (const page of written.get(entity) ?? []) sold.set(page, (sold.get(page) ?? 0) + 1)
       })
-      context.observe([Kind.bookingRead], ({ entity, a, b }) => {
-        if (entity === audit?.entity) lost = (lost ?? 0) + Math.max(0, (audit.sold.get(a) ?? 0) - b)
+      context.on('bookingRead', ({ entity, page, value }) => {
+        if (entity === audit?.entity)
+          lost = (lost ?? 0) + Math.max(0, (audit.sold.get(page) ?? 0) - value)
       })
       return () => lost
     },
@@ -82,9 +62,7 @@ const lostUpdates = metricPerInstance(
 )
 
 export const metrics: readonly Metric[] = [
-  commits,
-  aborts,
-  pagesCopied,
+  ...[commits, aborts, pagesCopied].map((metric) => ({ ...metric, programs })),
   conflictPercent,
   lostUpdates,
 ]

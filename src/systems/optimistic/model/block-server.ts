@@ -2,7 +2,6 @@
 
 import type { Message, Program, Step } from '../../../kernel/api.ts'
 import { DiskRead, DiskWrite, Emit, message, Note, Result } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { BLOCKS, Request } from './protocol.ts'
@@ -39,7 +38,7 @@ class Blocks {
     ) {
       if (!(Number(text) > value)) throw new FileError('io')
       yield* this.append(`${value}>${text}`)
-      yield* Emit(Kind.successorSet, null, value, Number(text))
+      yield* Emit('successorSet', { block: value, successor: Number(text) })
     }
     return message(Result.ok, this.successors.get(value) ?? 0)
   }
@@ -52,7 +51,7 @@ class Blocks {
     for (const disk of DISKS) if ((yield* DiskWrite(block, bytes, disk)).status === 'good') copies++
     if (copies === 0) throw new FileError('io')
     this.apply(text)
-    yield* Emit(Kind.treeBlockStored, null, block)
+    yield* Emit('treeBlockStored', { block })
     return block
   }
 

@@ -1,9 +1,8 @@
 /** Booking clerks. A page counts the seats sold on one flight. */
 import type { Pid, Program, Step } from '../../../kernel/api.ts'
 import { Delay, Emit, GetTime, Random } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
-import { ATTEMPT_ENDS, FAN_OUT } from '../records.ts'
+import { type ATTEMPT_ENDS, FAN_OUT } from '../records.ts'
 import { call, Request } from './protocol.ts'
 
 export const WORKLOADS = [
@@ -65,14 +64,14 @@ function* execute(server: Pid, { reads, increments, removes }: Plan): Step<numbe
   const { value: version } = yield* call(server, Request.beginVersion)
   for (const page of reads) {
     const { value } = yield* call(server, Request.readLeaf, version, String(page))
-    yield* Emit(Kind.bookingRead, null, page, value)
+    yield* Emit('bookingRead', { page, value })
     if (!increments.includes(page)) continue
     yield* call(server, Request.writeLeaf, version, `${page} ${value + 1}`)
-    yield* Emit(Kind.bookingWrote, null, page, value + 1)
+    yield* Emit('bookingWrote', { page, value: value + 1 })
   }
   if (removes) {
     yield* call(server, Request.removeLeaves, version, '0')
-    for (let page = 0; page < FAN_OUT; page++) yield* Emit(Kind.bookingWrote, null, page, 0)
+    for (let page = 0; page < FAN_OUT; page++) yield* Emit('bookingWrote', { page, value: 0 })
   }
   return version
 }
@@ -102,9 +101,9 @@ export function* clerk(options: ClerkOptions): Program {
     yield* awaitRound(options, round)
     const plan = yield* planOf(options, round)
     for (let n = 1; ; n++) {
-      yield* Emit(Kind.bookingBegun, null, round, n)
+      yield* Emit('bookingBegun', { round, attempt: n })
       const outcome = yield* transact(options, plan)
-      yield* Emit(Kind.bookingEnded, null, ATTEMPT_ENDS.indexOf(outcome), n)
+      yield* Emit('bookingEnded', { outcome, attempt: n })
       if (outcome !== 'conflict' || !options.retries) break
     }
   }
@@ -114,17 +113,15 @@ export function* clerk(options: ClerkOptions): Program {
 export function* auditor(options: ClerkOptions): Program {
   yield* awaitRound(options, options.rounds + 2)
   yield* Delay(1 + 2 * options.rounds * options.slowNs)
-  yield* Emit(Kind.bookingBegun, null, 0, 1)
+  yield* Emit('bookingBegun', { round: 0, attempt: 1 })
   const result = yield* attempt(
     execute(options.server, {
       reads: Array.from({ length: options.pages }, (_, page) => page),
       increments: [],
     }),
   )
-  yield* Emit(
-    Kind.bookingEnded,
-    null,
-    ATTEMPT_ENDS.indexOf(result instanceof FileError ? 'failed' : 'audited'),
-    1,
-  )
+  yield* Emit('bookingEnded', {
+    outcome: result instanceof FileError ? 'failed' : 'audited',
+    attempt: 1,
+  })
 }

@@ -1,7 +1,6 @@
 /** The file server. It takes no locks, and a crash loses only uncommitted versions. */
 import type { Message, Pid, Program, Step } from '../../../kernel/api.ts'
 import { Emit, Fork, GetTime, message, Result } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { call, Request } from './protocol.ts'
 import { serve } from './serve.ts'
@@ -69,7 +68,7 @@ class TreeServer implements PageStore {
       base,
       version: new Version(this, base, this.options.pages, client),
     })
-    yield* Emit(Kind.treeCreated, null, { process: client }, base)
+    yield* Emit('treeCreated', { client, base })
     return id
   }
 
@@ -78,8 +77,8 @@ class TreeServer implements PageStore {
     for (let base = firstBase; ; ) {
       const root = yield* version.save()
       base = yield* this.link(base, root)
-      if (base === root) return yield* Emit(Kind.treeCommitted, null, { process: client }, root)
-      yield* Emit(Kind.treeOvertaken, null, { process: client }, base)
+      if (base === root) return yield* Emit('treeCommitted', { client, root })
+      yield* Emit('treeOvertaken', { client, successor: base })
       if (this.options.merges && !(yield* version.rebase(base, this.options.validation)))
         throw new FileError('conflict')
     }

@@ -1,6 +1,5 @@
 /** An uncommitted version: a page tree that copies the paths it touches and shares the rest with its base. */
 import { Emit, type Pid, type Step } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { FAN_OUT } from '../records.ts'
 
@@ -34,14 +33,14 @@ const packed = ({ block, flags }: Reference): string =>
 export class Version {
   private readonly root: Page
   private readonly store: PageStore
-  private readonly owner: { readonly process: Pid }
+  private readonly owner: Pid
 
   constructor(store: PageStore, base: number, pages: number, owner: Pid) {
     let count = FAN_OUT * FAN_OUT
     while (count < pages) count *= FAN_OUT
     this.root = { block: base, flags: 0, first: 0, count, value: 0, children: [] }
     this.store = store
-    this.owner = { process: owner }
+    this.owner = owner
   }
 
   *read(number: number): Step<number> {
@@ -89,13 +88,13 @@ export class Version {
       (theirs.flags & WRITTEN ? READ | WRITTEN : 0) | (theirs.flags & MODIFIED ? SEARCHED : 0)
     const range = `${mine.first} ${mine.count}`
     if (changed & mine.flags & guarded) {
-      yield* Emit(Kind.treeConflict, null, this.owner, range)
+      yield* Emit('treeConflict', { client: this.owner, pages: range })
       return false
     }
     if (!(theirs.flags & COPIED) || mine.flags & WRITTEN || isRemoved) return true
     if (!(mine.flags & COPIED)) {
       mine.block = theirs.block
-      yield* Emit(Kind.treeMerged, null, this.owner, range)
+      yield* Emit('treeMerged', { client: this.owner, pages: range })
       return true
     }
     const contents = yield* this.store.get(theirs.block)
@@ -146,11 +145,9 @@ export class Version {
   private *flag(page: Page, flag: number): Step {
     page.flags |= flag
     const letters = [...'CRWSM'].filter((_, bit) => page.flags & (1 << bit)).join('')
-    yield* Emit(
-      Kind.treeFlagged,
-      null,
-      this.owner,
-      `${page.first} ${page.count} ${letters} ${page.value}`,
-    )
+    yield* Emit('treeFlagged', {
+      client: this.owner,
+      pages: `${page.first} ${page.count} ${letters} ${page.value}`,
+    })
   }
 }

@@ -40,13 +40,14 @@ function anomaliesOf(lesson: Lesson): Map<number, string> {
   const atStart = new Map<string, Newest>()
   const anomalies = new Map<number, string>()
   for (const record of lesson.records('copyReadBegun', 'copyReadEnded', 'copyWriteCommitted')) {
-    const { type, host, index, a: version } = record
+    const { type, host, index } = record
     const file = files.get(host)
     const now = newest.get(file) ?? { committed: 0, read: 0 }
     if (type === 'copyReadBegun') atStart.set(host, now)
     else if (type === 'copyWriteCommitted')
-      newest.set(file, { ...now, committed: Math.max(now.committed, version) })
+      newest.set(file, { ...now, committed: Math.max(now.committed, record.version) })
     else {
+      const { version } = record
       const { committed, read } = atStart.get(host) ?? now
       if (version < committed) anomalies.set(index, 'stale')
       else if (version < read) anomalies.set(index, 'older')
@@ -56,11 +57,17 @@ function anomaliesOf(lesson: Lesson): Map<number, string> {
   return anomalies
 }
 
-function resultOf({ type, a }: LessonRecord, anomaly: string | undefined): Exclude<Chip, string> {
-  if (anomaly) return { text: `read ${anomaly} v${a}`, tone: 'loss' }
-  if (type === 'copyReadEnded') return { text: `read v${a}`, tone: 'reply' }
-  if (type === 'copyWriteCommitted') return { text: `wrote v${a}`, tone: 'strong' }
-  return { text: type === 'copyReadRefused' ? 'read failed' : 'write unknown', tone: 'loss' }
+type Ending = LessonRecord<
+  'copyReadEnded' | 'copyReadRefused' | 'copyWriteCommitted' | 'copyWriteRefused'
+>
+
+function resultOf(record: Ending, anomaly: string | undefined): Exclude<Chip, string> {
+  if (record.type === 'copyReadRefused') return { text: 'read failed', tone: 'loss' }
+  if (record.type === 'copyWriteRefused') return { text: 'write unknown', tone: 'loss' }
+  if (record.type === 'copyWriteCommitted')
+    return { text: `wrote v${record.version}`, tone: 'strong' }
+  if (anomaly) return { text: `read ${anomaly} v${record.version}`, tone: 'loss' }
+  return { text: `read v${record.version}`, tone: 'reply' }
 }
 
 function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
@@ -79,16 +86,19 @@ function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
     'copyWriteCommitted',
     'copyWriteRefused',
   )) {
-    const { type, host, index, a, b } = record
+    const { type, host, index } = record
     if (type === 'copyReadBegun') replies.set(host, new Map())
     else if (type === 'copyWriteBegun') stored = new Map()
-    else if (type === 'copyStored') stored.set(host, { text: `stored v${a}`, tone: 'strong' })
+    else if (type === 'copyStored')
+      stored.set(host, { text: `stored v${record.version}`, tone: 'strong' })
     else if (type === 'copyServed') {
-      if (readers.has(a)) replies.get(hostName(lesson.trace, a))?.set(host, `v${b}`)
+      if (readers.has(record.client))
+        replies.get(hostName(lesson.trace, record.client))?.set(host, `v${record.version}`)
     } else {
       const result = resultOf(record, anomalies.get(index))
-      // A client whose UPDATE timed out (b = 0) contacted no replica.
-      const involved = type.startsWith('copyRead') ? replies.get(host) : b > 0 ? stored : undefined
+      // A client whose UPDATE timed out contacted no replica.
+      const writers = type === 'copyWriteRefused' && record.quorum === 0 ? undefined : stored
+      const involved = type.startsWith('copyRead') ? replies.get(host) : writers
       rows.push({
         index,
         label: `${rows.length + 1}. ${host}`,
@@ -120,15 +130,15 @@ export function describeLesson(lesson: Lesson): void {
       record,
       record.host,
       'Disk',
-      [{ text: `v${record.a}`, tone: record.a > 0 ? 'strong' : 'plain' }],
+      [{ text: `v${record.version}`, tone: record.version > 0 ? 'strong' : 'plain' }],
       { durable: true },
     )
   for (const record of lesson.records('diskReplaced', 'diskLost'))
     lesson.row(record, record.host, 'Disk', [], { durable: true })
-  const states = lesson.records('change:copyState').filter(({ text }) => text !== 'away')
-  if (states.some(({ text }) => text !== 'serving'))
+  const states = lesson.records('change:copyState').filter(({ after }) => after !== 'away')
+  if (states.some(({ after }) => after !== 'serving'))
     for (const record of states)
-      lesson.status(record, record.host, record.text === 'serving' ? '' : 'catching up', 'pending')
+      lesson.status(record, record.host, record.after === 'serving' ? '' : 'catching up', 'pending')
   nameMessages(lesson)
   describeOperations(lesson, replicas)
 }

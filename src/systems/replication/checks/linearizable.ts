@@ -1,8 +1,6 @@
 import { firstNonLinearizable } from '../../../checks/history/linearizable.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { CopyFound } from '../records.ts'
 
 interface Operation {
   readonly kind: 'read' | 'write'
@@ -27,33 +25,33 @@ export const linearizable: Checker = {
     let newest = 0
     let isInOrder = true
     let isReported = false
-    context.observe([Kind.copyWriteBegun], () => {
+    context.on('copyWriteBegun', () => {
       writeStart = ++clock
     })
-    context.observe([Kind.copyStored, Kind.copyFound], ({ kind, entity, a, b }) => {
-      if (kind === Kind.copyFound && b === CopyFound.forgotten) forgotten.add(stored.get(entity))
-      stored.set(entity, a)
-      if (a > 0 && !writes.has(a))
-        writes.set(a, { kind: 'write', value: a, start: writeStart, end: null })
+    context.on(['copyStored', 'copyFound'], (record) => {
+      const { entity, version } = record
+      if (record.type === 'copyFound' && record.state === 'forgotten')
+        forgotten.add(stored.get(entity))
+      stored.set(entity, version)
+      if (version > 0 && !writes.has(version))
+        writes.set(version, { kind: 'write', value: version, start: writeStart, end: null })
     })
-    context.observe([Kind.copyWriteCommitted], ({ a }) => {
-      writes.set(a, { kind: 'write', value: a, start: writeStart, end: ++clock })
-      newest = Math.max(newest, a)
+    context.on('copyWriteCommitted', ({ version }) => {
+      writes.set(version, { kind: 'write', value: version, start: writeStart, end: ++clock })
+      newest = Math.max(newest, version)
     })
-    context.observe([Kind.copyReadBegun], ({ entity }) =>
-      reading.set(entity, { start: ++clock, newest }),
-    )
-    context.observe([Kind.copyReadEnded], ({ entity, a, index }) => {
+    context.on('copyReadBegun', ({ entity }) => reading.set(entity, { start: ++clock, newest }))
+    context.on('copyReadEnded', ({ entity, version, index }) => {
       const begun = reading.get(entity)
       if (!begun || isReported) return
       verdict.exercised()
-      reads.push({ kind: 'read', value: a, start: begun.start, end: ++clock })
-      newest = Math.max(newest, a)
+      reads.push({ kind: 'read', value: version, start: begun.start, end: ++clock })
+      newest = Math.max(newest, version)
       // While reads follow version order, that order is a linearization and no search is needed.
-      isInOrder &&= a >= begun.newest && (a === 0 || writes.has(a))
+      isInOrder &&= version >= begun.newest && (version === 0 || writes.has(version))
       if (isInOrder || !firstNonLinearizable([...writes.values(), ...reads], 0)) return
       isReported = true
-      const says = `${context.nameOf(context.parentOf(entity))} reads version ${a}, which no order of the operations explains: version ${begun.newest} had already been read or committed.`
+      const says = `${context.nameOf(context.parentOf(entity))} reads version ${version}, which no order of the operations explains: version ${begun.newest} had already been read or committed.`
       if (!forgotten.has(begun.newest) || writes.get(begun.newest)?.end !== null)
         return verdict.broken(says, index)
       verdict.assumptionFailed({

@@ -1,8 +1,7 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
-/** Counted are the servers that really answered, and the disks that it is really on. */
+/** Counts the servers that actually answered, and the disks that actually hold the version. */
 export const minorityRefuses: Checker = {
   id: 'minority-refuses',
   label: 'no result without a quorum',
@@ -12,17 +11,17 @@ export const minorityRefuses: Checker = {
     const reads = new Map<EntityId, { needed: number; by: Set<EntityId> }>()
     const writes = new Map<EntityId, number>()
     const stored = new Map<number, Set<EntityId>>()
-    context.observe([Kind.copyReadBegun], ({ entity, a }) => {
-      reads.set(context.parentOf(entity), { needed: a, by: new Set() })
+    context.on('copyReadBegun', ({ entity, quorum }) => {
+      reads.set(context.parentOf(entity), { needed: quorum, by: new Set() })
     })
-    context.observe([Kind.copyServed], ({ entity, a }) => {
-      reads.get(context.parentOf(a))?.by.add(entity)
+    context.on('copyServed', ({ entity, client }) => {
+      reads.get(context.parentOf(client))?.by.add(entity)
     })
-    context.observe([Kind.copyWriteBegun], ({ entity, a }) => void writes.set(entity, a))
-    // What a start finds was written, even if the power went before the server could say so.
-    context.observe([Kind.copyStored, Kind.copyFound], ({ entity, a }) => {
-      const copies = stored.get(a) ?? new Set<EntityId>()
-      stored.set(a, copies.add(entity))
+    context.on('copyWriteBegun', ({ entity, quorum }) => void writes.set(entity, quorum))
+    // A version that recovery finds was stored, even if the server crashed before reporting it.
+    context.on(['copyStored', 'copyFound'], ({ entity, version }) => {
+      const copies = stored.get(version) ?? new Set<EntityId>()
+      stored.set(version, copies.add(entity))
     })
     const judge = (entity: EntityId, what: string, got: number, needed: number, index: number) => {
       if (needed > 1) verdict.exercised()
@@ -30,12 +29,12 @@ export const minorityRefuses: Checker = {
       const who = context.nameOf(context.parentOf(entity))
       verdict.broken(`${who} ${what} with ${got} of the ${needed} copies that it needs.`, index)
     }
-    context.observe([Kind.copyReadEnded], ({ entity, index }) => {
+    context.on('copyReadEnded', ({ entity, index }) => {
       const read = reads.get(context.parentOf(entity))
       if (read) judge(entity, 'reads', read.by.size, read.needed, index)
     })
-    context.observe([Kind.copyWriteCommitted], ({ entity, a, index }) => {
-      judge(entity, 'commits', stored.get(a)?.size ?? 0, writes.get(entity) ?? 1, index)
+    context.on('copyWriteCommitted', ({ entity, version, index }) => {
+      judge(entity, 'commits', stored.get(version)?.size ?? 0, writes.get(entity) ?? 1, index)
     })
     return {}
   },

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** A version that is committed while the read is on may be in it or not. */
@@ -11,16 +10,16 @@ export const readsLatest: Checker = {
     let committed = 0
     /** By reader: the version committed when its read began. */
     const atLeast = new Map<EntityId, number>()
-    context.observe([Kind.copyWriteCommitted], ({ a }) => {
-      committed = Math.max(committed, a)
+    context.on('copyWriteCommitted', ({ version }) => {
+      committed = Math.max(committed, version)
     })
-    context.observe([Kind.copyReadBegun], ({ entity }) => void atLeast.set(entity, committed))
-    context.observe([Kind.copyReadEnded], ({ entity, a, index }) => {
+    context.on('copyReadBegun', ({ entity }) => void atLeast.set(entity, committed))
+    context.on('copyReadEnded', ({ entity, version, index }) => {
       const least = atLeast.get(entity) ?? 0
       if (least > 0) verdict.exercised()
-      if (a >= least) return
+      if (version >= least) return
       verdict.broken(
-        `${context.nameOf(context.parentOf(entity))} reads version ${a} after version ${least} was committed.`,
+        `${context.nameOf(context.parentOf(entity))} reads version ${version} after version ${least} was committed.`,
         index,
       )
     })

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 interface Server {
@@ -28,34 +27,34 @@ export const servesOnlyWhenCurrent: Checker = {
     }
     /** The read quorum size by reading host. */
     const needs = new Map<EntityId, number>()
-    context.observe([Kind.copyWriteCommitted], ({ a }) => {
-      committed = Math.max(committed, a)
+    context.on('copyWriteCommitted', ({ version }) => {
+      committed = Math.max(committed, version)
     })
-    context.observe([Kind.copyReadBegun], ({ entity, a }) => {
-      needs.set(context.parentOf(entity), a)
+    context.on('copyReadBegun', ({ entity, quorum }) => {
+      needs.set(context.parentOf(entity), quorum)
     })
-    context.observe([Kind.copyReadEnded, Kind.copyReadRefused], ({ entity }) => {
+    context.on(['copyReadEnded', 'copyReadRefused'], ({ entity }) => {
       needs.delete(context.parentOf(entity))
     })
-    context.observe([Kind.copyStored], ({ entity, a }) => {
+    context.on('copyStored', ({ entity, version }) => {
       const server = serverOf(entity)
-      server.highest = Math.max(server.highest, a)
+      server.highest = Math.max(server.highest, version)
     })
-    context.observe([Kind.copyFound], ({ entity }) => {
+    context.on('copyFound', ({ entity }) => {
       const server = serverOf(entity)
       server.starts++
       server.committed = committed
     })
-    context.observe([Kind.copyServed], ({ entity, a, b, index }) => {
+    context.on('copyServed', ({ entity, client, version, index }) => {
       const server = serverOf(entity)
       if (server.starts < 2) return
       verdict.exercised()
-      const isAlone = needs.get(context.parentOf(a)) === 1
+      const isAlone = needs.get(context.parentOf(client)) === 1
       const least = isAlone ? Math.max(server.committed, server.highest) : server.highest
-      if (b >= least) return
-      const why = b < server.highest ? 'lost' : 'missed'
+      if (version >= least) return
+      const why = version < server.highest ? 'lost' : 'missed'
       verdict.broken(
-        `${context.nameOf(context.parentOf(entity))} restarted and serves version ${b}: it ${why} version ${least}.`,
+        `${context.nameOf(context.parentOf(entity))} restarted and serves version ${version}: it ${why} version ${least}.`,
         index,
       )
     })

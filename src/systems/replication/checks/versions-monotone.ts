@@ -1,10 +1,7 @@
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { CopyFound } from '../records.ts'
 
-/** A new disk, or a block that went bad, has forgotten: what is found on it then is where it begins again. */
+/** After a disk replacement or a bad block, a copy starts again from the version that recovery finds. */
 export const versionsMonotone: Checker = {
   id: 'versions-monotone',
   label: 'versions increase monotonically',
@@ -13,23 +10,23 @@ export const versionsMonotone: Checker = {
     let committed = 0
     const versions = new Map<EntityId, number>()
     const forgot = new Set<EntityId>()
-    context.observe([Kind.copyWriteCommitted], ({ a, index }) => {
+    context.on('copyWriteCommitted', ({ version, index }) => {
       if (committed > 0) verdict.exercised()
-      if (a <= committed)
-        verdict.broken(`Version ${a} is committed after version ${committed}.`, index)
-      committed = Math.max(committed, a)
+      if (version <= committed)
+        verdict.broken(`Version ${version} is committed after version ${committed}.`, index)
+      committed = Math.max(committed, version)
     })
-    context.observe([Kind.copyFound], ({ entity, b }) => {
-      if (b === CopyFound.forgotten) forgot.add(entity)
+    context.on('copyFound', ({ entity, state }) => {
+      if (state === 'forgotten') forgot.add(entity)
     })
-    context.observe([CHANGE + Field.copyVersion], ({ entity, b, index }) => {
+    context.on('change:copyVersion', ({ entity, after, index }) => {
       const before = versions.get(entity) ?? 0
-      versions.set(entity, b)
+      versions.set(entity, after)
       const mayBeOlder = forgot.delete(entity)
       if (before > 0) verdict.exercised()
-      if (b >= before || mayBeOlder) return
+      if (after >= before || mayBeOlder) return
       verdict.broken(
-        `${context.nameOf(entity)} was version ${before} and is version ${b} again.`,
+        `${context.nameOf(entity)} was version ${before} and is version ${after} again.`,
         index,
       )
     })

@@ -2,34 +2,17 @@
 
 import { EntityType } from '../../../trace/entities.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
-import { BY_FILE } from '../records.ts'
-
-interface Operations {
-  readonly begins: number
-  readonly ends: number
-  readonly refused: number
-  /** Whose Sends are its messages. */
-  readonly program: string
-}
-const READS: Operations = {
-  begins: Kind.copyReadBegun,
-  ends: Kind.copyReadEnded,
-  refused: Kind.copyReadRefused,
-  program: 'copy-client',
-}
-const WRITES: Operations = {
-  begins: Kind.copyWriteBegun,
-  ends: Kind.copyWriteCommitted,
-  refused: Kind.copyWriteRefused,
-  program: 'copy-writer',
-}
+import { counting } from '../../storage/metrics/counting.ts'
+import { BY_FILE, READS, WRITES } from '../records.ts'
 
 /** Mean frames per successful operation, including retransmissions. */
-function framesPer(name: string, { begins, ends, refused, program }: Operations): Metric {
+function framesPer(
+  name: string,
+  { begins, ends, refused, program }: typeof READS | typeof WRITES,
+): Metric {
   return {
     name,
     start(context) {
@@ -38,33 +21,33 @@ function framesPer(name: string, { begins, ends, refused, program }: Operations)
       const open = new Map<EntityId, number>()
       let count = 0
       let total = 0
-      context.observe([Kind.processCreated], ({ entity, b }) => {
-        if (b === context.stringId(program)) actors.add(entity)
+      context.on('processCreated', (record) => {
+        if (record.program === program) actors.add(record.entity)
       })
       const host = (entity: EntityId) => context.parentOf(entity)
-      context.observe([begins], ({ entity }) => void open.set(host(entity), 0))
-      context.observe([Kind.packetOut], ({ entity }) => {
+      context.on(begins, ({ entity }) => void open.set(host(entity), 0))
+      context.on('packetOut', ({ entity }) => {
         const process = processOf(context, entity)
         if (process === null || !actors.has(process)) return
         const frames = open.get(host(process))
         if (frames !== undefined) open.set(host(process), frames + 1)
       })
-      context.observe([ends], ({ entity }) => {
+      context.on(ends, ({ entity }) => {
         total += open.get(host(entity)) ?? 0
         count++
         open.delete(host(entity))
       })
-      context.observe([refused], ({ entity }) => void open.delete(host(entity)))
+      context.on(refused, ({ entity }) => void open.delete(host(entity)))
       return () => (count === 0 ? null : total / count)
     },
   }
 }
 /** Mean frames per successful read, including retransmissions. */
 export const framesPerRead = framesPer('framesPerRead', READS)
-/** The same of the writes. */
+/** Mean frames per successful write, including retransmissions. */
 export const framesPerWrite = framesPer('framesPerWrite', WRITES)
 
-/** Whose Send a packet belongs to. */
+/** The process whose Send a packet belongs to. */
 function processOf(context: FoldContext, packet: EntityId): EntityId | null {
   const exchange = context.parentOf(packet)
   if (exchange < 0 || context.typeOf(exchange) !== EntityType.exchange) return null
@@ -72,14 +55,7 @@ function processOf(context: FoldContext, packet: EntityId): EntityId | null {
 }
 
 /** Writes that timed out or missed their quorum. */
-export const writesRefused: Metric = {
-  name: 'writesRefused',
-  start(context) {
-    let count = 0
-    context.observe([Kind.copyWriteRefused], () => void count++)
-    return () => count
-  },
-}
+export const writesRefused = counting('writesRefused', 'copyWriteRefused')
 
 /** Elapsed time during which the latest read or the latest write of some machine had failed, ms. */
 export const unavailableMs: Metric = {
@@ -89,11 +65,11 @@ export const unavailableMs: Metric = {
     let since = 0
     let total = 0
     for (const { ends, refused } of [READS, WRITES]) {
-      context.observe([refused], ({ entity, time }) => {
+      context.on(refused, ({ entity, time }) => {
         if (failing.size === 0) since = time
         failing.add(`${entity} ${ends}`)
       })
-      context.observe([ends], ({ entity, time }) => {
+      context.on(ends, ({ entity, time }) => {
         if (failing.delete(`${entity} ${ends}`) && failing.size === 0) total += time - since
       })
     }
@@ -108,10 +84,10 @@ export const readInversions: Metric = {
     const atLeast = new Map<EntityId, number>()
     let newest = 0
     let count = 0
-    context.observe([Kind.copyReadBegun], ({ entity }) => atLeast.set(entity, newest))
-    context.observe([Kind.copyReadEnded], ({ entity, a }) => {
-      if (a < (atLeast.get(entity) ?? 0)) count++
-      newest = Math.max(newest, a)
+    context.on('copyReadBegun', ({ entity }) => atLeast.set(entity, newest))
+    context.on('copyReadEnded', ({ entity, version }) => {
+      if (version < (atLeast.get(entity) ?? 0)) count++
+      newest = Math.max(newest, version)
     })
     return () => count
   },

@@ -4,15 +4,14 @@ import {
   arg,
   Delay,
   defineProgram,
+  Emit,
   fromMs,
   message,
   NO_PROCESS,
-  Notice,
   Result,
   Send,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { FILE } from './copies/copy.ts'
 import { courier } from './copies/courier.ts'
 import { type Reading, readFile } from './copies/reader.ts'
@@ -128,8 +127,8 @@ function* client(workload: Workload): Program {
     const content = `${workload.mark}${n + 1}`
     yield* Show('writes', content)
     const { message: reply } = yield* Send(workload.writer, message(Request.changeFile, 0, content))
-    // Refused by the writer it is counted there; nobody but this client knows of a writer that is silent.
-    if (!reply) yield* Notice(Kind.copyWriteRefused, FILE)
+    // The writer records its own failures, but only the client sees a timeout.
+    if (!reply) yield* Emit('copyWriteRefused', { copies: 0, quorum: 0 }, FILE)
     if (reply?.code !== Result.ok) yield* Show('writes', 'refused')
   }
 }

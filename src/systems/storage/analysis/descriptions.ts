@@ -3,37 +3,41 @@
 import { pageName } from '../../../analysis/disks/page-name.ts'
 import { processName, thingName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
-import type { Descriptions, Told } from '../../../analysis/told.ts'
+import type { Described, Descriptions } from '../../../analysis/told.ts'
 import { NONE } from '../../../trace/record.ts'
-import { CleanupRule, StableResult } from '../records.ts'
 
-const RULES: Readonly<Record<number, string>> = {
-  [CleanupRule.nothing]: '**no repair** is needed',
-  [CleanupRule.firstToSecond]: 'the **first** copy overwrites the second',
-  [CleanupRule.secondToFirst]: 'the first copy is bad: the **second** overwrites it',
-  [CleanupRule.bothBad]: '**neither copy can be read**',
+const RULES = {
+  nothing: '**no repair** is needed',
+  firstToSecond: 'the **first** copy overwrites the second',
+  secondToFirst: 'the first copy is bad: the **second** overwrites it',
+  bothBad: '**neither copy can be read**',
 }
 
-const who = ({ trace, entity }: Told): string => processName(trace, trace.parentOf(entity))
-const page = ({ trace, entity, a, index }: Told): string => pageName(trace, entity, a, index)
+const who = ({ trace, entity }: Described): string => processName(trace, trace.parentOf(entity))
+const page = ({ trace, entity, index }: Described, number: number): string =>
+  pageName(trace, entity, number, index)
 /** A span's page is in its opening record. */
-const pageOf = (told: Told): string => {
-  const open = told.trace.span(told.index)
-  return open === NONE ? 'the page' : page({ ...told, a: told.trace.a(open) })
+const pageOf = (record: Described): string => {
+  const open = record.span
+  return open === NONE
+    ? 'the page'
+    : page(record, record.trace.read(open, ['stablePutOpen', 'stableGetOpen']).page)
 }
 
 export const descriptions = {
-  stablePutOpen: (told) => `${who(told)} starts a **StablePut** of ${page(told)}.`,
-  stablePutClose: (told) =>
-    told.a === StableResult.done
-      ? `${who(told)} has written ${pageOf(told)}: it is **durable**.`
-      : `${who(told)} **could not write** ${pageOf(told)} to either disk.`,
-  stableGetOpen: (told) => `${who(told)} starts a StableGet of ${page(told)}.`,
-  stableGetClose: (told) =>
-    told.a === StableResult.done
-      ? `${who(told)} has read ${pageOf(told)}.`
-      : `${who(told)} finds **no good copy** of ${pageOf(told)}.`,
-  cleanupOpen: (told) => `${who(told)} **compares the copies** of ${count(told.a, 'page')}.`,
-  cleanupRule: (told) => `${page(told)}: ${RULES[told.b] ?? 'nothing is done'}.`,
-  cleanupClose: (told) => `${thingName(told.trace, told.entity)} is complete.`,
+  stablePutOpen: (record) =>
+    `${who(record)} starts a **StablePut** of ${page(record, record.page)}.`,
+  stablePutClose: (record) =>
+    record.outcome === 'done'
+      ? `${who(record)} has written ${pageOf(record)}: it is **durable**.`
+      : `${who(record)} **could not write** ${pageOf(record)} to either disk.`,
+  stableGetOpen: (record) => `${who(record)} starts a StableGet of ${page(record, record.page)}.`,
+  stableGetClose: (record) =>
+    record.outcome === 'done'
+      ? `${who(record)} has read ${pageOf(record)}.`
+      : `${who(record)} finds **no good copy** of ${pageOf(record)}.`,
+  cleanupOpen: (record) =>
+    `${who(record)} **compares the copies** of ${count(record.pages, 'page')}.`,
+  cleanupRule: (record) => `${page(record, record.page)}: ${RULES[record.rule]}.`,
+  cleanupClose: (record) => `${thingName(record.trace, record.entity)} is complete.`,
 } satisfies Descriptions

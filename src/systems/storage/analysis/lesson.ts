@@ -2,15 +2,13 @@
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
-import { DiskEnd } from '../../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
-import { CleanupRule } from '../records.ts'
 import { DiskHistory } from './disk-history.ts'
 
-const REPAIRS: Readonly<Record<number, string>> = {
-  [CleanupRule.firstToSecond]: 'copy 1 → 2',
-  [CleanupRule.secondToFirst]: 'copy 2 → 1',
-  [CleanupRule.bothBad]: 'no good copy',
+const REPAIRS: Readonly<Record<string, string>> = {
+  firstToSecond: 'copy 1 → 2',
+  secondToFirst: 'copy 2 → 1',
+  bothBad: 'no good copy',
 }
 
 export interface BlockChange {
@@ -24,9 +22,9 @@ export interface BlockChange {
 
 /** What each named block holds, after every change. */
 export function blockChanges(lesson: Lesson): BlockChange[] {
-  const labels = new Map(lesson.records('blockNamed').map(({ entity, text }) => [entity, text]))
+  const labels = new Map(lesson.records('blockNamed').map(({ entity, label }) => [entity, label]))
   const words = new Map(
-    lesson.records('contentNamed').map(({ entity, a, text }) => [`${entity} ${a}`, text]),
+    lesson.records('contentNamed').map(({ entity, hash, label }) => [`${entity} ${hash}`, label]),
   )
   const firstAccess = lesson.records('diskOpen')[0]?.index ?? 0
   const states = new Map<EntityId, string>()
@@ -39,14 +37,14 @@ export function blockChanges(lesson: Lesson): BlockChange[] {
     'diskReplaced',
   )
   return records.flatMap((record) => {
-    const { entity, type, text, b } = record
+    const { entity, type } = record
     if (type === 'diskLost' || type === 'diskReplaced') {
       failed[type === 'diskLost' ? 'add' : 'delete'](entity)
       return []
     }
     if (type === 'change:blockState')
-      states.set(entity, failed.has(lesson.trace.parentOf(entity)) ? 'lost' : text)
-    else contents.set(entity, words.get(`${entity} ${b}`) ?? 'garbage')
+      states.set(entity, failed.has(lesson.trace.parentOf(entity)) ? 'lost' : record.after)
+    else contents.set(entity, words.get(`${entity} ${record.after}`) ?? 'garbage')
     const state = states.get(entity) ?? 'good'
     const isGood = state === 'good'
     return {
@@ -82,13 +80,13 @@ function describeHistory(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): 
     'diskLost',
     'diskReplaced',
   )) {
-    const { type, entity, index, b } = record
+    const { type, entity, index } = record
     const fault = FAULTS[type]
     if (record.host !== trace.nameOf(host)) continue
     if (fault) history.addRow(index, fault)
     else if (type === 'crash') history.addCrash(index)
     else if (type !== 'diskOpen') verb = type === 'cleanupOpen' ? 'repair' : 'write'
-    else if (b === 1)
+    else if (record.access === 'write')
       history.addRow(index, `${verb} ${disks.get(entity)?.toLowerCase()}`, trace.closeOf(index))
   }
   const good = new Map<string, string | undefined>()
@@ -111,7 +109,7 @@ function describeHistory(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): 
 
 function describeAccesses(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): void {
   const { trace } = lesson
-  const words = new Map(lesson.records('contentNamed').map(({ a, text }) => [a, text]))
+  const words = new Map(lesson.records('contentNamed').map(({ hash, label }) => [hash, label]))
   // The first boot's Cleanup finds nothing to repair.
   const start = lesson.records('stablePutOpen', 'intervention')[0]?.index ?? 0
   const written = new Set<EntityId>()
@@ -122,27 +120,28 @@ function describeAccesses(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>):
     'stableGetOpen',
     'cleanupOpen',
   )) {
-    const { type, entity, host, b, index } = record
+    const { type, entity, host, index } = record
     if (index < start) continue
     if (type === 'diskOpen') {
       const close = trace.closeOf(index)
-      const value = close === NONE ? '' : (words.get(trace.b(close)) ?? '')
+      const end = close === NONE ? undefined : trace.read(close, 'diskClose')
+      const value = (end && words.get(end.hash)) ?? ''
       const lane = lanes.get(entity) ?? host
       const isReadBack = written.delete(entity)
-      if (b === 1) {
+      if (record.access === 'write') {
         written.add(entity)
         lesson.span(record, close, lane, `write ${putting.get(host) ?? value}`, { tone: 'strong' })
-      } else if (close !== NONE && trace.a(close) === DiskEnd.badChecksum)
+      } else if (end?.outcome === 'badChecksum')
         lesson.span(record, close, lane, 'bad read', { tone: 'loss' })
       else
         lesson.span(record, close, lane, isReadBack ? 'verify' : `read ${value}`, { tone: 'plain' })
       continue
     }
-    putting.set(host, type === 'stablePutOpen' ? words.get(b) : undefined)
+    putting.set(host, type === 'stablePutOpen' ? words.get(record.digest) : undefined)
     written.clear()
     const label =
       type === 'stablePutOpen'
-        ? `StablePut ${words.get(b) ?? ''}`
+        ? `StablePut ${words.get(record.digest) ?? ''}`
         : type === 'cleanupOpen'
           ? 'Cleanup'
           : 'StableGet'
@@ -172,12 +171,12 @@ export function describeLesson(lesson: Lesson): void {
     if (!isGood && record.type === 'change:blockState') lesson.mark(record, lane, text, 'loss')
   }
   for (const record of lesson.records('change:value', 'change:text'))
-    if (record.name === 'account') lesson.row(record, record.host, 'Memory', [record.text])
+    if (record.name === 'account') lesson.row(record, record.host, 'Memory', [String(record.after)])
   for (const record of lesson.records('stablePutClose', 'stableGetClose', 'cleanupClose')) {
     lesson.status(record, record.host, 'idle', 'muted')
   }
   for (const record of lesson.records('cleanupRule')) {
-    const label = REPAIRS[record.b]
+    const label = REPAIRS[record.rule]
     if (label) lesson.mark(record, record.host, label, 'strong')
   }
 }

@@ -1,6 +1,5 @@
-import { BLOCK_STATES, type BlockState, CHANGE, Field } from '../../../trace/fields.ts'
+import type { BlockState } from '../../../trace/fields.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** Reports the state of named blocks. One that is named after its disk has failed is lost, whatever it held. */
@@ -9,9 +8,9 @@ export function watchBlockStates(
   changed: (block: EntityId, state: BlockState) => void,
 ): void {
   const failed = new Set<EntityId>()
-  context.observe([Kind.diskLost], ({ entity }) => failed.add(entity))
-  context.observe([Kind.diskReplaced], ({ entity }) => failed.delete(entity))
-  context.observe([CHANGE + Field.blockState], ({ entity, b }) =>
-    changed(entity, failed.has(context.parentOf(entity)) ? 'lost' : (BLOCK_STATES[b] ?? 'good')),
+  context.on('diskLost', ({ entity }) => failed.add(entity))
+  context.on('diskReplaced', ({ entity }) => failed.delete(entity))
+  context.on('change:blockState', ({ entity, after }) =>
+    changed(entity, failed.has(context.parentOf(entity)) ? 'lost' : after),
   )
 }

@@ -1,18 +1,17 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { Kind } from '../../../trace/kinds.ts'
 export const operationsFinish = livenessCheck({
   id: 'stable-operations-finish',
   label: 'every storage operation finishes',
   says: 'Every StablePut, StableGet and Cleanup completes or reports an error, unless its machine crashes.',
   deadlineMs: 5000,
   track(context, operations) {
-    context.observe([Kind.stablePutOpen, Kind.stableGetOpen, Kind.cleanupOpen], (at) =>
+    context.on(['stablePutOpen', 'stableGetOpen', 'cleanupOpen'], (at) =>
       operations.begin([at.entity], at, {
         client: context.parentOf(at.entity),
         what: context.localName(at.entity),
       }),
     )
-    context.observe([Kind.stablePutClose, Kind.stableGetClose, Kind.cleanupClose], ({ entity }) =>
+    context.on(['stablePutClose', 'stableGetClose', 'cleanupClose'], ({ entity }) =>
       operations.finish([entity]),
     )
   },

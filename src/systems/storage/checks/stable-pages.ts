@@ -1,10 +1,8 @@
 /** Tracks the writes to each stable page and the state of its two copies. */
 
-import { type BlockState, CHANGE, Field } from '../../../trace/fields.ts'
+import type { BlockState } from '../../../trace/fields.ts'
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { StableResult } from '../records.ts'
 import { watchBlockStates } from './block-states.ts'
 
 interface Copy {
@@ -60,20 +58,20 @@ function watchAccesses(
   byPlace: ReadonlyMap<string, PageCopy>,
 ): void {
   const underHead = new Map<EntityId, PageCopy | undefined>()
-  context.observe([Kind.diskOpen], ({ entity, a }) =>
-    underHead.set(entity, byPlace.get(`${entity} ${a}`)),
+  context.on('diskOpen', ({ entity, block }) =>
+    underHead.set(entity, byPlace.get(`${entity} ${block}`)),
   )
-  context.observe([Kind.diskClose], ({ entity }) => {
+  context.on('diskClose', ({ entity }) => {
     const known = underHead.get(entity)
     if (!known) return
     known.copy.unseen = false
     known.page.lastAccessed = { ...known.copy }
   })
-  context.observe([Kind.blockDecayed], ({ entity, a }) => {
-    const known = byPlace.get(`${entity} ${a}`)
+  context.on('blockDecayed', ({ entity, block }) => {
+    const known = byPlace.get(`${entity} ${block}`)
     if (known) known.copy.unseen = true
   })
-  context.observe([Kind.diskReplaced], ({ entity }) => {
+  context.on('diskReplaced', ({ entity }) => {
     for (const [block, { copy }] of copies)
       if (context.parentOf(block) === entity) copy.unseen = true
   })
@@ -92,44 +90,44 @@ export function watchStablePages(context: FoldContext, watch: StableWatch): void
     all.set(number, page)
     return page
   }
-  context.observe([Kind.blockNamed], ({ entity, a }) => {
+  context.on('blockNamed', ({ entity, block }) => {
     if (copies.has(entity)) return
     const disk = context.parentOf(entity)
-    const page = pageAt(context.parentOf(disk), a)
+    const page = pageAt(context.parentOf(disk), block)
     const copy: Copy = { state: 'good', content: 0, unseen: false }
     page.copies.push(copy)
     copies.set(entity, { copy, page })
-    byPlace.set(`${disk} ${a}`, { copy, page })
+    byPlace.set(`${disk} ${block}`, { copy, page })
   })
   watchBlockStates(context, (block, state) => {
     const known = copies.get(block)
     if (known) known.copy.state = state
   })
-  context.observe([CHANGE + Field.blockContent], ({ entity, b }) => {
+  context.on('change:blockContent', ({ entity, after }) => {
     const known = copies.get(entity)
     if (!known) return
-    known.copy.content = b
+    known.copy.content = after
     const isWhole = known.copy.state === 'good'
-    if (known.page.puts.length === 0 && isWhole) known.page.puts.push(b)
+    if (known.page.puts.length === 0 && isWhole) known.page.puts.push(after)
   })
   watchAccesses(context, copies, byPlace)
-  context.observe([Kind.stablePutOpen], ({ entity, a, b }) => {
-    const page = pageAt(hostOf(entity), a)
-    busy.set(entity, { page, place: page.puts.push(b) - 1 })
+  context.on('stablePutOpen', ({ entity, page: number, digest }) => {
+    const page = pageAt(hostOf(entity), number)
+    busy.set(entity, { page, place: page.puts.push(digest) - 1 })
     watch.put?.(page)
   })
-  context.observe([Kind.stablePutClose], ({ entity, a }) => {
+  context.on('stablePutClose', ({ entity, outcome }) => {
     const put = busy.get(entity)
-    if (put && a === StableResult.done) put.page.done = put.place
+    if (put && outcome === 'done') put.page.done = put.place
   })
-  context.observe([Kind.stableGetOpen], ({ entity, a }) => {
-    busy.set(entity, { page: pageAt(hostOf(entity), a), place: 0 })
+  context.on('stableGetOpen', ({ entity, page }) => {
+    busy.set(entity, { page: pageAt(hostOf(entity), page), place: 0 })
   })
-  context.observe([Kind.stableGetClose], ({ entity, a, b, index }) => {
+  context.on('stableGetClose', ({ entity, outcome, digest, index }) => {
     const page = busy.get(entity)?.page
-    if (page) watch.got?.(page, a === StableResult.done ? b : null, index)
+    if (page) watch.got?.(page, outcome === 'done' ? digest : null, index)
   })
-  context.observe([Kind.cleanupClose], ({ entity, index }) => {
+  context.on('cleanupClose', ({ entity, index }) => {
     watch.cleaned?.([...(pages.get(hostOf(entity))?.values() ?? [])], index)
   })
 }

@@ -11,8 +11,8 @@ export function firstHost(context: FoldContext, ...programs: readonly string[]):
   return {
     ...context,
     observe: (kinds, fold) =>
-      context.observe(kinds, (emission) => {
-        if (hostIn(context.nameOf(emission.entity)) === host) fold(emission)
+      context.observe(kinds, (record) => {
+        if (hostIn(context.nameOf(record.entity)) === host) fold(record)
       }),
   }
 }

@@ -1,11 +1,8 @@
 /** The cost and outcome of stable writes. */
 
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
-import { StableResult } from '../records.ts'
 import { firstHost } from './first-host.ts'
 
 interface Put {
@@ -17,21 +14,21 @@ interface Put {
 /** Calls `ended` for each completed StablePut. */
 function stablePuts(context: FoldContext, ended: (put: Put, time: number) => void): void {
   const open = new Map<EntityId, Put>()
-  context.observe([Kind.stablePutOpen], ({ entity, time }) => {
+  context.on('stablePutOpen', ({ entity, time }) => {
     const host = context.parentOf(context.parentOf(entity))
     open.set(entity, { host, from: time, operations: 0 })
   })
-  context.observe([Kind.diskOpen], ({ entity }) => {
+  context.on('diskOpen', ({ entity }) => {
     const host = context.parentOf(entity)
     for (const put of open.values()) if (put.host === host) put.operations++
   })
-  context.observe([Kind.stablePutClose], ({ entity, a, time }) => {
+  context.on('stablePutClose', ({ entity, outcome, time }) => {
     const put = open.get(entity)
     open.delete(entity)
-    if (put && a === StableResult.done) ended(put, time)
+    if (put && outcome === 'done') ended(put, time)
   })
   // A crash ends the StablePut.
-  context.observe([Kind.crash], ({ entity }) => {
+  context.on('crash', ({ entity }) => {
     for (const [operation, { host }] of open) if (host === entity) open.delete(operation)
   })
 }
@@ -70,15 +67,15 @@ export function stableState(run: FoldContext): () => string | null {
   const puts: number[] = []
   const formatted = new Set<number>()
   let last: number | 'lost' | null = null
-  context.observe([CHANGE + Field.blockContent], ({ a, b }) => {
-    if (a === b) formatted.add(b)
+  context.on('change:blockContent', ({ before, after }) => {
+    if (before === after) formatted.add(after)
   })
-  context.observe([Kind.stablePutOpen], ({ b }) => puts.push(b))
-  context.observe([Kind.crash], () => {
+  context.on('stablePutOpen', ({ digest }) => puts.push(digest))
+  context.on('crash', () => {
     last = null
   })
-  context.observe([Kind.stableGetClose], ({ a, b }) => {
-    last = a === StableResult.done ? b : 'lost'
+  context.on('stableGetClose', ({ outcome, digest }) => {
+    last = outcome === 'done' ? digest : 'lost'
   })
   return () => {
     if (last === null || last === 'lost') return last

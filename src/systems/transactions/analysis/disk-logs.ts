@@ -2,7 +2,6 @@
 
 import { count } from '../../../analysis/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
 import type { RunSetup } from '../../../trace/setup.ts'
 import type { Trace } from '../../../trace/trace.ts'
@@ -62,7 +61,7 @@ function recordsOf(
   host: EntityId,
   prefix: number,
 ): readonly LoggedRecord[] {
-  const crashes = trace.recordsOf(host, 0, prefix).filter((i) => trace.kind(i) === Kind.crash)
+  const crashes = trace.recordsOf(host, 0, prefix).filter((i) => trace.read(i).type === 'crash')
   const shown: LoggedRecord[] = []
   let next = 0
   for (const i of [...trace.recordsOf(log, 0, prefix), NONE]) {
@@ -82,23 +81,23 @@ function losesMemory(shown: LoggedRecord[]): void {
 }
 
 function take(trace: Trace, i: RecordIndex, shown: LoggedRecord[]): void {
-  const kind = trace.kind(i)
-  const number = trace.a(i)
-  if (kind === Kind.logWritten) {
+  const record = trace.read(i)
+  if (record.type === 'logWritten') {
     shown.forEach((each, at) => {
-      if (each.number <= number && each.state !== 'lost') shown[at] = { ...each, state: 'disk' }
+      if (each.number <= record.sequence && each.state !== 'lost')
+        shown[at] = { ...each, state: 'disk' }
     })
     return
   }
   // The write completed just before a crash.
-  if (kind === Kind.logFound) {
-    const at = shown.findLastIndex((each) => each.number === number)
+  if (record.type === 'logFound') {
+    const at = shown.findLastIndex((each) => each.number === record.sequence)
     if (at >= 0) shown[at] = { ...(shown[at] as LoggedRecord), state: 'disk' }
     return
   }
-  if (kind !== Kind.logForced && kind !== Kind.logAppended) return
-  const forced = kind === Kind.logForced
-  const text = trace.string(trace.b(i))
+  if (record.type !== 'logForced' && record.type !== 'logAppended') return
+  const { sequence: number, contents: text } = record
+  const forced = record.type === 'logForced'
   shown.push({ number, text, forced, state: forced ? 'writing' : 'memory', record: i })
 }
 

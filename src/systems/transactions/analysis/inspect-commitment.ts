@@ -13,8 +13,7 @@ import { capital, hostName, processName, thingName } from '../../../analysis/nam
 import { count, moment } from '../../../analysis/numbers.ts'
 import { BRANCH_WORDS } from '../../../analysis/state-labels.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { BRANCH_STATES, Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import { Field } from '../../../trace/fields.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const NOTE_IN_DOUBT =
@@ -38,11 +37,11 @@ export const lookBranch: Look = (at, branch) => {
     },
   ]
   const records = trace.recordsOf(branch, 0, prefix)
-  const begun = records.find((i) => trace.kind(i) === Kind.commitBegun)
+  const begun = records.find((i) => trace.read(i).type === 'commitBegun')
   if (begun !== undefined)
     facts.push({ term: 'committing', value: `since ${moment(trace.time(begun))}` })
   for (const other of elsewhere(at, branch)) {
-    const value = BRANCH_STATES[trace.value(other, Field.branchState, prefix) ?? 0] ?? 'none'
+    const value = enumValue(at, other, Field.branchState) || 'none'
     facts.push({
       term: `on ${hostName(trace, other)}`,
       value: BRANCH_WORDS[value] ?? value,
@@ -78,10 +77,11 @@ export const lookLock: Look = (at, lock) => {
   const waiters = trace.value(lock, Field.lockWaiters, prefix) ?? 0
   const waiting: string[] = []
   for (const i of trace.recordsOf(lock, 0, prefix)) {
-    const name = processName(trace, trace.a(i))
-    if (trace.kind(i) === Kind.lockAwaited) waiting.push(name)
-    if (trace.kind(i) === Kind.lockGranted && waiting.includes(name))
-      waiting.splice(waiting.indexOf(name), 1)
+    const record = trace.read(i)
+    if (record.type === 'lockAwaited') waiting.push(processName(trace, record.waiter))
+    if (record.type !== 'lockGranted') continue
+    const place = waiting.indexOf(processName(trace, record.holder))
+    if (place >= 0) waiting.splice(place, 1)
   }
   const inLine = waiting.slice(-waiters)
   return {

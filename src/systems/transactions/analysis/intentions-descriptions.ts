@@ -3,37 +3,37 @@
 import { pageName } from '../../../analysis/disks/page-name.ts'
 import { processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
-import type { Descriptions, Told } from '../../../analysis/told.ts'
-import { RecoveryFound, TransactionEnd } from '../records.ts'
+import type { Described, Descriptions } from '../../../analysis/told.ts'
 
-const server = ({ trace, entity }: Told): string => processName(trace, trace.parentOf(entity))
-const name = ({ trace, entity }: Told): string => trace.localName(entity)
-const ended = (end: number): string => (end === TransactionEnd.committed ? 'committed' : 'aborted')
-const page = ({ trace, entity, a, index }: Told): string => pageName(trace, entity, a, index)
+const server = ({ trace, entity }: Described): string => processName(trace, trace.parentOf(entity))
+const name = ({ trace, entity }: Described): string => trace.localName(entity)
+const page = ({ trace, entity, page, index }: Described<'operated' | 'balanceIs'>): string =>
+  pageName(trace, entity, page, index)
 
-const FOUND: Readonly<Record<number, (b: number) => string>> = {
-  [RecoveryFound.nothing]: () => 'has found nothing to do',
-  [RecoveryFound.replayed]: (b) => `has found the flag of T${b} set, and **redone its list**`,
-  [RecoveryFound.discarded]: (b) =>
-    `has found a list of T${b} **without its flag**, and discarded it`,
+function recoveryResult({ outcome, transaction }: Described<'recoveryClose'>): string {
+  if (outcome === 'nothing') return 'has found nothing to do'
+  return outcome === 'replayed'
+    ? `has found the flag of T${transaction} set, and **redone its list**`
+    : `has found a list of T${transaction} **without its flag**, and discarded it`
 }
 
 export const TRANSACTION_SENTENCES = {
-  transactionOpen: (told) =>
-    told.b === 1
-      ? `${server(told)} **redoes ${name(told)}**: its flag is set.`
-      : `${server(told)} **begins ${name(told)}**.`,
-  transactionClose: (told) => `${name(told)} ends: **${ended(told.a)}**.`,
-  operated: (told) => `${name(told)} adds ${told.b} to ${page(told)}; the update is tentative.`,
-  intended: (told) => `entry ${told.a} of ${name(told)}’s list is **stable**.`,
-  commitAsked: (told) =>
-    `${server(told)} is asked to **commit ${name(told)}**, ${count(told.a, 'operation')}.`,
-  flagBegun: (told) => `${server(told)} begins to **set the flag** of ${name(told)}.`,
-  flagSet: (told) => `the flag of ${name(told)} is **stable**: the transaction is committed.`,
-  reported: (told) =>
-    `${server(told)} tells its client that ${name(told)} is **${ended(told.a)}**.`,
-  carriedOut: (told) => `entry ${told.a} of ${name(told)}’s list is **applied**.`,
-  recoveryOpen: (told) => `${server(told)} begins its **recovery**.`,
-  recoveryClose: (told) => `${server(told)} ${FOUND[told.a]?.(told.b) ?? 'is ready'}.`,
-  balanceIs: (told) => `${page(told)} holds ${told.b}.`,
+  transactionOpen: (record) =>
+    record.isRedo
+      ? `${server(record)} **redoes ${name(record)}**: its flag is set.`
+      : `${server(record)} **begins ${name(record)}**.`,
+  transactionClose: (record) => `${name(record)} ends: **${record.outcome}**.`,
+  operated: (record) =>
+    `${name(record)} adds ${record.amount} to ${page(record)}; the update is tentative.`,
+  intended: (record) => `entry ${record.entry} of ${name(record)}’s list is **stable**.`,
+  commitAsked: (record) =>
+    `${server(record)} is asked to **commit ${name(record)}**, ${count(record.operations, 'operation')}.`,
+  flagBegun: (record) => `${server(record)} begins to **set the flag** of ${name(record)}.`,
+  flagSet: (record) => `the flag of ${name(record)} is **stable**: the transaction is committed.`,
+  reported: (record) =>
+    `${server(record)} tells its client that ${name(record)} is **${record.outcome}**.`,
+  carriedOut: (record) => `entry ${record.entry} of ${name(record)}’s list is **applied**.`,
+  recoveryOpen: (record) => `${server(record)} begins its **recovery**.`,
+  recoveryClose: (record) => `${server(record)} ${recoveryResult(record)}.`,
+  balanceIs: (record) => `${page(record)} holds ${record.balance}.`,
 } satisfies Descriptions

@@ -5,7 +5,6 @@ import { type Chip, chipText } from '../../../analysis/lesson/figure.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { DiskHistory } from '../../storage/analysis/disk-history.ts'
 import { type BlockChange, blockChanges } from '../../storage/analysis/lesson.ts'
-import { RecoveryFound, TransactionEnd } from '../records.ts'
 
 const REQUESTS: Readonly<Record<string, string>> = {
   'begin transaction': 'BEGIN',
@@ -27,20 +26,20 @@ function chipOf({ label, text, isGood }: BlockChange): Chip {
 /** A row for each stable write of the server on `host`. */
 function historyOf(lesson: Lesson, host: string): DiskHistory {
   const history = new DiskHistory()
-  const pages = new Map(lesson.records('blockNamed').map(({ a, text }) => [a, text]))
+  const pages = new Map(lesson.records('blockNamed').map(({ block, label }) => [block, label]))
   const set = new Set(
-    lesson.records('contentNamed').flatMap(({ a, text }) => (text === 'set' ? a : [])),
+    lesson.records('contentNamed').flatMap(({ hash, label }) => (label === 'set' ? hash : [])),
   )
   let isRedo = false
   for (const record of lesson.records('stablePutOpen', 'crash', 'transactionOpen')) {
-    const { type, index, a, b } = record
-    const page = pages.get(a) ?? ''
+    const { index } = record
     if (record.host !== host) continue
-    if (type === 'transactionOpen') isRedo = b === 1
-    else if (type === 'crash') history.addCrash(index)
+    if (record.type === 'transactionOpen') isRedo = record.isRedo
+    else if (record.type === 'crash') history.addCrash(index)
     else {
+      const page = pages.get(record.page) ?? ''
       const labels: Record<string, string> = {
-        Flag: set.has(b) ? 'set flag' : 'clear flag',
+        Flag: set.has(record.digest) ? 'set flag' : 'clear flag',
         List: `log entry ${page.slice(-1)}`,
         Accounts: `${isRedo ? 'redo' : 'update'} ${page.slice(-1)}`,
       }
@@ -122,21 +121,21 @@ export function describeLesson(lesson: Lesson): void {
     'transactionClose',
     'recoveryClose',
   )) {
-    const { type, host, a, b } = record
+    const { type, host } = record
     if (type === 'reboot') restarted.add(host)
     else if (type === 'transactionOpen') {
-      if (b === 0) restarted.delete(host)
-      lesson.phase(record, b === 1 ? 'Recovery' : 'Write the list')
-    } else if (type === 'intended') lesson.mark(record, host, `log entry ${a}`)
+      if (!record.isRedo) restarted.delete(host)
+      lesson.phase(record, record.isRedo ? 'Recovery' : 'Write the list')
+    } else if (type === 'intended') lesson.mark(record, host, `log entry ${record.entry}`)
     else if (type === 'flagSet') {
       lesson.phase(record, 'Commit and apply')
       lesson.mark(record, host, 'set flag', 'strong')
     } else if (type === 'carriedOut')
-      lesson.mark(record, host, `${restarted.has(host) ? 'redo' : 'apply'} entry ${a}`)
+      lesson.mark(record, host, `${restarted.has(host) ? 'redo' : 'apply'} entry ${record.entry}`)
     else if (type === 'transactionClose')
-      lesson.mark(record, host, a === TransactionEnd.committed ? 'clear flag' : 'discard list')
-    else if (a === RecoveryFound.discarded) lesson.mark(record, host, 'discard list')
+      lesson.mark(record, host, record.outcome === 'committed' ? 'clear flag' : 'discard list')
+    else if (record.outcome === 'discarded') lesson.mark(record, host, 'discard list')
   }
   for (const record of lesson.records('change:text'))
-    if (record.name === 'outcome') lesson.row(record, record.host, 'Outcome', [record.text])
+    if (record.name === 'outcome') lesson.row(record, record.host, 'Outcome', [record.after])
 }

@@ -3,9 +3,6 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip, Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
-import { BRANCH_STATES } from '../../../trace/fields.ts'
-import { SendResult } from '../../../trace/kinds.ts'
-import { DecidedBy, Vote } from '../records.ts'
 
 const MESSAGES: Readonly<Record<string, string>> = {
   'decision request': 'DECISION?',
@@ -21,7 +18,7 @@ const TONES: Readonly<Record<string, Tone>> = {
 }
 
 export function describeLogs(lesson: Lesson, withIds = true): void {
-  let writing: { record: LessonRecord; word: string }[] = []
+  let writing: { record: LessonRecord<'logForced'>; word: string }[] = []
   const logs = new Map<string, { entries: string[]; durable: number }>()
   for (const record of lesson.records(
     'logAppended',
@@ -30,20 +27,22 @@ export function describeLogs(lesson: Lesson, withIds = true): void {
     'logWritten',
     'crash',
   )) {
-    const { type, host, a: number } = record
+    const { type, host } = record
     if (type === 'crash' && !logs.has(host)) continue
     const log = logs.get(host) ?? { entries: [], durable: 0 }
     logs.set(host, log)
-    if (type === 'logWritten' || type === 'logFound') log.durable = Math.max(log.durable, number)
+    if (type === 'logWritten' || type === 'logFound')
+      log.durable = Math.max(log.durable, record.sequence)
     if (type === 'crash') log.entries.length = log.durable
     else if (type !== 'logWritten') {
-      const [transaction, word = ''] = record.text.toUpperCase().split(' ')
-      log.entries[number - 1] = withIds ? `${word} ${transaction}` : word
+      const [transaction, word = ''] = record.contents.toUpperCase().split(' ')
+      log.entries[record.sequence - 1] = withIds ? `${word} ${transaction}` : word
       if (type === 'logForced') writing.push({ record, word })
     }
     // Only a write that completes gets a mark, so that an interrupted COMMIT does not look like a commit point.
     const ended = writing.filter(
-      (each) => each.record.host === host && (type === 'crash' || each.record.a <= log.durable),
+      (each) =>
+        each.record.host === host && (type === 'crash' || each.record.sequence <= log.durable),
     )
     writing = writing.filter((each) => !ended.includes(each))
     for (const each of type === 'crash' ? [] : ended)
@@ -59,13 +58,13 @@ export function describeBranches(lesson: Lesson): void {
   const readOnly = new Set(
     lesson
       .records('voted')
-      .filter(({ a }) => a === Vote.readOnly)
+      .filter(({ vote }) => vote === 'readOnly')
       .map(({ entity }) => entity),
   )
   const inDoubt = new Map<number, LessonRecord>()
   for (const record of lesson.records('change:branchState', 'recovered')) {
     const { entity } = record
-    const text = record.type === 'recovered' ? (BRANCH_STATES[record.a] ?? '') : record.text
+    const text = record.type === 'recovered' ? record.state : record.after
     if (text !== 'none') lesson.status(record, entity, text, TONES[text])
     else if (readOnly.has(entity)) lesson.status(record, entity, 'read-only', 'muted')
     const since = inDoubt.get(entity)
@@ -90,15 +89,15 @@ export function describePhases(lesson: Lesson): void {
   }
 }
 
-const ABORTS: Readonly<Record<number, string>> = {
-  [DecidedBy.itself]: 'abort',
-  [DecidedBy.presumption]: 'presume abort',
-  [DecidedBy.impatience]: 'unilateral abort',
+const ABORTS: Readonly<Record<string, string>> = {
+  itself: 'abort',
+  presumption: 'presume abort',
+  impatience: 'unilateral abort',
 }
 
 function describeLocks(lesson: Lesson): void {
   const { trace } = lesson
-  const queues = new Map<string, { since: LessonRecord; name: string }[]>()
+  const queues = new Map<string, { since: LessonRecord<'lockAwaited'>; name: string }[]>()
   for (const record of lesson.records(
     'change:lockHolder',
     'lockAwaited',
@@ -106,21 +105,24 @@ function describeLocks(lesson: Lesson): void {
     'lockGranted',
     'crash',
   )) {
-    const { type, host, a, text } = record
+    const { type, host } = record
     if (type === 'change:lockHolder') {
       lesson.row(record, host, `Lock ${record.name}`, [
-        text ? `held by ${text}` : { text: 'free', tone: 'muted' },
+        record.after >= 0
+          ? `held by ${trace.localName(record.after)}`
+          : { text: 'free', tone: 'muted' },
       ])
       continue
     }
     const queue = queues.get(host) ?? []
     const last = queue.at(-1)
-    if (type === 'lockAwaited') queue.push({ since: record, name: hostName(trace, a) })
-    if (type === 'lockWaitsFor' && last) last.name = `T${a}`
+    if (type === 'lockAwaited') queue.push({ since: record, name: hostName(trace, record.waiter) })
+    if (type === 'lockWaitsFor' && last) last.name = `T${record.waiter}`
     const ended = queue.filter(
-      ({ since }) => type === 'crash' || (type === 'lockGranted' && since.a === a),
+      ({ since }) => type === 'crash' || (type === 'lockGranted' && since.waiter === record.holder),
     )
-    for (const { since } of ended) lesson.span(since, record, since.a, 'blocked', { tone: 'timer' })
+    for (const { since } of ended)
+      lesson.span(since, record, since.waiter, 'blocked', { tone: 'timer' })
     const waiting = queue.filter((each) => !ended.includes(each))
     queues.set(host, waiting)
     if (type !== 'crash')
@@ -132,14 +134,14 @@ function describeLocks(lesson: Lesson): void {
       )
   }
   for (const { since } of [...queues.values()].flat())
-    lesson.span(since, undefined, since.a, 'blocked', { tone: 'timer' })
+    lesson.span(since, undefined, since.waiter, 'blocked', { tone: 'timer' })
 }
 
 /** Names the messages, and hides the keep-alives of a request that waits and retransmissions that do not arrive. */
 export function describeMessages(lesson: Lesson): void {
   lesson.omit('timeouts', 'duplicates')
   for (const record of lesson.records('sendClose'))
-    if (record.a === SendResult.noAnswer) lesson.mark(record, record.host, 'timeout', 'timer')
+    if (record.result === 'noAnswer') lesson.mark(record, record.host, 'timeout', 'timer')
   const waiting = new Set(
     lesson.packets.filter(({ type }) => type === 'REPLY-PENDING').map(({ exchange }) => exchange),
   )
@@ -172,8 +174,11 @@ export function describeLesson(lesson: Lesson): void {
   describeLocks(lesson)
   for (const process of lesson.processes('item-reader')) lesson.role(process, 'client')
   for (const record of lesson.records('decided', 'inquiriesStopped')) {
-    const { type, host, a, b } = record
+    const { type, host } = record
     if (type === 'inquiriesStopped') lesson.mark(record, host, 'stops asking', 'loss')
-    else if (a === 0 && ABORTS[b]) lesson.mark(record, host, ABORTS[b], 'loss')
+    else if (record.decision === 'abort') {
+      const label = ABORTS[record.source]
+      if (label) lesson.mark(record, host, label, 'loss')
+    }
   }
 }

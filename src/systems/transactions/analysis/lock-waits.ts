@@ -3,7 +3,6 @@
 import { processName } from '../../../analysis/names.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import type { RunSetup } from '../../../trace/setup.ts'
 import type { Trace } from '../../../trace/trace.ts'
@@ -44,14 +43,14 @@ function waitersOf(trace: Trace, lock: EntityId, prefix: number): readonly strin
   if (count === 0) return []
   const queue: { readonly process: number; name: string }[] = []
   for (const i of trace.recordsOf(lock, 0, prefix)) {
-    const kind = trace.kind(i)
-    const a = trace.a(i)
+    const record = trace.read(i)
     const last = queue[queue.length - 1]
-    if (kind === Kind.lockAwaited) queue.push({ process: a, name: processName(trace, a) })
-    else if (kind === Kind.lockWaitsFor && last) last.name = `T${a}`
-    else if (kind === Kind.lockGranted)
+    if (record.type === 'lockAwaited')
+      queue.push({ process: record.waiter, name: processName(trace, record.waiter) })
+    else if (record.type === 'lockWaitsFor' && last) last.name = `T${record.waiter}`
+    else if (record.type === 'lockGranted')
       queue.splice(
-        queue.findIndex(({ process }) => process === a),
+        queue.findIndex(({ process }) => process === record.holder),
         1,
       )
   }

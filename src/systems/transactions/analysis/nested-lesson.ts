@@ -3,9 +3,7 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Figure, Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
-import { BRANCH_STATES } from '../../../trace/fields.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { ClientOutcome } from '../records.ts'
 import { describeBranches, describeLogs, describeMessages, describePhases } from './lesson.ts'
 
 const parentOf = (path: string): string => path.replace(/\.\d+$/, '')
@@ -21,7 +19,9 @@ const TONES: Readonly<Record<string, Tone>> = {
 
 /** The server at which each subtransaction books. */
 function serversOf(lesson: Lesson): ReadonlyMap<string, string> {
-  const targets = new Map(lesson.records('sendOpen').map(({ entity, a }) => [entity, a]))
+  const targets = new Map(
+    lesson.records('sendOpen').map(({ entity, destination }) => [entity, destination]),
+  )
   const servers = new Map<string, string>()
   for (const { code, text, exchange } of lesson.packets) {
     const [path = ''] = text.split(' ')
@@ -32,11 +32,13 @@ function serversOf(lesson: Lesson): ReadonlyMap<string, string> {
   return servers
 }
 
-function treeOf(records: readonly LessonRecord[], servers: ReadonlyMap<string, string>): Figure {
+type TreeRecord = LessonRecord<'treeNodeBegun' | 'bookingMade' | 'clientEnded'>
+
+function treeOf(records: readonly TreeRecord[], servers: ReadonlyMap<string, string>): Figure {
   const outcomes = new Map(
     records
-      .filter(({ type }) => type === 'clientEnded')
-      .map(({ text, a }) => [text, Object.keys(ClientOutcome)[a]]),
+      .filter((each) => each.type === 'clientEnded')
+      .map((each) => [each.transaction, each.outcome]),
   )
   const stateOf = (path: string): string => {
     const own = outcomes.get(path) ?? 'active'
@@ -50,20 +52,23 @@ function treeOf(records: readonly LessonRecord[], servers: ReadonlyMap<string, s
     return state === 'committed' ? state : pending
   }
   const tops = records
-    .filter(({ type, a }) => type === 'treeNodeBegun' && a === 0)
+    .flatMap((each) =>
+      each.type === 'treeNodeBegun' && each.depth === 0 ? [each.label.split(' ')[0]] : [],
+    )
     .slice(-2)
-    .map(({ text }) => text.split(' ')[0])
-  const nodes = records.flatMap(({ type, text }) => {
-    const [path = '', task = ''] = text.split(' ')
-    if (type === 'clientEnded' || !tops.includes(path.split('.')[0])) return []
-    const label = servers.has(path) ? `${text} at ${servers.get(path)}` : text
-    if (type === 'treeNodeBegun')
-      return [{ id: path, label, parent: parentOf(path), note: stateOf(path) }]
-    // A flat transaction has operations instead of children.
-    return path === parentOf(path)
-      ? [{ id: text, label: task, parent: path, note: under(path, 'tentative') }]
-      : []
-  })
+  const nodes = records
+    .filter((each) => each.type !== 'clientEnded')
+    .flatMap(({ type, label: text }) => {
+      const [path = '', task = ''] = text.split(' ')
+      if (!tops.includes(path.split('.')[0])) return []
+      const label = servers.has(path) ? `${text} at ${servers.get(path)}` : text
+      if (type === 'treeNodeBegun')
+        return [{ id: path, label, parent: parentOf(path), note: stateOf(path) }]
+      // A flat transaction has operations instead of children.
+      return path === parentOf(path)
+        ? [{ id: text, label: task, parent: path, note: under(path, 'tentative') }]
+        : []
+    })
   return {
     type: 'graph',
     title: 'Transaction tree',
@@ -86,22 +91,26 @@ function describeServers(lesson: Lesson): void {
     'itemSettled',
     'recovered',
   )) {
-    const { type, entity, host, text, a } = record
+    const { type, entity, host } = record
     if (type === 'recovered') {
-      if (BRANCH_STATES[a] === 'prepared') inDoubt.set(host, record.name)
+      if (record.state === 'prepared') inDoubt.set(host, record.name)
       continue
     }
     let held = type === 'itemSettled' ? [] : (holders.get(entity) ?? [])
-    if (type === 'tentativeWrite') held = [...held, text]
-    if (type === 'lockInherited') held = held.map((path) => (path === text ? parentOf(path) : path))
-    if (type === 'childUndone') held = held.filter((path) => !`${path}.`.startsWith(`${text}.`))
+    if (type === 'tentativeWrite') held = [...held, record.transaction]
+    if (type === 'lockInherited')
+      held = held.map((path) => (path === record.transaction ? parentOf(path) : path))
+    if (type === 'childUndone')
+      held = held.filter((path) => !`${path}.`.startsWith(`${record.transaction}.`))
     if (type === 'childUndone') lesson.mark(record, host, 'undo', 'loss')
     holders.set(entity, held)
     const since = seen.has(host) ? record : 0
     seen.add(host)
     if (type !== 'lockInherited')
       lesson.row(since, host, 'Booked', [
-        held.length > 0 ? { text: `${a}, tentative`, tone: 'pending' } : String(a),
+        held.length > 0
+          ? { text: `${record.value}, tentative`, tone: 'pending' }
+          : String(record.value),
       ])
     const owner = held.at(-1) ?? inDoubt.get(host)
     inDoubt.delete(host)
@@ -122,11 +131,11 @@ export function describeLesson(lesson: Lesson): void {
   describePhases(lesson)
   const records = lesson.records('treeNodeBegun', 'bookingMade', 'clientEnded')
   for (const record of records) {
-    const { type, text, a, host } = record
-    if (type === 'treeNodeBegun' && a > 0) lesson.phase(record, text)
-    if (type === 'treeNodeBegun') lesson.event(record, `${text} begins.`)
-    else if (type === 'clientEnded' && a === ClientOutcome.aborted)
-      lesson.mark(record, host, `abort ${text}`, 'loss')
+    if (record.type === 'treeNodeBegun') {
+      if (record.depth > 0) lesson.phase(record, record.label)
+      lesson.event(record, `${record.label} begins.`)
+    } else if (record.type === 'clientEnded' && record.outcome === 'aborted')
+      lesson.mark(record, record.host, `abort ${record.transaction}`, 'loss')
   }
   const servers = serversOf(lesson)
   lesson.figure('tree', (now) => treeOf(now.past(records, RECORDS_SHOWN), servers))

@@ -9,37 +9,45 @@ import { PROTOCOL_LABELS } from './manager-descriptions.ts'
 const RECORDS_SHOWN = 64
 
 function describeResources(lesson: Lesson): void {
-  for (const { host, text } of lesson.records('resourceHeld'))
-    lesson.row(0, host, capital(text), [{ text: 'none', tone: 'muted' }])
+  for (const { host, resource } of lesson.records('resourceHeld'))
+    lesson.row(0, host, capital(resource), [{ text: 'none', tone: 'muted' }])
   const hosts = new Map<string, Map<EntityId, string>>()
   for (const record of lesson.records('resourceHeld', 'resourceReleased', 'processDestroyed')) {
-    const { type, entity, host, text, a } = record
+    const { type, entity, host } = record
     const held = hosts.get(host) ?? new Map<EntityId, string>()
     hosts.set(host, held)
-    const resource = type === 'processDestroyed' ? held.get(entity) : text
+    const resource = type === 'processDestroyed' ? held.get(entity) : record.resource
     if (resource === undefined) continue
     if (type === 'resourceHeld') held.set(entity, resource)
     else held.delete(entity)
     const free: Chip = { text: type === 'resourceReleased' ? 'released' : 'lost', tone: 'muted' }
-    lesson.row(record, host, capital(resource), [type === 'resourceHeld' ? `held by T${a}` : free])
-    if (type === 'resourceReleased') lesson.mark(record, host, `free ${text}`)
+    lesson.row(record, host, capital(resource), [
+      type === 'resourceHeld' ? `held by T${record.transaction}` : free,
+    ])
+    if (type === 'resourceReleased') lesson.mark(record, host, `free ${resource}`)
   }
 }
 
-function treeOf({ trace }: Lesson, all: readonly LessonRecord[]): Figure {
+function treeOf(
+  { trace }: Lesson,
+  all: readonly LessonRecord<'superiorIs' | 'serverJoined'>[],
+): Figure {
   const records = all.filter(({ name }) => name === all.at(-1)?.name)
   const nodes = new Map<string, { id: string; label: string; note: string; tone: Tone }>()
   const edges = new Map<string, { from: string; to: string }>()
-  for (const { type, host, a, b } of records.filter(({ a }) => a >= 0)) {
-    const from = type === 'superiorIs' ? hostName(trace, a) : host
-    const to = type === 'superiorIs' ? host : trace.nameOf(a)
+  for (const record of records) {
+    const { type, host } = record
+    const process = type === 'superiorIs' ? record.superior : record.server
+    if (process < 0) continue
+    const from = type === 'superiorIs' ? hostName(trace, process) : host
+    const to = type === 'superiorIs' ? host : trace.nameOf(process)
     for (const id of [from, host])
       nodes.set(id, { id, label: `Manager ${id}`, note: '', tone: 'strong' })
     if (type === 'serverJoined')
       nodes.set(to, {
         id: to,
-        label: trace.localName(a),
-        note: PROTOCOL_LABELS[b] ?? '',
+        label: trace.localName(process),
+        note: PROTOCOL_LABELS[record.participation],
         tone: 'plain',
       })
     if (from !== to) edges.set(to, { from, to })
@@ -56,7 +64,9 @@ function treeOf({ trace }: Lesson, all: readonly LessonRecord[]): Figure {
 export function describeLesson(lesson: Lesson): void {
   const { trace } = lesson
   lesson.omit('variables')
-  const servers = new Map(lesson.records('sendOpen').map(({ entity, a }) => [entity, a]))
+  const servers = new Map(
+    lesson.records('sendOpen').map(({ entity, destination }) => [entity, destination]),
+  )
   describeMessages(lesson)
   lesson.nameMessages(
     ({ type, code, request, text, value, exchange, isRetransmission, arrivals }) => {

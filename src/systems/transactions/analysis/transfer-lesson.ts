@@ -2,7 +2,7 @@
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip, Tone } from '../../../analysis/lesson/figure.ts'
-import { DiskEnd } from '../../../trace/kinds.ts'
+import type { RecordName } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** The model calls the third item `log`, which a student would confuse with the journal. */
@@ -29,17 +29,23 @@ const chip = (item: number, value: number | string | undefined, tone: Tone): Chi
   tone,
 })
 
+const accessOf = ({ trace }: Lesson, close: LessonRecord) => trace.read(close.span, 'diskOpen')
+
 function describeDisk(lesson: Lesson, host: string, files: readonly number[]): void {
-  const own = (...types: LessonRecord['type'][]) =>
+  const own = <K extends RecordName>(...types: K[]) =>
     lesson.records(...types).filter((record) => record.host === host)
   const accesses = own('diskOpen')
+
   // A file's data block is read right after its inode, which is block 1 + file.
   const blocks = files.map(
     (file) =>
-      accesses.find(({ a, b }, i) => b === 0 && accesses[i - 1]?.a === file + 1 && a > file + 2)?.a,
+      accesses.find(
+        ({ block, access }, i) =>
+          access === 'read' && accesses[i - 1]?.block === file + 1 && block > file + 2,
+      )?.block,
   )
   const [before, planned] = [lesson.records('workBefore'), lesson.records('workPlanned')]
-  const disk = files.map((_, item) => chip(item, before[item]?.b, 'plain'))
+  const disk = files.map((_, item) => chip(item, before[item]?.value, 'plain'))
   const hashes = new Map<number, number>()
   const dirty = new Set<number>()
   lesson.row(0, host, 'Disk', disk, { durable: true })
@@ -53,8 +59,10 @@ function describeDisk(lesson: Lesson, host: string, files: readonly number[]): v
     'blockClean',
     'crash',
   )) {
-    const { type, a, b } = record
-    const item = blocks.indexOf(type === 'diskClose' ? lesson.trace.a(record.span) : a)
+    const { type } = record
+    const block =
+      type === 'diskClose' ? accessOf(lesson, record).block : 'block' in record ? record.block : -1
+    const item = blocks.indexOf(block)
     if (type === 'crash') dirty.clear()
     else if (type === 'diskLost' || type === 'diskReplaced')
       disk.fill({ text: 'lost', tone: 'loss' })
@@ -65,34 +73,44 @@ function describeDisk(lesson: Lesson, host: string, files: readonly number[]): v
         record,
         host,
         'Cache',
-        [...dirty].map((each) => chip(each, planned[each]?.b, 'pending')),
+        [...dirty].map((each) => chip(each, planned[each]?.value, 'pending')),
       )
     } else if (type !== 'diskClose') disk[item] = chip(item, 'corrupt', 'loss')
-    else if (a === DiskEnd.done || a === DiskEnd.powerLost) {
-      if (!hashes.has(item)) hashes.set(item, b)
-      if (lesson.trace.b(record.span) === 0 || b === hashes.get(item)) continue
-      disk[item] = chip(item, planned[item]?.b, 'strong')
+    else if (record.outcome === 'done' || record.outcome === 'powerLost') {
+      if (!hashes.has(item)) hashes.set(item, record.hash)
+      if (accessOf(lesson, record).access === 'read' || record.hash === hashes.get(item)) continue
+      disk[item] = chip(item, planned[item]?.value, 'strong')
       lesson.mark(record, host, `${ITEMS[item]} on disk`)
     }
     lesson.row(record, host, 'Disk', disk, { durable: true })
   }
-  for (const record of own('intentionsKept')) {
+}
+
+function describeJournal(lesson: Lesson, files: readonly number[]): void {
+  const planned = lesson.records('workPlanned')
+  for (const record of lesson.records('intentionsKept')) {
+    const { host } = record
     lesson.mark(record, host, 'journal on disk', 'strong')
     lesson.row(
       record,
       host,
       'Journal',
-      files.map((_, item) => chip(item, planned[item]?.b, 'plain')),
+      files.map((_, item) => chip(item, planned[item]?.value, 'plain')),
       { durable: true },
     )
-    const journal = accesses.findLast(({ index }) => index < record.index)?.a
-    const erased = own('diskClose').find(
-      ({ index, span, a }) =>
-        index > record.index &&
-        a === DiskEnd.done &&
-        lesson.trace.a(span) === journal &&
-        lesson.trace.b(span) === 1,
-    )
+    const journal = lesson
+      .records('diskOpen')
+      .findLast((each) => each.host === host && each.index < record.index)?.block
+    const erased = lesson
+      .records('diskClose')
+      .find(
+        (each) =>
+          each.host === host &&
+          each.index > record.index &&
+          each.outcome === 'done' &&
+          accessOf(lesson, each).block === journal &&
+          accessOf(lesson, each).access === 'write',
+      )
     if (erased) lesson.row(erased, host, 'Journal', [], { durable: true })
   }
 }
@@ -109,7 +127,7 @@ function describeBuffer(lesson: Lesson, files: readonly number[]): void {
     const item = files.indexOf(Number.parseInt(text, 10))
     if (code === 'abort transaction') lesson.row(arrival.at, arrival.to, 'Memory', [])
     if (code !== 'put number' || buffer.has(item)) continue
-    buffer.set(item, chip(item, planned[item]?.b, 'pending'))
+    buffer.set(item, chip(item, planned[item]?.value, 'pending'))
     lesson.row(arrival.at, arrival.to, 'Memory', [...buffer.values()])
   }
   for (const record of lesson.records('intentionsKept'))
@@ -127,17 +145,27 @@ export function describeLesson(lesson: Lesson): void {
   })
   for (const host of new Set(lesson.records('mounted').map(({ host }) => host)))
     describeDisk(lesson, host, files)
+  describeJournal(lesson, files)
   describeBuffer(lesson, files)
   let found: string[] = []
   for (const record of lesson.records('workEnded', 'mounted', 'numberFound', 'audited')) {
-    const { type, host, a, b } = record
+    const { type, host } = record
     if (type === 'workEnded')
-      lesson.row(record, host, 'Outcome', [['done', 'aborted'][a] ?? 'unknown'])
-    else if (type === 'mounted' && b === 1) lesson.mark(record, host, 'recovered', 'strong')
-    else if (type === 'numberFound' && a < 2) found.push(`${'XY'[a]} = ${b}`)
+      lesson.row(record, host, 'Outcome', [
+        record.outcome === 'interrupted' ? 'unknown' : record.outcome,
+      ])
+    else if (type === 'mounted' && record.isRecovery)
+      lesson.mark(record, host, 'recovered', 'strong')
+    else if (type === 'numberFound' && record.item < 2)
+      found.push(`${'XY'[record.item]} = ${record.value}`)
     else if (type === 'audited') {
       lesson.mark(record, host, 'audit')
-      lesson.row(record, host, 'Audit', a === 0 ? [{ text: 'unreadable', tone: 'loss' }] : found)
+      lesson.row(
+        record,
+        host,
+        'Audit',
+        record.items === 0 ? [{ text: 'unreadable', tone: 'loss' }] : found,
+      )
       found = []
     }
   }

@@ -2,7 +2,6 @@
 
 import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
-import { CommitRecord, DecidedBy } from '../records.ts'
 import { describeBranches, describeLogs, describeMessages } from './lesson.ts'
 
 const ONE_WAY: Readonly<Record<string, MessageStyle>> = {
@@ -76,17 +75,21 @@ export function describeLesson(lesson: Lesson): void {
     'logAppended',
     'recordOf',
   )) {
-    const { type, host, a, b, text } = record
+    const { type, host } = record
     if (type === 'pageUpdated')
       lesson.row(record, host, 'Page', [{ text: 'dirty, in memory', tone: 'pending' }])
     else if (type === 'pageFlushBegun') lesson.row(record, host, 'Page', ['sent to disk'])
-    else if (type === 'outcomePresumed')
-      lesson.mark(record, host, `presume ${a === 1 ? 'commit' : 'abort'}`)
+    else if (type === 'outcomePresumed') lesson.mark(record, host, `presume ${record.decision}`)
     else if (type === 'commitBegun') lesson.phase(record, 'Voting')
-    else if (type === 'decided' && b === DecidedBy.votes) lesson.phase(record, 'Decision')
-    else if (type === 'recordOf' && b === CommitRecord.precommit)
+    else if (type === 'decided' && record.source === 'votes') lesson.phase(record, 'Decision')
+    else if (type === 'recordOf' && record.recordType === 'precommit')
       lesson.status(record, host, 'precommitted', 'pending')
-    else if (type === 'logAppended' && /commit|abort/.test(text))
-      lesson.mark(record, host, `unforced ${/abort/.test(text) ? 'ABORT' : 'COMMIT'}`, 'pending')
+    else if (type === 'logAppended' && /commit|abort/.test(record.contents))
+      lesson.mark(
+        record,
+        host,
+        `unforced ${/abort/.test(record.contents) ? 'ABORT' : 'COMMIT'}`,
+        'pending',
+      )
   }
 }

@@ -1,8 +1,8 @@
 import type { Checker, FoldContext, KnownLimit, Verdict } from '../../../trace/fold.ts'
-import { Kind, SendResult } from '../../../trace/kinds.ts'
+import type { FieldsOf } from '../../../trace/named-record.ts'
 import { instanceContexts } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { WorkEnd } from '../records.ts'
+
 import { watchTransactionOutcomes } from './transaction-outcome.ts'
 
 export const atomicOutcome: Checker = {
@@ -22,40 +22,35 @@ function watchAudits(context: FoldContext, verdict: Verdict): void {
   let before: number[] = []
   let planned: number[] = []
   let found: (number | undefined)[] = []
-  let end: number = WorkEnd.interrupted
+  let end: Seen['end'] = 'interrupted'
   let damage: KnownLimit | null = null
   const unanswered = new Set<EntityId>()
-  context.observe([Kind.workBegun], ({ b }) => {
-    accounts = b
+  context.on('workBegun', (record) => {
+    accounts = record.accounts
     before = []
     planned = []
-    end = WorkEnd.interrupted
+    end = 'interrupted'
   })
-  context.observe(
-    [Kind.workBefore, Kind.workPlanned, Kind.workEnded, Kind.numberFound],
-    ({ kind, a, b }) => {
-      if (kind === Kind.workBefore) before[a] = b
-      else if (kind === Kind.workPlanned) planned[a] = b
-      else if (kind === Kind.numberFound) found[a] = b
-      else end = a
-    },
-  )
-  context.observe(
-    [Kind.diskLost, Kind.diskReplaced, Kind.blockDecayed, Kind.blockTorn],
-    ({ kind, entity, a }) => {
-      const isBlock = kind === Kind.blockDecayed || kind === Kind.blockTorn
-      damage = {
-        limit: 'media-failure',
-        says: `${context.nameOf(entity)} lost ${isBlock ? `block ${a}` : 'its contents'}. With one disk, a transaction survives crashes but not media failures.`,
-      }
-    },
-  )
-  context.observe([Kind.processCreated], ({ entity }) => unanswered.add(entity))
-  context.observe([Kind.sendClose], ({ entity, a }) => {
-    if (a === SendResult.replied) unanswered.delete(context.parentOf(entity))
+  context.on(['workBefore', 'workPlanned', 'numberFound'], ({ type, item, value }) => {
+    const values = { workBefore: before, workPlanned: planned, numberFound: found }[type]
+    values[item] = value
+  })
+  context.on('workEnded', ({ outcome }) => {
+    end = outcome
+  })
+  context.on(['diskLost', 'diskReplaced', 'blockDecayed', 'blockTorn'], (record) => {
+    const isBlock = record.type === 'blockDecayed' || record.type === 'blockTorn'
+    damage = {
+      limit: 'media-failure',
+      says: `${context.nameOf(record.entity)} lost ${isBlock ? `block ${record.block}` : 'its contents'}. With one disk, a transaction survives crashes but not media failures.`,
+    }
+  })
+  context.on('processCreated', ({ entity }) => unanswered.add(entity))
+  context.on('sendClose', ({ entity, result }) => {
+    if (result === 'replied') unanswered.delete(context.parentOf(entity))
     else unanswered.add(context.parentOf(entity))
   })
-  context.observe([Kind.audited], ({ entity, index }) => {
+  context.on('audited', ({ entity, index }) => {
     const says = violationIn({ before, planned, found, end, accounts })
     found = []
     // An auditor that could not reach the server has learned nothing about an intact disk.
@@ -71,7 +66,7 @@ interface Seen {
   readonly before: readonly number[]
   readonly planned: readonly number[]
   readonly found: readonly (number | undefined)[]
-  readonly end: number
+  readonly end: FieldsOf<'workEnded'>['outcome']
   readonly accounts: number
 }
 
@@ -91,9 +86,7 @@ function violationIn({ before, planned, found, end, accounts }: Seen): string | 
         : `the balances are ${off > 0 ? off : -off} ${off > 0 ? 'too high' : 'too low'} together`
     return `${done} of ${planned.length} writes are found: neither before nor after, and ${balance}.`
   }
-  if (end === WorkEnd.done && !isNew)
-    return 'The transfer was reported as complete, but had no effect.'
-  if (end === WorkEnd.aborted && !isOld)
-    return 'The transfer was reported as aborted, but took effect.'
+  if (end === 'done' && !isNew) return 'The transfer was reported as complete, but had no effect.'
+  if (end === 'aborted' && !isOld) return 'The transfer was reported as aborted, but took effect.'
   return null
 }

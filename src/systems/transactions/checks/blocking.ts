@@ -1,12 +1,9 @@
 /** Finds the unrepaired fault that keeps a transaction from finishing at a site. */
 
 import type { Faults } from '../../../checks/faults.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { DestroyReason, Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
-import { CommitRecord } from '../records.ts'
 import { LogFailures } from './log-failures.ts'
 
 const CLIENTS = [
@@ -31,7 +28,7 @@ export class Blocking {
   /** By host: a server process or thread destroyed since the last boot. */
   private readonly destroyed = new Map<EntityId, EntityId>()
   private readonly sites = new Map<string, Set<EntityId>>()
-  private readonly leanings = new Map<EntityId, number>()
+  private readonly leanings = new Map<EntityId, 'precommit' | 'preabort'>()
   private readonly threePhaseHosts = new Set<EntityId>()
   private readonly stopped = new Set<EntityId>()
   private readonly context: FoldContext
@@ -41,27 +38,28 @@ export class Blocking {
     this.context = context
     this.faults = faults
     this.logs = new LogFailures(context)
-    context.observe([CHANGE + Field.branchState], ({ entity }) => {
+    context.on('change:branchState', ({ entity }) => {
       const name = context.localName(entity)
       if (!this.coordinators.has(name)) this.coordinators.set(name, context.parentOf(entity))
       if (this.threePhaseHosts.has(context.parentOf(entity)))
         this.sites.set(name, (this.sites.get(name) ?? new Set()).add(entity))
     })
-    context.observe([Kind.processCreated], ({ entity }) => {
+    context.on('processCreated', ({ entity }) => {
       const { program, args } = programOf(context, entity) ?? {}
       if (program === 'variant-participant' && args?.variant === 'three-phase')
         this.threePhaseHosts.add(context.parentOf(entity))
     })
-    context.observe([Kind.recordOf], ({ entity, b }) => {
-      if (b === CommitRecord.precommit || b === CommitRecord.preabort) this.leanings.set(entity, b)
+    context.on('recordOf', ({ entity, recordType }) => {
+      if (recordType === 'precommit' || recordType === 'preabort')
+        this.leanings.set(entity, recordType)
     })
-    context.observe([Kind.processDestroyed], ({ entity, a }) => {
-      if (a === DestroyReason.destroyed && !isClient(context, entity))
+    context.on('processDestroyed', ({ entity, reason }) => {
+      if (reason === 'destroyed' && !isClient(context, entity))
         this.destroyed.set(context.parentOf(entity), entity)
     })
-    context.observe([Kind.reboot], ({ entity }) => this.destroyed.delete(entity))
-    context.observe([Kind.inquiriesStopped], ({ entity }) => this.stopped.add(entity))
-    context.observe([Kind.recovered], ({ entity }) => this.stopped.delete(entity))
+    context.on('reboot', ({ entity }) => this.destroyed.delete(entity))
+    context.on('inquiriesStopped', ({ entity }) => this.stopped.add(entity))
+    context.on('recovered', ({ entity }) => this.stopped.delete(entity))
   }
 
   coordinatorOf(branch: EntityId): EntityId {

@@ -1,8 +1,6 @@
 import { EntityType } from '../../../trace/entities.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { CommitRecord, DecidedBy, Vote } from '../records.ts'
 import { LogFailures } from './log-failures.ts'
 
 export const commitAfterPrepared: Checker = {
@@ -16,18 +14,18 @@ export const commitAfterPrepared: Checker = {
     /** The number of each PREPARED record. */
     const records = new Map<EntityId, number>()
     const durable = new Map<EntityId, number>()
-    context.observe([Kind.voted], ({ entity, a }) => {
+    context.on('voted', ({ entity, vote }) => {
       const name = context.localName(entity)
-      if (a === Vote.yes) votedYes.set(name, (votedYes.get(name) ?? new Set()).add(entity))
+      if (vote === 'yes') votedYes.set(name, (votedYes.get(name) ?? new Set()).add(entity))
     })
-    context.observe([Kind.recordOf], ({ entity, a, b }) => {
-      if (b === CommitRecord.prepared) records.set(entity, a)
+    context.on('recordOf', ({ entity, sequence, recordType }) => {
+      if (recordType === 'prepared') records.set(entity, sequence)
     })
-    context.observe([Kind.logWritten], ({ entity, a }) => {
-      if (context.typeOf(entity) === EntityType.log) durable.set(context.parentOf(entity), a)
+    context.on('logWritten', ({ entity, sequence }) => {
+      if (context.typeOf(entity) === EntityType.log) durable.set(context.parentOf(entity), sequence)
     })
-    context.observe([Kind.decided], ({ entity, a, b, index }) => {
-      if (a !== 1 || b !== DecidedBy.votes) return
+    context.on('decided', ({ entity, decision, source, index }) => {
+      if (decision !== 'commit' || source !== 'votes') return
       for (const branch of votedYes.get(context.localName(entity)) ?? []) {
         verdict.exercised()
         const record = records.get(branch) ?? Number.POSITIVE_INFINITY

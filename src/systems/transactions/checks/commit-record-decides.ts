@@ -1,12 +1,7 @@
 import { EntityType } from '../../../trace/entities.ts'
-import { BRANCH_STATES } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { CommitRecord, DecidedBy } from '../records.ts'
 import { LogFailures } from './log-failures.ts'
-
-const COMMITTED = BRANCH_STATES.indexOf('committed')
 
 /** A read-only transaction needs no record. */
 export const commitRecordDecides: Checker = {
@@ -24,27 +19,27 @@ export const commitRecordDecides: Checker = {
       for (const { name, number } of pending.get(host) ?? [])
         if (number <= (durable.get(host) ?? 0)) recorded.add(name)
     }
-    context.observe([Kind.commitBegun], ({ entity }) => void coordinated.add(entity))
-    context.observe([Kind.recordOf], ({ entity, a, b }) => {
-      if (b !== CommitRecord.commit || !coordinated.has(entity)) return
+    context.on('commitBegun', ({ entity }) => void coordinated.add(entity))
+    context.on('recordOf', ({ entity, sequence, recordType }) => {
+      if (recordType !== 'commit' || !coordinated.has(entity)) return
       const host = context.parentOf(entity)
       const its = pending.get(host) ?? []
-      pending.set(host, [...its, { name: context.localName(entity), number: a }])
+      pending.set(host, [...its, { name: context.localName(entity), number: sequence }])
       settle(host)
     })
     // The write completed just before a crash.
-    context.observe([Kind.recovered], ({ entity, a }) => {
-      if (a === COMMITTED && coordinated.has(entity)) recorded.add(context.localName(entity))
+    context.on('recovered', ({ entity, state }) => {
+      if (state === 'committed' && coordinated.has(entity)) recorded.add(context.localName(entity))
     })
-    context.observe([Kind.logWritten], ({ entity, a }) => {
+    context.on('logWritten', ({ entity, sequence }) => {
       if (context.typeOf(entity) !== EntityType.log) return
-      durable.set(context.parentOf(entity), a)
+      durable.set(context.parentOf(entity), sequence)
       settle(context.parentOf(entity))
     })
-    context.observe([Kind.decided], ({ entity, a, b, index }) => {
+    context.on('decided', ({ entity, decision, source, index }) => {
       const name = context.localName(entity)
-      const isTold = b === DecidedBy.coordinator || b === DecidedBy.participant
-      if (a === 1 && isTold) {
+      const isLearned = source === 'coordinator' || source === 'participant'
+      if (decision === 'commit' && isLearned) {
         verdict.exercised()
         if (!recorded.has(name))
           logs.report(
@@ -53,7 +48,7 @@ export const commitRecordDecides: Checker = {
             `${context.nameOf(entity)} is committed, and the coordinator’s disk has no record of it.`,
             index,
           )
-      } else if (a === 0) {
+      } else if (decision === 'abort') {
         verdict.exercised()
         if (recorded.has(name))
           logs.report(

@@ -1,12 +1,9 @@
 import { Faults } from '../../../checks/faults.ts'
-import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
+import type { BranchState } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { EndReason, Kind } from '../../../trace/kinds.ts'
+import { EndReason } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { DecidedBy } from '../records.ts'
 import { Blocking } from './blocking.ts'
-
-const PREPARED = BRANCH_STATES.indexOf('prepared')
 
 export const knowerFrees: Checker = {
   id: 'knower-frees',
@@ -16,18 +13,18 @@ export const knowerFrees: Checker = {
   start(context, verdict) {
     const faults = new Faults(context)
     const blocking = new Blocking(context, faults)
-    const states = new Map<EntityId, number>()
+    const states = new Map<EntityId, BranchState>()
     const informed = new Set<EntityId>()
-    context.observe([CHANGE + Field.branchState], ({ entity, b }) => states.set(entity, b))
-    context.observe([Kind.decided], ({ entity, b }) => {
+    context.on('change:branchState', ({ entity, after }) => states.set(entity, after))
+    context.on('decided', ({ entity, source }) => {
       informed.add(entity)
-      if (b === DecidedBy.participant || b === DecidedBy.coordinator) verdict.exercised()
+      if (source === 'participant' || source === 'coordinator') verdict.exercised()
     })
     return {
       end: (_, reason) => {
         if (reason !== EndReason.quiescent) return
         for (const [branch, state] of states) {
-          if (state !== PREPARED || faults.isDown(branch)) continue
+          if (state !== 'prepared' || faults.isDown(branch)) continue
           const site = [...informed].find(
             (other) =>
               context.localName(other) === context.localName(branch) &&

@@ -1,11 +1,8 @@
 import { type Access, serialize, type Transaction } from '../../../checks/history/serializable.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { LogFailures } from './log-failures.ts'
 import { lineage, topOf } from './paths.ts'
-
-const OUTCOMES = ['aborted', 'committed', 'unknown'] as const
 
 export const serializableTransactions: Checker = {
   id: 'transactions-serializable',
@@ -19,29 +16,24 @@ export const serializableTransactions: Checker = {
     const final: Record<string, number> = {}
     const writtenNs = new Map<string, number>()
     const askedNs = new Map<EntityId, number>()
-    context.observe([Kind.clientRead, Kind.clientWrote], ({ kind, a, b, time }) => {
-      const [path = '', key = ''] = context.stringOf(b).split(' ')
+    context.on(['clientRead', 'clientWrote'], ({ type, value, access, time }) => {
+      const [path = '', key = ''] = access.split(' ')
       const earlier = accesses.get(topOf(path)) ?? []
       // Ordered by last access, which under two-phase locking is the serial order.
       accesses.delete(topOf(path))
       accesses.set(topOf(path), [
         ...earlier,
-        { path, key, value: a, kind: kind === Kind.clientRead ? 'read' : 'write' },
+        { path, key, value, kind: type === 'clientRead' ? 'read' : 'write' },
       ])
       initial[key] = 0
       delete final[key]
       writtenNs.set(key, time)
     })
-    context.observe([Kind.clientEnded], ({ a, b }) =>
-      outcomes.set(context.stringOf(b), OUTCOMES[a] ?? 'unknown'),
-    )
-    context.observe([Kind.sendOpen], ({ entity, time }) =>
-      askedNs.set(context.parentOf(entity), time),
-    )
-    context.observe([Kind.clientConfirmed], ({ entity, a, b }) => {
-      const key = context.stringOf(b)
-      initial[key] = 0
-      if ((writtenNs.get(key) ?? 0) < (askedNs.get(entity) ?? 0)) final[key] = a
+    context.on('clientEnded', ({ outcome, transaction }) => outcomes.set(transaction, outcome))
+    context.on('sendOpen', ({ entity, time }) => askedNs.set(context.parentOf(entity), time))
+    context.on('clientConfirmed', ({ entity, value, item }) => {
+      initial[item] = 0
+      if ((writtenNs.get(item) ?? 0) < (askedNs.get(entity) ?? 0)) final[item] = value
     })
     return {
       end() {

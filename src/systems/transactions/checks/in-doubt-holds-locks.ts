@@ -1,10 +1,7 @@
-import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
+import type { BranchState } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { LogFailures } from './log-failures.ts'
-
-const PREPARED = BRANCH_STATES.indexOf('prepared')
 
 export const inDoubtHoldsLocks: Checker = {
   id: 'in-doubt-holds-locks',
@@ -12,31 +9,36 @@ export const inDoubtHoldsLocks: Checker = {
   says: 'No other transaction reads or locks an item of an in-doubt transaction.',
   start(context, verdict) {
     const logs = new LogFailures(context)
-    const states = new Map<EntityId, number>()
+    const states = new Map<EntityId, BranchState>()
     /** The last holder of each lock. */
     const holders = new Map<EntityId, EntityId>()
-    context.observe([CHANGE + Field.branchState], ({ entity, b }) => {
-      states.set(entity, b)
-      if (b === PREPARED) verdict.exercised()
+    context.on('change:branchState', ({ entity, after }) => {
+      states.set(entity, after)
+      if (after === 'prepared') verdict.exercised()
     })
-    context.observe([CHANGE + Field.lockHolder], ({ entity, b, index }) => {
+    context.on('change:lockHolder', ({ entity, after, index }) => {
       const before = holders.get(entity)
-      if (before !== undefined && b >= 0 && b !== before && states.get(before) === PREPARED)
+      if (
+        before !== undefined &&
+        after >= 0 &&
+        after !== before &&
+        states.get(before) === 'prepared'
+      )
         logs.report(
           verdict,
           before,
-          `${context.nameOf(b)} gets ${context.nameOf(entity)} while ${context.nameOf(before)} is in doubt.`,
+          `${context.nameOf(after)} gets ${context.nameOf(entity)} while ${context.nameOf(before)} is in doubt.`,
           index,
         )
-      if (b >= 0) holders.set(entity, b)
+      if (after >= 0) holders.set(entity, after)
     })
-    context.observe([Kind.itemSeen], ({ entity, a, index }) => {
+    context.on('itemSeen', ({ entity, reader, index }) => {
       const holder = holders.get(entity)
-      if (holder === undefined || states.get(holder) !== PREPARED) return
+      if (holder === undefined || states.get(holder) !== 'prepared') return
       logs.report(
         verdict,
         holder,
-        `${context.nameOf(a)} sees what ${context.nameOf(entity)} guards while ${context.nameOf(holder)} is in doubt.`,
+        `${context.nameOf(reader)} sees what ${context.nameOf(entity)} guards while ${context.nameOf(holder)} is in doubt.`,
         index,
       )
     })

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 export const logBeforePage: Checker = {
   id: 'log-before-page',
@@ -8,19 +7,21 @@ export const logBeforePage: Checker = {
   start(context, verdict) {
     const durable = new Map<EntityId, number>()
     const updates = new Map<EntityId, Map<number, number>>()
-    context.observe([Kind.logWritten], ({ entity, a }) => durable.set(context.parentOf(entity), a))
-    context.observe([Kind.crash], ({ entity }) => updates.delete(entity))
-    context.observe([Kind.pageUpdated], ({ entity, a, b }) => {
+    context.on('logWritten', ({ entity, sequence }) =>
+      durable.set(context.parentOf(entity), sequence),
+    )
+    context.on('crash', ({ entity }) => updates.delete(entity))
+    context.on('pageUpdated', ({ entity, page, sequence }) => {
       const host = context.parentOf(entity)
-      updates.set(host, (updates.get(host) ?? new Map()).set(a, b))
+      updates.set(host, (updates.get(host) ?? new Map()).set(page, sequence))
     })
-    context.observe([Kind.pageFlushBegun], ({ entity, a, index }) => {
+    context.on('pageFlushBegun', ({ entity, page, index }) => {
       const host = context.parentOf(entity)
-      const record = updates.get(host)?.get(a) ?? 0
+      const record = updates.get(host)?.get(page) ?? 0
       verdict.exercised()
       if (record > (durable.get(host) ?? 0))
         verdict.broken(
-          `${context.nameOf(host)} writes page ${a} while its log record ${record} is only in memory.`,
+          `${context.nameOf(host)} writes page ${page} while its log record ${record} is only in memory.`,
           index,
         )
     })

@@ -1,7 +1,4 @@
-/** Evidence that a log was not the stable storage that commit protocols assume. */
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, KnownLimit, Verdict } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../../trace/record.ts'
 
 export class LogFailures {
@@ -14,21 +11,18 @@ export class LogFailures {
     this.context = context
     const damaged = new Set<EntityId>()
     const owners = new Map<string, string>()
-    context.observe(
-      [Kind.diskLost, Kind.diskReplaced, Kind.blockDecayed, Kind.blockTorn],
-      ({ kind, entity }) => {
-        damaged.add(context.parentOf(entity))
-        if (kind === Kind.diskLost || kind === Kind.diskReplaced)
-          this.failedDisks.add(context.parentOf(entity))
-      },
-    )
-    context.observe([Kind.recordOf], ({ entity, a }) =>
-      owners.set(`${context.parentOf(entity)} ${a}`, context.localName(entity)),
+    context.on(['diskLost', 'diskReplaced', 'blockDecayed', 'blockTorn'], ({ type, entity }) => {
+      damaged.add(context.parentOf(entity))
+      if (type === 'diskLost' || type === 'diskReplaced')
+        this.failedDisks.add(context.parentOf(entity))
+    })
+    context.on('recordOf', ({ entity, sequence }) =>
+      owners.set(`${context.parentOf(entity)} ${sequence}`, context.localName(entity)),
     )
     // The durable end moves backwards only if recovery cannot read records that had been written.
-    context.observe([CHANGE + Field.logDurable], ({ entity, a, b }) => {
+    context.on('change:logDurable', ({ entity, before, after }) => {
       const host = context.parentOf(entity)
-      for (let number = b + 1; number <= a && damaged.has(host); number++) {
+      for (let number = after + 1; number <= before && damaged.has(host); number++) {
         const name = owners.get(`${host} ${number}`)
         if (name !== undefined)
           this.losses.set(name, {

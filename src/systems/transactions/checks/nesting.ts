@@ -1,9 +1,5 @@
-/** Safety of nested transactions. */
-import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { ClientOutcome } from '../records.ts'
 import { lineage, topOf } from './paths.ts'
 
 export const noChildSurvives: Checker = {
@@ -15,15 +11,15 @@ export const noChildSurvives: Checker = {
     /** By host and top-level transaction. */
     const writers = new Map<string, string[]>()
     const allowed = new Map<EntityId, number>()
-    context.observe([Kind.clientEnded], ({ a, b }) => {
-      if (a === ClientOutcome.aborted) aborted.add(context.stringOf(b))
+    context.on('clientEnded', ({ outcome, transaction }) => {
+      if (outcome === 'aborted') aborted.add(transaction)
     })
-    context.observe([Kind.tentativeWrite], ({ entity, b }) => {
-      const key = `${context.parentOf(entity)} ${topOf(context.stringOf(b))}`
-      writers.set(key, [...(writers.get(key) ?? []), context.stringOf(b)])
+    context.on('tentativeWrite', ({ entity, transaction }) => {
+      const key = `${context.parentOf(entity)} ${topOf(transaction)}`
+      writers.set(key, [...(writers.get(key) ?? []), transaction])
     })
-    context.observe([CHANGE + Field.branchState], ({ entity, b }) => {
-      if (BRANCH_STATES[b] !== 'committed') return
+    context.on('change:branchState', ({ entity, after }) => {
+      if (after !== 'committed') return
       const host = context.parentOf(entity)
       const key = `${host} ${context.localName(entity)}`
       const survivors =
@@ -31,13 +27,13 @@ export const noChildSurvives: Checker = {
       writers.delete(key)
       allowed.set(host, (allowed.get(host) ?? 0) + survivors.length)
     })
-    context.observe([Kind.itemSettled], ({ entity, a, b, index }) => {
+    context.on('itemSettled', ({ entity, value, item, index }) => {
       const host = context.parentOf(entity)
       const most = allowed.get(host) ?? 0
       if (most > 0 || aborted.size > 0) verdict.exercised()
-      if (a > most)
+      if (value > most)
         verdict.broken(
-          `${context.nameOf(host)} keeps ${context.stringOf(b)} = ${a}, but committed transactions booked ${most}.`,
+          `${context.nameOf(host)} keeps ${item} = ${value}, but committed transactions booked ${most}.`,
           index,
         )
     })
@@ -55,40 +51,34 @@ export const lockInheritance: Checker = {
       { readonly writer: string; readonly before: number; holder: string }[]
     >()
     const ended = new Set<string>()
-    context.observe([CHANGE + Field.branchState], ({ entity, b }) => {
-      if (BRANCH_STATES[b] === 'committed' || BRANCH_STATES[b] === 'aborted')
+    context.on('change:branchState', ({ entity, after }) => {
+      if (after === 'committed' || after === 'aborted')
         ended.add(`${context.parentOf(entity)} ${context.localName(entity)}`)
     })
-    context.observe(
-      [Kind.tentativeWrite, Kind.lockInherited, Kind.childUndone],
-      ({ kind, entity, a, b, index }) => {
-        const path = context.stringOf(b)
-        const held =
-          servers
-            .get(entity)
-            ?.filter(({ holder }) => !ended.has(`${context.parentOf(entity)} ${topOf(holder)}`)) ??
-          []
-        servers.set(entity, held)
-        verdict.exercised()
-        if (kind === Kind.tentativeWrite) {
-          const rival = held.find(({ holder }) => !lineage(path).includes(holder))
-          if (rival)
-            verdict.broken(
-              `${path} writes at ${context.nameOf(entity)} while ${rival.holder} holds the lock.`,
-              index,
-            )
-          held.push({ writer: path, holder: path, before: a - 1 })
-        } else if (kind === Kind.childUndone) {
-          const [first] = held.splice(
-            held.findIndex(({ writer }) => lineage(writer).includes(path)),
+    context.on(['tentativeWrite', 'lockInherited', 'childUndone'], (record) => {
+      const { entity, transaction: path, index } = record
+      const held =
+        servers
+          .get(entity)
+          ?.filter(({ holder }) => !ended.has(`${context.parentOf(entity)} ${topOf(holder)}`)) ?? []
+      servers.set(entity, held)
+      verdict.exercised()
+      if (record.type === 'tentativeWrite') {
+        const rival = held.find(({ holder }) => !lineage(path).includes(holder))
+        if (rival)
+          verdict.broken(
+            `${path} writes at ${context.nameOf(entity)} while ${rival.holder} holds the lock.`,
+            index,
           )
-          if (first?.before !== a)
-            verdict.broken(`Aborting ${path} leaves ${a}, not the earlier value.`, index)
-        } else
-          for (const lock of held.filter(({ holder }) => holder === path))
-            lock.holder = lineage(path).at(-2) ?? path
-      },
-    )
+        held.push({ writer: path, holder: path, before: record.value - 1 })
+      } else if (record.type === 'childUndone') {
+        const [first] = held.splice(held.findIndex(({ writer }) => lineage(writer).includes(path)))
+        if (first?.before !== record.value)
+          verdict.broken(`Aborting ${path} leaves ${record.value}, not the earlier value.`, index)
+      } else
+        for (const lock of held.filter(({ holder }) => holder === path))
+          lock.holder = lineage(path).at(-2) ?? path
+    })
     return {}
   },
 }

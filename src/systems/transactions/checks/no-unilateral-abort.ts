@@ -1,7 +1,5 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { Vote } from '../records.ts'
 import { LogFailures } from './log-failures.ts'
 
 /** Judged from earlier decisions, not from the reason that a site reports. */
@@ -14,12 +12,13 @@ export const noUnilateralAbort: Checker = {
     const votedYes = new Set<EntityId>()
     /** Transactions that were legitimately aborted. */
     const aborted = new Set<string>()
-    context.observe([Kind.voted], ({ entity, a }) => {
-      if (a === Vote.yes) votedYes.add(entity)
+    context.on('voted', ({ entity, vote }) => {
+      if (vote === 'yes') votedYes.add(entity)
     })
-    context.observe([Kind.voted, Kind.decided], ({ kind, entity, a, index }) => {
-      if (kind === Kind.decided && votedYes.has(entity)) verdict.exercised()
-      const isAbort = kind === Kind.voted ? a === Vote.no : a === 0
+    context.on(['voted', 'decided'], (record) => {
+      const { entity, index } = record
+      if (record.type === 'decided' && votedYes.has(entity)) verdict.exercised()
+      const isAbort = record.type === 'voted' ? record.vote === 'no' : record.decision === 'abort'
       if (!isAbort) return
       const name = context.localName(entity)
       if (!votedYes.has(entity)) return void aborted.add(name)

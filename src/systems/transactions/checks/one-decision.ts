@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { LogFailures } from './log-failures.ts'
 
@@ -11,24 +10,24 @@ export const oneDecision: Checker = {
   start(context, verdict) {
     const logs = new LogFailures(context)
     /** Each site's decision, by transaction name. */
-    const decisions = new Map<string, Map<EntityId, number>>()
-    context.observe([Kind.decided], ({ entity, a, index }) => {
+    const decisions = new Map<string, Map<EntityId, string>>()
+    context.on('decided', ({ entity, decision, index }) => {
       const name = context.localName(entity)
-      const its = decisions.get(name) ?? new Map<EntityId, number>()
+      const its = decisions.get(name) ?? new Map<EntityId, string>()
       decisions.set(name, its)
-      for (const [other, how] of its) {
+      const outcome = decision === 'commit' ? 'committed' : 'aborted'
+      for (const [other, theirs] of its) {
         if (other !== entity) verdict.exercised()
-        if (how === a) continue
-        const word = (commit: number) => (commit === 1 ? 'committed' : 'aborted')
+        if (theirs === outcome) continue
         logs.report(
           verdict,
           entity,
-          `${context.nameOf(entity)} is ${word(a)}, and ${context.nameOf(other)} is ${word(how)}.`,
+          `${context.nameOf(entity)} is ${outcome}, and ${context.nameOf(other)} is ${theirs}.`,
           index,
         )
         break
       }
-      its.set(entity, a)
+      its.set(entity, outcome)
     })
     return {}
   },

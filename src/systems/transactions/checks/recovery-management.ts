@@ -1,11 +1,8 @@
 /** Liveness and safety of QuickSilver's transaction managers. */
 
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { CommitRecord, Participation } from '../records.ts'
 import { Blocking } from './blocking.ts'
 
 export const nothingBearsTheTid = livenessCheck({
@@ -20,11 +17,11 @@ export const nothingBearsTheTid = livenessCheck({
     const prepared = new Set<string>()
     const keyOf = (branch: EntityId): string =>
       `${context.parentOf(branch)} ${context.localName(branch)}`
-    context.observe([Kind.superiorIs], ({ entity, a }) => {
-      if (a >= 0) superiors.set(keyOf(entity), context.parentOf(a))
+    context.on('superiorIs', ({ entity, superior }) => {
+      if (superior >= 0) superiors.set(keyOf(entity), context.parentOf(superior))
     })
-    context.observe([CHANGE + Field.branchState], ({ entity, b }) =>
-      prepared[BRANCH_STATES[b] === 'prepared' ? 'add' : 'delete'](keyOf(entity)),
+    context.on('change:branchState', ({ entity, after }) =>
+      prepared[after === 'prepared' ? 'add' : 'delete'](keyOf(entity)),
     )
     const limitAt = (host: EntityId, tid: number): KnownLimit | null => {
       const superior = superiors.get(`${host} T${tid}`)
@@ -35,14 +32,16 @@ export const nothingBearsTheTid = livenessCheck({
       if (obstacle) return prepared.has(`${host} T${tid}`) ? obstacle : null
       return limitAt(superior, tid)
     }
-    context.observe([Kind.resourceHeld], (at) => {
-      const { entity, a, b } = at
-      operations.begin([entity, a], at, {
-        what: `the release of T${a}’s ${context.stringOf(b)}`,
-        limit: () => limitAt(context.parentOf(entity), a),
+    context.on('resourceHeld', (at) => {
+      const { entity, transaction, resource } = at
+      operations.begin([entity, transaction], at, {
+        what: `the release of T${transaction}’s ${resource}`,
+        limit: () => limitAt(context.parentOf(entity), transaction),
       })
     })
-    context.observe([Kind.resourceReleased], ({ entity, a }) => operations.finish([entity, a]))
+    context.on('resourceReleased', ({ entity, transaction }) =>
+      operations.finish([entity, transaction]),
+    )
   },
 })
 
@@ -51,12 +50,14 @@ export const commitRoles: Checker = {
   label: 'only recoverable servers vote',
   says: 'Only the owner starts a commit, one-phase servers never vote, and a node forces one PREPARED record for all its servers.',
   start(context, verdict) {
-    const participation = new Map<EntityId, number>()
+    const participations = new Map<EntityId, string>()
     const requested = new Set<string>()
     const prepared = new Set<EntityId>()
-    context.observe([Kind.serverJoined], ({ a, b }) => participation.set(a, b))
-    context.observe([Kind.ownerCommits], ({ a }) => requested.add(`T${a}`))
-    context.observe([Kind.commitBegun], ({ entity, index }) => {
+    context.on('serverJoined', ({ server, participation }) =>
+      participations.set(server, participation),
+    )
+    context.on('ownerCommits', ({ transaction }) => requested.add(`T${transaction}`))
+    context.on('commitBegun', ({ entity, index }) => {
       verdict.exercised()
       if (!requested.has(context.localName(entity)))
         verdict.broken(
@@ -64,12 +65,12 @@ export const commitRoles: Checker = {
           index,
         )
     })
-    context.observe([Kind.serverVoted], ({ entity, index }) => {
-      if (participation.get(entity) !== Participation.twoPhase)
+    context.on('serverVoted', ({ entity, index }) => {
+      if (participations.get(entity) !== 'twoPhase')
         verdict.broken(`The one-phase server ${context.nameOf(entity)} votes.`, index)
     })
-    context.observe([Kind.recordOf], ({ entity, b, index }) => {
-      if (b !== CommitRecord.prepared) return
+    context.on('recordOf', ({ entity, recordType, index }) => {
+      if (recordType !== 'prepared') return
       if (prepared.has(entity))
         verdict.broken(`${context.nameOf(entity)} forces a second PREPARED record.`, index)
       prepared.add(entity)

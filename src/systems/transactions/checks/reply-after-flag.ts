@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { TransactionEnd } from '../records.ts'
 import { watchTransactions } from './transactions.ts'
 
 export const replyAfterFlag: Checker = {
@@ -9,7 +8,7 @@ export const replyAfterFlag: Checker = {
   start(context, verdict) {
     watchTransactions(context, {
       reported: ({ name, flagSet }, end, index) => {
-        if (end !== TransactionEnd.committed) return
+        if (end !== 'committed') return
         verdict.exercised()
         if (!flagSet)
           verdict.broken(`${name} is reported as committed while its flag is not stable.`, index)

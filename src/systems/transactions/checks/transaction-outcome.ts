@@ -1,5 +1,4 @@
 import type { FoldContext, Verdict } from '../../../trace/fold.ts'
-import { TransactionEnd } from '../records.ts'
 import { watchTransactions } from './transactions.ts'
 
 /** Compares the pages on disk whenever a transaction ends or is recovered. */
@@ -28,9 +27,9 @@ export function watchTransactionOutcomes(context: FoldContext, verdict: Verdict)
           index,
         )
       } else if (real.length === 0) return
-      else if (reported === TransactionEnd.committed && !isAfter)
+      else if (reported === 'committed' && !isAfter)
         verdict.broken(`${name} was reported as committed, but had no effect.`, index)
-      else if (reported === TransactionEnd.aborted && !isBefore)
+      else if (reported === 'aborted' && !isBefore)
         verdict.broken(`${name} was reported as aborted, but took effect.`, index)
     },
   })

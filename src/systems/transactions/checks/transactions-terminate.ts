@@ -1,9 +1,7 @@
 /** Liveness of transactions, at the participants and at the clients. */
 
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
 import type { KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { Blocking, isClient } from './blocking.ts'
 
@@ -14,10 +12,10 @@ export const transactionsTerminate = livenessCheck({
   deadlineMs: 40_000,
   track(context, operations, faults) {
     const blocking = new Blocking(context, faults)
-    context.observe([CHANGE + Field.branchState, Kind.recovered], (at) => {
+    context.on(['change:branchState', 'recovered'], (at) => {
       const { entity } = at
       const client = context.parentOf(entity)
-      const state = BRANCH_STATES[at.kind === Kind.recovered ? at.a : at.b]
+      const state = at.type === 'recovered' ? at.state : at.after
       const name = context.localName(entity)
       if (state === 'prepared')
         operations.begin([entity], at, {
@@ -41,13 +39,13 @@ export const requestsFinish = livenessCheck({
     const blocking = new Blocking(context, faults)
     const awaited = new Map<EntityId, EntityId>()
     const holders = new Map<EntityId | undefined, EntityId>()
-    context.observe([Kind.lockAwaited], ({ entity, a }) => awaited.set(a, entity))
-    context.observe([CHANGE + Field.lockHolder], ({ entity, b }) => holders.set(entity, b))
-    context.observe([Kind.sendOpen], (at) => {
+    context.on('lockAwaited', ({ entity, waiter }) => awaited.set(waiter, entity))
+    context.on('change:lockHolder', ({ entity, after }) => holders.set(entity, after))
+    context.on('sendOpen', (at) => {
       const client = context.parentOf(at.entity)
       if (!isClient(context, client)) return
       awaited.delete(client)
-      const server = context.parentOf(at.a < 0 ? client : at.a)
+      const server = context.parentOf(at.destination < 0 ? client : at.destination)
       const limit = (): KnownLimit | null => {
         const holder = holders.get(awaited.get(client)) ?? -1
         if (holder >= 0) return blocking.inDoubt(holder)
@@ -55,6 +53,6 @@ export const requestsFinish = livenessCheck({
       }
       operations.begin([at.entity], at, { client, what: 'a request', limit })
     })
-    context.observe([Kind.sendClose], ({ entity }) => operations.finish([entity]))
+    context.on('sendClose', ({ entity }) => operations.finish([entity]))
   },
 })

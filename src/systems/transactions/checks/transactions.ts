@@ -1,11 +1,9 @@
 /** Tracks intentions list transactions and their pages on disk. */
 import { EntityType } from '../../../trace/entities.ts'
-import { type BlockState, CHANGE, Field } from '../../../trace/fields.ts'
+import type { BlockState } from '../../../trace/fields.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { watchBlockStates } from '../../storage/checks/block-states.ts'
-import { RecoveryFound, TransactionEnd } from '../records.ts'
 
 interface Operation {
   readonly page: number
@@ -25,8 +23,8 @@ export class Transaction {
   /** Entries of its list that are stable. */
   intended = 0
   flagSet = false
-  /** A TransactionEnd: what its client was told. */
-  reported: number | null = null
+  /** The outcome that its client received. */
+  reported: 'committed' | 'aborted' | null = null
   /** By entry: the page's hash after its first application. */
   readonly carriedOut = new Map<number, number>()
 
@@ -38,7 +36,7 @@ export class Transaction {
 
 export interface TransactionWatch {
   flagBegun?(of: Transaction, entries: number, index: number): void
-  reported?(of: Transaction, end: number, index: number): void
+  reported?(of: Transaction, end: 'committed' | 'aborted', index: number): void
   /** `before` is the page's hash after the entry's first application. */
   carriedOut?(
     of: Transaction,
@@ -71,33 +69,33 @@ export function watchTransactions(context: FoldContext, watch: TransactionWatch)
     if (pages.hasLost(host)) watch.lost?.(transaction)
     else watch.settled?.(transaction, (page) => pages.of(host, page), index)
   }
-  context.observe([Kind.transactionOpen], ({ entity }) => void of(entity))
+  context.on('transactionOpen', ({ entity }) => void of(entity))
   watchOperations(context, of, pages)
-  context.observe([Kind.flagBegun], ({ entity, a, index }) =>
-    watch.flagBegun?.(of(entity), a, index),
+  context.on('flagBegun', ({ entity, entries, index }) =>
+    watch.flagBegun?.(of(entity), entries, index),
   )
-  context.observe([Kind.flagSet], ({ entity }) => {
+  context.on('flagSet', ({ entity }) => {
     of(entity).flagSet = true
   })
-  context.observe([Kind.reported], ({ entity, a, index }) => {
+  context.on('reported', ({ entity, outcome, index }) => {
     const transaction = of(entity)
-    transaction.reported = a
-    watch.reported?.(transaction, a, index)
+    transaction.reported = outcome
+    watch.reported?.(transaction, outcome, index)
   })
-  context.observe([Kind.carriedOut], ({ entity, a, b, index }) => {
+  context.on('carriedOut', ({ entity, entry, digest, index }) => {
     const transaction = of(entity)
-    watch.carriedOut?.(transaction, a, b, transaction.carriedOut.get(a), index)
-    if (!transaction.carriedOut.has(a)) transaction.carriedOut.set(a, b)
+    watch.carriedOut?.(transaction, entry, digest, transaction.carriedOut.get(entry), index)
+    if (!transaction.carriedOut.has(entry)) transaction.carriedOut.set(entry, digest)
   })
-  context.observe([Kind.transactionClose], ({ entity, a, index }) => {
+  context.on('transactionClose', ({ entity, outcome, index }) => {
     const transaction = of(entity)
-    if (a === TransactionEnd.committed) transaction.flagSet = true
+    if (outcome === 'committed') transaction.flagSet = true
     settle(transaction, index)
   })
-  context.observe([Kind.recoveryClose], ({ entity, a, index }) => {
+  context.on('recoveryClose', ({ entity, outcome, index }) => {
     const transaction = last.get(context.parentOf(context.parentOf(entity)))
     if (!transaction) return
-    if (a === RecoveryFound.replayed) transaction.flagSet = true
+    if (outcome === 'replayed') transaction.flagSet = true
     settle(transaction, index)
   })
 }
@@ -108,25 +106,28 @@ function watchOperations(
   pages: Platters,
 ): void {
   const balances = new Map<string, number>()
-  context.observe([Kind.operated], ({ entity, a, b }) => {
+  context.on('operated', ({ entity, page, amount }) => {
     const { operations, host } = of(entity)
     const old =
-      operations.findLast(({ page }) => page === a)?.balance ?? balances.get(`${host} ${a}`) ?? 0
-    operations.push({ page: a, before: pages.of(host, a), after: null, balance: old + b })
+      operations.findLast((each) => each.page === page)?.balance ??
+      balances.get(`${host} ${page}`) ??
+      0
+    operations.push({ page, before: pages.of(host, page), after: null, balance: old + amount })
   })
-  context.observe([Kind.intended], ({ entity, a, b }) => {
+  context.on('intended', ({ entity, entry, digest }) => {
     const transaction = of(entity)
     transaction.intended++
-    const operation = transaction.operations[a - 1]
-    if (operation) operation.after = b
+    const operation = transaction.operations[entry - 1]
+    if (operation) operation.after = digest
   })
-  context.observe([Kind.balanceIs], ({ entity, a, b }) => {
+  context.on('balanceIs', ({ entity, page, balance }) => {
     const host = context.parentOf(context.parentOf(entity))
-    balances.set(`${host} ${a}`, b)
+    balances.set(`${host} ${page}`, balance)
     if (context.typeOf(entity) !== EntityType.transaction) return
     // An entry can survive a crash that came before its write was reported as stable.
     for (const operation of of(entity).operations)
-      if (operation.page === a && operation.balance === b) operation.after ??= pages.of(host, a)
+      if (operation.page === page && operation.balance === balance)
+        operation.after ??= pages.of(host, page)
   })
 }
 
@@ -144,9 +145,9 @@ function platters(context: FoldContext): Platters {
   const contents = new Map<EntityId, number>()
   const lost = new Set<EntityId>()
   const stateOf = (block: EntityId): BlockState => states.get(block) ?? 'good'
-  context.observe([Kind.blockNamed], ({ entity, a }) => {
+  context.on('blockNamed', ({ entity, block }) => {
     const host = context.parentOf(context.parentOf(entity))
-    const key = `${host} ${a}`
+    const key = `${host} ${block}`
     const copies = pages.get(key) ?? []
     pages.set(key, copies)
     if (!copies.includes(entity)) copies.push(entity)
@@ -161,7 +162,7 @@ function platters(context: FoldContext): Platters {
     if (bad.every((each) => each !== 'good') && bad.some((each) => each !== 'torn'))
       lost.add(page.host)
   })
-  context.observe([CHANGE + Field.blockContent], ({ entity, b }) => void contents.set(entity, b))
+  context.on('change:blockContent', ({ entity, after }) => void contents.set(entity, after))
   return {
     of: (host, page) => {
       const good = pages.get(`${host} ${page}`)?.find((each) => stateOf(each) === 'good')

@@ -1,11 +1,8 @@
 /** Latency and throughput of a commit protocol. */
 
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { ClientOutcome } from '../records.ts'
-import { counting } from './transactions.ts'
+import { counting } from '../../storage/metrics/counting.ts'
 
 export const meanMs = (nanos: readonly number[]): number | null =>
   nanos.length === 0 ? null : nanos.reduce((a, b) => a + b) / nanos.length / 1e6
@@ -16,12 +13,15 @@ const criticalPathMs: Metric = {
   start(context) {
     const begun = new Map<string, number>()
     const lengths = new Map<string, number>()
-    context.observe([CHANGE + Field.branchState], ({ entity, time }) => {
+    context.on('change:branchState', ({ entity, time }) => {
       if (!begun.has(context.localName(entity))) begun.set(context.localName(entity), time)
     })
-    context.observe([CHANGE + Field.lockHolder], ({ a, b, time }) => {
-      if (a >= 0 && b < 0)
-        lengths.set(context.localName(a), time - (begun.get(context.localName(a)) ?? time))
+    context.on('change:lockHolder', ({ before, after, time }) => {
+      if (before >= 0 && after < 0)
+        lengths.set(
+          context.localName(before),
+          time - (begun.get(context.localName(before)) ?? time),
+        )
     })
     return () => meanMs([...lengths.values()])
   },
@@ -33,10 +33,10 @@ const lockHoldMs: Metric = {
   start(context) {
     const since = new Map<EntityId, number>()
     const held: number[] = []
-    context.observe([CHANGE + Field.lockHolder], ({ entity, b, time }) => {
+    context.on('change:lockHolder', ({ entity, after, time }) => {
       const from = since.get(entity)
       if (from !== undefined) held.push(time - from)
-      if (b >= 0) since.set(entity, time)
+      if (after >= 0) since.set(entity, time)
       else since.delete(entity)
     })
     return (endNs) => meanMs([...held, ...[...since.values()].map((from) => endNs - from)])
@@ -50,24 +50,20 @@ const commitsPerSecond: Metric = {
     let firstNs: number | undefined
     let lastNs = 0
     let commits = 0
-    context.observe([CHANGE + Field.branchState], ({ time }) => {
+    context.on('change:branchState', ({ time }) => {
       firstNs ??= time
     })
-    context.observe([Kind.decided, Kind.clientEnded], ({ kind, a, b, time }) => {
-      lastNs = time
-      if (
-        kind === Kind.clientEnded &&
-        a === ClientOutcome.committed &&
-        !context.stringOf(b).includes('.')
-      )
-        commits++
+    context.on(['decided', 'clientEnded'], (record) => {
+      lastNs = record.time
+      if (record.type === 'decided' || record.transaction.includes('.')) return
+      if (record.outcome === 'committed') commits++
     })
     return () => (commits === 0 ? 0 : (commits * 1e9) / (lastNs - (firstNs ?? 0)))
   },
 }
 
 /** Blocks written to all logs. With group commit there are fewer than forced records. */
-const logDiskWrites = counting('logDiskWrites', Kind.logWritten, () => true)
+const logDiskWrites = counting('logDiskWrites', 'logWritten')
 
 export const COST_METRICS: readonly Metric[] = [
   criticalPathMs,

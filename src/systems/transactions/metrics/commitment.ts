@@ -1,13 +1,12 @@
 /** The cost and outcome of atomic commit. */
 
-import { BRANCH_STATES, type BranchState, CHANGE, Field } from '../../../trace/fields.ts'
+import type { BranchState } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
+import { counting } from '../../storage/metrics/counting.ts'
 import { datagrams } from '../records.ts'
 
-const PREPARED = BRANCH_STATES.indexOf('prepared')
 const COORDINATOR = 'commit-coordinator'
 const WATCHER = 'commit-watcher'
 const PARTICIPANT = 'commit-participant'
@@ -18,14 +17,18 @@ const ROLES: Readonly<Record<string, string>> = {
   'variant-coordinator': COORDINATOR,
   'variant-participant': PARTICIPANT,
 }
-const COUNTED: readonly number[] = [PacketType.SEND, PacketType.REPLY, ...Object.values(datagrams)]
+const COUNTED: readonly string[] = [
+  'SEND',
+  'REPLY',
+  ...Object.keys(datagrams).map((name) => name.replaceAll('_', '-')),
+]
 
 /** Each process's role. */
-function casts(context: FoldContext): ReadonlyMap<EntityId, string> {
+function rolesOf(context: FoldContext): ReadonlyMap<EntityId, string> {
   const programs = new Map<EntityId, string>()
-  context.observe([Kind.processCreated], ({ entity, b }) => {
-    const program = ROLES[context.stringOf(b)]
-    if (program) programs.set(entity, program)
+  context.on('processCreated', ({ entity, program }) => {
+    const role = ROLES[program]
+    if (role) programs.set(entity, role)
   })
   return programs
 }
@@ -38,10 +41,10 @@ function messages(
   return {
     name,
     start(context) {
-      const programs = casts(context)
+      const programs = rolesOf(context)
       let count = 0
-      context.observe([Kind.packetOut], ({ entity, a }) => {
-        if (!COUNTED.includes(a)) return
+      context.on('packetOut', ({ entity, packetType }) => {
+        if (!COUNTED.includes(packetType)) return
         const process = context.parentOf(context.parentOf(entity))
         const program = programs.get(process)
         if (program && counts(context, program, process)) count++
@@ -61,14 +64,7 @@ export const recoveryMessages = messages(
 )
 
 /** Log records whose writer waited for the disk. */
-export const forcedWrites: Metric = {
-  name: 'forcedWrites',
-  start(context) {
-    let count = 0
-    context.observe([Kind.logForced], () => void count++)
-    return () => count
-  },
-}
+export const forcedWrites = counting('forcedWrites', 'logForced')
 
 /** The mean time from the commit request to the decision. */
 export const commitMs: Metric = {
@@ -77,9 +73,8 @@ export const commitMs: Metric = {
     const open = new Map<EntityId, number>()
     let count = 0
     let total = 0
-    const asked = [Kind.commitBegun, Kind.commitAsked]
-    context.observe(asked, ({ entity, time }) => void open.set(entity, time))
-    context.observe([Kind.decided, Kind.flagSet], ({ entity, time }) => {
+    context.on(['commitBegun', 'commitAsked'], ({ entity, time }) => void open.set(entity, time))
+    context.on(['decided', 'flagSet'], ({ entity, time }) => {
       const since = open.get(entity)
       if (since === undefined) return
       open.delete(entity)
@@ -97,7 +92,6 @@ const END_WORDS: Readonly<Record<BranchState, string>> = {
   committed: 'committed',
   aborted: 'aborted',
 }
-const word = (state: number | undefined) => END_WORDS[BRANCH_STATES[state ?? 0] ?? 'none']
 
 /**
  * The last restarted participant's recovered and final states (`in-doubt-then-committed`). Without a restart, the
@@ -106,38 +100,38 @@ const word = (state: number | undefined) => END_WORDS[BRANCH_STATES[state ?? 0] 
 export const participantState: Metric = {
   name: 'participantState',
   start(context) {
-    const programs = casts(context)
-    const states = new Map<EntityId, number>()
-    const found = new Map<EntityId, number>()
+    const programs = rolesOf(context)
+    const states = new Map<EntityId, BranchState>()
+    const found = new Map<EntityId, BranchState>()
     let restarted: EntityId | null = null
     const hosts = new Set<EntityId>()
-    context.observe([Kind.processCreated], ({ entity }) => {
+    context.on('processCreated', ({ entity }) => {
       if (programs.get(entity) === PARTICIPANT) hosts.add(context.parentOf(entity))
     })
     const isParticipant = (host: EntityId): boolean => hosts.has(host)
-    context.observe([CHANGE + Field.branchState], ({ entity, b }) => void states.set(entity, b))
-    context.observe([Kind.reboot], ({ entity }) => {
+    context.on('change:branchState', ({ entity, after }) => void states.set(entity, after))
+    context.on('reboot', ({ entity }) => {
       if (!isParticipant(entity)) return
       restarted = entity
       for (const branch of found.keys())
         if (context.parentOf(branch) === entity) found.delete(branch)
     })
-    context.observe([Kind.recovered], ({ entity, a }) => void found.set(entity, a))
+    context.on('recovered', ({ entity, state }) => void found.set(entity, state))
     return () => {
       const own = [...states].filter(([branch]) => {
         const host = context.parentOf(branch)
         return restarted === null ? isParticipant(host) : host === restarted
       })
       if (own.length === 0) return null
-      const doubtful = own.find(([, state]) => state === PREPARED)
+      const doubtful = own.find(([, state]) => state === 'prepared')
       // A read-only participant keeps no state and says nothing about the outcome.
       const [branch, state] =
         doubtful ??
-        own.findLast(([, state]) => state !== 0) ??
-        (own[own.length - 1] as [EntityId, number])
-      if (restarted === null) return word(state)
-      const at = found.get(branch) ?? 0
-      return at === state ? word(at) : `${word(at)}-then-${word(state)}`
+        own.findLast(([, state]) => state !== 'none') ??
+        (own[own.length - 1] as [EntityId, BranchState])
+      if (restarted === null) return END_WORDS[state]
+      const at = found.get(branch) ?? 'none'
+      return at === state ? END_WORDS[at] : `${END_WORDS[at]}-then-${END_WORDS[state]}`
     }
   },
 }
@@ -146,17 +140,17 @@ export const participantState: Metric = {
 export const decisionsDiffering: Metric = {
   name: 'decisionsDiffering',
   start(context) {
-    const decisions = new Map<string, Map<EntityId, number>>()
-    context.observe([Kind.decided], ({ entity, a }) => {
+    const decisions = new Map<string, Map<EntityId, string>>()
+    context.on('decided', ({ entity, decision }) => {
       const name = context.localName(entity)
-      const its = decisions.get(name) ?? new Map<EntityId, number>()
+      const its = decisions.get(name) ?? new Map<EntityId, string>()
       decisions.set(name, its)
-      if (!its.has(entity)) its.set(entity, a)
+      if (!its.has(entity)) its.set(entity, decision)
     })
     return () => {
       let differing = 0
       for (const its of decisions.values()) {
-        const commits = [...its.values()].filter((commit) => commit === 1).length
+        const commits = [...its.values()].filter((decision) => decision === 'commit').length
         differing += Math.min(commits, its.size - commits)
       }
       return differing
@@ -189,8 +183,8 @@ export const inDoubtMs: Metric = {
   name: 'inDoubtMs',
   start(context) {
     const longest = new Longest()
-    context.observe([CHANGE + Field.branchState], ({ entity, b, time }) => {
-      if (b === PREPARED) longest.begin(entity, time)
+    context.on('change:branchState', ({ entity, after, time }) => {
+      if (after === 'prepared') longest.begin(entity, time)
       else longest.end(entity, time)
     })
     return longest.inMs
@@ -202,8 +196,8 @@ export const lockWaitMs: Metric = {
   name: 'lockWaitMs',
   start(context) {
     const longest = new Longest()
-    context.observe([Kind.lockAwaited], ({ a, time }) => longest.begin(a, time))
-    context.observe([Kind.lockGranted], ({ a, time }) => longest.end(a, time))
+    context.on('lockAwaited', ({ waiter, time }) => longest.begin(waiter, time))
+    context.on('lockGranted', ({ holder, time }) => longest.end(holder, time))
     return longest.inMs
   },
 }
@@ -213,16 +207,14 @@ export const decisionState: Metric = {
   name: 'decisionState',
   start(context) {
     let last: EntityId | null = null
-    const how = new Map<EntityId, number>()
-    context.observe([Kind.commitBegun], ({ entity }) => {
+    const outcomes = new Map<EntityId, string>()
+    context.on('commitBegun', ({ entity }) => {
       last = entity
     })
-    context.observe([Kind.decided], ({ entity, a }) => void how.set(entity, a))
-    return () => {
-      if (last === null) return null
-      const commit = how.get(last)
-      return commit === undefined ? 'undecided' : commit === 1 ? 'committed' : 'aborted'
-    }
+    context.on('decided', ({ entity, decision }) =>
+      outcomes.set(entity, decision === 'commit' ? 'committed' : 'aborted'),
+    )
+    return () => (last === null ? null : (outcomes.get(last) ?? 'undecided'))
   },
 }
 

@@ -1,11 +1,9 @@
 /** What failures cost a flat or nested transaction. */
 
-import { BRANCH_STATES, CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { counting } from '../../storage/metrics/counting.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
-import { ClientOutcome } from '../records.ts'
 import { meanMs } from './commit-costs.ts'
 
 /** Bookings that had already succeeded in an earlier attempt at the same trip. */
@@ -14,28 +12,22 @@ const actionsRedone: Metric = {
   start(context) {
     const done = new Map<EntityId, Set<string | undefined>>()
     let count = 0
-    context.observe([Kind.tripBegun], ({ entity }) => done.set(entity, new Set()))
-    context.observe([Kind.bookingMade], ({ a, b }) => {
-      const [, task] = context.stringOf(b).split(' ')
-      if (done.get(a)?.has(task)) count++
-      done.get(a)?.add(task)
+    context.on('tripBegun', ({ entity }) => done.set(entity, new Set()))
+    context.on('bookingMade', ({ client, label }) => {
+      const [, task] = label.split(' ')
+      if (done.get(client)?.has(task)) count++
+      done.get(client)?.add(task)
     })
     return () => count
   },
 }
 
-function aborts(name: string, ofChildren: boolean): Metric {
-  return {
+const aborts = (name: string, ofChildren: boolean): Metric =>
+  counting(
     name,
-    start(context) {
-      let count = 0
-      context.observe([Kind.clientEnded], ({ a, b }) => {
-        if (a === ClientOutcome.aborted && context.stringOf(b).includes('.') === ofChildren) count++
-      })
-      return () => count
-    },
-  }
-}
+    'clientEnded',
+    ({ outcome, transaction }) => outcome === 'aborted' && transaction.includes('.') === ofChildren,
+  )
 
 /** Subtransactions that aborted by themselves. */
 const childAborts = aborts('childAborts', true)
@@ -48,10 +40,8 @@ const bookingMs: Metric = {
   start(context) {
     const since = new Map<EntityId, number>()
     const times: number[] = []
-    context.observe([Kind.tripBegun], ({ entity, time }) => since.set(entity, time))
-    context.observe([Kind.tripEnded], ({ entity, time }) =>
-      times.push(time - (since.get(entity) ?? time)),
-    )
+    context.on('tripBegun', ({ entity, time }) => since.set(entity, time))
+    context.on('tripEnded', ({ entity, time }) => times.push(time - (since.get(entity) ?? time)))
     return () => meanMs(times)
   },
 }
@@ -61,11 +51,11 @@ export function bookingState(run: FoldContext): () => string | null {
   let state: string | null = null
   const inDoubt = new Set<EntityId>()
   const context = firstHost(run, 'booking-server')
-  context.observe([Kind.itemSettled], ({ a }) => {
-    state = a > 0 ? 'booked' : 'free'
+  context.on('itemSettled', ({ value }) => {
+    state = value > 0 ? 'booked' : 'free'
   })
-  context.observe([CHANGE + Field.branchState], ({ entity, b }) =>
-    inDoubt[BRANCH_STATES[b] === 'prepared' ? 'add' : 'delete'](entity),
+  context.on('change:branchState', ({ entity, after }) =>
+    inDoubt[after === 'prepared' ? 'add' : 'delete'](entity),
   )
   return () => (state !== null && inDoubt.size > 0 ? 'in-doubt' : state)
 }

@@ -1,16 +1,15 @@
 /** What QuickSilver's transaction managers clean up, and with how many messages. */
 
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { DestroyReason, Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** Returns the number of resources that running servers hold. */
 function heldResources(context: FoldContext): () => number {
   const held = new Map<EntityId, number>()
-  context.observe([Kind.resourceHeld, Kind.resourceReleased], ({ kind, entity }) =>
-    held.set(entity, (held.get(entity) ?? 0) + (kind === Kind.resourceHeld ? 1 : -1)),
+  context.on(['resourceHeld', 'resourceReleased'], ({ type, entity }) =>
+    held.set(entity, (held.get(entity) ?? 0) + (type === 'resourceHeld' ? 1 : -1)),
   )
-  context.observe([Kind.processDestroyed], ({ entity }) => held.delete(entity))
+  context.on('processDestroyed', ({ entity }) => held.delete(entity))
   return () => [...held.values()].reduce((a, b) => a + b, 0)
 }
 
@@ -21,11 +20,11 @@ const cleanupMs: Metric = {
     const held = heldResources(context)
     let failedNs: number | undefined
     let result: number | null = null
-    context.observe([Kind.crash, Kind.cableCut, Kind.processDestroyed], ({ kind, a, time }) => {
-      if ((kind !== Kind.processDestroyed || a === DestroyReason.destroyed) && held() > 0)
-        failedNs ??= time
+    context.on(['crash', 'cableCut', 'processDestroyed'], (record) => {
+      const isFailure = record.type !== 'processDestroyed' || record.reason === 'destroyed'
+      if (isFailure && held() > 0) failedNs ??= record.time
     })
-    context.observe([Kind.resourceReleased], ({ time }) => {
+    context.on('resourceReleased', ({ time }) => {
       if (failedNs !== undefined && held() === 0) result ??= (time - failedNs) / 1e6
     })
     return () => result
@@ -40,15 +39,15 @@ function linkMessages(name: string, pick: (...counts: number[]) => number): Metr
       const announced = new Map<EntityId, string>()
       const links = new Map<EntityId, string>()
       const counts = new Map<string, number>()
-      context.observe([Kind.managerCalled], ({ entity, a, b }) =>
-        announced.set(entity, `${a} ${b}`),
+      context.on('managerCalled', ({ entity, subordinate, transaction }) =>
+        announced.set(entity, `${subordinate} ${transaction}`),
       )
-      context.observe([Kind.sendOpen], ({ entity }) => {
+      context.on('sendOpen', ({ entity }) => {
         const link = announced.get(context.parentOf(entity))
         announced.delete(context.parentOf(entity))
         if (link) links.set(entity, link)
       })
-      context.observe([Kind.packetOut], ({ entity }) => {
+      context.on('packetOut', ({ entity }) => {
         const link = links.get(context.parentOf(entity))
         if (link) counts.set(link, (counts.get(link) ?? 0) + 1)
       })

@@ -1,50 +1,27 @@
 /** Recovery metrics of an intentions list. */
 
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
+import { counting } from '../../storage/metrics/counting.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
-import { RecoveryFound, TransactionEnd } from '../records.ts'
-
-export function counting(name: string, kind: number, counts: (a: number) => boolean): Metric {
-  return {
-    name,
-    start(context) {
-      let count = 0
-      context.observe([kind], ({ a }) => {
-        if (counts(a)) count++
-      })
-      return () => count
-    },
-  }
-}
 
 /** Redos started, including interrupted ones. */
-export const replays: Metric = {
-  name: 'replays',
-  start(context) {
-    let count = 0
-    context.observe([Kind.transactionOpen], ({ b }) => {
-      if (b === 1) count++
-    })
-    return () => count
-  },
-}
+export const replays = counting('replays', 'transactionOpen', ({ isRedo }) => isRedo)
 
 /** Uncommitted lists that recovery discarded. */
 export const listsDiscarded = counting(
   'listsDiscarded',
-  Kind.recoveryClose,
-  (found) => found === RecoveryFound.discarded,
+  'recoveryClose',
+  ({ outcome }) => outcome === 'discarded',
 )
 
 /** The longest recovery, or null without a restart. */
 export function bankRecovery(context: FoldContext): () => number | null {
   const since = new Map<EntityId, number>()
   let longest: number | null = null
-  context.observe([Kind.reboot], ({ entity, time }) => void since.set(entity, time))
-  context.observe([Kind.recoveryClose], ({ entity, time }) => {
+  context.on('reboot', ({ entity, time }) => void since.set(entity, time))
+  context.on('recoveryClose', ({ entity, time }) => {
     const begun = since.get(context.parentOf(context.parentOf(entity)))
     if (begun !== undefined) longest = Math.max(longest ?? 0, (time - begun) / NS_PER_MS)
   })
@@ -70,12 +47,12 @@ function books(run: FoldContext): Books {
   let last = ''
   let committed = false
   let kept = false
-  context.observe([Kind.balanceIs], ({ a, b }) => {
+  context.on('balanceIs', ({ page, balance }) => {
     kept = true
-    now.set(a, b)
+    now.set(page, balance)
   })
-  context.observe([Kind.crash], () => now.clear())
-  context.observe([Kind.transactionOpen], ({ entity }) => {
+  context.on('crash', () => now.clear())
+  context.on('transactionOpen', ({ entity }) => {
     const name = context.localName(entity)
     if (name === last) return
     last = name
@@ -87,15 +64,18 @@ function books(run: FoldContext): Books {
       after.set(page, balance)
     }
   })
-  context.observe([Kind.operated], ({ a, b }) => void after.set(a, (after.get(a) ?? 0) + b))
-  context.observe([Kind.flagSet], () => {
+  context.on(
+    'operated',
+    ({ page, amount }) => void after.set(page, (after.get(page) ?? 0) + amount),
+  )
+  context.on('flagSet', () => {
     committed = true
   })
-  context.observe([Kind.transactionClose], ({ a }) => {
-    committed = a === TransactionEnd.committed
+  context.on('transactionClose', ({ outcome }) => {
+    committed = outcome === 'committed'
   })
-  context.observe([Kind.recoveryClose], ({ a }) => {
-    if (a !== RecoveryFound.nothing) committed = a === RecoveryFound.replayed
+  context.on('recoveryClose', ({ outcome }) => {
+    if (outcome !== 'nothing') committed = outcome === 'replayed'
   })
   return { now, before, after, isCommitted: () => committed, isKept: () => kept }
 }

@@ -1,7 +1,6 @@
 /** What an audit finds of a transfer, and how long recovery takes. */
 
-import type { Emission, FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { FoldContext } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
@@ -25,22 +24,22 @@ function lastAudit(run: FoldContext): () => Found {
   const planned: number[] = []
   let reading: (number | undefined)[] = []
   let numbers: (number | undefined)[] | null = null
-  context.observe([Kind.workBegun], ({ b }) => {
-    accounts = b
+  context.on('workBegun', (record) => {
+    accounts = record.accounts
   })
-  context.observe([Kind.workBefore], ({ a, b }) => {
-    before[a] = b
+  context.on('workBefore', ({ item, value }) => {
+    before[item] = value
   })
-  context.observe([Kind.workPlanned], ({ a, b }) => {
-    planned[a] = b
+  context.on('workPlanned', ({ item, value }) => {
+    planned[item] = value
   })
-  audit.observe([Kind.numberFound], ({ a, b }) => {
-    reading[a] = b
+  audit.on('numberFound', ({ item, value }) => {
+    reading[item] = value
   })
-  audit.observe([Kind.numberMissing], ({ a }) => {
-    reading[a] = undefined
+  audit.on('numberMissing', ({ item }) => {
+    reading[item] = undefined
   })
-  audit.observe([Kind.audited], () => {
+  audit.on('audited', () => {
     numbers = Array.from(reading)
     reading = []
   })
@@ -54,8 +53,8 @@ function lastAudit(run: FoldContext): () => Found {
 export function workState(context: FoldContext): () => string | null {
   const ask = lastAudit(context)
   let isDamaged = false
-  firstHost(context, 'number-server').observe(
-    [Kind.diskLost, Kind.diskReplaced, Kind.blockDecayed, Kind.blockTorn],
+  firstHost(context, 'number-server').on(
+    ['diskLost', 'diskReplaced', 'blockDecayed', 'blockTorn'],
     () => {
       isDamaged = true
     },
@@ -96,26 +95,22 @@ export function workError(context: FoldContext): () => number | null {
 
 /** The longest time from reboot to mount. */
 export function workRecovery(context: FoldContext): () => number | null {
-  return longestRecovery(context, Kind.mounted, ({ b }) => b === 1)
+  return longestRecovery(context, 'mounted')
 }
 
 /** From reboot until the file server has read its allocation map. */
 export function fileRecovery(context: FoldContext): () => number | null {
-  return longestRecovery(context, Kind.mapRead, () => true)
+  return longestRecovery(context, 'mapRead')
 }
 
-function longestRecovery(
-  context: FoldContext,
-  ended: number,
-  counts: (emission: Emission) => boolean,
-): () => number | null {
+function longestRecovery(context: FoldContext, ended: 'mounted' | 'mapRead'): () => number | null {
   const since = new Map<EntityId, number>()
   let longest: number | null = null
-  context.observe([Kind.reboot], ({ entity, time }) => since.set(entity, time))
-  context.observe([ended], (emission) => {
-    const from = since.get(context.parentOf(emission.entity))
-    if (from === undefined || !counts(emission)) return
-    longest = Math.max(longest ?? 0, (emission.time - from) / NS_PER_MS)
+  context.on('reboot', ({ entity, time }) => since.set(entity, time))
+  context.on(ended, (record) => {
+    const from = since.get(context.parentOf(record.entity))
+    if (from === undefined || (record.type === 'mounted' && !record.isRecovery)) return
+    longest = Math.max(longest ?? 0, (record.time - from) / NS_PER_MS)
   })
   return () => longest
 }

@@ -13,8 +13,7 @@ import {
   Send,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { WorkEnd } from '../records.ts'
+import type { WorkEnd } from '../records.ts'
 import { NEVER_WRITTEN } from './number-server/server.ts'
 import { Request } from './protocol.ts'
 
@@ -65,39 +64,39 @@ export function* transfer(options: TransferOptions): Program {
       return yield* Note('The transfer did not start: the initial values could not be read.')
     numbers.push(before)
   }
-  yield* Emit(Kind.workBegun, null, options.writes, ACCOUNTS)
+  yield* Emit('workBegun', { items: options.writes, accounts: ACCOUNTS })
   for (const [item, before] of numbers.entries()) {
-    yield* Emit(Kind.workBefore, null, item, before)
-    yield* Emit(Kind.workPlanned, null, item, after(item, before))
+    yield* Emit('workBefore', { item, value: before })
+    yield* Emit('workPlanned', { item, value: after(item, before) })
   }
   const end = yield* writeAll(server, options, numbers)
-  yield* Emit(Kind.workEnded, null, end)
-  if (end === WorkEnd.interrupted) yield* Note('The work was interrupted: how much of it is done?')
+  yield* Emit('workEnded', { outcome: end })
+  if (end === 'interrupted') yield* Note('The work was interrupted: how much of it is done?')
 }
 
 function* writeAll(
   server: Pid,
   options: TransferOptions,
   numbers: readonly number[],
-): Step<number> {
+): Step<keyof typeof WorkEnd> {
   let transaction: number | null = null
   if (options.atomic) {
     const begun = yield* Send(server, message(Request.begin))
-    if (begun.message?.code !== Result.ok) return WorkEnd.interrupted
+    if (begun.message?.code !== Result.ok) return 'interrupted'
     transaction = begun.message.value
   }
   for (const [item, before] of numbers.entries()) {
     const of = transaction === null ? '' : ` of ${transaction}`
     const text = `${fileOf(options, item)}${of}`
     const answer = yield* Send(server, message(Request.putNumber, after(item, before), text))
-    if (answer.message?.code !== Result.ok) return WorkEnd.interrupted
+    if (answer.message?.code !== Result.ok) return 'interrupted'
     yield* Show('written', item + 1)
   }
-  if (transaction === null) return WorkEnd.done
+  if (transaction === null) return 'done'
   const ending = options.ending === 'abort' ? Request.abort : Request.commit
   const ended = yield* Send(server, message(ending, transaction))
-  if (ended.message?.code !== Result.ok) return WorkEnd.interrupted
-  return options.ending === 'abort' ? WorkEnd.aborted : WorkEnd.done
+  if (ended.message?.code !== Result.ok) return 'interrupted'
+  return options.ending === 'abort' ? 'aborted' : 'done'
 }
 
 const TRIES_MAX = 6
@@ -108,10 +107,10 @@ export function* auditor(work: Work): Program {
   for (let n = 0; n < TRIES_MAX; n++) {
     const server = yield* GetPid(work.logicalId, 'both')
     const found = server === NO_PROCESS ? null : yield* readAll(server, work)
-    if (found) return yield* tell(found)
+    if (found) return yield* reportAudit(found)
     yield* Delay(PAUSE_NS)
   }
-  yield* tell(Array.from({ length: work.writes }, () => null))
+  yield* reportAudit(Array.from({ length: work.writes }, () => null))
 }
 
 /** Null if any read fails. */
@@ -125,13 +124,13 @@ function* readAll(server: Pid, work: Work): Step<(number | null)[] | null> {
   return found
 }
 
-function* tell(found: readonly (number | null)[]): Step<void> {
+function* reportAudit(found: readonly (number | null)[]): Step<void> {
   for (const [item, number] of found.entries()) {
-    if (number === null) yield* Emit(Kind.numberMissing, null, item)
-    else yield* Emit(Kind.numberFound, null, item, number)
+    if (number === null) yield* Emit('numberMissing', { item })
+    else yield* Emit('numberFound', { item, value: number })
     yield* Show(ITEMS[item] ?? 'number', number ?? 'not there')
   }
-  yield* Emit(Kind.audited, null, found.filter((number) => number !== null).length)
+  yield* Emit('audited', { items: found.filter((number) => number !== null).length })
 }
 
 /** Reads a file to move the disk arm. */

@@ -23,8 +23,8 @@ export function* courier(server: Pid, partner: Pid): Program {
     if (!next) return
     if (next.code === Request.whatToTell) yield* called()
     else if (next.code === Request.waitABit) yield* Delay(next.value * 1000)
-    const tells = next.code === Request.intend || next.code === Request.joinPartner
-    if (!tells) {
+    const hasWork = next.code === Request.intend || next.code === Request.joinPartner
+    if (!hasWork) {
       report = ask(Outcome.nothing)
       continue
     }

@@ -20,7 +20,6 @@ import {
   Show,
   tellRefusal,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { DirectoryMode } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { Outcome, ROOM_BYTES } from './courier.ts'
@@ -79,7 +78,7 @@ export class Directory {
   /** The idle courier, if it must be woken. */
   private courier: Pid = NO_PROCESS
   /** What the courier is about. */
-  private told: 'nothing' | 'join' | Pending = 'nothing'
+  private inFlight: 'nothing' | 'join' | Pending = 'nothing'
   private wantsJoin: boolean
   private waitMicros = 0
   private silentSince: number | null = null
@@ -101,7 +100,7 @@ export class Directory {
     const mode = this.joining ? waits : this.file.copies === 2 ? twoCopies : oneCopy
     if (mode === this.mode) return
     this.mode = mode
-    yield* Emit(Kind.directoryMode, null, mode, this.file.updates)
+    yield* Emit('directoryMode', { mode, updates: this.file.updates })
     yield* Show('serves', ['not yet', 'alone', 'as one of two'][mode] as string)
   }
 
@@ -168,7 +167,7 @@ export class Directory {
       : undefined
     if (changed) {
       const denotes = this.file.get(changed.name).versions[0] ?? 0
-      yield* Emit(Kind.swapRefused, null, changed.name, denotes)
+      yield* Emit('swapRefused', { entry: changed.name, version: denotes })
       yield* Executed(client)
       return yield* answer(message(Result.refused, denotes, Refused.changed), client)
     }
@@ -208,11 +207,12 @@ export class Directory {
 
   // What the courier brings and is given --------------------------------------------------------------
   private *report(from: Pid, { text, value, grant }: Message): Step<void> {
-    const { told } = this
-    this.told = 'nothing'
+    const { inFlight } = this
+    this.inFlight = 'nothing'
     const [how = '', ...why] = text.split(' ')
-    if (told === 'join') yield* this.joinEnded(from, how, why.join(' '), value, grant?.start ?? 0)
-    else if (told !== 'nothing' && told === this.pending)
+    if (inFlight === 'join')
+      yield* this.joinEnded(from, how, why.join(' '), value, grant?.start ?? 0)
+    else if (inFlight !== 'nothing' && inFlight === this.pending)
       yield* this.intentionEnded(how, why.join(' '))
     yield* this.giveNext(from, grant?.start ?? 0)
   }
@@ -229,12 +229,12 @@ export class Directory {
       const bytes = rowsToBytes(pending.rows)
       this.room.bytes.set(bytes)
       yield* MoveTo(courier, room, this.room.start, bytes.length)
-      this.told = pending
+      this.inFlight = pending
       return yield* answer(message(Request.intend, pending.number), courier)
     }
     if (this.wantsJoin) {
       this.wantsJoin = false
-      this.told = 'join'
+      this.inFlight = 'join'
       return yield* answer(message(Request.joinPartner, file.updates, String(file.copies)), courier)
     }
     this.courier = courier
@@ -270,7 +270,7 @@ export class Directory {
     const now = yield* GetTime()
     if (this.silentSince === null) {
       this.silentSince = now
-      yield* Emit(Kind.partnerSilent, null)
+      yield* Emit('partnerSilent', {})
     }
     return now - this.silentSince >= this.serving.timeoutNs
   }

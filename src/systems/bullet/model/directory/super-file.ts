@@ -4,9 +4,8 @@
  */
 import type { Step } from '../../../../kernel/api.ts'
 import { DiskRead, DiskWrite, Emit, NameBlock, NameContent, Show } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { versionName } from '../immutable-store/identifiers.ts'
-import { tellName } from '../immutable-store/names.ts'
+import { traceName } from '../immutable-store/names.ts'
 import { isSame, type Row, rowsIn, rowsToBytes } from './rows.ts'
 
 const FIRST = 0x50a9
@@ -102,7 +101,7 @@ export class SuperFile {
     for (const row of file.first.intention) file.table.set(row.name, row)
     yield* file.rollForward(true)
     for (const { name, versions } of file.rows) {
-      yield* tellName(name, versions[0] ?? 0)
+      yield* traceName(name, versions[0] ?? 0)
       yield* Show(`name ${name}`, setName(versions))
     }
     return file
@@ -145,10 +144,10 @@ export class SuperFile {
   *keep(rows: readonly Row[], copies: 1 | 2, isOwn: boolean): Step<boolean> {
     const updates = this.updates + 1
     if (!(yield* this.writeFirst({ updates, copies, intention: rows }))) return false
-    yield* Emit(Kind.intentionKept, null, updates, isOwn ? 1 : 0)
+    yield* Emit('intentionKept', { updates, isOwn })
     for (const row of rows) {
       this.table.set(row.name, row)
-      yield* tellName(row.name, row.versions[0] ?? 0)
+      yield* traceName(row.name, row.versions[0] ?? 0)
       yield* Show(`name ${row.name}`, setName(row.versions))
     }
     return true
@@ -160,7 +159,7 @@ export class SuperFile {
     if (intention.length === 0) return
     for (const row of intention) if (!(yield* this.writeRow(row))) return
     if (!(yield* this.writeFirst({ updates, copies, intention: [] }))) return
-    yield* Emit(Kind.rolledForward, null, updates, again ? 1 : 0)
+    yield* Emit('rolledForward', { updates, isRecovery: again })
   }
 
   private *writeRow(row: Row): Step<boolean> {
@@ -183,7 +182,7 @@ export class SuperFile {
       if (isSame(mine.versions, row.versions) && mine.swaps === row.swaps) continue
       if (!(yield* this.writeRow(row))) return false
       this.table.set(name, row)
-      yield* tellName(name, row.versions[0] ?? 0)
+      yield* traceName(name, row.versions[0] ?? 0)
       yield* Show(`name ${name}`, setName(row.versions))
     }
     return yield* this.writeFirst({ updates, copies: 2, intention: [] })

@@ -70,7 +70,7 @@ export interface Reading {
   readonly into: Segment
   /** Between a part and the next, ns. */
   readonly pauseNs: number
-  /** Told of each part that has come. */
+  /** Called for each part that arrives. */
   readonly part?: (part: number) => Step<void>
 }
 

@@ -2,7 +2,6 @@
 import type { Step } from '../../../../kernel/api.ts'
 import { DiskRead, DiskWrite, Emit, NameBlock, NameContent, State } from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { type Names, NO_NAMES, nameBlocks, namesMax, namesOf, readNames } from './disk-layout.ts'
 import { versionName } from './identifiers.ts'
 
@@ -13,8 +12,8 @@ export const NAME_THING = { type: 'copy', name: 'name' } as const
 export const FILE_THING = { type: 'copy', name: 'file' } as const
 
 /** For the observer: what a name denotes at this server from now on. */
-export function* tellName(name: number, version: number): Step<void> {
-  yield* Emit(Kind.nameLinked, null, name, version)
+export function* traceName(name: number, version: number): Step<void> {
+  yield* Emit('nameLinked', { entry: name, version })
   if (name === SHOWN) yield* State(NAME_THING, Field.denotes, version, null)
 }
 
@@ -35,7 +34,7 @@ export class NameTable {
       if (found.number > newest.number) newest = found
     }
     const table = new NameTable(slots, newest)
-    for (const [name, version] of newest.versions) yield* tellName(name, version)
+    for (const [name, version] of newest.versions) yield* traceName(name, version)
     return table
   }
 
@@ -57,7 +56,7 @@ export class NameTable {
     yield* NameContent(block, bytes, says || 'none')
     if ((yield* DiskWrite(block, bytes)).status !== 'good') return false
     this.names = next
-    yield* tellName(name, version)
+    yield* traceName(name, version)
     return true
   }
 

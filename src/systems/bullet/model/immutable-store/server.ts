@@ -18,8 +18,6 @@ import {
   Send,
   tellRefusal,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import { VersionEnd } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { type Layout, nameBlocks } from './disk-layout.ts'
 import { PART_BYTES, PARTS_MAX, partLength, partsOf, serverOf } from './identifiers.ts'
@@ -130,7 +128,7 @@ class Store {
 
   private *link(version: number, name: number): Step<Message> {
     if (version !== 0 && !this.versions.get(version)?.committed) {
-      yield* Emit(Kind.versionMissing, null, version)
+      yield* Emit('versionMissing', { version })
       return refused(Refused.noSuchVersion)
     }
     return whether(yield* this.names.link(name, version, this.blockBytes))
@@ -140,7 +138,7 @@ class Store {
   private *about(from: Pid, request: Message): Step<Message> {
     const version = this.versions.get(request.value)
     if (!version) {
-      yield* Emit(Kind.versionMissing, null, request.value)
+      yield* Emit('versionMissing', { version: request.value })
       return refused(Refused.noSuchVersion)
     }
     const part = Math.floor(Number(request.text.split(' ')[0]) || 0)
@@ -157,7 +155,7 @@ class Store {
         this.versions.touch(version)
         return ok()
       case Request.destroyVersion:
-        yield* this.versions.forget(version, VersionEnd.destroyed)
+        yield* this.versions.forget(version, 'destroyed')
         yield* this.versions.show()
         return ok()
       default:
@@ -191,7 +189,7 @@ class Store {
     if (!grant || count === 0) return refused(Refused.noSuchPart)
     const bytes = yield* this.versions.bytesOf(version)
     if (!bytes) {
-      yield* Emit(Kind.versionMissing, null, version.id)
+      yield* Emit('versionMissing', { version: version.id })
       return refused(Refused.unreadable)
     }
     this.room.bytes.set(bytes.subarray(part * PART_BYTES, part * PART_BYTES + count))
@@ -218,7 +216,7 @@ class Store {
     return ok(next ?? 0)
   }
 
-  /** Tells the time to the next sweep, µs; 0 while there is nothing to sweep: then it is called when there is. */
+  /** Replies with the time to the next sweep, µs, or 0 if there is nothing to sweep yet. */
   private *sweep(sweeper: Pid): Step<Message> {
     yield* this.versions.sweep()
     const more = this.versions.hasUnswept

@@ -15,18 +15,9 @@ import {
   Show,
   type Step,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import { VersionEnd } from '../../records.ts'
+import type { VersionEnd } from '../../records.ts'
 import { inodeOf, type Layout, readInode, slotBlock } from './disk-layout.ts'
-import {
-  NUMBERS,
-  PART_BYTES,
-  PARTS_MAX,
-  partLength,
-  partsOf,
-  versionId,
-  versionName,
-} from './identifiers.ts'
+import { NUMBERS, PART_BYTES, partLength, partsOf, versionId, versionName } from './identifiers.ts'
 
 export interface Version {
   readonly id: number
@@ -66,9 +57,9 @@ export class Versions {
       if (!inode) continue
       const { version: id, firstBlock, bytes: length } = inode
       versions.add({ id, length, slot, firstBlock, bytes: null, committed: true, onDisk: true })
-      yield* Emit(Kind.versionFound, null, id)
+      yield* Emit('versionFound', { version: id })
     }
-    yield* Emit(Kind.storeMounted, null, versions.known.size)
+    yield* Emit('storeMounted', { versions: versions.known.size })
     yield* versions.show()
     return versions
   }
@@ -139,16 +130,16 @@ export class Versions {
   *commit(version: Version, safe: boolean): Step<boolean> {
     if (safe && !(yield* this.toDisk(version))) return false
     version.committed = true
-    for (let part = 0; part < partsOf(version.length); part++) yield* this.tellPart(version, part)
-    yield* Emit(Kind.versionCommitted, null, version.id, version.onDisk ? 1 : 0)
+    for (let part = 0; part < partsOf(version.length); part++) yield* this.tracePart(version, part)
+    yield* Emit('versionCommitted', { version: version.id, isOnDisk: version.onDisk })
     yield* this.show()
     return true
   }
 
-  *tellPart(version: Version, part: number): Step<void> {
+  *tracePart(version: Version, part: number): Step<void> {
     const at = part * PART_BYTES
     const bytes = (version.bytes as Uint8Array).subarray(at, at + partLength(version.length, part))
-    yield* Emit(Kind.versionPart, null, version.id * PARTS_MAX + part, contentHash(bytes))
+    yield* Emit('versionPart', { version: version.id, part, digest: contentHash(bytes) })
   }
 
   private *toDisk(version: Version): Step<boolean> {
@@ -180,7 +171,7 @@ export class Versions {
 
   /** Records that a part was overwritten in place. */
   *overwritten(version: Version, part: number, safe: boolean): Step<boolean> {
-    yield* this.tellPart(version, part)
+    yield* this.tracePart(version, part)
     if (!safe || !version.onDisk) {
       version.onDisk = false
       return true
@@ -189,7 +180,7 @@ export class Versions {
     const at = part * PART_BYTES
     const to = Math.ceil((at + partLength(version.length, part)) / blockBytes)
     const done = yield* this.writeBlocks(version, Math.floor(at / blockBytes), to)
-    if (done) yield* Emit(Kind.versionOnDisk, null, version.id)
+    if (done) yield* Emit('versionOnDisk', { version: version.id })
     return done
   }
 
@@ -197,7 +188,7 @@ export class Versions {
   *sweep(): Step<void> {
     for (const version of this.all())
       if (version.committed && !version.onDisk && (yield* this.toDisk(version)))
-        yield* Emit(Kind.versionOnDisk, null, version.id)
+        yield* Emit('versionOnDisk', { version: version.id })
     yield* this.show()
   }
 
@@ -211,14 +202,13 @@ export class Versions {
     if (waiting.length === 0) return
     const now = yield* GetTime()
     for (const version of waiting)
-      if (now - version.created > after) yield* this.forget(version, VersionEnd.neverCommitted)
+      if (now - version.created > after) yield* this.forget(version, 'neverCommitted')
   }
 
   /** Ages all versions by an hour and deletes the expired ones. */
   *age(): Step<void> {
     for (const version of this.all())
-      if (version.committed && --version.hoursLeft <= 0)
-        yield* this.forget(version, VersionEnd.collected)
+      if (version.committed && --version.hoursLeft <= 0) yield* this.forget(version, 'collected')
     yield* this.show()
   }
 
@@ -227,9 +217,9 @@ export class Versions {
   }
 
   /** Deletes the inode. After a crash before that, the version reappears with a new time to live. */
-  *forget(version: Version, why: number): Step<void> {
+  *forget(version: Version, reason: keyof typeof VersionEnd): Step<void> {
     this.known.delete(version.id)
-    yield* Emit(Kind.versionGone, null, version.id, why)
+    yield* Emit('versionGone', { version: version.id, reason })
     if (version.committed) yield* DiskWrite(slotBlock(version.slot), new Uint8Array(14))
   }
 

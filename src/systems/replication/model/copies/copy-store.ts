@@ -2,11 +2,9 @@
  * A replica's copy on disk. Odd and even versions use different blocks. A version is written before it is
  * acknowledged.
  */
-import { DiskRead, DiskWrite, Notice, Show, State, type Step } from '../../../../kernel/api.ts'
+import { DiskRead, DiskWrite, Emit, Show, State, type Step } from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { logBlock, readLogBlock } from '../../../storage/model/log/log-block.ts'
-import { CopyFound } from '../../records.ts'
 import { COPY, type Copy, ORIGINAL, type Version } from './copy.ts'
 
 const FIRST_BLOCK = 0
@@ -38,8 +36,8 @@ export class CopyStore {
       if (found && found.transaction > newest.version)
         newest = { version: found.transaction, content: found.text }
     }
-    const how = isWhole ? CopyFound.whole : CopyFound.forgotten
-    yield* Notice(Kind.copyFound, COPY, newest.version, how)
+    const state = isWhole ? 'whole' : 'forgotten'
+    yield* Emit('copyFound', { version: newest.version, state }, COPY)
     const store = new CopyStore(newest, isWhole)
     yield* store.show()
     return store
@@ -52,7 +50,7 @@ export class CopyStore {
     const { status } = yield* DiskWrite(blockOf(transaction), block)
     if (status !== 'good') return false
     this.copy = copy
-    yield* Notice(Kind.copyStored, COPY, transaction)
+    yield* Emit('copyStored', { version: transaction }, COPY)
     yield* this.show()
     return true
   }

@@ -1,6 +1,5 @@
 /** Reads the newest version from a quorum; null if too few replicas answer. */
-import { message, Notice, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
+import { Emit, message, type Step } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Asking, askCopies } from './ask-copies.ts'
 import { type Copy, FILE } from './copy.ts'
@@ -13,7 +12,7 @@ export interface Reading extends Asking, QuorumOptions {
 
 export function* readFile(reading: Reading): Step<Copy | null> {
   const needed = mustAnswer(reading)
-  yield* Notice(Kind.copyReadBegun, FILE, needed)
+  yield* Emit('copyReadBegun', { quorum: needed }, FILE)
   const { count, newest, holders } = yield* askCopies(
     reading,
     message(Request.readCopy),
@@ -27,11 +26,11 @@ export function* readFile(reading: Reading): Step<Copy | null> {
     const stored = yield* askCopies(reading, request, w, 'write-back set')
     if (!isEnough(stored.count, w, reading)) return yield* fail(stored.count, w)
   }
-  yield* Notice(Kind.copyReadEnded, FILE, newest.version, count)
+  yield* Emit('copyReadEnded', { version: newest.version, copies: count }, FILE)
   return newest
 }
 
 function* fail(count: number, needed: number): Step<null> {
-  yield* Notice(Kind.copyReadRefused, FILE, count, needed)
+  yield* Emit('copyReadRefused', { copies: count, quorum: needed }, FILE)
   return null
 }

@@ -1,9 +1,9 @@
 /** A replica. Its courier process makes all remote calls, so the replica never blocks on another machine. */
 import type { Pid, Program, Step } from '../../../../kernel/api.ts'
 import {
+  Emit,
   message,
   Note,
-  Notice,
   Receive,
   Reply,
   Result,
@@ -12,7 +12,6 @@ import {
   State,
 } from '../../../../kernel/api.ts'
 import { COPY_STATES, type CopyState, Field } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { COPY, type Copy, inMessage, reply } from './copy.ts'
 import { CopyStore } from './copy-store.ts'
@@ -89,10 +88,10 @@ class Replica {
 
   private *answer(from: Pid): Step {
     if (!this.serves) {
-      yield* Notice(Kind.copyHeldBack, COPY, { process: from })
+      yield* Emit('copyHeldBack', { client: from }, COPY)
       return yield* reply(from, Request.notCurrent)
     }
-    yield* Notice(Kind.copyServed, COPY, { process: from }, this.store.copy.version)
+    yield* Emit('copyServed', { client: from, version: this.store.copy.version }, COPY)
     yield* reply(from, Result.ok, this.store.copy)
   }
 
@@ -110,7 +109,7 @@ class Replica {
   private *caughtUp(): Step {
     if (this.isCurrent) return
     this.isCurrent = true
-    yield* Notice(Kind.copyCaughtUp, COPY, this.store.copy.version)
+    yield* Emit('copyCaughtUp', { version: this.store.copy.version }, COPY)
     if (this.serves) yield* this.showState('serving')
   }
 

@@ -4,8 +4,7 @@
  * that answer; lazily, one.
  */
 import type { Program, Step } from '../../../../kernel/api.ts'
-import { message, Notice, Receive, Reply, Result, Show } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
+import { Emit, message, Receive, Reply, Result, Show } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Asking, askCopies } from './ask-copies.ts'
 import { FILE, ORIGINAL, reply, type Scheme, type Version } from './copy.ts'
@@ -38,7 +37,7 @@ export function* writer(writing: Writing): Program {
     if (request.code === Request.whatIsCommitted) {
       yield* reply(from, Result.ok, { ...ORIGINAL, version: committed })
     } else if (request.code === Request.changeFile) {
-      yield* Notice(Kind.copyWriteBegun, FILE, mustStore(writing))
+      yield* Emit('copyWriteBegun', { quorum: mustStore(writing) }, FILE)
       const next = yield* numberNext(writing, given)
       if (next !== null) given = next
       const isDone = next !== null && (yield* storeAll(writing, next, request.text))
@@ -55,7 +54,7 @@ function* numberNext(writing: Writing, given: Version): Step<Version | null> {
   const request = message(Request.whichVersion)
   const { count, newest } = yield* askCopies(writing, request, needed, 'asks')
   if (isEnough(count, needed, writing)) return Math.max(newest.version, given) + 1
-  yield* Notice(Kind.copyWriteRefused, FILE, count, needed)
+  yield* Emit('copyWriteRefused', { copies: count, quorum: needed }, FILE)
   return null
 }
 
@@ -65,8 +64,8 @@ function* storeAll(writing: Writing, version: Version, content: string): Step<bo
   const { count } = yield* askCopies(writing, request, toStore(writing), 'write set')
   const isDone = isEnough(count, needed, writing)
   if (isDone) {
-    yield* Notice(Kind.copyWriteCommitted, FILE, version, count)
+    yield* Emit('copyWriteCommitted', { version, copies: count }, FILE)
     yield* Show('committed', version)
-  } else yield* Notice(Kind.copyWriteRefused, FILE, count, needed)
+  } else yield* Emit('copyWriteRefused', { copies: count, quorum: needed }, FILE)
   return isDone
 }

@@ -1,9 +1,9 @@
 /** The log on a fake disk that can crash at any write. */
 import { describe, expect, test } from 'vitest'
 import type { Step, SystemCall } from '../../../../engine/program.ts'
+import { EmitCall } from '../../../../kernel/process/observer-calls.ts'
 import { DiskReadCall, DiskWriteCall } from '../../../../kernel/process/system-calls.ts'
-import { NoticeCall } from '../../../../kernel/process/things.ts'
-import { Kind } from '../../../../trace/kinds.ts'
+import { recordName } from '../../../../trace/named-record.ts'
 import { Log, type LogPlace } from './log.ts'
 import type { LogRecord } from './log-block.ts'
 
@@ -14,7 +14,7 @@ class PowerLost extends Error {}
 
 class FakeDisk {
   readonly blocks = new Map<number, Uint8Array>()
-  readonly told: string[] = []
+  readonly events: string[] = []
   /** Blocks whose checksum is wrong. */
   readonly bad = new Set<number>()
   writes = 0
@@ -41,10 +41,8 @@ class FakeDisk {
         ? { status: 'bad', bytes: null }
         : { status: 'good', bytes: this.blocks.get(call.block) ?? new Uint8Array(this.blockBytes) }
     if (call instanceof DiskWriteCall) return this.write(call.block, call.bytes)
-    if (call instanceof NoticeCall && call.kind !== Kind.logFound)
-      this.told.push(
-        `${call.kind === Kind.logForced ? 'force' : call.kind === Kind.logWritten ? 'written' : 'append'} ${call.a}`,
-      )
+    if (call instanceof EmitCall && recordName(call.kind) !== 'logFound')
+      this.events.push(`${recordName(call.kind)} ${call.values.sequence}`)
     return undefined
   }
   private write(block: number, bytes: Uint8Array): unknown {
@@ -88,7 +86,10 @@ describe('a log', () => {
     disk.run(log.append(record(1)))
     disk.run(log.append(record(2)))
     disk.run(log.force(record(3)))
-    expect([disk.writes, disk.told]).toEqual([1, ['append 1', 'append 2', 'force 3', 'written 3']])
+    expect([disk.writes, disk.events]).toEqual([
+      1,
+      ['logAppended 1', 'logAppended 2', 'logForced 3', 'logWritten 3'],
+    ])
     for (let i = 4; i < 12; i++) disk.run(log.append(record(i)))
     disk.run(log.force(record(12)))
     expect(disk.writes).toBe(3)

@@ -6,13 +6,12 @@ import {
   Delay,
   DiskRead,
   DiskWrite,
-  Notice,
+  Emit,
   P,
   State,
   V,
 } from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { fitting, type LogRecord, logBlock, readLogBlock } from './log-block.ts'
 
 /** The log's extent on disk. */
@@ -71,7 +70,7 @@ export class Log {
       if (!records) break
       for (const record of records) {
         found.push(record)
-        yield* Notice(Kind.logFound, LOG, found.length, describe(record))
+        yield* Emit('logFound', { sequence: found.length, contents: describe(record) }, LOG)
       }
     }
     if (blockBytes === 0) blockBytes = yield* sizeBehind(place, block)
@@ -83,7 +82,7 @@ export class Log {
   /** Buffers a record. Returns its number, or 0 if it is longer than a block. */
   *append(record: LogRecord): Step<number> {
     if (fitting([record], this.blockBytes) === 0) return 0
-    return yield* this.add(record, Kind.logAppended)
+    return yield* this.add(record, 'logAppended')
   }
 
   /**
@@ -91,7 +90,7 @@ export class Log {
    */
   *force(record: LogRecord): Step<number> {
     if (fitting([record], this.blockBytes) === 0) return 0
-    const number = yield* this.add(record, Kind.logForced)
+    const number = yield* this.add(record, 'logForced')
     if (yield* this.sync(number)) return number
     this.tail.pop()
     yield* this.show()
@@ -125,10 +124,10 @@ export class Log {
     return number <= this.lastDurable
   }
 
-  private *add(record: LogRecord, kind: number): Step<number> {
+  private *add(record: LogRecord, kind: 'logAppended' | 'logForced'): Step<number> {
     this.tail.push(record)
     const number = this.nextNumber + this.tail.length - 1
-    yield* Notice(kind, LOG, number, this.describe(record))
+    yield* Emit(kind, { sequence: number, contents: this.describe(record) }, LOG)
     yield* this.show()
     return number
   }
@@ -143,7 +142,7 @@ export class Log {
       this.nextBlock++
       this.nextNumber += count
       this.tail = this.tail.slice(count)
-      yield* Notice(Kind.logWritten, LOG, this.nextNumber - 1)
+      yield* Emit('logWritten', { sequence: this.nextNumber - 1 }, LOG)
       yield* State(LOG, Field.logDurable, this.nextNumber - 1, null)
       yield* this.show()
     }

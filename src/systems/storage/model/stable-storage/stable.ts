@@ -1,8 +1,7 @@
 /** Lampson and Sturgis's stable storage: a page has a copy on each of two disks, written one after the other. */
 import type { DiskAnswer, Step } from '../../../../kernel/api.ts'
-import { CloseSpan, DiskWriteAll, Mark, OpenSpan } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import { CleanupRule, StableResult } from '../../records.ts'
+import { BeginSpan, DiskWriteAll, Emit } from '../../../../kernel/api.ts'
+import type { CleanupRule } from '../../records.ts'
 import { CarefulGet, CarefulPut, holds } from './careful.ts'
 
 export interface StableOptions {
@@ -19,13 +18,13 @@ const SECOND = 2
 
 /** True if at least one copy was written. */
 export function* StablePut(page: number, bytes: Uint8Array, options: StableOptions): Step<boolean> {
-  const span = yield* OpenSpan(Kind.stablePutOpen, 'put', page, bytes)
+  const span = yield* BeginSpan('stablePutOpen', { page, digest: bytes }, 'put')
   if (options.copies === 'concurrent') yield* DiskWriteAll(page, bytes, [FIRST, SECOND])
   const written = options.copies === 'concurrent'
   const first = yield* putCopy(page, bytes, FIRST, options, written)
   const second = yield* putCopy(page, bytes, SECOND, options, written)
   const done = first || second
-  yield* CloseSpan(span, Kind.stablePutClose, done ? StableResult.done : StableResult.lost)
+  yield* Emit('stablePutClose', { outcome: done ? 'done' : 'lost' }, span)
   return done
 }
 
@@ -46,36 +45,38 @@ function* putCopy(
 
 /** The first good copy, or null. */
 export function* StableGet(page: number): Step<Uint8Array | null> {
-  const span = yield* OpenSpan(Kind.stableGetOpen, 'get', page)
+  const span = yield* BeginSpan('stableGetOpen', { page }, 'get')
   const first = yield* CarefulGet(page, FIRST)
   const { bytes } = first.bytes ? first : yield* CarefulGet(page, SECOND)
-  const result = bytes ? StableResult.done : StableResult.lost
-  yield* CloseSpan(span, Kind.stableGetClose, result, bytes ?? 0)
+  const result = bytes ? 'done' : 'lost'
+  yield* Emit('stableGetClose', { outcome: result, digest: bytes ?? 0 }, span)
   return bytes
 }
 
 /** Repairs each page's copies. Runs after a crash and periodically. */
 export function* Cleanup(pages: readonly number[], options: StableOptions): Step<void> {
-  const span = yield* OpenSpan(Kind.cleanupOpen, 'cleanup', pages.length)
+  const span = yield* BeginSpan('cleanupOpen', { pages: pages.length }, 'cleanup')
   for (const page of pages) {
     const first = yield* CarefulGet(page, FIRST, options.reads)
     const second = yield* CarefulGet(page, SECOND, options.reads)
     const rule = ruleFor(first, second, options)
-    yield* Mark(span, Kind.cleanupRule, page, rule)
-    if (rule === CleanupRule.firstToSecond && first.bytes)
+    yield* Emit('cleanupRule', { page, rule }, span)
+    if (rule === 'firstToSecond' && first.bytes)
       yield* CarefulPut(page, first.bytes, SECOND, options.readBack)
-    if (rule === CleanupRule.secondToFirst && second.bytes)
+    if (rule === 'secondToFirst' && second.bytes)
       yield* CarefulPut(page, second.bytes, FIRST, options.readBack)
   }
-  yield* CloseSpan(span, Kind.cleanupClose)
+  yield* Emit('cleanupClose', {}, span)
 }
 
 /** A good copy overwrites a bad one. Of two different good copies, the first is newer. */
-function ruleFor(first: DiskAnswer, second: DiskAnswer, { compares }: StableOptions): number {
+function ruleFor(
+  first: DiskAnswer,
+  second: DiskAnswer,
+  { compares }: StableOptions,
+): keyof typeof CleanupRule {
   if (first.bytes && second.bytes)
-    return !compares || holds(first.bytes, second.bytes)
-      ? CleanupRule.nothing
-      : CleanupRule.firstToSecond
-  if (first.bytes) return CleanupRule.firstToSecond
-  return second.bytes ? CleanupRule.secondToFirst : CleanupRule.bothBad
+    return !compares || holds(first.bytes, second.bytes) ? 'nothing' : 'firstToSecond'
+  if (first.bytes) return 'firstToSecond'
+  return second.bytes ? 'secondToFirst' : 'bothBad'
 }

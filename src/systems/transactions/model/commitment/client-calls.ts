@@ -2,8 +2,7 @@
 
 import type { Message, Pid, Step } from '../../../../kernel/api.ts'
 import { Delay, Emit, logicalHostOf, message, Result, Send } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import { ClientOutcome } from '../../records.ts'
+import type { ClientOutcome } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import type { Sites, Tid } from './transaction.ts'
 
@@ -24,16 +23,17 @@ export function* sendLocking(server: Pid, request: Message): Step<Message | null
   }
 }
 
-/** Returns a ClientOutcome. */
-export function* endAt(manager: Pid, tid: Tid, wantsCommit: boolean, sites: Sites): Step<number> {
+export type Outcome = keyof typeof ClientOutcome
+
+export function* endAt(manager: Pid, tid: Tid, wantsCommit: boolean, sites: Sites): Step<Outcome> {
   const { message: reply } = yield* Send(
     manager,
     message(wantsCommit ? Request.commit : Request.abortNow, tid, String(sites)),
   )
-  let outcome: number = ClientOutcome.unknown
-  if (reply?.code === Request.committed) outcome = ClientOutcome.committed
-  else if (reply?.code === Request.aborted || !wantsCommit) outcome = ClientOutcome.aborted
-  yield* Emit(Kind.clientEnded, null, outcome, `T${tid}`)
+  let outcome: Outcome = 'unknown'
+  if (reply?.code === Request.committed) outcome = 'committed'
+  else if (reply?.code === Request.aborted || !wantsCommit) outcome = 'aborted'
+  yield* Emit('clientEnded', { outcome, transaction: `T${tid}` })
   return outcome
 }
 

@@ -6,17 +6,15 @@
 import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
 import {
   Delay,
+  Emit,
   GetTime,
   message,
   Note,
-  Notice,
   Receive,
   Reply,
   Result,
   tellRefusal,
 } from '../../../../kernel/api.ts'
-import { BRANCH_STATES } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
 import { Request } from '../protocol.ts'
@@ -83,7 +81,7 @@ export class Coordinator {
         unacknowledged: type === CommitRecord.commit ? Number(text) : 0,
       })
     for (const [tid, { unacknowledged }] of this.outcomes) {
-      yield* Notice(Kind.recovered, branchOf(tid), BRANCH_STATES.indexOf('committed'))
+      yield* Emit('recovered', { state: 'committed' }, branchOf(tid))
       yield* traceState(tid, 'committed', true)
       if (unacknowledged === 0) continue
       yield* decided(tid, true, DecidedBy.log)
@@ -129,7 +127,7 @@ export class Coordinator {
     this.undecided.set(tid, 'ending')
     let sites = Number(text)
     if (code === Request.commit) {
-      yield* Notice(Kind.commitBegun, branchOf(tid), countSites(sites))
+      yield* Emit('commitBegun', { participants: countSites(sites) }, branchOf(tid))
       const votes = yield* this.collectVotes(tid, sites)
       const prepared = votes.of(Request.yes)
       if (votes.missing === 0 && votes.refused === 0 && (yield* this.decideCommit(tid, prepared))) {
@@ -198,7 +196,7 @@ export class Coordinator {
   }
 
   protected *forget(tid: Tid): Step {
-    yield* Notice(Kind.forgotten, branchOf(tid))
+    yield* Emit('forgotten', {}, branchOf(tid))
   }
 
   /** The reply to an inquiry about an unknown transaction. */

@@ -1,7 +1,6 @@
 /** A participant's exclusive locks, with FIFO queues. */
-import { Notice, type Pid, State, type Step, type Thing } from '../../../../kernel/api.ts'
+import { Emit, type Pid, State, type Step, type Thing } from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { branchOf, type Tid } from './transaction.ts'
 
 /** A queued request. `tid` is 0 for a read outside any transaction. */
@@ -32,16 +31,16 @@ export class Locks {
     const queue = this.queues.get(item) ?? []
     this.queues.set(item, queue)
     queue.push(request)
-    yield* Notice(Kind.lockAwaited, lockOf(item), { process: request.from }, queue.length)
+    yield* Emit('lockAwaited', { waiter: request.from, queued: queue.length }, lockOf(item))
     yield* State(lockOf(item), Field.lockWaiters, queue.length, 0)
     const holder = this.holders.get(item)
     if (request.tid > 0 && holder !== undefined)
-      yield* Notice(Kind.lockWaitsFor, lockOf(item), request.tid, holder)
+      yield* Emit('lockWaitsFor', { waiter: request.tid, holder }, lockOf(item))
   }
 
   /** Records a read in the trace. */
   *seen(item: string, by: Pid): Step {
-    yield* Notice(Kind.itemSeen, lockOf(item), { process: by })
+    yield* Emit('itemSeen', { reader: by }, lockOf(item))
   }
 
   /** Releases all locks of a transaction. */
@@ -61,7 +60,7 @@ export class Locks {
     if (!first || !this.isFree(item, first.tid)) return null
     queue.shift()
     yield* State(lockOf(item), Field.lockWaiters, queue.length, 0)
-    yield* Notice(Kind.lockGranted, lockOf(item), { process: first.from })
+    yield* Emit('lockGranted', { holder: first.from }, lockOf(item))
     return first
   }
 }

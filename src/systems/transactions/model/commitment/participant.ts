@@ -1,18 +1,17 @@
 /** A participant in two-phase commit. It forces PREPARED before voting YES, and from then on may not abort alone. */
 import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
 import {
+  Emit,
   JoinGroup,
   message,
   NO_PROCESS,
   Note,
-  Notice,
   Reply,
   Result,
   Send,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'
-import { DecidedBy, Vote } from '../../records.ts'
+import { DecidedBy } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import type { Waiting } from './locks.ts'
 import { refuse, replyWith, Site } from './site.ts'
@@ -108,28 +107,28 @@ function* vote(site: Site, options: ParticipantOptions, { from, tid, text }: Wai
   const what = branchOf(tid)
   if (!branch) {
     // Aborted on a timeout, or lost in a crash.
-    yield* Notice(Kind.voted, what, Vote.no)
+    yield* Emit('voted', { vote: 'no' }, what)
     return yield* replyWith(from, 'no')
   }
   if (options.votesNo) return yield* voteNo(site, from, tid)
   if (branch.writes.size === 0 && !options.readersPrepare) {
-    yield* Notice(Kind.voted, what, Vote.readOnly)
+    yield* Emit('voted', { vote: 'readOnly' }, what)
     yield* site.leave(branch)
     return yield* replyWith(from, 'readOnly')
   }
   if (options.vote === 'before-force') {
-    yield* Notice(Kind.voted, what, Vote.yes)
+    yield* Emit('voted', { vote: 'yes' }, what)
     yield* replyWith(from, 'yes')
   }
   if (!(yield* site.prepare(branch, Number(text)))) return yield* voteNo(site, from, tid)
   if (options.locks === 'until-voted') yield* site.free(tid)
   if (options.vote === 'before-force') return
-  yield* Notice(Kind.voted, what, Vote.yes)
+  yield* Emit('voted', { vote: 'yes' }, what)
   yield* replyWith(from, 'yes')
 }
 
 function* voteNo(site: Site, from: Pid, tid: number): Step {
-  yield* Notice(Kind.voted, branchOf(tid), Vote.no)
+  yield* Emit('voted', { vote: 'no' }, branchOf(tid))
   yield* site.abort(tid, DecidedBy.itself)
   yield* replyWith(from, 'no')
 }

@@ -1,16 +1,6 @@
 /** A participant's items, locks and transactions. */
 import type { Received, Step } from '../../../../kernel/api.ts'
-import {
-  message,
-  Notice,
-  Receive,
-  Reply,
-  Result,
-  Show,
-  tellRefusal,
-} from '../../../../kernel/api.ts'
-import { BRANCH_STATES } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
+import { Emit, message, Receive, Reply, Result, Show, tellRefusal } from '../../../../kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
 import { CommitRecord, type DecidedBy } from '../../records.ts'
@@ -54,12 +44,12 @@ export class Site {
   *recover(): Step {
     for (const record of this.log.found) this.replay(record)
     for (const [tid, outcome] of this.outcomes) {
-      yield* Notice(Kind.recovered, branchOf(tid), BRANCH_STATES.indexOf(outcome))
+      yield* Emit('recovered', { state: outcome }, branchOf(tid))
       yield* traceState(tid, outcome, true)
     }
     for (const branch of this.branches.values()) {
       const { tid } = branch
-      yield* Notice(Kind.recovered, branchOf(tid), BRANCH_STATES.indexOf('prepared'))
+      yield* Emit('recovered', { state: 'prepared' }, branchOf(tid))
       yield* traceState(tid, 'prepared', true)
       for (const item of branch.writes.keys()) yield* this.locks.take(item, tid)
     }

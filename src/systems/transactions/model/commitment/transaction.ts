@@ -1,7 +1,6 @@
 /** Transaction ids, site sets and log records, shared by the coordinator and the participants. */
-import { Notice, State, type Step, type Thing } from '../../../../kernel/api.ts'
+import { Emit, State, type Step, type Thing } from '../../../../kernel/api.ts'
 import { BRANCH_STATES, type BranchState, Field } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
 import { CommitRecord, type DecidedBy } from '../../records.ts'
@@ -31,13 +30,13 @@ export function recordInWords({ type, transaction }: LogRecord): string {
 export function* write(
   log: Log,
   how: 'force' | 'append',
-  type: number,
+  type: CommitRecord,
   tid: Tid,
   text = '',
 ): Step<boolean> {
   const record = { type, transaction: tid, text }
   const number = yield* how === 'force' ? log.force(record) : log.append(record)
-  if (number > 0) yield* Notice(Kind.recordOf, branchOf(tid), number, type)
+  if (number > 0) yield* Emit('recordOf', { sequence: number, recordType: type }, branchOf(tid))
   return number > 0
 }
 
@@ -53,5 +52,5 @@ export function* decided(
   commit: boolean,
   by: (typeof DecidedBy)[keyof typeof DecidedBy],
 ): Step {
-  yield* Notice(Kind.decided, branchOf(tid), commit ? 1 : 0, by)
+  yield* Emit('decided', { decision: commit ? 'commit' : 'abort', source: by }, branchOf(tid))
 }

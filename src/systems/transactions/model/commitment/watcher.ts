@@ -2,15 +2,14 @@
 import type { Pid, Program, Step } from '../../../../kernel/api.ts'
 import {
   Delay,
+  Emit,
   GetTime,
   message,
-  Notice,
   Receive,
   Reply,
   Result,
   Send,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { ASK_AT_ONCE, LEARNED } from './participant.ts'
 import { branchOf, hasSite, type Tid } from './transaction.ts'
@@ -71,7 +70,7 @@ function* follow(options: WatcherOptions, tid: Tid, atOnce: boolean): Step {
     const backoffNs = round > STEADY_ROUNDS ? Math.round(waitedNs / BACKOFF_DIVISOR) : 0
     yield* Delay(Math.max(options.againNs, backoffNs))
   }
-  yield* Notice(Kind.inquiriesStopped, branchOf(tid))
+  yield* Emit('inquiriesStopped', {}, branchOf(tid))
 }
 
 function* askCoordinator({ coordinator, participant, participants }: WatcherOptions, tid: Tid) {
@@ -99,7 +98,7 @@ function* askOthers({ participant, participants }: WatcherOptions, tid: Tid, sit
 
 /** The decision as a request code; undefined if the other site is silent or in doubt. */
 function* ask(whom: Pid, code: number, tid: Tid): Step<number | undefined> {
-  yield* Notice(Kind.inquired, branchOf(tid), { process: whom })
+  yield* Emit('inquired', { recipient: whom }, branchOf(tid))
   const { message: said } = yield* Send(whom, message(code, tid))
   if (said?.code === Request.committed) return Request.commitNow
   return said?.code === Request.aborted ? Request.abortNow : undefined

@@ -1,10 +1,9 @@
 /** Crash recovery, and the commit steps that it may redo. */
 import type { Shown, Step } from '../../../../kernel/api.ts'
-import { CloseSpan, GetTime, Mark, Note, OpenSpan, Show } from '../../../../kernel/api.ts'
+import { BeginSpan, Emit, GetTime, Note, Show } from '../../../../kernel/api.ts'
 import { EntityType } from '../../../../trace/entities.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Cleanup, StableGet, StablePut } from '../../../storage/model/stable-storage/stable.ts'
-import { RecoveryFound, TransactionEnd } from '../../records.ts'
+import type { RecoveryFound } from '../../records.ts'
 import { traceState } from '../commitment/transaction.ts'
 import type { ListOptions } from './options.ts'
 import {
@@ -39,7 +38,7 @@ export function* recover(accounts: readonly Account[], options: ListOptions): St
   // Clients may still hold ids from before the crash.
   const bornMs = Math.floor((yield* GetTime()) / 1e6)
   yield* nameAll(accounts, options.room)
-  const span = yield* OpenSpan(Kind.recoveryOpen, 'recovery')
+  const span = yield* BeginSpan('recoveryOpen', {}, 'recovery')
   yield* Cleanup(pagesOf(accounts, options.room), options.stable)
   const flag = readFlag(yield* StableGet(FLAG_PAGE))
   const first = readIntention(yield* StableGet(intentionPage(1)))
@@ -49,21 +48,21 @@ export function* recover(accounts: readonly Account[], options: ListOptions): St
     next: Math.max(bornMs, flag.transaction, first.transaction) + 1,
     last: flag,
   }
-  let found: number = RecoveryFound.nothing
+  let found: keyof typeof RecoveryFound = 'nothing'
   let about = 0
   if (flag.set) {
-    found = RecoveryFound.replayed
+    found = 'replayed'
     about = flag.transaction
     yield* replay(ledger, flag, first, options)
   } else if (first.transaction > flag.transaction) {
-    found = RecoveryFound.discarded
+    found = 'discarded'
     about = first.transaction
     ledger.last = { transaction: about, committed: false }
     yield* clearFlag(ledger.last, options)
     yield* traceState(about, 'aborted', true)
   }
   yield* readBalances(ledger, span)
-  yield* CloseSpan(span, Kind.recoveryClose, found, about)
+  yield* Emit('recoveryClose', { outcome: found, transaction: about }, span)
   return ledger
 }
 
@@ -88,7 +87,13 @@ function* replay(
   options: ListOptions,
 ): Step<void> {
   const type = EntityType.transaction
-  const span = yield* OpenSpan(Kind.transactionOpen, 'T', transaction, 1, type, transaction)
+  const span = yield* BeginSpan(
+    'transactionOpen',
+    { transaction, isRedo: true },
+    'T',
+    type,
+    transaction,
+  )
   yield* traceState(transaction, 'committed', true)
   for (let entry = 1; entry <= entries; entry++) {
     const intention = entry === 1 ? first : readIntention(yield* StableGet(intentionPage(entry)))
@@ -104,7 +109,7 @@ function* readBalances({ accounts, balances }: Ledger, span: Shown): Step<void> 
   for (const [i, account] of accounts.entries()) {
     const balance = readBalance(account, yield* StableGet(accountPage(i)))
     balances[i] = balance
-    yield* Mark(span, Kind.balanceIs, accountPage(i), balance)
+    yield* Emit('balanceIs', { page: accountPage(i), balance }, span)
     yield* Show(account.name, balance)
   }
 }
@@ -112,9 +117,9 @@ function* readBalances({ accounts, balances }: Ledger, span: Shown): Step<void> 
 /** The commit point is the write of the flag's first copy. */
 export function* setFlag(span: Shown, flag: Flag, { stable }: ListOptions): Step<void> {
   yield* explainFlag(flag)
-  yield* Mark(span, Kind.flagBegun, flag.entries)
+  yield* Emit('flagBegun', { entries: flag.entries }, span)
   yield* StablePut(FLAG_PAGE, flagBytes(flag), stable)
-  yield* Mark(span, Kind.flagSet)
+  yield* Emit('flagSet', {}, span)
   yield* traceState(flag.transaction, 'committed', true)
 }
 
@@ -132,8 +137,8 @@ export function* apply(
   yield* explainBalance(place, account, balance)
   yield* StablePut(page, balanceBytes(account, balance), stable)
   balances[place] = balance
-  yield* Mark(span, Kind.carriedOut, entry, balanceBytes(account, balance))
-  yield* Mark(span, Kind.balanceIs, page, balance)
+  yield* Emit('carriedOut', { entry, digest: balanceBytes(account, balance) }, span)
+  yield* Emit('balanceIs', { page, balance }, span)
   yield* Show(account.name, balance)
 }
 
@@ -146,7 +151,7 @@ export function* finish(
 ): Step<void> {
   yield* clearFlag(last, options)
   ledger.last = last
-  yield* CloseSpan(span, Kind.transactionClose, TransactionEnd.committed)
+  yield* Emit('transactionClose', { outcome: 'committed' }, span)
   yield* Show('last', `T${last.transaction} committed`)
 }
 

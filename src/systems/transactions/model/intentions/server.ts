@@ -4,11 +4,10 @@
  */
 import type { Message, Pid, Program, Shown, Step } from '../../../../kernel/api.ts'
 import {
-  CloseSpan,
+  BeginSpan,
+  Emit,
   Executed,
-  Mark,
   message,
-  OpenSpan,
   Receive,
   Reply,
   Result,
@@ -16,9 +15,7 @@ import {
   tellRefusal,
 } from '../../../../kernel/api.ts'
 import { EntityType } from '../../../../trace/entities.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { StablePut } from '../../../storage/model/stable-storage/stable.ts'
-import { TransactionEnd } from '../../records.ts'
 import { traceState } from '../commitment/transaction.ts'
 import { Request } from '../protocol.ts'
 import { readOperation } from './interface.ts'
@@ -51,7 +48,7 @@ export function* transactionServer(accounts: readonly Account[], options: ListOp
     if (request.code === Request.begin && !active) {
       active = yield* begin(ledger, from)
       yield* Reply(message(Result.ok, active.id), from)
-    } else if (request.code === Request.readItem) yield* tell(ledger, request.text, from)
+    } else if (request.code === Request.readItem) yield* replyBalance(ledger, request.text, from)
     else if (active && request.value === active.id && request.code !== Request.begin) {
       const goesOn = yield* serve(ledger, active, request, from, options)
       if (!goesOn) active = null
@@ -61,12 +58,18 @@ export function* transactionServer(accounts: readonly Account[], options: ListOp
 
 function* begin(ledger: Ledger, client: Pid): Step<Active> {
   const id = ledger.next++
-  const span = yield* OpenSpan(Kind.transactionOpen, 'T', id, 0, EntityType.transaction, id)
+  const span = yield* BeginSpan(
+    'transactionOpen',
+    { transaction: id, isRedo: false },
+    'T',
+    EntityType.transaction,
+    id,
+  )
   yield* traceState(id, 'active', false)
   return { id, span, client, list: [], balances: [...ledger.balances] }
 }
 
-function* tell({ accounts, balances }: Ledger, name: string, to: Pid): Step<void> {
+function* replyBalance({ accounts, balances }: Ledger, name: string, to: Pid): Step<void> {
   const place = accounts.findIndex((account) => account.name === name)
   const known = place >= 0
   if (!known) yield* tellRefusal(`to tell what ${name} holds`, 'there is no such account')
@@ -132,7 +135,7 @@ function* operate(
   const absolute = options.intentions === 'absolute'
   const amount = absolute ? balance : operation.amount
   active.list.push({ transaction: active.id, account: place, absolute, amount })
-  yield* Mark(active.span, Kind.operated, accountPage(place), operation.amount)
+  yield* Emit('operated', { page: accountPage(place), amount: operation.amount }, active.span)
   if (options.flag === 'after-list') yield* intend(accounts, active, active.list.length, options)
   yield* Executed(from)
   yield* Reply(message(Result.ok, balance), from)
@@ -150,14 +153,14 @@ function* intend(
   yield* StablePut(intentionPage(entry), intentionBytes(intention), stable)
   const account = accounts[intention.account] as Account
   const after = balanceBytes(account, balances[intention.account] ?? 0)
-  yield* Mark(span, Kind.intended, entry, after)
+  yield* Emit('intended', { entry, digest: after }, span)
 }
 
 /** The order matters: complete the list, set the flag, reply, apply, clear the flag. */
 function* commit(ledger: Ledger, active: Active, from: Pid, options: ListOptions): Step<void> {
   const { list, span, id } = active
-  yield* Mark(span, Kind.commitAsked, list.length)
-  if (options.reply === 'before-flag') yield* report(active, from, TransactionEnd.committed)
+  yield* Emit('commitAsked', { operations: list.length }, span)
+  if (options.reply === 'before-flag') yield* report(active, from, 'committed')
   yield* setFlag(
     span,
     { set: true, transaction: id, entries: list.length, committed: true },
@@ -166,7 +169,7 @@ function* commit(ledger: Ledger, active: Active, from: Pid, options: ListOptions
   if (options.flag === 'before-list')
     for (let entry = 1; entry <= list.length; entry++)
       yield* intend(ledger.accounts, active, entry, options)
-  if (options.reply === 'after-flag') yield* report(active, from, TransactionEnd.committed)
+  if (options.reply === 'after-flag') yield* report(active, from, 'committed')
   for (const [i, intention] of list.entries()) yield* apply(ledger, span, i + 1, intention, options)
   yield* finish(ledger, span, { transaction: id, committed: true }, options)
 }
@@ -175,14 +178,14 @@ function* commit(ledger: Ledger, active: Active, from: Pid, options: ListOptions
 function* abort(ledger: Ledger, active: Active, from: Pid, options: ListOptions): Step<void> {
   ledger.last = { transaction: active.id, committed: false }
   yield* traceState(active.id, 'aborted', true)
-  if (!options.silentAbort) yield* report(active, from, TransactionEnd.aborted)
-  yield* CloseSpan(active.span, Kind.transactionClose, TransactionEnd.aborted)
+  if (!options.silentAbort) yield* report(active, from, 'aborted')
+  yield* Emit('transactionClose', { outcome: 'aborted' }, active.span)
   yield* Show('last', `T${active.id} aborted`)
 }
 
-function* report({ span, id }: Active, to: Pid, end: number): Step<void> {
-  yield* Mark(span, Kind.reported, end)
+function* report({ span, id }: Active, to: Pid, outcome: 'committed' | 'aborted'): Step<void> {
+  yield* Emit('reported', { outcome }, span)
   yield* Executed(to)
-  const code = end === TransactionEnd.committed ? Request.committed : Request.aborted
+  const code = Request[outcome]
   yield* Reply(message(code, id), to)
 }

@@ -2,7 +2,6 @@
 
 import type { Message, Received, Step } from '../../../../kernel/api.ts'
 import { Emit, GetTime, message, Receive, Reply, Result } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
@@ -49,7 +48,7 @@ export class NestedSite extends Site {
   override *recover(): Step {
     this.incarnation = String(yield* GetTime())
     yield* super.recover()
-    yield* Emit(Kind.itemSettled, null, this.current, this.options.item)
+    yield* Emit('itemSettled', { value: this.current, item: this.options.item })
   }
 
   protected override replay(record: LogRecord): void {
@@ -88,7 +87,7 @@ export class NestedSite extends Site {
     if (!this.branches.has(tid)) yield* this.join(tid)
     yield* this.locks.take(item, tid)
     this.versions.push({ request, writer: path, holder: path, value: this.current + 1 })
-    yield* Emit(Kind.tentativeWrite, null, this.current, path)
+    yield* Emit('tentativeWrite', { value: this.current, transaction: path })
     return message(Result.ok, this.current, this.incarnation)
   }
 
@@ -96,7 +95,7 @@ export class NestedSite extends Site {
     if (!this.versions.some(({ writer }) => isWithin(writer, path))) return message(Result.refused)
     for (const version of this.versions)
       if (version.holder === path) version.holder = path.slice(0, path.lastIndexOf('.'))
-    yield* Emit(Kind.lockInherited, null, 0, path)
+    yield* Emit('lockInherited', { transaction: path })
     if (
       this.options.permanent &&
       (yield* write(this.log, 'force', CommitRecord.update, tid, String(this.current)))
@@ -110,7 +109,7 @@ export class NestedSite extends Site {
     const first = this.versions.findIndex(({ writer }) => isWithin(writer, path))
     if (first < 0) return message(Result.ok)
     const undone = this.versions.splice(first)
-    yield* Emit(Kind.childUndone, null, this.current, path)
+    yield* Emit('childUndone', { value: this.current, transaction: path })
     // If the reply to a child's commit was lost, a sibling may already have built on its value.
     if (undone.some(({ writer }) => !isWithin(writer, path)))
       yield* this.abort(tid, DecidedBy.itself)
@@ -129,7 +128,7 @@ export class NestedSite extends Site {
   override *free(tid: Tid): Step {
     if (!this.locks.isFree(this.options.item, tid)) return
     this.versions = []
-    yield* Emit(Kind.itemSettled, null, this.current, this.options.item)
+    yield* Emit('itemSettled', { value: this.current, item: this.options.item })
     yield* super.free(tid)
   }
 }

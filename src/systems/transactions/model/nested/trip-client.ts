@@ -11,9 +11,7 @@ import {
   Result,
   Send,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import { ClientOutcome } from '../../records.ts'
-import { beginAt, endAt, itemKey, sendLocking } from '../commitment/client-calls.ts'
+import { beginAt, endAt, itemKey, type Outcome, sendLocking } from '../commitment/client-calls.ts'
 import { hasSite, type Sites, type Tid, withSite } from '../commitment/transaction.ts'
 import { Request } from '../protocol.ts'
 import { isWithin } from './nested-site.ts'
@@ -57,18 +55,18 @@ export interface TripOptions {
 
 export function* tripClient(options: TripOptions): Program {
   for (let trip = 1; trip <= options.trips; trip++) {
-    yield* Emit(Kind.tripBegun, null, trip)
-    yield* Emit(Kind.tripEnded, null, yield* bookTrip(options))
+    yield* Emit('tripBegun', { trip })
+    yield* Emit('tripEnded', { outcome: yield* bookTrip(options) })
   }
   yield* Delay(CONFIRM_AFTER_NS)
   for (const server of options.servers) {
     const { message: reply } = yield* Send(server, message(Request.readItem))
     if (reply?.code === Result.ok)
-      yield* Emit(Kind.clientConfirmed, null, reply.value, itemKey(server, 'bookings'))
+      yield* Emit('clientConfirmed', { value: reply.value, item: itemKey(server, 'bookings') })
   }
 }
 
-function* bookTrip(options: TripOptions): Step<number> {
+function* bookTrip(options: TripOptions): Step<Outcome> {
   const plan = planOf(options.depth)
   const avoided = new Set<number>()
   const isPossible = (task: Task): boolean =>
@@ -78,13 +76,13 @@ function* bookTrip(options: TripOptions): Step<number> {
   for (let n = 0; n < ATTEMPTS && plan.every(isPossible); n++) {
     const tid = yield* beginAt(options.manager)
     if (tid === null) break
-    yield* Emit(Kind.treeNodeBegun, null, 0, `T${tid} trip`)
+    yield* Emit('treeNodeBegun', { depth: 0, label: `T${tid} trip` })
     const attempt = new Attempt(options, tid, avoided)
     const isBooked = (yield* attempt.runAll(plan, `T${tid}`)) && attempt.isIntact
     const outcome = yield* endAt(options.manager, tid, isBooked && !options.cancels, attempt.sites)
-    if (outcome !== ClientOutcome.aborted || (isBooked && options.cancels)) return outcome
+    if (outcome !== 'aborted' || (isBooked && options.cancels)) return outcome
   }
-  return ClientOutcome.aborted
+  return 'aborted'
 }
 
 /** One top-level transaction. */
@@ -150,18 +148,13 @@ class Attempt {
     const number = (this.childCounts.get(parent) ?? 0) + 1
     this.childCounts.set(parent, number)
     const path = `${parent}.${number}`
-    yield* Emit(Kind.treeNodeBegun, null, parent.split('.').length, `${path} ${name}`)
+    yield* Emit('treeNodeBegun', { depth: parent.split('.').length, label: `${path} ${name}` })
     const commits = (yield* body(path)) && (yield* this.notify(Request.childCommit, path))
     if (!commits) {
       yield* this.notify(Request.childAbort, path)
       this.bookings = this.bookings.filter((each) => !isWithin(each.path, path))
     }
-    yield* Emit(
-      Kind.clientEnded,
-      null,
-      commits ? ClientOutcome.committed : ClientOutcome.aborted,
-      path,
-    )
+    yield* Emit('clientEnded', { outcome: commits ? 'committed' : 'aborted', transaction: path })
     return commits
   }
 
@@ -193,13 +186,13 @@ class Attempt {
     this.incarnations.set(place, reply.text)
     this.bookings.push({ path, place })
     const access = `${path} ${itemKey(server, 'bookings')}`
-    yield* Emit(Kind.clientRead, null, reply.value - 1, access)
-    yield* Emit(Kind.clientWrote, null, reply.value, access)
+    yield* Emit('clientRead', { value: reply.value - 1, access })
+    yield* Emit('clientWrote', { value: reply.value, access })
     if (place === FIRST_HOTEL && this.options.rejectsFirstHotel) {
       this.avoided.add(place)
       return false
     }
-    yield* Emit(Kind.bookingMade, null, { process: this.options.self }, `${path} ${name}`)
+    yield* Emit('bookingMade', { client: this.options.self, label: `${path} ${name}` })
     return true
   }
 }

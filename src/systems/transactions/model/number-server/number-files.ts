@@ -1,6 +1,5 @@
 /** Files that each hold one number, with a write-through or write-back cache and a one-sector journal. */
 import { DiskRead, DiskWrite, Emit, Show, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { type Label, readInode, readLabel } from '../../../files/model/file-server/inode.ts'
 import {
   type Intention,
@@ -48,7 +47,7 @@ export class NumberFiles {
     const isClean = !isInUse(bytes)
     const blocks = isClean ? 0 : yield* files.recover()
     if (isClean) yield* DiskWrite(LABEL, inUse(bytes))
-    yield* Emit(Kind.mounted, null, 1 + blocks, isClean ? 0 : 1)
+    yield* Emit('mounted', { blocks: 1 + blocks, isRecovery: !isClean })
     return files
   }
 
@@ -56,7 +55,7 @@ export class NumberFiles {
   private *recover(): Step<number> {
     const list = readIntentions((yield* this.readBlock(this.intentionsAt)) ?? new Uint8Array(4))
     yield* this.apply(list)
-    if (list.length > 0) yield* Emit(Kind.intentionsReplayed, null, list.length)
+    if (list.length > 0) yield* Emit('intentionsReplayed', { items: list.length })
     if (this.options.recovery === 'replay') return 1
     for (let file = 0; file < this.label.files; file++) yield* this.readBlock(FIRST_INODE + file)
     return 1 + this.label.files
@@ -102,7 +101,7 @@ export class NumberFiles {
     if (this.options.writes === 'through')
       return yield* this.writeBlock(its.block, numberBlock(number))
     its.dirty = true
-    yield* Emit(Kind.blockDirty, null, its.block)
+    yield* Emit('blockDirty', { block: its.block })
     yield* this.showDirty()
     return true
   }
@@ -114,7 +113,7 @@ export class NumberFiles {
       if (!next) return
       if (!(yield* this.writeBlock(next.block, numberBlock(next.number ?? 0)))) return
       next.dirty = false
-      yield* Emit(Kind.blockClean, null, next.block)
+      yield* Emit('blockClean', { block: next.block })
       yield* this.showDirty()
     }
   }
@@ -134,7 +133,7 @@ export class NumberFiles {
   /** Writing the journal is the commit point. */
   *commit(transaction: number, list: readonly Intention[]): Step<boolean> {
     if (!(yield* this.writeBlock(this.intentionsAt, intentionsBlock(list)))) return false
-    yield* Emit(Kind.intentionsKept, null, transaction, list.length)
+    yield* Emit('intentionsKept', { transaction, items: list.length })
     return true
   }
 

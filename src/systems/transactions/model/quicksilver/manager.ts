@@ -11,16 +11,13 @@ import {
   Join,
   message,
   Note,
-  Notice,
   Receive,
   Reply,
   Result,
   Send,
 } from '../../../../kernel/api.ts'
-import { BRANCH_STATES } from '../../../../trace/fields.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'
-import { type ClientOutcome, CommitRecord, DecidedBy, Participation, Vote } from '../../records.ts'
+import { type ClientOutcome, CommitRecord, DecidedBy, Participation } from '../../records.ts'
 import { type CoordinatorOptions, TidSource } from '../commitment/coordinator.ts'
 import type { DecidedHow } from '../commitment/site.ts'
 import {
@@ -108,7 +105,7 @@ class Manager {
       const state = type === CommitRecord.commit ? 'committed' : 'prepared'
       if (state === 'committed') this.outcomes.set(tid, state)
       else this.open.set(tid, member)
-      yield* Notice(Kind.recovered, branchOf(tid), BRANCH_STATES.indexOf(state))
+      yield* Emit('recovered', { state }, branchOf(tid))
       yield* traceState(tid, state, true)
       yield* Fork('recovery', () => this.restore(member))
     }
@@ -147,7 +144,8 @@ class Manager {
 
   private *handle(from: Pid, { code, value: tid, text }: Message): Step<number> {
     const [first = 0, second = 0] = text.split(' ').map(Number)
-    if (code === Request.joinTransaction) return yield* this.join(tid, from, first as Pid, second)
+    if (code === Request.joinTransaction)
+      return yield* this.join(tid, from, first as Pid, second as Participation)
     const member = this.open.get(tid)
     if (member?.state === 'prepared' && code === Request.prepare) return Request.yes
     if (member && member.state !== 'busy' && code === Request.endTransaction)
@@ -178,17 +176,17 @@ class Manager {
     return this.outcomes.get(tid) === 'committed' ? Request.committed : Request.aborted
   }
 
-  private *join(tid: Tid, server: Pid, superior: Pid, participation: number): Step<number> {
+  private *join(tid: Tid, server: Pid, superior: Pid, participation: Participation): Step<number> {
     const member = this.open.get(tid) ?? new Membership(tid, superior)
     if (this.outcomes.has(tid) || member.state !== 'active') return Result.refused
     if (!this.open.has(tid)) {
       this.open.set(tid, member)
       yield* traceState(tid, 'active', false)
-      yield* Notice(Kind.superiorIs, branchOf(tid), { process: superior })
+      yield* Emit('superiorIs', { superior }, branchOf(tid))
       if (this.options.cleansUp) yield* Fork('monitor', () => this.probeSuperior(member))
     }
     member.servers.set(server, participation)
-    yield* Notice(Kind.serverJoined, branchOf(tid), { process: server }, participation)
+    yield* Emit('serverJoined', { server, participation }, branchOf(tid))
     return Result.ok
   }
 
@@ -212,7 +210,7 @@ class Manager {
   }
 
   private *abandon(member: Membership): Step {
-    yield* Notice(Kind.ownerLost, branchOf(member.tid))
+    yield* Emit('ownerLost', {}, branchOf(member.tid))
     yield* this.end(member, 'aborted', DecidedBy.itself)
   }
 
@@ -236,7 +234,7 @@ class Manager {
     return true
   }
 
-  private *force(member: Membership, type: number): Step<boolean> {
+  private *force(member: Membership, type: CommitRecord): Step<boolean> {
     const text = JSON.stringify([
       member.parent,
       member.serversOf(Participation.twoPhase),
@@ -249,7 +247,7 @@ class Manager {
     const agrees =
       (yield* this.collectVotes(member, requests)) &&
       (yield* this.force(member, CommitRecord.prepared))
-    yield* Notice(Kind.voted, branchOf(member.tid), agrees ? Vote.yes : Vote.no)
+    yield* Emit('voted', { vote: agrees ? 'yes' : 'no' }, branchOf(member.tid))
     if (!agrees) {
       yield* this.end(member, 'aborted', DecidedBy.itself)
       return Request.no
@@ -260,7 +258,7 @@ class Manager {
   }
 
   private *coordinate(member: Membership, requests: number): Step {
-    yield* Notice(Kind.commitBegun, branchOf(member.tid), member.voters.length)
+    yield* Emit('commitBegun', { participants: member.voters.length }, branchOf(member.tid))
     const commits =
       (yield* this.collectVotes(member, requests)) &&
       (!member.isRecoverable || (yield* this.force(member, CommitRecord.commit)))
@@ -323,7 +321,7 @@ class Manager {
     code: number,
     text = String(member.subordinates.get(to)?.requests),
   ): Step<number | undefined> {
-    yield* Emit(Kind.managerCalled, null, { process: to }, member.tid)
+    yield* Emit('managerCalled', { subordinate: to, transaction: member.tid })
     return (yield* Send(to, message(code, member.tid, text))).message?.code
   }
 }

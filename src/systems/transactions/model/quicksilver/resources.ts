@@ -13,7 +13,6 @@ import {
   Send,
   Show,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Participation } from '../../records.ts'
 import { beginAt, endAt } from '../commitment/client-calls.ts'
 import type { Tid } from '../commitment/transaction.ts'
@@ -64,7 +63,7 @@ export class ResourceServer {
       if (code === Request.endTransaction) yield* this.release(tid, text === 'committed')
       else if (code === Request.restoreUpdate) yield* this.hold(tid)
       else if (code === Request.prepare) {
-        yield* Emit(Kind.serverVoted, null, tid)
+        yield* Emit('serverVoted', { transaction: tid })
         result = this.holders.has(tid) ? Request.yes : Request.no
       } else if (code !== Request.acquire || !(yield* this.acquire(from, tid)))
         result = Result.refused
@@ -89,7 +88,7 @@ export class ResourceServer {
   private *hold(tid: Tid): Step {
     if (this.ended.has(tid)) return
     this.holders.add(tid)
-    yield* Emit(Kind.resourceHeld, null, tid, this.options.resource)
+    yield* Emit('resourceHeld', { transaction: tid, resource: this.options.resource })
   }
 
   /** Recovery also sends this, to redo committed updates. */
@@ -98,7 +97,7 @@ export class ResourceServer {
     if (isCommit && participation === Participation.twoPhase && !this.ended.has(tid))
       yield* Show('updates applied', ++this.updates)
     this.ended.add(tid)
-    if (this.holders.delete(tid)) yield* Emit(Kind.resourceReleased, null, tid, resource)
+    if (this.holders.delete(tid)) yield* Emit('resourceReleased', { transaction: tid, resource })
   }
 }
 
@@ -121,7 +120,7 @@ export function* resourceOwner(
     for (const server of servers) hasAll &&= yield* acquireFrom(locality, server, tid)
     if (hasAll) {
       yield* sleepUntil(firstNs + n * SESSION_NS + COMMIT_AT_NS)
-      yield* Emit(Kind.ownerCommits, null, tid)
+      yield* Emit('ownerCommits', { transaction: tid })
     }
     yield* endAt(manager, tid, hasAll, 0)
   }

@@ -1,7 +1,6 @@
 /** Writes dirty pages to the data disk in the background, committed or not (steal, no force). */
 
 import { DiskRead, DiskWrite, Emit, Fork, type Program, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import { numberBlock, readNumber } from '../number-server/number-blocks.ts'
 
@@ -46,7 +45,7 @@ export class BufferPool {
     for (let next = this.nextWritable(); next; next = this.nextWritable()) {
       const [page, { value }] = next
       this.dirty.delete(page)
-      yield* Emit(Kind.pageFlushBegun, null, page, value)
+      yield* Emit('pageFlushBegun', { page, value })
       yield* DiskWrite(page, numberBlock(value), DATA_DISK)
     }
     this.isWriting = false

@@ -1,7 +1,6 @@
 /** A participant's data under undo/redo logging. Each item is one page. */
 
 import { Emit, message, Reply, Result, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
 import type { Waiting } from '../commitment/locks.ts'
@@ -71,7 +70,7 @@ export class LoggingSite extends Site {
         return yield* refuse(from)
       branch.writes.set(item, Number(value))
       this.pool.put(pageOf(item), Number(value), this.log.lastAppended)
-      yield* Emit(Kind.pageUpdated, null, pageOf(item), this.log.lastAppended)
+      yield* Emit('pageUpdated', { page: pageOf(item), sequence: this.log.lastAppended })
     }
     yield* Reply(message(Result.ok, before, String(withSite(0, this.options.place))), from)
   }

@@ -11,7 +11,6 @@ import {
   Note,
   Result,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { USUAL_PLACE } from '../../../storage/model/log/log.ts'
 import { beginAt, endAt, itemKey, sendLocking } from '../commitment/client-calls.ts'
 import { countSites } from '../commitment/transaction.ts'
@@ -53,8 +52,8 @@ function* benchmarkClient({
       if (reply?.code !== Result.ok) break
       sites |= Number(reply.text)
       const access = `T${tid} ${itemKey(server, item)}`
-      yield* Emit(Kind.clientRead, null, reply.value, access)
-      if (place < writers) yield* Emit(Kind.clientWrote, null, tid, access)
+      yield* Emit('clientRead', { value: reply.value, access })
+      if (place < writers) yield* Emit('clientWrote', { value: tid, access })
     }
     yield* endAt(manager, tid, countSites(sites) === participants.length, sites)
   }

@@ -1,8 +1,7 @@
 /** A multithreaded coordinator for every commit variant. It really forgets, so a wrong presumption does harm. */
 
 import type { Program, Step } from '../../../../kernel/api.ts'
-import { Delay, Fork, Note, Notice, ReceiveDatagram } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
+import { Delay, Emit, Fork, Note, ReceiveDatagram } from '../../../../kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
 import { Answers } from '../commitment/ask-all.ts'
@@ -128,7 +127,7 @@ class VariantCoordinator extends Coordinator {
   /** Presumed nothing also aborts what was undecided at a crash. */
   protected override *presume(tid: Tid): Step<number> {
     const commit = this.settings.variant.presumes === 'commit'
-    yield* Notice(Kind.outcomePresumed, branchOf(tid), commit ? 1 : 0)
+    yield* Emit('outcomePresumed', { decision: commit ? 'commit' : 'abort' }, branchOf(tid))
     return commit ? Request.committed : Request.aborted
   }
 }

@@ -3,17 +3,16 @@
 import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
 import {
   Delay,
+  Emit,
   Fork,
   logicalHostOf,
   message,
   Note,
-  Notice,
   Receive,
   ReceiveDatagram,
   Reply,
   Send,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { DecidedBy } from '../../records.ts'
 import { type ParticipantOptions, serveParticipant } from '../commitment/participant.ts'
@@ -140,7 +139,7 @@ class VariantParticipant {
 
   private *inquire(tid: Tid): Step {
     const { options } = this
-    yield* Notice(Kind.inquired, branchOf(tid), { process: options.coordinator })
+    yield* Emit('inquired', { recipient: options.coordinator }, branchOf(tid))
     const { message: reply } = yield* Send(options.coordinator, message(Request.inquire, tid))
     const branch = this.site.branches.get(tid)
     if (!branch) return
