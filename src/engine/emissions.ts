@@ -1,10 +1,9 @@
 /**
- * What a run tells of itself: every emission goes into the fingerprint first, then into the trace if the level
- * keeps it, then to the folds.
+ * A run's output. Each record goes to the fingerprint, then to the trace if the recording level keeps it, and then to
+ * the folds.
  *
- * `cause` is ambient: an event begins with the cause it was scheduled under, and each record emitted on the way
- * becomes the cause of what follows. A record that the level leaves out does not, so that its effects relink to
- * the nearest recorded ancestor.
+ * `cause` is implicit: an event starts with the cause that it was scheduled under, and each record becomes the cause of
+ * what follows. A record that the level omits does not, so its effects link to the nearest recorded ancestor.
  */
 import type { EntityType } from '../trace/entities.ts'
 import { CHANGE, fieldInfo } from '../trace/fields.ts'
@@ -24,13 +23,13 @@ import { contentHash } from './content-hash.ts'
 import { EntityTable } from './entity-table.ts'
 import { Fingerprint } from './fingerprint.ts'
 
-/** Kinds and fields are small numbers: what is asked of them for every record is looked up in tables. */
+/** Kinds and fields are small integers, so their properties are looked up in tables on the hot path. */
 const FIELDS = 256
 const KINDS = CHANGE + FIELDS
 /** State changes are hashed with the offset that released fingerprints use. */
 const HASHED_CHANGE = 0x1000
 
-/** Summaries keep what a process or a user could tell of, not what the cable saw. */
+/** Summaries keep the transaction and message layers, and omit the lower ones. */
 const IN_SUMMARY = Uint8Array.from({ length: KINDS }, (_, kind) => {
   const layer = kind >= CHANGE ? fieldInfo(kind - CHANGE)?.layer : kindInfo(kind)?.layer
   return layer === 'transaction' || layer === 'message' ? 1 : 0
@@ -55,16 +54,16 @@ export class Emissions {
   readonly entities: EntityTable
   readonly fingerprint = new Fingerprint()
   readonly level: RecordingLevel
-  /** Somebody will read what packets and messages looked like, byte for byte. */
+  /** Whether the bytes of packets and messages are recorded for the inspector. */
   readonly keepsBytes: boolean
   private readonly writer: TraceWriter | null
   /** For each kind, 1 where the level keeps it. */
   private readonly kept: Uint8Array
   private readonly strings = new Map<string, number>()
-  /** The same by their ids. */
+  /** The interned strings, by id. */
   private readonly texts: string[] = []
   private readonly folds: (Fold[] | undefined)[] = new Array(KINDS).fill(undefined)
-  /** Entities up to here are checkers: who watches a run is not in its fingerprint. */
+  /** The number of entities that belong to the run and its checkers. They are left out of the fingerprint. */
   private watchers = 0
   private readonly emission = new RecordView(this)
 
@@ -77,7 +76,7 @@ export class Emissions {
     this.entities = new EntityTable(keepNames || level !== 'nothing')
   }
 
-  /** All entities so far are the run's own and its watchers': the fingerprint numbers the others from here. */
+  /** Call this once the checkers exist, so that adding a check does not change the fingerprint. */
   fingerprintFromHere(): void {
     this.watchers = this.entities.count
   }
@@ -88,7 +87,7 @@ export class Emissions {
     return id
   }
 
-  /** The id of a string, the same at every level, so that folds may compare stages by number. */
+  /** Interns a string. Ids are the same at every recording level, so folds can compare stages by number. */
   string(value: string): number {
     if (this.writer) return this.writer.string(value)
     let id = this.strings.get(value)
@@ -138,12 +137,12 @@ export class Emissions {
     return this.emit(kind, entity, a, encodeColumn(kind, 'b', values, this, ENCODER), because, span)
   }
 
-  /** Goes on with the history of an earlier record, if the level kept it: what follows is its doing. */
+  /** Makes an earlier record the cause of what follows, if the level kept it. */
   follow(record: RecordIndex): void {
     if (record !== NONE) this.cause = record
   }
 
-  /** Emits a change of state; the cause of what follows stays what it was. */
+  /** Records a state change, leaving the current cause unchanged. */
   change(
     entity: EntityId,
     field: number,
@@ -157,19 +156,19 @@ export class Emissions {
     return this.write(CHANGE + field, entity, from, to, because, NONE)
   }
 
-  /** The first value that a field has: there is none before it to come from. */
+  /** Records a field's initial value. */
   begin(entity: EntityId, field: number, value: number): RecordIndex {
     this.fingerprint.mix(field)
     this.fingerprint.mix(this.significant(field, value))
     return this.write(CHANGE + field, entity, value, value, NONE, NONE)
   }
 
-  /** An entity's number as it would be with nobody watching; 0 for the run and its watchers. */
+  /** An entity's number as if there were no checkers, or 0 for the run and its checkers. */
   private unwatched(entity: EntityId): number {
     return entity < this.watchers ? 0 : entity - this.watchers + 1
   }
 
-  /** A value, less what the watchers' entities and sentences did to its number. */
+  /** The value to hash. Entity and string ids depend on the checkers, so that influence is removed. */
   private significant(field: number, value: number): number {
     const type = VALUE_TYPE[field]
     if (type === VALUE.text) return 0
@@ -224,7 +223,7 @@ export class Emissions {
     }
   }
 
-  /** A record that is no part of the run: what a checker found. It is in no fingerprint and no fold. */
+  /** Records a checker's finding. It is not part of the run, so neither the fingerprint nor the folds see it. */
   report(kind: number, entity: EntityId, b: number, because: RecordIndex, a = 0): void {
     this.writer?.record(this.now, kind, entity, this.cause, because, NONE, a, b)
   }

@@ -47,7 +47,7 @@ function memoryLost(kernel: Kernel): void {
   kernel.groups.clear()
   kernel.names.clear()
   forgetEnvironments(kernel)
-  kernel.gathering.clear()
+  kernel.reassemblies.clear()
   kernel.addresses.clear()
   kernel.bindings.clear()
   kernel.incarnations.clear()

@@ -20,7 +20,7 @@ import type { Process, ProcessSpec } from './process/process.ts'
 import type { Scope } from './process/system-calls.ts'
 import type { Things } from './process/things.ts'
 import { AlienPool } from './v/aliens.ts'
-import type { Gathering } from './v/datagrams.ts'
+import type { Reassembly } from './v/datagrams.ts'
 
 const GUEST_BOOT = 1
 
@@ -96,7 +96,7 @@ export class Kernel {
   /** Logical host → the highest boot number seen. */
   readonly incarnations = new Map<number, number>()
   /** Datagrams being reassembled, by sender. */
-  readonly gathering = new Map<Pid, Gathering>()
+  readonly reassemblies = new Map<Pid, Reassembly>()
   /** The objects that services on this host show in the trace. */
   readonly things: Things = new Map()
   /**

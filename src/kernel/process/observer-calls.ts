@@ -1,6 +1,6 @@
 /**
- * System calls that cost nothing and tell an observer what a program is about: a span of its work, from its
- * beginning to its end, and what happens in it. No kernel decides anything by them.
+ * System calls with which a program writes events and spans to the trace. They take no time, and no kernel decision
+ * depends on them.
  */
 import { contentHash } from '../../engine/content-hash.ts'
 import { type Outcome, SystemCall } from '../../engine/program.ts'
@@ -19,12 +19,12 @@ import type { Pid } from './pid.ts'
 import type { Process } from './process.ts'
 import { known, type Thing } from './things.ts'
 
-/** A span that is open: its entity in the trace, and the record that opened it. */
+/** An open span: its entity and its opening record. */
 export interface Shown {
   readonly entity: EntityId
   readonly open: RecordIndex
 }
-/** A number, a text, or bytes, of which the hash is told as a whole block of the first disk has it. */
+/** A column's value. Bytes are padded to a block of the first disk and recorded as their hash. */
 export type Telling = number | string | Uint8Array
 
 export class OpenSpanCall extends SystemCall<Shown> {
@@ -33,7 +33,7 @@ export class OpenSpanCall extends SystemCall<Shown> {
   readonly a: Telling
   readonly b: Telling
   readonly type: EntityType
-  /** Follows the name; 0: how many of that name the process has had. */
+  /** The suffix of the name, or 0 to count the process's spans of that name. */
   readonly number: number
   constructor(
     kind: number,
@@ -201,7 +201,7 @@ export function OpenSpan(
 ): OpenSpanCall {
   return new OpenSpanCall(kind, name, a, b, type, number)
 }
-/** Something happens in a span. */
+/** Records an event within a span. */
 export function Mark(span: Shown, kind: number, a: Telling = 0, b: Telling = 0): MarkCall {
   return new MarkCall(span, kind, a, b)
 }

@@ -163,22 +163,22 @@ function destroy(kernel: Kernel, process: Process, call: DestroyCall): Outcome {
   if (!victim) return { result: false }
   // Treated as remote, because it may migrate before it can be destroyed.
   if (victim.frozen) return destroyRemote(kernel, process, call)
-  // A program that destroys itself is running: it cannot be returned from, and it has no more to say.
+  // A running generator cannot be forced to return, so destroying itself counts as an exit.
   destroyProcess(kernel, victim, victim === process ? DestroyReason.exit : DestroyReason.destroyed)
   return { result: true }
 }
 
-// For the observer -----------------------------------------------------------------------------------
+// Trace output ---------------------------------------------------------------------------------------
 function show(kernel: Kernel, process: Process, call: ShowCall): Outcome {
   const { sim } = kernel
-  // A record holds whole numbers of 32 bits; any other is shown in its digits.
+  // A record holds 32-bit integers, so any other value is stored as text.
   const fits = call.value === (Number(call.value) | 0)
   const field = fits ? Field.value : Field.text
   const value = fits ? Number(call.value) : sim.string(String(call.value))
   const was = process.variables.get(call.variable)
   const entity = was?.entity ?? sim.entity(EntityType.variable, process.entity, call.variable)
   const before = was?.values[field] ?? value
-  // From words back to the number that it had is a change of the variable, though of no field.
+  // Switching from text back to the previous number changes the variable but no field, so it needs its own record.
   if (before === value && was?.field !== field) sim.begin(entity, field, value)
   else sim.change(entity, field, before, value)
   process.variables.set(call.variable, {

@@ -1,7 +1,7 @@
 /**
- * What services keep on a machine, for the observer alone: a log, a lock, a transaction's part there. It belongs to
- * the machine and not to a process, so that what is on a disk is seen to outlive whoever wrote it; of what only
- * memory had, the machine's crash is told to say that it is gone. No kernel and no program decides anything by it.
+ * Objects that services show in the trace, such as a log, a lock or a transaction branch. They belong to the host, so
+ * that stable state visibly outlives the process that wrote it, while a crash resets volatile state. No kernel or
+ * program decision depends on them.
  */
 import { type Outcome, SystemCall } from '../../engine/program.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -17,13 +17,16 @@ export const THING_TYPES = {
 } as const
 export interface Thing {
   readonly type: keyof typeof THING_TYPES
-  /** Its name on this machine. */
+  /** Its name on this host. */
   readonly name: string
 }
 
-/** Of one machine: each thing's entity, and its fields as they were last told. */
-export type Things = Map<string, { readonly entity: EntityId; readonly fields: Map<number, Told> }>
-interface Told {
+/** One host's objects, each with its entity and the last recorded value of each field. */
+export type Things = Map<
+  string,
+  { readonly entity: EntityId; readonly fields: Map<number, FieldState> }
+>
+interface FieldState {
   value: number
   lost: number | null
 }
@@ -55,7 +58,7 @@ export class StateCall extends SystemCall<void> {
   }
 }
 
-/** For the observer: something happened to a thing of this machine. Costs nothing. */
+/** Records an event of one of this host's objects. */
 export function Notice(
   kind: number,
   about: Thing,
@@ -64,7 +67,7 @@ export function Notice(
 ): NoticeCall {
   return new NoticeCall(kind, about, a, b)
 }
-/** For the observer: a field of a thing of this machine. `lost`: what it is after a crash; null where that changes nothing. */
+/** Records a field of one of this host's objects. `lost` is its value after a crash, or null if it is stable. */
 export function State(
   about: Thing,
   field: number,
@@ -79,7 +82,7 @@ export function known(kernel: Kernel, { type, name }: Thing) {
   const before = kernel.things.get(key)
   if (before) return before
   const entity = kernel.sim.entity(THING_TYPES[type], kernel.host, name)
-  const thing = { entity, fields: new Map<number, Told>() }
+  const thing = { entity, fields: new Map<number, FieldState>() }
   kernel.things.set(key, thing)
   return thing
 }
@@ -94,19 +97,19 @@ export function notice(kernel: Kernel, { kind, about, a, b }: NoticeCall): Outco
 export function state(kernel: Kernel, { about, field, value, lost }: StateCall): Outcome {
   const { entity, fields } = known(kernel, about)
   const now = typeof value === 'number' ? value : known(kernel, value).entity
-  const told = fields.get(field)
-  if (told) kernel.sim.change(entity, field, told.value, now)
+  const last = fields.get(field)
+  if (last) kernel.sim.change(entity, field, last.value, now)
   else kernel.sim.begin(entity, field, now)
   fields.set(field, { value: now, lost })
   return { result: undefined }
 }
 
-/** Memory is gone, and what was only there with it. */
+/** Resets the volatile fields after a crash. */
 export function forgetThings(kernel: Kernel): void {
   for (const { entity, fields } of kernel.things.values())
-    for (const [field, told] of fields) {
-      if (told.lost === null) continue
-      kernel.sim.change(entity, field, told.value, told.lost)
-      told.value = told.lost
+    for (const [field, last] of fields) {
+      if (last.lost === null) continue
+      kernel.sim.change(entity, field, last.value, last.lost)
+      last.value = last.lost
     }
 }

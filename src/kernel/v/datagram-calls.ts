@@ -1,6 +1,6 @@
 /**
- * The system calls of one-way traffic, for protocols that do their own acknowledging: no V program of 1985 had
- * them. A datagram goes once, blocks nobody and is answered by nobody; it comes whole, or not at all.
+ * System calls for datagrams, which are our addition: V did not have them in 1985. A datagram is sent once, without
+ * blocking or a reply, and arrives whole or not at all.
  */
 import { SystemCall } from '../../engine/program.ts'
 import type { Pid } from '../process/pid.ts'
@@ -9,9 +9,9 @@ import type { Datagram } from './datagrams.ts'
 export { Emit, TellCall } from '../process/observer-calls.ts'
 
 export interface Taken {
-  /** Null where none came in time. */
+  /** Null on a timeout. */
   readonly datagram: { readonly from: Pid; readonly content: Datagram } | null
-  /** The machine’s clock at the return, ns. */
+  /** The time at which the call returned, ns. */
   readonly time: number
 }
 
@@ -41,15 +41,15 @@ export class LogCall extends SystemCall<void> {
   }
 }
 
-/** Sends to one process, or once to all members of a group but the caller; comes back when the kernel has it. */
+/** Sends to one process, or to every member of a group except the caller. Returns once the kernel has the datagram. */
 export function Transmit(to: Pid, datagram: Datagram): TransmitCall {
   return new TransmitCall(to, datagram)
 }
-/** The next datagram, in order of arrival; waits at most `timeoutNs`, which may be infinite. */
+/** Returns the oldest queued datagram, or waits for one for at most `timeoutNs`, which may be infinite. */
 export function ReceiveDatagram(timeoutNs: number): ReceiveDatagramCall {
   return new ReceiveDatagramCall(timeoutNs)
 }
-/** For the observer: the program has delivered `text` as number `place` of its log, from 1. */
+/** Records that the program has delivered `text` at position `place` of its log, counting from 1. */
 export function Log(place: number, text: string): LogCall {
   return new LogCall(place, text)
 }

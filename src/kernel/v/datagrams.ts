@@ -1,6 +1,6 @@
 /**
- * Datagrams: one-way packets for protocols above this kernel that number, acknowledge and repeat for themselves.
- * The kernel cuts a long one into frames and puts it together again; what misses a frame is never seen.
+ * Datagrams are one-way packets for protocols that do their own sequencing, acknowledgement and retransmission. The
+ * kernel fragments and reassembles long ones, and drops a datagram if any fragment is lost.
  */
 import type { Outcome } from '../../engine/program.ts'
 import { NO_EVENT } from '../../engine/simulation.ts'
@@ -26,10 +26,10 @@ import { transmit } from './transmit.ts'
 
 export interface Datagram {
   readonly type: DatagramType
-  /** The protocol’s own header, 4 bytes each on the wire. */
+  /** The protocol’s header fields, 4 bytes each on the wire. */
   readonly words: readonly number[]
   readonly text: string
-  /** Bytes beside them that nobody looks into. */
+  /** The size of further payload whose content is not modelled. */
   readonly filler: number
   readonly about: About
 }
@@ -37,10 +37,10 @@ export interface Delivered {
   readonly from: Pid
   readonly content: Datagram
 }
-/** Frames of a long datagram that are here, by sender: only of its latest. */
-export interface Gathering {
+/** The fragments received of a sender's latest datagram. */
+export interface Reassembly {
   readonly sequence: number
-  readonly have: Set<number>
+  readonly fragments: Set<number>
 }
 
 export function datagramBytes({ words, text, filler }: Datagram): number {
@@ -85,29 +85,30 @@ function trapped({ kernel, process, call }: Sending): void {
 export function onDatagram(kernel: Kernel, packet: Packet, frame: Frame): void {
   const { to, from, part } = packet
   const process = kernel.process(to)
-  const takers = isGroup(to) ? membersOf(kernel, to) : process ? [process] : []
+  const receivers = isGroup(to) ? membersOf(kernel, to) : process ? [process] : []
   const why = isGroup(to) ? IgnoreReason.noMember : IgnoreReason.noSuchProcess
-  if (takers.length === 0) return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, why)
+  if (receivers.length === 0)
+    return void kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, why)
   if (!part || !isWhole(kernel, packet)) return
   const { cause } = kernel.sim
-  for (const taker of takers) {
+  for (const receiver of receivers) {
     kernel.sim.cause = cause
-    arrived(kernel, taker, { from, content: part.datagram })
+    arrived(kernel, receiver, { from, content: part.datagram })
   }
 }
 
 function isWhole(kernel: Kernel, { from, sequence, argument }: Packet): boolean {
   const frames = argument % 0x10000
   if (frames === 1) return true
-  const known = kernel.gathering.get(from)
-  const now = known?.sequence === sequence ? known : { sequence, have: new Set<number>() }
-  kernel.gathering.set(from, now)
-  const before = now.have.size
-  now.have.add(argument)
-  return now.have.size === frames && before < frames
+  const known = kernel.reassemblies.get(from)
+  const now = known?.sequence === sequence ? known : { sequence, fragments: new Set<number>() }
+  kernel.reassemblies.set(from, now)
+  const before = now.fragments.size
+  now.fragments.add(argument)
+  return now.fragments.size === frames && before < frames
 }
 
-/** Datagrams that may wait for a program that does not take them (X). */
+/** The capacity of a process's datagram queue (a design choice). */
 const WAITING_MAX = 64
 
 function arrived(kernel: Kernel, process: Process, delivered: Delivered): void {
@@ -145,11 +146,11 @@ export function receiveDatagram(
 interface Waiting {
   readonly kernel: Kernel
   readonly process: Process
-  /** Its change of state when it began to wait. */
+  /** The record of the state change that began the wait. */
   readonly began: RecordIndex
 }
 
-/** What it does next, it does because nothing came in all that time; a message that comes has no such reason. */
+/** The start of the wait is recorded as the reason for what follows a timeout. */
 function timedOut({ kernel, process, began }: Waiting): void {
   if (process.dead || !process.takesDatagram) return
   process.takesDatagram = false
@@ -158,7 +159,7 @@ function timedOut({ kernel, process, began }: Waiting): void {
   wake(kernel, process, nothing)
 }
 
-/** Copy, then the scheduler, as for a message. */
+/** Charges a copy and a context switch, as Receive does. */
 function hand(kernel: Kernel, process: Process, delivered: Delivered): void {
   const { copyMessage } = kernel.costs
   kernel.cpu.kernel(costOf(copyMessage), copyMessage.name, () => {}, undefined)
@@ -169,7 +170,7 @@ function hand(kernel: Kernel, process: Process, delivered: Delivered): void {
   })
 }
 
-// For the observer -----------------------------------------------------------------------------------
+// Trace output ---------------------------------------------------------------------------------------
 export function log(kernel: Kernel, process: Process, { place, text }: LogCall): Outcome {
   kernel.sim.emit(Kind.logged, process.entity, place, kernel.sim.string(text))
   return { result: undefined }
