@@ -55,14 +55,14 @@ export function logBlock(
   return block
 }
 
-/** Null if the block is corrupt or does not start at record `first`. */
-export function readLogBlock(block: Uint8Array, first: number): readonly LogRecord[] | null {
+/** Null if the block is corrupt or, if `first` is given, does not start at that record. */
+export function readLogBlock(block: Uint8Array, first?: number): readonly LogRecord[] | null {
   const copy = block.slice()
   const view = new DataView(copy.buffer)
   if (copy.length < HEADER_BYTES || view.getUint16(0) !== MARK) return null
   const sum = view.getInt32(8)
   view.setInt32(8, 0)
-  if (view.getUint32(4) !== first || contentHash(copy) !== sum) return null
+  if ((first !== undefined && view.getUint32(4) !== first) || contentHash(copy) !== sum) return null
   const records: LogRecord[] = []
   let at = HEADER_BYTES
   for (let left = view.getUint16(2); left > 0; left--) {

@@ -24,23 +24,23 @@ export const USUAL_PLACE: LogPlace = { firstBlock: 0, blocks: 1024 }
 /** Describes a record for the trace. */
 export type DescribeRecord = (record: LogRecord) => string
 
-const LOG: Thing = { type: 'log', name: 'log' }
+export const LOG: Thing = { type: 'log', name: 'log' }
 
 export class Log {
   /** The records read during recovery. */
   readonly found: readonly LogRecord[]
-  private readonly place: LogPlace
-  private readonly blockBytes: number
-  private readonly describe: DescribeRecord
-  private nextBlock: number
+  protected readonly place: LogPlace
+  protected blockBytes: number
+  protected readonly describe: DescribeRecord
+  protected nextBlock: number
   /** Records with lower numbers are on the disk. */
-  private nextNumber: number
+  private nextNumber = 1
   /** Appended and not written. */
   private tail: LogRecord[] = []
   private shared: { readonly mutex: Semaphore; readonly groupNs: number } | null = null
   private hasFailed = false
 
-  private constructor(
+  protected constructor(
     place: LogPlace,
     blockBytes: number,
     describe: DescribeRecord,
@@ -52,7 +52,6 @@ export class Log {
     this.describe = describe
     this.found = found
     this.nextBlock = blocks
-    this.nextNumber = found.length + 1
   }
 
   /** Reads up to the first invalid block. Null without a disk. */
@@ -74,9 +73,15 @@ export class Log {
       }
     }
     if (blockBytes === 0) blockBytes = yield* sizeBehind(place, block)
-    yield* State(LOG, Field.logDurable, found.length, null)
-    yield* State(LOG, Field.logInMemory, 0, 0)
-    return new Log(place, blockBytes, describe, found, block)
+    const log = new Log(place, blockBytes, describe, found, block)
+    yield* log.opened()
+    return log
+  }
+
+  protected *opened(): Step {
+    this.nextNumber = this.found.length + 1
+    yield* State(LOG, Field.logDurable, this.found.length, null)
+    yield* this.show()
   }
 
   /** Buffers a record. Returns its number, or 0 if it is longer than a block. */
@@ -137,8 +142,7 @@ export class Log {
       const count = Math.min(upTo - this.lastDurable, fitting(this.tail, this.blockBytes))
       if (this.nextBlock >= this.place.blocks || count === 0) return false
       const block = logBlock(this.nextNumber, this.tail.slice(0, count), this.blockBytes)
-      const written = yield* DiskWrite(this.place.firstBlock + this.nextBlock, block)
-      if (written.status !== 'good') return false
+      if (!(yield* this.writeBlock(this.nextBlock, block))) return false
       this.nextBlock++
       this.nextNumber += count
       this.tail = this.tail.slice(count)
@@ -147,6 +151,10 @@ export class Log {
       yield* this.show()
     }
     return true
+  }
+
+  protected *writeBlock(block: number, bytes: Uint8Array): Step<boolean> {
+    return (yield* DiskWrite(this.place.firstBlock + block, bytes)).status === 'good'
   }
 
   private *show(): Step {

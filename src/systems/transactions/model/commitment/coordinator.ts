@@ -3,7 +3,7 @@
  * with no record has aborted, so aborts are not logged.
  */
 
-import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Program, Received, Step } from '../../../../kernel/api.ts'
 import {
   Delay,
   Emit,
@@ -92,7 +92,7 @@ export class Coordinator {
   /** Several threads may run this if the log is shared. */
   *serve(): Program {
     for (;;) {
-      const { from, message: request } = yield* Receive()
+      const { from, message: request } = yield* this.receive()
       const { code, value: tid, text } = request
       if (code === Request.begin) yield* this.begin(from)
       else if (code === Request.commit || code === Request.abortNow) yield* this.end(from, request)
@@ -103,6 +103,11 @@ export class Coordinator {
         yield* Reply(message(Result.ok), from)
       } else yield* Reply(message(Result.refused), from)
     }
+  }
+
+  /** A subclass serves requests of its own here. */
+  protected *receive(): Step<Received> {
+    return yield* Receive()
   }
 
   private *begin(from: Pid): Step {

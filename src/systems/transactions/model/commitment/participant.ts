@@ -48,7 +48,10 @@ const ITEMS: SiteKind = { create: (log) => new Site(log), describe: recordInWord
 export function* participant(options: ParticipantOptions, kind: SiteKind = ITEMS): Program {
   const log = yield* Log.open(kind.describe, { firstBlock: 0, blocks: options.logBlocks })
   if (!log) return yield* Note('There is no disk for the log.')
-  const site = kind.create(log)
+  yield* runSite(kind.create(log), options)
+}
+
+export function* runSite(site: Site, options: ParticipantOptions): Program {
   yield* site.recover()
   if (options.group !== NO_PROCESS) yield* JoinGroup(options.group)
   /** The watcher handles one transaction at a time. */
