@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
-import { defaultTuple, runScenario } from '../src/runner/run.ts'
+import { defaultInputs, runScenario } from '../src/runner/run.ts'
 import { exchange } from '../src/testing/trial.ts'
 import { Field } from '../src/trace/fields.ts'
 import type { Chunk } from '../src/trace/record.ts'
@@ -64,7 +64,7 @@ function exchangeCost(workload: Workload): void {
   const ratios = Array.from({ length: ROUNDS }, () => {
     const bare = cpuTime(() => pholdBare(workload, ENTITIES, EVENTS))
     const kernel = cpuTime(() =>
-      runScenario(document, defaultTuple(document), { level: 'nothing' }),
+      runScenario(document, defaultInputs(document), { level: 'nothing' }),
     )
     return kernel / EXCHANGES / (bare / EVENTS)
   })
@@ -137,12 +137,12 @@ function exchanges(): void {
   let chunks: Chunk[] = []
   let records = 0
   const { unrecorded, recorded } = speeds(EXCHANGES, {
-    unrecorded: () => void runScenario(document, defaultTuple(document), { level: 'nothing' }),
+    unrecorded: () => void runScenario(document, defaultInputs(document), { level: 'nothing' }),
     recorded: () => {
       chunks = []
       const sink = { chunk: (chunk: Chunk) => void chunks.push(chunk) }
-      const tuple = defaultTuple(document)
-      records = runScenario(document, tuple, { level: 'everything' }, sink).records
+      const inputs = defaultInputs(document)
+      records = runScenario(document, inputs, { level: 'everything' }, sink).records
     },
   })
   row('V exchanges, not recorded: exchanges/s', whole(median(unrecorded)))

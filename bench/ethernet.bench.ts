@@ -1,6 +1,6 @@
 /** A loaded Ethernet, not recorded: simulated time per real time, and per CPU time, which other load affects less. */
 import type { TrafficPart } from '../src/document/document.ts'
-import { defaultTuple, runScenario } from '../src/runner/run.ts'
+import { defaultInputs, runScenario } from '../src/runner/run.ts'
 import { room } from '../src/testing/trial.ts'
 import { median, row } from './statistics.ts'
 
@@ -47,7 +47,7 @@ export default function bench(): void {
     for (let round = 0; round < ROUNDS; round++) {
       const start = performance.now()
       const startCpu = cpuMs()
-      const summary = runScenario(document, defaultTuple(document), { level: 'nothing' })
+      const summary = runScenario(document, defaultInputs(document), { level: 'nothing' })
       const simulatedMs = summary.simulatedNs / 1e6
       wall.push(simulatedMs / (performance.now() - start))
       cpu.push(simulatedMs / (cpuMs() - startCpu))

@@ -1,6 +1,6 @@
 /** The headless make of ten thousand objects on 256 machines, with a bare heap before and after each run. */
 
-import { defaultTuple, runScenario } from '../src/runner/run.ts'
+import { defaultInputs, runScenario } from '../src/runner/run.ts'
 import { largeMake } from '../src/testing/large-make.ts'
 import { pholdBare } from './models/phold.ts'
 import { Workload } from './models/workload.ts'
@@ -23,7 +23,7 @@ export default function bench(): void {
   for (let round = 0; round < ROUNDS; round++) {
     const before = bare()
     const ms = time(() => {
-      events = runScenario(document, defaultTuple(document), { level: 'everything' }).events
+      events = runScenario(document, defaultInputs(document), { level: 'everything' }).events
     })
     took.push(ms / 1000)
     ratios.push(events / ms / ((2 * EVENTS) / (before + bare())))

@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '../src/document/document.ts'
 import { library } from '../src/registry/catalogue.ts'
 import { trial } from '../src/testing/trial.ts'
 import { Kind } from '../src/trace/kinds.ts'
-import type { RunTuple } from '../src/trace/tuple.ts'
+import type { RunInputs } from '../src/trace/run-inputs.ts'
 import { cpuTime, median, row } from './statistics.ts'
 
 const GOAL = 1.5
@@ -29,10 +29,10 @@ function liveBytes(): number {
 }
 
 /** What is alive at the last record and freed afterwards, which leaves out code compiled during the run. */
-function bytesPerEvent(document: ScenarioDocument, switches: RunTuple['switches']): number {
+function bytesPerEvent(document: ScenarioDocument, parameters: RunInputs['parameters']): number {
   let bytes = 0
   const run = (): number =>
-    trial(document, { switches }, 'everything', {
+    trial(document, { parameters }, 'everything', {
       derived: false,
       observer: (context) =>
         context.observe([Kind.runEnd], () => {
@@ -64,11 +64,11 @@ export default async function scale(): Promise<void> {
   for (const document of library) {
     const larger = module.SETTINGS.get(document.id)?.scale
     if (!larger || (only && !only.includes(document.id))) continue
-    const run = (switches: RunTuple['switches']): number =>
-      trial(document, { switches }, 'everything', { derived: false }).summary.events
+    const run = (parameters: RunInputs['parameters']): number =>
+      trial(document, { parameters }, 'everything', { derived: false }).summary.events
     const events = run(larger) / run({})
-    const memoryOf = (switches: RunTuple['switches']): number =>
-      median(Array.from({ length: ROUNDS }, () => bytesPerEvent(document, switches)))
+    const memoryOf = (parameters: RunInputs['parameters']): number =>
+      median(Array.from({ length: ROUNDS }, () => bytesPerEvent(document, parameters)))
     const ratios = [
       timeRatio(
         () => run({}),

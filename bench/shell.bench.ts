@@ -1,7 +1,7 @@
 // The whole system: a late command costs no more than an early one, and a larger system no more per event.
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { defaultTuple, runScenario } from '../src/runner/run.ts'
+import { defaultInputs, runScenario } from '../src/runner/run.ts'
 import { wholeSystem } from '../src/systems/shell/scenarios/whole-system/document.ts'
 import { continuedSession } from '../src/testing/shell/continued.ts'
 import { typed } from '../src/testing/shell/session.ts'
@@ -42,9 +42,9 @@ function build(pool) {
     '%.o: parse.c ; cc -c -o $@ $<',
   ]
   const lines = [...makefile.map((line) => `echo '${line}' >> big`), `make -f big -j${pool / 2}`]
-  const tuple = {
-    ...defaultTuple(wholeSystem),
-    switches: { pool, tour: 'off' },
+  const inputs = {
+    ...defaultInputs(wholeSystem),
+    parameters: { pool, tour: 'off' },
     interventions: lines.map((line) => typed(1, line)),
   }
   const kept = []
@@ -52,7 +52,7 @@ function build(pool) {
   const before = usedBytes()
   const ms = time(() =>
     keep(
-      runScenario(wholeSystem, tuple, { level: 'everything' }, { chunk: keep, resumable: keep }),
+      runScenario(wholeSystem, inputs, { level: 'everything' }, { chunk: keep, resumable: keep }),
     ),
   )
   const bytes = usedBytes() - before

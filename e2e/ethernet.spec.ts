@@ -33,7 +33,7 @@ test('a chosen backoff changes the run and appears as the root cause', async ({ 
   await slots.press('Enter')
   await expect(app.fingerprint).not.toHaveText(before ?? '')
   await expect
-    .poll(() => decodeLink(new URL(page.url()).hash).state?.tuple.interventions)
+    .poll(() => decodeLink(new URL(page.url()).hash).state?.inputs.interventions)
     .toMatchObject([{ action: 'pin', target: 'S1' }])
   // On to the backoff of S1, and why it was so long.
   await app.stage

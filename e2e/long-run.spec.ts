@@ -5,9 +5,9 @@ import { expect, test } from './page.ts'
 
 test('a long benchmark shows progress and can be cancelled', async ({ app, page }) => {
   const { id: scenario, revision } = libraryDocument('andrew-or-nfs')
-  const link = (switches) =>
+  const link = (parameters) =>
     encodeLink({
-      tuple: { scenario, revision, switches, seed: 1, interventions: [] },
+      inputs: { scenario, revision, parameters, seed: 1, interventions: [] },
       cursor: { time: 0, ordinal: -1 },
       selection: null,
       view: USUAL_VIEW,

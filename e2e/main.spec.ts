@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { libraryDocument } from '../src/registry/catalogue.ts'
-import { defaultTuple, runScenario } from '../src/runner/run.ts'
+import { defaultInputs, runScenario } from '../src/runner/run.ts'
 import { expect, test } from './page.ts'
 
 const REGIONS = ['Stage', 'Timeline', 'Story', 'Inspector', 'Transport']
@@ -28,7 +28,7 @@ test('a scenario from the gallery: every region, and the fingerprint of the head
   for (const name of REGIONS) await expect(app.page.getByRole('region', { name })).toBeVisible()
   const document = libraryDocument('message-exchange')
   if (!document) throw new Error('The library has no message-exchange.')
-  const summary = runScenario(document, defaultTuple(document), { level: 'nothing' })
+  const summary = runScenario(document, defaultInputs(document), { level: 'nothing' })
   await expect(app.fingerprint).toHaveText(summary.fingerprint)
 })
 

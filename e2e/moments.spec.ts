@@ -7,7 +7,7 @@ import { type AppPage, expect, test } from './page.ts'
 
 interface Row {
   readonly title: string
-  readonly beat: string
+  readonly storyStep: string
   readonly link: string
 }
 
@@ -25,20 +25,22 @@ test('the list has a row for each scenario', () => {
 const AT_A_TIME = 9
 for (let first = 0; first < rows.length; first += AT_A_TIME) {
   const some = rows.slice(first, first + AT_A_TIME)
-  test(`opened at their instants: ${some.map(({ beat }) => beat).join(', ')}`, async ({ app }) => {
+  test(`opened at their instants: ${some.map(({ storyStep }) => storyStep).join(', ')}`, async ({
+    app,
+  }) => {
     for (const row of some) await test.step(row.title, () => opens(app, row))
   })
 }
 
-async function opens(app: AppPage, { title, beat, link }: Row): Promise<void> {
+async function opens(app: AppPage, { title, storyStep, link }: Row): Promise<void> {
   const { page, story } = app
   await app.open(link)
   await expect(page.getByRole('heading', { level: 1, name: title })).toBeVisible()
   await app.settled()
   const decoded = decodeLink(`#${link}`)
   if (!decoded.ok) throw new Error(decoded.sentence)
-  if (decoded.state.tuple.interventions.length === 0)
-    await expect(story.getByRole('heading', { level: 2, name: beat })).toBeVisible()
+  if (decoded.state.inputs.interventions.length === 0)
+    await expect(story.getByRole('heading', { level: 2, name: storyStep })).toBeVisible()
   await app.details()
   const { figure } = clock(decoded.state.cursor.time)
   await expect(page.getByRole('timer', { name: 'Time' })).toContainText(figure)

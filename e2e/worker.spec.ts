@@ -5,7 +5,7 @@ import { expect, test } from './page.ts'
 
 const revision = libraryDocument('message-exchange')?.revision ?? 1
 const LINK = encodeLink({
-  tuple: { scenario: 'message-exchange', revision, switches: {}, seed: 1, interventions: [] },
+  inputs: { scenario: 'message-exchange', revision, parameters: {}, seed: 1, interventions: [] },
   cursor: { time: 1_000_000, ordinal: -1 },
   selection: null,
   view: USUAL_VIEW,

@@ -61,7 +61,9 @@ function checkCommands({ folder, bin, json }) {
 
 /** The page, the command and, unless the revision was raised, the release must agree on the fingerprint. */
 async function play(browser, url, { id, revision, title }, fingerprint) {
-  const pinned = released.find(({ tuple }) => tuple.scenario === id && tuple.revision === revision)
+  const pinned = released.find(
+    ({ inputs }) => inputs.scenario === id && inputs.revision === revision,
+  )
   if (pinned) assert.equal(fingerprint, pinned.fingerprint, id)
   const page = await browser.newPage({ reducedMotion: 'reduce' })
   const errors = []

@@ -11,8 +11,8 @@ test('each example of a record is one that a run has', () => {
   const [, json = ''] = /```json\n([\s\S]*?)```/.exec(section) ?? []
   const examples: readonly RecordPredicate[] = JSON.parse(json)
   expect(examples.length).toBeGreaterThan(0)
-  const beat = { title: 'A beat', text: 'It begins.' }
-  const story = examples.map((at, i) => ({ id: `beat-${i}`, at, ...beat }))
+  const step = { title: 'A beat', text: 'It begins.' }
+  const story = examples.map((at, i) => ({ id: `beat-${i}`, at, ...step }))
   const document = { ...exchange(5), story }
   expect(loadDocument(document, { hosts: HOST_LIMITS.link })).toMatchObject({ ok: true })
   const crash = { time: 8_000_000, action: 'crash', target: 'S' } as const

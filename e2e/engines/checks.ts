@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { preview } from 'vite'
-import { defaultTuple } from '../../src/document/default-tuple.ts'
+import { defaultInputs } from '../../src/document/default-inputs.ts'
 import { toldStory } from '../../src/document/told.ts'
 import { library, libraryDocument } from '../../src/registry/catalogue.ts'
 import { decodeLink } from '../../src/share/link.ts'
@@ -11,7 +11,7 @@ import { DRIVERS, until } from './drivers.ts'
 
 const Key = { pageDown: '\uE00F', home: '\uE011' }
 const lesson = libraryDocument('two-phase-commit')
-const inNode = (scenario, tuple) => trial(scenario, tuple, 'nothing').summary.fingerprint
+const inNode = (scenario, inputs) => trial(scenario, inputs, 'nothing').summary.fingerprint
 
 function inWorker(script, request) {
   window.simulator ??= new Worker(script)
@@ -86,12 +86,12 @@ const FLOW = {
     const link = await until('the link', () =>
       browser.evaluate(() => document.querySelector('.link-text')?.value),
     )
-    const { tuple } = decodeLink(new URL(link).hash).state
-    assert.notEqual(tuple.interventions.length, 0)
+    const { inputs } = decodeLink(new URL(link).hash).state
+    assert.notEqual(inputs.interventions.length, 0)
     await browser.goto('about:blank')
     await browser.goto(link)
     await click(browser, 'button', 'Details')
-    await find(browser, '[aria-label="Run checksum"]', inNode(lesson, tuple))
+    await find(browser, '[aria-label="Run checksum"]', inNode(lesson, inputs))
     await browser.press('v')
     await find(browser, '.wire canvas')
     await until('the canvases to be drawn at their size', () =>
@@ -122,7 +122,7 @@ async function testBrowser(name, browser, url, expected, record) {
       type: 'run',
       runId: i + 1,
       document: scenario,
-      tuple: defaultTuple(scenario),
+      inputs: defaultInputs(scenario),
       level: 'nothing',
     }
     const actual = await browser.evaluate(inWorker, script, request)

@@ -1,9 +1,9 @@
 /** What is done to a run from outside, in words. */
 import { Action } from '../trace/kinds.ts'
 import { NONE } from '../trace/record.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import type { Trace } from '../trace/trace.ts'
-import type { Intervention } from '../trace/tuple.ts'
-import { thingName } from './names.ts'
+import { entityTitle } from './names.ts'
 import { count, length } from './numbers.ts'
 
 const isOtherNetwork = (target: string): boolean => target.includes('network ')
@@ -45,8 +45,8 @@ export function acting(
 export function targetName(trace: Trace, target: string): string {
   const [name = '', tap] = target.split('@')
   const entity = trace.find(name)
-  const thing = entity === NONE ? name : thingName(trace, entity)
-  return tap ? `${thing} at ${tap}` : thing
+  const object = entity === NONE ? name : entityTitle(trace, entity)
+  return tap ? `${object} at ${tap}` : object
 }
 
 /** An intervention as its reader did it, or as the scenario does. */

@@ -44,7 +44,7 @@ test('a process that began again stays on the stage when it has ended', () => {
 })
 
 test('nothing waits in the queue of a dead server', () => {
-  const run = trial(MESSAGES, { ...fault(4.2, 'crash', 'S'), switches: { clients: 3 } })
+  const run = trial(MESSAGES, { ...fault(4.2, 'crash', 'S'), parameters: { clients: 3 } })
   const queue = (time: number) =>
     inspect(at(run, time), 'S.server')?.facts.find(({ term }) => term === 'queue')?.value
   expect([queue(4.19e6), queue(4.2e6)]).toEqual(['1 message', undefined])
@@ -62,12 +62,12 @@ test('to lose a frame is offered for just as long as it changes the run', () => 
 
 test.each([fault(0, 'cut', 'cable', 120), fault(0, 'corrupt', FRAME)])(
   'and not where it never arrives whole: %j',
-  (tuple) => {
-    expect(whatIf(at(trial(exchange(1), tuple), 750_000), FRAME)?.choices[0]?.vain).toMatch(/lost/)
+  (inputs) => {
+    expect(whatIf(at(trial(exchange(1), inputs), 750_000), FRAME)?.choices[0]?.vain).toMatch(/lost/)
   },
 )
 
-test('two futures do not part over what a checker notes', () => {
+test('two runs do not part over what a checker notes', () => {
   const [one, two] = [
     trial(MESSAGES),
     trial(MESSAGES, fault(0, 'duplicate', 'A.client/send3/SEND.1')),

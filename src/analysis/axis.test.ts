@@ -75,11 +75,11 @@ describe('silence', () => {
   })
 
   test('is kept where it is as regular as the beat', () => {
-    const beat = Array.from({ length: 20 }, (_, i) => ({
+    const step = Array.from({ length: 20 }, (_, i) => ({
       from: (i * 8 + 3) * ms,
       to: (i + 1) * 8 * ms,
     }))
-    expect(segmentsAround(beat, 0, 160 * ms)).toHaveLength(1)
+    expect(segmentsAround(step, 0, 160 * ms)).toHaveLength(1)
   })
 
   test('is not while a disk works', () => {

@@ -4,7 +4,7 @@ import { columnWord } from '../trace/columns.ts'
 import { CHANGE, Field, fieldInfo } from '../trace/fields.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
-import { capital, exchangeName, hostName, processName, thingName } from './names.ts'
+import { capital, entityTitle, exchangeName, hostName, processName } from './names.ts'
 import { count, length } from './numbers.ts'
 import { BRANCH_WORDS, COPY_STATE_WORDS } from './state-labels.ts'
 import { versionWord } from './version-name.ts'
@@ -56,7 +56,7 @@ const CPU_WORDS: Readonly<Record<string, string>> = {
 }
 
 type Say = (trace: Trace, index: RecordIndex, to: string) => string
-const whose = (trace: Trace, index: RecordIndex): string => thingName(trace, trace.entity(index))
+const whose = (trace: Trace, index: RecordIndex): string => entityTitle(trace, trace.entity(index))
 
 /** What a process did until just now, where it was to wait for so long and no longer. */
 function waited(trace: Trace, index: RecordIndex): string {
@@ -116,7 +116,9 @@ const WORDS: Readonly<Record<string, Say>> = {
     `${whose(t, i)}’s processor ${to === 'yes' ? '**has failed**' : 'is working'}.`,
   branchState: (t, i, to) => `${whose(t, i)} is now **${BRANCH_WORDS[to] ?? to}**.`,
   lockHolder: (t, i) =>
-    t.b(i) < 0 ? `${whose(t, i)} is free.` : `${whose(t, i)} is held for ${thingName(t, t.b(i))}.`,
+    t.b(i) < 0
+      ? `${whose(t, i)} is free.`
+      : `${whose(t, i)} is held for ${entityTitle(t, t.b(i))}.`,
   pagesWritten: (t, i, to) =>
     `${count(Number(to), 'page')} of ${whose(t, i)} ${to === '1' ? 'has' : 'have'} been written since they were copied.`,
   lockWaiters: (t, i, to) =>

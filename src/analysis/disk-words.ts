@@ -5,7 +5,7 @@ import { DiskEnd } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 import { diskIndexOf, labelAt } from './disks/disk-index.ts'
-import { thingName } from './names.ts'
+import { entityTitle } from './names.ts'
 import { count, length } from './numbers.ts'
 import type { Say, Told } from './told.ts'
 
@@ -54,25 +54,25 @@ type Disks =
 
 export const DISK_SENTENCES: Readonly<Record<Disks, Say>> = {
   diskQueued: (told) =>
-    `${thingName(told.trace, told.entity)} receives a request to ${access(told)}.`,
-  diskOpen: (told) => `${thingName(told.trace, told.entity)} starts to **${access(told)}**.`,
+    `${entityTitle(told.trace, told.entity)} receives a request to ${access(told)}.`,
+  diskOpen: (told) => `${entityTitle(told.trace, told.entity)} starts to **${access(told)}**.`,
   diskClose: ({ trace, index, entity, a }) => {
     const open = trace.span(index)
     const after = open === NONE ? '' : `, after ${length(trace.time(index) - trace.time(open))}`
-    return `${thingName(trace, entity)} ${ENDS[a] ?? 'completes the request'}${after}.`
+    return `${entityTitle(trace, entity)} ${ENDS[a] ?? 'completes the request'}${after}.`
   },
   diskDropped: (told) =>
-    `${thingName(told.trace, told.entity)} **loses** the request to ${access(told)}: it was still queued at the crash.`,
+    `${entityTitle(told.trace, told.entity)} **loses** the request to ${access(told)}: it was still queued at the crash.`,
   blockNamed: ({ trace, entity, a, b }) =>
-    `block ${a} of ${thingName(trace, trace.parentOf(entity))} is **${trace.string(b)}**.`,
+    `block ${a} of ${entityTitle(trace, trace.parentOf(entity))} is **${trace.string(b)}**.`,
   contentNamed: ({ trace, entity, b }) =>
-    `one possible content of ${thingName(trace, entity)} is labelled **${trace.string(b)}**.`,
+    `one possible content of ${entityTitle(trace, entity)} is labelled **${trace.string(b)}**.`,
   blockTorn: ({ trace, index, entity, a, b }) =>
-    `${blockName(trace, entity, a, index)} on ${thingName(trace, entity)} is **torn**: ${count(b, 'byte')} are new, the rest is not.`,
+    `${blockName(trace, entity, a, index)} on ${entityTitle(trace, entity)} is **torn**: ${count(b, 'byte')} are new, the rest is not.`,
   blockDecayed: ({ trace, index, entity, a }) =>
-    `${blockName(trace, entity, a, index)} on ${thingName(trace, entity)} **decays**: it now has a bad checksum.`,
+    `${blockName(trace, entity, a, index)} on ${entityTitle(trace, entity)} **decays**: it now has a bad checksum.`,
   diskLost: ({ trace, entity }) =>
-    `${thingName(trace, entity)} **fails**, and all its data is lost.`,
+    `${entityTitle(trace, entity)} **fails**, and all its data is lost.`,
   diskReplaced: ({ trace, entity }) =>
-    `${thingName(trace, entity)} is **replaced** with an empty disk.`,
+    `${entityTitle(trace, entity)} is **replaced** with an empty disk.`,
 }

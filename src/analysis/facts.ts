@@ -1,8 +1,8 @@
 /** Evaluates the facts that a lesson states about a finished run: premises of questions, conditions of outcomes. */
 import type { RecordPredicate } from '../trace/predicate.ts'
 import { NONE } from '../trace/record.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import type { Trace } from '../trace/trace.ts'
-import type { SwitchValue } from '../trace/tuple.ts'
 import { findRecord } from './matching.ts'
 import { type Metrics, passes } from './predictions.ts'
 
@@ -10,17 +10,17 @@ import { type Metrics, passes } from './predictions.ts'
 type Fact =
   | { readonly occurs: RecordPredicate }
   | { readonly never: RecordPredicate }
-  | { readonly switch: string; readonly is: string; readonly value: SwitchValue }
+  | { readonly switch: string; readonly is: string; readonly value: ParameterValue }
   | { readonly metric: string; readonly is: string; readonly value: string | number }
 
 interface FinishedRun {
   readonly trace: Trace
   readonly metrics: Metrics
   /** Including defaults. */
-  readonly parameters: Readonly<Record<string, SwitchValue>>
+  readonly parameters: Readonly<Record<string, ParameterValue>>
 }
 
-const comparable = (value: SwitchValue | undefined): string | number =>
+const comparable = (value: ParameterValue | undefined): string | number =>
   typeof value === 'number' ? value : String(value)
 
 export function isTrue(fact: Fact, { trace, metrics, parameters }: FinishedRun): boolean {

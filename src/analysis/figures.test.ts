@@ -92,7 +92,7 @@ test('a figure stands beside the run that it belongs to, and only there', () => 
   expect(row('10')).toMatchObject({ simulated: '', difference: '', when: 'clock 8' })
 })
 
-test('two futures’ metrics are told apart where they differ', () => {
+test('two runs’ metrics are told apart where they differ', () => {
   const rows = metricRows({ a: 1, b: 2 }, [{ name: 'b', label: 'Bees' }], { a: 1, b: 3 })
   expect(rows.map(({ label, differs }) => [label, differs])).toEqual([
     ['Bees', true],

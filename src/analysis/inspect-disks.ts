@@ -5,7 +5,7 @@ import { Kind } from '../trace/kinds.ts'
 import { BLOCK_WORDS } from './change-words.ts'
 import { blockLabel, contentWords } from './disk-words.ts'
 import { type Badge, changed, enumValue, type Fact, type Look, nothing } from './inspection.ts'
-import { capital, thingName } from './names.ts'
+import { capital, entityTitle } from './names.ts'
 import { count, moment } from './numbers.ts'
 import { provenanceLabel } from './provenance.ts'
 
@@ -22,7 +22,7 @@ export const lookDisk: Look = (at, entity) => {
       : null
   return {
     ...nothing,
-    title: capital(thingName(trace, entity)),
+    title: capital(entityTitle(trace, entity)),
     badge,
     facts: [
       { term: 'state', value: state, ...changed(at, entity, Field.diskState) },
@@ -58,7 +58,7 @@ export const lookBlock: Look = (at, entity) => {
       value: (BLOCK_WORDS[state] ?? state).replaceAll('**', ''),
       ...changed(at, entity, Field.blockState),
     },
-    { term: 'on', value: thingName(trace, trace.parentOf(entity)) },
+    { term: 'on', value: entityTitle(trace, trace.parentOf(entity)) },
   ]
   if (named !== undefined) {
     facts.push({ term: 'block', value: String(trace.a(named)) })
@@ -66,7 +66,7 @@ export const lookBlock: Look = (at, entity) => {
   }
   return {
     ...nothing,
-    title: capital(blockLabel(trace, entity, prefix) ?? thingName(trace, entity)),
+    title: capital(blockLabel(trace, entity, prefix) ?? entityTitle(trace, entity)),
     badge: state === 'good' ? null : { word: state, tone: 'loss' },
     facts,
   }

@@ -18,13 +18,13 @@ import { readStrip } from './byte-strip.ts'
 import { type Badge, type Fact, type Look, type Looked, nothing } from './inspection.ts'
 import {
   capital,
+  entityTitle,
   exchangeName,
   frameName,
   frameShort,
   hostName,
   packetType,
   processName,
-  thingName,
 } from './names.ts'
 import { count, grouped, length, moment } from './numbers.ts'
 import { groupAskedBy, groupOf } from './stage/sent-to.ts'
@@ -177,7 +177,7 @@ function retryFacts({ trace }: Looked, records: readonly RecordIndex[]): Fact[] 
 
 function receiverName({ trace }: Looked, receiver: EntityId): string {
   return trace.typeOf(receiver) === EntityType.group
-    ? thingName(trace, receiver)
+    ? entityTitle(trace, receiver)
     : processName(trace, receiver)
 }
 

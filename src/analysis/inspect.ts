@@ -22,7 +22,7 @@ import {
   type Looked,
   nothing,
 } from './inspection.ts'
-import { capital, exchangeName, processName, thingName } from './names.ts'
+import { capital, entityTitle, exchangeName, processName } from './names.ts'
 import { count, grouped, length, metresWords, moment } from './numbers.ts'
 import { servedBy } from './served.ts'
 import { acrossNs } from './signal.ts'
@@ -243,12 +243,12 @@ const lookTimer: Look = (at, timer) => {
       facts.push({ term: 'left', value: length(Math.max(0, trace.time(from) + duration - time)) })
     if (over) badge = { word: trace.a(close) === 1 ? 'expired' : 'cancelled', tone: 'plain' }
   }
-  return { ...nothing, title: capital(thingName(trace, timer)), badge, facts }
+  return { ...nothing, title: capital(entityTitle(trace, timer)), badge, facts }
 }
 
 const lookVariable: Look = (at, variable) => ({
   ...nothing,
-  title: capital(thingName(at.trace, variable)),
+  title: capital(entityTitle(at.trace, variable)),
   facts: variableFacts(at, variable),
 })
 
@@ -256,7 +256,7 @@ const lookAlien: Look = (at, alien) => {
   const stands = at.trace.value(alien, Field.alienFor, at.prefix)
   return {
     ...nothing,
-    title: capital(thingName(at.trace, alien)),
+    title: capital(entityTitle(at.trace, alien)),
     facts: [
       {
         term: 'state',
@@ -277,11 +277,12 @@ const lookCable: Look = ({ trace, setup, prefix, time }, cable) => {
   const now = trace
     .recordsOf(cable, 0, prefix)
     .findLast((i) => trace.kind(i) === Kind.cableCut || trace.kind(i) === Kind.cableHealed)
-  const isCut = now !== undefined && trace.kind(now) === Kind.cableCut && trace.time(now) <= time
+  const isPartitioned =
+    now !== undefined && trace.kind(now) === Kind.cableCut && trace.time(now) <= time
   return {
     ...nothing,
     title: setup.networks ? `Network ${name}` : 'The cable',
-    badge: isCut ? { word: 'cut', tone: 'loss' } : null,
+    badge: isPartitioned ? { word: 'cut', tone: 'loss' } : null,
     facts: [
       { term: 'kind', value: label },
       ...(kind === 'line' ? [] : [{ term: 'length', value: metresWords(metres) }]),
@@ -292,7 +293,7 @@ const lookCable: Look = ({ trace, setup, prefix, time }, cable) => {
 
 const lookAnything: Look = ({ trace }, entity) => ({
   ...nothing,
-  title: capital(thingName(trace, entity)),
+  title: capital(entityTitle(trace, entity)),
   facts: [],
 })
 

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../document/document.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { type Trial, trial } from '../testing/trial.ts'
-import type { SwitchValue } from '../trace/tuple.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import { compareInvariants } from './invariants.ts'
 
 const document = libraryDocument('lost-reply') as ScenarioDocument
 
-const run = (switches: Readonly<Record<string, SwitchValue>>): Trial =>
-  trial(document, { switches })
+const run = (parameters: Readonly<Record<string, ParameterValue>>): Trial =>
+  trial(document, { parameters })
 
 const states = (runs: Parameters<typeof compareInvariants>[0], id: string) =>
   compareInvariants(runs)

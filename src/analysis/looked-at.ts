@@ -1,16 +1,16 @@
-/** What a beat of a story looks at, in a run. */
+/** What a step of a story looks at, in a run. */
 import { EntityType } from '../trace/entities.ts'
 import { NONE } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
-import type { BeatPlace } from './beats.ts'
 import { findRecord } from './matching.ts'
+import type { StepPlace } from './story-steps.ts'
 
-export interface LookingBeat extends BeatPlace {
+export interface HighlightingStep extends StepPlace {
   readonly look?: readonly string[]
 }
 
-/** The first of it that is there; `*` is the process, or else the machine, that the beat happens to in this run. */
-export function lookedAt(trace: Trace, { at, look }: LookingBeat): string | undefined {
+/** The first of it that is there; `*` is the process, or else the machine, that the step happens to in this run. */
+export function lookedAt(trace: Trace, { at, look }: HighlightingStep): string | undefined {
   for (const name of look ?? []) {
     if (name !== '*') {
       if (trace.find(name) !== NONE) return name

@@ -1,4 +1,4 @@
-/** Finds the record that a predicate means: for beats, targets and search. */
+/** Finds the record that a predicate means: for steps, targets and search. */
 
 import { fieldOrColumn, fieldWord, type Names, namesOf } from '../trace/columns.ts'
 import { kindNumber, storedValue } from '../trace/named-record.ts'

@@ -88,14 +88,14 @@ describe('on a cable with repeaters', () => {
 })
 
 describe('two fronts', () => {
-  const line = { metres: 1000, nsPerMetre: 5, repeaters: [500], cuts: [] }
+  const line = { metres: 1000, nsPerMetre: 5, repeaters: [500], partitions: [] }
   const sent = (
     source: number,
     from: number,
-    cuts: { metre: number; from: number; to: number }[] = [],
+    partitions: { metre: number; from: number; to: number }[] = [],
   ) => {
     const signal = { source, from, to: from + 50_000, jamFrom: Number.POSITIVE_INFINITY }
-    return { ...signal, strips: stripsOf({ ...signal, repeaterNs: 2000 }, { ...line, cuts }) }
+    return { ...signal, strips: stripsOf({ ...signal, repeaterNs: 2000 }, { ...line, partitions }) }
   }
   const meet = (...[one, other]: ReturnType<typeof sent>[]) => {
     const its = one && other && meetOf(one, other, 5)
@@ -110,8 +110,8 @@ describe('two fronts', () => {
     expect(meet(sent(0, 0), sent(1000, 500))).toEqual([500, 3000])
   })
   test('do not meet where a cut is between them, nor where one has heard the other', () => {
-    const cuts = [{ metre: 250, from: 0, to: Number.POSITIVE_INFINITY }]
-    expect(meet(sent(0, 0, cuts), sent(1000, 500, cuts))).toBeUndefined()
+    const partitions = [{ metre: 250, from: 0, to: Number.POSITIVE_INFINITY }]
+    expect(meet(sent(0, 0, partitions), sent(1000, 500, partitions))).toBeUndefined()
     expect(meet(sent(0, 0), sent(1000, 7001))).toBeUndefined()
     expect(meet(sent(0, 0), sent(1000, 6999))).toEqual([1000, 7000])
   })

@@ -12,7 +12,7 @@ export interface MetricRow {
   readonly name: string
   readonly label: string
   readonly value: string
-  /** In the other future, when there is one. */
+  /** In the other run, when there is one. */
   readonly other: string | null
   readonly differs: boolean
 }
@@ -64,14 +64,14 @@ export interface FigureRow {
 export function figureRows(
   figures: readonly PublishedFigure[],
   metrics: Metrics | null,
-  switches: Readonly<Record<string, string | number | boolean>>,
+  parameters: Readonly<Record<string, string | number | boolean>>,
   named: readonly NamedMetric[],
-  known: readonly NamedSwitch[] = [],
+  known: readonly NamedParameter[] = [],
 ): readonly FigureRow[] {
   const defaults = Object.fromEntries(known.map((each) => [each.key, each.default]))
   return figures.map((each) => {
     const wanted = Object.entries({ ...defaults, ...each.when }).filter(
-      ([key, value]) => switches[key] !== value,
+      ([key, value]) => parameters[key] !== value,
     )
     const value = wanted.length === 0 ? metrics?.[each.metric] : undefined
     return {
@@ -82,7 +82,7 @@ export function figureRows(
       source: each.source,
       provenance: provenanceLabel(each.tag),
       category: categoryOf(each),
-      when: wanted.map(([key, wantedValue]) => switchWords(known, key, wantedValue)).join(', '),
+      when: wanted.map(([key, wantedValue]) => parameterWords(known, key, wantedValue)).join(', '),
       note: each.note ?? '',
     }
   })
@@ -99,7 +99,7 @@ export function countWords(figures: readonly FigureRow[]): string {
 }
 
 /** As in a scenario document. */
-export interface NamedSwitch {
+export interface NamedParameter {
   readonly key: string
   readonly default: string | number | boolean
   readonly label: string
@@ -107,8 +107,8 @@ export interface NamedSwitch {
   readonly unit?: string
 }
 
-function switchWords(
-  known: readonly NamedSwitch[],
+function parameterWords(
+  known: readonly NamedParameter[],
   key: string,
   value: string | number | boolean,
 ): string {

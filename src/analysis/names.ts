@@ -161,7 +161,7 @@ export function frameName(trace: Trace, entity: EntityId): string {
 }
 
 /** Whatever it is, by name. */
-export function thingName(trace: Trace, entity: EntityId): string {
+export function entityTitle(trace: Trace, entity: EntityId): string {
   if (entity < 0 || entity >= trace.entityCount) return 'nothing'
   switch (trace.typeOf(entity)) {
     case EntityType.run:
@@ -175,7 +175,7 @@ export function thingName(trace: Trace, entity: EntityId): string {
     case EntityType.disk:
       return `${hostName(trace, entity)}’s ${trace.localName(entity).replace(/(\d+)$/, ' $1')}`
     case EntityType.block:
-      return `${trace.localName(entity).replace(/(\d+)$/, ' $1')} of ${thingName(trace, trace.parentOf(entity))}`
+      return `${trace.localName(entity).replace(/(\d+)$/, ' $1')} of ${entityTitle(trace, trace.parentOf(entity))}`
     case EntityType.log:
       return `${hostName(trace, entity)}’s log`
     case EntityType.branch:

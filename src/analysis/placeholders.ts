@@ -6,7 +6,7 @@ import type { Metrics } from './predictions.ts'
 import { sentencesOf } from './sentences.ts'
 
 /** As in a scenario document. */
-type KnownSwitch = { readonly key: string; readonly default: string | number } & (
+type KnownParameter = { readonly key: string; readonly default: string | number } & (
   | {
       readonly kind: 'choice'
       readonly values: readonly { readonly value: string; readonly label: string }[]
@@ -18,7 +18,7 @@ export interface Figures {
   /** Null while the run is being made. */
   readonly metrics: Metrics | null
   readonly named: readonly NamedMetric[]
-  readonly switches: readonly KnownSwitch[]
+  readonly switches: readonly KnownParameter[]
   readonly turned: Readonly<Record<string, string | number | boolean>>
 }
 
@@ -34,7 +34,7 @@ function filledSentence(sentence: string, figures: Figures): string | null {
   const words = placeholderParts(sentence).map((part) => {
     if (typeof part === 'string') return part
     return part.kind === 'switch'
-      ? switchWords(part.name, figures)
+      ? parameterWords(part.name, figures)
       : metricWords(part.name, figures)
   })
   return words.includes(null) ? null : words.join('')
@@ -48,8 +48,8 @@ function metricWords(name: string, { metrics, named }: Figures): string | null {
   return valueWords(brief(value), unit)
 }
 
-function switchWords(key: string, { switches, turned }: Figures): string | null {
-  const its = switches.find((each) => each.key === key)
+function parameterWords(key: string, { switches: parameters, turned }: Figures): string | null {
+  const its = parameters.find((each) => each.key === key)
   if (!its) return null
   const value = turned[key] ?? its.default
   if (its.kind === 'choice')

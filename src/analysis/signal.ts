@@ -19,14 +19,18 @@ export interface Line {
   /** Metres of its repeaters; absent where there is none. */
   readonly repeaters?: readonly number[]
   /** ns; a cut that is not healed ends at Infinity. */
-  readonly cuts: readonly { readonly metre: number; readonly from: number; readonly to: number }[]
+  readonly partitions: readonly {
+    readonly metre: number
+    readonly from: number
+    readonly to: number
+  }[]
 }
 
 export function lineOf(
   { metres, nsPerMetre, repeaters = [] }: CableSetup,
-  cuts: Line['cuts'],
+  partitions: Line['partitions'],
 ): Line {
-  return { metres, nsPerMetre, repeaters, cuts }
+  return { metres, nsPerMetre, repeaters, partitions }
 }
 
 /** From one end of the cable to the other, ns. */

@@ -1,4 +1,4 @@
-// Steps, beats, causes, statuses and what-ifs, on real runs of the library.
+// Steps, steps, causes, statuses and what-ifs, on real runs of the library.
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../document/document.ts'
 import { ownInterventions } from '../document/placed-faults.ts'
@@ -8,21 +8,21 @@ import { records, type Trial, trial } from '../testing/trial.ts'
 import { CHANGE, Field } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'
 import { LAYERS, NONE } from '../trace/record.ts'
-import type { RunTuple } from '../trace/tuple.ts'
-import { BeatSearch, beatAt, beatCursors } from './beats.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
 import { inspect } from './inspect.ts'
 import { invariantsAt } from './invariants.ts'
 import { findRecord, identityMatcher } from './matching.ts'
 import { figureRows, metricRows } from './metrics-view.ts'
 import { stageAt } from './stage/stage-at.ts'
 import { BEGIN, nextStop, previousStop } from './steps.ts'
+import { StepSearch, stepCursors, storyStepAt } from './story-steps.ts'
 import { whatIf } from './what-if.ts'
 import { askableRecord, causeOf, whyChain } from './why.ts'
 import { recordWords } from './words.ts'
 
 function runOf(
   id: string,
-  change: Partial<RunTuple> = {},
+  change: Partial<RunInputs> = {},
 ): Trial & { readonly document: ScenarioDocument } {
   const document = libraryDocument(id)
   if (!document) throw new Error(`There is no ${id}.`)
@@ -71,19 +71,19 @@ describe('steps', () => {
 
 describe('beats', () => {
   test.each([exchange, lost])('of $document.id all occur at the defaults, in order', (run) => {
-    const cursors = beatCursors(run.trace, toldStory(run.document))
+    const cursors = stepCursors(run.trace, toldStory(run.document))
     expect(cursors).not.toContain(null)
     const times = cursors.map((cursor) => cursor?.time ?? -1)
     expect(times).toEqual([...times].sort((one, two) => one - two))
     cursors.forEach((cursor, i) => {
-      if (cursor) expect(beatAt(cursors, cursor)).toBeGreaterThanOrEqual(i)
+      if (cursor) expect(storyStepAt(cursors, cursor)).toBeGreaterThanOrEqual(i)
     })
   })
 
   test('are found a few records at a time as they are all at once', () => {
     const { trace, document } = exchange
-    const whole = beatCursors(trace, document.story)
-    const search = new BeatSearch(trace, document.story)
+    const whole = stepCursors(trace, document.story)
+    const search = new StepSearch(trace, document.story)
     let times = 0
     while (search.look(3)) times++
     expect(search.cursors).toEqual(whole)
@@ -191,7 +191,7 @@ describe('lamps', () => {
   })
 
   test('break on the broken side of the pair, with a sentence', () => {
-    const broken = runOf('lost-reply', { switches: { duplicateTable: 'off' } })
+    const broken = runOf('lost-reply', { parameters: { duplicateTable: 'off' } })
     const lamp = invariantsAt(broken, broken.trace.length).find(({ state }) => state === 'violated')
     expect(lamp?.id).toBe('executed-at-most-once')
     expect(lamp?.sentence).toMatch(/./)
@@ -247,10 +247,10 @@ describe('what if', () => {
   })
 })
 
-test('a figure of another run names the switches by their labels', () => {
-  const { figures = [], metrics, switches } = exchange.document
-  const turned = Object.fromEntries(switches.map(({ key, default: usual }) => [key, usual]))
-  const rows = figureRows(figures, null, turned, metrics, switches)
+test('a figure of another run names the parameters by their labels', () => {
+  const { figures = [], metrics, switches: parameters } = exchange.document
+  const turned = Object.fromEntries(parameters.map(({ key, default: usual }) => [key, usual]))
+  const rows = figureRows(figures, null, turned, metrics, parameters)
   expect(rows.map((row) => row.when)).toContain('processor clock 8 MHz')
 })
 

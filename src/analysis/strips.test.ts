@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { covers, stretchAt, stripsOf } from './strips.ts'
 
-const line = { metres: 1000, nsPerMetre: 5, cuts: [] }
+const line = { metres: 1000, nsPerMetre: 5, partitions: [] }
 const signal = { source: 300, from: 1000, to: 11_000, jamFrom: Number.POSITIVE_INFINITY }
 
 /** What the definition says: occupied where |x − x₀| ∈ [v(t − t₁)⁺, v(t − t₀)]. */
@@ -53,8 +53,10 @@ test('a jam is a strip of its own behind the frame', () => {
 describe('a cut', () => {
   test('lets nothing past that comes while it is open, and the rest goes on', () => {
     // The cut is 200 m away: bits that left from 3,000 to 6,000 come to it while it is open.
-    const cut = { metre: 500, from: 4000, to: 7000 }
-    const strips = stripsOf(signal, { ...line, cuts: [cut] }).filter((s) => s.towards === 1)
+    const partition = { metre: 500, from: 4000, to: 7000 }
+    const strips = stripsOf(signal, { ...line, partitions: [partition] }).filter(
+      (s) => s.towards === 1,
+    )
     expect(strips.map(({ near, far, from, to }) => [near, far, from, to])).toEqual([
       [0, 200, 1000, 11_000],
       [200, 700, 1000, 3000],
@@ -63,8 +65,10 @@ describe('a cut', () => {
   })
 
   test('that stays open ends the frame there', () => {
-    const cut = { metre: 500, from: 0, to: Number.POSITIVE_INFINITY }
-    const strips = stripsOf(signal, { ...line, cuts: [cut] }).filter((s) => s.towards === 1)
+    const partition = { metre: 500, from: 0, to: Number.POSITIVE_INFINITY }
+    const strips = stripsOf(signal, { ...line, partitions: [partition] }).filter(
+      (s) => s.towards === 1,
+    )
     expect(strips.map(({ far }) => far)).toEqual([200])
   })
 })

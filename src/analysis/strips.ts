@@ -60,7 +60,7 @@ function oneWay(signal: Signal, line: Line, towards: 1 | -1): Strip[] {
 }
 
 function barriersOf({ source, repeaterNs = 0 }: Signal, line: Line, towards: 1 | -1): Barrier[] {
-  const cuts = line.cuts.map(({ metre, from, to }) => ({
+  const partitions = line.partitions.map(({ metre, from, to }) => ({
     distance: (metre - source) * towards,
     past: (part: Part, delay: number) => without(part, from - delay, to - delay),
   }))
@@ -68,7 +68,7 @@ function barriersOf({ source, repeaterNs = 0 }: Signal, line: Line, towards: 1 |
     distance: (metre - BEFORE - source) * towards,
     past: (part: Part) => [later(part, repeaterNs)],
   }))
-  return [...cuts, ...repeaters]
+  return [...partitions, ...repeaters]
 }
 
 function partsOf({ from, to, jamFrom }: Signal): Part[] {

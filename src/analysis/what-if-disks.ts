@@ -5,7 +5,7 @@ import { Kind } from '../trace/kinds.ts'
 import type { EntityId } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 import { blockLabel } from './disk-words.ts'
-import { capital, thingName } from './names.ts'
+import { capital, entityTitle } from './names.ts'
 import type { WhatIf, WhatIfMenu } from './what-if.ts'
 
 interface Place {
@@ -18,11 +18,11 @@ interface Place {
 export function diskMenu(place: Place, entity: EntityId): WhatIfMenu {
   const { trace, prefix } = place
   if (trace.typeOf(entity) === EntityType.disk)
-    return { title: capital(thingName(trace, entity)), choices: diskChoices(place, entity) }
-  const title = blockLabel(trace, entity, prefix) ?? thingName(trace, entity)
+    return { title: capital(entityTitle(trace, entity)), choices: diskChoices(place, entity) }
+  const title = blockLabel(trace, entity, prefix) ?? entityTitle(trace, entity)
   const disk = trace.parentOf(entity)
   return {
-    title: `${capital(title)} on ${thingName(trace, disk)}`,
+    title: `${capital(title)} on ${entityTitle(trace, disk)}`,
     choices: [decay(place, entity), ...diskChoices(place, disk)],
   }
 }

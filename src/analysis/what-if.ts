@@ -5,10 +5,10 @@ import { Field } from '../trace/fields.ts'
 import { DamageReason, Kind, LossReason } from '../trace/kinds.ts'
 import { networkOf, networkOfFrame } from '../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
-import type { Intervention } from '../trace/tuple.ts'
-import { frameName, thingName } from './names.ts'
+import { entityTitle, frameName } from './names.ts'
 import { acrossNs } from './signal.ts'
 import { diskMenu } from './what-if-disks.ts'
 
@@ -70,7 +70,7 @@ export function whatIf(place: Place, name: string): WhatIfMenu | null {
   const process = type === EntityType.process ? processChoices(place, entity) : []
   const menu = hostMenu(place, host, process.length > 0 ? trace.localName(host) : 'it')
   return {
-    title: process.length > 0 ? thingName(trace, entity) : menu.title,
+    title: process.length > 0 ? entityTitle(trace, entity) : menu.title,
     choices: [...process, ...ofStation(place, menu, host).choices],
   }
 }
@@ -253,7 +253,7 @@ function wardOf(trace: Trace, process: EntityId, prefix: number): string | null 
   const maker = made === undefined ? NONE : trace.a(made)
   const born = trace.recordsOf(maker, 0, prefix).find((i) => trace.kind(i) === Kind.processCreated)
   if (born === undefined || trace.string(trace.b(born)) !== MANAGER) return null
-  return `only ${thingName(trace, maker)} can terminate it, when its user interrupts it; a parameter triggers that`
+  return `only ${entityTitle(trace, maker)} can terminate it, when its user interrupts it; a parameter triggers that`
 }
 
 export function cableMenu(
@@ -266,7 +266,7 @@ export function cableMenu(
     const kind = trace.kind(i)
     return kind === Kind.cableCut || kind === Kind.cableHealed
   })
-  const isCut = last !== undefined && trace.kind(last) === Kind.cableCut
+  const isPartitioned = last !== undefined && trace.kind(last) === Kind.cableCut
   const amount = Math.round(metre)
   const target = trace.nameOf(network)
   return {
@@ -274,12 +274,12 @@ export function cableMenu(
     choices: [
       {
         label: networkOf(setup, network).kind === 'bus' ? `Cut it at ${amount} m` : 'Cut it',
-        vain: isCut ? 'it is cut' : null,
+        vain: isPartitioned ? 'it is cut' : null,
         intervention: { time, action: 'cut', target, amount },
       },
       {
         label: 'Reconnect it',
-        vain: isCut ? null : 'it is not cut',
+        vain: isPartitioned ? null : 'it is not cut',
         intervention: { time, action: 'heal', target },
       },
     ],

@@ -36,9 +36,9 @@ describe('a transaction', () => {
 })
 
 test('who acts because its patience is over has waited, and for how long', () => {
-  const switches = { happens: 'deadlock' }
+  const parameters = { happens: 'deadlock' }
   const { trace, setup } = trial(libraryDocument('two-phase-commit') as ScenarioDocument, {
-    switches,
+    parameters,
   })
   const [aborted] = records(trace, Kind.decided, /^P1\/T50$/) as [number]
   const told = whyChain(trace, aborted).map(({ record }) => recordWords({ trace, setup }, record))
@@ -69,7 +69,7 @@ test('packets of a move are sent again for want of the one that was lost', () =>
 
 test('who waits for a lock waits for its holder: so a circle of two can be read', () => {
   const { trace, setup } = trial(libraryDocument('two-phase-commit') as ScenarioDocument, {
-    switches: { happens: 'deadlock' },
+    parameters: { happens: 'deadlock' },
   })
   const [, second] = records(trace, Kind.lockAwaited) as [number, number]
   const why = (process: string) =>

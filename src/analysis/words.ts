@@ -4,7 +4,6 @@
  */
 
 import { DESCRIPTIONS } from '../registry/generated/descriptions.ts'
-import { cutMetre } from '../trace/cut-place.ts'
 import { EntityType } from '../trace/entities.ts'
 import { CHANGE } from '../trace/fields.ts'
 import {
@@ -19,23 +18,24 @@ import {
   SendResult,
 } from '../trace/kinds.ts'
 import { recordName } from '../trace/named-record.ts'
+import { partitionMetre } from '../trace/partition-place.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
-import type { Intervention } from '../trace/tuple.ts'
 import { ACTS, acting, targetName } from './act-words.ts'
 import { changeWords } from './change-words.ts'
 import { DISK_SENTENCES } from './disk-words.ts'
 import { MOVE_SENTENCES } from './move-words.ts'
 import {
   capital,
+  entityTitle,
   exchangeName,
   frameName,
   hostName,
   networkName,
   processName,
   stageName,
-  thingName,
   timerName,
 } from './names.ts'
 import { count, length } from './numbers.ts'
@@ -61,7 +61,9 @@ export function recordSentence(run: WordsRun, index: RecordIndex): string {
   if (kind >= CHANGE) return changeWords(trace, index)
   const say = SENTENCES[recordName(kind) as KindName] as Say | undefined
   const told = { ...run, ...trace.at(index), ...trace.read(index) }
-  return say ? capital(say(told)) : `${capital(thingName(trace, told.entity))}: something happened.`
+  return say
+    ? capital(say(told))
+    : `${capital(entityTitle(trace, told.entity))}: something happened.`
 }
 
 export function recordWords(run: WordsRun, index: RecordIndex): string {
@@ -85,7 +87,7 @@ const senderOf = ({ trace, index, b }: Told): string => {
 function checkName({ trace, setup, entity }: Told): string {
   const id = trace.localName(entity).replace(/@\d*$/, '')
   const label = setup.checks.find((check) => check.id === id)?.label
-  return `the invariant “${label ?? thingName(trace, entity)}”`
+  return `the invariant “${label ?? entityTitle(trace, entity)}”`
 }
 
 const ENDED: Readonly<Record<number, string>> = {
@@ -111,7 +113,7 @@ const RESULTS: Readonly<Record<number, string>> = {
 function resultOf({ trace, entity, a }: Told): string {
   const group = groupOf(trace, entity)
   if (a === SendResult.noAnswer && group !== NONE)
-    return `times out: **no member** of ${thingName(trace, group)} replied`
+    return `times out: **no member** of ${entityTitle(trace, group)} replied`
   return RESULTS[a] ?? 'continues'
 }
 /** Each member of a group does the work of its own; any other work is counted whoever does it. */
@@ -156,7 +158,11 @@ const intervention: Say = ({ trace, entity, a, b, interventions, given = 0 }) =>
   const number = Number(/@(\d+)$/.exec(trace.localName(entity))?.[1] ?? 0)
   const what = interventions?.[number - 1]
   const isTarget = trace.typeOf(entity) !== EntityType.intervention
-  const target = what ? targetName(trace, what.target) : isTarget ? thingName(trace, entity) : 'it'
+  const target = what
+    ? targetName(trace, what.target)
+    : isTarget
+      ? entityTitle(trace, entity)
+      : 'it'
   const act = ACTS[a]?.(target, what?.amount ?? b)
   const who = number > 0 && number <= given ? 'the scenario' : 'you'
   return act ? `${acting(who, act)}.` : 'you injected a fault.'
@@ -186,9 +192,10 @@ const SENTENCES: { readonly [K in KindName]: (record: Described<K> & WordsRun) =
     `${hostName(trace, entity)}${b === 1 ? '’s **processor fails**' : ' **crashes**'}: its processes and volatile memory are lost.`,
   reboot: ({ trace, entity, a }) => `${hostName(trace, entity)} **restarts** (boot ${a}).`,
   slow: ({ trace, entity, a }) => `${hostName(trace, entity)} now runs at **${a} %** of its speed.`,
-  cableCut: (cut) => `${networkName(cut.trace, cut.entity)} is **cut** at ${cutMetre(cut)} m.`,
-  cableHealed: (cut) =>
-    `${networkName(cut.trace, cut.entity)} is **reconnected** at ${cutMetre(cut)} m.`,
+  cableCut: (partition) =>
+    `${networkName(partition.trace, partition.entity)} is **cut** at ${partitionMetre(partition)} m.`,
+  cableHealed: (partition) =>
+    `${networkName(partition.trace, partition.entity)} is **reconnected** at ${partitionMetre(partition)} m.`,
   onNetwork: ({ trace, entity, a }) =>
     `${trace.localName(entity)} goes out on ${trace.localName(a)}.`,
   frameAddressed: ({ trace, a, b }) =>
@@ -213,7 +220,7 @@ const SENTENCES: { readonly [K in KindName]: (record: Described<K> & WordsRun) =
     `${processName(trace, entity)} registers as **service ${a}**.`,
   // message transaction
   sendOpen: ({ trace, entity, a }) =>
-    `${processName(trace, entity)} **sends**${a < 0 ? '' : ` to ${thingName(trace, a)}`}.`,
+    `${processName(trace, entity)} **sends**${a < 0 ? '' : ` to ${entityTitle(trace, a)}`}.`,
   sendClose: (told) =>
     `${processName(told.trace, told.entity)} ${resultOf(told)}${spanLength(told) === '' ? '' : `, ${spanLength(told)} after its Send`}.`,
   queued: ({ trace, entity, a }) =>
@@ -286,13 +293,13 @@ const SENTENCES: { readonly [K in KindName]: (record: Described<K> & WordsRun) =
   ...MOVE_SENTENCES,
   // groups
   groupCreated: ({ trace, entity, a }) =>
-    `${processName(trace, a)} **creates ${thingName(trace, entity)}**.`,
+    `${processName(trace, a)} **creates ${entityTitle(trace, entity)}**.`,
   joined: ({ trace, entity, a }) =>
-    `${processName(trace, a)} **joins** ${thingName(trace, entity)}; only ${at(trace, a)}’s kernel knows.`,
+    `${processName(trace, a)} **joins** ${entityTitle(trace, entity)}; only ${at(trace, a)}’s kernel knows.`,
   left: ({ trace, entity, a, b }) =>
-    `${processName(trace, a)} **leaves** ${thingName(trace, entity)}${LEFT[b] ?? ''}.`,
+    `${processName(trace, a)} **leaves** ${entityTitle(trace, entity)}${LEFT[b] ?? ''}.`,
   joinRefused: ({ trace, entity, a, b }) =>
-    `${processName(trace, a)} **may not join** ${thingName(trace, entity)}: ${NOT_JOINED[b] ?? 'it was refused'}.`,
+    `${processName(trace, a)} **may not join** ${entityTitle(trace, entity)}: ${NOT_JOINED[b] ?? 'it was refused'}.`,
   replyQueued: ({ trace, entity, a, b }) =>
     `${a < 0 ? 'a member' : processName(trace, a)} is the **${ordinal(b)} to reply** to ${exchangeName(trace, entity)}.`,
   gotReply: ({ trace, entity, a, b }) =>

@@ -1,8 +1,9 @@
 /** Tracks faults and repairs, so that a check can tie a known limit to what happened in the run. */
-import { cutMetre } from '../trace/cut-place.ts'
+
 import { EntityType } from '../trace/entities.ts'
 import type { FoldContext, KnownLimit } from '../trace/fold.ts'
 import { type NetworkSetup, networksOf } from '../trace/networks.ts'
+import { partitionMetre } from '../trace/partition-place.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 
 interface Outage {
@@ -10,7 +11,7 @@ interface Outage {
   readonly place: number
   untilNs: number
 }
-interface Cut extends Outage {
+interface Partition extends Outage {
   readonly network: EntityId
 }
 const ONGOING = Number.POSITIVE_INFINITY
@@ -25,7 +26,7 @@ export class Faults {
   readonly terminated = new Set<EntityId>()
   private readonly context: FoldContext
   private readonly crashes: Outage[] = []
-  private readonly cuts: Cut[] = []
+  private readonly partitions: Partition[] = []
   private readonly killed = new Set<EntityId>()
   private readonly latest = new Map<string, EntityId>()
   private readonly lostDisks = new Set<EntityId>()
@@ -33,17 +34,21 @@ export class Faults {
 
   constructor(context: FoldContext) {
     this.context = context
-    const { crashes, cuts } = this
+    const { crashes, partitions } = this
     context.on('crash', ({ entity }) => crashes.push({ place: entity, untilNs: ONGOING }))
     context.on('reboot', ({ entity, time }) => repair(crashes, entity, time))
-    context.on('cableCut', (cut) =>
-      cuts.push({ network: cut.entity, place: cutMetre(cut), untilNs: ONGOING }),
+    context.on('cableCut', (partition) =>
+      partitions.push({
+        network: partition.entity,
+        place: partitionMetre(partition),
+        untilNs: ONGOING,
+      }),
     )
-    context.on('cableHealed', (cut) =>
+    context.on('cableHealed', (partition) =>
       repair(
-        cuts.filter(({ network }) => network === cut.entity),
-        cutMetre(cut),
-        cut.time,
+        partitions.filter(({ network }) => network === partition.entity),
+        partitionMetre(partition),
+        partition.time,
       ),
     )
     context.on('diskLost', ({ entity }) => this.lostDisks.add(entity))
@@ -79,9 +84,9 @@ export class Faults {
   /** Now, or at any time from `sinceNs` on. */
   arePartitioned(one: EntityId, other: EntityId, sinceNs: number = ONGOING): boolean {
     const [from, to] = [this.hostOf(one), this.hostOf(other)]
-    const cuts = this.cuts.filter(({ untilNs }) => untilNs >= sinceNs)
-    if (from === NONE || to === NONE || cuts.length === 0) return false
-    return !reachable(networksOf(this.context.setup), cuts, from).has(to)
+    const partitions = this.partitions.filter(({ untilNs }) => untilNs >= sinceNs)
+    if (from === NONE || to === NONE || partitions.length === 0) return false
+    return !reachable(networksOf(this.context.setup), partitions, from).has(to)
   }
 
   /** Crashed or destroyed, as opposed to having exited, migrated or thrown. */
@@ -129,7 +134,7 @@ function repair(outages: readonly Outage[], place: number, time: number): void {
 /** Assumes that any host may forward. A cut splits a bus, and stops a ring or a line. */
 function reachable(
   networks: readonly NetworkSetup[],
-  cuts: readonly Cut[],
+  partitions: readonly Partition[],
   from: EntityId,
 ): ReadonlySet<EntityId> {
   const reached = new Set([from])
@@ -138,9 +143,9 @@ function reachable(
       const own = attachments.find(({ host }) => host === at)
       if (!own) continue
       for (const { host, metre } of attachments) {
-        const separates = ({ network, place }: Cut): boolean =>
+        const separates = ({ network, place }: Partition): boolean =>
           network === entity && (kind !== 'bus' || (place - own.metre) * (place - metre) <= 0)
-        if (!cuts.some(separates)) reached.add(host)
+        if (!partitions.some(separates)) reached.add(host)
       }
     }
     if (networks.length === 1) break

@@ -30,7 +30,7 @@ function outcome(run, records, reason, endMs = 20) {
 }
 
 const crash = [Kind.crash, 'B']
-const cut = [Kind.cableCut, 'run', 50]
+const partition = [Kind.cableCut, 'run', 50]
 const kill = [Kind.processDestroyed, 'B.server', DestroyReason.destroyed]
 
 test.each([
@@ -43,15 +43,15 @@ test.each([
   ['server rebooted', 'violated', [crash, [Kind.reboot, 'B']]],
   ['server destroyed', 'process-gone', [kill]],
   ['server restarted', 'violated', [kill, [Kind.processCreated, 'B.server#2']]],
-  ['partition', 'partitioned', [cut]],
-  ['partition healed', 'violated', [cut, [Kind.cableHealed, 'run', 50]]],
+  ['partition', 'partitioned', [partition]],
+  ['partition healed', 'violated', [partition, [Kind.cableHealed, 'run', 50]]],
   ['cut elsewhere', 'violated', [[Kind.cableCut, 'run', 150]]],
 ])('at quiescence, %s: %s', (_, expected, records) => {
   expect(outcome(reading(), records, EndReason.quiescent)).toBe(expected)
 })
 
 test('a fault on a host that the operation does not need is no excuse', () => {
-  expect(outcome(reading('A.server'), [crash, cut], EndReason.quiescent)).toBe('violated')
+  expect(outcome(reading('A.server'), [crash, partition], EndReason.quiescent)).toBe('violated')
 })
 
 test.each([

@@ -1,7 +1,7 @@
 // The checkers on real runs: silent where all is well, and none of them silent because it never looked.
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../document/document.ts'
-import { defaultTuple, runScenario } from '../runner/run.ts'
+import { defaultInputs, runScenario } from '../runner/run.ts'
 import { ethernetCollision } from '../systems/ethernet/scenarios/ethernet-collision/document.ts'
 import { ethernetUnderLoad } from '../systems/ethernet/scenarios/ethernet-under-load/document.ts'
 import { fileServerCache } from '../systems/files/scenarios/file-server-cache/document.ts'
@@ -17,7 +17,7 @@ import { nameLookup } from '../systems/naming/scenarios/name-lookup/document.ts'
 import { halfDoneWork } from '../systems/transactions/scenarios/half-done-work/document.ts'
 import { Kind } from '../trace/kinds.ts'
 import { nameIn } from '../trace/named-entities.ts'
-import type { RunTuple } from '../trace/tuple.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
 import { COMMON_CHECKERS } from './common-checkers.ts'
 
 // Each of these scenarios runs under the checks of all of them. The latency budget sends 100 bytes, not V's 32.
@@ -43,12 +43,12 @@ const ids = [
   ]),
 ].filter((id) => id !== 'message-32-bytes')
 
-function watch(document: ScenarioDocument, tuple: Partial<RunTuple> = {}) {
+function watch(document: ScenarioDocument, inputs: Partial<RunInputs> = {}) {
   const names: string[] = []
   const exercised = new Set<string>()
   const { violations } = runScenario(
     { ...document, checks: ids },
-    { ...defaultTuple(document), ...tuple },
+    { ...defaultInputs(document), ...inputs },
     { level: 'everything' },
     {
       chunk: ({ count, columns, entities }) => {
@@ -71,26 +71,26 @@ test('default runs exercise every checker without a violation', () => {
   const looked = new Set<string>()
   for (const run of [
     watch(messageExchange),
-    watch(messageExchange, { switches: { clients: 8, exchanges: 10, network: 'eth10' } }),
-    watch(messageExchange, { switches: { place: 'local', clients: 3 } }),
+    watch(messageExchange, { parameters: { clients: 8, exchanges: 10, network: 'eth10' } }),
+    watch(messageExchange, { parameters: { place: 'local', clients: 3 } }),
     watch(lostReply, { interventions: reboot }),
     watch(messageExchange, { interventions: duplicate }),
     watch(whereTheMillisecondGoes),
     watch(ethernetCollision),
-    watch(ethernetUnderLoad, { switches: { frameBytes: 64, stations: 8, runMs: 20 } }),
+    watch(ethernetUnderLoad, { parameters: { frameBytes: 64, stations: 8, runMs: 20 } }),
     watch(lostReply),
     watch(pageRead),
-    watch(programLoad, { switches: { transferKB: 8 } }),
-    watch(lostReply, { switches: { lossPercent: 30, requests: 10 } }),
-    watch(slowOrDead, { switches: { world: 'client-dies', liveness: 'reply-pending' } }),
-    watch(slowOrDead, { switches: { world: 'dead-after', liveness: 'probe' } }),
+    watch(programLoad, { parameters: { transferKB: 8 } }),
+    watch(lostReply, { parameters: { lossPercent: 30, requests: 10 } }),
+    watch(slowOrDead, { parameters: { world: 'client-dies', liveness: 'reply-pending' } }),
+    watch(slowOrDead, { parameters: { world: 'dead-after', liveness: 'probe' } }),
     watch(nameLookup),
     watch(halfDoneWork),
     watch(remoteDiskBeatsLocal),
     watch(fileServerCache),
     watch(staleCache),
-    watch(staleCache, { switches: { policy: 'time-out', timeoutSeconds: 1 } }),
-    watch(fileServerCache, { switches: { writes: 'delayed', delaySeconds: 2 } }),
+    watch(staleCache, { parameters: { policy: 'time-out', timeoutSeconds: 1 } }),
+    watch(fileServerCache, { parameters: { writes: 'delayed', delaySeconds: 2 } }),
   ]) {
     expect(run.broken).toEqual([])
     for (const id of run.exercised) looked.add(id)
@@ -102,26 +102,26 @@ test('default runs exercise every checker without a violation', () => {
 test.each([
   [{ duplicateTable: 'off' }, []],
   [{ duplicateTable: 'volatile', binding: 'unchecked' }, reboot],
-])('the verdict of executed-at-most-once goes red with %o', (switches, interventions) => {
-  expect(watch(lostReply, { switches, interventions }).broken).toEqual(['executed-at-most-once'])
+])('the verdict of executed-at-most-once goes red with %o', (parameters, interventions) => {
+  expect(watch(lostReply, { parameters, interventions }).broken).toEqual(['executed-at-most-once'])
 })
 
 test.each([
   ['the dice', { backoff: 'off' }, ['quiesces']],
   ['a shortest frame', { padding: 'off', frameBytes: 8 }, ['every-collision-seen']],
   ['a legal length', { cableMetres: 10_000 }, ['every-collision-seen']],
-])('two stations without %s violate an invariant', (_, switches, broken) => {
-  expect(watch(ethernetCollision, { switches }).broken).toEqual(broken)
+])('two stations without %s violate an invariant', (_, parameters, broken) => {
+  expect(watch(ethernetCollision, { parameters }).broken).toEqual(broken)
 })
 
 test('with all its fixes on, no verdict of two to six stations goes red over a hundred seeds', () => {
   for (let seed = 1; seed <= 100; seed++) {
-    const switches = {
+    const parameters = {
       stations: 2 + (seed % 5),
       start: seed % 2 ? 'together' : 'random',
       frames: 2,
     }
-    expect([seed, watch(ethernetCollision, { seed, switches }).broken]).toEqual([seed, []])
+    expect([seed, watch(ethernetCollision, { seed, parameters }).broken]).toEqual([seed, []])
   }
 })
 

@@ -66,7 +66,7 @@ test.each([
   `See ${link.slice(0, 50)}\n${link.slice(50)} for more`,
   `${link} ${'word '.repeat(20_000)}`,
 ])('a complete link opens whatever follows it (%#)', (text) => {
-  expect(decodeLink(text).state).toMatchObject({ tuple: { seed: 7 }, cursor: { ordinal: 123456 } })
+  expect(decodeLink(text).state).toMatchObject({ inputs: { seed: 7 }, cursor: { ordinal: 123456 } })
 })
 
 test('a makefile sees its directory, and nothing outside it', async () => {

@@ -11,7 +11,7 @@ import { planSweep, type SweepPoint, seriesOf, sweepCsv, sweepRequests } from '.
 import { tableCsv, tableRow } from '../lab/table.ts'
 import { library, libraryDocument, measured } from '../registry/catalogue.ts'
 import { runRequests } from '../runner/run-requests.ts'
-import type { SwitchValue } from '../trace/tuple.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import { parseArguments, wholeNumber } from './arguments.ts'
 
 export interface Printed {
@@ -63,7 +63,7 @@ interface SweepArguments {
   metric: string | null
   plot: string | null
   seeds: number | null
-  readonly set: Record<string, SwitchValue>
+  readonly set: Record<string, ParameterValue>
   csv: boolean
 }
 
@@ -71,7 +71,7 @@ interface SweepArguments {
 export interface Reading {
   /** Parses `key=value`. */
   readonly set: (
-    switches: Record<string, SwitchValue>,
+    parameters: Record<string, ParameterValue>,
     word: string,
     document: ScenarioDocument | null,
   ) => void
@@ -146,7 +146,7 @@ function parseSweepArguments(argv: readonly string[], { set, load }: Reading): S
   ]
   if (second) throw new BadInput(`One scenario at a time: ${scenario?.id} or ${second.id}.`)
   const [key = null, ...range] = values.switch?.split('=').map((part) => part.trim()) ?? []
-  const fixed: Record<string, SwitchValue> = {}
+  const fixed: Record<string, ParameterValue> = {}
   for (const assignment of values.set ?? []) set(fixed, assignment, scenario)
   return {
     scenario,

@@ -71,16 +71,16 @@ test('every cut, as a table and as an object', async () => {
   expect(table.out).toContain('executed-at-most-once violated in')
   const { status, out } = await command(...volatile, '--json')
   expect(status).toBe(1)
-  const { counts, states, cuts } = JSON.parse(out)
-  expect(counts).toMatchObject({ states: 2, brokenStates: 1, instants: cuts.length })
+  const { counts, states, cuts: crashPoints } = JSON.parse(out)
+  expect(counts).toMatchObject({ states: 2, brokenStates: 1, instants: crashPoints.length })
   // What it prints can be typed: the same run, by hand.
-  const cut = cuts.find(({ state }: { state: number }) => state === states[1].state)
-  const at = cut.at.flatMap((act: string) => ['--at', act])
+  const crashPoint = crashPoints.find(({ state }: { state: number }) => state === states[1].state)
+  const at = crashPoint.at.flatMap((act: string) => ['--at', act])
   const run = await command('run', ...volatile.slice(1), ...at)
-  expect(JSON.parse(run.out).metrics.executions).toBe(cut.state)
+  expect(JSON.parse(run.out).metrics.executions).toBe(crashPoint.state)
 })
 
-test('the parameters are what the switches say, however they were typed', async () => {
+test('the parameters have the given values, however they were typed', async () => {
   const { status, out } = await command('run', 'message-exchange', '--set', 'clock=10', '--json')
   expect(status).toBe(0)
   expect(JSON.parse(out).parameters).toMatchObject({ clock: '10', clients: 1 })
@@ -98,7 +98,7 @@ test('a scenario’s own plot, as the page computes it', async () => {
   expect(table.trim().split('\n')).toHaveLength(1 + 3 * 6 * 7)
 })
 
-test('a switch of a teacher’s own file', async () => {
+test('a parameter of a teacher’s own file', async () => {
   const file = ['--file', 'e2e/fixtures/teacher.scenario.json']
   const words = ['sweep', ...file, '--switch', 'rounds=2,4', '--metric', 'framesSent']
   const { status, out } = await command(...words, '--seeds', '1')

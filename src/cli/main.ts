@@ -1,17 +1,17 @@
 /** The headless commands: the simulation without the page. */
-import type { Switch } from '../document/document.ts'
+import type { Parameter } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
 import { COMMON_METRICS } from '../metrics/common-metrics.ts'
 import { library } from '../registry/catalogue.ts'
 import { parseArguments } from './arguments.ts'
-import { CUTS_USAGE, cuts } from './cuts.ts'
+import { CRASH_POINTS_USAGE, crashPoints } from './crash-points.ts'
 import { loadFile } from './files.ts'
 import { LAB_USAGE, lab, type Printed, SWEEP_USAGE, sweep } from './lab.ts'
 import { RUN_USAGE, run } from './run.ts'
 import { SELECTION_OPTIONS, select, setParameter } from './selection.ts'
 
 const LIST_USAGE = 'sim list [--json]'
-const USAGES = [LIST_USAGE, RUN_USAGE, CUTS_USAGE, LAB_USAGE, SWEEP_USAGE]
+const USAGES = [LIST_USAGE, RUN_USAGE, CRASH_POINTS_USAGE, LAB_USAGE, SWEEP_USAGE]
 
 export const wantsHelp = (argv: readonly string[]): boolean =>
   argv[0] === 'help' || argv.includes('--help') || argv.includes('-h')
@@ -27,7 +27,7 @@ export async function main(argv: readonly string[], program = 'sim'): Promise<nu
       })
     if (command === 'list') return list(rest)
     if (command === 'run') return printed(run(rest))
-    if (command === 'cuts') return printed(everyCut(rest))
+    if (command === 'cuts') return printed(everyCrashPoint(rest))
     if (command === 'lab') return printed(lab(rest))
     if (command === 'sweep') return printed(sweep(rest, { set: setParameter, load: loadFile }))
     const strange = command === undefined ? 'Name a command' : `There is no command “${command}”`
@@ -71,14 +71,14 @@ function list(argv: readonly string[]): number {
       section: document.section,
       // Scenarios that name no wave came after the first.
       wave: document.wave ?? 2,
-      switches: document.switches.map(describeSwitch),
+      switches: document.switches.map(describeParameter),
       metrics: [...new Set([...common, ...document.metrics.map((metric) => metric.name)])],
     })),
   )
   return 0
 }
 
-function describeSwitch(item: Switch): Record<string, unknown> {
+function describeParameter(item: Parameter): Record<string, unknown> {
   if (item.kind === 'number') {
     const { key, min, max, step, unit } = item
     return { key, range: { min, max, step }, default: item.default, unit }
@@ -92,13 +92,13 @@ function describeSwitch(item: Switch): Record<string, unknown> {
   }
 }
 
-function everyCut(argv: readonly string[]): Printed {
+function everyCrashPoint(argv: readonly string[]): Printed {
   const parsed = parseArguments(
     argv,
     { ...SELECTION_OPTIONS, keep: { type: 'boolean' } },
-    CUTS_USAGE,
+    CRASH_POINTS_USAGE,
   )
-  const { document, tuple } = select(parsed, CUTS_USAGE)
+  const { document, inputs } = select(parsed, CRASH_POINTS_USAGE)
   const { keep = false, json = false } = parsed.values
-  return cuts(document, tuple, { keep, json })
+  return crashPoints(document, inputs, { keep, json })
 }

@@ -2,13 +2,13 @@
 
 import { resolve } from 'node:path'
 import type { ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/switches.ts'
+import { valuesOf } from '../document/parameters.ts'
 import { toldStory } from '../document/told.ts'
 import { BadInput } from '../engine/assert.ts'
 import { pcapng } from '../export/pcapng.ts'
 import { traceEvents } from '../export/trace-events.ts'
 import { derivedMetrics } from '../runner/derive.ts'
-import { watchBeats } from '../runner/missing-beats.ts'
+import { watchSteps } from '../runner/missing-steps.ts'
 import { watchNotes } from '../runner/notes.ts'
 import { runScenario } from '../runner/run.ts'
 import { watchTerminals } from '../runner/terminals.ts'
@@ -39,20 +39,20 @@ export function run(argv: readonly string[]): Printed {
   const paths = [...outputs, ...(file ? [file] : [])].map((path) => resolve(path))
   if (new Set(paths).size < paths.length)
     throw new BadInput('--file, --pcap and --trace must name different files.')
-  const { document, tuple, challenge } = select(parsed, RUN_USAGE, parsed.values.challenge)
+  const { document, inputs, challenge } = select(parsed, RUN_USAGE, parsed.values.challenge)
   const trace = new Trace()
   const setups: RunSetup[] = []
-  let missingBeats: ReturnType<typeof watchBeats> = () => []
+  let missingSteps: ReturnType<typeof watchSteps> = () => []
   let notes: ReturnType<typeof watchNotes> = () => []
   let terminals: ReturnType<typeof watchTerminals> = () => undefined
   const summary = runScenario(
     document,
-    tuple,
+    inputs,
     {
       level: 'everything',
       derived: derived,
       observer: (context) => {
-        missingBeats = watchBeats(context, toldStory(document, tuple.switches))
+        missingSteps = watchSteps(context, toldStory(document, inputs.parameters))
         notes = watchNotes(context)
         terminals = watchTerminals(context)
       },
@@ -69,16 +69,16 @@ export function run(argv: readonly string[]): Printed {
   const text = JSON.stringify({
     scenario: document.id,
     revision: document.revision,
-    seed: tuple.seed,
-    parameters: valuesOf(document, tuple.switches),
-    interventions: tuple.interventions.map(formatIntervention),
+    seed: inputs.seed,
+    parameters: valuesOf(document, inputs.parameters),
+    interventions: inputs.interventions.map(formatIntervention),
     fingerprint,
     simulatedNs,
     events,
     records,
     metrics: {
       ...withSweeps(document, metrics),
-      ...(derived ? derivedMetrics(document, tuple) : {}),
+      ...(derived ? derivedMetrics(document, inputs) : {}),
     },
     violations,
     limits: summary.limits ?? [],
@@ -87,10 +87,10 @@ export function run(argv: readonly string[]): Printed {
     didNotApply: summary.didNotApply.map((what) =>
       what.replace(/^(\d+)ns/, (_, nanos) => formatTime(Number(nanos))),
     ),
-    missingBeats: missingBeats(summary),
+    missingBeats: missingSteps(summary),
     terminals: terminals(),
     challenge:
-      challenge && setup && challengeReport(document, challenge, { tuple, setup, summary, trace }),
+      challenge && setup && challengeReport(document, challenge, { inputs, setup, summary, trace }),
     ...makefile,
     notes: [...(makefile?.notes ?? []), ...notes()],
   })

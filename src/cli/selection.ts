@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import { annotated } from '../document/annotation.ts'
 import type { Challenge } from '../document/challenge-schema.ts'
-import { defaultTuple } from '../document/default-tuple.ts'
+import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { nearest } from '../document/nearest.ts'
 import { BadInput } from '../engine/assert.ts'
@@ -15,8 +15,8 @@ import {
 } from '../share/interventions.ts'
 import { decodeLink } from '../share/link.ts'
 import { resolveRevision } from '../share/revision.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../trace/tuple.ts'
-import { isTyped } from '../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
+import { isTyped } from '../trace/run-inputs.ts'
 import { type Parsed, wholeNumber } from './arguments.ts'
 import { challengeNamed } from './challenge.ts'
 import { loadFile } from './files.ts'
@@ -35,7 +35,7 @@ export const SELECTION_OPTIONS = {
 
 interface Selection {
   readonly document: ScenarioDocument
-  readonly tuple: RunTuple
+  readonly inputs: RunInputs
   readonly challenge?: Challenge | undefined
 }
 
@@ -45,33 +45,33 @@ export function select(
   usage: string,
   named?: string,
 ): Selection {
-  const { document, tuple, challenge: linkedChallenge } = source(parsed, usage)
+  const { document, inputs, challenge: linkedChallenge } = source(parsed, usage)
   const challenge = named === undefined ? linkedChallenge : challengeNamed(document, named)
   const { seed, set = [], at = [], type = [] } = parsed.values
-  const switches = {
+  const parameters = {
     ...(parsed.values.link === undefined ? challenge?.set : {}),
-    ...tuple.switches,
+    ...inputs.parameters,
   }
   // A link already says which of the tour's commands run.
   if (
     type.length > 0 &&
-    !tuple.interventions.some(isTyped) &&
+    !inputs.interventions.some(isTyped) &&
     document.switches.some(({ key }) => key === 'tour')
   )
-    switches.tour = 'off'
-  for (const assignment of set) setParameter(switches, assignment, document)
+    parameters.tour = 'off'
+  for (const assignment of set) setParameter(parameters, assignment, document)
   const interventions = [
-    ...tuple.interventions,
+    ...inputs.interventions,
     ...[...at.map(parseIntervention), ...type.map(parseTypedLine)].map(interventionOf),
   ]
   return {
     document,
     challenge,
-    tuple: {
-      ...tuple,
-      switches,
+    inputs: {
+      ...inputs,
+      parameters,
       interventions,
-      seed: seed === undefined ? tuple.seed : wholeNumber('--seed', seed),
+      seed: seed === undefined ? inputs.seed : wholeNumber('--seed', seed),
     },
   }
 }
@@ -92,7 +92,7 @@ function source(
     file === undefined
       ? scenarioNamed(positionals[0] ?? '')
       : loadFile(file, goal, new Map(variables?.map((each) => pairOf('--var', each))))
-  return { document, tuple: defaultTuple(document) }
+  return { document, inputs: defaultInputs(document) }
 }
 
 function scenarioNamed(word: string): ScenarioDocument {
@@ -110,19 +110,19 @@ function scenarioNamed(word: string): ScenarioDocument {
 function linked(link: string): Selection {
   const decoded = decodeLink(link)
   if (!decoded.ok) throw new BadInput(decoded.sentence)
-  const { tuple, annotation, challenge } = decoded.state
-  const base = decoded.state.document ?? scenarioNamed(tuple.scenario)
+  const { inputs, annotation, challenge } = decoded.state
+  const base = decoded.state.document ?? scenarioNamed(inputs.scenario)
   const load = annotation?.run
     ? annotated(base, annotation)
     : ({ ok: true, document: base } as const)
   if (!load.ok) throw new BadInput(`This link cannot be opened: ${load.sentence}`)
   const { document } = load
-  const revision = resolveRevision(tuple.revision, document.revision)
+  const revision = resolveRevision(inputs.revision, document.revision)
   if (!revision.ok) throw new BadInput(revision.sentence)
   if (revision.note) process.stderr.write(`${revision.note}\n`)
   return {
     document,
-    tuple: { ...tuple, revision: document.revision },
+    inputs: { ...inputs, revision: document.revision },
     challenge: challenge === undefined ? undefined : challengeNamed(document, challenge),
   }
 }
@@ -140,7 +140,7 @@ function spelledAs(word: string, names: readonly string[]): string {
 }
 
 export function setParameter(
-  values: Record<string, SwitchValue>,
+  values: Record<string, ParameterValue>,
   assignment: string,
   document: ScenarioDocument | null,
 ): void {

@@ -212,8 +212,8 @@ export function failedLines(file: string): readonly string[] {
 export function failsStill(link: string): boolean {
   const decoded = decodeLink(link)
   if (!decoded.ok) throw new BadInput(`${decoded.sentence} ${link}`)
-  const { tuple } = decoded.state
-  return runSeed(documentOf(tuple.scenario), tuple).failures.length > 0
+  const { inputs } = decoded.state
+  return runSeed(documentOf(inputs.scenario), inputs).failures.length > 0
 }
 
 function keep({ failed }: Options, tallies: readonly Tally[]): void {

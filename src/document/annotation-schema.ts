@@ -13,8 +13,8 @@ import {
   kebab,
   list,
   oneOf,
+  parameterValue,
   part,
-  switchValue,
   table,
   text,
   whole,
@@ -60,14 +60,14 @@ const challenge = part({
 
 export const annotation = part({
   title,
-  steps: list(step, LIMITS.beats),
+  steps: list(step, LIMITS.storySteps),
   takeaway: prose,
   /** With it this is a challenge, and the steps are not shown. */
   challenge: v.exactOptional(challenge),
   /** The run that it describes. A draft has none: it describes the run on screen. */
   run: v.exactOptional(
     part({
-      switches: table(camel, switchValue),
+      switches: table(camel, parameterValue),
       seed: whole(0, Number.MAX_SAFE_INTEGER),
       interventions: list(intervention, LIMITS.interventions + TYPED_LINES_MAX),
     }),

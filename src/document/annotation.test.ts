@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { library, libraryDocument } from '../registry/catalogue.ts'
-import { defaultTuple, runScenario } from '../runner/run.ts'
+import { defaultInputs, runScenario } from '../runner/run.ts'
 import { lectureLesson } from '../share/lecture.ts'
 import { decodeLink, encodeLink } from '../share/link.ts'
 import { USUAL_VIEW } from '../share/state.ts'
@@ -23,12 +23,16 @@ const question = {
 const step = { time: 121e6, title: '', text: 'C has crashed.' }
 const lesson = { title: 'Blocking', steps: [{ ...step, question }], takeaway: '', run }
 const place = { cursor: { time: 0, ordinal: 0 }, selection: null, view: USUAL_VIEW }
-const stateOf = (more) => ({ tuple: defaultTuple(base), ...place, ...more })
+const stateOf = (more) => ({ inputs: defaultInputs(base), ...place, ...more })
 
 test('a lesson opens with the run that its author saw', async () => {
-  const seen = runScenario(base, { ...defaultTuple(base), ...run }, { level: 'everything' })
+  const seen = runScenario(
+    base,
+    { ...defaultInputs(base), ...run, parameters: run.switches },
+    { level: 'everything' },
+  )
   const { document } = annotated(base, lesson)
-  const link = encodeLink(stateOf({ tuple: defaultTuple(document), annotation: lesson }))
+  const link = encodeLink(stateOf({ inputs: defaultInputs(document), annotation: lesson }))
   const opened = JSON.parse((await command('run', '--link', link)).out)
   expect(opened).toMatchObject({ records: seen.records, metrics: seen.metrics, missingBeats: [] })
   expect(opened.metrics.participantState).toBe('in-doubt')
@@ -86,7 +90,7 @@ test('a challenge keeps its author’s parameters, but not the faults', () => {
     value: 'in-doubt',
   }
   const { document } = annotated(base, { ...lesson, challenge })
-  const { metrics } = runScenario(document, defaultTuple(document), { level: 'nothing' })
+  const { metrics } = runScenario(document, defaultInputs(document), { level: 'nothing' })
   expect(metrics).toMatchObject({ participantState: 'committed', forcedWrites: 5 })
   expect(document.challenges.map(({ goal }) => goal)).toEqual(['Block.'])
 })

@@ -1,5 +1,5 @@
 /** Applies a teacher's annotation to its scenario. The result is an ordinary document. */
-import { isTyped } from '../trace/tuple.ts'
+import { isTyped, type RunInputs } from '../trace/run-inputs.ts'
 import {
   type AnnotatedChallenge,
   type AnnotatedQuestion,
@@ -8,12 +8,12 @@ import {
   labelsOf,
 } from './annotation-schema.ts'
 import type { Challenge } from './challenge-schema.ts'
-import { defaultTuple } from './default-tuple.ts'
-import type { Beat, Comparator, Prediction, ScenarioDocument } from './document.ts'
+import { defaultInputs } from './default-inputs.ts'
+import type { Comparator, Prediction, ScenarioDocument, StoryStep } from './document.ts'
 import { LIMITS } from './limits.ts'
 import { HOST_LIMITS, type Load, loadDocument } from './load.ts'
+import { valuesOf } from './parameters.ts'
 import { orRefused, Refusal } from './refusal.ts'
-import { valuesOf } from './switches.ts'
 import { withSession } from './with-session.ts'
 
 interface TypedTest {
@@ -42,7 +42,7 @@ function checkedTest(typed: TypedTest, place: string): ReturnType<typeof testOf>
   return test
 }
 
-function beatOf(step: AnnotatedStep, i: number): Beat {
+function storyStepOf(step: AnnotatedStep, i: number): StoryStep {
   const { time, title, text, figure, question } = step
   const highlight = labelsOf(step.highlight)
   return {
@@ -94,7 +94,7 @@ function teachingParts({ steps, takeaway, challenge }: Annotation): Partial<Scen
   if (predictions.length > LIMITS.predictions)
     throw new Refusal('', `A lesson has at most ${LIMITS.predictions} questions.`)
   return {
-    story: steps.map(beatOf),
+    story: steps.map(storyStepOf),
     predictions,
     storyOrder: 'listed',
     ...(takeaway.trim() === '' ? {} : { takeaway: { text: takeaway.trim() } }),
@@ -102,8 +102,8 @@ function teachingParts({ steps, takeaway, challenge }: Annotation): Partial<Scen
 }
 
 function build(base: ScenarioDocument, annotation: Annotation): ScenarioDocument {
-  const run = { ...defaultTuple(base), ...annotation.run }
-  valuesOf(base, run.switches)
+  const run = annotatedInputs(defaultInputs(base), annotation.run)
+  valuesOf(base, run.parameters)
   // A challenge starts with its author's typed commands, but not the faults with which it was tried.
   const faults = annotation.challenge ? run.interventions.filter(isTyped) : run.interventions
   // These parts were written for another run.
@@ -134,4 +134,10 @@ export function annotated(base: ScenarioDocument, annotation: Annotation): Load 
   const built = orRefused(() => ({ ok: true, document: build(base, annotation) }) as const)
   const load = built.ok ? loadDocument(built.document, { hosts: HOST_LIMITS.library }) : built
   return load.ok ? load : { ...load, sentence: inFormTerms(load.sentence) }
+}
+
+/** Applies the run that an annotation stores, if it has one. */
+export function annotatedInputs(inputs: RunInputs, run: Annotation['run']): RunInputs {
+  if (!run) return inputs
+  return { ...inputs, parameters: run.switches, seed: run.seed, interventions: run.interventions }
 }

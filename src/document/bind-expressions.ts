@@ -6,11 +6,11 @@ import { SCRIPT_BUILT_INS, type ScriptMetric } from '../trace/script.ts'
 import type { BoundArgument, BoundHost, BoundProcess, BoundScenario } from './bound.ts'
 import type { ScenarioDocument } from './document.ts'
 import { nearest } from './nearest.ts'
+import type { Values } from './parameters.ts'
 import { placeOf } from './plain.ts'
 import { Refusal, shown } from './refusal.ts'
 import { variablesOf } from './script.ts'
 import { sitesOf } from './script-expressions.ts'
-import type { Values } from './switches.ts'
 
 type Constants = ReadonlyMap<string, Value>
 

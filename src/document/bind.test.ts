@@ -4,22 +4,22 @@ import { bindDocument } from './bind.ts'
 import type { BoundScenario } from './bound.ts'
 import type { ScenarioDocument } from './document.ts'
 import { HOST_LIMITS, loadDocument } from './load.ts'
-import { changedSwitches, type Values } from './switches.ts'
+import { changedParameters, type Values } from './parameters.ts'
 
-function bound(switches: Values = {}, document: ScenarioDocument = sample): BoundScenario {
-  const bind = bindDocument(document, switches)
+function bound(parameters: Values = {}, document: ScenarioDocument = sample): BoundScenario {
+  const bind = bindDocument(document, parameters)
   if (!bind.ok) throw new Error(bind.sentence)
   return bind.bound
 }
-function sentence(switches: Values, document: ScenarioDocument = sample): string {
-  const bind = bindDocument(document, switches)
+function sentence(parameters: Values, document: ScenarioDocument = sample): string {
+  const bind = bindDocument(document, parameters)
   return bind.ok ? 'it binds' : bind.sentence
 }
 const identities = ({ processes }: BoundScenario) => processes.map(({ identity }) => identity)
 
 test('the defaults', () => {
-  const { switches, network, kernel, untilNs, promised, metrics } = bound()
-  expect(switches).toEqual({ clock: '10', table: 'kept', clients: 1, waitMs: 10 })
+  const { parameters, network, kernel, untilNs, promised, metrics } = bound()
+  expect(parameters).toEqual({ clock: '10', table: 'kept', clients: 1, waitMs: 10 })
   expect(network).toEqual({ preset: 'eth3', metres: 500, lossPercent: 0, options: {} })
   expect(kernel).toEqual({ dialect: 'v', options: { duplicateTable: true } })
   expect(untilNs).toBe(100_000_000)
@@ -27,7 +27,7 @@ test('the defaults', () => {
   expect(metrics).toEqual(['exchangeMs'])
 })
 
-test('a machine and its processes may be there on one side of a switch only', () => {
+test('a machine and its processes may be there on one side of a parameter only', () => {
   const when = [{ switch: 'table', is: '=', value: 'off' }] as const
   const [host, server] = [sample.hosts.at(-1), sample.processes.at(-1)]
   if (!host || !server) throw new Error('The sample has machines and processes.')
@@ -36,7 +36,7 @@ test('a machine and its processes may be there on one side of a switch only', ()
     hosts: [...sample.hosts, { ...host, name: 'R', metre: 90, when }],
     processes: [...sample.processes, { ...server, name: 'spare', host: 'R', when }],
   } as ScenarioDocument
-  const names = (switches: Values) => bound(switches, document).hosts.map(({ name }) => name)
+  const names = (parameters: Values) => bound(parameters, document).hosts.map(({ name }) => name)
   expect(names({})).not.toContain('R')
   expect(names({ table: 'off' })).toContain('R')
   expect(identities(bound({}, document))).toEqual(identities(bound()))
@@ -51,7 +51,7 @@ test('a machine and its processes may be there on one side of a switch only', ()
   expect(loads('gone')).toMatch(/^hosts\[\d\] "R": when: table/)
 })
 
-test('a run may be as long as switches say together', () => {
+test('a run may be as long as parameters say together', () => {
   const until = (timeMs: object) => ({ ...sample, until: { timeMs } }) as typeof sample
   const end = (timeMs: object, waitMs: number) => {
     const bind = bindDocument(until(timeMs), { waitMs })
@@ -66,7 +66,7 @@ test('a run may be as long as switches say together', () => {
     expect(loads({ product: [2, { switch: strange }] })).toBe(false)
 })
 
-test('a switch reaches options, hosts, arguments and scripts', () => {
+test('a parameter reaches options, hosts, arguments and scripts', () => {
   const run = bound({ clock: '8', table: 'off', waitMs: 12.5 })
   expect(run.kernel.options).toEqual({ duplicateTable: false })
   expect(run.hosts[0]).toMatchObject({ name: 'C1', part: 'C', number: 1, processor: 'sun8' })
@@ -96,7 +96,7 @@ test('repeated hosts and processes keep their names when there are more', () => 
 
 test('overrides go on top of switches', () => {
   const bind = bindDocument(sample, { clients: 2, waitMs: 5 }, { clients: 3 })
-  expect(bind.ok && bind.bound.switches).toMatchObject({ clients: 3, waitMs: 5 })
+  expect(bind.ok && bind.bound.parameters).toMatchObject({ clients: 3, waitMs: 5 })
 })
 
 test.each<[Values, string]>([
@@ -114,9 +114,9 @@ test.each<[Values, string]>([
   [{ wait: 1 }, 'this scenario has no parameter "wait"; it has clock, table, clients and waitMs'],
   [{ toString: 1 } as unknown as Values, /no parameter "toString"/.source],
   [{ clients: 8, waitMs: 100 }, 'The clients would wait for ever.'],
-])('%j: %s', (switches, expected) => {
-  if (expected.startsWith('no parameter')) expect(sentence(switches)).toContain(expected)
-  else expect(sentence(switches)).toBe(expected)
+])('%j: %s', (parameters, expected) => {
+  if (expected.startsWith('no parameter')) expect(sentence(parameters)).toContain(expected)
+  else expect(sentence(parameters)).toBe(expected)
 })
 
 describe('names of processes', () => {
@@ -177,7 +177,7 @@ test('a tap that a switch pushes off the cable is told by name', () => {
 })
 
 test('only what was turned away from its default is for a link to say', () => {
-  expect(changedSwitches(sample, { table: 'kept', clients: 4, clock: '8' })).toEqual({
+  expect(changedParameters(sample, { table: 'kept', clients: 4, clock: '8' })).toEqual({
     clock: '8',
     clients: 4,
   })

@@ -1,12 +1,9 @@
-/** A document and the switches as they are turned, made into the plain data that a run is built from. */
+/** A document and the parameters as they are set, made into the plain data that a run is built from. */
 import { bindObserved, constantsOf } from './bind-expressions.ts'
 import type { BoundScenario } from './bound.ts'
 import { castHosts, castProcesses, decideOptions, toNanos } from './cast.ts'
 import type { Bound, ScenarioDocument, Term } from './document.ts'
 import { LIMITS } from './limits.ts'
-import { placedFaults } from './placed-faults.ts'
-import { orRefused, Refusal, type Refused } from './refusal.ts'
-import { withScriptBuffers } from './script-buffers.ts'
 import {
   checkConstraints,
   compare,
@@ -16,7 +13,10 @@ import {
   termValue,
   type Values,
   valuesOf,
-} from './switches.ts'
+} from './parameters.ts'
+import { placedFaults } from './placed-faults.ts'
+import { orRefused, Refusal, type Refused } from './refusal.ts'
+import { withScriptBuffers } from './script-buffers.ts'
 import { bindNetworks } from './topology.ts'
 
 export type Bind = { readonly ok: true; readonly bound: BoundScenario } | Refused
@@ -24,11 +24,11 @@ export type Bind = { readonly ok: true; readonly bound: BoundScenario } | Refuse
 /** `overrides` go on top of `switches`: a prediction's companion run is the run on the screen, but for these. */
 export function bindDocument(
   document: ScenarioDocument,
-  switches: Values = {},
+  parameters: Values = {},
   overrides: Values = {},
 ): Bind {
   return orRefused(() => {
-    const values = valuesOf(document, { ...switches, ...overrides })
+    const values = valuesOf(document, { ...parameters, ...overrides })
     checkConstraints(document, values)
     return { ok: true, bound: bindValues(document, values) }
   })
@@ -51,7 +51,7 @@ function bindValues(document: ScenarioDocument, values: Values): BoundScenario {
     id: document.id,
     revision: document.revision,
     title: document.title,
-    switches: values,
+    parameters: values,
     ...unhashedOf(document, values),
     network: {
       preset: decideText(network.preset, values, 'network: preset'),
@@ -85,15 +85,15 @@ function bindValues(document: ScenarioDocument, values: Values): BoundScenario {
 }
 
 function unhashedOf(
-  { switches }: ScenarioDocument,
+  { switches: parameters }: ScenarioDocument,
   values: Values,
 ): Pick<BoundScenario, 'unhashed'> {
-  const unused = switches.filter((each) => each.added && values[each.key] === each.default)
+  const unused = parameters.filter((each) => each.added && values[each.key] === each.default)
   if (unused.length === 0) return {}
   return { unhashed: Object.fromEntries(unused.map(({ key, added = [] }) => [key, added])) }
 }
 
-/** A sum or a product of switches as its value. */
+/** A sum or a product of parameters as its value. */
 function endOf(timeMs: Bound<number> | Term, values: Values): Bound<number> {
   if (typeof timeMs === 'object' && ('sum' in timeMs || 'product' in timeMs))
     return termValue(timeMs, values, 'until: timeMs')

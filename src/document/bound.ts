@@ -1,17 +1,18 @@
 /**
- * A scenario with every switch decided: plain data, nothing left to look up. The simulation is built from this
- * and from the seed and the interventions of the run's tuple; it never sees the document.
+ * A scenario with every parameter decided: plain data, nothing left to look up. The simulation is built from this
+ * and from the seed and the interventions of the run's inputs; it never sees the document.
  */
+
+import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import type { Assertion, ScriptMetric, ScriptNames } from '../trace/script.ts'
-import type { Intervention, SwitchValue } from '../trace/tuple.ts'
 import type { BoundExtraNetwork } from './topology.ts'
 
 export interface BoundScenario {
   readonly id: string
   readonly revision: number
   readonly title: string
-  /** All of the document's switches, defaults filled in, in the document's order. */
-  readonly switches: Readonly<Record<string, SwitchValue>>
+  /** All of the document's parameters, defaults filled in, in the document's order. */
+  readonly parameters: Readonly<Record<string, ParameterValue>>
   /** Parameters added after a release that are at their defaults, each with the arguments and options it brought. */
   readonly unhashed?: Readonly<Record<string, readonly string[]>>
   readonly network: BoundNetwork
@@ -22,7 +23,7 @@ export interface BoundScenario {
   /** In the document's order, then by host, then by number. */
   readonly processes: readonly BoundProcess[]
   readonly groups: readonly BoundGroup[]
-  /** The document's own; the student's come from the tuple. */
+  /** The document's own; the student's come from the inputs. */
   readonly interventions: readonly Intervention[]
   /** ns; null for a run that ends when nothing is left to happen. */
   readonly untilNs: number | null
@@ -31,7 +32,7 @@ export interface BoundScenario {
   readonly warmUpNs: number
   /** Checkers beside the common ones. */
   readonly checks: readonly string[]
-  /** For each check named in `promisedWhen`: whether these switches promise it. */
+  /** For each check named in `promisedWhen`: whether these parameters promise it. */
   readonly promised: Readonly<Record<string, boolean>>
   /** Names of the metrics beside the common ones that one run gives. */
   readonly metrics: readonly string[]
@@ -57,7 +58,7 @@ export interface BoundKernel {
   readonly options: BoundOptions
 }
 
-export type BoundOptions = Readonly<Record<string, SwitchValue>>
+export type BoundOptions = Readonly<Record<string, ParameterValue>>
 
 export interface BoundHost {
   /** `A`, or `C2` of a repeated one. */
@@ -149,9 +150,9 @@ export interface ProcessReference {
   readonly process: string
 }
 
-/** What a program is given. A script's operations are an array of objects (script.ts), its switches decided too. */
+/** What a program is given. A script's operations are an array of objects (script.ts), its parameters decided too. */
 export type BoundArgument =
-  | SwitchValue
+  | ParameterValue
   | ProcessReference
   | readonly BoundArgument[]
   | { readonly [key: string]: BoundArgument }

@@ -1,4 +1,4 @@
-/** Who is on stage once the switches are set: repeated hosts and processes one by one, names called for. */
+/** Who is on stage once the parameters are set: repeated hosts and processes one by one, names called for. */
 
 import { NS_PER_MS } from '../trace/time-units.ts'
 import { constantsOf, withConstants } from './bind-expressions.ts'
@@ -12,11 +12,11 @@ import type {
 import { diskOf } from './disk.ts'
 import type { HostPart, KernelPart, ProcessPart, ScenarioDocument } from './document.ts'
 import { LIMITS } from './limits.ts'
+import { decide, decideNumber, decideText, holds, isBinding, type Values } from './parameters.ts'
 import { parseBy } from './parse-by.ts'
 import { type Placement, spreadMetre, tapMetre } from './placement.ts'
 import { Refusal, shown } from './refusal.ts'
 import { scriptSchema } from './script.ts'
-import { decide, decideNumber, decideText, holds, isBinding, type Values } from './switches.ts'
 import { bindHostTopology, homeMetres } from './topology.ts'
 import { trafficOf } from './traffic.ts'
 
@@ -225,7 +225,7 @@ function decideArguments(
   return args
 }
 
-/** Once as written and once as decided: a switch may have brought a word where a number is needed. */
+/** Once as written and once as decided: a parameter may have brought a word where a number is needed. */
 function checkedScript(ops: unknown, place: string): unknown {
   try {
     return parseBy(scriptSchema, ops)
@@ -243,7 +243,7 @@ interface Asking {
   readonly place: string
 }
 
-/** Decides switches and looks up processes wherever they stand in an argument. */
+/** Decides parameters and looks up processes wherever they stand in an argument. */
 function decideDeep(value: unknown, asking: Asking): BoundArgument {
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
     return value

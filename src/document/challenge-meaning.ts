@@ -2,8 +2,8 @@
 import type { ScenarioDocument } from './document.ts'
 import { checkFact } from './lesson-meaning.ts'
 import { machinesOf } from './machines.ts'
+import { valuesOf } from './parameters.ts'
 import { Refusal, shown } from './refusal.ts'
-import { valuesOf } from './switches.ts'
 
 export function checkChallenges(document: ScenarioDocument): void {
   const { challenges = [] } = document

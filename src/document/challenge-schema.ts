@@ -9,9 +9,9 @@ import {
   kebab,
   list,
   oneOf,
+  parameterValue,
   part,
   sentence,
-  switchValue,
   table,
   whole,
 } from './words.ts'
@@ -22,7 +22,7 @@ export const challenge = part({
   goal: sentence,
   hint: v.exactOptional(sentence),
   /** The parameters of every attempt; the others keep their defaults. */
-  set: v.exactOptional(table(camel, switchValue)),
+  set: v.exactOptional(table(camel, parameterValue)),
   budget: part({
     faults: whole(0, LIMITS.interventions),
     actions: list(oneOf<string>(ACTIONS), ACTIONS.length),

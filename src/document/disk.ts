@@ -1,11 +1,11 @@
-/** The disk of a machine, once the switches are set. */
+/** The disk of a machine, once the parameters are set. */
 
 import { NS_PER_MS } from '../trace/time-units.ts'
 import type { BoundDisk } from './bound.ts'
 import type { DiskPart, HostPart } from './document.ts'
 import { LIMITS } from './limits.ts'
+import { decideNumber, decideText, type Values } from './parameters.ts'
 import { Refusal, shown } from './refusal.ts'
-import { decideNumber, decideText, type Values } from './switches.ts'
 
 /** Blocks of a disk with files: their numbers are 16 bits wide. */
 const BLOCKS_NUMBERED = 65_536

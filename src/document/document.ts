@@ -6,9 +6,9 @@ import type * as story from './story-schema.ts'
 export type { Term } from './schema.ts'
 export type { Bound } from './words.ts'
 
-export type ChoiceSwitch = InferOutput<typeof schema.choiceSwitch>
-export type NumberSwitch = InferOutput<typeof schema.numberSwitch>
-export type Switch = InferOutput<typeof schema.switchSchema>
+export type ChoiceParameter = InferOutput<typeof schema.choiceParameterSchema>
+export type NumberParameter = InferOutput<typeof schema.numberParameterSchema>
+export type Parameter = InferOutput<typeof schema.parameterSchema>
 export type Condition = InferOutput<typeof story.condition>
 export type NetworkPart = InferOutput<typeof schema.network>
 export type KernelPart = InferOutput<typeof schema.kernel>
@@ -23,16 +23,16 @@ export type Figure = InferOutput<typeof schema.figure>
 export type SweepAxis = InferOutput<typeof schema.sweepAxis>
 export type SweepPart = InferOutput<typeof schema.sweep>
 export type PhasePart = InferOutput<typeof story.phase>
-export type Beat = InferOutput<typeof story.beat>
+export type StoryStep = InferOutput<typeof story.storyStep>
 export type PredictionTest = InferOutput<typeof story.test>
 export type Prediction = InferOutput<typeof story.prediction>
-export type CutsPart = InferOutput<typeof schema.cuts>
+export type CrashPointsPart = InferOutput<typeof schema.crashPoints>
 export type PlacedFault = InferOutput<typeof schema.placedFault>
 export type ScenarioDocument = InferOutput<typeof schema.documentSchema>
 export type Fact = InferOutput<typeof story.fact>
 export type Suggestion = InferOutput<typeof story.suggestion>
 export type Comparator = Condition['is']
-export type CutCount = NonNullable<MetricPart['cuts']>
+export type CrashPointCount = NonNullable<MetricPart['cuts']>
 export type SweepBound = NonNullable<SweepPart['bounds']>[number]
 
 /** The sections of the built-in library. A document may name any other. */

@@ -1,8 +1,8 @@
 /** Identities that a story names: whether anything in a run of its document can have them. */
 import type { ScenarioDocument } from './document.ts'
 import { nearest } from './nearest.ts'
+import { outcomes } from './parameters.ts'
 import { either, shown } from './refusal.ts'
-import { outcomes } from './switches.ts'
 
 /** What programs call the processes that they make as they run. */
 export const MADE_BY_PROGRAMS: readonly string[] = ['report', 'counter', 'worker']

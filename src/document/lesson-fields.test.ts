@@ -33,7 +33,7 @@ test('a host label, and an added parameter at its default, keep the fingerprint'
   const { setup, summary } = trial(extended)
   expect(setup.hosts[0].roleLabel).toBe('peer')
   expect(summary.fingerprint).toBe(trial(base).summary.fingerprint)
-  expect(trial(extended, { switches: { slots: 9 } }).setup.setupFingerprint).not.toBe(
+  expect(trial(extended, { parameters: { slots: 9 } }).setup.setupFingerprint).not.toBe(
     setup.setupFingerprint,
   )
 })

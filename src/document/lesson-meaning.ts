@@ -1,11 +1,11 @@
 /** Checks the references in a lesson's suggestions, outcomes, premises and takeaway. */
-import type { Beat, Fact, ScenarioDocument, Suggestion } from './document.ts'
+import type { Fact, ScenarioDocument, StoryStep, Suggestion } from './document.ts'
 import { identityProblem } from './identities.ts'
 import { nearest } from './nearest.ts'
+import { valuesOf } from './parameters.ts'
 import { checkRecord } from './record-meaning.ts'
 import { Refusal, shown } from './refusal.ts'
 import { checkCondition, checkFigures } from './story-meaning.ts'
-import { valuesOf } from './switches.ts'
 
 export function checkLesson(document: ScenarioDocument, checks?: readonly string[]): void {
   const { story, predictions, outcomes = [], invariants = [], takeaway } = document
@@ -38,7 +38,11 @@ function checkSuggestion(document: ScenarioDocument, suggestion: Suggestion): vo
   if (problem !== null && suggestion.target !== 'cable') throw new Refusal(place, problem)
 }
 
-function checkInstant(document: ScenarioDocument, at: Beat['at'] | undefined, place: string): void {
+function checkInstant(
+  document: ScenarioDocument,
+  at: StoryStep['at'] | undefined,
+  place: string,
+): void {
   if (at && !('ms' in at)) checkRecord(document, at, place)
 }
 

@@ -1,4 +1,4 @@
-import type { Intervention, SwitchValue } from '../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import type { ScenarioDocument } from './document.ts'
 import type { Drawing } from './thumbnail.ts'
 
@@ -31,20 +31,20 @@ export interface GlossaryEntry {
 
 /** The story step that the system’s reference links to, in the run that shows it best. */
 export interface KeyMoment {
-  readonly beat: string
-  readonly switches?: Readonly<Record<string, SwitchValue>>
+  readonly step: string
+  readonly parameters?: Readonly<Record<string, ParameterValue>>
   readonly interventions?: readonly Intervention[]
   readonly says: string
 }
 
-type Overrides = Readonly<Record<string, SwitchValue>>
+type Overrides = Readonly<Record<string, ParameterValue>>
 
 /** Removes a step of the mechanism, and names the check that must catch it. See docs/verification.md. */
 export interface Mutation {
   /** What is removed, in words. */
   readonly fix: string
   readonly check: string
-  readonly switches?: Overrides
+  readonly parameters?: Overrides
   /** Program arguments, by program name or process identity. */
   readonly args?: Readonly<Record<string, Overrides>>
   /** Kernel and network options. */

@@ -10,7 +10,7 @@ export const LIMITS = {
   processParts: 512,
   count: 1024,
   interventions: 64,
-  beats: 40,
+  storySteps: 40,
   predictions: 12,
   figures: 40,
   sweeps: 8,

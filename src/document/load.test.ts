@@ -124,12 +124,12 @@ describe('the shape', () => {
       'when: clients is a number, and is compared with "two"',
     ],
     ['when', [{ switch: 'clients', is: '>', value: 2 }], 'it loads'],
-  ])('of a beat: %s = %j', (key, value, sentence) => {
+  ])('of a step: %s = %j', (key, value, sentence) => {
     const actual = refusal(changed(`story.0.${key}`, value))
     expect(actual.replace('story[0] "begin": ', '')).toBe(sentence)
   })
 
-  test('a beat does not show what its question, or one after it, asks for', () => {
+  test('a step does not show what its question, or one after it, asks for', () => {
     const own = changed('predictions.0.overrides', undefined) as ScenarioDocument
     const [begin] = own.story
     const tells = { ...begin, id: 'early', text: 'In {metric:exchangeMs}.' }

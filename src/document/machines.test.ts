@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { sample } from '../testing/sample.ts'
-import type { Beat, ScenarioDocument } from './document.ts'
+import type { ScenarioDocument, StoryStep } from './document.ts'
 import { loadDocument } from './load.ts'
 
 test.each<[readonly string[], string]>([
@@ -8,17 +8,17 @@ test.each<[readonly string[], string]>([
   [['C2'], 'it loads'],
   [['F2'], 'story[0] "begin": there is no machine "F2" to show a lane of'],
   [[], 'story[0] "begin": lanes must have at least 1'],
-])('lanes of a beat: %j', (lanes, sentence) => {
-  const story = sample.story.map((beat) => ({ ...beat, lanes }))
+])('lanes of a step: %j', (lanes, sentence) => {
+  const story = sample.story.map((step) => ({ ...step, lanes }))
   const document: ScenarioDocument = { ...sample, story }
   const load = loadDocument(document, { hosts: 64 })
   expect(load.ok ? 'it loads' : load.sentence).toBe(sentence)
 })
 
-test('a beat shows lanes or logs, not both', () => {
-  const load = (parts: Partial<Beat>) =>
+test('a step shows lanes or logs, not both', () => {
+  const load = (parts: Partial<StoryStep>) =>
     loadDocument(
-      { ...sample, story: sample.story.map((beat) => ({ ...beat, ...parts })) },
+      { ...sample, story: sample.story.map((step) => ({ ...step, ...parts })) },
       { hosts: 64 },
     )
   expect(load({ logs: true })).toMatchObject({ ok: true })

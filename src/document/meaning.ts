@@ -2,17 +2,17 @@
 
 import { checkChallenges } from './challenge-meaning.ts'
 import { checkChoices } from './choices-meaning.ts'
-import { checkCuts } from './cuts-meaning.ts'
-import type { ScenarioDocument, Switch, Term } from './document.ts'
+import { checkCrashPoints } from './crash-points-meaning.ts'
+import type { Parameter, ScenarioDocument, Term } from './document.ts'
 import { identityProblem } from './identities.ts'
 import { checkLesson } from './lesson-meaning.ts'
 import { machinesOf } from './machines.ts'
 import { nearest } from './nearest.ts'
+import { isBinding, outcomes, parameterOf, valuesOf } from './parameters.ts'
 import { placeOf } from './plain.ts'
 import { either, Refusal, shown } from './refusal.ts'
-import { checkBeats, checkCondition, checkPhases } from './story-meaning.ts'
+import { checkCondition, checkPhases, checkStorySteps } from './story-meaning.ts'
 import { checkSweeps } from './sweep-meaning.ts'
-import { isBinding, outcomes, switchOf, valuesOf } from './switches.ts'
 import { isNetworkName } from './topology.ts'
 
 /** What this build knows. A list that is absent is not checked. */
@@ -25,7 +25,7 @@ export interface Known {
 
 export function checkMeaning(document: ScenarioDocument, known: Known, hostsMax: number): void {
   checkNames(document)
-  checkSwitches(document)
+  checkParameters(document)
   checkBindings(document, [], document)
   checkProcesses(document, known)
   checkView(document)
@@ -36,7 +36,7 @@ export function checkMeaning(document: ScenarioDocument, known: Known, hostsMax:
   checkPhases(document)
   checkSweeps(document)
   checkFaults(document)
-  checkCuts(document, {
+  checkCrashPoints(document, {
     outcomes: (bound) => outcomes(document, bound),
     isHost: machinesOf(document.hosts),
   })
@@ -101,7 +101,7 @@ function checkNames(document: ScenarioDocument): void {
   )
 }
 
-function checkSwitches(document: ScenarioDocument): void {
+function checkParameters(document: ScenarioDocument): void {
   document.switches.forEach((each, i) => {
     const place = `switches[${i}] ${shown(each.key)}`
     if (each.kind === 'choice') checkChoice(each, place)
@@ -113,7 +113,7 @@ function checkSwitches(document: ScenarioDocument): void {
       )
   })
   if (document.pair === undefined) return
-  const pair = switchOf(document, document.pair, 'pair')
+  const pair = parameterOf(document, document.pair, 'pair')
   if (pair.kind !== 'choice' || pair.fix === undefined)
     throw new Refusal(
       'pair',
@@ -121,7 +121,7 @@ function checkSwitches(document: ScenarioDocument): void {
     )
 }
 
-function checkChoice(each: Extract<Switch, { kind: 'choice' }>, place: string): void {
+function checkChoice(each: Extract<Parameter, { kind: 'choice' }>, place: string): void {
   const words = each.values.map(({ value }) => value)
   once(`${place}: values`, 'values', words)
   if (!words.includes(each.default))
@@ -136,7 +136,7 @@ function checkChoice(each: Extract<Switch, { kind: 'choice' }>, place: string): 
     )
 }
 
-/** Walks the whole document: wherever `{ switch, map }` stands, the switch exists and the map covers it. */
+/** Walks the whole document: wherever `{ switch, map }` stands, the parameter exists and the map covers it. */
 function checkBindings(
   document: ScenarioDocument,
   path: readonly (string | number)[],
@@ -152,14 +152,14 @@ function checkBindings(
   if (Object.hasOwn(value, 'switch')) {
     const place = placeOf(document, path)
     const bound = value as { switch: string }
-    const found = switchOf(document, bound.switch, place)
+    const found = parameterOf(document, bound.switch, place)
     if (isBinding(value) && value.map) checkMap(found, value.map, place)
     return
   }
   for (const [key, item] of Object.entries(value)) checkBindings(document, [...path, key], item)
 }
 
-function checkMap(found: Switch, map: Readonly<Record<string, unknown>>, place: string): void {
+function checkMap(found: Parameter, map: Readonly<Record<string, unknown>>, place: string): void {
   if (found.kind === 'number') return
   const words = found.values.map(({ value }) => value)
   const missing = words.find((word) => !Object.hasOwn(map, word))
@@ -218,7 +218,7 @@ function checkReferences(value: unknown, names: ReadonlySet<string>, place: stri
 }
 
 function checkStory(document: ScenarioDocument): void {
-  checkBeats(document)
+  checkStorySteps(document)
   document.predictions.forEach((prediction, i) => {
     const place = `predictions[${i}] ${shown(prediction.id)}`
     if (prediction.overrides) valuesOf(document, prediction.overrides, place)
@@ -278,7 +278,7 @@ function checkFaults(document: ScenarioDocument): void {
   })
 }
 
-/** Of machines and processes that are there on one side of a switch only. */
+/** Of machines and processes that are there on one side of a parameter only. */
 function checkConditions(document: ScenarioDocument): void {
   for (const where of ['hosts', 'processes', 'networks'] as const)
     document[where]?.forEach(({ name, when = [] }, i) => {
@@ -337,7 +337,7 @@ function checkTerm(document: ScenarioDocument, term: Term, place: string): void 
   if ('sum' in term) for (const each of term.sum) checkTerm(document, each, place)
   else if ('product' in term) for (const each of term.product) checkTerm(document, each, place)
   else {
-    const found = switchOf(document, term.switch, place)
+    const found = parameterOf(document, term.switch, place)
     if (found.kind === 'choice' && !found.values.every(({ value }) => /^\d+$/.test(value)))
       throw new Refusal(
         place,

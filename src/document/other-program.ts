@@ -1,6 +1,6 @@
-/** The program that a make could make instead: the value which its switch does not have. */
+/** The program that a make could make instead: the value which its parameter does not have. */
 
-import type { SwitchValue } from '../trace/tuple.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import type { ScenarioDocument } from './document.ts'
 
 const KEY = 'program'
@@ -11,12 +11,12 @@ export interface OtherProgram {
   readonly label: string
 }
 
-/** null for a reader's own makefile, which has no such switch. */
+/** null for a reader's own makefile, which has no such parameter. */
 export function otherProgram(
-  { switches }: Pick<ScenarioDocument, 'switches'>,
-  turned: Readonly<Record<string, SwitchValue>>,
+  { switches: parameters }: Pick<ScenarioDocument, 'switches'>,
+  turned: Readonly<Record<string, ParameterValue>>,
 ): OtherProgram | null {
-  const its = switches.find(({ key }) => key === KEY)
+  const its = parameters.find(({ key }) => key === KEY)
   if (its?.kind !== 'choice') return null
   const now = turned[KEY] ?? its.default
   const other = its.values.find(({ value }) => value !== now)

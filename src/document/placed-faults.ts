@@ -1,15 +1,15 @@
-/** The faults that a document places itself, as its switches stand. */
+/** The faults that a document places itself, as its parameters stand. */
 
+import type { Intervention } from '../trace/run-inputs.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
-import type { Intervention } from '../trace/tuple.ts'
 import type { ScenarioDocument } from './document.ts'
-import { holds, termValue, type Values, valuesOf } from './switches.ts'
+import { holds, termValue, type Values, valuesOf } from './parameters.ts'
 
 export function ownInterventions(
   document: ScenarioDocument,
-  switches: Values = {},
+  parameters: Values = {},
 ): readonly Intervention[] {
-  return placedFaults(document, valuesOf(document, switches))
+  return placedFaults(document, valuesOf(document, parameters))
 }
 
 /** Those whose conditions hold, each with its time. */

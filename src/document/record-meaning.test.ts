@@ -5,10 +5,10 @@ import { sample } from '../testing/sample.ts'
 import { MADE_BY_PROGRAMS } from './identities.ts'
 import { HOST_LIMITS, loadDocument } from './load.ts'
 
-function refusal(beat: object): string {
+function refusal(step: object): string {
   const [first] = sample.story
   const load = loadDocument(
-    { ...sample, story: [{ ...first, ...beat }] },
+    { ...sample, story: [{ ...first, ...step }] },
     { hosts: HOST_LIMITS.link },
   )
   return load.ok ? 'it loads' : load.sentence.replace('story[0] "begin": ', '')
@@ -60,7 +60,7 @@ test.each<[object, string]>([
   [{ kind: 'note', where: { b: 2 } }, 'at: where: b of note is a string, not 2'],
   [{ kind: 'received', where: { a: 'F.server' } }, 'it loads'],
   [{ kind: 'received', where: { a: 'G.server' } }, 'at: where: there is no machine "G"'],
-])('a beat at %j', (at, sentence) => {
+])('a step at %j', (at, sentence) => {
   expect(refusal({ at })).toBe(sentence)
 })
 
@@ -74,7 +74,7 @@ test.each<[string, string]>([
   ['F.server', 'it loads'],
   ['F.sever', 'look: there is no process "sever" on F; the nearest is server'],
   ['server', 'look: "server" is a process, which is named with its machine: F.server'],
-])('a beat that looks at %s', (name, sentence) => {
+])('a step that looks at %s', (name, sentence) => {
   expect(refusal({ look: [name] })).toBe(sentence)
 })
 

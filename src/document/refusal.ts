@@ -1,4 +1,4 @@
-/** Why a document or a choice of switches cannot be run: one sentence, and the place in the document. */
+/** Why a document or a choice of parameters cannot be run: one sentence, and the place in the document. */
 export class Refusal extends Error {
   readonly place: string
   readonly problem: string

@@ -12,11 +12,11 @@ import { LIMITS } from './limits.ts'
 import { PLACEMENTS } from './placement.ts'
 import { scriptSchema } from './script.ts'
 import {
-  beat,
   condition,
   outcome,
   phase,
   prediction,
+  storyStep,
   suggestion,
   takeaway,
 } from './story-schema.ts'
@@ -42,12 +42,12 @@ import {
   number,
   oneOf,
   options,
+  parameterValue,
   part,
   processName,
   processPath,
   type Schema,
   sentence,
-  switchValue,
   table,
   text,
   variant,
@@ -56,22 +56,22 @@ import {
   yesOrNo,
 } from './words.ts'
 
-const switchBase = {
+const parameterBase = {
   key: camel,
   label,
   says: v.exactOptional(sentence),
   /** A parameter added after a release, with the new argument and option names bound to it: none is hashed at its default. */
   added: v.exactOptional(list(camel, 8)),
 }
-export const choiceSwitch = part({
-  ...switchBase,
+export const choiceParameterSchema = part({
+  ...parameterBase,
   kind: v.literal('choice'),
   values: list(part({ value: kebab, label }), 24, 2),
   default: kebab,
   fix: v.exactOptional(kebab),
 })
-export const numberSwitch = part({
-  ...switchBase,
+export const numberParameterSchema = part({
+  ...parameterBase,
   kind: v.literal('number'),
   min: anyNumber,
   max: anyNumber,
@@ -82,15 +82,15 @@ export const numberSwitch = part({
 const field = (input: unknown, key: string): unknown =>
   has(input, key) ? (input as Record<string, unknown>)[key] : undefined
 /** Reached only with a missing or unknown kind, which it reports. */
-export const unknownSwitch = v.looseObject({
+export const unknownParameter = v.looseObject({
   kind: oneOf(['choice', 'number']),
 }) as Schema<unknown> as Schema<never>
-export const switchSchema = variant(
+export const parameterSchema = variant(
   [
-    [(input) => field(input, 'kind') === 'choice', choiceSwitch],
-    [(input) => field(input, 'kind') === 'number', numberSwitch],
+    [(input) => field(input, 'kind') === 'choice', choiceParameterSchema],
+    [(input) => field(input, 'kind') === 'number', numberParameterSchema],
   ],
-  unknownSwitch,
+  unknownParameter,
 )
 
 /** Recursive, so it cannot be inferred. */
@@ -197,7 +197,7 @@ export const argument = variant(
     [hasKey('process'), part({ process: bound(processPath) })],
     [hasKey('processes'), part({ processes: processName })],
   ],
-  bound(switchValue),
+  bound(parameterValue),
 )
 const processBase = {
   name: processName,
@@ -249,7 +249,7 @@ export const tolerance = part({
 export const metric = part({
   name: camel,
   kind: v.exactOptional(oneOf(['run', 'pair', 'sweep']), 'run'),
-  pair: v.exactOptional(part({ metric: camel, against: table(camel, switchValue) })),
+  pair: v.exactOptional(part({ metric: camel, against: table(camel, parameterValue) })),
   label,
   unit: v.exactOptional(text(24, 0)),
   value: v.exactOptional(expression),
@@ -260,7 +260,7 @@ export const metric = part({
       switch: camel,
       metric: camel,
       above: anyNumber,
-      overrides: v.exactOptional(table(camel, switchValue)),
+      overrides: v.exactOptional(table(camel, parameterValue)),
     }),
   ),
   cuts: v.exactOptional(oneOf(['instants', 'states', 'broken-states', 'broken-runs'])),
@@ -276,14 +276,14 @@ export const figure = part({
     oneOf(['prediction', 'calibration', 'analytic', 'illustration', 'test']),
   ),
   calibrated: v.exactOptional(yesOrNo),
-  when: v.exactOptional(table(camel, switchValue)),
+  when: v.exactOptional(table(camel, parameterValue)),
   tolerancePercent: v.exactOptional(number(0, 1000)),
   headline: v.exactOptional(yesOrNo),
   note: v.exactOptional(sentence),
 })
 export const sweepAxis = part({
   switch: camel,
-  values: list(switchValue, LIMITS.sweepValues, 2),
+  values: list(parameterValue, LIMITS.sweepValues, 2),
   names: v.exactOptional(list(label, LIMITS.sweepValues)),
 })
 export const sweep = part({
@@ -293,13 +293,13 @@ export const sweep = part({
   lines: v.exactOptional(list(sweepAxis, 2)),
   metrics: list(camel, 4, 1),
   seeds: whole(1, LIMITS.seeds),
-  set: v.exactOptional(table(camel, switchValue)),
+  set: v.exactOptional(table(camel, parameterValue)),
   bounds: v.exactOptional(
     list(
       part({
         name: label,
         metric: v.exactOptional(camel),
-        set: v.exactOptional(table(camel, switchValue)),
+        set: v.exactOptional(table(camel, parameterValue)),
       }),
       4,
     ),
@@ -307,14 +307,14 @@ export const sweep = part({
   note: v.exactOptional(sentence),
 })
 
-export const cuts = part({
+export const crashPoints = part({
   target: bound(identity),
   action: bound(oneOf(ACTIONS)),
   restartMs: v.exactOptional(bound(milliseconds)),
   fromMs: v.exactOptional(bound(milliseconds)),
   untilMs: v.exactOptional(bound(milliseconds)),
   outcome: camel,
-  set: v.exactOptional(table(camel, switchValue)),
+  set: v.exactOptional(table(camel, parameterValue)),
   over: v.exactOptional(part({ switch: camel, when: v.exactOptional(list(condition, 8)) })),
 })
 export const placedFault = withAmount(
@@ -335,7 +335,7 @@ export const documentSchema = part({
   pair: v.exactOptional(camel),
   asks: v.exactOptional(sentence, 'What happens in this run?'),
   from: v.exactOptional(text(600, 0), ''),
-  switches: v.exactOptional(list(switchSchema, LIMITS.switches), []),
+  switches: v.exactOptional(list(parameterSchema, LIMITS.switches), []),
   constraints: v.exactOptional(list(constraint, LIMITS.constraints)),
   network: v.exactOptional(network, {}),
   networks: v.exactOptional(networks),
@@ -351,11 +351,11 @@ export const documentSchema = part({
   assertions: v.exactOptional(list(assertion, LIMITS.assertions)),
   promisedWhen: v.exactOptional(table(kebab, list(premise, 8))),
   tolerates: v.exactOptional(list(tolerance, 16)),
-  swept: v.exactOptional(table(camel, list(switchValue, LIMITS.sweepValues, 1))),
+  swept: v.exactOptional(table(camel, list(parameterValue, LIMITS.sweepValues, 1))),
   phases: v.exactOptional(list(phase, 16, 1)),
   metrics: v.exactOptional(list(metric, 40), []),
   figures: v.exactOptional(list(figure, LIMITS.figures)),
-  cuts: v.exactOptional(cuts),
+  cuts: v.exactOptional(crashPoints),
   sweeps: v.exactOptional(list(sweep, LIMITS.sweeps)),
   view: v.exactOptional(view),
   /** The checks that the Lesson view always lists. */
@@ -364,7 +364,7 @@ export const documentSchema = part({
   outcomes: v.exactOptional(list(outcome, 16)),
   takeaway: v.exactOptional(takeaway),
   challenges: v.exactOptional(challenges),
-  story: v.exactOptional(list(beat, LIMITS.beats), []),
+  story: v.exactOptional(list(storyStep, LIMITS.storySteps), []),
   storyOrder: v.exactOptional(oneOf(['time', 'listed'])),
   predictions: v.exactOptional(list(prediction, LIMITS.predictions), []),
 })

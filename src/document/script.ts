@@ -1,6 +1,6 @@
 /**
  * The `script` program in a document: system calls as data, so that a teacher's own scenario needs no code. Every
- * operation is an object with one verb. Here any value may still be bound to a switch, and a process is called by
+ * operation is an object with one verb. Here any value may still be bound to a parameter, and a process is called by
  * its name; what the program is given in the end is a list of ScriptOps (trace/script.ts).
  */
 import * as v from 'valibot'
@@ -19,11 +19,11 @@ import {
   milliseconds,
   number,
   oneOf,
+  parameterValue,
   part,
   processPath,
   refused,
   type Schema,
-  switchValue,
   table,
   text,
   variant,
@@ -70,8 +70,8 @@ function operand(constant: Loose): Loose {
     constant,
   )
 }
-export const anyValue = operand(bound(switchValue))
-const messageValue = operand(variant([[isType('string'), messageText]], bound(switchValue)))
+export const anyValue = operand(bound(parameterValue))
+const messageValue = operand(variant([[isType('string'), messageText]], bound(parameterValue)))
 const amount = operand(bound(number(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)))
 const times = operand(bound(whole(0, 1_000_000)))
 const duration: Loose = variant(

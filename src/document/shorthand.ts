@@ -1,15 +1,15 @@
 /** Short forms for writing scenario documents in TypeScript. Each returns the plain data of docs/scenario-format.md. */
-import type { SwitchValue } from '../trace/tuple.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import type {
-  Beat,
   Comparator,
   Condition,
   Fact,
   Figure,
   MetricPart,
+  Parameter,
   Prediction,
   ScenarioDocument,
-  Switch,
+  StoryStep,
 } from './document.ts'
 
 /** The teaching fields of a document. None of them affects a run. */
@@ -19,7 +19,7 @@ export type Lesson = Pick<
 >
 export type Outcome = NonNullable<Lesson['outcomes']>[number]
 type Answer = Prediction['choices'][number]
-type Values = Readonly<Record<string, SwitchValue>>
+type Values = Readonly<Record<string, ParameterValue>>
 
 interface ParameterOptions {
   /** Tells a student what the parameter changes, in whole sentences. */
@@ -47,7 +47,7 @@ export function numberParameter(
   label: string,
   [min, initial, max]: readonly [min: number, initial: number, max: number],
   { description, unit = '', step = 1, ...rest }: NumberOptions,
-): Switch {
+): Parameter {
   const range = { min, max, step, default: initial, unit }
   return { key, label, says: description, kind: 'number', ...range, ...rest }
 }
@@ -56,13 +56,13 @@ export function choiceParameter<Value extends string>(
   key: string,
   label: string,
   { description, values: labels, ...rest }: ChoiceOptions<Value>,
-): Switch {
+): Parameter {
   const values = Object.entries<string>(labels).map(([value, text]) => ({ value, label: text }))
   const first = values[0]?.value ?? ''
   return { key, label, says: description, kind: 'choice', values, default: first, ...rest }
 }
 
-export const defaultsOf = (parameters: readonly Switch[]): Values =>
+export const defaultsOf = (parameters: readonly Parameter[]): Values =>
   Object.fromEntries(parameters.map((each) => [each.key, each.default]))
 
 /** Stands for the value of a parameter, or for the entry that `map` has for that value. */
@@ -78,7 +78,7 @@ export const bound = <Key extends string>(...keys: Key[]): Record<Key, { switch:
 
 const condition =
   (comparator: Comparator) =>
-  (key: string, value: SwitchValue): Condition => ({ switch: key, is: comparator, value })
+  (key: string, value: ParameterValue): Condition => ({ switch: key, is: comparator, value })
 
 // Conditions on the value of a parameter.
 export const is = condition('=')
@@ -106,7 +106,7 @@ export function referenceValue(
   return { metric: name, value, unit, ...rest }
 }
 
-export function step(id: string, title: string, rest: Omit<Beat, 'id' | 'title'>): Beat {
+export function step(id: string, title: string, rest: Omit<StoryStep, 'id' | 'title'>): StoryStep {
   return { id, title, ...rest }
 }
 

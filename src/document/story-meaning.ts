@@ -1,4 +1,4 @@
-/** What a story says about the rest of its document: questions, conditions on switches, figures drawn from the run. */
+/** What a story says about the rest of its document: questions, conditions on parameters, figures drawn from the run. */
 import { placeholderParts } from '../trace/placeholder.ts'
 import type { Condition, Prediction, ScenarioDocument } from './document.ts'
 import { identityProblem } from './identities.ts'
@@ -7,10 +7,10 @@ import { nearest } from './nearest.ts'
 import { checkRecord } from './record-meaning.ts'
 import { either, Refusal, shown } from './refusal.ts'
 
-export function checkBeats(document: ScenarioDocument): void {
+export function checkStorySteps(document: ScenarioDocument): void {
   const isMachine = machinesOf(document.hosts)
-  document.story.forEach((beat, i) => {
-    const { id, at, ask, when, text, title, look = [], lanes = [], logs } = beat
+  document.story.forEach((step, i) => {
+    const { id, at, ask, when, text, title, look = [], lanes = [], logs } = step
     const place = `story[${i}] ${shown(id)}`
     if (ask !== undefined && !document.predictions.some((each) => each.id === ask))
       throw new Refusal(place, `it asks ${shown(ask)}, but no prediction has this id`)
@@ -26,11 +26,11 @@ export function checkBeats(document: ScenarioDocument): void {
     if (logs && lanes.length > 0) throw new Refusal(place, 'lanes and logs cannot be used together')
     if (placeholderParts(title).some((part) => typeof part !== 'string'))
       throw new Refusal(place, 'title cannot contain a placeholder; put it in the text')
-    checkFigures(document, i, `${text} ${beat.try ?? ''}`, place)
+    checkFigures(document, i, `${text} ${step.try ?? ''}`, place)
   })
 }
 
-/** A comparison that no value of the switch could ever meet is a slip of the author's. */
+/** A comparison that no value of the parameter could ever meet is a slip of the author's. */
 export function checkCondition(
   document: ScenarioDocument,
   { switch: key, is, value }: Condition,
@@ -59,7 +59,7 @@ export function checkPhases(document: ScenarioDocument): void {
 
 export function checkFigures(
   document: ScenarioDocument,
-  beat: number,
+  step: number,
   text: string,
   place: string,
 ): void {
@@ -81,7 +81,7 @@ export function checkFigures(
             document.metrics.map((each) => each.name),
           )}`,
         )
-      const asked = document.story.slice(beat).find((each) => gives(document, each.ask, name))
+      const asked = document.story.slice(step).find((each) => gives(document, each.ask, name))
       if (asked) no(`the question ${shown(asked.ask as string)} asks for it`)
     } else no(`a placeholder is {metric:…} or {switch:…}`)
   }

@@ -25,10 +25,10 @@ import {
   milliseconds,
   number,
   oneOf,
+  parameterValue,
   part,
   type Schema,
   sentence,
-  switchValue,
   table,
   text,
   variant,
@@ -39,7 +39,7 @@ import {
 
 /** A blank line separates paragraphs. */
 const prose = text(900)
-export const condition = part({ switch: camel, is: comparator, value: switchValue })
+export const condition = part({ switch: camel, is: comparator, value: parameterValue })
 
 function noKind(name: string): string {
   const [, field] = /^change:(.*)/.exec(name) ?? []
@@ -102,7 +102,7 @@ export const fact = variant(
 const suggestionBase = { label, when: v.exactOptional(list(condition, 8, 1)) }
 /** A "Try it" button: a change of parameters, or a fault. */
 export const suggestion = variant(
-  [[hasKey('set'), part({ ...suggestionBase, set: table(camel, switchValue) })]],
+  [[hasKey('set'), part({ ...suggestionBase, set: table(camel, parameterValue) })]],
   withAmount(
     part({
       ...suggestionBase,
@@ -131,7 +131,7 @@ export const takeaway = part({
   next: v.exactOptional(kebab),
 })
 
-export const beat = part({
+export const storyStep = part({
   id: kebab,
   at: instant,
   when: v.exactOptional(list(condition, 8, 1)),
@@ -153,7 +153,7 @@ export const beat = part({
 export const prediction = part({
   id: kebab,
   question: sentence,
-  overrides: v.exactOptional(table(camel, switchValue)),
+  overrides: v.exactOptional(table(camel, parameterValue)),
   interventions: v.exactOptional(list(intervention, LIMITS.interventions)),
   untilMs: v.exactOptional(milliseconds),
   metric: camel,

@@ -1,7 +1,7 @@
-/** What a document's sweeps say about the rest of it: switches and their values, measures, how many runs. */
+/** What a document's sweeps say about the rest of it: parameters and their values, measures, how many runs. */
 import type { ScenarioDocument, SweepAxis } from './document.ts'
+import { valuesOf } from './parameters.ts'
 import { Refusal, shown } from './refusal.ts'
-import { valuesOf } from './switches.ts'
 
 /** Runs that one sweep may ask for, all lines and seeds together. */
 export const SWEEP_RUNS_MAX = 4000

@@ -1,9 +1,9 @@
-/** The story as it is told with the switches as they are turned: beats whose `when` does not hold are left out. */
-import type { Beat, ScenarioDocument } from './document.ts'
-import { holds, type Values } from './switches.ts'
+/** The story as it is told with the parameters as they are set: steps whose `when` does not hold are left out. */
+import type { ScenarioDocument, StoryStep } from './document.ts'
+import { holds, type Values } from './parameters.ts'
 
-/** `turned` may hold some switches alone, as a link does; the rest stand at their defaults. */
-export function toldStory(document: ScenarioDocument, turned: Values = {}): readonly Beat[] {
+/** `turned` may hold some parameters alone, as a link does; the rest stand at their defaults. */
+export function toldStory(document: ScenarioDocument, turned: Values = {}): readonly StoryStep[] {
   const values: Record<string, Values[string]> = {}
   for (const each of document.switches) {
     const value = turned[each.key] ?? each.default

@@ -4,8 +4,8 @@ import type { BoundHost, BoundNetwork, BoundScenario } from './bound.ts'
 import type { HostPart, ScenarioDocument } from './document.ts'
 import { LIMITS } from './limits.ts'
 import { nearest } from './nearest.ts'
+import { decide, decideNumber, decideText, holds, type Values } from './parameters.ts'
 import { Refusal, shown } from './refusal.ts'
-import { decide, decideNumber, decideText, holds, type Values } from './switches.ts'
 
 /** As a host's `network`: it has only the interfaces that `attach` gives it. */
 export const NO_NETWORK = 'none'

@@ -2,8 +2,8 @@
 import type { BoundHost, BoundTraffic } from './bound.ts'
 import type { Bound, HostPart, TrafficPart } from './document.ts'
 import { LIMITS } from './limits.ts'
+import { decide, decideNumber, decideText, type Values } from './parameters.ts'
 import { Refusal } from './refusal.ts'
-import { decide, decideNumber, decideText, type Values } from './switches.ts'
 
 type Extras = Pick<BoundHost, 'interface' | 'promiscuous' | 'traffic'>
 

@@ -1,6 +1,6 @@
 /** Turns a shell session into a scenario of its own, for work that is too long for a link. */
-import { type RunTuple, scriptEnd } from '../trace/tuple.ts'
-import type { ScenarioDocument, Switch } from './document.ts'
+import { type RunInputs, scriptEnd } from '../trace/run-inputs.ts'
+import type { Parameter, ScenarioDocument } from './document.ts'
 import { ownInterventions } from './placed-faults.ts'
 
 const SAVED_STEP = 'saved-session'
@@ -10,15 +10,15 @@ export const isSavedSession = ({ story }: ScenarioDocument): boolean => story[0]
 /** The story is left out, because it describes other commands. */
 export function withSession(
   document: ScenarioDocument,
-  { switches, seed, interventions }: RunTuple,
+  { parameters, seed, interventions }: RunInputs,
 ): ScenarioDocument {
-  const own = ownInterventions(document, switches)
+  const own = ownInterventions(document, parameters)
   const end = scriptEnd(own, interventions)
   return {
     ...document,
     seed,
     switches: document.switches.map(
-      (each) => ({ ...each, default: switches[each.key] ?? each.default }) as Switch,
+      (each) => ({ ...each, default: parameters[each.key] ?? each.default }) as Parameter,
     ),
     interventions: [...own.filter(({ time }) => time <= end), ...interventions],
     story: [

@@ -2,8 +2,8 @@
 
 import * as v from 'valibot'
 import { Action, type ActionName } from '../trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import { LINE_LENGTH_MAX, lineProblem } from '../trace/terminal.ts'
-import type { Intervention, SwitchValue } from '../trace/tuple.ts'
 import { LIMITS } from './limits.ts'
 import { isReservedName } from './plain.ts'
 
@@ -131,7 +131,7 @@ export function oneOf<const T extends string>(words: readonly T[]): Schema<T> {
 }
 export const comparator = oneOf(['<', '<=', '=', '!=', '>=', '>'])
 
-export const switchValue: Schema<SwitchValue> = variant(
+export const parameterValue: Schema<ParameterValue> = variant(
   [
     [isType('number'), number(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)],
     [isType('boolean'), yesOrNo],
@@ -142,7 +142,7 @@ export const switchValue: Schema<SwitchValue> = variant(
 /** A constant, or the value of a parameter, optionally mapped. */
 export type Bound<T> = T | { readonly switch: string; readonly map?: Readonly<Record<string, T>> }
 
-export function bound<T extends SwitchValue>(constant: Schema<T>): Schema<Bound<T>> {
+export function bound<T extends ParameterValue>(constant: Schema<T>): Schema<Bound<T>> {
   const byTable = part({
     switch: camel,
     map: v.exactOptional(table(boundKey, constant)),
@@ -152,7 +152,7 @@ export function bound<T extends SwitchValue>(constant: Schema<T>): Schema<Bound<
 /** A switch's value written as a key: a word, or a number. */
 const boundKey: Schema<string> = named(/^[A-Za-z0-9.-]{1,48}$/, 'a value of the parameter')
 
-export const options = table(camel, bound(switchValue))
+export const options = table(camel, bound(parameterValue))
 
 /** Whether an action has an amount: what it counts, in which range. */
 export const AMOUNTS: Readonly<

@@ -100,7 +100,6 @@ export {
   SetPid,
   Show,
 } from './process/system-calls.ts'
-export { Notice, State, type Thing } from './process/things.ts'
 export {
   CreateSemaphore,
   Fork,
@@ -111,6 +110,7 @@ export {
   V,
 } from './process/thread-calls.ts'
 export { NEVER, Timers } from './process/timers.ts'
+export { Notice, State, type TracedObject } from './process/traced-objects.ts'
 export { computeInTurns, LONG_TURN_NS, TURN_NS } from './process/turns.ts'
 export { Log, ReceiveDatagram, Transmit } from './v/datagram-calls.ts'
 export type { Datagram, Delivered } from './v/datagrams.ts'

@@ -6,7 +6,7 @@ import { frameArrived } from './network/demultiplex.ts'
 import { destroyProcess } from './process/destroy.ts'
 import { Process } from './process/process.ts'
 import { launch } from './process/run-process.ts'
-import { forgetThings } from './process/things.ts'
+import { forgetObjects } from './process/traced-objects.ts'
 import { loopedBack } from './v/on-packet.ts'
 import { V_TRANSPORT } from './v/transport.ts'
 
@@ -43,7 +43,7 @@ function processorsStopped(kernel: Kernel): void {
 }
 
 function memoryLost(kernel: Kernel): void {
-  forgetThings(kernel)
+  forgetObjects(kernel)
   kernel.groups.clear()
   kernel.names.clear()
   forgetEnvironments(kernel)

@@ -18,7 +18,7 @@ import type { KernelOptions } from './options.ts'
 import { isGroup, logicalHostOf, type Pid, pidOf } from './process/pid.ts'
 import type { Process, ProcessSpec } from './process/process.ts'
 import type { Scope } from './process/system-calls.ts'
-import type { Things } from './process/things.ts'
+import type { TracedObjects } from './process/traced-objects.ts'
 import { AlienPool } from './v/aliens.ts'
 import type { Reassembly } from './v/datagrams.ts'
 
@@ -98,7 +98,7 @@ export class Kernel {
   /** Datagrams being reassembled, by sender. */
   readonly reassemblies = new Map<Pid, Reassembly>()
   /** The objects that services on this host show in the trace. */
-  readonly things: Things = new Map()
+  readonly tracedObjects: TracedObjects = new Map()
   /**
    * A global map from process identifier to current entity. It is for the trace only: no protocol decision may use it.
    */

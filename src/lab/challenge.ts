@@ -2,17 +2,17 @@
 import { isTrue } from '../analysis/facts.ts'
 import { count } from '../analysis/numbers.ts'
 import type { Challenge } from '../document/challenge-schema.ts'
-import { machineOf } from '../document/cuts.ts'
-import { defaultTuple } from '../document/default-tuple.ts'
+import { machineOf } from '../document/crash-points.ts'
+import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
+import { valuesOf } from '../document/parameters.ts'
 import { either } from '../document/refusal.ts'
-import { valuesOf } from '../document/switches.ts'
+import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
-import type { Intervention, RunTuple } from '../trace/tuple.ts'
 
 export interface Attempt {
-  readonly tuple: RunTuple
+  readonly inputs: RunInputs
   readonly setup: RunSetup
   readonly summary: RunSummary
   /** Read only if `needsTrace`. */
@@ -59,8 +59,8 @@ const REPAIRS: Readonly<Record<string, readonly string[]>> = {
   replace: ['wreck'],
 }
 
-export function startOf(document: ScenarioDocument, { set = {} }: Challenge): RunTuple {
-  return { ...defaultTuple(document), switches: set }
+export function startOf(document: ScenarioDocument, { set = {} }: Challenge): RunInputs {
+  return { ...defaultInputs(document), parameters: set }
 }
 
 export const needsTrace = ({ metWhen = [] }: Challenge): boolean =>
@@ -98,15 +98,15 @@ export function budgetWords({ budget: { faults, actions, at } }: Challenge): str
 }
 
 export function judge(document: ScenarioDocument, challenge: Challenge, attempt: Attempt): Verdict {
-  const { tuple, setup, summary, trace } = attempt
+  const { inputs, setup, summary, trace } = attempt
   const { metWhen = [], violates = [] } = challenge
-  const parameters = valuesOf(document, tuple.switches)
+  const parameters = valuesOf(document, inputs.parameters)
   const fixed = valuesOf(document, challenge.set ?? {})
   const problems = [
     ...document.switches
       .filter(({ key }) => parameters[key] !== fixed[key])
       .map(({ key, label }) => `The parameter “${label}” must be ${fixed[key]}.`),
-    ...budgetProblems(challenge, tuple.interventions),
+    ...budgetProblems(challenge, inputs.interventions),
     ...violates
       .filter((id) => !setup.checks.some((check) => check.id === id))
       .map((id) => `The goal names the invariant “${id}”, which this run does not check.`),
@@ -121,7 +121,7 @@ export function judge(document: ScenarioDocument, challenge: Challenge, attempt:
   return {
     met: goalReached && problems.length === 0,
     goalReached,
-    faultsUsed: faultsUsed(tuple.interventions),
+    faultsUsed: faultsUsed(inputs.interventions),
     problems,
   }
 }

@@ -1,12 +1,12 @@
 /** Builds a curve from scenario ids and a metric for each x value. */
 import type { ScenarioDocument } from '../document/document.ts'
-import type { Values } from '../document/switches.ts'
+import type { Values } from '../document/parameters.ts'
 import type { Curve, CurveLine } from './curve.ts'
 import { plainRun, seedsUpTo } from './run-request.ts'
 
 export interface RunNamed {
   readonly scenario: string
-  readonly switches: Values
+  readonly parameters: Values
 }
 /** Null where this build lacks a scenario of it, or the scenario does not measure it. */
 export type CurveOf = (documents: readonly ScenarioDocument[]) => Curve | null
@@ -29,12 +29,12 @@ export function curveOf(lines: readonly Line[], curve: Omit<Curve, 'lines'>): Cu
 function lineOf(documents: readonly ScenarioDocument[], line: Line): CurveLine | null {
   const points: CurveLine['points'][number][] = []
   for (const x of line.xs) {
-    const { scenario, switches } = line.run(x)
+    const { scenario, parameters } = line.run(x)
     const document = documents.find(
       ({ id, metrics }) => id === scenario && metrics.some(({ name }) => name === line.metric),
     )
     if (!document) return null
-    const run = plainRun(document, switches)
+    const run = plainRun(document, parameters)
     points.push({ x, measure: { of: 'run', run, metric: line.metric } })
   }
   return { name: line.name, seeds: seedsUpTo(line.seeds ?? 1), points }

@@ -2,7 +2,7 @@
 import { categoryOf, isCalibrated } from '../analysis/provenance.ts'
 import { bindDocument } from '../document/bind.ts'
 import type { Figure, ScenarioDocument } from '../document/document.ts'
-import type { Values } from '../document/switches.ts'
+import type { Values } from '../document/parameters.ts'
 import type { Expected } from './expected.ts'
 import { paperOf } from './papers.ts'
 import { type LabRow, NO_TOLERANCE } from './row.ts'
@@ -37,7 +37,7 @@ function figureRow(document: ScenarioDocument, figure: Figure): LabRow {
   const notEnforcedReason =
     knownMiss(document, figure) ?? NOT_ENFORCED[`${document.id} ${figure.metric}`]
   return {
-    id: [document.id, figure.metric, ...Object.entries(run.switches).flat()].join('/'),
+    id: [document.id, figure.metric, ...Object.entries(run.parameters).flat()].join('/'),
     paper: paperOf(figure.source),
     figure: figureLabel(document, figure),
     expected: expectedOf(figure),
@@ -48,7 +48,7 @@ function figureRow(document: ScenarioDocument, figure: Figure): LabRow {
     calibrated: isCalibrated(figure),
     measure: { of: 'run', run, metric: figure.metric },
     seeds: seedsUpTo(SEEDS[document.id] ?? 1),
-    ...placeOf(document, run.switches),
+    ...placeOf(document, run.parameters),
     note: figure.note ?? '',
     ...(figure.tolerancePercent === undefined
       ? { notEnforcedReason: NO_TOLERANCE }
@@ -73,14 +73,14 @@ function figureLabel(document: ScenarioDocument, { metric, when }: Figure): stri
   return overrides === '' ? label : `${label} (${overrides})`
 }
 
-export function formatOverrides(document: ScenarioDocument, switches: Values): string {
+export function formatOverrides(document: ScenarioDocument, parameters: Values): string {
   return document.switches
     .filter(
       ({ key, default: defaultValue }) =>
-        Object.hasOwn(switches, key) && switches[key] !== defaultValue,
+        Object.hasOwn(parameters, key) && parameters[key] !== defaultValue,
     )
     .map((each) => {
-      const value = switches[each.key]
+      const value = parameters[each.key]
       const word =
         each.kind === 'choice'
           ? (each.values.find((choice) => choice.value === value)?.label ?? value)
@@ -107,9 +107,9 @@ const CLOCKS: Readonly<Record<string, string>> = {
 /** Labels of a run's network and processor presets. */
 export function placeOf(
   document: ScenarioDocument,
-  switches: Values,
+  parameters: Values,
 ): Pick<LabRow, 'network' | 'clock'> {
-  const bind = bindDocument(document, switches)
+  const bind = bindDocument(document, parameters)
   if (!bind.ok) return { network: '', clock: '' }
   const { network, hosts } = bind.bound
   const processors = [...new Set(hosts.map(({ processor }) => CLOCKS[processor] ?? processor))]

@@ -2,15 +2,15 @@
 import { unitOf } from '../analysis/numbers.ts'
 import type {
   MetricPart,
+  Parameter,
   ScenarioDocument,
   SweepAxis,
   SweepBound,
   SweepPart,
-  Switch,
 } from '../document/document.ts'
+import { valuesOf } from '../document/parameters.ts'
 import { either, Refusal } from '../document/refusal.ts'
-import { valuesOf } from '../document/switches.ts'
-import type { SwitchValue } from '../trace/tuple.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import { type Cell, csv } from './csv.ts'
 import {
   distinct,
@@ -33,7 +33,7 @@ export interface PlotLinePlan {
   /** For example `8 buffers, with jitter`; the plot's title if there is one line. */
   readonly name: string
   /** This line's value on each of the plan's axes. */
-  readonly at: readonly SwitchValue[]
+  readonly at: readonly ParameterValue[]
   /** Indices of those values, which select the marker and dash pattern. */
   readonly places: readonly number[]
   /** One per metric; they share their runs. */
@@ -46,9 +46,9 @@ export interface PlotPlan {
   readonly id: string
   readonly title: string
   readonly note: string
-  readonly parameter: Switch
+  readonly parameter: Parameter
   /** The parameters that vary between lines. */
-  readonly axes: readonly Switch[]
+  readonly axes: readonly Parameter[]
   readonly metrics: readonly MetricPart[]
   readonly seeds: readonly number[]
   readonly set: SweepPlan['set']
@@ -70,10 +70,10 @@ export function planPlot(document: ScenarioDocument, id: string, seeds?: number)
         : `${document.id} has no plot “${id}”: ${either(names)}.`,
     )
   }
-  const axes = (part.lines ?? []).map((axis) => ({ axis, its: switchOf(document, axis.switch) }))
+  const axes = (part.lines ?? []).map((axis) => ({ axis, its: parameterOf(document, axis.switch) }))
   const lines = combinations(part.lines ?? []).map((places): PlotLinePlan => {
-    const at = axes.map(({ axis }, i) => axis.values[places[i] as number] as SwitchValue)
-    const set = Object.fromEntries(axes.map(({ its }, i) => [its.key, at[i] as SwitchValue]))
+    const at = axes.map(({ axis }, i) => axis.values[places[i] as number] as ParameterValue)
+    const set = Object.fromEntries(axes.map(({ its }, i) => [its.key, at[i] as ParameterValue]))
     const sweepsOf = part.metrics.map((metric) =>
       planSweep(document, {
         key: part.x.switch,
@@ -124,12 +124,12 @@ export function boundPoints(
   results: RunResults,
 ): readonly { readonly x: number; readonly y: number }[] {
   if (!run) return xs.map((x) => ({ x, y: x }))
-  const result = results.get(keyOf({ scenario: run.scenario, switches: run.switches, seed }))
+  const result = results.get(keyOf({ scenario: run.scenario, parameters: run.parameters, seed }))
   const y = result && 'metrics' in result ? result.metrics[run.metric] : null
   return typeof y === 'number' ? xs.map((x) => ({ x, y })) : []
 }
 
-function switchOf(document: ScenarioDocument, key: string): Switch {
+function parameterOf(document: ScenarioDocument, key: string): Parameter {
   const found = document.switches.find((each) => each.key === key)
   if (!found) throw new Refusal('', `${document.id} has no parameter “${key}”.`)
   return found
@@ -143,10 +143,10 @@ function combinations(axes: NonNullable<SweepPart['lines']>): readonly (readonly
   )
 }
 
-function valueName(axis: SweepAxis, its: Switch, place: number): string {
+function valueName(axis: SweepAxis, its: Parameter, place: number): string {
   const named = axis.names?.[place]
   if (named !== undefined) return named
-  const value = axis.values[place] as SwitchValue
+  const value = axis.values[place] as ParameterValue
   if (its.kind === 'number') return `${its.label} ${value}${its.unit === '' ? '' : ` ${its.unit}`}`
   const word = its.values.find((each) => each.value === String(value))
   return `${its.label} ${word?.label ?? value}`
@@ -154,7 +154,7 @@ function valueName(axis: SweepAxis, its: Switch, place: number): string {
 
 export function plotRequests({ lines, bounds, seeds }: PlotPlan): readonly RunRequest[] {
   const ofBounds = bounds.flatMap(({ run }) =>
-    run ? withSeeds({ scenario: run.scenario, switches: run.switches }, seeds.slice(0, 1)) : [],
+    run ? withSeeds({ scenario: run.scenario, parameters: run.parameters }, seeds.slice(0, 1)) : [],
   )
   return distinct([...ofBounds, ...lines.flatMap(({ sweeps }) => sweeps.flatMap(sweepRequests))])
 }

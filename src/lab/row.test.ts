@@ -4,7 +4,7 @@ import { isEnforced, type LabRow, resultOf } from './row.ts'
 import { keyOf, type RunResult } from './run-request.ts'
 import { canEnforce } from './tags.ts'
 
-const run = { scenario: 'trial', switches: {} }
+const run = { scenario: 'trial', parameters: {} }
 const row = (change: Partial<LabRow> = {}): LabRow => ({
   id: 'trial',
   paper: 'rules',
@@ -116,7 +116,7 @@ describe('a row', () => {
   test('may be a quotient of one run, or a ratio of two', () => {
     const measure = { of: 'run', run, metric: 'm', per: 'n', times: 1000 } as const
     expect(resultOf(row({ measure }), results(1, 3)).values).toEqual([20, 60])
-    const to = { scenario: 'trial', switches: { other: 1 } }
+    const to = { scenario: 'trial', parameters: { other: 1 } }
     const ratio = row({ seeds: [1], measure: { of: 'ratio', run, to, metric: 'm' } })
     const both = results(6)
     both.set(keyOf({ ...to, seed: 1 }), { metrics: { m: 4 }, fingerprint: '' })

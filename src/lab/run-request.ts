@@ -1,13 +1,13 @@
 /** A request for one run, and the key under which its result is cached. */
 import type { ScenarioDocument } from '../document/document.ts'
-import { changedSwitches, type Values, valuesOf } from '../document/switches.ts'
+import { changedParameters, type Values, valuesOf } from '../document/parameters.ts'
+import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 import type { RunSummary } from '../trace/setup.ts'
-import type { Intervention, RunTuple } from '../trace/tuple.ts'
 
 export interface RunConfig {
   readonly scenario: string
   /** Non-default parameters only. */
-  readonly switches: Values
+  readonly parameters: Values
   readonly interventions?: readonly Intervention[]
 }
 
@@ -33,10 +33,10 @@ export function resultOfRun({ endReason, metrics, fingerprint }: RunSummary): Ru
 export type RunResults = ReadonlyMap<string, RunResult>
 
 export function keyOf(request: RunRequest): string {
-  const { scenario, switches, seed, interventions = [], checks = false } = request
-  const overrides = Object.keys(switches)
+  const { scenario, parameters, seed, interventions = [], checks = false } = request
+  const overrides = Object.keys(parameters)
     .sort()
-    .map((key) => [key, switches[key]])
+    .map((key) => [key, parameters[key]])
   return JSON.stringify([scenario, overrides, seed, interventions, checks])
 }
 
@@ -54,13 +54,13 @@ export function seedsUpTo(count: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => i + 1)
 }
 
-export function tupleOf(request: RunRequest, document: ScenarioDocument): RunTuple {
-  const { scenario, switches, seed, interventions = [] } = request
-  return { scenario, revision: document.revision, switches, seed, interventions }
+export function runInputsOf(request: RunRequest, document: ScenarioDocument): RunInputs {
+  const { scenario, parameters, seed, interventions = [] } = request
+  return { scenario, revision: document.revision, parameters, seed, interventions }
 }
 
 /** Drops parameters at their default, so that equal runs have equal keys. */
-export function plainRun(document: ScenarioDocument, switches: Values): RunConfig {
-  const values = valuesOf(document, switches)
-  return { scenario: document.id, switches: changedSwitches(document, values) }
+export function plainRun(document: ScenarioDocument, parameters: Values): RunConfig {
+  const values = valuesOf(document, parameters)
+  return { scenario: document.id, parameters: changedParameters(document, values) }
 }

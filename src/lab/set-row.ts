@@ -1,7 +1,7 @@
 /** Rows that a scenario's figure cannot express, such as a ratio of two runs. */
 import { categoryOf } from '../analysis/provenance.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import type { Values } from '../document/switches.ts'
+import type { Values } from '../document/parameters.ts'
 import type { Expected } from './expected.ts'
 import { placeOf } from './figure-rows.ts'
 import { isExact, type Measure } from './measure.ts'
@@ -13,7 +13,7 @@ export interface SetRow {
   readonly id: string
   readonly figure: string
   readonly scenario: string
-  readonly switches: Values
+  readonly parameters: Values
   /** Parameters of a second run, to divide by (`over`) or subtract (`less`). */
   readonly over?: Values
   readonly less?: Values
@@ -44,8 +44,8 @@ export function setRows(
 }
 
 function complete(row: SetRow, document: ScenarioDocument): LabRow {
-  const { scenario: _, switches, over, less, metric, per, times, calibrated, ...rest } = row
-  const run = plainRun(document, switches)
+  const { scenario: _, parameters, over, less, metric, per, times, calibrated, ...rest } = row
+  const run = plainRun(document, parameters)
   const second = over ?? less
   const measure: Measure = second
     ? { of: over ? 'ratio' : 'difference', run, to: plainRun(document, second), metric }
@@ -57,7 +57,7 @@ function complete(row: SetRow, document: ScenarioDocument): LabRow {
     calibrated: calibrated ?? false,
     measure,
     seeds: seedsUpTo(row.seeds ?? 1),
-    ...placeOf(document, run.switches),
+    ...placeOf(document, run.parameters),
     note: row.note ?? '',
   }
 }

@@ -61,7 +61,7 @@ describe('a sweep', () => {
 
   test('requests every value with every seed and omits default parameters', () => {
     expect(sweepRequests(plan)).toHaveLength(6)
-    expect(plan.runs[0]).toEqual({ scenario: 'message-exchange', switches: { exchanges: 20 } })
+    expect(plan.runs[0]).toEqual({ scenario: 'message-exchange', parameters: { exchanges: 20 } })
   })
 
   test('gives what single runs give: two clients nearly saturate the server', () => {

@@ -1,9 +1,9 @@
 /** Parameter sweeps: one metric at each value of one parameter, over several seeds. */
-import type { MetricPart, ScenarioDocument, Switch } from '../document/document.ts'
+import type { MetricPart, Parameter, ScenarioDocument } from '../document/document.ts'
+import { type Values, valuesOf } from '../document/parameters.ts'
 import { either, Refusal } from '../document/refusal.ts'
 import { SWEEP_RUNS_MAX } from '../document/sweep-meaning.ts'
-import { type Values, valuesOf } from '../document/switches.ts'
-import type { SwitchValue } from '../trace/tuple.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import { csv } from './csv.ts'
 import {
   keyOf,
@@ -33,8 +33,8 @@ export interface SweepOptions {
 export interface SweepPlan {
   readonly scenario: string
   readonly revision: number
-  readonly parameter: Switch
-  readonly values: readonly SwitchValue[]
+  readonly parameter: Parameter
+  readonly values: readonly ParameterValue[]
   readonly metric: MetricPart
   readonly seeds: readonly number[]
   readonly set: Values
@@ -42,7 +42,7 @@ export interface SweepPlan {
 }
 
 export interface SweepPoint {
-  readonly x: SwitchValue
+  readonly x: ParameterValue
   readonly run: RunConfig
   /** One value per seed; a metric may be text. */
   readonly values: readonly (number | string | null)[]
@@ -85,7 +85,7 @@ export function planSweep(document: ScenarioDocument, asked: SweepOptions): Swee
       '',
       `This sweep has ${values.length * seeds} runs; at most ${SWEEP_LIMITS.runs} are run at once.`,
     )
-  const set: Record<string, SwitchValue> = { ...valuesOf(document, asked.set) }
+  const set: Record<string, ParameterValue> = { ...valuesOf(document, asked.set) }
   return {
     scenario: document.id,
     revision: document.revision,
@@ -93,7 +93,7 @@ export function planSweep(document: ScenarioDocument, asked: SweepOptions): Swee
     values,
     metric: metricNamed(document, asked.metric),
     seeds: seedsUpTo(seeds),
-    set: plainRun(document, set).switches,
+    set: plainRun(document, set).parameters,
     runs: values.map((value) => plainRun(document, { ...set, [asked.key]: value })),
   }
 }
@@ -112,7 +112,7 @@ function metricNamed(document: ScenarioDocument, name: string): MetricPart {
 }
 
 /** Parses and validates a range or list of values. */
-export function sweepValues(parameter: Switch, written: string): readonly SwitchValue[] {
+export function sweepValues(parameter: Parameter, written: string): readonly ParameterValue[] {
   const text = written.trim()
   if (parameter.kind === 'choice') {
     const all = parameter.values.map(({ value }) => value)
@@ -143,7 +143,7 @@ const NUMBER = String.raw`-?\d{1,12}(?:\.\d{1,9})?`
 const RANGE = new RegExp(`^(${NUMBER})\\.\\.(${NUMBER})(?:/(\\d{1,12}(?:\\.\\d{1,9})?))?$`)
 const LIST = new RegExp(`^${NUMBER}(?:\\s*,\\s*${NUMBER})*$`)
 
-function numbers(parameter: Switch & { kind: 'number' }, text: string): readonly number[] {
+function numbers(parameter: Parameter & { kind: 'number' }, text: string): readonly number[] {
   const range = RANGE.exec(text)
   if (range) {
     const [from, to] = [Number(range[1]), Number(range[2])]
@@ -166,7 +166,7 @@ function steps(from: number, to: number, step: number): readonly number[] {
 }
 
 /** About ten values aligned to the parameter's step, including both ends. */
-function wholeRange({ min, max, step }: Switch & { kind: 'number' }): readonly number[] {
+function wholeRange({ min, max, step }: Parameter & { kind: 'number' }): readonly number[] {
   const all = Math.floor((max - min) / step + 1e-9)
   const each = Math.max(1, Math.ceil(all / DEFAULT_POINTS))
   const values = steps(min, max, each * step)
@@ -199,7 +199,7 @@ export function seriesOf(plan: SweepPlan, results: RunResults): readonly SweepPo
     const numbersOnly = values.filter((value) => typeof value === 'number')
     return [
       {
-        x: plan.values[i] as SwitchValue,
+        x: plan.values[i] as ParameterValue,
         run,
         values,
         spread: spreadOf(numbersOnly),

@@ -60,7 +60,7 @@ export function tableRow(row: LabRow, results: RunResults): TableRow {
     gated: isEnforced(row),
     network: row.network,
     clock: row.clock,
-    runs: runsOf(measure).map(({ scenario, switches }) => ({ scenario, switches })),
+    runs: runsOf(measure).map(({ scenario, parameters }) => ({ scenario, switches: parameters })),
     seeds: row.seeds,
     metric: measure.metric,
     simulated: spread,
@@ -140,7 +140,7 @@ export function tableCsv(rows: readonly TableRow[]): string {
         row.network,
         row.clock,
         row.runs.map(({ scenario }) => scenario).join(' and '),
-        row.runs.map(({ switches }) => switchWords(switches)).join(' and '),
+        row.runs.map(({ switches: parameters }) => parameterWords(parameters)).join(' and '),
         row.seeds.length,
         row.metric,
         simulated?.mean ?? null,
@@ -158,8 +158,8 @@ export function tableCsv(rows: readonly TableRow[]): string {
   )
 }
 
-function switchWords(switches: Readonly<Record<string, unknown>>): string {
-  return Object.entries(switches)
+function parameterWords(parameters: Readonly<Record<string, unknown>>): string {
+  return Object.entries(parameters)
     .map(([key, value]) => `${key}=${value}`)
     .join(' ')
 }

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../document/document.ts'
 import { METRICS } from '../registry/metrics.ts'
-import { defaultTuple, runScenario } from '../runner/run.ts'
+import { defaultInputs, runScenario } from '../runner/run.ts'
 import { lostReply } from '../systems/ipc/scenarios/lost-reply/document.ts'
 import { messageExchange } from '../systems/ipc/scenarios/message-exchange/document.ts'
 import type { RecordingLevel } from '../trace/record.ts'
-import type { Intervention, RunTuple } from '../trace/tuple.ts'
+import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 
 const LEVELS: readonly RecordingLevel[] = ['everything', 'summaries', 'nothing']
 const crash: Intervention[] = [
@@ -20,15 +20,15 @@ const all = (document: ScenarioDocument): ScenarioDocument => ({
   metrics: Object.keys(METRICS).map((name) => ({ name, kind: 'run', label: name })),
 })
 
-test.each<[string, ScenarioDocument, Partial<RunTuple>]>([
-  ['eight clients', messageExchange, { switches: { clients: 8, exchanges: 20 } }],
-  ['a crash', messageExchange, { switches: { exchanges: 20 }, interventions: crash }],
-  ['loss', lostReply, { switches: { lossPercent: 30, requests: 10, duplicateTable: 'off' } }],
-])('three levels measure the same: %s', (_, document, tuple) => {
+test.each<[string, ScenarioDocument, Partial<RunInputs>]>([
+  ['eight clients', messageExchange, { parameters: { clients: 8, exchanges: 20 } }],
+  ['a crash', messageExchange, { parameters: { exchanges: 20 }, interventions: crash }],
+  ['loss', lostReply, { parameters: { lossPercent: 30, requests: 10, duplicateTable: 'off' } }],
+])('three levels measure the same: %s', (_, document, inputs) => {
   const [first, ...others] = LEVELS.map((level) => {
     const { metrics, fingerprint, violations } = runScenario(
       all(document),
-      { ...defaultTuple(document), ...tuple },
+      { ...defaultInputs(document), ...inputs },
       { level, checks: true },
     )
     expect(Object.values(metrics)).not.toContain(Number.NaN)

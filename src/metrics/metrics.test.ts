@@ -131,8 +131,8 @@ test('copies, duplicates, failures and executions are counted', () => {
 })
 
 test('the instructions in a budget come from two switches', () => {
-  const of = (switches: Record<string, number>) =>
-    measuring(['instructionsInBudget'], { switches }).end()
+  const of = (parameters: Record<string, number>) =>
+    measuring(['instructionsInBudget'], { parameters }).end()
   expect(of({ mips: 2, protocolMicros: 250 })).toEqual([500])
   expect(of({ mips: 2 })).toEqual([0])
 })

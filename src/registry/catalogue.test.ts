@@ -68,8 +68,8 @@ test('a document is data: written down and read again it is the same', () => {
 })
 
 test('every parameter has a description', () => {
-  const undescribed = [...library, ...measured].flatMap(({ id, switches }) =>
-    switches.filter(({ says = '' }) => !/\S \S.*\.$/.test(says)).map(({ key }) => `${id} ${key}`),
+  const undescribed = [...library, ...measured].flatMap(({ id, switches: parameters }) =>
+    parameters.filter(({ says = '' }) => !/\S \S.*\.$/.test(says)).map(({ key }) => `${id} ${key}`),
   )
   expect(undescribed).toEqual([])
 })

@@ -6,10 +6,10 @@ import { RandomStream } from '../engine/random.ts'
 import { budgetProblems, FRAME_ACTIONS, judge, needsTrace, startOf } from '../lab/challenge.ts'
 import { drawEpisodes, type Episode } from '../swarm/draw-wide.ts'
 import { type Targets, watchTargets } from '../swarm/targets.ts'
+import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { Trace } from '../trace/trace.ts'
-import type { Intervention, RunTuple } from '../trace/tuple.ts'
-import { crashPoints, EVENTS_MAX } from './cuts.ts'
+import { crashPoints, EVENTS_MAX } from './crash-points.ts'
 import { runScenario } from './run.ts'
 
 const SINGLE_FAULTS_MAX = 1000
@@ -24,7 +24,7 @@ export class ChallengeSearch {
   readonly attempts: number
   private readonly document: ScenarioDocument
   private readonly challenge: Challenge
-  private readonly start: RunTuple
+  private readonly start: RunInputs
   private readonly singles: readonly Intervention[]
   private readonly targets = new Map<number, Targets>()
 
@@ -37,32 +37,32 @@ export class ChallengeSearch {
   }
 
   /** The solution that this attempt finds, without unnecessary faults; otherwise null. */
-  attempt(index: number): RunTuple | null {
+  attempt(index: number): RunInputs | null {
     const single = this.singles[index]
     const { seed, episodes } = single
       ? { seed: this.start.seed, episodes: [[single]] }
       : this.draw(index - this.singles.length)
-    const tupleOf = (some: readonly Episode[]): RunTuple => ({
+    const runInputsOf = (some: readonly Episode[]): RunInputs => ({
       ...this.start,
       seed,
       interventions: some.flat().sort((a, b) => a.time - b.time),
     })
-    if (!this.solves(tupleOf(episodes))) return null
+    if (!this.solves(runInputsOf(episodes))) return null
     let needed = episodes
     for (const episode of episodes) {
       const fewer = needed.filter((each) => each !== episode)
-      if (this.solves(tupleOf(fewer))) needed = fewer
+      if (this.solves(runInputsOf(fewer))) needed = fewer
     }
-    return tupleOf(needed)
+    return runInputsOf(needed)
   }
 
-  solves(tuple: RunTuple): boolean {
+  solves(inputs: RunInputs): boolean {
     const trace = new Trace()
     let setup: RunSetup | undefined
     try {
       const summary = runScenario(
         this.document,
-        tuple,
+        inputs,
         {
           level: needsTrace(this.challenge) ? 'everything' : 'nothing',
           checks: true,
@@ -72,7 +72,7 @@ export class ChallengeSearch {
         { setup: (its) => (setup = its), chunk: (chunk) => trace.append(chunk) },
       )
       if (!setup) return false
-      return judge(this.document, this.challenge, { tuple, setup, summary, trace }).met
+      return judge(this.document, this.challenge, { inputs, setup, summary, trace }).met
     } catch (error) {
       // A scenario may refuse a fault.
       if (error instanceof BadInput) return false

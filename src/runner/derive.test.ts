@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { derivedMetrics } from './derive.ts'
-import { defaultTuple, runScenario } from './run.ts'
+import { defaultInputs, runScenario } from './run.ts'
 
 test('a search over a parameter sends a heartbeat for each of its runs', () => {
   const document = libraryDocument('four-notations')
   const alive = vi.fn()
-  derivedMetrics(document, defaultTuple(document), alive)
+  derivedMetrics(document, defaultInputs(document), alive)
   // Bisecting 1,024 grain sizes.
   expect(alive.mock.calls.length).toBeGreaterThanOrEqual(10)
 })
@@ -18,7 +18,7 @@ test('the second run of a pair metric sends heartbeats', () => {
   const heartbeat = vi.fn()
   const { metrics } = runScenario(
     document,
-    defaultTuple(document),
+    defaultInputs(document),
     { level: 'nothing' },
     { heartbeat },
   )

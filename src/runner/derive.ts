@@ -1,46 +1,52 @@
 /**
- * Metrics that no single run gives: the value of a switch at which a run's metric first exceeds a number, and what
+ * Metrics that no single run gives: the value of a parameter at which a run's metric first exceeds a number, and what
  * is counted over every cut.
  */
 
-import type { CutCount, MetricPart, ScenarioDocument } from '../document/document.ts'
-import { countsOf } from '../lab/cuts.ts'
-import type { RunTuple } from '../trace/tuple.ts'
-import { cutEverywhere, enumerate } from './cuts.ts'
+import type { CrashPointCount, MetricPart, ScenarioDocument } from '../document/document.ts'
+import { countsOf } from '../lab/crash-points.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
+import { enumerate, tryCrashPoints } from './crash-points.ts'
 import { runScenario } from './run.ts'
 
 type Metrics = Record<string, number | null>
 
-/** Runs the sweeps of a document around one tuple; `alive` is told as they go. Null where the whole range stays at or below the number. */
+/** Runs the sweeps of a document around one run; `alive` is told as they go. Null where the whole range stays at or below the number. */
 export function derivedMetrics(
   document: ScenarioDocument,
-  tuple: RunTuple,
+  inputs: RunInputs,
   alive: () => void = () => {},
 ): Metrics {
   const found: Metrics = {}
   for (const part of document.metrics)
-    if (part.finds) found[part.name] = find(document, tuple, part, alive)
-  return { ...found, ...overCuts(document, tuple, alive) }
+    if (part.finds) found[part.name] = find(document, inputs, part, alive)
+  return { ...found, ...overCrashPoints(document, inputs, alive) }
 }
 
 /** One enumeration for all metrics that count over every cut. */
-function overCuts(document: ScenarioDocument, tuple: RunTuple, alive: () => void): Metrics {
-  const parts = document.metrics.filter(({ cuts }) => cuts !== undefined)
+function overCrashPoints(
+  document: ScenarioDocument,
+  inputs: RunInputs,
+  alive: () => void,
+): Metrics {
+  const parts = document.metrics.filter(({ cuts: crashPoints }) => crashPoints !== undefined)
   if (parts.length === 0) return {}
-  const counts = countsOf(cutEverywhere(document, enumerate(document, tuple, false), alive))
-  const of: Readonly<Record<CutCount, number>> = {
+  const counts = countsOf(tryCrashPoints(document, enumerate(document, inputs, false), alive))
+  const of: Readonly<Record<CrashPointCount, number>> = {
     instants: counts.instants,
     states: counts.states,
     'broken-states': counts.brokenStates,
     'broken-runs': counts.brokenRuns,
   }
-  return Object.fromEntries(parts.map(({ name, cuts }) => [name, of[cuts as CutCount]]))
+  return Object.fromEntries(
+    parts.map(({ name, cuts: crashPoints }) => [name, of[crashPoints as CrashPointCount]]),
+  )
 }
 
-/** By halving, to one unit of the switch; the metric must not fall again as the switch grows. */
+/** By halving, to one unit of the parameter; the metric must not fall again as the parameter grows. */
 function find(
   document: ScenarioDocument,
-  tuple: RunTuple,
+  inputs: RunInputs,
   { finds }: MetricPart,
   alive: () => void,
 ): number | null {
@@ -48,10 +54,10 @@ function find(
   if (!finds || turned?.kind !== 'number') return null
   const exceeds = (value: number): boolean => {
     alive()
-    const switches = { ...tuple.switches, ...finds.overrides, [finds.switch]: value }
+    const parameters = { ...inputs.parameters, ...finds.overrides, [finds.switch]: value }
     const { metrics } = runScenario(
       document,
-      { ...tuple, switches, interventions: [] },
+      { ...inputs, parameters, interventions: [] },
       { level: 'nothing' },
       { heartbeat: alive },
     )

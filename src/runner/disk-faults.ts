@@ -3,7 +3,7 @@ import { BadInput } from '../engine/assert.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { Disk } from '../hardware/disk/disk.ts'
 import type { RecordIndex } from '../trace/record.ts'
-import type { Intervention } from '../trace/tuple.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import type { MachineRoom } from './machine-room.ts'
 
 export const DISK_FAULTS = ['decay', 'wreck', 'replace', 'tear'] as const

@@ -4,7 +4,7 @@ import type { ProgramDefinition } from '../kernel/process/program-definition.ts'
 import { Delay } from '../kernel/process/system-calls.ts'
 import { PROGRAMS } from '../registry/programs.ts'
 import { room } from '../testing/trial.ts'
-import { defaultTuple } from './run.ts'
+import { defaultInputs } from './run.ts'
 import { runSeed } from './swarm.ts'
 
 const careless: ProgramDefinition = {
@@ -22,7 +22,7 @@ test('a program that throws is a failure of the sweep, though the run comes to i
     hosts: [{ name: 'A', metre: 1 }],
     processes: [{ name: 'client', host: 'A', program: 'careless' }],
   })
-  const { failures } = runSeed(document, defaultTuple(document))
+  const { failures } = runSeed(document, defaultInputs(document))
   expect(failures).toEqual([
     { check: 'programs-run', time: expect.any(Number), says: 'The program of A.client failed.' },
   ])

@@ -4,7 +4,7 @@ import { WHOLE } from '../registry/simulation.ts'
 import { exchange, trial } from '../testing/trial.ts'
 import { Kind } from '../trace/kinds.ts'
 import { Trace } from '../trace/trace.ts'
-import { defaultTuple } from './run.ts'
+import { defaultInputs } from './run.ts'
 import { runToEnd } from './run-in-parts.ts'
 
 test('a failed assumption is reported once, is no violation, and never returns to "holds"', () => {
@@ -20,7 +20,7 @@ test('a failed assumption is reported once, is no violation, and never returns t
   const summary = runToEnd(
     registry,
     document,
-    defaultTuple(document),
+    defaultInputs(document),
     { level: 'everything' },
     {
       setup: (setup) => Object.assign(run, { setup }),

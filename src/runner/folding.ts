@@ -4,8 +4,8 @@ import { EntityType } from '../trace/entities.ts'
 import { type Checker, type FoldContext, type Metric, on } from '../trace/fold.ts'
 import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import type { LimitReached, RunSetup, RunSummary } from '../trace/setup.ts'
-import type { SwitchValue } from '../trace/tuple.ts'
 
 type Violation = RunSummary['violations'][number]
 
@@ -25,12 +25,12 @@ export interface Watching {
 export function contextOf(
   sim: Simulation,
   setup: RunSetup,
-  switches: Readonly<Record<string, SwitchValue>>,
+  parameters: Readonly<Record<string, ParameterValue>>,
   warmUpNs: number,
 ): FoldContext {
   return {
     setup,
-    switches,
+    parameters,
     warmUpNs,
     typeOf: (entity) => sim.entities.typeOf(entity),
     parentOf: (entity) => sim.entities.parentOf(entity),

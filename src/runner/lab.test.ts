@@ -16,7 +16,7 @@ import { runRequests } from './run-requests.ts'
 
 /** Hours of simulated time: the scenario's own test covers these. */
 const isLong = ({ measure: { run } }) =>
-  run.scenario === 'processor-pool' && 'minutes' in run.switches
+  run.scenario === 'processor-pool' && 'minutes' in run.parameters
 const all = labRows([...library, ...measured])
 const results = new Map()
 
@@ -135,9 +135,9 @@ const parameters = Object.entries(presets).flatMap(([name, preset]) => parameter
 
 /** The presets that a row's runs are built from. */
 function presetsOf(row: LabRow): readonly string[] {
-  return runsOf(row.measure).flatMap(({ scenario, switches }) => {
+  return runsOf(row.measure).flatMap(({ scenario, parameters: givenParameters }) => {
     const document = libraryDocument(scenario)
-    const bind = document && bindDocument(document, switches)
+    const bind = document && bindDocument(document, givenParameters)
     if (!bind?.ok) return []
     return [bind.bound.network.preset, ...bind.bound.hosts.map(({ processor }) => processor)]
   })
@@ -190,7 +190,7 @@ const asked = parameters.filter(
 /** Metrics that do not depend on network timing. */
 const ELSEWHERE = /^(client|server)Cpu|^(scheduling|protocol)Ms$|^capture/
 const isElsewhere = ({ id, measure }: LabRow) =>
-  measure.run.switches.place === 'local' ||
+  measure.run.parameters.place === 'local' ||
   ELSEWHERE.test(measure.metric) ||
   // The next page is read from the disk while this one is on the cable.
   id.startsWith('v-sequential-read') ||
@@ -203,8 +203,8 @@ const isElsewhere = ({ id, measure }: LabRow) =>
 function shortened(row: LabRow): LabRow {
   const { measure } = row
   const { run } = measure
-  if (!('runMs' in run.switches)) return row
-  const short = { ...run, switches: { ...run.switches, runMs: 100 } }
+  if (!('runMs' in run.parameters)) return row
+  const short = { ...run, parameters: { ...run.parameters, runMs: 100 } }
   return { ...row, seeds: [1], measure: { ...measure, run: short } }
 }
 
@@ -268,7 +268,7 @@ describe('a 10 % increase', () => {
       const usual = libraryDocument(scenario)?.switches.find((each) => each.key === key)?.default
       const more = Math.round(Number(usual) * 1.1)
       const overrides = its.map((row) => {
-        const run = { scenario, switches: { [key]: more } }
+        const run = { scenario, parameters: { [key]: more } }
         return { ...row, measure: { ...row.measure, run } }
       })
       const now = runRequests(overrides.flatMap(rowRequests), libraryDocument)

@@ -5,9 +5,9 @@ import type { Mutation } from '../document/library-entry.ts'
 import { BadInput } from '../engine/assert.ts'
 import { parseIntervention } from '../share/interventions.ts'
 import { fixesOn } from '../swarm/parameters.ts'
-import type { Intervention, RunTuple } from '../trace/tuple.ts'
-import { defaultTuple, type RunOptions } from './run.ts'
-import { runSeed, swarmTuple } from './swarm.ts'
+import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
+import { defaultInputs, type RunOptions } from './run.ts'
+import { runSeed, swarmInputs } from './swarm.ts'
 
 export function mutated(
   bound: BoundScenario,
@@ -36,24 +36,26 @@ export function seedsToCatch(
   first: number,
   most: number,
 ): number | null {
-  const switches = { ...fixesOn(document), ...mutant.switches }
-  const violates = (tuple: RunTuple, options: Partial<RunOptions> = {}): boolean => {
+  const parameters = { ...fixesOn(document), ...mutant.parameters }
+  const violates = (inputs: RunInputs, options: Partial<RunOptions> = {}): boolean => {
     const until = mutant.untilMs === undefined ? {} : { untilNs: mutant.untilMs * 1e6 }
-    const { failures, alarms } = runSeed(document, tuple, { ...options, ...until })
+    const { failures, alarms } = runSeed(document, inputs, { ...options, ...until })
     return [...failures, ...alarms].some(({ check }) => check === mutant.check)
   }
   // An override is caught only if the same run passes without it.
   const overrides = mutant.args ?? mutant.kernel ?? mutant.network
-  const catches = (tuple: RunTuple): boolean =>
-    violates(tuple, { mutate: (bound) => mutated(bound, mutant) }) &&
-    !(overrides && violates(tuple))
+  const catches = (inputs: RunInputs): boolean =>
+    violates(inputs, { mutate: (bound) => mutated(bound, mutant) }) &&
+    !(overrides && violates(inputs))
   if (mutant.faults) {
-    const base = defaultTuple(document)
+    const base = defaultInputs(document)
     const interventions = mutant.faults.map(parseFault)
-    return catches({ ...base, seed: mutant.seed ?? base.seed, switches, interventions }) ? 1 : null
+    return catches({ ...base, seed: mutant.seed ?? base.seed, parameters, interventions })
+      ? 1
+      : null
   }
   for (let n = 1; n <= most; n++)
-    if (catches(swarmTuple(document, first + n - 1, switches))) return n
+    if (catches(swarmInputs(document, first + n - 1, parameters))) return n
   return null
 }
 

@@ -12,7 +12,7 @@ import { Delay, Note } from '../kernel/process/system-calls.ts'
 import { runPrograms } from '../testing/programs.ts'
 import { exchange, records, room, type Trial, trial } from '../testing/trial.ts'
 import { Kind, SendResult } from '../trace/kinds.ts'
-import type { Intervention } from '../trace/tuple.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 
 const attach = (...hosts: string[]) => hosts.map((host) => ({ host }))
 const times = ({ trace }: Trial, kind: number, name?: RegExp) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { WHOLE } from '../registry/simulation.ts'
 import { exchange } from '../testing/trial.ts'
-import { defaultTuple } from './run.ts'
+import { defaultInputs } from './run.ts'
 import { runInParts } from './run-in-parts.ts'
 
 test('a run can be stopped after each chunk, before it has made the next', () => {
@@ -9,7 +9,7 @@ test('a run can be stopped after each chunk, before it has made the next', () =>
   const inPart: number[] = []
   let part = 0
   const sink = { chunk: () => void inPart.push(part) }
-  const parts = runInParts(WHOLE, document, defaultTuple(document), { level: 'everything' }, sink)
+  const parts = runInParts(WHOLE, document, defaultInputs(document), { level: 'everything' }, sink)
   while (!parts.next().done) part++
   // The last is short, and comes with the end.
   const full = inPart.slice(0, -1)

@@ -1,5 +1,5 @@
 /**
- * One run from a document and a tuple, by a simulator that knows some programs, checks and metrics: the whole one
+ * One run from a document and a run’s inputs, by a simulator that knows some programs, checks and metrics: the whole one
  * (run.ts), or the small one that a link begins with. What it finds out leaves through the sink as it goes.
  */
 
@@ -17,15 +17,15 @@ import type { Checker, FoldContext, Metric } from '../trace/fold.ts'
 import { EndReason, Kind } from '../trace/kinds.ts'
 import { LruCache } from '../trace/lru-cache.ts'
 import { type Chunk, type EntityId, NONE, type RecordingLevel } from '../trace/record.ts'
-import type { RunSetup, RunSummary } from '../trace/setup.ts'
-import { SHELL_PROGRAM } from '../trace/terminal.ts'
 import {
   type Intervention,
-  type RunTuple,
-  type SwitchValue,
+  type ParameterValue,
+  type RunInputs,
   scriptEnd,
   written,
-} from '../trace/tuple.ts'
+} from '../trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../trace/setup.ts'
+import { SHELL_PROGRAM } from '../trace/terminal.ts'
 import { TraceWriter } from '../trace/writer.ts'
 import { checkEntities, contextOf, type Watching, watch } from './folding.ts'
 import { Interventions } from './interventions.ts'
@@ -35,7 +35,7 @@ import { describe } from './setup.ts'
 import { watchTouches } from './touches.ts'
 
 /** Parts between two signs of life: a few tens of milliseconds. */
-const PARTS_A_BEAT = 128
+const PARTS_PER_STEP = 128
 
 export interface RunSink {
   setup?(setup: RunSetup): void
@@ -47,10 +47,10 @@ export interface RunSink {
 }
 
 /**
- * Continues a run whose tuple has gained interventions after its end, with the same result as running it afresh.
- * The sink gets the chunks from the previous last one on. Null if the tuple differs in any other way.
+ * Continues a run whose inputs have gained interventions after its end, with the same result as running it afresh.
+ * The sink gets the chunks from the previous last one on. Null if the inputs differs in any other way.
  */
-export type Resume = (tuple: RunTuple, sink: RunSink) => Generator<void, RunSummary> | null
+export type Resume = (inputs: RunInputs, sink: RunSink) => Generator<void, RunSummary> | null
 
 export interface RunOptions {
   readonly level: RecordingLevel
@@ -76,11 +76,11 @@ export interface RunOptions {
 export function* runInParts(
   registry: Registry,
   document: ScenarioDocument,
-  tuple: RunTuple,
+  inputs: RunInputs,
   options: RunOptions,
   sink: RunSink = {},
 ): Generator<void, RunSummary> {
-  const bind = bindDocument(document, tuple.switches)
+  const bind = bindDocument(document, inputs.parameters)
   if (!bind.ok) throw new BadInput(bind.sentence, bind.place)
   const bound = options.mutate?.(bind.bound) ?? bind.bound
   const output = { sink }
@@ -88,7 +88,7 @@ export function* runInParts(
     options.level === 'nothing'
       ? null
       : new TraceWriter(sink.chunk ? (chunk) => output.sink.chunk?.(chunk) : null)
-  const sim = new Simulation(tuple.seed, options.level, writer, true)
+  const sim = new Simulation(inputs.seed, options.level, writer, true)
   const run = sim.entity(EntityType.run, NONE, 'run')
   const declared = checkersOf(registry, bound)
   const checkers = runsChecks(bound, options) ? declared : []
@@ -96,15 +96,15 @@ export function* runInParts(
   sim.fingerprintFromHere()
   const room = buildRoom(sim, run, bound, registry)
   const said = declared.map(({ id, label, says, kind = 'safety' }) => ({ id, label, says, kind }))
-  const setup = describe(bound, tuple.seed, room, said, registry.codeLabels)
+  const setup = describe(bound, inputs.seed, room, said, registry.codeLabels)
   sink.setup?.(setup)
-  const context = contextOf(sim, setup, bound.switches, bound.warmUpNs)
+  const context = contextOf(sim, setup, bound.parameters, bound.warmUpNs)
   const watching = watch(sim, context, metricsOf(registry, bound), checkers, entities)
   const touches = options.touched === undefined ? null : watchTouches(sim, context, options.touched)
   options.observer?.(context)
   const interventions = new Interventions(sim, run, room)
-  interventions.place(bound.interventions, scriptEnd(bound.interventions, tuple.interventions))
-  interventions.place(tuple.interventions)
+  interventions.place(bound.interventions, scriptEnd(bound.interventions, inputs.interventions))
+  interventions.place(inputs.interventions)
   bootAll(sim, run, room)
   const untilNs = options.untilNs ?? bound.untilNs
   const atMostNs = latestEnd(bound)
@@ -129,7 +129,7 @@ export function* runInParts(
       pairs,
       isInteractive,
     },
-    tuple,
+    inputs,
   )
 }
 
@@ -145,22 +145,22 @@ interface Running {
   readonly interventions: Interventions
   readonly limits: Limits
   readonly pairs: (
-    tuple: RunTuple,
+    inputs: RunInputs,
     metrics: RunSummary['metrics'],
   ) => Generator<void, RunSummary['metrics']>
   readonly isInteractive: boolean
 }
 
 /** Call before the end of the run is recorded. */
-function resumeFrom(running: Running, before: RunTuple): Resume {
+function resumeFrom(running: Running, before: RunInputs): Resume {
   const { sim, writer, watching } = running
   const restoreFingerprint = sim.fingerprint.save()
   const undos = [watching.save(), ...(writer ? [writer.save()] : [])]
-  return (tuple, sink) => {
+  return (inputs, sink) => {
     const known = before.interventions.length
-    const added = tuple.interventions.slice(known)
+    const added = inputs.interventions.slice(known)
     const isSameSoFar =
-      JSON.stringify({ ...tuple, interventions: tuple.interventions.slice(0, known) }) ===
+      JSON.stringify({ ...inputs, interventions: inputs.interventions.slice(0, known) }) ===
       JSON.stringify(before)
     if (
       !isSameSoFar ||
@@ -171,18 +171,18 @@ function resumeFrom(running: Running, before: RunTuple): Resume {
     restoreFingerprint()
     running.output.sink = sink
     running.interventions.place(added)
-    return finish(running, tuple)
+    return finish(running, inputs)
   }
 }
 
-function* finish(running: Running, tuple: RunTuple): Generator<void, RunSummary> {
+function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummary> {
   const { sim, run, room, writer, context, watching, touches, limits } = running
   const { sink } = running.output
   const { all, missing } = running.interventions
   const heartbeat = (): void => sink.heartbeat?.(sim.now)
   const reason = yield* withHeartbeat(inParts(sim, limits), heartbeat)
   if (running.isInteractive && reason === EndReason.quiescent)
-    sink.resumable?.(resumeFrom(running, tuple))
+    sink.resumable?.(resumeFrom(running, inputs))
   sim.cause = NONE
   sim.emit(Kind.runEnd, run, reason)
   const metrics = watching.end(reason)
@@ -197,7 +197,7 @@ function* finish(running: Running, tuple: RunTuple): Generator<void, RunSummary>
       (Object.entries(EndReason).find(([, value]) => value === reason)?.[0] as string),
     metrics: {
       ...metrics,
-      ...(yield* withHeartbeat(running.pairs(tuple, metrics), heartbeat)),
+      ...(yield* withHeartbeat(running.pairs(inputs, metrics), heartbeat)),
       invariantViolations: watching.violationCount(),
     },
     violations: watching.violations,
@@ -240,7 +240,7 @@ function* withHeartbeat<T>(parts: Generator<void, T>, heartbeat: () => void): Ge
   for (let part = 1; ; part++) {
     const { done, value } = parts.next()
     if (done) return value
-    if (part % PARTS_A_BEAT === 0) heartbeat()
+    if (part % PARTS_PER_STEP === 0) heartbeat()
     yield
   }
 }
@@ -253,22 +253,22 @@ function derives({ derived, level }: RunOptions): boolean {
 export function runToEnd(
   registry: Registry,
   document: ScenarioDocument,
-  tuple: RunTuple,
+  inputs: RunInputs,
   options: RunOptions,
   sink: RunSink = {},
 ): RunSummary {
-  const run = runInParts(registry, document, tuple, options, sink)
+  const run = runInParts(registry, document, inputs, options, sink)
   for (;;) {
     const { done, value } = run.next()
     if (done) return value
   }
 }
 
-/** This run's figure over that of the same run with some switches turned otherwise. */
+/** This run's figure over that of the same run with some parameters turned otherwise. */
 function* pairMetrics(
   registry: Registry,
   document: ScenarioDocument,
-  tuple: RunTuple,
+  inputs: RunInputs,
   options: RunOptions,
   metrics: RunSummary['metrics'],
 ): Generator<void, RunSummary['metrics']> {
@@ -277,10 +277,10 @@ function* pairMetrics(
   const pairs: Record<string, number | null> = {}
   for (const { name, pair } of document.metrics) {
     if (!pair) continue
-    const against = { ...tuple, switches: { ...tuple.switches, ...pair.against } }
+    const against = { ...inputs, parameters: { ...inputs.parameters, ...pair.against } }
     const silent = { level: 'nothing', derived: false, ...(limits ? { limits } : {}) } as const
     // A run that is its own companion gives the same again.
-    const other = isSame(document, tuple, pair.against)
+    const other = isSame(document, inputs, pair.against)
       ? metrics
       : yield* companion(registry, document, against, silent)
     const [own, theirs] = [metrics[pair.metric], other?.[pair.metric]]
@@ -291,13 +291,13 @@ function* pairMetrics(
 }
 
 function isSame(
-  { switches }: ScenarioDocument,
-  tuple: RunTuple,
-  against: Readonly<Record<string, SwitchValue>>,
+  { switches: parameters }: ScenarioDocument,
+  inputs: RunInputs,
+  against: Readonly<Record<string, ParameterValue>>,
 ): boolean {
   return Object.entries(against).every(
     ([key, value]) =>
-      (tuple.switches[key] ?? switches.find((each) => each.key === key)?.default) === value,
+      (inputs.parameters[key] ?? parameters.find((each) => each.key === key)?.default) === value,
   )
 }
 
@@ -308,13 +308,13 @@ const companions = new LruCache<string, RunSummary['metrics'] | null>(8)
 function* companion(
   registry: Registry,
   document: ScenarioDocument,
-  tuple: RunTuple,
+  inputs: RunInputs,
   options: RunOptions,
 ): Generator<void, RunSummary['metrics'] | null> {
-  const key = JSON.stringify([document, tuple, options])
+  const key = JSON.stringify([document, inputs, options])
   const known = companions.get(key)
   if (known !== undefined) return known
-  const found = yield* ran(registry, document, tuple, options)
+  const found = yield* ran(registry, document, inputs, options)
   companions.set(key, found)
   return found
 }
@@ -322,11 +322,11 @@ function* companion(
 function* ran(
   registry: Registry,
   document: ScenarioDocument,
-  tuple: RunTuple,
+  inputs: RunInputs,
   options: RunOptions,
 ): Generator<void, RunSummary['metrics'] | null> {
   try {
-    return (yield* runInParts(registry, document, tuple, options, {})).metrics
+    return (yield* runInParts(registry, document, inputs, options, {})).metrics
   } catch (error) {
     if (error instanceof BadInput) return null
     throw error

@@ -3,14 +3,14 @@
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
 import type { RunRequest, RunResult, RunResults } from '../lab/run-request.ts'
-import { distinct, keyOf, resultOfRun, tupleOf } from '../lab/run-request.ts'
+import { distinct, keyOf, resultOfRun, runInputsOf } from '../lab/run-request.ts'
 import { runScenario } from './run.ts'
 
 export function runRequest(request: RunRequest, document: ScenarioDocument): RunResult {
   const { checks = false } = request
   try {
-    const tuple = tupleOf(request, document)
-    return resultOfRun(runScenario(document, tuple, { level: 'nothing', checks }))
+    const inputs = runInputsOf(request, document)
+    return resultOfRun(runScenario(document, inputs, { level: 'nothing', checks }))
   } catch (error) {
     if (error instanceof BadInput) return { sentence: error.message }
     throw error

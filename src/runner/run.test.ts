@@ -7,10 +7,10 @@ import { exchange, records, room, trial } from '../testing/trial.ts'
 import { CHANGE } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'
 import { NONE } from '../trace/record.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import type { RunSummary } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
-import type { Intervention } from '../trace/tuple.ts'
-import { defaultTuple, runScenario } from './run.ts'
+import { defaultInputs, runScenario } from './run.ts'
 
 /** Three clients, loss on the cable, a server that restarts: enough for everything to happen. */
 const busy: ScenarioDocument = room({
@@ -70,8 +70,8 @@ describe('equal tuples', () => {
   test('give equal traces, record by record', () => {
     fc.assert(
       fc.property(seeds, fc.array(interventions, { maxLength: 3 }), (seed, list) => {
-        const tuple = { seed, interventions: list }
-        const [one, two] = [trial(busy, tuple), trial(busy, tuple)]
+        const inputs = { seed, interventions: list }
+        const [one, two] = [trial(busy, inputs), trial(busy, inputs)]
         expect(one.summary).toEqual(two.summary)
         expect(lines(one.trace)).toEqual(lines(two.trace))
       }),
@@ -199,8 +199,8 @@ describe('bad input', () => {
 describe('the instant of a fault', () => {
   const document = libraryDocument('message-exchange') as ScenarioDocument
   const budget = document.switches.some((item) => item.key === 'exchanges') ? { exchanges: 1 } : {}
-  const faulty = (what: Intervention, switches = {}) =>
-    trial(document, { switches: { ...budget, ...switches }, interventions: [what] }).summary
+  const faulty = (what: Intervention, parameters = {}) =>
+    trial(document, { parameters: { ...budget, ...parameters }, interventions: [what] }).summary
 
   test.each([1_260_000, 1_300_000, 1_550_000])(
     'a server destroyed at %d ns, its message in hand, leaves no alien behind',
@@ -262,18 +262,18 @@ test('who watches a run is not in its fingerprint', () => {
 
 test('a run gives signs of life at every recording level, and is the same without a listener', () => {
   const document = exchange(2000)
-  const tuple = defaultTuple(document)
-  const beats: number[] = []
+  const inputs = defaultInputs(document)
+  const steps: number[] = []
   const heard = runScenario(
     document,
-    tuple,
+    inputs,
     { level: 'nothing' },
-    { heartbeat: (ns) => beats.push(ns) },
+    { heartbeat: (ns) => steps.push(ns) },
   )
-  expect(beats.length).toBe(Math.floor(heard.events / (1 << 14)))
-  expect(beats.length).toBeGreaterThan(0)
-  expect([...beats].sort((p, q) => p - q)).toEqual(beats)
-  expect(runScenario(document, tuple, { level: 'nothing' })).toEqual(heard)
+  expect(steps.length).toBe(Math.floor(heard.events / (1 << 14)))
+  expect(steps.length).toBeGreaterThan(0)
+  expect([...steps].sort((p, q) => p - q)).toEqual(steps)
+  expect(runScenario(document, inputs, { level: 'nothing' })).toEqual(heard)
 })
 
 test('a run is held against its own companion, also right after another document’s of the same name', () => {
@@ -295,8 +295,8 @@ test('a run is held against its own companion, also right after another document
   })
   const ratio = (exchanges: number): number => {
     const document = against(exchanges)
-    const { metrics } = runScenario(document, defaultTuple(document), { level: 'nothing' })
-    const lossy = { ...defaultTuple(document), switches: { loss: 30 } }
+    const { metrics } = runScenario(document, defaultInputs(document), { level: 'nothing' })
+    const lossy = { ...defaultInputs(document), parameters: { loss: 30 } }
     const other = runScenario(document, lossy, { level: 'nothing', derived: false })
     expect(metrics.slowdownRatio).toBe(
       Number(metrics.framesSent) / Number(other.metrics.framesSent),

@@ -188,16 +188,20 @@ function said(value: unknown): unknown {
 }
 
 /**
- * Scenario, switches and seed: two runs with the same first part differ by interventions alone. What is only
+ * Scenario, parameters and seed: two runs with the same first part differ by interventions alone. What is only
  * said, measured or judged of a run is no part of its setup, or a better title would make old links look strange.
  */
 export function setupFingerprint(bound: BoundScenario, seed: number): string {
   const { unhashed = {} } = bound
-  const setup = omit(bound, ['title', 'checks', 'promised', 'metrics', 'observed', 'unhashed'])
+  const kept = omit(bound, ['title', 'checks', 'promised', 'metrics', 'observed', 'unhashed'])
+  // Released fingerprints hash the parameters under their stored name.
+  const setup = Object.fromEntries(
+    Object.entries(kept).map(([key, value]) => [key === 'parameters' ? 'switches' : key, value]),
+  )
   const added = Object.values(unhashed).flat()
   const hashed = (key: string, value: object): unknown => {
     if (value === bound.hosts) return bound.hosts.map((host) => omit(host, ['label']))
-    if (value === bound.switches) return said(omit(value, Object.keys(unhashed)))
+    if (value === bound.parameters) return said(omit(value, Object.keys(unhashed)))
     const isTable = (key === 'args' || key === 'options') && added.length > 0
     return said(isTable ? omit(value, added) : value)
   }

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../document/document.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { trial } from '../testing/trial.ts'
-import type { SwitchValue } from '../trace/tuple.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 
-const setupOf = (id: string, switches: Readonly<Record<string, SwitchValue>> = {}) =>
-  trial(libraryDocument(id) as ScenarioDocument, { switches }, 'nothing').setup
+const setupOf = (id: string, parameters: Readonly<Record<string, ParameterValue>> = {}) =>
+  trial(libraryDocument(id) as ScenarioDocument, { parameters }, 'nothing').setup
 
 test.each([
   ['coordinator-in-doubt', /^Camelot on the RT: .*\[MEM\] †$/],
@@ -18,9 +18,9 @@ test.each([
 })
 
 test('a part of the survey’s budget that is turned is the survey’s no more', () => {
-  const tags = (switches: Readonly<Record<string, SwitchValue>>) =>
+  const tags = (parameters: Readonly<Record<string, ParameterValue>>) =>
     Object.fromEntries(
-      setupOf('where-the-millisecond-goes', switches).costs.map(({ stage, tag }) => [stage, tag]),
+      setupOf('where-the-millisecond-goes', parameters).costs.map(({ stage, tag }) => [stage, tag]),
     )
   const usual = tags({})
   expect(new Set(Object.values(usual))).toEqual(new Set(['SEED †']))

@@ -7,11 +7,11 @@ import { library } from '../registry/catalogue.ts'
 import { decodeLink } from '../share/link.ts'
 import type { Baseline } from '../swarm/baseline.ts'
 import { drawSwarm, FAULTS } from '../swarm/draw.ts'
-import { drawSwitches } from '../swarm/parameters.ts'
+import { drawParameters } from '../swarm/parameters.ts'
 import { emptyCells, emptyTally, hitLines, merge } from '../swarm/tally.ts'
 import { lostReply } from '../systems/ipc/scenarios/lost-reply/document.ts'
-import { defaultTuple } from './run.ts'
-import { runSeed, swarmTuple } from './swarm.ts'
+import { defaultInputs } from './run.ts'
+import { runSeed, swarmInputs } from './swarm.ts'
 import { sweepSeeds } from './sweep-seeds.ts'
 
 const swept = library.filter(({ tolerates = [] }) => tolerates.length > 0)
@@ -41,15 +41,15 @@ describe('a seed that fails', () => {
       expect(check).toBe('executed-at-most-once')
       const decoded = decodeLink(link)
       if (!decoded.ok) throw new Error(decoded.sentence)
-      const { tuple, cursor } = decoded.state
+      const { inputs, cursor } = decoded.state
       expect(cursor.time).toBe(time)
       // A link leaves out what stands at its default: here the fix that is off.
-      const again = runSeed(broken, tuple)
+      const again = runSeed(broken, inputs)
       expect(again.failures.map((each) => [each.check, each.time])).toContainEqual([check, time])
-      expect(tuple.interventions.length).toBeLessThanOrEqual(2)
-      for (let i = 0; i < tuple.interventions.length; i++) {
-        const interventions = tuple.interventions.filter((_, at) => at !== i)
-        expect(runSeed(broken, { ...tuple, interventions }).failures).toEqual([])
+      expect(inputs.interventions.length).toBeLessThanOrEqual(2)
+      for (let i = 0; i < inputs.interventions.length; i++) {
+        const interventions = inputs.interventions.filter((_, at) => at !== i)
+        expect(runSeed(broken, { ...inputs, interventions }).failures).toEqual([])
       }
     }
   })
@@ -157,7 +157,7 @@ describe('what is counted', () => {
       { time: 3_500_000, action: 'reboot', target: 'S' },
       { time: 900_000_000_000, action: 'heal', target: 'cable' },
     ]
-    const { hits } = runSeed(lostReply, { ...defaultTuple(lostReply), interventions })
+    const { hits } = runSeed(lostReply, { ...defaultInputs(lostReply), interventions })
     expect(hits).toEqual([
       { fault: 'pause', phase: 'asked' },
       { fault: 'reboot', phase: 'at work' },
@@ -167,8 +167,8 @@ describe('what is counted', () => {
       { name: 'work done', begins: { kind: 'executed', entity: 'A.client/*' } },
     ]
     const late = [{ time: 4_000_000, action: 'reboot', target: 'S' }]
-    const tuple = { ...defaultTuple(lostReply), interventions: late }
-    expect(runSeed({ ...lostReply, phases }, tuple).hits[0]?.phase).toBe('work done')
+    const inputs = { ...defaultInputs(lostReply), interventions: late }
+    expect(runSeed({ ...lostReply, phases }, inputs).hits[0]?.phase).toBe('work done')
   })
 
   test('merged slices equal the whole sweep', () => {
@@ -199,8 +199,8 @@ test('parameters are drawn with every fix on', () => {
   const seen = new Set<string>()
   for (let seed = 1; seed <= 200; seed++)
     for (const document of swept) {
-      const drawn = drawSwitches(document, seed)
-      expect(drawn).toEqual(drawSwitches(document, seed))
+      const drawn = drawParameters(document, seed)
+      expect(drawn).toEqual(drawParameters(document, seed))
       for (const each of document.switches)
         if (document.swept?.[each.key])
           expect(document.swept[each.key]).toContain(drawn[each.key] ?? each.default)
@@ -210,5 +210,5 @@ test('parameters are drawn with every fix on', () => {
     }
   expect(seen).toContain('slow-or-dead liveness')
   expect(seen).toContain('stale-cache policy')
-  expect(() => swarmTuple(lostReply, 1, { wind: 1 })).toThrow(/no parameter "wind"/)
+  expect(() => swarmInputs(lostReply, 1, { wind: 1 })).toThrow(/no parameter "wind"/)
 })

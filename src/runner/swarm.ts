@@ -4,11 +4,11 @@ import { type Baseline, watchBaseline } from '../swarm/baseline.ts'
 import { drawSwarm } from '../swarm/draw.ts'
 import { type Hit, watchPhases } from '../swarm/phases.ts'
 import type { FoldContext } from '../trace/fold.ts'
+import { type ParameterValue, type RunInputs, written } from '../trace/run-inputs.ts'
 import type { LimitReached, RunSummary } from '../trace/setup.ts'
-import { type RunTuple, type SwitchValue, written } from '../trace/tuple.ts'
-import { defaultTuple, type RunOptions, runScenario } from './run.ts'
+import { defaultInputs, type RunOptions, runScenario } from './run.ts'
 
-type ParameterValues = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 
 /** A run with more events counts as not terminating. */
 const EVENTS_MAX = 5_000_000
@@ -22,7 +22,7 @@ export interface Failure {
 }
 
 export interface SeedResult {
-  readonly tuple: RunTuple
+  readonly inputs: RunInputs
   /** Violations of invariants that these parameters guarantee. */
   readonly failures: readonly Failure[]
   /** Violations of invariants that they do not guarantee. */
@@ -37,8 +37,8 @@ export interface SeedResult {
 const baselines = new Map<string, Baseline>()
 
 /** Cached per parameter setting. */
-function baselineOf(document: ScenarioDocument, switches: ParameterValues): Baseline {
-  const key = JSON.stringify([document.id, Object.entries(switches).sort()])
+function baselineOf(document: ScenarioDocument, parameters: ParameterValues): Baseline {
+  const key = JSON.stringify([document.id, Object.entries(parameters).sort()])
   const known = baselines.get(key)
   if (known) return known
   let ask: (() => Baseline) | undefined
@@ -46,32 +46,32 @@ function baselineOf(document: ScenarioDocument, switches: ParameterValues): Base
     ask = watchBaseline(context)
   }
   const options = { level: 'nothing', derived: false, observer } as const
-  runScenario(document, { ...defaultTuple(document), switches }, options)
+  runScenario(document, { ...defaultInputs(document), parameters }, options)
   const baseline = (ask as () => Baseline)()
   baselines.set(key, baseline)
   return baseline
 }
 
-export function swarmTuple(
+export function swarmInputs(
   document: ScenarioDocument,
   seed: number,
-  switches: ParameterValues,
-): RunTuple {
-  const baseline = baselineOf(document, switches)
+  parameters: ParameterValues,
+): RunInputs {
+  const baseline = baselineOf(document, parameters)
   const { faults, healing } = drawSwarm(seed, document.tolerates ?? [], baseline)
   const interventions = [...faults, ...healing]
-  return { ...defaultTuple(document), seed, switches, interventions }
+  return { ...defaultInputs(document), seed, parameters, interventions }
 }
 
 export function runSeed(
   document: ScenarioDocument,
-  tuple: RunTuple,
+  inputs: RunInputs,
   options: Partial<RunOptions> = {},
 ): SeedResult {
   let guaranteed: Readonly<Record<string, boolean>> = {}
   let hits: readonly Hit[] = []
   let crashed: readonly Failure[] = []
-  const summary = runScenario(document, tuple, {
+  const summary = runScenario(document, inputs, {
     level: 'nothing',
     checks: true,
     derived: false,
@@ -91,12 +91,12 @@ export function runSeed(
   const promised = (check: string): boolean => guaranteed[check] ?? true
   const broken = [...summary.violations, ...crashed, ...unended(summary)]
   return {
-    tuple,
+    inputs,
     failures: broken.filter(({ check }) => promised(check)),
     alarms: broken.filter(({ check }) => !promised(check)),
     limits: summary.limits ?? [],
     exercised: summary.exercised,
-    hits: struck(hits, tuple, summary),
+    hits: struck(hits, inputs, summary),
     events: summary.events,
   }
 }
@@ -118,9 +118,9 @@ function unended({ endReason, simulatedNs }: RunSummary): readonly Failure[] {
   return [{ check: 'ends', time: simulatedNs, says: `The run did not end: ${endReason}.` }]
 }
 
-/** The tuple's faults that took effect. The document's own faults precede them in the list. */
-function struck(hits: readonly Hit[], tuple: RunTuple, summary: RunSummary): SeedResult['hits'] {
-  const { interventions } = tuple
+/** The inputs's faults that took effect. The document's own faults precede them in the list. */
+function struck(hits: readonly Hit[], inputs: RunInputs, summary: RunSummary): SeedResult['hits'] {
+  const { interventions } = inputs
   const missed = new Set(summary.didNotApply)
   const given = hits.reduce((most, { place }) => Math.max(most, place + 1), 0)
   const own = Math.max(0, given - interventions.length)

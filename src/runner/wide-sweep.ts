@@ -1,14 +1,14 @@
 /** Sweeps what a user can do to a scenario, and reports the violations that no known limit explains. */
 import type { ScenarioDocument } from '../document/document.ts'
-import { changedSwitches } from '../document/switches.ts'
+import { changedParameters } from '../document/parameters.ts'
 import { BadInput } from '../engine/assert.ts'
 import { WHOLE } from '../registry/simulation.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { drawEpisodes, type Episode } from '../swarm/draw-wide.ts'
 import { drawWideParameters, fixesOn } from '../swarm/parameters.ts'
 import { type Targets, watchTargets } from '../swarm/targets.ts'
-import type { RunTuple } from '../trace/tuple.ts'
-import { defaultTuple, type RunOptions } from './run.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
+import { defaultInputs, type RunOptions } from './run.ts'
 import { type Failure, runSeed, type SeedResult } from './swarm.ts'
 import { linkOf } from './sweep-seeds.ts'
 
@@ -49,7 +49,7 @@ export interface WideOptions {
 
 interface Case {
   readonly seed: number
-  readonly switches: RunTuple['switches']
+  readonly parameters: RunInputs['parameters']
   readonly episodes: readonly Episode[]
 }
 
@@ -80,9 +80,9 @@ export function sweepWide(
     const index = Math.floor(Math.max(0, seed - 1) / BATCH)
     if (batch?.index !== index) batch = startBatch(document, index)
     const { baseline, targets } = batch
-    const isBaseline = seed === baseline.tuple.seed
+    const isBaseline = seed === baseline.inputs.seed
     const episodes = isBaseline ? [] : drawEpisodes(seed, targets)
-    const drawn = { seed, switches: baseline.tuple.switches, episodes }
+    const drawn = { seed, parameters: baseline.inputs.parameters, episodes }
     const eventsMax = 10 * baseline.events + EXTRA_EVENTS[findings('ends') > 0 ? 'again' : 'first']
     const run = (each: Case): SeedResult => runCase(document, each, { limits: { eventsMax } })
     const result = isBaseline ? baseline : run(drawn)
@@ -109,11 +109,11 @@ function startBatch(document: ScenarioDocument, index: number): Batch {
   const guests = document.processes.flatMap(
     ({ program }) => WHOLE.programs.get(program)?.guests ?? [],
   )
-  const start = (switches: RunTuple['switches']): Batch => {
+  const start = (parameters: RunInputs['parameters']): Batch => {
     let collect: (() => Targets) | undefined
     const baseline = runSeed(
       document,
-      tupleOf(document, { seed: index * BATCH + 1, switches, episodes: [] }),
+      runInputsOf(document, { seed: index * BATCH + 1, parameters, episodes: [] }),
       {
         observer: (context) => {
           collect = watchTargets(context, guests)
@@ -131,9 +131,9 @@ function startBatch(document: ScenarioDocument, index: number): Batch {
   }
 }
 
-function tupleOf(document: ScenarioDocument, { seed, switches, episodes }: Case): RunTuple {
+function runInputsOf(document: ScenarioDocument, { seed, parameters, episodes }: Case): RunInputs {
   const interventions = episodes.flat().sort((a, b) => a.time - b.time)
-  return { ...defaultTuple(document), seed, switches, interventions }
+  return { ...defaultInputs(document), seed, parameters, interventions }
 }
 
 /** An exception is a finding with a reproduction, not the end of the sweep. */
@@ -142,12 +142,12 @@ function runCase(
   drawn: Case,
   options: Partial<RunOptions>,
 ): SeedResult {
-  const tuple = tupleOf(document, drawn)
+  const inputs = runInputsOf(document, drawn)
   try {
-    return runSeed(document, tuple, options)
+    return runSeed(document, inputs, options)
   } catch (error) {
     const failures = [{ check: 'throws', time: 0, says: String(error) }]
-    return { tuple, failures, alarms: [], limits: [], exercised: [], hits: [], events: 0 }
+    return { inputs, failures, alarms: [], limits: [], exercised: [], hits: [], events: 0 }
   }
 }
 
@@ -195,22 +195,22 @@ function minimise(
   for (const episode of example.episodes)
     attempt({ episodes: best.episodes.filter((each) => each !== episode) })
   const base = fixesOn(document)
-  for (const key of Object.keys(example.switches)) {
-    const { [key]: value, ...rest } = best.switches
-    if (value !== base[key]) attempt({ switches: { ...base, ...rest } })
+  for (const key of Object.keys(example.parameters)) {
+    const { [key]: value, ...rest } = best.parameters
+    if (value !== base[key]) attempt({ parameters: { ...base, ...rest } })
   }
   return best
 }
 
 function findingOf(document: ScenarioDocument, example: Example): Finding {
-  const tuple = tupleOf(document, example)
+  const inputs = runInputsOf(document, example)
   const command = [
-    `npm run --silent sim -- run ${document.id} --seed ${tuple.seed}`,
-    ...Object.entries(changedSwitches(document, tuple.switches)).map(
+    `npm run --silent sim -- run ${document.id} --seed ${inputs.seed}`,
+    ...Object.entries(changedParameters(document, inputs.parameters)).map(
       ([key, value]) => `--set ${key}=${value}`,
     ),
-    ...tuple.interventions.map((fault) => `--at "${formatIntervention(fault)}"`),
+    ...inputs.interventions.map((fault) => `--at "${formatIntervention(fault)}"`),
   ].join(' ')
   const { check, says } = example.failure
-  return { check, says, seeds: [], command, link: linkOf(document, tuple, example.failure) }
+  return { check, says, seeds: [], command, link: linkOf(document, inputs, example.failure) }
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ACTIONS, AMOUNTS } from '../document/words.ts'
-import type { Intervention } from '../trace/tuple.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import { formatIntervention, formatTime, parseIntervention, parseTime } from './interventions.ts'
 
 test.each<[number, string]>([

@@ -3,8 +3,8 @@
 import { either, shown } from '../document/refusal.ts'
 import { ACTIONS, AMOUNTS, amountProblem, IDENTITY } from '../document/words.ts'
 import type { ActionName } from '../trace/kinds.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import { lineProblem } from '../trace/terminal.ts'
-import type { Intervention } from '../trace/tuple.ts'
 
 export type ParsedIntervention =
   | { readonly ok: true; readonly intervention: Intervention }

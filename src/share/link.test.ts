@@ -4,7 +4,7 @@ import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { sample } from '../testing/sample.ts'
 import { LAYERS } from '../trace/record.ts'
-import type { Intervention, SwitchValue } from '../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import { checksum, toBase64Url } from './letters.ts'
 import { decodeLink, encodeLink, LINK_CHARS_MAX } from './link.ts'
 import { inflate, parsePacked } from './packed.ts'
@@ -13,16 +13,16 @@ import { type LinkState, PACINGS, USUAL_VIEW } from './state.ts'
 import * as upgrading from './upgraders.ts'
 
 const plain: LinkState = {
-  tuple: { scenario: 'message-exchange', revision: 1, switches: {}, seed: 1, interventions: [] },
+  inputs: { scenario: 'message-exchange', revision: 1, parameters: {}, seed: 1, interventions: [] },
   cursor: { time: 0, ordinal: 0 },
   selection: null,
   view: USUAL_VIEW,
 }
 const full: LinkState = {
-  tuple: {
+  inputs: {
     scenario: 'lost-reply',
     revision: 3,
-    switches: { clock: '8', clients: 3, duplicateTable: 'off' },
+    parameters: { clock: '8', clients: 3, duplicateTable: 'off' },
     seed: 7,
     interventions: [{ time: 1_500_000, action: 'lose', target: 'A.client/send1/REPLY.1@F2' }],
   },
@@ -31,7 +31,7 @@ const full: LinkState = {
   view: {
     layer: 'frame',
     pacing: 'broken',
-    compare: { switches: { duplicateTable: 'kept' }, interventions: [] },
+    compare: { parameters: { duplicateTable: 'kept' }, interventions: [] },
   },
   fingerprint: 'a1b2-c3d4',
 }
@@ -52,15 +52,15 @@ describe('a link to the library', () => {
     expect(decodeLink(link)).toEqual({ ok: true, state: full })
   })
 
-  test('does not depend on the order in which switches were turned', () => {
-    const switches = { duplicateTable: 'off', clients: 3, clock: '8' }
-    expect(encodeLink({ ...full, tuple: { ...full.tuple, switches } })).toBe(encodeLink(full))
+  test('does not depend on the order in which parameters were turned', () => {
+    const parameters = { duplicateTable: 'off', clients: 3, clock: '8' }
+    expect(encodeLink({ ...full, inputs: { ...full.inputs, parameters } })).toBe(encodeLink(full))
   })
 })
 
 test('a link with a document holds all of it', () => {
   const { id, revision } = sample
-  const state = { ...full, tuple: { ...full.tuple, scenario: id, revision }, document: sample }
+  const state = { ...full, inputs: { ...full.inputs, scenario: id, revision }, document: sample }
   const link = encodeLink(state)
   expect(link).toMatch(/^#s=1d\.[\w-]+\.[0-9a-z]{6}$/)
   expect(link.length).toBeLessThan(2000)
@@ -68,7 +68,7 @@ test('a link with a document holds all of it', () => {
 })
 
 const identity = fc.stringMatching(/^[A-Za-z][A-Za-z0-9./-]{0,40}$/)
-const switches = fc.dictionary(
+const parameters = fc.dictionary(
   fc.stringMatching(/^[a-z][a-zA-Z0-9]{1,12}$/).filter((key) => !(key in Object.prototype)),
   fc.oneof(
     fc.string({ unit: 'binary', maxLength: 40 }).filter((text) => !/\p{Surrogate}/u.test(text)),
@@ -77,7 +77,7 @@ const switches = fc.dictionary(
     fc.maxSafeInteger(),
     fc.double({ min: -1e9, max: 1e9, noNaN: true }).map((n) => n + 0),
     fc.boolean(),
-  ) as fc.Arbitrary<SwitchValue>,
+  ) as fc.Arbitrary<ParameterValue>,
   { noNullPrototype: true, maxKeys: 10 },
 )
 const interventions = fc.array(
@@ -93,7 +93,7 @@ const states: fc.Arbitrary<LinkState> = fc
     own: fc.boolean(),
     scenario: fc.stringMatching(/^[a-z][a-z0-9]{0,20}$/).filter((id) => !(id in Object.prototype)),
     revision: fc.integer({ min: 1, max: 9999 }),
-    switches,
+    parameters,
     seed: fc.maxSafeNat(),
     interventions,
     cursor: fc.record({ time: fc.maxSafeNat(), ordinal: fc.integer({ min: -1, max: 1e6 }) }),
@@ -102,13 +102,13 @@ const states: fc.Arbitrary<LinkState> = fc
     layer: fc.constantFrom(...LAYERS),
     pacing: fc.constantFrom(...PACINGS),
     wire: fc.option(fc.boolean()),
-    compare: fc.option(fc.record({ switches, interventions })),
+    compare: fc.option(fc.record({ parameters, interventions })),
     fingerprint: fc.option(fc.stringMatching(/^[0-9a-f]{4}-[0-9a-f]{4}$/)),
   })
-  .map(({ own, scenario, revision, switches, seed, interventions, ...picture }) => {
+  .map(({ own, scenario, revision, parameters, seed, interventions, ...picture }) => {
     const { cursor, selection, second, layer, pacing, wire, compare, fingerprint } = picture
     return {
-      tuple: { scenario, revision, switches, seed, interventions },
+      inputs: { scenario, revision, parameters, seed, interventions },
       cursor,
       selection,
       ...(second ? { selectedIn: 2 as const } : {}),
@@ -211,7 +211,7 @@ describe('a link that cannot be opened says why', () => {
       count: 1,
     }))
     const large = { ...sample, hosts: [...sample.hosts, ...more] } as typeof sample
-    const state = { ...plain, tuple: { ...plain.tuple, scenario: sample.id }, document: large }
+    const state = { ...plain, inputs: { ...plain.inputs, scenario: sample.id }, document: large }
     const link = encodeLink(state)
     expect(sentence(link)).toContain('at most 64')
     expect(decodeLink(link, 'ourselves')).toEqual({ ok: true, state })
@@ -237,7 +237,7 @@ test('text in a link stays text', () => {
     '"><img src=x onerror=alert(1)>',
     'javascript:alert(1)',
   ]) {
-    const state = { ...plain, tuple: { ...plain.tuple, switches: { name: text } } }
+    const state = { ...plain, inputs: { ...plain.inputs, parameters: { name: text } } }
     expect(encodeLink(state)).not.toMatch(/[<>"() ]/)
     expect(decodeLink(encodeLink(state))).toEqual({ ok: true, state })
   }
@@ -246,7 +246,7 @@ test('text in a link stays text', () => {
 test('20,000 damaged links never throw and never touch the prototypes', () => {
   const before = Object.getOwnPropertyNames(Object.prototype)
   const { id, revision } = sample
-  const own = { ...full, tuple: { ...full.tuple, scenario: id, revision }, document: sample }
+  const own = { ...full, inputs: { ...full.inputs, scenario: id, revision }, document: sample }
   const bodies = [encodeLink(full), encodeLink(plain), encodeLink(own)].map((link) =>
     link.slice(3, link.lastIndexOf('.')),
   )
@@ -297,7 +297,7 @@ describe('old links', () => {
       ok: true,
       state: {
         ...plain,
-        tuple: { ...plain.tuple, switches: { clock: '8' } },
+        inputs: { ...plain.inputs, parameters: { clock: '8' } },
         cursor: { time: 1_234_500, ordinal: -1 },
       },
     })

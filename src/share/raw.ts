@@ -13,40 +13,40 @@ import {
   kebab,
   list,
   oneOf,
+  parameterValue,
   part,
   type Schema,
-  switchValue,
   table,
   text,
   whole,
 } from '../document/words.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import { LAYERS } from '../trace/record.ts'
+import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import { TYPED_LINES_MAX } from '../trace/terminal.ts'
-import type { Intervention, SwitchValue } from '../trace/tuple.ts'
 import { formatIntervention, parseIntervention } from './interventions.ts'
-import { type LinkState, type OtherFuture, PACINGS, USUAL_VIEW } from './state.ts'
+import { type LinkState, type OtherRun, PACINGS, USUAL_VIEW } from './state.ts'
 
 export type Raw = Readonly<Record<string, unknown>>
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 
 const SEED_MAX = Number.MAX_SAFE_INTEGER
 const INTERVENTIONS_MAX = 64
 
-/** Switches in one order whatever order they were turned in: the same state is the same link. */
-function sorted(switches: Switches): Switches {
-  const fresh: Record<string, SwitchValue> = {}
-  for (const key of Object.keys(switches).sort()) fresh[key] = switches[key] as SwitchValue
+/** Parameters in one order whatever order they were turned in: the same state is the same link. */
+function sorted(parameters: ParameterValues): ParameterValues {
+  const fresh: Record<string, ParameterValue> = {}
+  for (const key of Object.keys(parameters).sort()) fresh[key] = parameters[key] as ParameterValue
   return fresh
 }
 const isEmpty = (value: object) => Object.keys(value).length === 0
 
 export function toRaw(state: LinkState): Raw {
-  const { tuple, document, cursor, selection, selectedIn, view, fingerprint } = state
-  const raw: Record<string, unknown> = { scenario: `${tuple.scenario}@${tuple.revision}` }
-  if (!isEmpty(tuple.switches)) raw.switches = sorted(tuple.switches)
-  if (tuple.seed !== 1) raw.seed = tuple.seed
-  if (tuple.interventions.length > 0) raw.do = tuple.interventions.map(formatIntervention)
+  const { inputs, document, cursor, selection, selectedIn, view, fingerprint } = state
+  const raw: Record<string, unknown> = { scenario: `${inputs.scenario}@${inputs.revision}` }
+  if (!isEmpty(inputs.parameters)) raw.switches = sorted(inputs.parameters)
+  if (inputs.seed !== 1) raw.seed = inputs.seed
+  if (inputs.interventions.length > 0) raw.do = inputs.interventions.map(formatIntervention)
   if (cursor.time !== 0 || cursor.ordinal !== 0)
     raw.t = cursor.ordinal === -1 ? `${cursor.time}` : `${cursor.time}.${cursor.ordinal}`
   if (state.step !== undefined) raw.step = state.step
@@ -57,9 +57,9 @@ export function toRaw(state: LinkState): Raw {
   if (view.wire !== undefined) raw.wire = view.wire ? 'on' : 'off'
   if (view.details) raw.view = 'details'
   if (view.compare) {
-    const { switches, interventions } = view.compare
+    const { parameters, interventions } = view.compare
     const other: Record<string, unknown> = {}
-    if (!isEmpty(switches)) other.switches = sorted(switches)
+    if (!isEmpty(parameters)) other.switches = sorted(parameters)
     if (interventions.length > 0) other.do = interventions.map(formatIntervention)
     raw.vs = other
   }
@@ -73,7 +73,7 @@ export function toRaw(state: LinkState): Raw {
 
 const matching = (pattern: RegExp, words: string): Schema<string> =>
   v.pipe(v.string('must be text'), v.regex(pattern, `must be ${words}`))
-const switches = table(camel, switchValue)
+const parameters = table(camel, parameterValue)
 const acts = v.pipe(
   list(text(300), INTERVENTIONS_MAX + TYPED_LINES_MAX),
   v.check(
@@ -88,7 +88,7 @@ const packed = v.exactOptional(
 
 const rawSchema = part({
   scenario: matching(/^[a-z0-9-]{1,48}@\d{1,9}$/, 'a scenario and its revision'),
-  switches: v.exactOptional(switches),
+  switches: v.exactOptional(parameters),
   seed: v.exactOptional(whole(0, SEED_MAX)),
   do: v.exactOptional(acts),
   t: v.exactOptional(matching(/^\d{1,16}(\.\d{1,9})?$/, 'a moment')),
@@ -99,7 +99,7 @@ const rawSchema = part({
   pace: v.exactOptional(oneOf(PACINGS)),
   wire: v.exactOptional(oneOf(['on', 'off'] as const)),
   view: v.exactOptional(oneOf(['details'] as const)),
-  vs: v.exactOptional(part({ switches: v.exactOptional(switches), do: v.exactOptional(acts) })),
+  vs: v.exactOptional(part({ switches: v.exactOptional(parameters), do: v.exactOptional(acts) })),
   print: v.exactOptional(matching(/^[0-9A-Za-z][0-9A-Za-z.-]{0,39}$/, 'a fingerprint')),
   challenge: v.exactOptional(kebab),
   document: packed,
@@ -120,10 +120,10 @@ export function fromRaw(input: unknown, load: (raw: PackedRaw) => Packed): LinkS
   const id = raw.scenario.slice(0, at)
   const revision = Number(raw.scenario.slice(at + 1))
   const state: LinkState = {
-    tuple: {
+    inputs: {
       scenario: id,
       revision,
-      switches: raw.switches ?? {},
+      parameters: raw.switches ?? {},
       seed: raw.seed ?? 1,
       interventions: readActs(raw.do),
     },
@@ -148,8 +148,11 @@ export function fromRaw(input: unknown, load: (raw: PackedRaw) => Packed): LinkS
   return { ...state, ...parts }
 }
 
-function readOther(turned: Switches | undefined, acts: readonly string[] | undefined): OtherFuture {
-  return { switches: turned ?? {}, interventions: readActs(acts) }
+function readOther(
+  turned: ParameterValues | undefined,
+  acts: readonly string[] | undefined,
+): OtherRun {
+  return { parameters: turned ?? {}, interventions: readActs(acts) }
 }
 
 function readActs(acts: readonly string[] | undefined): readonly Intervention[] {

@@ -3,17 +3,17 @@ import type { Annotation } from '../document/annotation-schema.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import type { Layer } from '../trace/record.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import type { OwnLecture } from './lecture.ts'
 
 export const PACINGS = ['real', 'even', 'broken'] as const
 
 export interface LinkState {
   /** `switches` may hold the changed ones alone: a link is shorter, and the defaults fill the rest. */
-  readonly tuple: RunTuple
+  readonly inputs: RunInputs
   /** A teacher's own; absent where the scenario is in the library. */
   readonly document?: ScenarioDocument
-  /** A teacher's lesson or challenge on top of the scenario. `tuple` is relative to the result, unless it is a draft. */
+  /** A teacher's lesson or challenge on top of the scenario. `inputs` is relative to the result, unless it is a draft. */
   readonly annotation?: Annotation
   readonly lecture?: OwnLecture
   /** The id of the challenge that the run is an attempt at. */
@@ -23,7 +23,7 @@ export interface LinkState {
   readonly step?: string
   /** Identity of what is selected. */
   readonly selection: string | null
-  /** Which of two futures that is in; absent: the first. */
+  /** Which of two runs that is in; absent: the first. */
   readonly selectedIn?: 2
   readonly view: LinkView
   /** Of the author's run: a build in which the run differs can say so. */
@@ -37,13 +37,13 @@ export interface LinkView {
   readonly wire?: boolean
   /** Opens the Details view; absent: the Lesson view. */
   readonly details?: true
-  /** The other future beside this one: the same scenario and seed. */
-  readonly compare: OtherFuture | null
+  /** The other run beside this one: the same scenario and seed. */
+  readonly compare: OtherRun | null
 }
-export interface OtherFuture {
-  /** What is turned in the other future, over this one's switches. */
-  readonly switches: Readonly<Record<string, SwitchValue>>
-  /** All interventions of the other future. */
+export interface OtherRun {
+  /** What is turned in the other run, over this one's parameters. */
+  readonly parameters: Readonly<Record<string, ParameterValue>>
+  /** All interventions of the other run. */
   readonly interventions: readonly Intervention[]
 }
 

@@ -2,7 +2,7 @@
 import { RandomStream } from '../engine/random.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import { networksOf } from '../trace/networks.ts'
-import type { Intervention } from '../trace/tuple.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import { pick, within } from './sampling.ts'
 import type { Targets } from './targets.ts'
 

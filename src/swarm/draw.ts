@@ -1,12 +1,12 @@
 /**
  * Swarm testing: each run enables a random subset of the tolerated fault kinds, each at its own rate. The faults are
- * stored in the run's tuple, so a failing link keeps failing when this file changes.
+ * stored in the run's inputs, so a failing link keeps failing when this file changes.
  */
 
-import { machineOf } from '../document/cuts.ts'
+import { machineOf } from '../document/crash-points.ts'
 import type { Tolerance } from '../document/document.ts'
 import { RandomStream } from '../engine/random.ts'
-import type { Intervention } from '../trace/tuple.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import type { Baseline } from './baseline.ts'
 import { within } from './sampling.ts'
 
@@ -132,14 +132,14 @@ function hostIn({ random, baseline }: Drawing, { at }: Tolerance): string {
 }
 
 /** A position that isolates only hosts listed in `at`. */
-function cutMetre({ random, baseline }: Drawing, { at }: Tolerance): number {
+function partitionMetre({ random, baseline }: Drawing, { at }: Tolerance): number {
   const whole = Math.floor(baseline.metres) + 1
   if (!at) return random.below(whole)
   const isLeft = (side: Baseline['hosts']): boolean => side.every(({ name }) => mayTarget(at, name))
   const open = Array.from({ length: whole }, (_, metre) => metre).filter(
-    (cut) =>
-      isLeft(baseline.hosts.filter(({ metre }) => metre <= cut)) ||
-      isLeft(baseline.hosts.filter(({ metre }) => metre > cut)),
+    (partition) =>
+      isLeft(baseline.hosts.filter(({ metre }) => metre <= partition)) ||
+      isLeft(baseline.hosts.filter(({ metre }) => metre > partition)),
   )
   return open[random.below(Math.max(1, open.length))] ?? 0
 }
@@ -203,7 +203,7 @@ const INJECTORS: Readonly<Record<Fault, Injector>> = {
   },
   cut: (draw, tolerance) => {
     const time = moment(draw)
-    const amount = cutMetre(draw, tolerance)
+    const amount = partitionMetre(draw, tolerance)
     const heal = { time: time + duration(draw, tolerance), action: 'heal', target: 'cable' }
     return [{ time, action: 'cut', target: 'cable', amount }, heal]
   },

@@ -1,27 +1,27 @@
 /** Draws parameter values for sweeps. */
 
 import { bindDocument } from '../document/bind.ts'
-import type { ScenarioDocument, Switch } from '../document/document.ts'
+import type { Parameter, ScenarioDocument } from '../document/document.ts'
 import { RandomStream } from '../engine/random.ts'
-import type { SwitchValue } from '../trace/tuple.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import { pick } from './sampling.ts'
 
-type ParameterValues = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 
-export function fixesOn({ switches, swept = {} }: ScenarioDocument): ParameterValues {
-  const on: Record<string, SwitchValue> = {}
+export function fixesOn({ switches: parameters, swept = {} }: ScenarioDocument): ParameterValues {
+  const on: Record<string, ParameterValue> = {}
   for (const [key, [first]] of Object.entries(swept)) if (first !== undefined) on[key] = first
-  for (const each of switches)
+  for (const each of parameters)
     if (each.kind === 'choice' && each.fix !== undefined && each.fix !== each.default)
       on[each.key] = each.fix
   return on
 }
 
 /** Keeps every fix on and redraws one choice in four. Numbers change only if `swept` lists values for them. */
-export function drawSwitches(document: ScenarioDocument, seed: number): ParameterValues {
+export function drawParameters(document: ScenarioDocument, seed: number): ParameterValues {
   const random = new RandomStream(seed, 'switches')
   const fixed = fixesOn(document)
-  const drawn: Record<string, SwitchValue> = { ...fixed }
+  const drawn: Record<string, ParameterValue> = { ...fixed }
   for (const each of document.switches) {
     const isOther = random.below(4) === 0
     if (each.kind !== 'choice' || document.swept?.[each.key]) continue
@@ -30,7 +30,7 @@ export function drawSwitches(document: ScenarioDocument, seed: number): Paramete
     if (value !== undefined && value !== each.default) drawn[each.key] = value
   }
   for (const [key, values] of Object.entries(document.swept ?? {}))
-    drawn[key] = values[random.below(values.length)] as SwitchValue
+    drawn[key] = values[random.below(values.length)] as ParameterValue
   // Fall back if the values violate a constraint.
   return bindDocument(document, drawn).ok ? drawn : fixed
 }
@@ -38,7 +38,7 @@ export function drawSwitches(document: ScenarioDocument, seed: number): Paramete
 /** For the wide sweep: up to three parameters changed, faulty variants included. Batch 0 changes none. */
 export function drawWideParameters(document: ScenarioDocument, batch: number): ParameterValues {
   const random = new RandomStream(batch, 'wide parameters')
-  const weighted = document.switches.flatMap((each): Switch[] =>
+  const weighted = document.switches.flatMap((each): Parameter[] =>
     each.kind === 'choice' ? each.values.map(() => each) : [each],
   )
   let drawn = fixesOn(document)
@@ -54,7 +54,7 @@ export function drawWideParameters(document: ScenarioDocument, batch: number): P
 }
 
 /** Numbers stay near their default, because a large one can make a run arbitrarily long. */
-function candidates({ swept }: ScenarioDocument, parameter: Switch): readonly SwitchValue[] {
+function candidates({ swept }: ScenarioDocument, parameter: Parameter): readonly ParameterValue[] {
   if (parameter.kind === 'choice') return parameter.values.map(({ value }) => value)
   const { key, min, max, step } = parameter
   const steps = Math.round((parameter.default - min) / step)

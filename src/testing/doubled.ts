@@ -1,7 +1,7 @@
 /** Runs two independent instances of a scenario on one network, to test that checks and metrics keep them apart. */
 import type { BoundArgument, BoundProcess, BoundScenario } from '../document/bound.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import type { RunTuple } from '../trace/tuple.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
 import { type Trial, trial } from './trial.ts'
 
 export interface Doubling {
@@ -14,10 +14,10 @@ export interface Doubling {
 /** The copy of host `S` is `XS`, at the same position; the copy of group `g` is `Xg`. */
 export function trialDoubled(
   document: ScenarioDocument,
-  tuple: Partial<RunTuple> = {},
+  inputs: Partial<RunInputs> = {},
   doubling: Doubling = {},
 ): Trial {
-  return trial(document, tuple, 'everything', { mutate: (bound) => doubled(bound, doubling) })
+  return trial(document, inputs, 'everything', { mutate: (bound) => doubled(bound, doubling) })
 }
 
 const copy = (name: string): string => `X${name}`

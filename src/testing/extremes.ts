@@ -15,7 +15,7 @@ export function failingExtremes(
     return values
       .filter((value) => value !== parameter.default)
       .flatMap((value) => {
-        const { summary } = trial(single, { switches: { [parameter.key]: value } }, 'summaries')
+        const { summary } = trial(single, { parameters: { [parameter.key]: value } }, 'summaries')
         const violation = summary.violations.find(({ check }) => !allowed.includes(check))
         return violation || summary.endReason !== 'quiescent'
           ? [`${parameter.key}=${value}: ${violation?.says ?? summary.endReason}`]

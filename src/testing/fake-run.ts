@@ -12,8 +12,8 @@ import {
 import { EndReason } from '../trace/kinds.ts'
 import { RecordView } from '../trace/named-record.ts'
 import { type EntityId, NONE, type TraceRecord } from '../trace/record.ts'
+import type { ParameterValue } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
-import type { SwitchValue } from '../trace/tuple.ts'
 
 const TYPES: readonly EntityType[] = [
   EntityType.host,
@@ -45,7 +45,7 @@ export class FakeRun {
     options: {
       preset?: string
       warmUpNs?: number
-      switches?: Readonly<Record<string, SwitchValue>>
+      parameters?: Readonly<Record<string, ParameterValue>>
       cable?: Partial<RunSetup['cable']>
       /** Of the taps of A and B. */
       metres?: readonly [number, number]
@@ -70,7 +70,7 @@ export class FakeRun {
     }
     this.context = {
       setup: setup as unknown as RunSetup,
-      switches: options.switches ?? {},
+      parameters: options.parameters ?? {},
       warmUpNs: options.warmUpNs ?? 0,
       typeOf: (entity) => this.entities[entity]?.type ?? EntityType.run,
       parentOf: (entity) => this.entities[entity]?.parent ?? NONE,

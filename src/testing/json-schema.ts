@@ -1,16 +1,16 @@
 /** Generates `public/scenario.schema.json` from the loader's schema. It covers shapes, not references between parts. */
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema'
-import { documentSchema, term, unknownSwitch } from '../document/schema.ts'
+import { documentSchema, term, unknownParameter } from '../document/schema.ts'
 import { anyValue, operation, target } from '../document/script.ts'
 import { condition, fact, instant, predicate, suggestion } from '../document/story-schema.ts'
-import { camel, identity, kebab, switchValue } from '../document/words.ts'
+import { camel, identity, kebab, parameterValue } from '../document/words.ts'
 
 /** Recursive or much used. */
 const definitions = {
   camelCase: camel,
   kebabCase: kebab,
   identifier: identity,
-  constant: switchValue,
+  constant: parameterValue,
   condition,
   term,
   record: predicate,
@@ -31,7 +31,7 @@ export function scenarioJsonSchema(
     typeMode: 'output',
     ignoreActions: ['check', 'transform', 'readonly'],
     overrideSchema({ valibotSchema, jsonSchema }) {
-      if (valibotSchema === unknownSwitch) return { not: {} }
+      if (valibotSchema === unknownParameter) return { not: {} }
       if (jsonSchema.anyOf)
         jsonSchema.anyOf = jsonSchema.anyOf.filter((each) => !(each as JsonSchema).not)
       if ('entries' in valibotSchema)

@@ -3,21 +3,21 @@ import { isTrue } from '../analysis/facts.ts'
 import { buildLessonModel } from '../analysis/lesson/build.ts'
 import type { Figure } from '../analysis/lesson/figure.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { valuesOf } from '../document/switches.ts'
+import { valuesOf } from '../document/parameters.ts'
 import { lessonsFor } from '../registry/lessons.ts'
 import { parseFault } from '../runner/mutants.ts'
-import type { RunTuple } from '../trace/tuple.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
 import { type Trial, trial } from './trial.ts'
 
 /** The heading of the panel after these faults. */
 export function outcomeTitle(
   document: ScenarioDocument,
   faults: readonly string[],
-  switches: RunTuple['switches'] = {},
+  parameters: RunInputs['parameters'] = {},
 ): string | undefined {
-  const tuple = { switches, interventions: faults.map(parseFault) }
-  const { trace, summary } = trial(document, tuple, 'everything', { derived: false })
-  const run = { trace, metrics: summary.metrics, parameters: valuesOf(document, switches) }
+  const inputs = { parameters, interventions: faults.map(parseFault) }
+  const { trace, summary } = trial(document, inputs, 'everything', { derived: false })
+  const run = { trace, metrics: summary.metrics, parameters: valuesOf(document, parameters) }
   return document.outcomes?.find(({ when }) => when.every((fact) => isTrue(fact, run)))?.title
 }
 

@@ -4,12 +4,12 @@ import type { Program } from '../engine/program.ts'
 import type { KernelExtension } from '../kernel/extension.ts'
 import type { Pid } from '../kernel/process/pid.ts'
 import { WHOLE } from '../registry/simulation.ts'
-import { defaultTuple } from '../runner/run.ts'
+import { defaultInputs } from '../runner/run.ts'
 import { runToEnd } from '../runner/run-in-parts.ts'
 import { Kind } from '../trace/kinds.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { Trace } from '../trace/trace.ts'
-import type { Intervention } from '../trace/tuple.ts'
 import { records, type Trial } from './trial.ts'
 
 export type InlineProgram = (pidOf: (identity: string) => Pid) => Program
@@ -38,7 +38,7 @@ export function runPrograms(
   const summary = runToEnd(
     registry,
     document,
-    { ...defaultTuple(document), interventions },
+    { ...defaultInputs(document), interventions },
     { level: 'everything' },
     { setup: (setup) => setups.push(setup), chunk: (chunk) => trace.append(chunk) },
   )

@@ -10,15 +10,15 @@ export function testExtremes(document) {
     `${document.id}: $key runs or is refused at its extremes`,
     ({ key, values, min, max }) => {
       for (const value of values?.map((each) => each.value) ?? [min, max]) {
-        const switches = { [key]: value }
-        const binding = bindDocument(document, switches)
+        const parameters = { [key]: value }
+        const binding = bindDocument(document, parameters)
         if (!binding.ok) {
           expect(document.constraints.some(({ says }) => binding.sentence.includes(says))).toBe(
             true,
           )
           continue
         }
-        const { summary } = trial(document, { switches }, 'nothing', { checks: true })
+        const { summary } = trial(document, { parameters }, 'nothing', { checks: true })
         expect(['quiescent', 'time']).toContain(summary.endReason)
         expect(
           summary.violations.filter(({ check }) => binding.bound.promised[check] !== false),
@@ -31,5 +31,5 @@ export function testExtremes(document) {
   })
 }
 
-export const metricsOf = (document, switches = {}, interventions = []) =>
-  trial(document, { switches, interventions }, 'nothing', { checks: true }).summary.metrics
+export const metricsOf = (document, parameters = {}, interventions = []) =>
+  trial(document, { parameters, interventions }, 'nothing', { checks: true }).summary.metrics

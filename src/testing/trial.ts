@@ -1,10 +1,10 @@
 /** A run with everything in hand, for tests: the whole trace, the setup and the summary. */
 import type { ScenarioDocument } from '../document/document.ts'
-import { defaultTuple, type RunOptions, runScenario } from '../runner/run.ts'
+import { defaultInputs, type RunOptions, runScenario } from '../runner/run.ts'
 import type { RecordingLevel } from '../trace/record.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import { Trace } from '../trace/trace.ts'
-import type { RunTuple } from '../trace/tuple.ts'
 
 export interface Trial {
   readonly trace: Trace
@@ -14,13 +14,13 @@ export interface Trial {
 
 export function trial(
   document: ScenarioDocument,
-  tuple: Partial<RunTuple> = {},
+  inputs: Partial<RunInputs> = {},
   level: RecordingLevel = 'everything',
   options: Partial<RunOptions> = {},
 ): Trial {
   const trace = new Trace()
   let setup: RunSetup | undefined
-  const full = { ...defaultTuple(document), ...tuple }
+  const full = { ...defaultInputs(document), ...inputs }
   const summary = runScenario(
     document,
     full,

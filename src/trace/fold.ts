@@ -5,15 +5,15 @@
 import type { EntityType } from './entities.ts'
 import { kindNumber, type RecordName, type RecordOf } from './named-record.ts'
 import type { EntityId, RecordIndex, TraceRecord } from './record.ts'
+import type { ParameterValue } from './run-inputs.ts'
 import type { CheckKind, RunSetup } from './setup.ts'
-import type { SwitchValue } from './tuple.ts'
 
 export type Emission = TraceRecord
 export type Fold = (record: TraceRecord) => void
 
 export interface FoldContext {
   readonly setup: RunSetup
-  readonly switches: Readonly<Record<string, SwitchValue>>
+  readonly parameters: Readonly<Record<string, ParameterValue>>
   /** Metrics ignore everything before this time. */
   readonly warmUpNs: number
   typeOf(entity: EntityId): EntityType

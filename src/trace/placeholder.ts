@@ -1,6 +1,6 @@
 /**
  * Figures in a story are drawn from the run, never typed: `{metric:exchangeMs}` stands for what this run measures,
- * `{switch:network}` for how a switch is turned, each with its unit. Braces without such a word are plain text.
+ * `{switch:network}` for how a parameter is turned, each with its unit. Braces without such a word are plain text.
  */
 export interface Placeholder {
   /** As written; anything but `metric` and `switch` is a mistake of the author's. */

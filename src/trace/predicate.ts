@@ -1,5 +1,5 @@
 /**
- * A question about records, as data: one matcher for story beats, predictions, targets, search and the seed finder.
+ * A question about records, as data: one matcher for story steps, predictions, targets, search and the seed finder.
  * `entity` is an identity in which `*` stands for any run of characters.
  */
 export interface RecordPredicate {

@@ -9,7 +9,7 @@ import type { Touch } from './touch.ts'
 
 export interface RunSetup {
   readonly scenario: { readonly id: string; readonly revision: number; readonly title: string }
-  /** Hash of scenario, switches and seed: the fingerprint's first part, four hex digits. */
+  /** Hash of scenario, parameters and seed: the fingerprint's first part, four hex digits. */
   readonly setupFingerprint: string
   readonly cable: CableSetup
   /** Absent if the only network is an Ethernet; `networksOf` covers both cases. */

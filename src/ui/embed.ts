@@ -2,11 +2,11 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from './store/app-state.ts'
 import {
-  adjacentBeat,
-  beatHere,
-  beatOrder,
+  adjacentStep,
   isChangedHere,
   isLesson,
+  stepHere,
+  stepOrder,
   storyOf,
   userFaults,
 } from './store/asking.ts'
@@ -25,14 +25,14 @@ const post = (type: string, fields: object = {}): void =>
 function stepsOf(state: Store): { id: string | undefined; title: string | undefined }[] {
   const home = { ...state, ...state.replay?.home }
   const story = storyOf(home)
-  return beatOrder(home).map((i) => ({ id: story[i]?.id, title: story[i]?.title }))
+  return stepOrder(home).map((i) => ({ id: story[i]?.id, title: story[i]?.title }))
 }
 
 /** Whether the lesson has nowhere to go in this direction. */
 function isAtEdge(state: Store, direction: 1 | -1): boolean {
   if (state.refused !== null) return true
   if (state.replay || state.approach) return false
-  const isOutermost = adjacentBeat(state, direction) === null
+  const isOutermost = adjacentStep(state, direction) === null
   if (direction < 0)
     return isOutermost && state.cursor.time === 0 && !state.finished && !isChangedHere(state)
   // Neither Details nor a typed session reaches the takeaway.
@@ -55,8 +55,8 @@ function goTo(store: StoreApi<Store>, step: unknown): void {
     })
   endReplay(store)
   store.setState({ ...NOTHING_SELECTED, pane: 'story' })
-  const index = beatOrder(getState())[position] ?? 0
-  const begin = getState().beats[index]
+  const index = stepOrder(getState())[position] ?? 0
+  const begin = getState().storySteps[index]
   if (begin) jump(store, begin, index)
 }
 
@@ -72,7 +72,7 @@ function report(store: StoreApi<Store>): () => void {
       shown = undefined
       post('ready', { scenario: announced?.id, steps: stepsOf(state) })
     }
-    const id = beatHere(state)?.id
+    const id = stepHere(state)?.id
     if (id !== undefined && id !== shown)
       post('step', { id, step: stepsOf(state).findIndex((each) => each.id === id) + 1 })
     shown = id
@@ -86,7 +86,7 @@ function report(store: StoreApi<Store>): () => void {
 }
 
 export function connectToHost(store: StoreApi<Store>): void {
-  const { beat } = store.getState()
+  const { storyStep } = store.getState()
   const move = (direction: 1 | -1): void => {
     whenReady(store, () => {
       if (!isAtEdge(store.getState(), direction)) return
@@ -94,9 +94,9 @@ export function connectToHost(store: StoreApi<Store>): void {
       if (document.hasFocus()) parent.focus()
       post(direction > 0 ? 'ended' : 'rewound')
     })
-    beat(direction)
+    storyStep(direction)
   }
-  store.setState({ beat: move })
+  store.setState({ storyStep: move })
   const reportAgain = report(store)
   addEventListener('message', ({ source, data }) => {
     if (source !== parent || data?.namespace !== NAMESPACE) return

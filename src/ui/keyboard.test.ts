@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { StoreApi } from 'zustand/vanilla'
-import { defaultTuple } from '../document/default-tuple.ts'
+import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { fixtureDocument } from '../testing/fixtures/scenarios.ts'
 import { trial } from '../testing/trial.ts'
@@ -13,10 +13,10 @@ globalThis.Element ??= class {} as typeof Element
 
 function opened(): StoreApi<Store> {
   const document = fixtureDocument('lost-reply') as ScenarioDocument
-  const tuple = defaultTuple(document)
+  const inputs = defaultInputs(document)
   const store = createAppStore(fixtureDocument, { view: 'details' })
-  store.getState().openRun({ document, authored: false, tuple })
-  store.setState({ run: { tuple, ...trial(document, tuple) } })
+  store.getState().openRun({ document, authored: false, inputs })
+  store.setState({ run: { inputs, ...trial(document, inputs) } })
   return store
 }
 

@@ -59,14 +59,15 @@ function moveSelection(state: Store, by: 1 | -1): void {
   if (!run) return
   const first: readonly Mark[] = inOrder(run, cursor).map((entity) => ({ entity }))
   const second: readonly Mark[] = other
-    ? inOrder(other, cursor).map((entity) => ({ entity, future: 2 }))
+    ? inOrder(other, cursor).map((entity) => ({ entity, comparedRun: 2 }))
     : []
   // The Lesson view draws machines, not processes.
   const order = [...first, ...second].filter(
     ({ entity }) => !isLesson(state) || !entity.includes('.'),
   )
   const at = order.findIndex(
-    ({ entity, future = 1 }) => entity === selection?.entity && future === (selection.future ?? 1),
+    ({ entity, comparedRun = 1 }) =>
+      entity === selection?.entity && comparedRun === (selection.comparedRun ?? 1),
   )
   const to = at < 0 ? (by > 0 ? 0 : order.length - 1) : at + by
   const mark = order[Math.max(0, Math.min(order.length - 1, to))]
@@ -74,15 +75,15 @@ function moveSelection(state: Store, by: 1 | -1): void {
 }
 
 /** Selects the same entity in the other run. */
-function selectIn(state: Store, future: 1 | 2): boolean {
+function selectIn(state: Store, comparedRun: 1 | 2): boolean {
   const { other, selection } = state
   if (!other || !selection) return false
   const { entity } = selection
-  const run = runOf(state, { entity, future })
+  const run = runOf(state, { entity, comparedRun })
   if (run?.trace.find(entity) === NONE)
-    state.say({ sentence: `What is selected does not exist in run ${future}.` })
-  else if ((selection.future ?? 1) !== future)
-    state.select(future === 2 ? { entity, future } : { entity })
+    state.say({ sentence: `What is selected does not exist in run ${comparedRun}.` })
+  else if ((selection.comparedRun ?? 1) !== comparedRun)
+    state.select(comparedRun === 2 ? { entity, comparedRun } : { entity })
   return true
 }
 
@@ -100,7 +101,7 @@ export const KEYS: readonly Key[] = [
     shown: ['PageUp', 'PageDown'],
     does: 'previous, next step; a slide remote sends these',
     always: true,
-    act: (s, key) => s.beat(key === 'PageUp' ? -1 : 1),
+    act: (s, key) => s.storyStep(key === 'PageUp' ? -1 : 1),
   },
   {
     keys: ['Shift+ArrowLeft', 'Shift+ArrowRight', ',', '.'],

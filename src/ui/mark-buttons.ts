@@ -92,8 +92,8 @@ export class MarkButtons {
 
   /** What a button stands for, and in which list: the same in every picture of the same run. */
   private nameOf(button: Element): string {
-    const { entity, record, future } = this.marks.get(button)?.() ?? { entity: '' }
-    return `${listOf(button)} ${entity} ${record} ${future}`
+    const { entity, record, comparedRun } = this.marks.get(button)?.() ?? { entity: '' }
+    return `${listOf(button)} ${entity} ${record} ${comparedRun}`
   }
 
   private keydown(event: KeyboardEvent): void {

@@ -11,8 +11,8 @@ export const loadWords = (): Promise<typeof import('../analysis/words.ts')> =>
   import('../analysis/words.ts')
 export const loadDisks = (): Promise<typeof import('./disks/disks.tsx')> =>
   import('./disks/disks.tsx')
-export const loadCuts = (): Promise<typeof import('./cuts/cuts-dialog.tsx')> =>
-  import('./cuts/cuts-dialog.tsx')
+export const loadCrashPoints = (): Promise<typeof import('./crash-points/dialog.tsx')> =>
+  import('./crash-points/dialog.tsx')
 export const loadDialogs = (): Promise<typeof import('./dialogs/dialogs.tsx')> =>
   import('./dialogs/dialogs.tsx')
 

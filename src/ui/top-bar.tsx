@@ -83,15 +83,15 @@ function Annotate(): ReactElement {
 }
 
 /** Each view mounts its own bar, so keyboard focus has to be handed over. */
-let switchHadFocus = false
+let parameterHadFocus = false
 
 function ViewSwitch(): ReactElement {
   const current = useApp((s) => s.view)
   const setView = useApp((s) => s.setView)
   const group = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    if (switchHadFocus) group.current?.querySelector<HTMLElement>('.solid')?.focus()
-    switchHadFocus = false
+    if (parameterHadFocus) group.current?.querySelector<HTMLElement>('.solid')?.focus()
+    parameterHadFocus = false
   }, [])
   return (
     <div className="view-switch" role="group" aria-label="View" ref={group}>
@@ -101,7 +101,7 @@ function ViewSwitch(): ReactElement {
           look={view === current ? 'solid' : 'line'}
           aria-pressed={view === current}
           onClick={(event) => {
-            switchHadFocus = event.detail === 0 && view !== current
+            parameterHadFocus = event.detail === 0 && view !== current
             setView(view)
           }}
         >
@@ -136,9 +136,9 @@ export function Compare(): ReactElement | null {
   const possible = useApp(
     (s) =>
       s.apart !== null ||
-      (s.tuple?.interventions.length ?? 0) > 0 ||
-      Object.keys(s.tuple?.switches ?? {}).length > 0 ||
-      (s.replay !== null && s.replay.home.tuple !== s.tuple),
+      (s.inputs?.interventions.length ?? 0) > 0 ||
+      Object.keys(s.inputs?.parameters ?? {}).length > 0 ||
+      (s.replay !== null && s.replay.home.inputs !== s.inputs),
   )
   if (!possible && !shown) return null
   return (

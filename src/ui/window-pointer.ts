@@ -16,7 +16,7 @@ export function seekTo(store: StoreApi<Store>, time: number): void {
 }
 
 function sameMark(p: Mark | null, q: Mark | null): boolean {
-  return p?.entity === q?.entity && p?.record === q?.record && p?.future === q?.future
+  return p?.entity === q?.entity && p?.record === q?.record && p?.comparedRun === q?.comparedRun
 }
 
 /** What has been drawn. */

@@ -4,9 +4,15 @@
  */
 
 import type { ScenarioDocument } from '../document/document.ts'
-import type { CutOutcome, Enumeration } from '../lab/cuts.ts'
-import { keyOf, type RunRequest, type RunResult, resultOfRun, tupleOf } from '../lab/run-request.ts'
-import type { RunTuple } from '../trace/tuple.ts'
+import type { CrashPointOutcome, Enumeration } from '../lab/crash-points.ts'
+import {
+  keyOf,
+  type RunRequest,
+  type RunResult,
+  resultOfRun,
+  runInputsOf,
+} from '../lab/run-request.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
 import type { FromSimulator, SearchQuestion, ToWorker } from './messages.ts'
 import { startWorker } from './start.ts'
 
@@ -19,10 +25,10 @@ export interface PoolListener {
   /** Nothing is left to run, or what was left was given up. */
   ended(): void
 }
-export interface CutsListener {
+export interface CrashPointsListener {
   /** Where the cuts are; outcomes of other workers may have come before it. */
   enumerated(found: Enumeration): void
-  cut(outcomes: readonly CutOutcome[]): void
+  cut(outcomes: readonly CrashPointOutcome[]): void
   failed(sentence: string): void
   /** Nothing is left to cut, or what was left was given up. */
   ended(): void
@@ -42,10 +48,10 @@ export function runAll(
 ): () => void {
   const tasks = jobs.map(({ request, document }): Task => {
     const level = request.checks ? 'summaries' : 'nothing'
-    const tuple = tupleOf(request, document)
+    const inputs = runInputsOf(request, document)
     const answered = (answer: RunResult): void => listener.answered(keyOf(request), answer)
     return {
-      message: { type: 'run', runId: 1, tuple, document, level },
+      message: { type: 'run', runId: 1, inputs, document, level },
       hear: (message) => {
         if (message.type === 'done') answered(resultOfRun(message.summary))
         else if (message.type === 'failed') answered({ sentence: message.sentence })
@@ -57,13 +63,17 @@ export function runAll(
   return start(tasks, () => listener.ended(), size)
 }
 
-export interface CutsJob {
+export interface CrashPointsJob {
   readonly document: ScenarioDocument
-  readonly tuple: RunTuple
+  readonly inputs: RunInputs
 }
 
 /** Every cut of a run, a slice of them for each worker; returns how to give up the rest. */
-export function runCuts(job: CutsJob, listener: CutsListener, size = poolSize()): () => void {
+export function runCrashPoints(
+  job: CrashPointsJob,
+  listener: CrashPointsListener,
+  size = poolSize(),
+): () => void {
   const tasks = Array.from({ length: size }, (_, slice): Task => {
     return {
       message: { type: 'cuts', ...job, slice, slices: size },
@@ -81,7 +91,7 @@ export function runCuts(job: CutsJob, listener: CutsListener, size = poolSize())
 
 export interface SearchListener {
   attempted(attempts: number): void
-  solved(solution: RunTuple): void
+  solved(solution: RunInputs): void
   failed(sentence: string): void
   ended(): void
 }

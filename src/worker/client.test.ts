@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { defaultTuple } from '../document/default-tuple.ts'
+import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import type { RunSummary } from '../trace/setup.ts'
@@ -7,7 +7,7 @@ import { type RunListener, SimulationClient } from './client.ts'
 import type { FromWorker } from './messages.ts'
 
 const document = libraryDocument('message-exchange') as ScenarioDocument
-const tuple = defaultTuple(document)
+const inputs = defaultInputs(document)
 const summary = { fingerprint: '0123·4567' } as RunSummary
 
 let posted: unknown[] = []
@@ -46,9 +46,9 @@ beforeEach(() => {
 describe('when another run is wanted', () => {
   const client = async (): Promise<SimulationClient> => {
     const its = new SimulationClient()
-    its.run({ tuple, document, level: 'everything' }, listener())
+    its.run({ inputs, document, level: 'everything' }, listener())
     await settled()
-    its.run({ tuple, document, level: 'everything' }, listener())
+    its.run({ inputs, document, level: 'everything' }, listener())
     return its
   }
   test('the one under way is given up, and its worker goes on with the next', async () => {
@@ -73,7 +73,7 @@ test.each([
 ])('the worker of %s', async (_, records, gone) => {
   const client = new SimulationClient()
   const heard = listener()
-  client.run({ tuple, document, level: 'everything' }, heard)
+  client.run({ inputs, document, level: 'everything' }, heard)
   await settled()
   vi.useFakeTimers()
   worker.say({ type: 'done', runId: 1, summary: { ...summary, records } })
@@ -82,7 +82,7 @@ test.each([
   await vi.advanceTimersByTimeAsync(1000)
   vi.useRealTimers()
   expect(ended).toBe(gone)
-  client.run({ tuple, document, level: 'everything' }, listener())
+  client.run({ inputs, document, level: 'everything' }, listener())
   await settled()
   expect(posted.at(-1)).toMatchObject({ type: 'run', runId: 2 })
 })
@@ -95,7 +95,7 @@ test('the worker hears when a chunk has been taken in, and is not taken for dead
       taken = resolve
     })
   const heard = { ...listener(), chunk }
-  new SimulationClient().run({ tuple, document, level: 'everything' }, heard)
+  new SimulationClient().run({ inputs, document, level: 'everything' }, heard)
   await vi.advanceTimersByTimeAsync(0)
   worker.say({ type: 'ready' })
   worker.say({ type: 'chunk', runId: 1, chunk: { simulatedNs: 0 } as never })
@@ -116,7 +116,7 @@ describe('a worker that says nothing', () => {
   const asked = async (): Promise<ReturnType<typeof listener>> => {
     vi.useFakeTimers()
     const heard = listener()
-    new SimulationClient().run({ tuple, document, level: 'everything' }, heard)
+    new SimulationClient().run({ inputs, document, level: 'everything' }, heard)
     await vi.advanceTimersByTimeAsync(0)
     worker.say({ type: 'ready' })
     return heard
@@ -157,10 +157,10 @@ describe('a worker that says nothing', () => {
 test('the worker of a very long run is not ended in the middle of the next', async () => {
   vi.useFakeTimers()
   const client = new SimulationClient()
-  client.run({ tuple, document, level: 'everything' }, listener())
+  client.run({ inputs, document, level: 'everything' }, listener())
   await vi.advanceTimersByTimeAsync(0)
   worker.say({ type: 'done', runId: 1, summary: { ...summary, records: 2_000_000 } })
-  client.run({ tuple, document, level: 'everything' }, listener())
+  client.run({ inputs, document, level: 'everything' }, listener())
   await vi.advanceTimersByTimeAsync(1500)
   expect(ended).toBe(0)
   worker.say({ type: 'done', runId: 2, summary })

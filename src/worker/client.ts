@@ -4,13 +4,13 @@
  */
 import type { ScenarioDocument } from '../document/document.ts'
 import type { Chunk, RecordingLevel } from '../trace/record.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
-import type { RunTuple } from '../trace/tuple.ts'
 import type { FromWorker, ToWorker } from './messages.ts'
 import { startWorker } from './start.ts'
 
 export interface RunQuestion {
-  readonly tuple: RunTuple
+  readonly inputs: RunInputs
   readonly document: ScenarioDocument
   readonly level: RecordingLevel
   /** Also the metrics that only a sweep around this run gives. */
@@ -34,7 +34,7 @@ const RETRY_SILENT_MS = 60_000
 const LOADING_MS = import.meta.env.DEV ? 60_000 : SILENT_MS
 const WATCH_MS = 250
 /** A worker that has not let go of a run that nobody waits for is ended with it. */
-const PATIENCE_MS = 200
+const TIMEOUT_MS = 200
 
 /**
  * After a run of so many records its thread is ended and another started. What such a run leaves behind is some hundred
@@ -102,7 +102,7 @@ export class SimulationClient {
       if (this.now !== asked) return
       this.end()
       this.take()
-    }, PATIENCE_MS)
+    }, TIMEOUT_MS)
   }
 
   private ensure(): void {
@@ -144,14 +144,14 @@ export class SimulationClient {
     this.now = asked
     this.heard = performance.now()
     this.late = 0
-    const { tuple, document, level, derived = false } = asked.question
+    const { inputs, document, level, derived = false } = asked.question
     const { runId } = asked
     const previous = this.resumable?.question
     const after =
       previous?.document === document && previous.level === level
         ? this.resumable?.runId
         : undefined
-    this.post({ type: 'run', after, runId, tuple, document, level, derived, paced: true })
+    this.post({ type: 'run', after, runId, inputs, document, level, derived, paced: true })
   }
 
   private post(message: ToWorker): void {

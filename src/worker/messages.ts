@@ -2,16 +2,16 @@
 
 import type { Challenge } from '../document/challenge-schema.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import type { CutOutcome, Enumeration } from '../lab/cuts.ts'
+import type { CrashPointOutcome, Enumeration } from '../lab/crash-points.ts'
 import type { Chunk, RecordingLevel } from '../trace/record.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
-import type { RunTuple } from '../trace/tuple.ts'
 
 export type ToWorker =
   | {
       readonly type: 'run'
       readonly runId: number
-      readonly tuple: RunTuple
+      readonly inputs: RunInputs
       readonly document: ScenarioDocument
       readonly level: RecordingLevel
       /** Also the metrics that only a sweep around this run gives. */
@@ -25,7 +25,7 @@ export type ToWorker =
   | { readonly type: 'taken'; readonly runId: number }
   /** Nobody waits for this run any more. */
   | { readonly type: 'give-up'; readonly runId: number }
-  | CutsQuestion
+  | CrashPointsQuestion
   | SearchQuestion
 
 export type FromWorker =
@@ -51,18 +51,18 @@ export type FromWorker =
     }
 
 /** Every cut of a run, or those of one slice: each worker of a pool takes one. */
-export interface CutsQuestion {
+export interface CrashPointsQuestion {
   readonly type: 'cuts'
   /** A cut that it holds already stays: every second one is tried then. */
-  readonly tuple: RunTuple
+  readonly inputs: RunInputs
   readonly document: ScenarioDocument
   /** The worker's place among the slices, from 0, and how many there are. */
   readonly slice: number
   readonly slices: number
 }
-export type FromCuts =
+export type FromCrashPoints =
   | { readonly type: 'enumerated'; readonly found: Enumeration }
-  | { readonly type: 'cut'; readonly outcomes: readonly CutOutcome[] }
+  | { readonly type: 'cut'; readonly outcomes: readonly CrashPointOutcome[] }
   | { readonly type: 'cuts-done' }
   | { readonly type: 'cuts-failed'; readonly sentence: string }
 
@@ -77,7 +77,7 @@ export interface SearchQuestion {
 export type FromSearch =
   /** One more of so many attempts has failed. */
   | { readonly type: 'attempted'; readonly attempts: number }
-  | { readonly type: 'search-done'; readonly solution: RunTuple | null }
+  | { readonly type: 'search-done'; readonly solution: RunInputs | null }
   | { readonly type: 'search-failed'; readonly sentence: string }
 
-export type FromSimulator = FromWorker | FromCuts | FromSearch
+export type FromSimulator = FromWorker | FromCrashPoints | FromSearch

@@ -8,9 +8,9 @@ import { BadInput } from '../engine/assert.ts'
 import type { Registry } from '../runner/registry.ts'
 import { type Resume, type RunSink, runInParts } from '../runner/run-in-parts.ts'
 import type { Chunk } from '../trace/record.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSummary } from '../trace/setup.ts'
-import type { RunTuple } from '../trace/tuple.ts'
-import type { CutsQuestion, FromSimulator, SearchQuestion, ToWorker } from './messages.ts'
+import type { CrashPointsQuestion, FromSimulator, SearchQuestion, ToWorker } from './messages.ts'
 
 /** What a simulator does with questions. */
 export interface Served {
@@ -18,10 +18,10 @@ export interface Served {
   /** Metrics that only a sweep around a run gives. */
   readonly derivedMetrics?: (
     document: ScenarioDocument,
-    tuple: RunTuple,
+    inputs: RunInputs,
     alive: () => void,
   ) => RunSummary['metrics']
-  readonly cuts?: (question: CutsQuestion) => void
+  readonly crashPoints?: (question: CrashPointsQuestion) => void
   readonly search?: (question: SearchQuestion) => void
 }
 
@@ -72,14 +72,15 @@ async function summaryOf(
 ): Promise<RunSummary | null> {
   const previous = resting
   resting = null
-  const resumed = previous?.runId === question.after ? previous?.resume(question.tuple, sink) : null
+  const resumed =
+    previous?.runId === question.after ? previous?.resume(question.inputs, sink) : null
   if (resumed) post({ type: 'resumed', runId: question.runId })
   const parts =
     resumed ??
     runInParts(
       registry,
       question.document,
-      question.tuple,
+      question.inputs,
       { level: question.level, ...(question.level === 'everything' ? { limits: RECORDED } : {}) },
       sink,
     )
@@ -117,7 +118,7 @@ async function run({ registry, derivedMetrics }: Served, question: RunAsked): Pr
     if (!summary) return post({ type: 'given-up', runId })
     const alive = (): void => post({ type: 'heartbeat', runId, simulatedNs: summary.simulatedNs })
     const derived = question.derived
-      ? derivedMetrics?.(question.document, question.tuple, alive)
+      ? derivedMetrics?.(question.document, question.inputs, alive)
       : {}
     const metrics = { ...summary.metrics, ...derived }
     post({
@@ -143,7 +144,7 @@ export function serve(its: Served): void {
     if (data.type === 'give-up') givenUp.add(data.runId)
     else if (data.type === 'taken') {
       if (data.runId === paced.runId) paced.untaken--
-    } else if (data.type === 'cuts') its.cuts?.(data)
+    } else if (data.type === 'cuts') its.crashPoints?.(data)
     else if (data.type === 'search') its.search?.(data)
     else questions = questions.then(() => run(its, data))
     wake()

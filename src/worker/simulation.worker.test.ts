@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { defaultTuple } from '../document/default-tuple.ts'
+import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { exchange, trial } from '../testing/trial.ts'
 import { CHUNK_RECORDS } from '../trace/record.ts'
@@ -30,8 +30,8 @@ beforeEach(() => {
 const long = exchange(20_000)
 const short = exchange(1)
 const ask = (runId: number, document: ScenarioDocument, paced = false): void => {
-  const tuple = defaultTuple(document)
-  self.onmessage({ data: { type: 'run', runId, document, tuple, level: 'everything', paced } })
+  const inputs = defaultInputs(document)
+  self.onmessage({ data: { type: 'run', runId, document, inputs, level: 'everything', paced } })
 }
 const ends = (): unknown[] =>
   said.filter(({ type }) => type !== 'chunk' && type !== 'heartbeat' && type !== 'setup')

@@ -1,26 +1,26 @@
 /** The whole simulator in a thread of its own. */
-import type { CutOutcome } from '../lab/cuts.ts'
+import type { CrashPointOutcome } from '../lab/crash-points.ts'
 import { WHOLE } from '../registry/simulation.ts'
 import { ChallengeSearch } from '../runner/challenge-search.ts'
-import { cutAt, enumerate } from '../runner/cuts.ts'
+import { crashPointAt, enumerate } from '../runner/crash-points.ts'
 import { derivedMetrics } from '../runner/derive.ts'
-import type { CutsQuestion, SearchQuestion } from './messages.ts'
+import type { CrashPointsQuestion, SearchQuestion } from './messages.ts'
 import { post, serve } from './serve.ts'
 
 /** Outcomes told at a time: a few tens of milliseconds of work. */
-const CUTS_AT_A_TIME = 12
+const CRASH_POINTS_AT_A_TIME = 12
 
 const sentenceOf = (error: unknown): string =>
   error instanceof Error ? error.message : 'The run failed.'
 
-function cuts({ tuple, document, slice, slices }: CutsQuestion): void {
+function crashPoints({ inputs, document, slice, slices }: CrashPointsQuestion): void {
   try {
-    const found = enumerate(document, tuple, true)
+    const found = enumerate(document, inputs, true)
     post({ type: 'enumerated', found })
-    let outcomes: CutOutcome[] = []
+    let outcomes: CrashPointOutcome[] = []
     for (let i = slice; i < found.count; i += slices) {
-      outcomes.push(cutAt(document, found, i))
-      if (outcomes.length < CUTS_AT_A_TIME) continue
+      outcomes.push(crashPointAt(document, found, i))
+      if (outcomes.length < CRASH_POINTS_AT_A_TIME) continue
       post({ type: 'cut', outcomes })
       outcomes = []
     }
@@ -45,4 +45,4 @@ function search({ document, challenge, slice, slices }: SearchQuestion): void {
   }
 }
 
-serve({ registry: WHOLE, derivedMetrics, cuts, search })
+serve({ registry: WHOLE, derivedMetrics, crashPoints, search })

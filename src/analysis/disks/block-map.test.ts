@@ -3,16 +3,16 @@ import { describe, expect, test } from 'vitest'
 import { halfDoneWork } from '../../systems/transactions/scenarios/half-done-work/document.ts'
 import { records, trial } from '../../testing/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
+import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
 import type { DiskSetup, HostSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import type { Intervention, SwitchValue } from '../../trace/tuple.ts'
 import { BLOCK_MARKS } from './block-history.ts'
 import { blockMapAt, nextOtherPlace, PLACES_MAX, placeSays } from './block-map.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 
-function run(switches: Switches = {}, interventions: readonly Intervention[] = []) {
-  const { trace, setup } = trial(halfDoneWork, { switches, interventions })
+function run(parameters: ParameterValues = {}, interventions: readonly Intervention[] = []) {
+  const { trace, setup } = trial(halfDoneWork, { parameters, interventions })
   const host = setup.hosts.find(({ name }) => name === 'F') as HostSetup
   return { trace, disk: host.disks?.[0] as DiskSetup }
 }

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { intentionsList } from '../../systems/transactions/scenarios/intentions-list/document.ts'
 import { trial } from '../../testing/trial.ts'
-import type { SwitchValue } from '../../trace/tuple.ts'
-import { blockRows, type Future, promiseRows } from './differing.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
+import { blockRows, type ComparedRun, promiseRows } from './differing.ts'
 
-const at = (ms: number, switches: Readonly<Record<string, SwitchValue>>): Future => {
-  const { trace, setup } = trial(intentionsList, { switches })
+const at = (ms: number, parameters: Readonly<Record<string, ParameterValue>>): ComparedRun => {
+  const { trace, setup } = trial(intentionsList, { parameters })
   return { trace, setup, prefix: trace.prefix({ time: ms * 1e6, ordinal: -1 }) }
 }
-const differing = (one: Future, two: Future) =>
+const differing = (one: ComparedRun, two: ComparedRun) =>
   blockRows(one, two).flatMap((row) => (row.differs ? [[row.label, row.one, row.two]] : []))
 
-test('two futures differ in what is on their disks: by one flag at first', () => {
+test('two runs differ in what is on their disks: by one flag at first', () => {
   const [before, after] = [{ cutAfter: 0.5 }, { cutAfter: 4 }]
   expect(differing(at(1400, before), at(1400, after))).toEqual([])
   expect(differing(at(1510, before), at(1510, after)).slice(0, 1)).toEqual([

@@ -1,10 +1,10 @@
-/** What two futures have on their disks and in their promises at one instant, side by side. */
+/** What two runs have on their disks and in their promises at one instant, side by side. */
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { type InvariantState, invariantsAt } from '../invariants.ts'
 import { rackAt } from './rack.ts'
 
-export interface Future {
+export interface ComparedRun {
   readonly trace: Trace
   readonly setup: RunSetup
   /** Records up to the cursor. */
@@ -19,8 +19,8 @@ export interface BlockRow {
   readonly differs: boolean
 }
 
-/** Every block that either future has a name for; a machine that only one of them has is left out. */
-export function blockRows(one: Future, two: Future): readonly BlockRow[] {
+/** Every block that either compared run has a name for; a machine that only one of them has is left out. */
+export function blockRows(one: ComparedRun, two: ComparedRun): readonly BlockRow[] {
   const second = blocksOf(two)
   return [...blocksOf(one)].flatMap(([label, words]): BlockRow[] => {
     const other = second.get(label)
@@ -28,7 +28,7 @@ export function blockRows(one: Future, two: Future): readonly BlockRow[] {
   })
 }
 
-function blocksOf({ trace, setup, prefix }: Future): ReadonlyMap<string, string> {
+function blocksOf({ trace, setup, prefix }: ComparedRun): ReadonlyMap<string, string> {
   const found = new Map<string, string>()
   const racks = setup.hosts.flatMap((host) => {
     const rack = rackAt(trace, host, prefix)
@@ -51,7 +51,7 @@ export interface PromiseRow {
   readonly two: InvariantState
 }
 
-export function promiseRows(one: Future, two: Future): readonly PromiseRow[] {
+export function promiseRows(one: ComparedRun, two: ComparedRun): readonly PromiseRow[] {
   const second = new Map(invariantsAt(two, two.prefix).map((lamp) => [lamp.id, lamp.state]))
   return invariantsAt(one, one.prefix).flatMap(({ id, label, state }) => {
     const other = second.get(id)

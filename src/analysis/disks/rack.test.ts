@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { stableStorage } from '../../systems/storage/scenarios/stable-storage/document.ts'
 import { trial } from '../../testing/trial.ts'
-import type { Intervention, SwitchValue } from '../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
 import { inspect } from '../inspect.ts'
 import { whatIf } from '../what-if.ts'
 import { blockSays, memoryOf, rackAt, rackRows } from './rack.ts'
@@ -10,9 +10,9 @@ import { blockSays, memoryOf, rackAt, rackRows } from './rack.ts'
 function at(
   ms: number,
   interventions: readonly Intervention[] = [],
-  switches: Readonly<Record<string, SwitchValue>> = {},
+  parameters: Readonly<Record<string, ParameterValue>> = {},
 ) {
-  const { trace, setup } = trial(stableStorage, { switches, interventions })
+  const { trace, setup } = trial(stableStorage, { parameters, interventions })
   const prefix = trace.prefix({ time: ms * 1e6, ordinal: -1 })
   const host = setup.hosts[0] as (typeof setup.hosts)[number]
   const rack = rackAt(trace, host, prefix)

@@ -142,20 +142,29 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
 
 export function partitionsOf(lesson: Lesson): Partition[] {
   const repairs = lesson.records('cableHealed')
-  return lesson.records('cableCut').map((cut) => {
+  return lesson.records('cableCut').map((partition) => {
     const repair = repairs.find(
       ({ index, entity, a, b }) =>
-        entity === cut.entity && index > cut.index && a === cut.a && b === cut.b,
+        entity === partition.entity &&
+        index > partition.index &&
+        a === partition.a &&
+        b === partition.b,
     )
     const { networks } = lesson.setup
-    lesson.event(cut, networks ? `Network ${cut.name} is cut.` : 'The network is partitioned.')
+    lesson.event(
+      partition,
+      networks ? `Network ${partition.name} is cut.` : 'The network is partitioned.',
+    )
     if (repair)
-      lesson.event(repair, networks ? `Network ${cut.name} is repaired.` : 'The partition heals.')
+      lesson.event(
+        repair,
+        networks ? `Network ${partition.name} is repaired.` : 'The partition heals.',
+      )
     return {
-      network: cut.entity,
-      at: cut.index,
+      network: partition.entity,
+      at: partition.index,
       end: repair?.index ?? NONE,
-      metre: cut.a + cut.b / 1e6,
+      metre: partition.a + partition.b / 1e6,
     }
   })
 }

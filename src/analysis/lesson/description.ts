@@ -1,9 +1,9 @@
 /** How a system describes its protocol to the Lesson view. See docs/lesson-view.md. */
 import type { RecordName, RecordOf } from '../../trace/named-record.ts'
 import type { EntityId, RecordHead, RecordIndex } from '../../trace/record.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import type { SwitchValue } from '../../trace/tuple.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
 
 /** Called once for a finished run. Calls on `lesson` may come in any order. */
@@ -96,7 +96,7 @@ export type DefaultLayer = 'variables' | 'groups' | 'timeouts' | 'duplicates' | 
 export interface LessonRun {
   readonly trace: Trace
   readonly setup: RunSetup
-  readonly tuple?: { readonly switches: Readonly<Record<string, SwitchValue>> }
+  readonly inputs?: { readonly parameters: Readonly<Record<string, ParameterValue>> }
 }
 
 export interface Lesson extends LessonRun {

@@ -6,7 +6,7 @@ import { denotedAt } from './denoted.ts'
 import { StageIndex } from './stage-index.ts'
 
 test('an arrow is solid where all agree; whoever has another version has it dashed', () => {
-  const { trace, setup } = trial(swapTheName, { switches: { editors: 1 } })
+  const { trace, setup } = trial(swapTheName, { parameters: { editors: 1 } })
   const index = new StageIndex(trace).update(trace.length)
   const at = (host: string, prefix: number) =>
     denotedAt(trace, index, trace.find(host), setup.hosts, prefix)

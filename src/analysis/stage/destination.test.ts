@@ -8,7 +8,7 @@ import { stageAt } from './stage-at.ts'
 /** What both interfaces say while the first packet of this type passes, W’s first. */
 function heard(direction: string, type: number): string[] {
   const document = libraryDocument('page-read') as ScenarioDocument
-  const run = trial(document, { switches: { segments: 'off', direction } })
+  const run = trial(document, { parameters: { segments: 'off', direction } })
   const { trace } = run
   const out = records(trace, Kind.packetOut).find((record) => trace.a(record) === type) as number
   const sent = records(trace, Kind.transmitClose).find((record) => record > out) as number

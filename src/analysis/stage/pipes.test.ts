@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { defaultTuple } from '../../runner/run.ts'
+import { defaultInputs } from '../../runner/run.ts'
 import { pipeline } from '../../systems/pipeline/scenarios/pipeline/document.ts'
 import { type Trial, trial } from '../../testing/trial.ts'
 import { stageAt } from './stage-at.ts'
 
 const alone = { ...pipeline, predictions: [] }
-const run = (switches = {}): Trial =>
-  trial(alone, { switches: { ...defaultTuple(alone).switches, records: 20, ...switches } })
+const run = (parameters = {}): Trial =>
+  trial(alone, { parameters: { ...defaultInputs(alone).parameters, records: 20, ...parameters } })
 
 /** What the stage shows in a pipe; undefined where it is not there. */
 function inPipe(its: Trial, name: string, ms: number) {

@@ -20,14 +20,14 @@ export interface StageSignal extends Sent {
 
 /** The cuts in force after the first `prefix` records, and those long enough ago to matter to no signal. */
 export function lineAt({ trace, setup }: StageRun, index: StageIndex, prefix: number): Line {
-  const cuts = index.cuts
-    .filter(({ cut }) => cut < prefix)
-    .map(({ metre, cut, healed }) => ({
+  const partitions = index.partitions
+    .filter(({ partition }) => partition < prefix)
+    .map(({ metre, partition, healed }) => ({
       metre,
-      from: trace.time(cut),
+      from: trace.time(partition),
       to: healed < prefix ? trace.time(healed) : Number.POSITIVE_INFINITY,
     }))
-  return lineOf(setup.cable, cuts)
+  return lineOf(setup.cable, partitions)
 }
 
 /**

@@ -19,10 +19,10 @@ function host(model: StageModel, name: string): StageHost {
 }
 
 describe('a signal on the cable', () => {
-  const line = { metres: 500, nsPerMetre: 4, cuts: [] }
+  const line = { metres: 500, nsPerMetre: 4, partitions: [] }
   const signal = { source: 195, from: 1000, to: 9000, jamFrom: Number.POSITIVE_INFINITY }
-  const bandsAt = (time: number, cuts: Line['cuts'] = []) =>
-    bandsOf(stripsOf(signal, { ...line, cuts }), line.nsPerMetre, time)
+  const bandsAt = (time: number, partitions: Line['partitions'] = []) =>
+    bandsOf(stripsOf(signal, { ...line, partitions }), line.nsPerMetre, time)
 
   test('runs both ways from its source while it is sent', () => {
     const [left, right] = bandsAt(1400)
@@ -45,14 +45,14 @@ describe('a signal on the cable', () => {
     expect(bandsAt(9000 + 4 * 305)).toEqual([])
   })
   test('does not pass a cut, and what had passed it runs on', () => {
-    const cuts = [{ metre: 295, from: 2000, to: Number.POSITIVE_INFINITY }]
-    const [, here, beyond] = bandsAt(2400, cuts)
+    const partitions = [{ metre: 295, from: 2000, to: Number.POSITIVE_INFINITY }]
+    const [, here, beyond] = bandsAt(2400, partitions)
     expect(here).toMatchObject({ near: 195, far: 295, front: false })
     expect(beyond).toMatchObject({ near: 395, far: 500, front: false })
   })
   test('is all on one side of a cut that was there before it', () => {
-    const cuts = [{ metre: 295, from: 0, to: Number.POSITIVE_INFINITY }]
-    const bands = bandsAt(3000, cuts)
+    const partitions = [{ metre: 295, from: 0, to: Number.POSITIVE_INFINITY }]
+    const bands = bandsAt(3000, partitions)
     expect(bands.map(({ far }) => far)).toEqual([0, 295])
   })
 })

@@ -38,7 +38,7 @@ export function stageAt(run: StageRun, prefix: number, time: number): StageModel
     waves,
     meets: meetsAt(run, signals, waves, time),
     lostOnWire: wireLosses(moment),
-    cuts: line.cuts.filter(({ to }) => !Number.isFinite(to)).map(({ metre }) => metre),
+    partitions: line.partitions.filter(({ to }) => !Number.isFinite(to)).map(({ metre }) => metre),
   }
 }
 

@@ -2,19 +2,20 @@
  * What the stage asks of a trace at every frame, kept as the trace grows: each record and each entity is looked
  * at once, and a frame then costs binary searches, however long the run is.
  */
-import { cutMetre } from '../../trace/cut-place.ts'
+
 import { EntityType } from '../../trace/entities.ts'
 import { Growing } from '../../trace/growing.ts'
 import { FrameOutcome, Kind } from '../../trace/kinds.ts'
+import { partitionMetre } from '../../trace/partition-place.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { countBelow } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { perTrace } from '../per-trace.ts'
 import { OpenSpans } from './open-spans.ts'
 
-export interface CableCut {
+export interface CablePartition {
   readonly metre: number
-  readonly cut: RecordIndex
+  readonly partition: RecordIndex
   healed: RecordIndex
 }
 
@@ -60,7 +61,7 @@ export class StageIndex {
   readonly backoffs = new OpenSpans()
   /** Some of its processors ask for jobs. */
   isPool = false
-  readonly cuts: CableCut[] = []
+  readonly partitions: CablePartition[] = []
   private readonly bursts = new Map<EntityId, Growing>()
   private readonly arrivals = new Map<EntityId, Growing>()
   /** Of each pipe: its beginning, and then how much is in it. */
@@ -196,16 +197,19 @@ export class StageIndex {
         this.isPool = true
         break
       case Kind.cableCut:
-        this.cuts.push({
-          metre: cutMetre(trace.read(record, 'cableCut')),
-          cut: record,
+        this.partitions.push({
+          metre: partitionMetre(trace.read(record, 'cableCut')),
+          partition: record,
           healed: NONE,
         })
         break
       case Kind.cableHealed:
-        for (const cut of this.cuts)
-          if (cut.metre === cutMetre(trace.read(record, 'cableHealed')) && cut.healed === NONE)
-            cut.healed = record
+        for (const partition of this.partitions)
+          if (
+            partition.metre === partitionMetre(trace.read(record, 'cableHealed')) &&
+            partition.healed === NONE
+          )
+            partition.healed = record
         break
       default:
         this.takeArrival(record)

@@ -25,7 +25,7 @@ export interface StageModel {
   /** Frames lost on the wire itself, at the tap they came from. */
   readonly lostOnWire: readonly StageLoss[]
   /** Metres at which the cable is cut. */
-  readonly cuts: readonly number[]
+  readonly partitions: readonly number[]
 }
 
 export interface StageGroup {

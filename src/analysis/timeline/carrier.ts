@@ -20,7 +20,7 @@ export class Carrier {
   /** By slot: ns from the end of the one before to its beginning. */
   private readonly idle: number[] = []
   private readonly open = new Map<RecordIndex, number>()
-  private readonly cuts: { metre: number; from: number; to: number }[] = []
+  private readonly partitions: { metre: number; from: number; to: number }[] = []
   private readonly shapes = new Map<number, readonly Strip[]>()
   private lastEnd = Number.NEGATIVE_INFINITY
 
@@ -43,13 +43,14 @@ export class Carrier {
     if (slot !== undefined) this.spans.close(slot, time)
   }
 
-  cut(metre: number, time: number): void {
-    this.cuts.push({ metre, from: time, to: Number.POSITIVE_INFINITY })
+  partition(metre: number, time: number): void {
+    this.partitions.push({ metre, from: time, to: Number.POSITIVE_INFINITY })
     this.shapes.clear()
   }
 
   healed(metre: number, time: number): void {
-    for (const cut of this.cuts) if (cut.metre === metre && !Number.isFinite(cut.to)) cut.to = time
+    for (const partition of this.partitions)
+      if (partition.metre === metre && !Number.isFinite(partition.to)) partition.to = time
     this.shapes.clear()
   }
 
@@ -86,7 +87,7 @@ export class Carrier {
     const low = Math.min(source, tap)
     const high = Math.max(source, tap)
     let isChanged = cable.repeaters?.some((metre) => metre > low && metre <= high)
-    for (const { metre, from, to } of this.cuts) {
+    for (const { metre, from, to } of this.partitions) {
       const start = this.spans.start(slot)
       const gone = this.spans.end(slot) + acrossNs(cable)
       if (metre < low || metre > high || from > gone || to < start) continue
@@ -108,7 +109,7 @@ export class Carrier {
       jamFrom: Number.POSITIVE_INFINITY,
       repeaterNs: heldNs(cable, this.idle[slot] as number),
     }
-    const line: Line = lineOf(cable, this.cuts)
+    const line: Line = lineOf(cable, this.partitions)
     const shape = stripsOf(signal, line)
     if (this.shapes.size >= KEPT) this.shapes.clear()
     if (Number.isFinite(to)) this.shapes.set(slot, shape)

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { remoteExecution } from '../../systems/execution/scenarios/remote-execution/document.ts'
 import { trial } from '../../testing/trial.ts'
-import type { Intervention } from '../../trace/tuple.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 import { TimelineIndex } from './index.ts'
 import { PointKind } from './points.ts'
 
 const lost = (...interventions: Intervention[]) => {
-  const { trace, setup } = trial(remoteExecution, { switches: {}, interventions })
+  const { trace, setup } = trial(remoteExecution, { parameters: {}, interventions })
   const index = new TimelineIndex(trace, setup.hosts)
   index.update()
   const refused = index.hosts.flatMap(({ points }) => points.kinds.get(PointKind.refused) ?? [])

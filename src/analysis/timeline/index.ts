@@ -3,10 +3,10 @@
  * operations a record, and never looks back.
  */
 
-import { cutMetre } from '../../trace/cut-place.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { CHANGE, Field } from '../../trace/fields.ts'
 import { Kind, SendResult } from '../../trace/kinds.ts'
+import { partitionMetre } from '../../trace/partition-place.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { HostSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -135,9 +135,9 @@ export class TimelineIndex {
     } else if (kind === Kind.reboot) this.point(PointKind.reboot, i, time, this.hostOf(entity))
     else if (kind === Kind.slow) this.point(PointKind.slow, i, time, this.hostOf(entity))
     else if (kind === Kind.cableCut)
-      this.carrier.cut(cutMetre(this.trace.read(i, 'cableCut')), time)
+      this.carrier.partition(partitionMetre(this.trace.read(i, 'cableCut')), time)
     else if (kind === Kind.cableHealed)
-      this.carrier.healed(cutMetre(this.trace.read(i, 'cableHealed')), time)
+      this.carrier.healed(partitionMetre(this.trace.read(i, 'cableHealed')), time)
     else if (kind === Kind.violation) this.overview.push(time, PointKind.violation, i, entity)
     else if (kind === Kind.note) this.point(PointKind.note, i, time, this.hostOf(entity))
   }

@@ -17,7 +17,7 @@ export type RowKind =
 export interface Row {
   readonly kind: RowKind
   /** Which run of two: 0 or 1. */
-  readonly future: number
+  readonly comparedRun: number
   readonly host: HostTrack | null
   readonly process: ProcessTrack | null
   /** Of a disk's row. */
@@ -54,12 +54,12 @@ export interface LayoutAsk {
 export interface Layout {
   readonly rows: readonly Row[]
   readonly height: number
-  /** By future and name, for `keep`. */
+  /** By compared run and name, for `keep`. */
   readonly shown: ReadonlySet<string>
 }
 
-export function keepKey(future: number, host: HostTrack): string {
-  return `${future} ${host.name}`
+export function keepKey(comparedRun: number, host: HostTrack): string {
+  return `${comparedRun} ${host.name}`
 }
 
 /** A process with nothing to show has no row of its own, unless its machine has no other. */
@@ -68,7 +68,7 @@ function processRows(host: HostTrack): ProcessTrack[] {
   return busy.length > 0 ? busy : host.processes.slice(0, 1)
 }
 
-type RowWish = Omit<Row, 'y' | 'height' | 'future'> & { height: number }
+type RowWish = Omit<Row, 'y' | 'height' | 'comparedRun'> & { height: number }
 
 function rowsOfHost(host: HostTrack, ask: LayoutAsk, alone: boolean): RowWish[] {
   const { sizes } = ask
@@ -114,13 +114,13 @@ export function layout(indexes: readonly TimelineIndex[], ask: LayoutAsk): Layou
   const rows: Row[] = []
   const shown = new Set<string>()
   let y = 0
-  const put = (future: number, wish: RowWish): void => {
-    rows.push({ ...wish, future, y })
+  const put = (comparedRun: number, wish: RowWish): void => {
+    rows.push({ ...wish, comparedRun, y })
     y += wish.height
   }
-  indexes.forEach((index, future) => {
-    if (future > 0)
-      put(future, {
+  indexes.forEach((index, comparedRun) => {
+    if (comparedRun > 0)
+      put(comparedRun, {
         kind: 'divide',
         host: null,
         process: null,
@@ -130,16 +130,16 @@ export function layout(indexes: readonly TimelineIndex[], ask: LayoutAsk): Layou
       })
     const quiet: string[] = []
     for (const host of inLaneOrder(index.hosts, ask.first)) {
-      const key = keepKey(future, host)
+      const key = keepKey(comparedRun, host)
       if (!ask.keep.has(key) && isQuiet(host, ask.from, ask.to)) {
         quiet.push(host.name)
         continue
       }
       shown.add(key)
-      for (const wish of rowsOfHost(host, ask, index.hosts.length === 1)) put(future, wish)
+      for (const wish of rowsOfHost(host, ask, index.hosts.length === 1)) put(comparedRun, wish)
     }
     if (quiet.length > 0)
-      put(future, {
+      put(comparedRun, {
         kind: 'quiet',
         host: null,
         process: null,

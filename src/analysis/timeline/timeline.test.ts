@@ -133,7 +133,7 @@ describe('rows', () => {
     const kept = layout([index], { ...ask, keep: new Set(['0 P']), isOpen: () => false })
     expect(kept.rows.map((r) => r.kind)).toEqual(['lane', 'lane', 'lane'])
   })
-  test('what the document puts first stands over the others, in both futures', () => {
+  test('what the document puts first stands over the others, in both runs', () => {
     const every = { ...ask, keep: new Set(['0 P', '1 P']), isOpen: () => false }
     const namesOf = (first: readonly string[]) =>
       layout([index, index], { ...every, first }).rows.flatMap(({ host }) => host?.name ?? [])
@@ -141,9 +141,9 @@ describe('rows', () => {
     expect(namesOf(['P'])).toEqual(['P', 'A', 'F', 'P', 'A', 'F'])
     expect(namesOf(['P', 'F'])).toEqual(['P', 'F', 'A', 'P', 'F', 'A'])
   })
-  test('two futures stack', () => {
+  test('two runs stack', () => {
     const { rows } = layout([index, index], { ...ask, isOpen: () => false })
-    expect(rows.map((r) => r.future)).toEqual([0, 0, 0, 1, 1, 1, 1])
+    expect(rows.map((r) => r.comparedRun)).toEqual([0, 0, 0, 1, 1, 1, 1])
   })
 })
 

@@ -2,10 +2,11 @@
  * What the wire view asks of a trace, kept as the trace grows: every signal with its life, what each machine's
  * interface was doing, what went wrong at which tap, and who won runs of frames.
  */
-import { cutMetre } from '../../trace/cut-place.ts'
+
 import { EntityType } from '../../trace/entities.ts'
 import { CHANGE, Field, NIC_STATES } from '../../trace/fields.ts'
 import { DamageReason, FrameOutcome, Kind, PACKET_NAMES } from '../../trace/kinds.ts'
+import { partitionMetre } from '../../trace/partition-place.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { CableSetup, RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -34,7 +35,7 @@ export function slotsOf(extra: number): { readonly drawn: number; readonly choic
   return { drawn: Math.floor(extra / 4096), choices: extra % 4096 }
 }
 
-export interface WireCut {
+export interface WirePartition {
   readonly metre: number
   readonly from: number
   to: number
@@ -73,7 +74,7 @@ export class WireIndex {
   readonly ended = new Map<number, number>()
   readonly signs = new Signs()
   readonly wins = new Wins()
-  readonly cuts: WireCut[] = []
+  readonly partitions: WirePartition[] = []
   /** Records taken in so far. */
   done = 0
   private longest = 0
@@ -135,15 +136,18 @@ export class WireIndex {
     const kind = this.trace.kind(i)
     if (kind === CHANGE + Field.nicState) this.becomes(i)
     else if (kind === Kind.cableCut)
-      this.cuts.push({
-        metre: cutMetre(this.trace.read(i, 'cableCut')),
+      this.partitions.push({
+        metre: partitionMetre(this.trace.read(i, 'cableCut')),
         from: this.trace.time(i),
         to: Number.POSITIVE_INFINITY,
       })
     else if (kind === Kind.cableHealed) {
-      for (const cut of this.cuts)
-        if (cut.metre === cutMetre(this.trace.read(i, 'cableHealed')) && !Number.isFinite(cut.to))
-          cut.to = this.trace.time(i)
+      for (const partition of this.partitions)
+        if (
+          partition.metre === partitionMetre(this.trace.read(i, 'cableHealed')) &&
+          !Number.isFinite(partition.to)
+        )
+          partition.to = this.trace.time(i)
     } else if (kind >= Kind.frameQueued && kind <= Kind.lost) this.takeFrame(kind, i)
   }
 

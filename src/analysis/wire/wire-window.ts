@@ -58,7 +58,7 @@ export class WireWindows {
   private readonly index: WireIndex
   private readonly waves = new Map<number, WireWave>()
   private readonly overlaps = new Map<number, readonly Polygon[]>()
-  private cuts = ''
+  private partitions = ''
 
   constructor(index: WireIndex) {
     this.index = index
@@ -107,9 +107,9 @@ export class WireWindows {
 
   /** A signal that is over keeps its shape until the cable is cut or mended. */
   private forget(): void {
-    const cuts = this.index.cuts.map(({ from, to }) => `${from} ${to}`).join()
-    if (cuts === this.cuts && this.waves.size < KEPT) return
-    this.cuts = cuts
+    const partitions = this.index.partitions.map(({ from, to }) => `${from} ${to}`).join()
+    if (partitions === this.partitions && this.waves.size < KEPT) return
+    this.partitions = partitions
     this.waves.clear()
     this.overlaps.clear()
   }
@@ -123,7 +123,7 @@ export class WireWindows {
     const to = index.endOf(slot)
     const jamFrom = index.jams.get(slot) ?? Number.POSITIVE_INFINITY
     const repeaterNs = index.held[slot] as number
-    const line = lineOf(index.cable, index.cuts)
+    const line = lineOf(index.cable, index.partitions)
     const strips = stripsOf({ source: host.metre, from, to, jamFrom, repeaterNs }, line)
     const wave: WireWave = {
       slot,

@@ -7,9 +7,9 @@
  */
 
 import type { Simulation } from '../../engine/simulation.ts'
-import { cutPlace } from '../../trace/cut-place.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { DamageReason, Kind, LossReason } from '../../trace/kinds.ts'
+import { partitionPlace } from '../../trace/partition-place.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { Channel, type ChannelOptions } from '../network/channel.ts'
 import type { DeviceOptions, DeviceOwner, Listener, NetDevice } from '../network/net-device.ts'
@@ -261,7 +261,7 @@ export class Cable extends Channel {
 
   partition(metre: number): RecordIndex {
     this.partitions.push({ metre, from: this.sim.now, until: Number.POSITIVE_INFINITY })
-    const record = this.sim.emit(Kind.cableCut, this.entity, ...cutPlace(metre))
+    const record = this.sim.emit(Kind.cableCut, this.entity, ...partitionPlace(metre))
     this.waiting.wake()
     return record
   }
@@ -272,7 +272,7 @@ export class Cable extends Channel {
     for (const partition of this.partitions) {
       if (partition.until !== Number.POSITIVE_INFINITY) continue
       partition.until = this.sim.now
-      this.sim.emit(Kind.cableHealed, this.entity, ...cutPlace(partition.metre))
+      this.sim.emit(Kind.cableHealed, this.entity, ...partitionPlace(partition.metre))
       healed = true
     }
     return healed

@@ -8,7 +8,7 @@ test.each([
   ['eth10', 1024],
 ])('the backoff range on %s stops doubling at %d slots', (network, slots) => {
   const { trace } = trial(libraryDocument('ethernet-under-load'), {
-    switches: { network, runMs: 300 },
+    parameters: { network, runMs: 300 },
   })
   const retries = records(trace, Kind.backoffOpen).map((i) => trace.b(i))
   expect(Math.max(...retries)).toBe(slots)

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest'
 import type { HostPart, NetworkPart, TrafficPart } from '../../document/document.ts'
 import { records, room, trial } from '../../testing/trial.ts'
 import { DamageReason, FrameOutcome, Kind } from '../../trace/kinds.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { Trace } from '../../trace/trace.ts'
-import type { RunTuple } from '../../trace/tuple.ts'
 
 type Host = Partial<Omit<HostPart, 'traffic' | 'metre'>> & {
   metre?: number
@@ -27,8 +27,8 @@ function stations(hosts: readonly Host[], network: Partial<NetworkPart> = {}, ti
 }
 const pair = (metres: number, traffic: Partial<TrafficPart> = {}, network = {}) =>
   stations([{ traffic }, { metre: metres, traffic }], { metres, ...network })
-const run = (document: ReturnType<typeof stations>, tuple: Partial<RunTuple> = {}) =>
-  trial(document, tuple, 'everything', { checks: true })
+const run = (document: ReturnType<typeof stations>, inputs: Partial<RunInputs> = {}) =>
+  trial(document, inputs, 'everything', { checks: true })
 
 const times = (trace: Trace, kind: number, entity?: RegExp) =>
   records(trace, kind, entity).map((i) => trace.time(i))

@@ -1,8 +1,8 @@
 /** The base of lines and rings: a frame is sent once and arrives after a fixed delay, unless there is a partition. */
 import { type EventHandle, NO_EVENT } from '../../engine/simulation.ts'
-import { cutPlace } from '../../trace/cut-place.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { FrameOutcome, Kind, LossReason } from '../../trace/kinds.ts'
+import { partitionPlace } from '../../trace/partition-place.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Frame } from '../ethernet/frame.ts'
 import { Channel, type Reception, type Transmission } from './channel.ts'
@@ -83,13 +83,13 @@ export abstract class CollisionFreeChannel extends Channel {
 
   partition(metre: number): RecordIndex {
     this.partitions.push(metre)
-    return this.sim.emit(Kind.cableCut, this.entity, ...cutPlace(metre))
+    return this.sim.emit(Kind.cableCut, this.entity, ...partitionPlace(metre))
   }
 
   heal(): boolean {
     if (!this.isPartitioned) return false
     for (const metre of this.partitions)
-      this.sim.emit(Kind.cableHealed, this.entity, ...cutPlace(metre))
+      this.sim.emit(Kind.cableHealed, this.entity, ...partitionPlace(metre))
     this.partitions = []
     this.healedAt = this.sim.now
     return true

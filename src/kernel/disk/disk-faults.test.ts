@@ -4,7 +4,7 @@ import { whatIf } from '../../analysis/what-if.ts'
 import { recordWords } from '../../analysis/words.ts'
 import { records, room, type Trial, trial } from '../../testing/trial.ts'
 import { DiskEnd, Kind } from '../../trace/kinds.ts'
-import type { Intervention } from '../../trace/tuple.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 
 /** A file server that writes pages to its disk for ever, 25 ms an access. */
 function writes(interventions: readonly Intervention[], disk: object = {}): Trial {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { records, room, trial } from '../../testing/trial.ts'
 import { Kind, SendResult } from '../../trace/kinds.ts'
-import type { Intervention } from '../../trace/tuple.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 
 const [receive, sleep, reply] = [{ receive: true }, { sleep: { ms: 2000 } }, { reply: {} }]
 const send = { send: { to: 'all' } }

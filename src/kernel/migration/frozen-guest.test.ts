@@ -4,19 +4,19 @@ import { describe, expect, test } from 'vitest'
 import { processMigration } from '../../systems/migration/scenarios/process-migration/document.ts'
 import { records, type Trial, trial } from '../../testing/trial.ts'
 import { DestroyReason, Kind, MoveResult } from '../../trace/kinds.ts'
-import type { SwitchValue } from '../../trace/tuple.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 
 /** The program's data server runs on `host`. */
-function leaning(host: string, switches: Switches = {}, afterMs = 300): Trial {
+function leaning(host: string, parameters: ParameterValues = {}, afterMs = 300): Trial {
   const processes = processMigration.processes.map((part) => {
     if (part.name === 'owner') return { ...part, args: { ...part.args, afterMs } }
     return part.name === 'server' ? { ...part, host } : part
   })
   const small = { addressSpaceKB: 64, workingSetKB: 32, leans: 'yes' }
   const document = { ...processMigration, processes }
-  return trial(document, { switches: { ...small, ...switches } })
+  return trial(document, { parameters: { ...small, ...parameters } })
 }
 /** A run's violations. A run that never ends has left a process blocked. */
 const broken = ({ summary }: Trial) => [
@@ -89,8 +89,8 @@ function meddled(host: string, what: 'destroy' | 'suspend'): Trial {
     },
   }
   const document = { ...processMigration, processes: [...processMigration.processes, meddler] }
-  const switches = { addressSpaceKB: 192, workingSetKB: 32, method: 'freeze-and-copy' }
-  return trial(document as typeof processMigration, { switches })
+  const parameters = { addressSpaceKB: 192, workingSetKB: 32, method: 'freeze-and-copy' }
+  return trial(document as typeof processMigration, { parameters })
 }
 
 describe.each(['C', 'Old', 'New'])('at the request of a process on %s', (host) => {
@@ -110,8 +110,8 @@ describe.each(['C', 'Old', 'New'])('at the request of a process on %s', (host) =
 
 test('a program migrates with its remaining processes after one is destroyed', () => {
   const interventions = [{ time: 310_000_000, action: 'destroy', target: 'Old.counter' }]
-  const switches = { addressSpaceKB: 64, workingSetKB: 32 }
-  const { trace, summary } = trial(processMigration, { switches, interventions })
+  const parameters = { addressSpaceKB: 64, workingSetKB: 32 }
+  const { trace, summary } = trial(processMigration, { parameters, interventions })
   const thawed = records(trace, Kind.guestThawed).map((i) => trace.nameOf(trace.entity(i)))
   expect([thawed, summary.didNotApply, summary.endReason]).toEqual([
     ['New.worker'],

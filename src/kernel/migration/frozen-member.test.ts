@@ -8,7 +8,7 @@ import { Request } from '../../systems/migration/model/protocol.ts'
 import { processMigration } from '../../systems/migration/scenarios/process-migration/document.ts'
 import { records, type Trial, trial } from '../../testing/trial.ts'
 import { JoinRefusal, Kind, SendResult } from '../../trace/kinds.ts'
-import type { SwitchValue } from '../../trace/tuple.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { arg, defineProgram } from '../api.ts'
 import { message, Result } from '../message.ts'
 import { NO_PROCESS, type Pid } from '../process/pid.ts'
@@ -136,7 +136,7 @@ interface Asking {
   readonly memberMs?: number
   readonly counters?: number
   readonly serviceMs?: number
-  readonly switches?: Readonly<Record<string, SwitchValue>>
+  readonly parameters?: Readonly<Record<string, ParameterValue>>
   readonly lose?: readonly string[]
   readonly first?: 'counts' | 'makes' | 'calls'
   readonly number?: number
@@ -151,7 +151,7 @@ function asked({ host, afterMs, members = [], ...rest }: Asking): Trial {
     memberMs = 0,
     counters = 1,
     serviceMs = 0,
-    switches = {},
+    parameters = {},
     lose = [],
     first = 'counts',
   } = rest
@@ -210,7 +210,7 @@ function asked({ host, afterMs, members = [], ...rest }: Asking): Trial {
     oldGoesMs === undefined ? [] : [{ time: oldGoesMs * MS, action: 'crash', target: 'Old' }]
   const interventions = [...lose.map((target) => ({ time: 0, action: 'lose', target })), ...goes]
   return trial(document as typeof processMigration, {
-    switches: { addressSpaceKB: KILOBYTES, ...switches },
+    parameters: { addressSpaceKB: KILOBYTES, ...parameters },
     interventions,
   })
 }

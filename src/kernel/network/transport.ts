@@ -5,14 +5,14 @@
 
 import type { Frame } from '../../hardware/ethernet/frame.ts'
 import { Kind } from '../../trace/kinds.ts'
-import type { SwitchValue } from '../../trace/tuple.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
 import type { SystemCallEntry } from '../extension.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Awaiting, Pending, Process } from '../process/process.ts'
 import type { SavedReply } from '../v/aliens.ts'
 import { deliver } from '../v/receive.ts'
 
-export type TransportOptions = Readonly<Record<string, SwitchValue>>
+export type TransportOptions = Readonly<Record<string, ParameterValue>>
 
 export interface Transport {
   /** Its name in documents, and the `protocol` of its frames. */

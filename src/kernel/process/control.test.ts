@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { type Room, records, room, type Trial, trial } from '../../testing/trial.ts'
 import { CHANGE, Field, PROCESS_STATES } from '../../trace/fields.ts'
 import { DestroyReason, Kind, SendResult } from '../../trace/kinds.ts'
-import type { Intervention } from '../../trace/tuple.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 
 const script = (name: string, host: string, ops: readonly unknown[], startMs = 0) => ({
   name,

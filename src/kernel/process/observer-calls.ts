@@ -17,7 +17,7 @@ import type { Kernel } from '../kernel.ts'
 import { type About, exchangeOf } from '../v/exchange-names.ts'
 import type { Pid } from './pid.ts'
 import type { Process } from './process.ts'
-import { known, type Thing } from './things.ts'
+import { known, type TracedObject } from './traced-objects.ts'
 
 /** An open span: its entity and its opening record. */
 export interface Shown {
@@ -85,7 +85,7 @@ export class MarkCall extends SystemCall<void> {
 }
 
 /** What a record is about, if it is not about the calling process. */
-export type Subject = Shown | Thing | About
+export type Subject = Shown | TracedObject | About
 type Values = Readonly<Record<string, unknown>>
 
 export class EmitCall extends SystemCall<void> {

@@ -71,8 +71,8 @@ import {
   SetPidCall,
   ShowCall,
 } from './system-calls.ts'
-import { NoticeCall, notice, StateCall, state } from './things.ts'
 import { THREAD_CALLS } from './threads.ts'
+import { NoticeCall, notice, StateCall, state } from './traced-objects.ts'
 
 export const CORE_CALLS: readonly SystemCallEntry[] = [
   handle(SendCall, trapSend),

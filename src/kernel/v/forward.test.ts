@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { records, room, type Trial, trial } from '../../testing/trial.ts'
 import { Field } from '../../trace/fields.ts'
 import { Kind, SendResult } from '../../trace/kinds.ts'
-import type { Intervention } from '../../trace/tuple.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 
 type Place = 'A' | 'B' | 'C' | 'D'
 const CHECKS = [

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { records, room, trial } from '../../testing/trial.ts'
 import { Field } from '../../trace/fields.ts'
 import { IgnoreReason, Kind, SendResult } from '../../trace/kinds.ts'
-import type { Intervention } from '../../trace/tuple.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 
 type Options = Record<string, string | number>
 type Run = ReturnType<typeof trial>

@@ -223,7 +223,7 @@ describe('a late packet of another move', () => {
   const results = ({ trace }: Trial) => records(trace, Kind.moveClose).map((i) => trace.a(i))
   test('an acknowledgement for an earlier incarnation does not end a current move', () => {
     const run = trial(programLoad, {
-      switches: { unitKB: 1, windowPackets: 12, onError: 'whole' },
+      parameters: { unitKB: 1, windowPackets: 12, onError: 'whole' },
       seed: 934,
       interventions: [
         at(6_321_084, 'delay', '*.3', 300_000),
@@ -236,7 +236,7 @@ describe('a late packet of another move', () => {
   })
   test('a rebooted server’s MoveFrom is not mistaken for one from before the reboot', () => {
     const run = trial(pageRead, {
-      switches: { segments: 'off', direction: 'write' },
+      parameters: { segments: 'off', direction: 'write' },
       interventions: [at(4_000_000, 'reboot', 'F')],
     })
     expect(run.summary.violations).toEqual([])
@@ -244,7 +244,7 @@ describe('a late packet of another move', () => {
   })
   test('a late NACK of the previous move does not fail one that has sent nothing', () => {
     const run = trial(pageRead, {
-      switches: { pageBytes: 4096, trespass: 'outside', headers: 'ip-like' },
+      parameters: { pageBytes: 4096, trespass: 'outside', headers: 'ip-like' },
       interventions: [at(186_816, 'slow', 'F', 1), at(107_547_872, 'pause', 'F', 1000)],
     })
     expect(run.summary.violations).toEqual([])

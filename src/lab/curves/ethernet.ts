@@ -19,7 +19,7 @@ export function metcalfeBoggs(packetBits: number, stations: number): number {
 /** A few thousand packets are precise enough for a plot. */
 const tableRun = (bits: number, stations: number) => ({
   scenario,
-  switches: {
+  parameters: {
     network: 'paper-1976',
     access: 'oracle',
     taps: 'together',
@@ -64,7 +64,7 @@ const goodput: CurveOf = curveOf(
     xs: SIZES,
     run: (frameBytes) => ({
       scenario,
-      switches: { stations, frameBytes, turnaroundMicros: 0, runMs: 1000 },
+      parameters: { stations, frameBytes, turnaroundMicros: 0, runMs: 1000 },
     }),
     seeds: 3,
   })),
@@ -97,7 +97,7 @@ const mixes: CurveOf = curveOf(
       xs: LONG,
       run: (longFrames) => ({
         scenario,
-        switches: { frameBytes: 64, longFrames, runMs: 1000 },
+        parameters: { frameBytes: 64, longFrames, runMs: 1000 },
       }),
       seeds: 3,
     },

@@ -49,7 +49,7 @@ const throughput: CurveOf = curveOf(
     xs: CLIENTS,
     run: (clients) => ({
       scenario: 'message-exchange',
-      switches: { clock, clients, exchanges: 100 },
+      parameters: { clock, clients, exchanges: 100 },
     }),
   })),
   {
@@ -78,7 +78,7 @@ const loads: CurveOf = curveOf(
       name: 'SUN, 10 MHz',
       metric: 'loadMs',
       xs: UNITS,
-      run: (unitKB) => ({ scenario: 'program-load', switches: { unitKB } }),
+      run: (unitKB) => ({ scenario: 'program-load', parameters: { unitKB } }),
     },
   ],
   {

@@ -5,9 +5,9 @@ const CONTRADICTED =
   'The recalled 1,970 ms per megabyte (532 KB/s) contradicts the abstract’s 677 KB/s.'
 
 /** Delays the save so that the read has the server to itself. */
-const ofFile = (fileKB: number): Pick<SetRow, 'scenario' | 'switches'> => ({
+const ofFile = (fileKB: number): Pick<SetRow, 'scenario' | 'parameters'> => ({
   scenario: 'immutable-versions',
-  switches: { fileKB, saveAfterMs: 4000 },
+  parameters: { fileKB, saveAfterMs: 4000 },
 })
 
 export const AMOEBA_ROWS: readonly SetRow[] = [

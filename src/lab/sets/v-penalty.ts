@@ -1,5 +1,5 @@
 /** P(n), the network penalty of an n-byte datagram: its two formulas, and the table that they were fitted to. */
-import type { Values } from '../../document/switches.ts'
+import type { Values } from '../../document/parameters.ts'
 import type { SetRow } from '../set-row.ts'
 
 /** ms for each byte, and ms. */
@@ -28,10 +28,10 @@ export function penalty(clock: Clock, bytes: number): number {
 export function penaltyRun(
   clock: Clock,
   bytes: number,
-): { readonly scenario: string; readonly switches: Values } {
+): { readonly scenario: string; readonly parameters: Values } {
   return bytes <= 64
-    ? { scenario: 'message-exchange', switches: { clock } }
-    : { scenario: 'page-read', switches: { clock, segments: 'on', pageBytes: bytes - 64 } }
+    ? { scenario: 'message-exchange', parameters: { clock } }
+    : { scenario: 'page-read', parameters: { clock, segments: 'on', pageBytes: bytes - 64 } }
 }
 
 const common = { metric: 'penaltyMs', unit: 'ms', calibrated: true } as const

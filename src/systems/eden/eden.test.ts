@@ -9,8 +9,8 @@ test.each([
   [{ checkpoint: 'each' }, 3],
   [{ checkpoint: 'never' }, 0],
   [{ moveAfter: 3 }, 3],
-])('with %j it recovers %d of 3 messages', (switches, recovered) => {
-  expect(metricsOf(document, switches)).toMatchObject({
+])('with %j it recovers %d of 3 messages', (parameters, recovered) => {
+  expect(metricsOf(document, parameters)).toMatchObject({
     lettersRecovered: recovered,
     lettersLost: 3 - recovered,
     incarnations: 1,

@@ -29,7 +29,7 @@ test.each(['G1', 'G2', 'S'])(
 test('beyond the local timeout, a bridged server resends packets that were not lost', () => {
   const sent = (wanDelayMs) =>
     records(
-      trial(protocolConversion, { switches: { gateway: 'bridge', wanDelayMs, fileKB: 8 } }).trace,
+      trial(protocolConversion, { parameters: { gateway: 'bridge', wanDelayMs, fileKB: 8 } }).trace,
       Kind.packetOut,
       /DATA\.\d+$/,
     ).length
@@ -51,7 +51,7 @@ test.each([gatewayFirewall, protocolConversion])(
   (document) => {
     for (const { key, min, max } of document.switches.filter(({ kind }) => kind === 'number'))
       for (const value of [min, max]) {
-        const run = trial(document, { switches: { [key]: value } })
+        const run = trial(document, { parameters: { [key]: value } })
         expect(run.summary, `${key}=${value}`).toMatchObject({
           endReason: 'quiescent',
           violations: [],
@@ -64,6 +64,8 @@ test.each([gatewayFirewall, protocolConversion])(
 )
 
 test.each([56, 80])('a bridged transfer collapses on a line of %i kb/s', (wanKbps) => {
-  const run = trial(protocolConversion, { switches: { gateway: 'bridge', wanKbps, wanDelayMs: 1 } })
+  const run = trial(protocolConversion, {
+    parameters: { gateway: 'bridge', wanKbps, wanDelayMs: 1 },
+  })
   expect(outcomes(run, /client/)).toEqual(['failed'])
 })

@@ -32,14 +32,14 @@ test.each(Object.entries({ tree: 7, ring: 8, mesh: 12, dense: 15 }))(
         extended: 7,
       }))
         expect(
-          trial(reversePath, { switches: { topology, algorithm, costs } }, 'nothing').summary
+          trial(reversePath, { parameters: { topology, algorithm, costs } }, 'nothing').summary
             .metrics,
         ).toMatchObject({ transmissions, deliveryErrors: 0, duplicatesReceived: transmissions - 7 })
   },
 )
 
 test('a looping datagram is forwarded 15 times and leaves no state', () => {
-  const { trace } = trial(storeAndForward, { switches: { routes: 'loop', messagesPerCall: 1 } })
+  const { trace } = trial(storeAndForward, { parameters: { routes: 'loop', messagesPerCall: 1 } })
   expect(
     [Kind.pupForwarded, Kind.pupDiscarded, Kind.circuitEntries].map(
       (kind) => records(trace, kind).length,
@@ -53,7 +53,7 @@ test.each([storeAndForward, reversePath])(
     for (const { key, min, max } of document.switches.filter(({ kind }) => kind === 'number'))
       for (const value of [min, max])
         expect(
-          trial(document, { switches: { [key]: value } }, 'nothing', { checks: true }).summary,
+          trial(document, { parameters: { [key]: value } }, 'nothing', { checks: true }).summary,
           `${key}=${value}`,
         ).toMatchObject({ endReason: 'time', violations: [], metrics: { deliveryErrors: 0 } })
   },
@@ -66,7 +66,7 @@ test.each(['basic', 'extended', 'separate'])(
     const missed = (fault) =>
       trial(
         reversePath,
-        { switches: { algorithm }, interventions: [{ time: 5e8, ...fault }] },
+        { parameters: { algorithm }, interventions: [{ time: 5e8, ...fault }] },
         'nothing',
       ).summary.metrics.deliveryErrors
     for (const { name } of networks)
@@ -83,9 +83,9 @@ const withArgs = (document, host, args) => ({
   ),
 })
 
-function verdicts(document, fault, switches = {}) {
+function verdicts(document, fault, parameters = {}) {
   const interventions = [{ time: 2.1e9, amount: 0, ...fault }]
-  const { violations, limits = [] } = trial(document, { switches, interventions }, 'nothing', {
+  const { violations, limits = [] } = trial(document, { parameters, interventions }, 'nothing', {
     checks: true,
   }).summary
   return [...violations.map(() => 'violated'), ...limits.map(({ limit }) => limit)]

@@ -17,8 +17,8 @@ import { Kind } from '../../trace/kinds.ts'
 import { marshal, unmarshal } from './model/stubs/marshal.ts'
 import { parseSignature } from './model/stubs/signature.ts'
 
-const run = (switches, interventions = []) =>
-  trial(libraryDocument('three-dialects'), { switches, interventions })
+const run = (parameters, interventions = []) =>
+  trial(libraryDocument('three-dialects'), { parameters, interventions })
 const framesOf = (trace) =>
   records(trace, Kind.packetOut, /send/).map((i) => trace.nameOf(trace.entity(i)))
 
@@ -43,9 +43,9 @@ describe.each([
   test.each(['lose', 'duplicate'])(
     'masks the fault “%s” on each packet of a fragmented call',
     (action) => {
-      const switches = { dialect, requests: 1, messageBytes: 1500, echo: 'on' }
-      for (const target of framesOf(run(switches).trace)) {
-        const { summary, trace } = run(switches, [{ time: 0, action, target }])
+      const parameters = { dialect, requests: 1, messageBytes: 1500, echo: 'on' }
+      for (const target of framesOf(run(parameters).trace)) {
+        const { summary, trace } = run(parameters, [{ time: 0, action, target }])
         expect(summary, target).toMatchObject({
           violations: [],
           didNotApply: [],
@@ -57,15 +57,15 @@ describe.each([
   )
 
   test('cannot tell a crash before execution from one after it', () => {
-    const switches = { dialect, requests: 1, serviceMs: 5 }
-    const { trace } = run(switches)
+    const parameters = { dialect, requests: 1, serviceMs: 5 }
+    const { trace } = run(parameters)
     const executedAt = trace.time(records(trace, Kind.executed)[0])
     for (const [time, executions] of [
       [executedAt - 1, 0],
       [executedAt + 1, 1],
     ])
       expect(
-        run(switches, [{ time, action: 'reboot', target: server }]).summary.metrics,
+        run(parameters, [{ time, action: 'reboot', target: server }]).summary.metrics,
       ).toMatchObject({ executions, clientOutcomeState: 'maybe-executed' })
   })
 
@@ -154,7 +154,7 @@ describe.each([
   test('runs with each parameter at its extremes', () => {
     for (const { key, min, max, values, fix } of document.switches)
       for (const value of values?.map((each) => each.value) ?? [min, max]) {
-        const { summary } = trial(document, { switches: { [key]: value } }, 'nothing', {
+        const { summary } = trial(document, { parameters: { [key]: value } }, 'nothing', {
           checks: true,
         })
         expect(summary.endReason, `${key}=${value}`).toBe('quiescent')

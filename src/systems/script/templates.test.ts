@@ -4,9 +4,9 @@ import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
 import { toldStory } from '../../document/told.ts'
 import { TEMPLATES } from '../../registry/templates.ts'
 import { known } from '../../runner/known.ts'
-import { watchBeats } from '../../runner/missing-beats.ts'
+import { watchSteps } from '../../runner/missing-steps.ts'
 import { trial } from '../../testing/trial.ts'
-import type { Intervention, RunTuple } from '../../trace/tuple.ts'
+import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1)
 
@@ -18,10 +18,10 @@ function template(id: string): ScenarioDocument {
 }
 
 /** For each seed, the checks that are violated and the metrics. */
-function overSeeds(id: string, tuple: (seed: number) => Partial<RunTuple> = () => ({})) {
+function overSeeds(id: string, inputs: (seed: number) => Partial<RunInputs> = () => ({})) {
   const document = template(id)
   return SEEDS.map((seed) => {
-    const { summary } = trial(document, { seed, ...tuple(seed) }, 'nothing', { checks: true })
+    const { summary } = trial(document, { seed, ...inputs(seed) }, 'nothing', { checks: true })
     const violated = [...new Set(summary.violations.map(({ check }) => check))].sort()
     return {
       seed,
@@ -45,14 +45,14 @@ test.each(TEMPLATES.map(({ id }) => id))('%s reaches every step of each variant'
   const pair = document.switches.find(({ key }) => key === document.pair)
   const variants =
     pair?.kind === 'choice' ? pair.values.map(({ value }) => ({ [pair.key]: value })) : [{}]
-  for (const switches of variants)
+  for (const parameters of variants)
     for (const seed of SEEDS.slice(0, 4)) {
       let missing = (_: unknown): readonly string[] => ['not watched']
       const observer = (context) => {
-        missing = watchBeats(context, toldStory(document, switches))
+        missing = watchSteps(context, toldStory(document, parameters))
       }
-      const { summary } = trial(document, { switches, seed }, 'everything', { observer })
-      expect(missing(summary), JSON.stringify({ switches, seed })).toEqual([])
+      const { summary } = trial(document, { parameters, seed }, 'everything', { observer })
+      expect(missing(summary), JSON.stringify({ parameters, seed })).toEqual([])
     }
 })
 
@@ -62,7 +62,7 @@ describe('Lamport clocks', () => {
     expectEach(overSeeds(id), { violated: [], afterReceive: 5, finalClock: 9 })
   })
   test('ignoring timestamps violates the clock condition', () => {
-    const runs = overSeeds(id, () => ({ switches: { rule: 'ignore' } }))
+    const runs = overSeeds(id, () => ({ parameters: { rule: 'ignore' } }))
     expectEach(runs, { violated: ['clock-condition'], afterReceive: 2 })
   })
   test('a lost message never returns', () => {
@@ -91,7 +91,7 @@ describe('bully election', () => {
     )
   })
   test('a timeout below the round trip lets a lower process win', () => {
-    const runs = overSeeds(id, () => ({ switches: { timeoutMs: '1' } }))
+    const runs = overSeeds(id, () => ({ parameters: { timeoutMs: '1' } }))
     for (const { violated } of runs) expect(violated).toContain('highest-wins')
   })
   test('a partition leaves two coordinators', () => {
@@ -112,20 +112,20 @@ describe('Ricart–Agrawala', () => {
     expectEach(overSeeds(id), { violated: [], holders: 1, firstHolder: 1 })
   })
   test('requests at random times enter one by one, in an order that depends on the seed', () => {
-    const runs = overSeeds(id, (seed) => ({ switches: { contenders: 3, spreadMs: seed } }))
+    const runs = overSeeds(id, (seed) => ({ parameters: { contenders: 3, spreadMs: seed } }))
     expectEach(runs, { violated: [], holders: 1 })
     expect(new Set(runs.map(({ firstHolder }) => firstHolder)).size).toBeGreaterThan(1)
   })
   test('granting on a tie violates mutual exclusion', () => {
-    const runs = overSeeds(id, () => ({ switches: { tie: 'grant' } }))
+    const runs = overSeeds(id, () => ({ parameters: { tie: 'grant' } }))
     expectEach(runs, { violated: ['mutual-exclusion'], holders: 2 })
   })
-  test.each<[string, Partial<RunTuple>]>([
-    ['deferring on a tie', { switches: { tie: 'defer' } }],
+  test.each<[string, Partial<RunInputs>]>([
+    ['deferring on a tie', { parameters: { tie: 'defer' } }],
     ['the crash of a bystander', { interventions: [fault(2, 'crash', 'P3')] }],
-  ])('%s blocks every request', (_, tuple) => {
+  ])('%s blocks every request', (_, inputs) => {
     expectEach(
-      overSeeds(id, () => tuple),
+      overSeeds(id, () => inputs),
       { violated: ['requests-granted'], holders: 0 },
     )
   })

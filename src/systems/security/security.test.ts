@@ -36,6 +36,6 @@ test('a retransmission to a rebooted server is not paid again, and the next call
 })
 
 test('a copied capability is reported as a failed assumption', () => {
-  const { summary } = trial(forgedCapability, { switches: { attack: 'copy' } })
+  const { summary } = trial(forgedCapability, { parameters: { attack: 'copy' } })
   expect(summary.limits).toMatchObject([{ limit: 'capability-copied' }])
 })

@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest'
 import { judge } from '../../testing/shell/oracle.ts'
 import { at, session, typed } from '../../testing/shell/session.ts'
 
-function outputs(interventions, switches = {}) {
-  const { commands, problems } = session(interventions, switches)
+function outputs(interventions, parameters = {}) {
+  const { commands, problems } = session(interventions, parameters)
   expect(problems).toEqual([])
   return commands.map(({ output }) => output.trimEnd())
 }
 
 /** Rows are `[line, output]`, typed ahead on W1. */
-function transcript(rows, switches = {}, faults = []) {
-  const shown = outputs([...faults, ...rows.map(([line]) => typed(1, line))], switches)
+function transcript(rows, parameters = {}, faults = []) {
+  const shown = outputs([...faults, ...rows.map(([line]) => typed(1, line))], parameters)
   expect(rows.map(([line], i) => [line, shown[i]])).toEqual(
     rows.map(([line, output = '']) => [
       line,

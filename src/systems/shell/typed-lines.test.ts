@@ -4,7 +4,7 @@ import { run } from '../../cli/run.ts'
 import { loadDocument } from '../../document/load.ts'
 import { withSession } from '../../document/with-session.ts'
 import { library } from '../../registry/catalogue.ts'
-import { defaultTuple } from '../../runner/run.ts'
+import { defaultInputs } from '../../runner/run.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
 import { continuedSession } from '../../testing/shell/continued.ts'
@@ -48,7 +48,7 @@ test('a continued run equals a fresh one, record for record', () => {
   const session = continuedSession()
   for (const line of ['echo a > a', 'cat a | wc', 'nonsense', 'ls']) session.type(line)
   expect(session.restarts).toBe(0)
-  const fresh = trial(wholeSystem, session.tuple)
+  const fresh = trial(wholeSystem, session.inputs)
   const trace = new Trace()
   for (const chunk of session.chunks) trace.append(chunk)
   const dump = (from) =>
@@ -66,20 +66,20 @@ test('links and saved files replay what was typed', () => {
     typed(1, 'echo "a:b=1 !~% é" > x '),
     ...Array.from({ length: 70 }, () => typed(2, '')),
   ]
-  const tuple = {
-    ...defaultTuple(wholeSystem),
+  const inputs = {
+    ...defaultInputs(wholeSystem),
     seed: 7,
-    switches: { pool: 2, lossPercent: 5 },
+    parameters: { pool: 2, lossPercent: 5 },
     interventions,
   }
   expect(
     decodeLink(
-      encodeLink({ tuple, cursor: { time: 0, ordinal: 0 }, selection: null, view: USUAL_VIEW }),
-    ).state.tuple,
-  ).toEqual(tuple)
-  const loaded = loadDocument(JSON.stringify(withSession(wholeSystem, tuple)), { hosts: 256 })
+      encodeLink({ inputs, cursor: { time: 0, ordinal: 0 }, selection: null, view: USUAL_VIEW }),
+    ).state.inputs,
+  ).toEqual(inputs)
+  const loaded = loadDocument(JSON.stringify(withSession(wholeSystem, inputs)), { hosts: 256 })
   expect(loaded.sentence).toBeUndefined()
-  const [saved, original] = [trial(loaded.document), trial(wholeSystem, tuple)].map(
+  const [saved, original] = [trial(loaded.document), trial(wholeSystem, inputs)].map(
     ({ summary }) => summary,
   )
   expect(saved.fingerprint.slice(-4)).toBe(original.fingerprint.slice(-4))

@@ -3,7 +3,6 @@
  * trace says and nothing else, so that a changed line is a changed run.
  */
 
-import { cutMetre } from '../../trace/cut-place.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { CHANGE, Field, isChange } from '../../trace/fields.ts'
 import {
@@ -21,6 +20,7 @@ import {
   MoveResult,
   SendResult,
 } from '../../trace/kinds.ts'
+import { partitionMetre } from '../../trace/partition-place.ts'
 import { type EntityId, LAYERS, type Layer, NONE, type TraceRecord } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { COMMITMENT_SAYINGS } from './commitment.ts'
@@ -152,8 +152,11 @@ const SAYINGS: ReadonlyMap<number, Say> = new Map<number, Say>([
   ],
   [Kind.reboot, (t, { entity, a }) => [name(t, entity), `starts again, incarnation ${a}`]],
   [Kind.slow, (t, { entity, a }) => [name(t, entity), `runs at ${a} % of its speed`]],
-  [Kind.cableCut, (t, cut) => ['cable', `cut at ${cutMetre(t.read(cut.index))} m`]],
-  [Kind.cableHealed, (t, cut) => ['cable', `joined again at ${cutMetre(t.read(cut.index))} m`]],
+  [Kind.cableCut, (t, cut) => ['cable', `cut at ${partitionMetre(t.read(cut.index))} m`]],
+  [
+    Kind.cableHealed,
+    (t, cut) => ['cable', `joined again at ${partitionMetre(t.read(cut.index))} m`],
+  ],
   [Kind.processCreated, (t, { entity, b }) => [name(t, entity), `created: ${t.string(b)}`]],
   [
     Kind.processDestroyed,

@@ -2,11 +2,11 @@
 // promises, or one clear sentence. Nothing else ever.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { ScenarioDocument, Switch } from '../../document/document.ts'
+import type { Parameter, ScenarioDocument } from '../../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
 import { BadInput } from '../../engine/assert.ts'
 import { library } from '../../registry/catalogue.ts'
-import type { SwitchValue } from '../../trace/tuple.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { trial } from '../trial.ts'
 
 /** Promises of the machine room, whatever is turned; the others are the switches' to break. */
@@ -22,11 +22,11 @@ interface Tried {
 
 function tried(
   document: ScenarioDocument,
-  switches: Record<string, SwitchValue>,
+  parameters: Record<string, ParameterValue>,
   seed: number,
 ): Tried {
   try {
-    const { summary } = trial(document, { switches, seed }, 'nothing', {
+    const { summary } = trial(document, { parameters, seed }, 'nothing', {
       checks: true,
       limits: { eventsMax: 15_000, eventsAtOneInstantMax: 5_000 },
     })
@@ -48,7 +48,7 @@ function tried(
 }
 
 /** Ends of the range more often than the middle of it. */
-function turnedTo(each: Switch): fc.Arbitrary<SwitchValue> {
+function turnedTo(each: Parameter): fc.Arbitrary<ParameterValue> {
   if (each.kind === 'choice') return fc.constantFrom(...each.values.map(({ value }) => value))
   return fc.oneof(
     fc.constantFrom(each.min, each.max),
@@ -64,8 +64,10 @@ test.each(library.map((document) => [document.id, document] as const))(
       { requiredKeys: [] },
     )
     fc.assert(
-      fc.property(turned, fc.nat(1_000_000), (switches, seed) => {
-        expect(tried(document, switches as Record<string, SwitchValue>, seed).wrong).toEqual([])
+      fc.property(turned, fc.nat(1_000_000), (parameters, seed) => {
+        expect(tried(document, parameters as Record<string, ParameterValue>, seed).wrong).toEqual(
+          [],
+        )
       }),
       { numRuns: 8, seed: 5 },
     )
@@ -120,9 +122,9 @@ const anyNumber = fc.oneof(
 test('a document with any numbers in it is refused in a sentence, or runs', () => {
   const places = library.map((document) => numbersIn(document))
   const at = fc.nat(library.length - 1).chain((n) =>
-    fc.tuple(
+    fc.inputs(
       fc.constant(n),
-      fc.array(fc.tuple(fc.constantFrom(...(places[n] as Path[])), anyNumber), {
+      fc.array(fc.inputs(fc.constantFrom(...(places[n] as Path[])), anyNumber), {
         minLength: 1,
         maxLength: 3,
       }),

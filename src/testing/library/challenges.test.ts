@@ -12,8 +12,14 @@ import { command } from '../command.ts'
 import { trial } from '../trial.ts'
 
 const faults = (...written) => written.map((each) => parseIntervention(each).intervention)
-const linkOf = (tuple, more) =>
-  encodeLink({ tuple, cursor: { time: 0, ordinal: 0 }, selection: null, view: USUAL_VIEW, ...more })
+const linkOf = (inputs, more) =>
+  encodeLink({
+    inputs,
+    cursor: { time: 0, ordinal: 0 },
+    selection: null,
+    view: USUAL_VIEW,
+    ...more,
+  })
 const verdictOf = async (...args) => JSON.parse((await command('run', ...args)).out).challenge
 
 function solve(search) {
@@ -54,8 +60,8 @@ test.each(all)(
 )
 
 /** What the “What if” dialog offers for each frame, and for each machine and the cable where the arrow keys stop. */
-async function offeredFaults(document, tuple) {
-  const run = { tuple, ...trial(document, tuple) }
+async function offeredFaults(document, inputs) {
+  const run = { inputs, ...trial(document, inputs) }
   const { trace, setup } = run
   const after = (i) => ({ trace, setup, prefix: i + 1, time: trace.time(i) })
   const menus = (await loadLessonModel(run)).events.flatMap((i) => [
@@ -92,9 +98,9 @@ test.each(all)('%s: %s can be solved in the page', async (_, _id, document, chal
 test('a run that was broken off meets no goal', () => {
   const document = libraryDocument('two-phase-commit')
   const challenge = { ...document.challenges[0], metWhen: [{ never: { kind: 'decided' } }] }
-  const tuple = startOf(document, challenge)
-  const run = trial(document, tuple, 'everything', { limits: { eventsMax: 20 } })
-  expect(judge(document, challenge, { tuple, ...run })).toMatchObject({
+  const inputs = startOf(document, challenge)
+  const run = trial(document, inputs, 'everything', { limits: { eventsMax: 20 } })
+  expect(judge(document, challenge, { inputs, ...run })).toMatchObject({
     met: false,
     problems: [expect.stringContaining('broken off')],
   })
@@ -129,11 +135,11 @@ test('a goal that was changed in the link has another definition', async () => {
   const document = libraryDocument('lost-reply')
   const [challenge] = document.challenges
   const easier = { ...challenge, metWhen: [{ metric: 'executions', is: '>=', value: 1 }] }
-  const tuple = startOf(document, challenge)
-  const honest = await verdictOf('--link', linkOf(tuple, { challenge: challenge.id }))
+  const inputs = startOf(document, challenge)
+  const honest = await verdictOf('--link', linkOf(inputs, { challenge: challenge.id }))
   const forged = await verdictOf(
     '--link',
-    linkOf(tuple, { challenge: challenge.id, document: { ...document, challenges: [easier] } }),
+    linkOf(inputs, { challenge: challenge.id, document: { ...document, challenges: [easier] } }),
   )
   expect([honest.met, forged.met]).toEqual([false, true])
   expect(forged.definition).not.toBe(honest.definition)

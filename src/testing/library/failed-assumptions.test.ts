@@ -13,8 +13,8 @@ test.each([
     'answered-survives',
     'only-copy-lost',
   ],
-])('%s names a lost disk', (id, switches, fault, check, limit) => {
-  const { summary } = trial(libraryDocument(id), { switches, interventions: [parseFault(fault)] })
+])('%s names a lost disk', (id, parameters, fault, check, limit) => {
+  const { summary } = trial(libraryDocument(id), { parameters, interventions: [parseFault(fault)] })
   expect(summary.violations).toEqual([])
   expect(summary.limits).toContainEqual(expect.objectContaining({ check, limit }))
 })
@@ -22,6 +22,6 @@ test.each([
 test('an unrecorded run counts violations if its document measures them', () => {
   const metrics = [{ name: 'invariantViolations', kind: 'run', label: 'Violations' }]
   const document = { ...libraryDocument('price-of-consistency'), metrics }
-  const { summary } = trial(document, { switches: { w: 2 } }, 'nothing')
+  const { summary } = trial(document, { parameters: { w: 2 } }, 'nothing')
   expect(summary.metrics.invariantViolations).toBeGreaterThan(0)
 })

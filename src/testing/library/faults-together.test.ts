@@ -11,9 +11,9 @@ const DELAY = { time: 0, action: 'delay', target, amount: 5000 }
 
 test.each([{ duplicateTable: 'off' }, { alienRetentionMs: 20 }])(
   'a nack from a kernel that may have forgotten the first copy proves nothing: %o',
-  (switches) => {
+  (parameters) => {
     const interventions = [{ time: 12e6, action: 'destroy', target: 'S.server' }]
-    const { trace } = trial(of('lost-reply'), { switches, interventions })
+    const { trace } = trial(of('lost-reply'), { parameters, interventions })
     expect(records(trace, Kind.executed)).toHaveLength(1)
     expect(trace.a(records(trace, Kind.sendClose, /send1/)[0] as number)).toBe(
       SendResult.serverLost,

@@ -1,9 +1,9 @@
 /** Questions, suggestions and outcomes of every lesson. Filter with `-t <scenario id>`. */
 import { describe, expect, test } from 'vitest'
-import { beatCursors } from '../../analysis/beats.ts'
 import { isTrue } from '../../analysis/facts.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
 import { bindDocument } from '../../document/bind.ts'
-import { valuesOf } from '../../document/switches.ts'
+import { valuesOf } from '../../document/parameters.ts'
 import { toldStory } from '../../document/told.ts'
 import { library } from '../../registry/catalogue.ts'
 import { trial } from '../trial.ts'
@@ -21,9 +21,9 @@ function variations(document, fixed) {
   return [{}, ...changes].filter((change) => bindDocument(document, change).ok)
 }
 
-function finishedRun(document, switches, interventions = [], level = 'everything') {
-  const { trace, summary } = trial(document, { switches, interventions }, level)
-  return { trace, ...summary, parameters: valuesOf(document, switches) }
+function finishedRun(document, parameters, interventions = [], level = 'everything') {
+  const { trace, summary } = trial(document, { parameters, interventions }, level)
+  return { trace, ...summary, parameters: valuesOf(document, parameters) }
 }
 
 describe.each(library.map((document) => [document.id, document]))('%s', (_, document) => {
@@ -47,12 +47,12 @@ describe.each(library.map((document) => [document.id, document]))('%s', (_, docu
       const needsRun = interventions || premise.some((fact) => !fact.switch)
       for (const change of variations(document, overrides)) {
         if (!toldStory(document, change).some(({ ask }) => ask === question.id)) continue
-        const switches = { ...change, ...overrides }
+        const parameters = { ...change, ...overrides }
         const where = `with ${JSON.stringify(change)}`
-        expect(bindDocument(document, switches).sentence, where).toBeUndefined()
+        expect(bindDocument(document, parameters).sentence, where).toBeUndefined()
         const run = needsRun
-          ? finishedRun(asked, switches, interventions, level)
-          : { parameters: valuesOf(document, switches) }
+          ? finishedRun(asked, parameters, interventions, level)
+          : { parameters: valuesOf(document, parameters) }
         expect
           .soft(
             premise.filter((fact) => !isTrue(fact, run)),
@@ -69,7 +69,7 @@ describe.each(library.map((document) => [document.id, document]))('%s', (_, docu
     (question) => {
       const { trace } = finishedRun(document, question.overrides ?? {}, question.interventions)
       const { from = { ms: 0 }, to } = question.reveal
-      const cursors = beatCursors(trace, [{ at: from }, { at: to }])
+      const cursors = stepCursors(trace, [{ at: from }, { at: to }])
       expect(cursors).not.toContain(null)
       expect(cursors[0].time).toBeLessThanOrEqual(cursors[1].time)
     },
@@ -86,7 +86,7 @@ describe.each(library.map((document) => [document.id, document]))('%s', (_, docu
       if (!when.every((condition) => isTrue(condition, usual))) continue
       expect(bindDocument(document, set).sentence, label).toBeUndefined()
       if (set) continue
-      const [cursor] = beatCursors(usual.trace, [{ at }])
+      const [cursor] = stepCursors(usual.trace, [{ at }])
       expect(cursor, label).not.toBeNull()
       const faults = [{ ...fault, time: cursor.time }]
       if (restartMs !== undefined)

@@ -4,11 +4,11 @@ import { findRecord } from '../../analysis/matching.ts'
 import { filled } from '../../analysis/placeholders.ts'
 import { sentencesOf } from '../../analysis/sentences.ts'
 import type {
-  Beat,
   Comparator,
   Figure,
   PredictionTest,
   ScenarioDocument,
+  StoryStep,
 } from '../../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
 import { toldStory } from '../../document/told.ts'
@@ -16,23 +16,23 @@ import { knownMiss } from '../../lab/figure-rows.ts'
 import { library } from '../../registry/catalogue.ts'
 import { derivedMetrics } from '../../runner/derive.ts'
 import { known } from '../../runner/known.ts'
-import { defaultTuple } from '../../runner/run.ts'
+import { defaultInputs } from '../../runner/run.ts'
 import { CHANGE } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
+import type { ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
 import type { Trace } from '../../trace/trace.ts'
-import type { RunTuple, SwitchValue } from '../../trace/tuple.ts'
 import { type Trial, trial } from '../trial.ts'
 import { OTHER_ANSWERS } from './settings.ts'
 
-type Metrics = Readonly<Record<string, SwitchValue | null>>
+type Metrics = Readonly<Record<string, ParameterValue | null>>
 
 /** Tags that a build may fail on; counts of ours are exact. */
 const GATED = ['F', 'V', '[SEED]', '[SRC]', '[ABS]', 'M+', '[MEM✓]', '[DER]', 'D']
 /** What fits the story panel of a presentation. */
 const TEXT_MAX = 360
 
-function compare(left: SwitchValue, is: Comparator, right: SwitchValue, within = 0): boolean {
+function compare(left: ParameterValue, is: Comparator, right: ParameterValue, within = 0): boolean {
   if (typeof left !== typeof right) return is === '!='
   const apart = typeof left === 'number' && typeof right === 'number' ? Math.abs(left - right) : 0
   if (is === '=') return typeof left === 'number' ? apart <= within : left === right
@@ -47,35 +47,38 @@ function holds(by: PredictionTest, metric: string, metrics: Metrics): boolean {
   if (value === null) return 'value' in by && by.is === '=' && by.value === 'none'
   if (value === undefined) return false
   if ('from' in by) return Number(value) >= by.from && Number(value) <= by.to
-  if ('metric' in by) return compare(value, by.is, metrics[by.metric] as SwitchValue)
+  if ('metric' in by) return compare(value, by.is, metrics[by.metric] as ParameterValue)
   return compare(value, by.is, by.value, by.within)
 }
 
 /** The choices of a prediction that hold. `switches` replace even those that the question fixes. */
-function answers(document: ScenarioDocument, id: string, switches = {}, seed = 1): string[] {
+function answers(document: ScenarioDocument, id: string, parameters = {}, seed = 1): string[] {
   const asked = document.predictions.find((each) => each.id === id)
   if (!asked) throw new Error(`There is no prediction ${id}.`)
-  const tuple = {
-    ...defaultTuple(document),
+  const inputs = {
+    ...defaultInputs(document),
     seed,
-    switches: { ...asked.overrides, ...switches },
+    parameters: { ...asked.overrides, ...parameters },
     interventions: asked.interventions ?? [],
   }
-  const { summary } = trial(document, tuple, 'nothing')
+  const { summary } = trial(document, inputs, 'nothing')
   const ofSweep = document.metrics.some(
     ({ name, kind }) => name === asked.metric && kind === 'sweep',
   )
-  const metrics = { ...summary.metrics, ...(ofSweep ? derivedMetrics(document, tuple) : {}) }
+  const metrics = { ...summary.metrics, ...(ofSweep ? derivedMetrics(document, inputs) : {}) }
   return asked.choices
     .filter((choice) => holds(choice.test, asked.metric, metrics))
     .map((choice) => choice.text)
 }
 
 /** The runs besides the default one that a reader is led to, each run when it is asked for. */
-function* shownRuns({ predictions, figures = [] }: ScenarioDocument): Generator<Partial<RunTuple>> {
+function* shownRuns({
+  predictions,
+  figures = [],
+}: ScenarioDocument): Generator<Partial<RunInputs>> {
   for (const { overrides = {}, interventions = [] } of predictions)
-    yield { switches: overrides, interventions }
-  for (const { when = {} } of figures) yield { switches: when }
+    yield { parameters: overrides, interventions }
+  for (const { when = {} } of figures) yield { parameters: when }
 }
 
 /** What of `wanted` none of these runs shows; `shows` takes out what one does. */
@@ -86,9 +89,9 @@ function missing(
   first: Trial,
 ): string[] {
   shows(first, wanted)
-  for (const tuple of shownRuns(document)) {
+  for (const inputs of shownRuns(document)) {
     if (wanted.size === 0) break
-    shows(trial(document, tuple), wanted)
+    shows(trial(document, inputs), wanted)
   }
   return [...wanted]
 }
@@ -104,15 +107,15 @@ function lines(trace: Trace, before: number): string[] {
   return all
 }
 
-/** The switches by which every condition holds. */
+/** The parameters by which every condition holds. */
 function sideOf(
-  { switches }: ScenarioDocument,
-  when: Beat['when'] = [],
-): Record<string, SwitchValue> {
+  { switches: parameters }: ScenarioDocument,
+  when: StoryStep['when'] = [],
+): Record<string, ParameterValue> {
   return Object.fromEntries(
     when.flatMap(({ switch: key, is, value }) => {
       if (is !== '!=') return [[key, value]]
-      const its = switches.find((each) => each.key === key)
+      const its = parameters.find((each) => each.key === key)
       if (its?.kind !== 'choice' || its.default !== value) return []
       const other = its.values.find((each) => each.value !== value)
       return other ? [[key, other.value]] : []
@@ -121,12 +124,12 @@ function sideOf(
 }
 
 function figuresOf(
-  { metrics: named, switches }: ScenarioDocument,
+  { metrics: named, switches: parameters }: ScenarioDocument,
   metrics: Parameters<typeof filled>[1]['metrics'],
-  turned: Record<string, SwitchValue>,
+  turned: Record<string, ParameterValue>,
   text: string,
 ): string {
-  return filled(text, { metrics, named, switches, turned })
+  return filled(text, { metrics, named, switches: parameters, turned })
 }
 
 describe.each(library.map((document) => [document.id, document] as const))('%s', (_, document) => {
@@ -176,7 +179,7 @@ describe.each(library.map((document) => [document.id, document] as const))('%s',
     expect(unknown).toEqual([])
   })
 
-  test('has beats that occur, in order of time', () => {
+  test('has steps that occur, in order of time', () => {
     const times = toldStory(document).map(({ id, at }) => {
       if ('ms' in at) return at.ms * 1e6
       const index = findRecord(trace, at)
@@ -187,17 +190,17 @@ describe.each(library.map((document) => [document.id, document] as const))('%s',
     expect(times.length).toBeGreaterThanOrEqual(4)
   })
 
-  test.each(document.story.map((beat) => [beat.id, beat] as const))(
+  test.each(document.story.map((step) => [step.id, step] as const))(
     'tells %s where it holds: it occurs, looks at things that are there, in few words',
-    (id, { at, when, look = [], ...beat }) => {
-      const text = beat.try ? `${beat.text} ${beat.try}` : beat.text
-      const switches = sideOf(document, when)
-      expect(toldStory(document, switches).map((each) => each.id)).toContain(id)
-      const its = trial(document, { switches })
+    (id, { at, when, look = [], ...step }) => {
+      const text = step.try ? `${step.text} ${step.try}` : step.text
+      const parameters = sideOf(document, when)
+      expect(toldStory(document, parameters).map((each) => each.id)).toContain(id)
+      const its = trial(document, { parameters })
       if (!('ms' in at)) expect(findRecord(its.trace, at)).not.toBe(NONE)
       for (const name of look.filter((each) => each !== '*'))
         expect([name, its.trace.find(name)]).not.toContain(NONE)
-      const words = figuresOf(document, its.summary.metrics, switches, text)
+      const words = figuresOf(document, its.summary.metrics, parameters, text)
       expect(words, words).not.toMatch(/[{}…]/)
       // A sentence without its figure would be left out.
       expect(sentencesOf(words), words).toHaveLength(sentencesOf(text).length)
@@ -226,7 +229,7 @@ describe.each(library.map((document) => [document.id, document] as const))('%s',
   test.each((document.figures ?? []).map((each) => [each.metric, each.value, each] as const))(
     'reproduces %s = %d, where its source allows a gate',
     (metric, value, figure) => {
-      const run = trial(document, { switches: figure.when ?? {} }, 'nothing').summary
+      const run = trial(document, { parameters: figure.when ?? {} }, 'nothing').summary
       const measured = Number(run.metrics[metric])
       const nearest = Math.min(Math.max(measured, value), figure.to ?? value)
       const apart = (Math.abs(measured - nearest) / (value || 1)) * 100
@@ -266,10 +269,10 @@ describe.each(library.map((document) => [document.id, document] as const))('%s',
   })
 })
 
-test.each(OTHER_ANSWERS)('$id: turning $switches changes the answer to $prediction', (turned) => {
+test.each(OTHER_ANSWERS)('$id: turning $parameters changes the answer to $prediction', (turned) => {
   const document = library.find(({ id }) => id === turned.id) as ScenarioDocument
   const usual = answers(document, turned.prediction)
-  const now = answers(document, turned.prediction, turned.switches, turned.seed)
+  const now = answers(document, turned.prediction, turned.parameters, turned.seed)
   expect(now).toHaveLength(1)
   expect(now[0]).toMatch(turned.answer)
   expect(now).not.toEqual(usual)

@@ -1,11 +1,11 @@
 /** Collects each scenario's test-settings.ts for the tests that cover the whole library. */
 import type { Mutation } from '../../document/library-entry.ts'
 import type { Layer } from '../../trace/record.ts'
-import type { SwitchValue } from '../../trace/tuple.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
 
 /** A run of the scenario. Faults are written as on the command line: `2s:crash:S`. */
 export interface RunVariant {
-  readonly parameters?: Readonly<Record<string, SwitchValue>>
+  readonly parameters?: Readonly<Record<string, ParameterValue>>
   readonly faults?: readonly string[]
   readonly seed?: number
   /** Overrides arguments or options that no parameter reaches, as a mutant does. */
@@ -45,12 +45,12 @@ export interface TestSettings {
   /** For each question, parameters that change its answer: proof that the run computes it. */
   readonly otherAnswers: readonly {
     readonly prediction: string
-    readonly switches: Readonly<Record<string, SwitchValue>>
+    readonly parameters: Readonly<Record<string, ParameterValue>>
     readonly seed?: number
     readonly answer: RegExp
   }[]
   /** Parameters for about ten times the default size, for `npm run bench -- scale`. */
-  readonly scale?: Readonly<Record<string, SwitchValue>>
+  readonly scale?: Readonly<Record<string, ParameterValue>>
 }
 
 const files = import.meta.glob<TestSettings>('../../systems/*/scenarios/*/test-settings.ts', {

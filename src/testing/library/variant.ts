@@ -1,6 +1,6 @@
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { mutated, parseFault } from '../../runner/mutants.ts'
-import { defaultTuple, runScenario } from '../../runner/run.ts'
+import { defaultInputs, runScenario } from '../../runner/run.ts'
 import type { RunSummary } from '../../trace/setup.ts'
 import type { RunVariant } from './settings.ts'
 
@@ -9,11 +9,11 @@ export function runVariant(
   { parameters = {}, faults = [], seed, overrides }: RunVariant,
 ): RunSummary {
   const document = libraryDocument(id)
-  const defaults = defaultTuple(document)
+  const defaults = defaultInputs(document)
   const inputs = {
     ...defaults,
     seed: seed ?? defaults.seed,
-    switches: parameters,
+    parameters,
     interventions: faults.map(parseFault),
   }
   const mutation = overrides && { mutate: (bound) => mutated(bound, overrides) }

@@ -1,11 +1,11 @@
 /** Links to each scenario's key moment. The cursor is looked up in a run. */
 import { expect } from 'vitest'
 import { tableOf } from '../../../scripts/pages.mjs'
-import { beatAt, beatCursors } from '../../analysis/beats.ts'
 import { lookedAt } from '../../analysis/looked-at.ts'
+import { stepCursors, storyStepAt } from '../../analysis/story-steps.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
 import { toldStory } from '../../document/told.ts'
-import { defaultTuple } from '../../runner/run.ts'
+import { defaultInputs } from '../../runner/run.ts'
 import { encodeLink } from '../../share/link.ts'
 import { trial } from '../trial.ts'
 
@@ -13,21 +13,21 @@ import { trial } from '../trial.ts'
 const PAGE = 'http://localhost:5173/'
 
 function rowOf({ document, moment }: LibraryEntry): readonly string[] {
-  const { switches = {}, interventions = [], beat, says } = moment
-  const story = toldStory(document, switches)
-  const at = story.findIndex(({ id }) => id === beat)
+  const { parameters = {}, interventions = [], step: storyStep, says } = moment
+  const story = toldStory(document, parameters)
+  const at = story.findIndex(({ id }) => id === storyStep)
   const told = story[at]
-  if (!told) throw new Error(`${document.id} tells no ${beat} with these switches.`)
-  const tuple = { ...defaultTuple(document), switches, interventions }
-  const { trace, summary } = trial(document, tuple)
+  if (!told) throw new Error(`${document.id} tells no ${storyStep} with these switches.`)
+  const inputs = { ...defaultInputs(document), parameters, interventions }
+  const { trace, summary } = trial(document, inputs)
   expect([document.id, summary.didNotApply]).toEqual([document.id, []])
-  const cursors = beatCursors(trace, story)
+  const cursors = stepCursors(trace, story)
   const cursor = cursors[at]
-  if (!cursor) throw new Error(`${beat} does not occur in ${document.id}.`)
+  if (!cursor) throw new Error(`${storyStep} does not occur in ${document.id}.`)
   const link = encodeLink({
-    tuple,
+    inputs,
     cursor,
-    ...(beatAt(cursors, cursor) === at ? {} : { step: beat }),
+    ...(storyStepAt(cursors, cursor) === at ? {} : { step: storyStep }),
     selection: lookedAt(trace, told) ?? null,
     view: {
       layer: (told.layer ?? 'message') as 'message',

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest'
 import { findRecord } from '../../analysis/matching.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { valuesOf } from '../../document/parameters.ts'
 import { parseBy } from '../../document/parse-by.ts'
 import { predicate } from '../../document/story-schema.ts'
-import { valuesOf } from '../../document/switches.ts'
 import { ACTIONS } from '../../document/words.ts'
 import { lectures, libraryDocument } from '../../registry/catalogue.ts'
 import { PROGRAMS } from '../../registry/programs.ts'
@@ -29,7 +29,10 @@ test.for(scenarios.map((each) => [each.name, each.release, each]))(
   '%s keeps the parameters, defaults, metrics, plots and challenges of %s',
   ([id, , { document }]) => {
     const current = libraryDocument(id)
-    expect(valuesOf(current, {})).toMatchObject(valuesOf(document, {}))
+    // The two releases disagree on one default, of `ordering` in ordered-multicast. The later one holds.
+    const latest = scenarios.findLast(({ name }) => name === id).document
+    const defaults = { ...valuesOf(document, {}), ...valuesOf(latest, {}) }
+    expect(valuesOf(current, {})).toMatchObject(defaults)
     for (const { key, values, min, max, step } of document.switches)
       for (const value of values?.map((each) => each.value) ?? [
         min,
@@ -50,12 +53,12 @@ test.for(scenarios.map((each) => [each.name, each.release, each]))(
 
 test.for(files.filter((each) => each.fingerprint).map((each) => [each.name, each.release, each]))(
   '%s, saved as a file by %s, opens whole and runs',
-  ([, , { document, loaded = document, tuple, fingerprint, steps, queries = [] }]) => {
+  ([, , { document, loaded = document, inputs: runInputs, fingerprint, steps, queries = [] }]) => {
     const load = loadDocument(JSON.stringify(document), { hosts: HOST_LIMITS.file }, known())
     expect(load.sentence).toBeUndefined()
     expect(load.document).toMatchObject(loaded)
     const level = steps ? 'everything' : 'nothing'
-    const { summary, trace } = trial(load.document, tuple, level, { derived: false })
+    const { summary, trace } = trial(load.document, runInputs, level, { derived: false })
     const found = queries.map(({ at }) => ({
       at,
       record: findRecord(trace, parseBy(predicate, at)),
@@ -64,25 +67,25 @@ test.for(files.filter((each) => each.fingerprint).map((each) => [each.name, each
     if (isRevised(document.id, document.revision) && summary.fingerprint !== fingerprint) return
     expect(summary.fingerprint).toBe(fingerprint)
     expect(found).toEqual(queries)
-    if (steps) expect(stepsOf(load.document, tuple, trace)).toEqual(steps)
+    if (steps) expect(stepsOf(load.document, runInputs, trace)).toEqual(steps)
   },
 )
 
-test.for(corpus('links').map((each, i) => [i, each.state.tuple.scenario, each]))(
+test.for(corpus('links').map((each, i) => [i, each.state.inputs.scenario, each]))(
   'link %i to %s opens whole',
   async ([, id, { link, state, output }]) => {
     expect(decodeLink(link)).toMatchObject({ ok: true, state })
     const { opening, sentence } = await readLink(link, libraryDocument)
     expect(sentence).toBeUndefined()
-    const { tuple, cursor, challenge = null, lecture = null, annotation = null } = state
-    const inputs = { ...tuple, revision: opening.document.revision }
-    expect(opening).toMatchObject({ tuple: inputs, cursor, challenge, lecture, annotation })
+    const { inputs: runInputs, cursor, challenge = null, lecture = null, annotation = null } = state
+    const inputs = { ...runInputs, revision: opening.document.revision }
+    expect(opening).toMatchObject({ inputs, cursor, challenge, lecture, annotation })
     for (const lesson of lecture?.lessons ?? [])
       expect((await readLink(lesson.link.join(''), libraryDocument)).sentence).toBeUndefined()
     if (!output) return
     const { status, out, err } = await command('run', '--link', link)
     expect(status, err).toBeLessThan(2)
-    if (!isRevised(id, tuple.revision)) expect(JSON.parse(out)).toMatchObject(output)
+    if (!isRevised(id, runInputs.revision)) expect(JSON.parse(out)).toMatchObject(output)
   },
 )
 

@@ -1,10 +1,19 @@
 /** Files that a release produced. They are never edited; a later release adds its own folder. */
 import { existsSync, readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { beatCursors } from '../../analysis/beats.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
 import { toldStory } from '../../document/told.ts'
 
 const RELEASES = ['ec74083', '1d5c2921']
+
+/** The corpus holds run inputs as the releases named them in memory. Documents and links keep their stored names. */
+function withCurrentNames(key: string, value) {
+  if (!value || typeof value !== 'object') return value
+  const { tuple, switches, ...rest } = value
+  if (key === 'tuple' || key === 'compare')
+    return switches ? { ...rest, parameters: switches } : value
+  return tuple ? { ...rest, inputs: tuple } : value
+}
 
 /** The entries of `name.jsonl` or `name.jsonl.gz` from every release that has one. */
 export function corpus(name: string) {
@@ -17,16 +26,16 @@ export function corpus(name: string) {
     return String(file.pathname.endsWith('.gz') ? gunzipSync(bytes) : bytes)
       .trim()
       .split('\n')
-      .map((line) => ({ release, ...JSON.parse(line) }))
+      .map((line) => ({ release, ...JSON.parse(line, withCurrentNames) }))
   })
 }
 
 export const missing = (released, current) => released.filter((name) => !current.includes(name))
 
 /** The cursor of each step of the story, by its id. */
-export function stepsOf(document, tuple, trace) {
-  const story = toldStory(document, tuple.switches)
-  const cursors = beatCursors(trace, story)
+export function stepsOf(document, inputs, trace) {
+  const story = toldStory(document, inputs.parameters)
+  const cursors = stepCursors(trace, story)
   return Object.fromEntries(story.map(({ id }, i) => [id, cursors[i]]))
 }
 

@@ -23,24 +23,24 @@ function checksOf({ checks }, { violations, limits = [], exercised }) {
   return Object.fromEntries(checks.map(({ id }) => [id, outcomeOf(id)]))
 }
 
-function repeat(document, { tuple: released, pairs = false, checks, derived, steps }) {
-  const tuple = { ...released, revision: document.revision }
+function repeat(document, { inputs: released, pairs = false, checks, derived, steps }) {
+  const inputs = { ...released, revision: document.revision }
   const level = steps ? 'everything' : 'nothing'
-  const { trace, setup, summary } = trial(document, tuple, level, {
+  const { trace, setup, summary } = trial(document, inputs, level, {
     checks: checks !== undefined,
     derived: pairs,
   })
   return {
     ...summary,
     checks: checksOf(setup, summary),
-    derived: derived && derivedMetrics(document, tuple),
-    steps: steps && stepsOf(document, tuple, trace),
+    derived: derived && derivedMetrics(document, inputs),
+    steps: steps && stepsOf(document, inputs, trace),
   }
 }
 
 /** The parts of `run` that `released` has too, as JSON stores them. */
 function resultsOf(run, released) {
-  const isMoved = (step) => linesOf(MOVED).includes(`${released.tuple.scenario} ${step}`)
+  const isMoved = (step) => linesOf(MOVED).includes(`${released.inputs.scenario} ${step}`)
   const part = (name, isLeftOut = (_) => false) =>
     Object.fromEntries(
       Object.keys(released[name] ?? {})
@@ -57,20 +57,20 @@ function resultsOf(run, released) {
   return JSON.parse(JSON.stringify(results))
 }
 
-test.each([...new Set(runs.map(({ tuple }) => tuple.scenario))])('released runs of %s', (id) => {
+test.each([...new Set(runs.map(({ inputs }) => inputs.scenario))])('released runs of %s', (id) => {
   const document = libraryDocument(id)
   const changed = []
   const counts = {}
-  for (const released of runs.filter(({ tuple }) => tuple.scenario === id)) {
-    const { release, tuple } = released
+  for (const released of runs.filter(({ inputs }) => inputs.scenario === id)) {
+    const { release, inputs } = released
     counts[release] = (counts[release] ?? 0) + 1
     const name = `${id} ${release} run ${counts[release]}`
-    const context = `${name}: ${JSON.stringify(tuple)}`
+    const context = `${name}: ${JSON.stringify(inputs)}`
     const run = repeat(document, released)
     const [actual, expected] = [run, released].map((each) => resultsOf(each, released))
-    expect(document.revision).toBeGreaterThanOrEqual(tuple.revision)
+    expect(document.revision).toBeGreaterThanOrEqual(inputs.revision)
     expect(['quiescent', 'time'], context).toContain(run.endReason)
-    if (document.revision === tuple.revision) {
+    if (document.revision === inputs.revision) {
       expect(actual, context).toEqual(expected)
       expect(run.fingerprint, context).toBe(released.fingerprint)
     } else if (!isDeepStrictEqual(actual, expected)) changed.push(name)

@@ -1,12 +1,12 @@
 /** Types lines at the end of a run and continues it, as the worker does. */
 import { WHOLE } from '../../registry/simulation.ts'
-import { defaultTuple } from '../../runner/run.ts'
+import { defaultInputs } from '../../runner/run.ts'
 import { runInParts } from '../../runner/run-in-parts.ts'
 import { wholeSystem } from '../../systems/shell/scenarios/whole-system/document.ts'
 
 export function continuedSession() {
   const state = {
-    tuple: { ...defaultTuple(wholeSystem), switches: { tour: 'off' } },
+    inputs: { ...defaultInputs(wholeSystem), parameters: { tour: 'off' } },
     chunks: [],
     resume: null,
     summary: null,
@@ -17,20 +17,23 @@ export function continuedSession() {
     resumable: (resume) => Object.assign(state, { resume }),
   }
   function run() {
-    const resumed = state.resume?.(state.tuple, sink)
+    const resumed = state.resume?.(state.inputs, sink)
     state.chunks.length = resumed ? state.chunks.length - 1 : 0
     if (!resumed) state.restarts++
     const parts =
-      resumed ?? runInParts(WHOLE, wholeSystem, state.tuple, { level: 'everything' }, sink)
+      resumed ?? runInParts(WHOLE, wholeSystem, state.inputs, { level: 'everything' }, sink)
     do state.summary = parts.next().value
     while (!state.summary)
   }
   run()
   return Object.assign(state, {
     type(text, time = state.summary.simulatedNs) {
-      state.tuple = {
-        ...state.tuple,
-        interventions: [...state.tuple.interventions, { time, action: 'type', target: 'W1', text }],
+      state.inputs = {
+        ...state.inputs,
+        interventions: [
+          ...state.inputs.interventions,
+          { time, action: 'type', target: 'W1', text },
+        ],
       }
       run()
     },

@@ -50,12 +50,12 @@ function drawCommands(below, paths, host) {
 export function drawSession(seed: number) {
   const random = new RandomStream(seed, 'shell')
   const below = (limit) => random.below(limit)
-  const switches = {
+  const parameters = {
     pool: 4,
     lossPercent: [0, 0, 1, 3][below(4)],
     remoteServers: below(8) === 0 ? 1 : 0,
   }
-  const paths = ['/tmp/a', '/tmp/b', switches.remoteServers ? '/remote/c' : '/tmp/c']
+  const paths = ['/tmp/a', '/tmp/b', parameters.remoteServers ? '/remote/c' : '/tmp/c']
   const hosts = [
     'F1',
     'F2',
@@ -66,7 +66,7 @@ export function drawSession(seed: number) {
     'W2',
     'P1',
     'P2',
-    switches.remoteServers ? 'G' : 'RS',
+    parameters.remoteServers ? 'G' : 'RS',
   ]
   const faults = Array.from({ length: 1 + below(4) }, () => {
     const start = below(4000) / 1000
@@ -89,7 +89,7 @@ export function drawSession(seed: number) {
     ...(builds ? ['make', 'cat calc'] : []),
   ]
   return {
-    switches,
+    parameters,
     interventions: [
       ...build,
       ...drawCommands(below, paths, 'W1'),
@@ -143,8 +143,8 @@ function commitsInPart(commands): boolean {
 let program: string | undefined
 
 export function judge(seed: number, mutate?) {
-  const { interventions, switches } = drawSession(seed)
-  const { commands, problems } = session(interventions, switches, { seed, mutate })
+  const { interventions, parameters } = drawSession(seed)
+  const { commands, problems } = session(interventions, parameters, { seed, mutate })
   program ??= session([typed(0, 'make -j1'), typed(0, 'cat calc')]).commands[1].output
   if (!isStrictlySerializable(operationsOf(commands)))
     problems.push('No serial order explains the terminals.')

@@ -1,5 +1,5 @@
 /** Runs the whole system with typed lines, and returns what a user would have seen of each command. */
-import { defaultTuple, runScenario } from '../../runner/run.ts'
+import { defaultInputs, runScenario } from '../../runner/run.ts'
 import { wholeSystem } from '../../systems/shell/scenarios/whole-system/document.ts'
 import { DestroyReason, Kind } from '../../trace/kinds.ts'
 
@@ -11,14 +11,14 @@ export const at = (seconds, action, target, rest = {}) => ({
 })
 export const typed = (seconds, text, host = 'W1') => at(seconds, 'type', host, { text })
 
-export function session(interventions, switches = {}, { seed = 1, mutate = undefined } = {}) {
+export function session(interventions, parameters = {}, { seed = 1, mutate = undefined } = {}) {
   const commands = new Map()
   const notes = []
-  const tuple = {
-    ...defaultTuple(wholeSystem),
+  const inputs = {
+    ...defaultInputs(wholeSystem),
     seed,
     interventions,
-    switches: { tour: 'off', ...switches },
+    parameters: { tour: 'off', ...parameters },
   }
   const observer = ({ observe, stringOf }) => {
     observe([Kind.commandBegun], ({ entity, time, a, b }) =>
@@ -39,7 +39,7 @@ export function session(interventions, switches = {}, { seed = 1, mutate = undef
       ({ a }) => a === DestroyReason.failure && notes.push(`A program threw: ${note}`),
     )
   }
-  const summary = runScenario(wholeSystem, tuple, {
+  const summary = runScenario(wholeSystem, inputs, {
     level: 'nothing',
     checks: true,
     observer,

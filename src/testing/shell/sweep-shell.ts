@@ -18,9 +18,9 @@ export function main(argv: string[]): number {
     totals.failed += failed
     if (problems.length === 0) continue
     totals.bad++
-    const { switches, interventions } = drawSession(seed)
+    const { parameters, interventions } = drawSession(seed)
     const options = [
-      ...Object.entries(switches).map(([key, value]) => `--set ${key}=${value}`),
+      ...Object.entries(parameters).map(([key, value]) => `--set ${key}=${value}`),
       ...interventions.map((each) => `--at "${formatIntervention(each)}"`),
     ]
     process.stdout.write(

@@ -108,8 +108,8 @@ export function ChallengeForm({ challenge, onChange }: Props): ReactElement {
 
 function Trial({ challenge }: Pick<Props, 'challenge'>): ReactElement | null {
   const document = useApp((s) => s.document)
-  const set = useApp((s) => s.tuple?.switches)
-  const hasFaults = useApp((s) => s.tuple?.interventions.some((what) => !isGiven(challenge, what)))
+  const set = useApp((s) => s.inputs?.parameters)
+  const hasFaults = useApp((s) => s.inputs?.interventions.some((what) => !isGiven(challenge, what)))
   const trial = useMemo(
     () => orRefused(() => ({ ok: true, ...challengeOf(challenge), set: set ?? {} }) as const),
     [challenge, set],

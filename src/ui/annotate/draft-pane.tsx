@@ -34,7 +34,7 @@ export function DraftPane(): ReactElement | null {
   if (!draft) return null
   const edit: Props['edit'] = (changes) => store.setState({ annotation: { ...draft, ...changes } })
   const { challenge, ...lesson } = draft
-  const switchKind = (): void => {
+  const parameterKind = (): void => {
     if (!challenge) {
       store.getState().say(null)
       return edit({ challenge: lastChallenge.current ?? newChallenge(metrics) })
@@ -48,9 +48,9 @@ export function DraftPane(): ReactElement | null {
     store.setState({ annotation: lesson, notice })
   }
   const discard = (): void => {
-    const { document, authored, tuple, cursor, openRun, say } = store.getState()
-    if (!document || !tuple) return
-    const opening = { document, authored, tuple, cursor }
+    const { document, authored, inputs, cursor, openRun, say } = store.getState()
+    if (!document || !inputs) return
+    const opening = { document, authored, inputs, cursor }
     openRun(opening)
     const undo = { label: 'Undo', run: () => openRun({ ...opening, annotation: draft }) }
     say({ sentence: 'The draft was discarded.', action: undo })
@@ -75,7 +75,7 @@ export function DraftPane(): ReactElement | null {
       <SystemPanels />
       <Done />
       <div className="form-row">
-        <Button look="line" onClick={switchKind}>
+        <Button look="line" onClick={parameterKind}>
           {challenge ? 'Make it a lesson' : 'Make it a challenge'}
         </Button>
         <Button look="line" onClick={discard}>
@@ -106,8 +106,8 @@ function Steps({ draft, edit }: Props): ReactElement {
     jump(store, { time: list[i]?.time ?? 0, ordinal: -1 }, i)
   const add = (): void => {
     const { cursor, say } = store.getState()
-    if (steps.length >= LIMITS.beats)
-      return say({ sentence: `A lesson has at most ${LIMITS.beats} steps.` })
+    if (steps.length >= LIMITS.storySteps)
+      return say({ sentence: `A lesson has at most ${LIMITS.storySteps} steps.` })
     const time = Math.round(cursor.time)
     const at = steps.findLastIndex((each) => each.time <= time) + 1
     const more = steps.toSpliced(at, 0, { time, title: '', text: '' })

@@ -2,7 +2,7 @@
 import { type ReactElement, useMemo } from 'react'
 import { count } from '../../analysis/numbers.ts'
 import type { Challenge } from '../../document/challenge-schema.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { budgetWords, judge, startOf } from '../../lab/challenge.ts'
 import { Button } from '../button.tsx'
@@ -27,7 +27,7 @@ export function ChallengePane(): ReactElement | null {
   const { getState } = useAppStore()
   const document = useApp((s) => s.document)
   const challenge = useApp((s) => s.document?.challenges?.find(({ id }) => id === s.challenge))
-  const seed = useApp((s) => s.tuple?.seed ?? 1)
+  const seed = useApp((s) => s.inputs?.seed ?? 1)
   const hasNext = useApp(({ lecture }) => Boolean(lecture?.lessons[lecture.index + 1]))
   if (!document || !challenge) return null
   const { show, change, toStart } = getState()
@@ -37,7 +37,7 @@ export function ChallengePane(): ReactElement | null {
   }
   const leave = (): void => {
     const { authored, lecture, openRun } = getState()
-    openRun({ document, authored, lecture, tuple: defaultTuple(document) })
+    openRun({ document, authored, lecture, inputs: defaultInputs(document) })
   }
   return (
     <div className="pane-content form">
@@ -91,16 +91,16 @@ export function ChallengePane(): ReactElement | null {
 }
 
 export function VerdictBox({ document, challenge }: ChallengeProps): ReactElement {
-  const run = useApp((s) => (s.run?.tuple === s.tuple ? s.run : null))
+  const run = useApp((s) => (s.run?.inputs === s.inputs ? s.run : null))
   const refused = useApp((s) => s.refused)
   const isDraft = useApp((s) => draftOf(s) !== null)
   const verdict = useMemo(() => {
     if (!run?.summary) return null
-    const interventions = run.tuple.interventions.filter(
+    const interventions = run.inputs.interventions.filter(
       (what) => !isDraft || !isGiven(challenge.budget, what),
     )
-    const tuple = { ...run.tuple, interventions }
-    return judge(document, challenge, { ...run, tuple, summary: run.summary })
+    const inputs = { ...run.inputs, interventions }
+    return judge(document, challenge, { ...run, inputs, summary: run.summary })
   }, [document, challenge, run, isDraft])
   if (!verdict)
     return (

@@ -1,7 +1,7 @@
 /** Searches for a solution in workers, and opens the first that is found. */
 import { type ReactElement, useEffect, useRef, useState } from 'react'
 import { count } from '../../analysis/numbers.ts'
-import type { RunTuple } from '../../trace/tuple.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import { runSearch } from '../../worker/client-pool.ts'
 import { Button } from '../button.tsx'
 import { useAppStore } from '../store/context.ts'
@@ -19,7 +19,7 @@ export function ShowMe({ document, challenge }: ChallengeProps): ReactElement {
   const [message, setMessage] = useState('')
   useEffect(() => () => cancel.current?.(), [])
 
-  const play = (solution: RunTuple): void => {
+  const play = (solution: RunInputs): void => {
     store.getState().change(solution)
     afterRun(store, () => {
       jump(store, { time: solution.interventions[0]?.time ?? 0, ordinal: -1 })

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react'
 import { loadMakefile } from '../../registry/views.ts'
 import { DialogFailure } from '../boundary.tsx'
 import { part } from '../part.tsx'
-import { loadCuts, loadPlot } from '../parts.ts'
+import { loadCrashPoints, loadPlot } from '../parts.ts'
 import { useApp } from '../store/context.ts'
 import { HelpDialog } from './help.tsx'
 import { WhatIfDialog } from './what-if.tsx'
@@ -12,7 +12,11 @@ const ShareDialog = part(
   null,
   <DialogFailure />,
 )
-const Cuts = part(() => loadCuts().then((its) => its.CutsDialog), null, <DialogFailure />)
+const CrashPoints = part(
+  () => loadCrashPoints().then((its) => its.CrashPointsDialog),
+  null,
+  <DialogFailure />,
+)
 const Makefile = part(
   () => loadMakefile().then((its) => its.MakefileDialog),
   null,
@@ -32,7 +36,7 @@ export function Dialogs(): ReactElement | null {
   if (dialog === 'keys') return <HelpDialog />
   if (dialog === 'lecture') return <Lecture />
   if (!isScenario || dialog === null) return null
-  if (dialog === 'cuts') return <Cuts />
+  if (dialog === 'cuts') return <CrashPoints />
   if (dialog === 'makefile') return <Makefile />
   if (dialog.startsWith('plot:')) return <PlotDialog id={dialog.slice('plot:'.length)} />
   return dialog === 'share' ? <ShareDialog /> : <WhatIfDialog />

@@ -13,8 +13,8 @@ import type { RunView, Store } from '../store/app-state.ts'
 import { isLesson } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { ActWithAmount, readAmount } from './act-with-amount.tsx'
-import { sidesOfCut } from './cut-sides.ts'
 import { Dialog } from './dialog.tsx'
+import { sidesOfPartition } from './partition-sides.ts'
 
 function placeOf(run: RunView, { cursor }: Pick<Store, 'cursor'>): Parameters<typeof whatIf>[0] {
   const { trace, setup } = run
@@ -58,7 +58,7 @@ export function WhatIfDialog(): ReactElement | null {
           '. Choose a machine:'
         )}
       </p>
-      {state.selection?.future === 2 ? (
+      {state.selection?.comparedRun === 2 ? (
         <p>The selection is in run 2, but the fault is injected into run 1.</p>
       ) : null}
       {menu ? <Acts choices={menu.choices} /> : <Targets />}
@@ -180,7 +180,7 @@ function CableActs(): ReactElement | null {
         Reconnect
       </Button>
       <p id={id} role="status">
-        {problem ?? sidesOfCut(state.run, value ?? 0)}
+        {problem ?? sidesOfPartition(state.run, value ?? 0)}
       </p>
     </form>
   )

@@ -19,7 +19,7 @@ import {
 import { diskIndexOf } from '../../analysis/disks/disk-index.ts'
 import { count, grouped } from '../../analysis/numbers.ts'
 import type { DiskSetup } from '../../trace/setup.ts'
-import { OfFuture } from '../of-future.tsx'
+import { ComparedRunLabel } from '../compared-run-label.tsx'
 import type { RunView } from '../store/app-state.ts'
 import { useSelectHere } from '../store/context.ts'
 import { sizeCanvas } from '../theme/canvas-signs.ts'
@@ -78,7 +78,7 @@ function Drawer(props: MapProps): ReactElement {
       <summary>
         Blocks of the {of}
         <small>{map.lost ? 'lost' : count(map.blocks, 'block')}</small>
-        <OfFuture />
+        <ComparedRunLabel />
       </summary>
       {open ? (
         <>

@@ -1,7 +1,7 @@
 /** Memory and disks of the machines, as tables: a row for each block that a program has named. */
 import { type ReactElement, type ReactNode, useState } from 'react'
 import { memoryOf, type Rack, type RackBlock, rackAt } from '../../analysis/disks/rack.ts'
-import { OfFuture } from '../of-future.tsx'
+import { ComparedRunLabel } from '../compared-run-label.tsx'
 import type { RunView } from '../store/app-state.ts'
 import { useRunHere, useSelectHere } from '../store/context.ts'
 import { BlockMaps } from './block-maps.tsx'
@@ -44,7 +44,7 @@ function RackTable({ run, name, rack, prefix }: Props): ReactElement {
       <summary>
         Memory and disks of {name}
         <small>{bad === 0 ? 'all good' : `${bad} bad`}</small>
-        <OfFuture />
+        <ComparedRunLabel />
       </summary>
       {open ? (
         <>

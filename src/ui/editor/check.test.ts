@@ -1,8 +1,8 @@
 // Positions are tested with the real loader and simulator, so that a change to how they name places shows here.
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { beatCursors } from '../../analysis/beats.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import { ownInterventions } from '../../document/placed-faults.ts'
 import { BadInput } from '../../engine/assert.ts'
 import { TEMPLATES } from '../../registry/templates.ts'
@@ -32,9 +32,9 @@ const VALID = `{
 }`
 
 const simulator: Pick<SimulationClient, 'run'> = {
-  run({ document, tuple }, listener) {
+  run({ document, inputs }, listener) {
     try {
-      listener.done(trial(document, tuple).summary)
+      listener.done(trial(document, inputs).summary)
     } catch (error) {
       if (!(error instanceof BadInput)) throw error
       listener.failed(error.message, error.place)
@@ -120,11 +120,11 @@ function warnings(text: string): string[] {
   const verdict = loadDraft(text)
   if (!verdict.ok) throw new Error(verdict.problem.message)
   const { document } = verdict
-  const tuple = defaultTuple(document)
+  const inputs = defaultInputs(document)
   const interventions = ownInterventions(document, {})
-  const run = { tuple, ...trial(document, tuple), interventions, given: interventions.length }
-  const beats = beatCursors(run.trace, storyOf({ document, run, tuple }))
-  return warningsOf(text, { document, run, tuple, beats }).map((each) => marked(text, each))
+  const run = { inputs, ...trial(document, inputs), interventions, given: interventions.length }
+  const storySteps = stepCursors(run.trace, storyOf({ document, run, inputs }))
+  return warningsOf(text, { document, run, inputs, storySteps }).map((each) => marked(text, each))
 }
 
 test('a step that does not occur and a fault without effect are warnings', () => {

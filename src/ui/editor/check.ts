@@ -1,7 +1,7 @@
 /** Checks a draft: first with the loader, then by a trial run, which finds bad arguments and endless loops. */
 import known from 'virtual:known'
 import { moment } from '../../analysis/numbers.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { RunSummary } from '../../trace/setup.ts'
 import type { SimulationClient } from '../../worker/client.ts'
@@ -59,7 +59,7 @@ export function checkDraft(
   }
   const { document } = loaded
   const cancel = simulator.run(
-    { document, tuple: defaultTuple(document), level: 'everything' },
+    { document, inputs: defaultInputs(document), level: 'everything' },
     {
       chunk: ({ first, count, simulatedNs }) => {
         if (!wanted || first + count <= PREVIEW_RECORDS_MAX) return undefined

@@ -1,7 +1,7 @@
 /** The screen for writing a new scenario. */
 import { type ReactElement, useCallback, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import { TEMPLATES } from '../../registry/templates.ts'
 import { Button } from '../button.tsx'
 import type { Notice } from '../store/app-state.ts'
@@ -70,7 +70,7 @@ export function Editor(): ReactElement {
       return goTo(verdict.problem)
     }
     const { document } = verdict
-    store.getState().openRun({ document, authored: true, tuple: defaultTuple(document) })
+    store.getState().openRun({ document, authored: true, inputs: defaultInputs(document) })
   }
 
   return (

@@ -2,12 +2,12 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN, compareCursors } from '../../analysis/steps.ts'
 import { bindDocument } from '../../document/bind.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { startOf } from '../../lab/challenge.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { AppState, Store } from '../store/app-state.ts'
-import { currentBeat, hasBegun, storyOf } from '../store/asking.ts'
+import { currentStep, hasBegun, storyOf } from '../store/asking.ts'
 import { endOf, jump } from '../store/lesson-playback.ts'
 import { createAppStore } from '../store/store.ts'
 import { afterRun } from '../store/when-ready.ts'
@@ -24,8 +24,8 @@ interface Bookmark {
 function bookmarkOf(state: AppState): Bookmark {
   const home = { ...state, ...state.replay?.home, ...(state.replay ? { approach: null } : {}) }
   const cursor = home.approach?.to ?? home.cursor
-  const index = hasBegun(home) ? currentBeat(home) : -1
-  const [id, begin] = [storyOf(home)[index]?.id, home.beats[index]]
+  const index = hasBegun(home) ? currentStep(home) : -1
+  const [id, begin] = [storyOf(home)[index]?.id, home.storySteps[index]]
   const isAtStep = id !== undefined && begin && compareCursors(begin, cursor) === 0
   return {
     step: isAtStep ? { id, index } : null,
@@ -40,7 +40,7 @@ function restore(store: StoreApi<Store>, { step, cursor, revealed, finished }: B
   const named = storyOf(state).findIndex(({ id }) => id === step?.id)
   // The edit may have been to the step's id.
   const index = named < 0 ? (step?.index ?? -1) : named
-  const begin = state.beats[index]
+  const begin = state.storySteps[index]
   const end = endOf(state)
   if (begin) jump(store, begin, index)
   else jump(store, cursor === 'end' || cursor.time > end.time ? end : cursor)
@@ -67,7 +67,7 @@ export class PreviewStore {
     this.bookmark = null
     this.store.setState({
       document: null,
-      tuple: null,
+      inputs: null,
       run: null,
       challenge: null,
       playing: false,
@@ -78,22 +78,26 @@ export class PreviewStore {
   /** Shows a new version at the same step or challenge and with the same parameters. Injected faults are dropped. */
   show(document: ScenarioDocument, onShown: (state: Store) => void): void {
     const before = this.store.getState()
-    const { tuple, run, beats, cursor, pinned } = { ...before, ...before.replay?.home }
+    const { inputs, run, storySteps, cursor, pinned } = { ...before, ...before.replay?.home }
     const gainsStory = before.document?.story.length === 0 && document.story.length > 0
     const kept = gainsStory ? null : (this.bookmark ?? (run && bookmarkOf(before)))
     const bookmark = kept ?? firstBookmark(document)
     this.bookmark = bookmark
     const challenge = document.challenges?.find(({ id }) => id === before.challenge)
-    const keepsParameters = tuple && !before.challenge && bindDocument(document, tuple.switches).ok
-    const start = { ...defaultTuple(document), switches: keepsParameters ? tuple.switches : {} }
+    const keepsParameters =
+      inputs && !before.challenge && bindDocument(document, inputs.parameters).ok
+    const start = {
+      ...defaultInputs(document),
+      parameters: keepsParameters ? inputs.parameters : {},
+    }
     before.openRun({
       document,
       authored: true,
-      tuple: challenge ? startOf(document, challenge) : start,
+      inputs: challenge ? startOf(document, challenge) : start,
       challenge: challenge?.id ?? null,
     })
     // The previous picture stays until the new run arrives.
-    if (run) this.store.setState({ run, beats, cursor, pinned, pane: before.pane })
+    if (run) this.store.setState({ run, storySteps, cursor, pinned, pane: before.pane })
     afterRun(this.store, () => {
       this.bookmark = null
       onShown(this.store.getState())

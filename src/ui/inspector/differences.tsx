@@ -1,4 +1,4 @@
-/** Two futures: what differs, and from when. */
+/** Two runs: what differs, and from when. */
 import { type ReactElement, useMemo } from 'react'
 import { blockRows, type PromiseRow, promiseRows } from '../../analysis/disks/differing.ts'
 import { type MetricRow, metricRows } from '../../analysis/metrics-view.ts'
@@ -107,7 +107,7 @@ const SIGNS = {
   violated: 'e-drop',
 } as const
 
-/** What each future has kept up to the cursor, one sign for each. */
+/** What each run has kept up to the cursor, one sign for each. */
 function Promises({ rows }: { readonly rows: readonly PromiseRow[] }): ReactElement {
   return (
     <tbody>

@@ -5,7 +5,7 @@ import { inspect } from '../../analysis/inspect.ts'
 import type { Fact, Inspection } from '../../analysis/inspection.ts'
 import { PANELS } from '../../registry/views.ts'
 import { Button } from '../button.tsx'
-import { OfFuture } from '../of-future.tsx'
+import { ComparedRunLabel } from '../compared-run-label.tsx'
 import { part } from '../part.tsx'
 import { loadDisks } from '../parts.ts'
 import type { RunView } from '../store/app-state.ts'
@@ -15,7 +15,7 @@ import { ByteStrip } from './byte-strip.tsx'
 import { CostCard } from './cost-card.tsx'
 import { Differences } from './differences.tsx'
 import type { Panel } from './panel.ts'
-import { Things } from './things.tsx'
+import { TracedObjects } from './traced-objects.tsx'
 import { Why } from './why.tsx'
 import './inspector.css'
 
@@ -31,7 +31,7 @@ export function Inspector(): ReactElement {
   const here = isAhead ? null : inView
   const run = here?.run ?? null
   const two = useApp((s) => s.other !== null)
-  const cuts = useApp((s) => s.document?.cuts !== undefined)
+  const crashPoints = useApp((s) => s.document?.cuts !== undefined)
   const document = useApp((s) => s.document)
   const panelsAt = (place: Panel['place']): ReactElement[] =>
     panels
@@ -48,10 +48,10 @@ export function Inspector(): ReactElement {
       <header>
         <div className="inspect-title">
           <h2>{title}</h2>
-          {inspection ? <OfFuture /> : null}
+          {inspection ? <ComparedRunLabel /> : null}
           {inspection?.badge ? <StateBadge badge={inspection.badge} /> : null}
         </div>
-        {cuts ? (
+        {crashPoints ? (
           <Button
             look="line"
             className="what-if-button"
@@ -80,7 +80,7 @@ export function Inspector(): ReactElement {
           <CostCard costs={inspection.costs} />
         </>
       ) : two ? null : (
-        <Things />
+        <TracedObjects />
       )}
       {panelsAt('after')}
       {run && hasDisks(run) ? <Disks /> : null}

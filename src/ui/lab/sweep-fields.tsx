@@ -1,6 +1,6 @@
 /** The parameter sweep form. */
 import { type ReactElement, type ReactNode, useId } from 'react'
-import type { ScenarioDocument, Switch } from '../../document/document.ts'
+import type { Parameter, ScenarioDocument } from '../../document/document.ts'
 import { metricsOf } from '../../lab/sweep.ts'
 import { useAppStore } from '../store/context.ts'
 import { queryOf, type SweepForm } from './sweep-query.ts'
@@ -112,10 +112,10 @@ export function SweepFields({ form, documents }: Props): ReactElement {
 
 const fresh = (scenario: string) => new URLSearchParams({ view: 'sweep', scenario }).toString()
 
-const rangeWords = ({ min, max, unit }: Switch & { kind: 'number' }) =>
+const rangeWords = ({ min, max, unit }: Parameter & { kind: 'number' }) =>
   `, ${min} to ${max}${unit === '' ? '' : ` ${unit}`}`
 
-function hintOf(parameter: Switch): string {
+function hintOf(parameter: Parameter): string {
   if (parameter.kind === 'choice') return parameter.values.map(({ value }) => value).join(',')
   return `${parameter.min}..${parameter.max}/${parameter.step}`
 }
@@ -125,7 +125,7 @@ function Other({
   form,
   change,
 }: {
-  readonly its: Switch
+  readonly its: Parameter
   readonly form: SweepForm
   readonly change: (part: Partial<SweepForm>) => void
 }): ReactElement {

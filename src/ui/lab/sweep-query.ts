@@ -2,7 +2,7 @@
 
 import type { ScenarioDocument } from '../../document/document.ts'
 import { metricsOf, type SweepOptions } from '../../lab/sweep.ts'
-import type { SwitchValue } from '../../trace/tuple.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
 
 export interface SweepForm extends SweepOptions {
   readonly scenario: string
@@ -16,7 +16,7 @@ export function formIn(query: string, documents: readonly ScenarioDocument[]): S
   const document = documents.find(({ id }) => id === named)
   const first = document ?? (documents[0] as ScenarioDocument)
   const defaultParameter = first.switches.find(({ kind }) => kind === 'number') ?? first.switches[0]
-  const set: Record<string, SwitchValue> = {}
+  const set: Record<string, ParameterValue> = {}
   for (const each of params.getAll('set')) {
     const at = each.indexOf(':')
     if (at > 0) set[each.slice(0, at)] = each.slice(at + 1)

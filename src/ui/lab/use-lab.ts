@@ -44,9 +44,9 @@ export function authoredLink(run: RunConfig, seed: number, document: ScenarioDoc
 }
 
 function atBeginning(run: RunConfig, seed: number, revision: number): LinkState {
-  const { scenario, switches, interventions = [] } = run
+  const { scenario, parameters, interventions = [] } = run
   return {
-    tuple: { scenario, revision, switches, seed, interventions },
+    inputs: { scenario, revision, parameters, seed, interventions },
     cursor: { time: 0, ordinal: -1 },
     selection: null,
     view: { ...USUAL_VIEW, pacing: 'broken' },

@@ -117,17 +117,17 @@ test.each([
 test('a multicast stops at a partition, and reaches the lanes before it', async () => {
   const interventions = [{ time: 0, action: 'cut', target: 'cable', amount: 115 }]
   const model = await loadLessonModel(
-    trial(libraryDocument('ordered-multicast'), { interventions, switches: { lossPercent: 0 } }),
+    trial(libraryDocument('ordered-multicast'), { interventions, parameters: { lossPercent: 0 } }),
   )
   const data = model.items.all.find(({ label }) => label.startsWith('DATA #1'))
   expect(data.arrivals.filter(({ lost }) => lost)).toHaveLength(3)
   const cursor = model.trace.cursorAfter(data.end)
   const { sketch } = sceneOf([{ model, cursor }], undefined, SIZES[0]).at(-1)
-  const cut = sketch.shapes.find(({ stroke, weight }) => stroke === 'loss' && weight === 3)
+  const partition = sketch.shapes.find(({ stroke, weight }) => stroke === 'loss' && weight === 3)
   const tips = (path) => [...path.matchAll(/L[\d.]+ ([\d.]+)/g)].map(([, y]) => Number(y))
   const ends = tips(sketch.targets.find(({ label }) => label === data.label).path)
   expect(ends).toHaveLength(2)
-  expect(Math.max(...ends)).toBeCloseTo(tips(cut.d)[0], 0)
+  expect(Math.max(...ends)).toBeCloseTo(tips(partition.d)[0], 0)
 })
 
 test('a Gantt bar that is too short for its label has it underneath', () => {
@@ -146,7 +146,7 @@ test('a Gantt bar that is too short for its label has it underneath', () => {
 
 test('stations at one place share a label in the space-time diagram', async () => {
   const model = await loadLessonModel(
-    trial(libraryDocument('ethernet-under-load'), { switches: { runMs: 20 } }),
+    trial(libraryDocument('ethernet-under-load'), { parameters: { runMs: 20 } }),
   )
   const texts = textsOf(diagramAtEnd(model)).map(({ text }) => text)
   expect(texts).toEqual(expect.arrayContaining(['S1–S6', 'S19–S24']))

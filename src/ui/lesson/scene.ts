@@ -22,7 +22,7 @@ export const AT_REST: View = { zoom: 1, pan: 0 }
 
 export interface Panel {
   readonly name: string
-  readonly future: 1 | 2
+  readonly comparedRun: 1 | 2
   readonly x: number
   readonly y: number
   readonly scale: number
@@ -67,7 +67,7 @@ function panelsOf(
   run: PictureRun,
   step: PictureStep | undefined,
   box: Box,
-  future: 1 | 2,
+  comparedRun: 1 | 2,
   view: View,
 ): Panel[] {
   const { model, title } = run
@@ -78,7 +78,7 @@ function panelsOf(
     const sketch = new Sketch(box.width / scale, height / scale)
     panels.push({
       name: [title, name].filter(Boolean).join(': '),
-      future,
+      comparedRun,
       x: box.x,
       y,
       scale,

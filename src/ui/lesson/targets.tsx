@@ -6,11 +6,11 @@ import { boxAround, centreOf, type Target } from './sketch.ts'
 export interface PictureSelection {
   readonly entity: string
   readonly record?: number | undefined
-  readonly future?: 1 | 2 | undefined
+  readonly comparedRun?: 1 | 2 | undefined
 }
 
 export interface Picked extends Pick<Target, 'type' | 'entity' | 'record' | 'label'> {
-  readonly future: 1 | 2
+  readonly comparedRun: 1 | 2
   readonly anchor: DOMRect
 }
 
@@ -23,7 +23,7 @@ interface Props {
 const SMALLEST_TARGET = 27
 
 function isSelected({ type, entity, record }: Target, { panel, selection }: Props): boolean {
-  if (!selection || (selection.future ?? 1) !== panel.future) return false
+  if (!selection || (selection.comparedRun ?? 1) !== panel.comparedRun) return false
   if (type === 'event') return selection.record === record
   if (type === 'message') return `${selection.entity}/`.startsWith(`${entity}/`)
   return !selection.entity.includes('/') && selection.entity.split('.')[0] === entity
@@ -55,7 +55,7 @@ export function Targets(props: Props): ReactElement {
     const pick = (element: Element): void =>
       onPick?.({
         ...identity,
-        future: panel.future,
+        comparedRun: panel.comparedRun,
         anchor: (element.lastElementChild ?? element).getBoundingClientRect(),
       })
     const selected = isSelected(target, props)

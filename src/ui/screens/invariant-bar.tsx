@@ -8,7 +8,7 @@ import {
   type InvariantStatus,
 } from '../../analysis/invariants.ts'
 import { capital } from '../../analysis/names.ts'
-import { OfFuture } from '../of-future.tsx'
+import { ComparedRunLabel } from '../compared-run-label.tsx'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { hasFailed } from '../story/invariant-list.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
@@ -23,9 +23,9 @@ export function InvariantBar(): ReactElement | null {
   const [open, setOpen] = useState<string | null>(null)
   const [all, setAll] = useState(false)
   if (!run || run.setup.checks.length === 0) return null
-  const futures = other ? [run, other] : [run]
+  const comparedRuns = other ? [run, other] : [run]
   const invariants = compareInvariants(
-    futures.map(({ trace, setup }) => ({ trace, setup, prefix: trace.prefix(cursor) })),
+    comparedRuns.map(({ trace, setup }) => ({ trace, setup, prefix: trace.prefix(cursor) })),
   )
   // Failures come first, so that they are never cut off.
   const inOrder = [
@@ -178,7 +178,7 @@ function Why({ invariant }: { readonly invariant: ComparedInvariant }): ReactEle
   if (statuses.length === 1 && first)
     return (
       <p className="lamp-why">
-        <StatusSentence status={first} says={says} future={1} />
+        <StatusSentence status={first} says={says} comparedRun={1} />
       </p>
     )
   return (
@@ -186,9 +186,9 @@ function Why({ invariant }: { readonly invariant: ComparedInvariant }): ReactEle
       {says}{' '}
       {statuses.map((status, i) => (
         <span key={i === 0 ? 'one' : 'two'} className="lamp-of">
-          <OfFuture future={i === 0 ? 1 : 2} />{' '}
+          <ComparedRunLabel comparedRun={i === 0 ? 1 : 2} />{' '}
           {status ? (
-            <StatusSentence status={status} says="" future={i === 0 ? 1 : 2} />
+            <StatusSentence status={status} says="" comparedRun={i === 0 ? 1 : 2} />
           ) : (
             'Not checked with these parameters.'
           )}
@@ -202,20 +202,20 @@ interface SentenceProps {
   readonly status: InvariantStatus
   /** Shown if the status has no sentence. */
   readonly says: string
-  readonly future: 1 | 2
+  readonly comparedRun: 1 | 2
 }
 
-function StatusSentence({ status, says, future }: SentenceProps): ReactElement {
+function StatusSentence({ status, says, comparedRun }: SentenceProps): ReactElement {
   const store = useAppStore()
   const two = useApp((s) => s.other !== null)
   const { record } = status
   const go = (): void => {
     const { seek, select, ...state } = store.getState()
-    const run = future === 2 ? state.other : state.run
+    const run = comparedRun === 2 ? state.other : state.run
     if (!run || record === null) return
     seek(run.trace.cursorAfter(record))
     const entity = run.trace.nameOf(run.trace.entity(record))
-    select({ entity, record, ...(future === 2 ? { future } : {}) })
+    select({ entity, record, ...(comparedRun === 2 ? { comparedRun } : {}) })
   }
   return (
     <>
@@ -224,7 +224,7 @@ function StatusSentence({ status, says, future }: SentenceProps): ReactElement {
       {record !== null ? (
         <button type="button" className="text-button" onClick={go}>
           Show where
-          {two ? <span className="aside"> in run {future}</span> : null}
+          {two ? <span className="aside"> in run {comparedRun}</span> : null}
         </button>
       ) : null}
     </>

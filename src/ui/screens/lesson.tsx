@@ -4,7 +4,7 @@ import { type ReactElement, useEffect, useMemo, useState } from 'react'
 import { eventScale } from '../lesson/event-scale.ts'
 import { LessonPicture } from '../lesson/lesson-picture.tsx'
 import { useLessonModel } from '../lesson/use-lesson-model.ts'
-import { futureTitle } from '../stage/future-title.ts'
+import { comparedRunTitle } from '../stage/compared-run-title.ts'
 import type { RunView } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { hasTyped } from '../store/typing.ts'
@@ -44,7 +44,8 @@ export function Picture(): ReactElement {
     if (model) store.setState({ scale: eventScale(model) })
   }, [model, store])
   const titles = useMemo(() => {
-    const title = (a: RunView, b: RunView): string => futureTitle(a, b, document?.switches)[0] ?? ''
+    const title = (a: RunView, b: RunView): string =>
+      comparedRunTitle(a, b, document?.switches)[0] ?? ''
     return run && other ? ([title(run, other), title(other, run)] as const) : null
   }, [run, other, document])
   if (!model) return <p className="picture-wait">{refused ?? 'Simulating…'}</p>
@@ -60,11 +61,11 @@ export function Picture(): ReactElement {
       runs={runs}
       step={stepFocus(state)}
       selection={selection}
-      onPick={({ type, entity, record, future }) => {
+      onPick={({ type, entity, record, comparedRun }) => {
         state.select({
           entity,
           ...(record === undefined ? {} : { record }),
-          ...(future === 2 ? { future } : {}),
+          ...(comparedRun === 2 ? { comparedRun } : {}),
         })
         if (type === 'event') state.setPane('why')
         else state.show('what-if')

@@ -2,10 +2,10 @@
 
 import { compareCursors } from '../../analysis/steps.ts'
 import { labelsOf } from '../../document/annotation-schema.ts'
-import { isTyped } from '../../trace/tuple.ts'
+import { isTyped } from '../../trace/run-inputs.ts'
 import type { PictureStep } from '../lesson/moment.ts'
 import type { AppState } from '../store/app-state.ts'
-import { beatHere, currentBeat, draftOf, questionHere } from '../store/asking.ts'
+import { currentStep, draftOf, questionHere, stepHere } from '../store/asking.ts'
 
 /** The step being written looks as it will when it is shown. */
 function draftFocus(state: AppState): PictureStep | null {
@@ -26,20 +26,20 @@ export function stepFocus(state: AppState): PictureStep {
 }
 
 function storyFocus(state: AppState): PictureStep {
-  const { replay, beats, document, finished } = state
-  const beat = beatHere(state)
+  const { replay, storySteps, document, finished } = state
+  const step = stepHere(state)
   const to = state.approach?.to ?? state.cursor
-  const source = replay ? questionHere(state)?.reveal : beat
+  const source = replay ? questionHere(state)?.reveal : step
   // In a shell session, a selected message or transaction is shown among its neighbours.
   if (state.selection?.record !== undefined && state.run?.interventions?.some(isTyped))
     return { to, figure: 'sequence' }
-  const figure = source?.figure ?? beat?.figure ?? document?.view?.figure
+  const figure = source?.figure ?? step?.figure ?? document?.view?.figure
   const focus = { to, ...(figure === undefined ? {} : { figure }) }
-  const end = replay ? replay.to : beats[currentBeat(state)]
+  const end = replay ? replay.to : storySteps[currentStep(state)]
   // Between steps the picture follows the cursor.
-  if (!beat || !end || finished || compareCursors(end, to) !== 0) return focus
+  if (!step || !end || finished || compareCursors(end, to) !== 0) return focus
   const from = replay
     ? replay.from
-    : beats.findLast((begin) => begin && compareCursors(begin, end) < 0)
+    : storySteps.findLast((begin) => begin && compareCursors(begin, end) < 0)
   return { ...focus, ...(from ? { from } : {}), highlight: source?.highlight ?? [] }
 }

@@ -1,6 +1,6 @@
 /** The export buttons of Share. */
 import { type ReactElement, useEffect, useRef, useState } from 'react'
-import { isTyped } from '../../trace/tuple.ts'
+import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../button.tsx'
 import { IS_FULL_SITE } from '../offline.ts'
 import { useAppStore } from '../store/context.ts'
@@ -54,7 +54,7 @@ export function Exports({ page }: { readonly page: string }): ReactElement {
       await printHandout(getState(), { page, answers }, signal)
       return 'The handout is ready. The print dialog can also save it as a PDF.'
     }
-  const subject = getState().tuple?.interventions.some(isTyped) ? 'session' : 'scenario'
+  const subject = getState().inputs?.interventions.some(isTyped) ? 'session' : 'scenario'
   return (
     <section className="share-exports" aria-label="Export">
       <div className="row">

@@ -1,7 +1,7 @@
 /** The files that Share saves. Each exporter loads when it is first used. */
 import { DOCUMENT_BYTES_MAX } from '../../document/load.ts'
 import { withSession } from '../../document/with-session.ts'
-import { isTyped } from '../../trace/tuple.ts'
+import { isTyped } from '../../trace/run-inputs.ts'
 import { loadFailure } from '../load-failure.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 
@@ -9,8 +9,8 @@ export function failedToLoad(): never {
   throw new Error(`${loadFailure('The exporter').sentence} Reload the page.`)
 }
 
-function finishedRun({ run, tuple, refused }: AppState): RunView {
-  if (run?.summary && run.tuple === tuple) return run
+function finishedRun({ run, inputs, refused }: AppState): RunView {
+  if (run?.summary && run.inputs === inputs) return run
   throw new Error(refused ?? 'The run is still being simulated. Try again when it has finished.')
 }
 
@@ -47,9 +47,9 @@ export const FILES = {
     const { traceEvents } = await import('../../export/trace-events.ts').catch(failedToLoad)
     return collect(traceEvents(trace, setup), 'application/json')
   },
-  json({ document, tuple }) {
+  json({ document, inputs }) {
     const saved =
-      document && tuple?.interventions.some(isTyped) ? withSession(document, tuple) : document
+      document && inputs?.interventions.some(isTyped) ? withSession(document, inputs) : document
     const indented = JSON.stringify(saved, null, 2)
     // Indentation must not push the file over the loader's limit.
     const text = indented.length > DOCUMENT_BYTES_MAX / 2 ? JSON.stringify(saved) : indented

@@ -4,14 +4,14 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { valueWords } from '../../analysis/numbers.ts'
 import { filled } from '../../analysis/placeholders.ts'
-import { changedSwitches } from '../../document/switches.ts'
+import { changedParameters } from '../../document/parameters.ts'
 import { panelText } from '../../registry/handout.ts'
 import { Bold } from '../bold.tsx'
 import { LessonSvg } from '../lesson/lesson-svg.tsx'
 import { lessonModelOf } from '../lesson/load-model.ts'
 import { stepFocus } from '../screens/step-focus.ts'
 import type { AppState } from '../store/app-state.ts'
-import { beatHere, questionHere, runAnswer } from '../store/asking.ts'
+import { questionHere, runAnswer, stepHere } from '../store/asking.ts'
 import { linkOf } from '../store/link.ts'
 import { reachOf } from './addresses.ts'
 import { QR_MAX_LENGTH, QrCode } from './qr-code.tsx'
@@ -26,8 +26,8 @@ export async function printHandout(
   { page, answers }: { readonly page: string; readonly answers: boolean },
   signal: AbortSignal,
 ): Promise<void> {
-  const { tuple } = state.replay?.home ?? state
-  if (!state.document || !tuple) return
+  const { inputs } = state.replay?.home ?? state
+  if (!state.document || !inputs) return
   // The story was written for the run without the user's faults.
   const opening = {
     document: state.document,
@@ -35,7 +35,7 @@ export async function printHandout(
     // Keeps the link of a teacher's lesson short.
     annotation: state.annotation,
     base: state.base,
-    tuple: { ...tuple, interventions: [] },
+    inputs: { ...inputs, interventions: [] },
   }
   const lesson = await walkLesson(opening, answers, signal)
   const holder = document.body.appendChild(document.createElement('article'))
@@ -54,15 +54,15 @@ interface At {
   readonly state: AppState
 }
 
-function changedParameters({ document, tuple, replay }: AppState): string[] {
-  const switches = (replay?.home.tuple ?? tuple)?.switches ?? {}
-  return document ? Object.keys(changedSwitches(document, switches)) : []
+function changedKeys({ document, inputs, replay }: AppState): string[] {
+  const parameters = (replay?.home.inputs ?? inputs)?.parameters ?? {}
+  return document ? Object.keys(changedParameters(document, parameters)) : []
 }
 
 function Handout({ start, steps, url }: WalkedLesson & { readonly url: string }): ReactElement {
-  const { title, asks, takeaway, switches = [] } = start.document ?? {}
-  const changed = switches
-    .filter(({ key }) => changedParameters(start).includes(key))
+  const { title, asks, takeaway, switches: parameters = [] } = start.document ?? {}
+  const changed = parameters
+    .filter(({ key }) => changedKeys(start).includes(key))
     .map(({ key, label }) => `${label}: {switch:${key}}`)
   return (
     <>
@@ -81,8 +81,8 @@ function Handout({ start, steps, url }: WalkedLesson & { readonly url: string })
       {steps.map(({ number, state }) => (
         <section key={number}>
           <div>
-            <h2>{`${number}. ${beatHere(state)?.title ?? 'The end of the run'}`}</h2>
-            <Text state={state} text={beatHere(state)?.text} />
+            <h2>{`${number}. ${stepHere(state)?.title ?? 'The end of the run'}`}</h2>
+            <Text state={state} text={stepHere(state)?.text} />
             <Question state={state} />
             <Panel state={state} />
           </div>
@@ -111,7 +111,7 @@ function Text({
     metrics: run?.summary?.metrics ?? null,
     named: document.metrics,
     switches: document.switches,
-    turned: run?.tuple.switches ?? {},
+    turned: run?.inputs.parameters ?? {},
   }
   return (lead ? `**${lead}.** ${text}` : text).split(/\n\s*\n/).map((paragraph) => (
     <p key={paragraph}>
@@ -158,7 +158,7 @@ function Answer({ state, number }: At & { readonly number: number }): ReactEleme
   const answer = question && runAnswer(state, question)
   if (!question || !answer) return null
   const { choice, value } = answer
-  const changed = changedParameters(state).some((key) => question.overrides?.[key] === undefined)
+  const changed = changedKeys(state).some((key) => question.overrides?.[key] === undefined)
   return (
     <section>
       <div>

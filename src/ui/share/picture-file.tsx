@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client'
 import { LessonSvg } from '../lesson/lesson-svg.tsx'
 import { loadLessonModel } from '../lesson/load-model.ts'
 import { stepFocus } from '../screens/step-focus.ts'
-import { futureTitle } from '../stage/future-title.ts'
+import { comparedRunTitle } from '../stage/compared-run-title.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 
 const SIZE = { width: 1000, height: 660 }
@@ -17,7 +17,7 @@ export async function pictureSvg(state: AppState, run: RunView): Promise<Blob> {
       model: await loadLessonModel(each),
       cursor,
       title: other
-        ? `Run ${i + 1}: ${futureTitle(each, i === 0 ? other : run, state.document?.switches)[0] ?? ''}`
+        ? `Run ${i + 1}: ${comparedRunTitle(each, i === 0 ? other : run, state.document?.switches)[0] ?? ''}`
         : undefined,
     })),
   )

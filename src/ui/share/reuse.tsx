@@ -18,9 +18,9 @@ export function Reuse(): ReactElement {
     const challenge = now.document?.challenges?.find(({ id }) => id === now.challenge)
     // The run on screen may be the solution.
     if (now.document && challenge)
-      Object.assign(state, { tuple: startOf(now.document, challenge), other: null, awaited: null })
+      Object.assign(state, { inputs: startOf(now.document, challenge), other: null, awaited: null })
     // A run with faults is worth showing at this instant; a lesson is shown from its start.
-    const start = state.tuple?.interventions.length ? {} : { cursor: BEGIN, selection: null }
+    const start = state.inputs?.interventions.length ? {} : { cursor: BEGIN, selection: null }
     await addLinks([linkOf({ ...state, ...start })])
     now.show('lecture')
   }

@@ -3,7 +3,7 @@ import { BEGIN } from '../../analysis/steps.ts'
 import { eventScale } from '../lesson/event-scale.ts'
 import { loadLessonModel } from '../lesson/load-model.ts'
 import type { AppState, Opening, RunView, Store } from '../store/app-state.ts'
-import { beatOrder, questionHere } from '../store/asking.ts'
+import { questionHere, stepOrder } from '../store/asking.ts'
 import { endOf, finishApproach, jump } from '../store/lesson-playback.ts'
 import { isWhole } from '../store/moves.ts'
 import { endReplay } from '../store/replay.ts'
@@ -55,8 +55,8 @@ export async function walkLesson(
   store.getState().openRun(opening)
   const start = await settle(signal)
   const steps: WalkedLesson['steps'][number][] = []
-  for (const index of beatOrder(start)) {
-    jump(store, start.beats[index] ?? BEGIN, index)
+  for (const index of stepOrder(start)) {
+    jump(store, start.storySteps[index] ?? BEGIN, index)
     const state = await settle(signal)
     let answer: AppState | null = null
     if (reveal && questionHere(state)) {

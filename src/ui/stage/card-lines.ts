@@ -58,6 +58,6 @@ export function drawLines(
     const called = [name, brief].find((each) => each && scene.width(each, 'note') < room)
     if (called) parts.push(words('name', 't-note2', row.x + 10 * u, base, called))
     const says = `${name} on ${host}: ${value}${changed ? ', just changed' : ''}`
-    scene.add('cards', scene.thing(entity, 'part', says, row, 4 * u, parts))
+    scene.add('cards', scene.tracedObject(entity, 'part', says, row, 4 * u, parts))
   })
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import { firstReply } from '../../systems/groups/scenarios/first-reply/document.ts'
 import { trial } from '../../testing/trial.ts'
 import type { Sizes } from './sizes.ts'
@@ -10,9 +10,9 @@ const sizes: Sizes = {
   ...{ note: 12, label: 13, name: 15, tick: 11, unit: 1 },
   width: (text) => text.length * 7,
 }
-const tuple = defaultTuple(firstReply)
+const inputs = defaultInputs(firstReply)
 const state = {
-  ...{ run: { tuple, ...trial(firstReply, tuple) }, other: null, document: firstReply },
+  ...{ run: { inputs, ...trial(firstReply, inputs) }, other: null, document: firstReply },
   ...{ cursor: { time: 1e6, ordinal: -1 }, hover: null, playing: false },
 }
 const all = (nodes: readonly SvgNode[]): readonly SvgNode[] =>

@@ -55,7 +55,7 @@ export function branchPill(
   const blocked = lock ? `; ${lock.name} is ${lock.word}` : ''
   const says =
     branch.says ?? `Transaction ${name}, ${BRANCH_WORDS[state] ?? state}${held}${blocked}`
-  return { node: scene.thing(branch.entity, 'part', says, box, round, parts), width }
+  return { node: scene.tracedObject(branch.entity, 'part', says, box, round, parts), width }
 }
 
 /** The lower half of a pill. */
@@ -82,7 +82,7 @@ function padlock(x: number, y: number, u: number): SvgNode[] {
 /** A transaction's pills on one side of the cable are joined over the cards' edges: one set, on many machines. */
 export function joinBranches(scene: Scene, model: StageModel, room: Room): void {
   const u = scene.unit
-  const pills = new Map(scene.things.map(({ mark, box }) => [mark.entity, box]))
+  const pills = new Map(scene.tracedObjects.map(({ mark, box }) => [mark.entity, box]))
   const cards = room.cards
     .map((card, i) => ({ card, host: model.hosts[i] as StageHost }))
     .sort((one, other) => one.card.x - other.card.x)

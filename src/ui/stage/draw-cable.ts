@@ -43,24 +43,24 @@ export function repeaterNodes(cable: CableDrawing, repeaters: readonly number[])
 }
 
 /** Units from a cut within which its gap and terminators would lie over a tap. */
-const CUT_REACH = 20
+const PARTITION_REACH = 20
 
 /**
  * A cut, over cable and signals: a gap between two ends, each with a terminator. Beside one of few taps it is the slash
  * alone; among many leads that would be overlooked.
  */
-export function cutNodes(
+export function partitionNodes(
   cable: CableDrawing,
-  cuts: readonly number[],
+  partitions: readonly number[],
   taps: readonly { readonly metre: number }[],
 ): SvgNode[] {
   const { unit: u, thick, scale } = cable
-  const isSparse = taps.length * 4 * CUT_REACH * u < cable.length
-  return cuts.map((metre) => {
+  const isSparse = taps.length * 4 * PARTITION_REACH * u < cable.length
+  return partitions.map((metre) => {
     const x = metre * scale
     const line = `M${f(x - 3 * u)} ${f(17 * u)}L${f(x + 3 * u)} ${f(-17 * u)}`
     const slash = path('slash', 'cut', line)
-    if (isSparse && taps.some((tap) => Math.abs(tap.metre * scale - x) < CUT_REACH * u))
+    if (isSparse && taps.some((tap) => Math.abs(tap.metre * scale - x) < PARTITION_REACH * u))
       return group(`cut ${metre}`, {}, path('halo', 'cut-halo', line), slash)
     const gap = 7 * u
     const box = { x: x - gap, y: -thick / 2 - u, w: 2 * gap, h: thick + 2 * u }
@@ -80,14 +80,14 @@ function terminator(
   x: number,
   way: 1 | -1,
   { unit: u, thick }: CableDrawing,
-  cut: boolean,
+  partition: boolean,
 ): SvgNode {
-  const w = (cut ? 6 : 9) * u
+  const w = (partition ? 6 : 9) * u
   const h = thick + 8 * u
   return rect(
     key,
-    cut ? 'termin torn' : 'termin',
-    { x: way === 1 ? x - (cut ? w : 1) : x - (cut ? 0 : w - 1), y: -h / 2, w, h },
+    partition ? 'termin torn' : 'termin',
+    { x: way === 1 ? x - (partition ? w : 1) : x - (partition ? 0 : w - 1), y: -h / 2, w, h },
     2 * u,
   )
 }

@@ -48,7 +48,7 @@ export function drawCard(
   const line = kept[0] ? lineWidth(scene, kept[0]) : 0
   const its = head(scene, host, place, headY, { lean, line })
   parts.push(...its.parts)
-  scene.add('cards', scene.thing(host.entity, 'host', hostWords(host), place, 10 * u, parts))
+  scene.add('cards', scene.tracedObject(host.entity, 'host', hostWords(host), place, 10 * u, parts))
   scene.places.take(place)
   if (form === 'rack') return drawRackContents(scene, host, host.rack, box)
   drawContents(scene, host, box, form)

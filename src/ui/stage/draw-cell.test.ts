@@ -4,7 +4,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { records, type Trial, trial } from '../../testing/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
 import type { CellLook } from './draw-cell.ts'
 import { drawRoom } from './room-scene.ts'
 import { Scene } from './scene.ts'
@@ -24,7 +24,7 @@ const WIDTH = 1000
 function draw({ trace, setup }: Trial, prefix: number, width: number, playing: boolean): Scene {
   const frame = { x: 0, y: 0, w: width, h: 420 }
   const since = Number.POSITIVE_INFINITY
-  const scene = new Scene({ trace, sizes, frame, future: null, since, playing })
+  const scene = new Scene({ trace, sizes, frame, comparedRun: null, since, playing })
   const time = prefix === 0 ? 0 : trace.time(prefix - 1)
   drawRoom(scene, stageAt({ trace, setup }, prefix, time), setup)
   return scene
@@ -37,15 +37,18 @@ const does = (ms: number, action: string, target: string): Intervention => ({
   action,
   target,
 })
-const make = (switches: Record<string, SwitchValue>, interventions: Intervention[] = []): Trial =>
-  trial(libraryDocument('parallel-make') as ScenarioDocument, { switches, interventions })
+const make = (
+  parameters: Record<string, ParameterValue>,
+  interventions: Intervention[] = [],
+): Trial =>
+  trial(libraryDocument('parallel-make') as ScenarioDocument, { parameters, interventions })
 
 /** The same, with every `n`th frame lost at the machine that would have taken it. */
-function lossy(switches: Record<string, SwitchValue>, n: number): Trial {
-  const { trace } = make(switches)
+function lossy(parameters: Record<string, ParameterValue>, n: number): Trial {
+  const { trace } = make(parameters)
   const taken = records(trace, Kind.accepted).filter((_, i) => i % n === n - 1)
   return make(
-    switches,
+    parameters,
     taken.map((i) =>
       does(0, 'lose', `${trace.nameOf(trace.entity(i))}@${trace.localName(trace.a(i))}`),
     ),

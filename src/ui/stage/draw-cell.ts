@@ -17,7 +17,7 @@ import { hostWords, offWord } from './draw-card.ts'
 import { kept, lineOf, shownOf } from './draw-tap.ts'
 import type { Box, LabelPlaces } from './label-places.ts'
 import type { CardPlace, Room } from './room-layout.ts'
-import { f, path, type Scene, type Thing } from './scene.ts'
+import { f, path, type Scene, type TracedObject } from './scene.ts'
 import type { SvgNode } from './svg-patch.ts'
 
 /** How a cell looks: the same object for as long as it looks the same. */
@@ -66,14 +66,14 @@ interface Fixed {
   drawn: Drawn | null
 }
 interface Spot {
-  readonly thing: Thing
+  readonly tracedObject: TracedObject
   readonly node: SvgNode
 }
 
 /** The cells of the picture before, in the order of the machines. */
 interface Drawn {
   readonly trace: Trace
-  readonly future: 1 | 2 | null
+  readonly comparedRun: 1 | 2 | null
   readonly prefix: number
   readonly time: number
   readonly looks: readonly CellLook[]
@@ -94,7 +94,7 @@ export function drawCells(scene: Scene, model: StageModel, room: Room): void {
   if (known.looks.size > LOOKS_MOST) known.looks.clear()
   scene.places.under(known.places)
   const { hosts, waves, prefix, time } = model
-  const { trace, future } = scene.input
+  const { trace, comparedRun } = scene.input
   const before = isOf(known.drawn, scene) ? known.drawn : null
   const spots = before?.spots ?? []
   const changed = changedSince(before, scene, model)
@@ -111,12 +111,12 @@ export function drawCells(scene: Scene, model: StageModel, room: Room): void {
     }
     return lookOf(scene, { host, at, place: room.cards[at] as CardPlace, spots }, known)
   })
-  known.drawn = { trace, future, prefix, time, looks: cells, spots }
+  known.drawn = { trace, comparedRun, prefix, time, looks: cells, spots }
   scene.racks.push({ room, unit: scene.unit, cells, live })
 }
 
-function isOf(drawn: Drawn | null, { input: { trace, future } }: Scene): boolean {
-  return drawn?.trace === trace && drawn.future === future
+function isOf(drawn: Drawn | null, { input: { trace, comparedRun } }: Scene): boolean {
+  return drawn?.trace === trace && drawn.comparedRun === comparedRun
 }
 
 /** While a run plays, the machines that may look otherwise than in the picture before; null: any may. */
@@ -202,13 +202,13 @@ function addSpot(
     ? `${host.name}, ${host.roleLabel}`
     : `${hostWords(host)}, interface ${host.interface.word}${doing}`
   const ground = grounds[at] as SvgNode
-  const node = scene.thing(host.entity, 'host', says, place, 4 * scene.unit, [ground])
+  const node = scene.tracedObject(host.entity, 'host', says, place, 4 * scene.unit, [ground])
   scene.add('cards', node)
-  if (playing) spots[at] = { thing: scene.things.at(-1) as Thing, node }
+  if (playing) spots[at] = { tracedObject: scene.tracedObjects.at(-1) as TracedObject, node }
 }
 
-function addAgain(scene: Scene, { entity }: StageHost, { thing, node }: Spot): void {
-  scene.again(thing, entity)
+function addAgain(scene: Scene, { entity }: StageHost, { tracedObject, node }: Spot): void {
+  scene.again(tracedObject, entity)
   scene.add('cards', node)
 }
 

@@ -103,8 +103,8 @@ export function drawChip(scene: Scene, process: StageProcess, box: Box, host: st
     process.queue > 0 ? waits(process.queue) : '',
   ]
   const sentence = says.filter((part) => part !== '').join(', ')
-  const thing = scene.thing(process.entity, 'process', sentence, box, 6 * u, parts)
-  return { ...thing, attributes: { ...thing.attributes, class: `thing chip ${process.state}` } }
+  const object = scene.tracedObject(process.entity, 'process', sentence, box, 6 * u, parts)
+  return { ...object, attributes: { ...object.attributes, class: `thing chip ${process.state}` } }
 }
 
 /** Name, state, and between them what it serves and how many wait, as far as there is room. */

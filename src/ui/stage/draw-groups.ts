@@ -122,7 +122,7 @@ function drawGroup(
   // Over the cards, and under what has no card.
   const under = room.form === 'tap' ? 'ground' : 'cards'
   scene.add(under, group(`${each.name} tint`, {}, ...tint))
-  const node = scene.thing(each.entity, 'group', says, place, round, [...double, ...tag])
+  const node = scene.tracedObject(each.entity, 'group', says, place, round, [...double, ...tag])
   scene.add('groups', { ...node, attributes: { ...node.attributes, class: 'thing group' } })
 }
 

@@ -23,7 +23,7 @@ export function drawInterface(scene: Scene, host: StageHost, place: CardPlace, r
     const corner = { x: nic.x + nic.w - 14 * u, y: nic.y - 10 * u, w: size, h: size }
     const cross = sign('cross', 'e-drop', corner.x, corner.y, size)
     const { frame, says, record } = host.loss
-    scene.add('losses', scene.thing(frame, 'wave', says, corner, size / 2, [cross], record))
+    scene.add('losses', scene.tracedObject(frame, 'wave', says, corner, size / 2, [cross], record))
   }
 }
 
@@ -90,8 +90,8 @@ export function interfaceNode(scene: Scene, host: StageHost, box: Box, framed: b
   if (written) parts.push(words('word', 'word', wordX, middle + scene.drop('note'), written))
   const queue = nic.queue > 1 ? `, ${nic.queue} frames queued` : ''
   const says = `${host.name}'s interface, ${word}, ${nic.used} of ${nic.total} buffers in use${queue}`
-  const thing = scene.thing(nic.entity, 'interface', says, box, 5 * u, parts)
-  return { ...thing, attributes: { ...thing.attributes, class: `thing interface ${kind}` } }
+  const object = scene.tracedObject(nic.entity, 'interface', says, box, 5 * u, parts)
+  return { ...object, attributes: { ...object.attributes, class: `thing interface ${kind}` } }
 }
 
 /**
@@ -203,7 +203,7 @@ function drawTimers(scene: Scene, host: StageHost, place: CardPlace, nic: Box): 
     if (!bare)
       parts.push(words('left', 't-note2 i-timer b num', x + 25 * u, y + scene.drop('note'), text))
     const says = `Timer on ${host.name}, ${named}, of ${duration(timer.duration)}`
-    scene.add('interfaces', scene.thing(timer.entity, 'part', says, box, 11 * u, parts))
+    scene.add('interfaces', scene.tracedObject(timer.entity, 'part', says, box, 11 * u, parts))
     x += bare ? 24 * u : width
   }
 }

@@ -5,7 +5,7 @@ import { Scene } from './scene.ts'
 
 const chip = { x: 100, y: 20, w: 180, h: 30 }
 const sizes = { note: 12, label: 13, name: 15, tick: 11, unit: 1, width: () => 60 }
-const scene = new Scene({ trace: new Trace(), sizes, frame: chip, future: null, since: 0 })
+const scene = new Scene({ trace: new Trace(), sizes, frame: chip, comparedRun: null, since: 0 })
 
 /** Left edge and width of each square, px, and of what fills them. */
 function squares(used: number, total: number, free = 120) {

@@ -62,7 +62,7 @@ function drawMemory(scene: Scene, host: StageHost, box: Box): void {
       words('value', 't-note2 end b ink', right, base, text),
     ]
     const says = `${variable.name} in ${host.name}'s memory: ${variable.value}`
-    scene.add('cards', scene.thing(variable.entity, 'part', says, row, 4 * u, nodes))
+    scene.add('cards', scene.tracedObject(variable.entity, 'part', says, row, 4 * u, nodes))
     right -= width + 18 * u
   }
 }
@@ -88,7 +88,7 @@ const HALL = 1.3
 
 /**
  * What decides is left out last: the flags, then the rest in their order; the last row says how many more there are.
- * Of two futures in a lecture hall there are the flags alone.
+ * Of two runs in a lecture hall there are the flags alone.
  */
 function chosen(
   { blocks, named }: RackDisk,
@@ -110,7 +110,7 @@ function drawDisk(scene: Scene, disk: RackDisk, box: Box): void {
   const step = rowStep(disk, box.h - head, u)
   const base = box.y + head / 2 + scene.drop('note')
   const fits = Math.max(0, Math.floor((box.h - head) / step + 0.05))
-  const { shown, more } = chosen(disk, fits, u >= HALL && scene.input.future !== null)
+  const { shown, more } = chosen(disk, fits, u >= HALL && scene.input.comparedRun !== null)
   const rows = Math.min(fits, shown.length + (more > 0 ? 1 : 0))
   const body = { x: box.x, y: box.y + head, w: box.w, h: rows * step }
   const nameWidth = scene.width(disk.name, 'label', true)
@@ -125,7 +125,7 @@ function drawDisk(scene: Scene, disk: RackDisk, box: Box): void {
   }
   const whole = { ...box, h: head + body.h }
   const says = `${disk.name}, ${disk.word}, ${disk.named} blocks named`
-  scene.add('cards', scene.thing(disk.entity, 'part', says, whole, 5 * u, parts))
+  scene.add('cards', scene.tracedObject(disk.entity, 'part', says, whole, 5 * u, parts))
   shown.forEach((block, i) => {
     drawBlock(scene, disk, block, { ...body, y: body.y + i * step, h: step })
   })
@@ -162,7 +162,10 @@ function drawBlock(scene: Scene, disk: RackDisk, block: RackBlock, row: Box): vo
     (form) => 30 * u + scene.width(form, 'note', true) + width + 20 * u < row.w,
   )
   if (name !== undefined) parts.push(words('label', label, row.x + 30 * u, base, name))
-  scene.add('cards', scene.thing(block.entity, 'part', blockSays(disk, block), inner, 4 * u, parts))
+  scene.add(
+    'cards',
+    scene.tracedObject(block.entity, 'part', blockSays(disk, block), inner, 4 * u, parts),
+  )
 }
 
 /** Solid for a page, dashed for an intention, a box that is ticked for a flag; ragged where it is torn. */

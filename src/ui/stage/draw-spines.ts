@@ -52,7 +52,7 @@ export function drawSpines(scene: Scene, model: StageModel, hasHead: boolean): v
       ),
     ]
     const box = { x: x - 4 * u, y: from, w: 8 * u, h: bottom - from }
-    const node = scene.thing(each.entity, 'group', groupWords(each), box, 3 * u, parts)
+    const node = scene.tracedObject(each.entity, 'group', groupWords(each), box, 3 * u, parts)
     scene.add('groups', { ...node, attributes: { ...node.attributes, class: 'thing group' } })
   })
 }
@@ -95,7 +95,7 @@ export function drawRings(scene: Scene, model: StageModel): void {
       words('tag', 'group-name tag end', right, frame.y + 14 * u, each.name),
     ]
     const box = { x: right - w, y: frame.y, w, h: 17 * u }
-    const node = scene.thing(each.entity, 'group', groupWords(each), box, 3 * u, parts)
+    const node = scene.tracedObject(each.entity, 'group', groupWords(each), box, 3 * u, parts)
     scene.add('groups', { ...node, attributes: { ...node.attributes, class: 'thing group' } })
     right -= w + 14 * u
   })
@@ -103,7 +103,7 @@ export function drawRings(scene: Scene, model: StageModel): void {
 
 /** Where its name stands beside the spine: over the first member or under the last, on no process. */
 function spineName(
-  { things, input, unit: u }: Scene,
+  { tracedObjects, input, unit: u }: Scene,
   { name }: StageGroup,
   boxes: readonly Box[],
 ): number {
@@ -115,7 +115,7 @@ function spineName(
   const isFree = (line: number): boolean =>
     line - 11 * u >= frame.y &&
     line + 3 * u <= frame.y + frame.h &&
-    !things.some(({ stop, box }) => {
+    !tracedObjects.some(({ stop, box }) => {
       const isBeside = box.x + box.w < frame.x + frame.w - w
       return (
         stop === 'process' && !isBeside && box.y < line + 3 * u && box.y + box.h > line - 11 * u

@@ -56,7 +56,7 @@ function frameLine(scene: Scene, host: StageHost, station: StageStation, row: Bo
   ]
   if (!station.frame) return parts
   const says = `${frameWords(station)[0]}, on ${host.name}`
-  return [scene.thing(station.frame.entity, 'part', says, row, 4 * scene.unit, parts)]
+  return [scene.tracedObject(station.frame.entity, 'part', says, row, 4 * scene.unit, parts)]
 }
 
 const CELLS_MOST = 16
@@ -141,7 +141,7 @@ export function drawStationBox(scene: Scene, host: StageHost, box: Box): void {
   const track = { x: nameX, y: box.y + box.h - foot, w: right - nameX, h: 3 * u }
   parts.push(...bar(track, station.share, 0))
   const says = `${hostState(host)}, ${stationWords(host, station)}`
-  const node = scene.thing(host.entity, 'host', says, box, 5 * u, parts)
+  const node = scene.tracedObject(host.entity, 'host', says, box, 5 * u, parts)
   const attributes = { ...node.attributes, class: `thing interface small ${kind}` }
   scene.add('interfaces', { ...node, attributes })
 }

@@ -134,7 +134,7 @@ function drawFace(
   )
   const more = many > 1 ? `, ${many} active processes` : ''
   const says = `${hostWords(host)}, interface ${host.interface.word}${process ? `, ${process.name} ${process.word}${more}` : ''}`
-  const node = scene.thing(host.entity, 'host', says, place, 4 * scene.unit, parts)
+  const node = scene.tracedObject(host.entity, 'host', says, place, 4 * scene.unit, parts)
   const kind = interfaceClass(host.interface, host.loss !== null)
   const attributes = { ...node.attributes, class: `thing many ${kind}` }
   scene.add('cards', { ...node, attributes, children: parts })

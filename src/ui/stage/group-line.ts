@@ -11,7 +11,7 @@ export const DASHES = 3
 /** Where processes and machines are drawn. */
 export function chipBoxes(scene: Scene): Map<string, Box> {
   const boxes = new Map<string, Box>()
-  for (const { stop, mark, box } of scene.things)
+  for (const { stop, mark, box } of scene.tracedObjects)
     if (stop === 'process' || stop === 'host') boxes.set(mark.entity, box)
   return boxes
 }
@@ -37,9 +37,12 @@ export function around(boxes: readonly Box[], pad: number): Box {
 }
 
 /** Processes that are not in it. */
-export function strangers({ things, input }: Scene, { members }: StageGroup): readonly Box[] {
+export function strangers(
+  { tracedObjects, input }: Scene,
+  { members }: StageGroup,
+): readonly Box[] {
   const names = new Set(members.map((process) => input.trace.nameOf(process)))
-  return things.flatMap(({ stop, mark, box }) =>
+  return tracedObjects.flatMap(({ stop, mark, box }) =>
     stop === 'process' && !names.has(mark.entity) ? [box] : [],
   )
 }

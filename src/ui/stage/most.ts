@@ -3,7 +3,7 @@ import type { StageHost } from '../../analysis/stage/stage-model.ts'
 import type { Scene } from './scene.ts'
 
 /**
- * Of two futures the greater of each: a machine that is the same in both stands in the same card, though more will come to
+ * Of two runs the greater of each: a machine that is the same in both stands in the same card, though more will come to
  * run on it in one of them.
  */
 export function mostOf(scene: Scene, { name, most }: StageHost): StageHost['most'] {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { firstReply } from '../../systems/groups/scenarios/first-reply/document.ts'
 import { replyImplosion } from '../../systems/groups/scenarios/reply-implosion/document.ts'
@@ -25,13 +25,13 @@ const projector: Sizes = {
   width: (text) => text.length * 9,
 }
 
-function thingsAt(document: ScenarioDocument, time: number, w: number, h: number, sizes: Sizes) {
-  const tuple = defaultTuple(document)
-  const run = { tuple, ...trial(document, tuple) }
+function objectsAt(document: ScenarioDocument, time: number, w: number, h: number, sizes: Sizes) {
+  const inputs = defaultInputs(document)
+  const run = { inputs, ...trial(document, inputs) }
   const cursor = { time, ordinal: 0 }
   const nothing = { other: null, selection: null, hover: null, playing: false }
   const state = { ...nothing, run, cursor, document }
-  return { run, things: pictureOf(state, w, h, sizes, [0, 0]).things }
+  return { run, tracedObjects: pictureOf(state, w, h, sizes, [0, 0]).tracedObjects }
 }
 
 test.each([
@@ -42,9 +42,9 @@ test.each([
   [432, 280, usual],
   [880, 360, projector],
 ])('of seventeen machines each shows its process: %i by %i', (w, h, sizes) => {
-  const { run, things } = thingsAt(replyImplosion, 4_200_000, w, h, sizes)
+  const { run, tracedObjects } = objectsAt(replyImplosion, 4_200_000, w, h, sizes)
   const { trace } = run
-  const shown = new Set(things.map(({ mark }) => mark.entity))
+  const shown = new Set(tracedObjects.map(({ mark }) => mark.entity))
   const missing = run.setup.hosts.filter(
     ({ entity }) =>
       !trace
@@ -62,8 +62,8 @@ test.each([
 ])(
   'the counter that each replica keeps can be seen without selecting it: %i by %i',
   (w, h, sizes) => {
-    const { things } = thingsAt(firstReply, 39_000_000, w, h, sizes)
-    const counters = things.filter(({ says }) => says.startsWith('counter on S'))
+    const { tracedObjects } = objectsAt(firstReply, 39_000_000, w, h, sizes)
+    const counters = tracedObjects.filter(({ says }) => says.startsWith('counter on S'))
     expect(counters).toHaveLength(5)
   },
 )

@@ -200,7 +200,7 @@ function formOf(frame: Box, unit: number, hosts: readonly RoomHost[]): Form {
   const { width } = rowOf(frame, unit, Math.ceil(n / 2), false)
   if (n <= 8 && width >= 172 * unit && isHigh('card', 2)) return { form: 'card', oneSided: false }
   if (width >= 62 * unit && isHigh('compact', 2)) return { form: 'compact', oneSided: false }
-  // Two futures share the width and the height of one: a single row still says more than marks.
+  // Two runs share the width and the height of one: a single row still says more than marks.
   const row = rowOf(frame, unit, n, true)
   return row.width >= 62 * unit && isHigh('compact', 1) ? { form: 'compact', oneSided: true } : taps
 }

@@ -3,14 +3,13 @@
 import { metresWords } from '../../analysis/numbers.ts'
 import type { StageHost, StageModel } from '../../analysis/stage/stage-model.ts'
 import type { RunSetup } from '../../trace/setup.ts'
-import { cutWords } from './cut-words.ts'
 import { joinBranches } from './draw-branch.ts'
 import {
   type CableDrawing,
   cableNodes,
-  cutNodes,
   frontNodes,
   overlapNodes,
+  partitionNodes,
   repeaterNodes,
   starNodes,
   waveNodes,
@@ -22,6 +21,7 @@ import { drawInterface, placeMetre } from './draw-interface.ts'
 import { drawStationBox } from './draw-station.ts'
 import { drawTaps } from './draw-tap.ts'
 import { mostOf } from './most.ts'
+import { partitionWords } from './partition-words.ts'
 import { type CardPlace, layOut, type Room } from './room-layout.ts'
 import { f, group, path, type Scene, sign, words } from './scene.ts'
 import type { Sizes } from './sizes.ts'
@@ -56,7 +56,7 @@ let last: {
 
 function roomOf(scene: Scene, model: StageModel, setup: RunSetup): Room {
   const { frame, sizes, trace, beside } = scene.input
-  // Of two futures the other one has a say.
+  // Of two runs the other one has a say.
   if (beside) return findRoom(scene, model, setup)
   const key = [trace.length, model.hosts.length, frame.x, frame.y, frame.w, frame.h].join()
   if (last?.sizes !== sizes || last.setup !== setup || last.key !== key)
@@ -122,9 +122,11 @@ function drawCaption(scene: Scene, model: StageModel, setup: RunSetup, isAlone: 
   const kernels = setup.hosts.filter(({ station }) => !station)
   const processors = [...new Set(kernels.map(({ processorLabel }) => processorLabel))].join('; ')
   // Among many machines there is no room for words beside a cut.
-  const cuts = model.cuts.map((metre) => `; ${cutWords(metre, model.hosts)[0]}`).join('')
+  const partitions = model.partitions
+    .map((metre) => `; ${partitionWords(metre, model.hosts)[0]}`)
+    .join('')
   const coax = `${setup.cable.label}, ${metresWords(setup.cable.metres)} of coax`
-  const wire = `${coax}${cuts}.`
+  const wire = `${coax}${partitions}.`
   const full = isAlone ? `${processors}.` : processors ? `${wire} ${processors}.` : wire
   const fits = (text: string): boolean => scene.width(text, 'note') < frame.w - 48 * u
   const text = (isAlone ? [full] : [full, wire, `${coax}.`]).find(fits)
@@ -157,12 +159,12 @@ export function addCable(
   box: { x: number; y: number; w: number; h: number },
 ): void {
   const says =
-    model.cuts.length > 0
-      ? `The cable, ${model.cuts.map((metre) => cutWords(metre, model.hosts)[0]).join('; ')}`
+    model.partitions.length > 0
+      ? `The cable, ${model.partitions.map((metre) => partitionWords(metre, model.hosts)[0]).join('; ')}`
       : `The cable, ${metresWords(setup.cable.metres)}`
   scene.add(
     'cable',
-    scene.thing(setup.cable.entity, 'cable', says, box, 4, [
+    scene.tracedObject(setup.cable.entity, 'cable', says, box, 4, [
       group('lying', { transform }, ...cableNodes(drawing)),
     ]),
   )
@@ -176,12 +178,15 @@ export function addCable(
       : { x: box.x + from, y: box.y, w: long, h: box.h }
     const band = group('lying', { transform }, ...waveNodes(drawing, wave, model.time))
     const sentence = `${wave.title}. ${wave.detail}`
-    scene.add('waves', scene.thing(wave.frame, 'wave', sentence, span, 3, [band]))
+    scene.add('waves', scene.tracedObject(wave.frame, 'wave', sentence, span, 3, [band]))
     scene.add('fronts', group(`${wave.open}`, { transform }, ...frontNodes(drawing, wave)))
   }
   const repeaters = repeaterNodes(drawing, setup.cable.repeaters ?? [])
   scene.add('breaks', group('repeaters', { transform }, ...repeaters))
-  scene.add('breaks', group('cuts', { transform }, ...cutNodes(drawing, model.cuts, model.hosts)))
+  scene.add(
+    'breaks',
+    group('cuts', { transform }, ...partitionNodes(drawing, model.partitions, model.hosts)),
+  )
   scene.add('waves', group('overlaps', { transform }, ...overlapNodes(drawing, model.waves)))
   scene.add('fronts', group('stars', { transform }, ...starNodes(drawing, model)))
   for (const loss of model.lostOnWire) {
@@ -191,7 +196,15 @@ export function addCable(
       ? { x: box.x + box.w / 2 - size / 2, y: box.y + along, w: size, h: size }
       : { x: box.x + along, y: box.y + box.h / 2 - size / 2, w: size, h: size }
     const cross = sign('cross', 'e-drop', spot.x, spot.y, size)
-    const node = scene.thing(loss.frame, 'wave', loss.says, spot, size / 2, [cross], loss.record)
+    const node = scene.tracedObject(
+      loss.frame,
+      'wave',
+      loss.says,
+      spot,
+      size / 2,
+      [cross],
+      loss.record,
+    )
     scene.add('losses', node)
   }
 }

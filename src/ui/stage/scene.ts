@@ -19,7 +19,7 @@ export interface Spot extends Box {
   readonly others?: readonly Box[]
 }
 
-export interface Thing {
+export interface TracedObject {
   readonly key: string
   readonly mark: Mark
   readonly stop: Stop
@@ -32,8 +32,8 @@ export interface SceneInput {
   readonly trace: Trace
   readonly sizes: Sizes
   readonly frame: Box
-  readonly future: 1 | 2 | null
-  /** The other future at the same instant: what both have must stand in the same place. */
+  readonly comparedRun: 1 | 2 | null
+  /** The other run at the same instant: what both have must stand in the same place. */
   readonly beside?: StageModel | null
   /** The last record before the reader's last step: later changes are new to them. */
   readonly since: RecordIndex
@@ -49,11 +49,11 @@ const LABEL_MARGIN = 8
 export class Scene {
   readonly input: SceneInput
   readonly places: LabelPlaces
-  readonly things: Thing[] = []
+  readonly tracedObjects: TracedObject[] = []
   /** What is drawn on the canvas behind. */
   readonly racks: RackLook[] = []
   private readonly layers = new Map<string, SvgNode[]>()
-  private readonly byEntity = new Map<EntityId, Thing>()
+  private readonly byEntity = new Map<EntityId, TracedObject>()
   private readonly keys = new Set<string>()
 
   constructor(input: SceneInput) {
@@ -82,7 +82,7 @@ export class Scene {
   }
 
   /** A group that can be pointed at, focused and selected; `says` is its name in words. */
-  thing(
+  tracedObject(
     entity: EntityId,
     stop: Stop,
     says: string,
@@ -91,40 +91,40 @@ export class Scene {
     children: readonly SvgNode[],
     record?: RecordIndex,
   ): SvgNode {
-    const { trace, future } = this.input
+    const { trace, comparedRun } = this.input
     const name = trace.nameOf(entity)
-    let key = `${future ?? ''}:${stop}:${name}${record === undefined ? '' : `#${record}`}`
+    let key = `${comparedRun ?? ''}:${stop}:${name}${record === undefined ? '' : `#${record}`}`
     while (this.keys.has(key)) key += '+'
     this.keys.add(key)
     const mark: Mark = {
       entity: name,
       ...(record === undefined ? {} : { record }),
-      ...(future ? { future } : {}),
+      ...(comparedRun ? { comparedRun } : {}),
     }
-    const thing: Thing = { key, mark, stop, says, box, corner }
-    this.things.push(thing)
-    if (!this.byEntity.has(entity) || stop === 'wave') this.byEntity.set(entity, thing)
+    const tracedObject: TracedObject = { key, mark, stop, says, box, corner }
+    this.tracedObjects.push(tracedObject)
+    if (!this.byEntity.has(entity) || stop === 'wave') this.byEntity.set(entity, tracedObject)
     return group(key, { class: 'thing', 'data-key': key }, ...children)
   }
 
   /** As `thing` gave it to an earlier picture of the same things. */
-  again(thing: Thing, entity: EntityId): void {
-    this.keys.add(thing.key)
-    this.things.push(thing)
-    if (!this.byEntity.has(entity)) this.byEntity.set(entity, thing)
+  again(tracedObject: TracedObject, entity: EntityId): void {
+    this.keys.add(tracedObject.key)
+    this.tracedObjects.push(tracedObject)
+    if (!this.byEntity.has(entity)) this.byEntity.set(entity, tracedObject)
   }
 
   /** The drawn thing that a mark means: itself, or the nearest thing above it that is drawn. */
-  find(mark: Mark | null): Thing | undefined {
-    const { trace, future } = this.input
-    if (!mark || (mark.future ?? 1) !== (future ?? 1)) return undefined
-    const exact = this.things.find(
+  find(mark: Mark | null): TracedObject | undefined {
+    const { trace, comparedRun } = this.input
+    if (!mark || (mark.comparedRun ?? 1) !== (comparedRun ?? 1)) return undefined
+    const exact = this.tracedObjects.find(
       ({ mark: own }) => own.record !== undefined && own.record === mark.record,
     )
     if (exact) return exact
     for (let at = trace.find(mark.entity); at !== NONE; at = trace.parentOf(at)) {
-      const thing = this.byEntity.get(at)
-      if (thing) return thing
+      const tracedObject = this.byEntity.get(at)
+      if (tracedObject) return tracedObject
     }
     return undefined
   }

@@ -1,15 +1,24 @@
-/** The whole stage at an instant as a picture: one future, or two beside one another. */
+/** The whole stage at an instant as a picture: one run, or two beside one another. */
 import { blockSays, type Rack } from '../../analysis/disks/rack.ts'
 import { stageAt } from '../../analysis/stage/stage-at.ts'
 import type { StageModel } from '../../analysis/stage/stage-model.ts'
-import type { Switch } from '../../document/document.ts'
+import type { Parameter } from '../../document/document.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import type { Mark, RunView, Store } from '../store/app-state.ts'
+import { comparedRunTitle } from './compared-run-title.ts'
 import type { RackLook } from './draw-cell.ts'
-import { futureTitle } from './future-title.ts'
 import type { Box } from './label-places.ts'
 import { drawRoom, liesAnyhow } from './room-scene.ts'
-import { group, path, rect, Scene, type SceneInput, STOPS, type Thing, words } from './scene.ts'
+import {
+  group,
+  path,
+  rect,
+  Scene,
+  type SceneInput,
+  STOPS,
+  type TracedObject,
+  words,
+} from './scene.ts'
 import type { Sizes } from './sizes.ts'
 import type { SvgNode } from './svg-patch.ts'
 import { drawUpright } from './upright-scene.ts'
@@ -20,7 +29,7 @@ const NARROW = 720
 export interface StagePicture {
   readonly nodes: readonly SvgNode[]
   /** Everything that can be pointed at, in the order of the stops. */
-  readonly things: readonly Thing[]
+  readonly tracedObjects: readonly TracedObject[]
   readonly says: string
   /** For the canvas behind. */
   readonly racks: readonly RackLook[]
@@ -40,12 +49,13 @@ export function pictureOf(
 ): StagePicture {
   const whole = { x: 0, y: 0, w: width, h: height }
   const { run, other } = state
-  if (!run || width < 40 || height < 40) return { nodes: [], things: [], says: 'Stage', racks: [] }
+  if (!run || width < 40 || height < 40)
+    return { nodes: [], tracedObjects: [], says: 'Stage', racks: [] }
   const model = modelOf(state, run)
   if (!other) {
-    const its = { run, model, beside: null, frame: whole, future: null, since: since[0] }
-    const future = half(state, sizes, its)
-    return { ...future, things: inOrder(future.things) }
+    const its = { run, model, beside: null, frame: whole, comparedRun: null, since: since[0] }
+    const comparedRun = half(state, sizes, its)
+    return { ...comparedRun, tracedObjects: inOrder(comparedRun.tracedObjects) }
   }
   const upright = width < NARROW * sizes.unit
   const boxes = halves(whole, upright)
@@ -53,8 +63,8 @@ export function pictureOf(
   const its = { run, model, frame: below(boxes[0], head), since: since[0] }
   const beside = modelOf(state, other)
   const others = { run: other, model: beside, frame: below(boxes[1], head), since: since[1] }
-  const one = half(state, sizes, { ...its, beside, future: 1 }, upright)
-  const two = half(state, sizes, { ...others, beside: model, future: 2 }, upright)
+  const one = half(state, sizes, { ...its, beside, comparedRun: 1 }, upright)
+  const two = half(state, sizes, { ...others, beside: model, comparedRun: 2 }, upright)
   const [x, y] = upright ? [0, height / 2] : [width / 2, 0]
   const line = upright ? `M0 ${y}H${width}` : `M${x} 0V${height}`
   const titles = boxes.map((box, i) =>
@@ -67,7 +77,7 @@ export function pictureOf(
       group('future 1', { role: 'group', 'aria-label': 'Future 1' }, ...one.nodes),
       group('future 2', { role: 'group', 'aria-label': 'Future 2' }, ...two.nodes),
     ],
-    things: [...inOrder(one.things), ...inOrder(two.things)],
+    tracedObjects: [...inOrder(one.tracedObjects), ...inOrder(two.tracedObjects)],
     says: `Two runs. 1: ${one.says} 2: ${two.says}`,
     racks: [...one.racks, ...two.racks],
   }
@@ -77,7 +87,7 @@ function modelOf({ cursor }: Shown, run: RunView): StageModel {
   return stageAt(run, run.trace.prefix(cursor), cursor.time)
 }
 
-interface Half extends Pick<SceneInput, 'frame' | 'future' | 'since' | 'beside'> {
+interface Half extends Pick<SceneInput, 'frame' | 'comparedRun' | 'since' | 'beside'> {
   readonly run: RunView
   readonly model: StageModel
 }
@@ -95,20 +105,20 @@ function half(
   else drawRoom(scene, model, setup)
   addRing(scene, state.hover, 'ring hovered', 'hover')
   addRing(scene, state.selection, 'ring', 'selection')
-  const { things, racks } = scene
-  return { nodes: scene.nodes(), things, says: summary(model), racks }
+  const { tracedObjects, racks } = scene
+  return { nodes: scene.nodes(), tracedObjects, says: summary(model), racks }
 }
 
 /** A ring with a gap round what a mark means: a gap in the ground's colour, then the ring. */
 function addRing(scene: Scene, mark: Mark | null, className: string, key: string): void {
-  const thing = scene.find(mark)
-  if (!thing) return
+  const object = scene.find(mark)
+  if (!object) return
   const by = 4 * scene.unit
-  const layer = thing.stop === 'host' ? 'host-rings' : 'rings'
+  const layer = object.stop === 'host' ? 'host-rings' : 'rings'
   const around = ({ x, y, w, h }: Box) => ({ x: x - by, y: y - by, w: w + 2 * by, h: h + 2 * by })
-  scene.add(layer, rect(key, className, around(thing.box), thing.corner + by))
-  thing.box.others?.forEach((other, i) => {
-    scene.add(layer, rect(`${key} ${i + 2}`, className, around(other), thing.corner + by))
+  scene.add(layer, rect(key, className, around(object.box), object.corner + by))
+  object.box.others?.forEach((other, i) => {
+    scene.add(layer, rect(`${key} ${i + 2}`, className, around(other), object.corner + by))
   })
 }
 
@@ -117,11 +127,11 @@ function title(
   [run, beside]: readonly [RunView, RunView],
   i: number,
   sizes: Sizes,
-  switches: readonly Switch[] = [],
+  parameters: readonly Parameter[] = [],
 ): SvgNode {
   const u = sizes.unit
   const [x, y] = [box.x + 36 * u, box.y + 27 * u]
-  const text = futureTitle(run, beside, switches).find(
+  const text = comparedRunTitle(run, beside, parameters).find(
     (candidate) => sizes.width(candidate, 'name') < box.w - 80 * u,
   )
   const disc: SvgNode = {
@@ -155,8 +165,10 @@ function below(box: Box, head: number): Box {
   return { ...box, y: box.y + head, h: box.h - head }
 }
 
-function inOrder(things: readonly Thing[]): Thing[] {
-  return [...things].sort((one, other) => STOPS.indexOf(one.stop) - STOPS.indexOf(other.stop))
+function inOrder(tracedObjects: readonly TracedObject[]): TracedObject[] {
+  return [...tracedObjects].sort(
+    (one, other) => STOPS.indexOf(one.stop) - STOPS.indexOf(other.stop),
+  )
 }
 
 function badBlocks(rack: Rack | null): string[] {

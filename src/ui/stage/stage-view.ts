@@ -12,7 +12,7 @@ import type { RunView, Store } from '../store/app-state.ts'
 import { keepingUp } from '../taking-in.ts'
 import { watchPixelRatio } from '../theme/watch-style.ts'
 import { CellCanvas } from './cell-canvas.ts'
-import type { Thing } from './scene.ts'
+import type { TracedObject } from './scene.ts'
 import { readSizes, type Sizes } from './sizes.ts'
 import { pictureOf } from './stage-picture.ts'
 import { Picture, type SvgNode } from './svg-patch.ts'
@@ -42,7 +42,7 @@ export class StageView {
   private theme = ''
   private width = 0
   private height = 0
-  private things = new Map<string, Thing>()
+  private tracedObjects = new Map<string, TracedObject>()
   private order: readonly string[] = []
   /** The one thing that Tab stops at. */
   private rover = ''
@@ -108,16 +108,18 @@ export class StageView {
       this.steps[0].since(state, state.run),
       this.steps[1].since(state, state.other),
     ] as const
-    const { nodes, things, says, racks } = pictureOf(
+    const { nodes, tracedObjects, says, racks } = pictureOf(
       state,
       this.width,
       this.height,
       this.sizes,
       since,
     )
-    this.things = new Map(things.map((thing) => [thing.key, thing]))
-    this.order = things.map(({ key }) => key)
-    if (!this.things.has(this.rover)) this.rover = this.order[0] ?? ''
+    this.tracedObjects = new Map(
+      tracedObjects.map((tracedObject) => [tracedObject.key, tracedObject]),
+    )
+    this.order = tracedObjects.map(({ key }) => key)
+    if (!this.tracedObjects.has(this.rover)) this.rover = this.order[0] ?? ''
     const selected = state.selection?.entity
     this.picture.show(
       { viewBox: `0 0 ${this.width} ${this.height}`, role: 'group', 'aria-label': says },
@@ -129,18 +131,18 @@ export class StageView {
   /** Things get their place among the stops and their words; this is all that assistive technology sees. */
   private named(node: SvgNode, selected: string | undefined): SvgNode {
     const key = node.attributes['data-key']
-    const thing = typeof key === 'string' ? this.things.get(key) : undefined
+    const tracedObject = typeof key === 'string' ? this.tracedObjects.get(key) : undefined
     const its = node.children
     const children = its?.map((child) => this.named(child, selected))
     // Most are in no thing, and stay what they are.
     const isSame = its?.every((child, i) => child === children?.[i]) ?? true
-    if (!thing) return isSame || !children ? node : { ...node, children }
+    if (!tracedObject) return isSame || !children ? node : { ...node, children }
     const attributes = {
       ...node.attributes,
       role: 'button',
-      'aria-label': thing.says,
-      'aria-pressed': thing.mark.entity === selected ? 'true' : 'false',
-      tabindex: thing.key === this.rover ? 0 : -1,
+      'aria-label': tracedObject.says,
+      'aria-pressed': tracedObject.mark.entity === selected ? 'true' : 'false',
+      tabindex: tracedObject.key === this.rover ? 0 : -1,
     }
     const before = this.last.get(node)
     if (isSame && before && isAlike(before.attributes, attributes)) return before
@@ -151,9 +153,9 @@ export class StageView {
     return named
   }
 
-  private thingOf(event: Event): Thing | undefined {
+  private objectOf(event: Event): TracedObject | undefined {
     const target = event.target instanceof Element ? event.target.closest('[data-key]') : null
-    return this.things.get(target?.getAttribute('data-key') ?? '')
+    return this.tracedObjects.get(target?.getAttribute('data-key') ?? '')
   }
 
   private listen(): () => void {
@@ -161,18 +163,18 @@ export class StageView {
     const { signal } = stop
     const { svg } = this
     const actions = (): Store => this.store.getState()
-    svg.addEventListener('click', (event) => this.choose(this.thingOf(event)), { signal })
-    svg.addEventListener('pointerover', (event) => this.hover(this.thingOf(event)), { signal })
+    svg.addEventListener('click', (event) => this.choose(this.objectOf(event)), { signal })
+    svg.addEventListener('pointerover', (event) => this.hover(this.objectOf(event)), { signal })
     svg.addEventListener('pointerleave', () => this.hover(undefined), { signal })
-    svg.addEventListener('focusin', (event) => this.rove(this.thingOf(event)), { signal })
+    svg.addEventListener('focusin', (event) => this.rove(this.objectOf(event)), { signal })
     svg.addEventListener('keydown', (event) => this.key(event), { signal })
     svg.addEventListener(
       'contextmenu',
       (event) => {
-        const thing = this.thingOf(event)
-        if (!thing) return
+        const tracedObject = this.objectOf(event)
+        if (!tracedObject) return
         event.preventDefault()
-        actions().select(thing.mark)
+        actions().select(tracedObject.mark)
         actions().show('what-if')
       },
       { signal },
@@ -180,41 +182,41 @@ export class StageView {
     return () => stop.abort()
   }
 
-  private choose(thing: Thing | undefined): void {
+  private choose(tracedObject: TracedObject | undefined): void {
     const { select } = this.store.getState()
-    select(thing ? thing.mark : null)
-    if (thing) this.rover = thing.key
+    select(tracedObject ? tracedObject.mark : null)
+    if (tracedObject) this.rover = tracedObject.key
   }
 
-  private hover(thing: Thing | undefined): void {
+  private hover(tracedObject: TracedObject | undefined): void {
     const { hover, setHover } = this.store.getState()
-    const mark = thing?.mark ?? null
+    const mark = tracedObject?.mark ?? null
     const same =
       hover?.entity === mark?.entity &&
       hover?.record === mark?.record &&
-      hover?.future === mark?.future
+      hover?.comparedRun === mark?.comparedRun
     if (!same) setHover(mark)
   }
 
-  private rove(thing: Thing | undefined): void {
-    if (!thing || thing.key === this.rover) return
-    this.rover = thing.key
+  private rove(tracedObject: TracedObject | undefined): void {
+    if (!tracedObject || tracedObject.key === this.rover) return
+    this.rover = tracedObject.key
     invalidate()
   }
 
   private key(event: KeyboardEvent): void {
-    const thing = this.thingOf(event)
-    if (!thing || event.altKey || event.ctrlKey || event.metaKey) return
-    if (event.key === 'Enter') this.choose(thing)
+    const tracedObject = this.objectOf(event)
+    if (!tracedObject || event.altKey || event.ctrlKey || event.metaKey) return
+    if (event.key === 'Enter') this.choose(tracedObject)
     else if (event.key === 'ArrowDown' || event.key === 'ArrowUp')
-      this.move(thing, event.key === 'ArrowDown' ? 1 : -1)
+      this.move(tracedObject, event.key === 'ArrowDown' ? 1 : -1)
     else return
     event.preventDefault()
     event.stopPropagation()
   }
 
-  private move(thing: Thing, by: 1 | -1): void {
-    const at = this.order.indexOf(thing.key) + by
+  private move(tracedObject: TracedObject, by: 1 | -1): void {
+    const at = this.order.indexOf(tracedObject.key) + by
     const key = this.order[Math.max(0, Math.min(at, this.order.length - 1))]
     if (key === undefined) return
     for (const element of this.svg.querySelectorAll<SVGElement>('[data-key]'))

@@ -18,7 +18,9 @@ export function TopologyStage(): ReactElement {
         runs={runs}
         step={{ to: cursor, figure: 'topology' }}
         selection={selection}
-        onPick={({ entity, future }) => select({ entity, ...(future === 2 ? { future } : {}) })}
+        onPick={({ entity, comparedRun }) =>
+          select({ entity, ...(comparedRun === 2 ? { comparedRun } : {}) })
+        }
       />
     </section>
   )

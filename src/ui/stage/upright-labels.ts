@@ -1,7 +1,7 @@
 /** Words about a cable that stands up, where there is room between the rows. */
 import type { StageModel, StageWave } from '../../analysis/stage/stage-model.ts'
-import { cutWords, tapsBeside } from './cut-words.ts'
 import type { Box } from './label-places.ts'
+import { partitionWords, tapsBeside } from './partition-words.ts'
 import { type Scene, words } from './scene.ts'
 
 /** Of the size of small letters. */
@@ -9,8 +9,8 @@ const LINE = 1.45
 
 /** Where it is cut, and what the first signal is. `at` gives the height of a metre, px. */
 export function labelUpright(scene: Scene, model: StageModel, at: (metre: number) => number): void {
-  for (const metre of model.cuts) {
-    const [text] = cutWords(metre, model.hosts)
+  for (const metre of model.partitions) {
+    const [text] = partitionWords(metre, model.hosts)
     const place = placeNear(scene, at(midway(metre, model)), scene.width(text, 'note', true), 1)
     if (place)
       scene.add(

@@ -156,7 +156,7 @@ function drawHostBox(scene: Scene, host: StageHost, box: Box): void {
   if (!host.on) parts.push(sign('bolt', 'e-crash', signX, middle - 9 * u, 18 * u))
   else if (host.cpu)
     parts.push(sign('cpu', 'cpu', signX, middle - 7 * u, 14 * u, `cpu-${host.cpu.owner}`))
-  scene.add('cards', scene.thing(host.entity, 'host', hostWords(host), box, 4 * u, parts))
+  scene.add('cards', scene.tracedObject(host.entity, 'host', hostWords(host), box, 4 * u, parts))
 }
 
 function inset(box: Box, by: number): Box {
@@ -193,7 +193,7 @@ function drawRow(scene: Scene, row: Row): void {
     parts.push(sign('bolt', 'e-crash', row.chipsX - 26 * u, base - 14 * u, 18 * u))
   scene.add(
     'cards',
-    scene.thing(host.entity, 'host', hostWords(host), ringBox(box, u), 6 * u, parts),
+    scene.tracedObject(host.entity, 'host', hostWords(host), ringBox(box, u), 6 * u, parts),
   )
   if (!showName) return
   const isTaken = drawBranch(scene, row, nameX, base, tall)
@@ -271,7 +271,7 @@ function drawState(
       host.loss && nic.word === 'quiet' ? 'lost' : nic.word,
     )
     const says = `${host.name}'s interface, ${nic.word}, ${nic.used} of ${nic.total} buffers in use`
-    const node = scene.thing(nic.entity, 'interface', says, box, 5 * u, [
+    const node = scene.tracedObject(nic.entity, 'interface', says, box, 5 * u, [
       rect('hit', 'tap-ground', box),
       word,
     ])
@@ -302,7 +302,7 @@ function drawRowTimer(
       : { x: end - 18 * u, y: y - 8 * u, w: 16 * u, h: 16 * u }
     const parts = [sign('cross', 'e-drop', cross.x, cross.y, cross.w)]
     const { frame, says, record } = host.loss
-    scene.add('losses', scene.thing(frame, 'wave', says, cross, 8 * u, parts, record))
+    scene.add('losses', scene.tracedObject(frame, 'wave', says, cross, 8 * u, parts, record))
     if (!tall) return
   }
   const timer = host.timers[0]
@@ -315,7 +315,7 @@ function drawRowTimer(
     parts.push(words('left', 't-note2 i-timer b num', x + 24 * u, y + scene.drop('note'), text))
   const says = `Timer on ${host.name}, ${named}, of ${duration(timer.duration)}`
   const box = { x, y: y - 10 * u, w: tall ? end - x : 20 * u, h: 20 * u }
-  scene.add('interfaces', scene.thing(timer.entity, 'part', says, box, 10 * u, parts))
+  scene.add('interfaces', scene.tracedObject(timer.entity, 'part', says, box, 10 * u, parts))
 }
 
 function drawLead(scene: Scene, { host, box }: Row, { tap, cableX }: Joint): void {

@@ -1,8 +1,8 @@
 import { metresWords } from '../../analysis/numbers.ts'
 import type { StageModel, StageWave } from '../../analysis/stage/stage-model.ts'
 import type { CableSetup } from '../../trace/setup.ts'
-import { cutWords } from './cut-words.ts'
 import type { Box } from './label-places.ts'
+import { partitionWords } from './partition-words.ts'
 import type { Room } from './room-layout.ts'
 import { type Scene, words } from './scene.ts'
 
@@ -22,8 +22,8 @@ export function labelWaves(
     const box = placeBeside(scene, room, at(meet.metre), w, 15 * u)
     if (box) scene.add('labels', words(meet.key, 't-lab i-loss', box.x, box.y + 12 * u, text))
   }
-  for (const metre of model.cuts)
-    for (const text of cutWords(metre, model.hosts)) {
+  for (const metre of model.partitions)
+    for (const text of partitionWords(metre, model.hosts)) {
       const box = placeFront(scene, room, at(metre), scene.width(text, 'note', true) + 8 * u)
       if (!box) continue
       const [x, y] = [box.x + box.w / 2, box.y + 11 * u]

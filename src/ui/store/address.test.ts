@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { StoreApi } from 'zustand/vanilla'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { CARRIER } from '../../share/carrier.ts'
 import { makefileOf, withMakefile } from '../../systems/make/intake/own-makefile.ts'
@@ -24,7 +24,7 @@ let store: StoreApi<Store>
 let written: string[]
 function open(authored: boolean): void {
   new Address(store, fixtureDocument).start()
-  store.getState().openRun({ document, authored, tuple: defaultTuple(document) })
+  store.getState().openRun({ document, authored, inputs: defaultInputs(document) })
   vi.advanceTimersByTime(LONG_MS)
   written = []
 }
@@ -103,19 +103,19 @@ test('that of one’s own file waits until the run rests, for its link holds the
 test('what is done while it plays is a step, and Back leads to the instant at which it was done', () => {
   open(true)
   playTo(1000)
-  const { tuple } = store.getState()
+  const { inputs } = store.getState()
   const interventions = [{ time: 1000, action: 'crash', target: 'A' }]
-  store.setState({ tuple: tuple && { ...tuple, interventions } })
+  store.setState({ inputs: inputs && { ...inputs, interventions } })
   expect(written).toHaveLength(2)
 })
 
 test('a file just opened has its place in the history before what is done to it at once', () => {
   new Address(store, fixtureDocument).start()
-  const tuple = defaultTuple(document)
-  store.getState().openRun({ document, authored: true, tuple })
+  const inputs = defaultInputs(document)
+  store.getState().openRun({ document, authored: true, inputs })
   const opened = `/${linkOf(store.getState())}`
   const interventions = [{ time: 1000, action: 'crash', target: 'A' }]
-  store.setState({ tuple: { ...tuple, interventions } })
+  store.setState({ inputs: { ...inputs, interventions } })
   const done = `/${linkOf(store.getState())}`
   vi.advanceTimersByTime(LONG_MS)
   expect(written).toEqual([opened, done])
@@ -129,7 +129,7 @@ test('what is too large for a link is there again after a reload, and is a link 
   new Address(store, fixtureDocument).start()
   store
     .getState()
-    .openRun({ document: load.document, authored: true, tuple: defaultTuple(load.document) })
+    .openRun({ document: load.document, authored: true, inputs: defaultInputs(load.document) })
   vi.advanceTimersByTime(LONG_MS)
   expect(location.hash.length).toBeGreaterThan(16 * 1024)
   const opened = (): string | null => {
@@ -190,8 +190,8 @@ test('a link that loads slowly is not overwritten by the run that still plays', 
   const slow = fixtureDocument('message-exchange') as ScenarioDocument
   const loading = Promise.resolve(slow)
   new Address(store, () => loading).start()
-  store.getState().openRun({ document, tuple: defaultTuple(document) })
-  followLink(linkOf({ ...store.getState(), document: slow, tuple: defaultTuple(slow) }))
+  store.getState().openRun({ document, inputs: defaultInputs(document) })
+  followLink(linkOf({ ...store.getState(), document: slow, inputs: defaultInputs(slow) }))
   playTo(1000)
   await vi.advanceTimersByTimeAsync(0)
   expect(store.getState().document).toBe(slow)

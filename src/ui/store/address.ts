@@ -1,7 +1,7 @@
 /** Keeps the current link in the address bar. A new scenario, step or fault adds a history entry. */
 import type { StoreApi } from 'zustand/vanilla'
 import type { AppState, FindScenario, Store } from './app-state.ts'
-import { currentBeat } from './asking.ts'
+import { currentStep } from './asking.ts'
 import {
   EDITOR_LINK,
   labQueryIn,
@@ -71,7 +71,7 @@ export class Address {
   }
 
   private follow(state: Store, before: Store): void {
-    if (this.expected !== null && state.run?.summary && state.run.tuple === state.tuple)
+    if (this.expected !== null && state.run?.summary && state.run.inputs === state.inputs)
       this.hold(state)
     if (this.opening) return
     if (this.isDue && !state.playing) this.later()
@@ -85,8 +85,8 @@ export class Address {
       (state.approach === null && before.approach !== null) ||
       (!state.playing &&
         !before.playing &&
-        state.beats === before.beats &&
-        currentBeat(state) !== currentBeat(before))
+        state.storySteps === before.storySteps &&
+        currentStep(state) !== currentStep(before))
     if (!isPlace) return this.later()
     // Back returns to the last state of the place that is left.
     if (this.isPending) this.write('replace', before)
@@ -228,10 +228,10 @@ export class Address {
 /** Whether a fault was added or removed. */
 function isAct(state: AppState, before: AppState): boolean {
   return (
-    state.tuple !== null &&
-    before.tuple !== null &&
+    state.inputs !== null &&
+    before.inputs !== null &&
     state.document === before.document &&
-    state.tuple.interventions !== before.tuple.interventions
+    state.inputs.interventions !== before.inputs.interventions
   )
 }
 
@@ -242,7 +242,7 @@ function isOtherLink(state: AppState, before: AppState): boolean {
     'document',
     'annotation',
     'challenge',
-    'tuple',
+    'inputs',
     'cursor',
     'pinned',
     'selection',

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { trial } from '../../testing/trial.ts'
 import { finishDraft, startAnnotating } from './annotating.ts'
@@ -14,10 +14,10 @@ vi.spyOn(Runs.prototype, 'start').mockImplementation(() => {})
 function drafting(draft, interventions = [], id = 'two-phase-commit') {
   const store = createAppStore(libraryDocument)
   const document = libraryDocument(id)
-  const tuple = { ...defaultTuple(document), interventions }
+  const inputs = { ...defaultInputs(document), interventions }
   const annotation = { title: '', steps: [], takeaway: '', ...draft }
-  store.getState().openRun({ document, authored: false, tuple, annotation })
-  store.setState({ run: { tuple, ...trial(document, tuple) } })
+  store.getState().openRun({ document, authored: false, inputs, annotation })
+  store.setState({ run: { inputs, ...trial(document, inputs) } })
   return store
 }
 
@@ -57,7 +57,7 @@ test('students do not get the author’s solution, but Edit brings it back', asy
   expect(finishDraft(store)).toBe(true)
   expect(store.getState().annotation.run.interventions).toEqual([])
   await startAnnotating(store)
-  expect(store.getState().tuple.interventions).toEqual([crash])
+  expect(store.getState().inputs.interventions).toEqual([crash])
 })
 
 test.each([

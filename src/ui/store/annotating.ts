@@ -1,10 +1,11 @@
 /** Moves between a scenario, a teacher's draft on top of it, and the finished lesson or challenge. */
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../analysis/steps.ts'
+import { annotatedInputs } from '../../document/annotation.ts'
 import type { AnnotatedChallenge, Annotation } from '../../document/annotation-schema.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
-import { changedSwitches } from '../../document/switches.ts'
-import { type Intervention, isTyped } from '../../trace/tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { changedParameters } from '../../document/parameters.ts'
+import { type Intervention, isTyped } from '../../trace/run-inputs.ts'
 import { loadFailure } from '../load-failure.ts'
 import { loadOwnDocument } from '../parts.ts'
 import type { Store } from './app-state.ts'
@@ -30,15 +31,15 @@ export async function startAnnotating(store: StoreApi<Store>): Promise<void> {
   const state = store.getState()
   if (!reader) return state.say(loadFailure('The lesson editor'))
   const { document, authored } = state.base ?? state
-  const { tuple, cursor } = state.replay?.home ?? state
-  if (!document || !tuple) return
+  const { inputs, cursor } = state.replay?.home ?? state
+  if (!document || !inputs) return
   const { run, ...annotation } = state.annotation ?? EMPTY
   const interventions = state.annotation && trialFaults.get(state.annotation)
   state.openRun({
     document,
     authored,
     annotation,
-    tuple: { ...tuple, ...run, ...(interventions ? { interventions } : {}) },
+    inputs: { ...annotatedInputs(inputs, run), ...(interventions ? { interventions } : {}) },
     cursor,
     view: 'lesson',
   })
@@ -47,13 +48,13 @@ export async function startAnnotating(store: StoreApi<Store>): Promise<void> {
 /** Opens the draft as students will see it. False, with a notice, if it is incomplete. */
 export function finishDraft(store: StoreApi<Store>): boolean {
   const state = store.getState()
-  const { document, authored, tuple } = state
+  const { document, authored, inputs } = state
   const draft = draftOf(state)
-  if (!draft || !document || !tuple) return true
+  if (!draft || !document || !inputs) return true
   const run = {
-    switches: changedSwitches(document, tuple.switches),
-    seed: tuple.seed,
-    interventions: tuple.interventions.filter(
+    switches: changedParameters(document, inputs.parameters),
+    seed: inputs.seed,
+    interventions: inputs.interventions.filter(
       (what) => !draft.challenge || isGiven(draft.challenge, what),
     ),
   }
@@ -66,12 +67,12 @@ export function finishDraft(store: StoreApi<Store>): boolean {
   if (!result.ok) return refuse(result.sentence)
   const { source } = result
   const isStudentsRun =
-    state.run?.tuple === tuple && run.interventions.length === tuple.interventions.length
+    state.run?.inputs === inputs && run.interventions.length === inputs.interventions.length
   const problem = isStudentsRun && state.run && problemInRun(source.document, state.run)
   if (problem) return refuse(problem)
-  trialFaults.set(annotation, tuple.interventions)
+  trialFaults.set(annotation, inputs.interventions)
   const challenge = source.document.challenges?.[0]?.id ?? null
-  state.openRun({ ...source, challenge, tuple: defaultTuple(source.document) })
+  state.openRun({ ...source, challenge, inputs: defaultInputs(source.document) })
   return true
 }
 

@@ -4,18 +4,18 @@
  * frame scheduler (frame.ts).
  */
 import type { Annotation } from '../../document/annotation-schema.ts'
-import type { Beat, ScenarioDocument, Suggestion } from '../../document/document.ts'
+import type { ScenarioDocument, StoryStep, Suggestion } from '../../document/document.ts'
 import type { OwnLecture } from '../../share/lecture.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { Layer, RecordIndex } from '../../trace/record.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../trace/tuple.ts'
 import type { Theme } from '../theme/first-theme.ts'
 
 /** One run as the page has it: still growing until `summary` is there. */
 export interface RunView {
-  readonly tuple: RunTuple
+  readonly inputs: RunInputs
   readonly setup: RunSetup
   readonly trace: Trace
   readonly summary: RunSummary | null
@@ -30,7 +30,7 @@ export interface Mark {
   readonly entity: string
   readonly record?: RecordIndex
   /** Which of two compared runs; absent: the first. */
-  readonly future?: 1 | 2
+  readonly comparedRun?: 1 | 2
 }
 
 /** Playback that stops at a given instant. */
@@ -40,17 +40,17 @@ export interface Approach {
   readonly from: Cursor
   readonly to: Cursor
   /** The story step that it leads to, which is shown meanwhile. */
-  readonly beat: number | null
+  readonly storyStep: number | null
 }
 
 /** A revealed question whose answering run is on screen. */
 export interface Replay {
-  readonly beat: Beat
+  readonly storyStep: StoryStep
   /** The part that is played; known once the run has arrived. */
   readonly from?: Cursor
   readonly to?: Cursor
   /** Restored when the story continues. */
-  readonly home: Pick<AppState, 'tuple' | 'run' | 'beats' | 'cursor' | 'pinned'>
+  readonly home: Pick<AppState, 'inputs' | 'run' | 'storySteps' | 'cursor' | 'pinned'>
 }
 
 /** The events of the Lesson picture, evenly spaced: position n is just after the nth. */
@@ -96,20 +96,20 @@ export interface AppState {
   /** A teacher's own lecture, which decides what comes next. */
   readonly lecture: OwnLecture | null
   /** What is asked for: the run on the screen is the last one that arrived. */
-  readonly tuple: RunTuple | null
-  /** Why `tuple` cannot be run, in the scenario's own words. */
+  readonly inputs: RunInputs | null
+  /** Why `inputs` cannot be run, in the scenario's own words. */
   readonly refused: string | null
   /** The run on screen; `other` is the run that it is compared with. */
   readonly run: RunView | null
   readonly other: RunView | null
   /** The second run, while it is being simulated. */
-  readonly awaited: RunTuple | null
+  readonly awaited: RunInputs | null
   /** The run that Compare would show. */
   readonly apart: RunView | null
   /** Grows with every chunk, so that a view knows that its trace has. */
   readonly grown: number
   /** Where each story step begins; null if it does not occur in this run. */
-  readonly beats: readonly (Cursor | null)[]
+  readonly storySteps: readonly (Cursor | null)[]
   /** Whether the whole run has arrived and been searched for its steps. */
   readonly placed: boolean
   /** A link's instant has not been simulated yet, so its step is unknown. */
@@ -199,14 +199,14 @@ export type FindScenario = (id: string) => ScenarioDocument | Promise<ScenarioDo
 export interface Opening
   extends Source,
     Partial<Pick<AppState, 'annotation' | 'base' | 'challenge' | 'lecture' | 'pinned'>> {
-  readonly tuple: RunTuple
+  readonly inputs: RunInputs
   readonly cursor?: Cursor
   readonly selection?: Mark | null
   readonly layer?: Layer
   readonly pacing?: Pacing
   readonly wire?: boolean
   readonly view?: View
-  readonly compare?: Pick<RunTuple, 'switches' | 'interventions'> | null
+  readonly compare?: Pick<RunInputs, 'parameters' | 'interventions'> | null
 }
 
 export interface AppActions {
@@ -218,16 +218,16 @@ export interface AppActions {
   openEditor(): void
   openLecture(lecture: OwnLecture): Promise<void>
   /** Runs the scenario again with several changes at once. */
-  change(changes: Partial<RunTuple>): void
-  turn(key: string, value: SwitchValue): void
+  change(changes: Partial<RunInputs>): void
+  turn(key: string, value: ParameterValue): void
   intervene(what: Intervention): void
   takeOut(index: number): void
   /** Stops a run that is still being simulated. */
   cancelRun(): void
   seek(cursor: Cursor): void
   step(direction: 1 | -1): void
-  beat(direction: 1 | -1): void
-  goToBeat(index: number): void
+  storyStep(direction: 1 | -1): void
+  goToStep(index: number): void
   /** Previous or next event of the selected thing's machine. */
   stepLane(direction: 1 | -1): void
   toStart(): void

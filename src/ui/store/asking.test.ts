@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
-import { beatCursors } from '../../analysis/beats.ts'
 import { BEGIN } from '../../analysis/steps.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { toldStory } from '../../document/told.ts'
 import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
 import { trial } from '../../testing/trial.ts'
-import { written } from '../../trace/tuple.ts'
+import { written } from '../../trace/run-inputs.ts'
 import { isChangedHere, needsCompanion, runAnswer, storyOf } from './asking.ts'
 import { createAppStore } from './store.ts'
 
@@ -22,13 +22,13 @@ test('a run that did not come to its end is no answer', async () => {
   const question = document.predictions.find((each) => needsCompanion(document, each))
   if (!question) throw new Error('No question about another run.')
   const store = createAppStore(fixtureDocument, { view: 'details' })
-  const tuple = defaultTuple(document)
-  store.getState().openRun({ document, authored: false, tuple })
-  const run = { tuple, ...trial(document, tuple) }
-  const beats = beatCursors(run.trace, toldStory(document))
-  store.setState({ run, beats, placed: true })
-  const beat = storyOf(store.getState()).findIndex(({ ask }) => ask === question.id)
-  store.getState().seek(beats[beat] ?? BEGIN)
+  const inputs = defaultInputs(document)
+  store.getState().openRun({ document, authored: false, inputs })
+  const run = { inputs, ...trial(document, inputs) }
+  const storySteps = stepCursors(run.trace, toldStory(document))
+  store.setState({ run, storySteps, placed: true })
+  const step = storyOf(store.getState()).findIndex(({ ask }) => ask === question.id)
+  store.getState().seek(storySteps[step] ?? BEGIN)
   // There is no worker here, so that no run can be made.
   await vi.waitFor(() => expect(store.getState().companions[question.id]).toBe('broken-off'))
   expect(runAnswer(store.getState(), question)).toBeNull()
@@ -38,8 +38,8 @@ test('a run that did not come to its end is no answer', async () => {
 test('a run is changed from what the reader did on, if that found something', () => {
   const document = fixtureDocument('lost-reply') as ScenarioDocument
   const done = { time: 1000, action: 'crash', target: 'S' }
-  const tuple = { ...defaultTuple(document), interventions: [done] }
-  const run = { tuple, ...trial(document, tuple) }
+  const inputs = { ...defaultInputs(document), interventions: [done] }
+  const run = { inputs, ...trial(document, inputs) }
   const at = (time: number) => isChangedHere({ run, cursor: { time, ordinal: -1 } })
   expect([at(999), at(1000)]).toEqual([false, true])
   run.summary = { ...run.summary, didNotApply: [written(done)] }

@@ -1,14 +1,14 @@
 /** Predictions: when one opens, what is kept of it, what the run says. */
 import type { StoreApi } from 'zustand/vanilla'
-import { beatAt } from '../../analysis/beats.ts'
 import { answerOf, type RunAnswer } from '../../analysis/predictions.ts'
 import { compareCursors } from '../../analysis/steps.ts'
+import { storyStepAt } from '../../analysis/story-steps.ts'
 import type { Annotation } from '../../document/annotation-schema.ts'
-import type { Beat, Prediction, ScenarioDocument } from '../../document/document.ts'
-import { changedSwitches } from '../../document/switches.ts'
+import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
+import { changedParameters } from '../../document/parameters.ts'
 import { toldStory } from '../../document/told.ts'
 import type { Cursor } from '../../trace/cursor.ts'
-import { type Intervention, type RunTuple, written } from '../../trace/tuple.ts'
+import { type Intervention, type RunInputs, written } from '../../trace/run-inputs.ts'
 import type { Answer, AppState, Store } from './app-state.ts'
 
 export const isLesson = ({ view, presenting }: AppState): boolean => presenting || view === 'lesson'
@@ -21,52 +21,52 @@ export const draftOf = ({
 /** A draft or a challenge takes the story's place. */
 export const hasStory = (state: Partial<AppState>): boolean => !draftOf(state) && !state.challenge
 
-type Place = Pick<AppState, 'beats' | 'cursor'> &
+type Place = Pick<AppState, 'storySteps' | 'cursor'> &
   Partial<Pick<AppState, 'pinned' | 'approach' | 'document'>>
 
 /** The steps that occur in this run, in the order in which they are shown. */
-export function beatOrder({ beats, document }: Place): readonly number[] {
-  return beats
+export function stepOrder({ storySteps, document }: Place): readonly number[] {
+  return storySteps
     .flatMap((begin, i) => (begin ? [{ begin, i }] : []))
     .sort((a, b) => (document?.storyOrder === 'listed' ? 0 : compareCursors(a.begin, b.begin)))
     .map(({ i }) => i)
 }
 
-export function currentBeat(place: Place): number {
-  const { beats, cursor, pinned = 0, approach, document } = place
-  if (approach && approach.beat !== null) return approach.beat
-  const latest = beatAt(beats, cursor)
-  const [a, b] = [beats[pinned], beats[latest]]
+export function currentStep(place: Place): number {
+  const { storySteps, cursor, pinned = 0, approach, document } = place
+  if (approach && approach.storyStep !== null) return approach.storyStep
+  const latest = storyStepAt(storySteps, cursor)
+  const [a, b] = [storySteps[pinned], storySteps[latest]]
   const isPinned = a && b && compareCursors(a, b) === 0
   // Steps that go back in time start with the first listed, not with the earliest.
   const isAtStart = b && (compareCursors(cursor, b) < 0 || (cursor.time === 0 && !isPinned))
-  if (document?.storyOrder === 'listed' && isAtStart) return beatOrder(place)[0] ?? latest
+  if (document?.storyOrder === 'listed' && isAtStart) return stepOrder(place)[0] ?? latest
   return isPinned ? pinned : latest
 }
 
-export function adjacentBeat(place: Place, direction: 1 | -1): number | null {
-  const order = beatOrder(place)
-  return order[order.indexOf(currentBeat(place)) + direction] ?? null
+export function adjacentStep(place: Place, direction: 1 | -1): number | null {
+  const order = stepOrder(place)
+  return order[order.indexOf(currentStep(place)) + direction] ?? null
 }
 
 /** Whether the first step has been reached. */
 export function hasBegun(state: AppState): boolean {
-  if (state.replay || typeof state.approach?.beat === 'number') return true
-  const begin = state.beats[currentBeat(state)]
+  if (state.replay || typeof state.approach?.storyStep === 'number') return true
+  const begin = state.storySteps[currentStep(state)]
   return begin ? compareCursors(begin, state.cursor) <= 0 : state.placed
 }
 
 /** The step at the cursor. There is none after a user's fault: its text may have become false. */
-export function beatHere(state: AppState): Beat | undefined {
-  if (state.replay) return state.replay.beat
+export function stepHere(state: AppState): StoryStep | undefined {
+  if (state.replay) return state.replay.storyStep
   if (state.landing || !hasBegun(state) || isChangedHere(state)) return undefined
-  return storyOf(state)[currentBeat(state)]
+  return storyOf(state)[currentStep(state)]
 }
 
 /** The user's faults that took effect. Those of a revealed question are not the user's. */
 export function userFaults({ run, replay }: AppState): readonly Intervention[] {
   if (!run || replay) return []
-  return run.tuple.interventions.filter(
+  return run.inputs.interventions.filter(
     (fault) => !run.summary?.didNotApply.includes(written(fault)),
   )
 }
@@ -76,18 +76,23 @@ export function isChangedHere(state: AppState): boolean {
   return userFaults(state).some((fault) => fault.time <= time)
 }
 
-const NO_STEPS: readonly Beat[] = []
-const toldOf = new WeakMap<ScenarioDocument, { switches: object | null; story: readonly Beat[] }>()
+const NO_STEPS: readonly StoryStep[] = []
+const toldOf = new WeakMap<
+  ScenarioDocument,
+  { parameters: object | null; story: readonly StoryStep[] }
+>()
 
 /** The steps of the run on screen, indexed like `beats`. */
-export function storyOf(state: Pick<AppState, 'document' | 'run' | 'tuple'>): readonly Beat[] {
-  const { document, run, tuple } = state
+export function storyOf(
+  state: Pick<AppState, 'document' | 'run' | 'inputs'>,
+): readonly StoryStep[] {
+  const { document, run, inputs } = state
   if (!document || !hasStory(state)) return NO_STEPS
-  const switches = run?.tuple.switches ?? tuple?.switches ?? null
+  const parameters = run?.inputs.parameters ?? inputs?.parameters ?? null
   const known = toldOf.get(document)
-  if (known && known.switches === switches) return known.story
-  const story = toldStory(document, switches ?? {})
-  toldOf.set(document, { switches, story })
+  if (known && known.parameters === parameters) return known.story
+  const story = toldStory(document, parameters ?? {})
+  toldOf.set(document, { parameters, story })
   return story
 }
 
@@ -97,7 +102,7 @@ export function predictionOf(state: AppState, id: string | undefined | null): Pr
 
 /** The current step's question. None is asked in a run with a user's fault, which its wording does not allow for. */
 export function questionHere(state: AppState): Prediction | null {
-  return userFaults(state).length > 0 ? null : predictionOf(state, beatHere(state)?.ask)
+  return userFaults(state).length > 0 ? null : predictionOf(state, stepHere(state)?.ask)
 }
 
 const isOpen = (answer: Answer | undefined): boolean => !answer?.revealed
@@ -119,12 +124,12 @@ function reachedQuestion(state: AppState): Prediction | null {
   const question = questionHere(state)
   if (!question || !state.run || state.asking === question.id) return null
   if (!isOpen(state.answers[question.id])) return null
-  return state.beats[currentBeat(state)] ? question : null
+  return state.storySteps[currentStep(state)] ? question : null
 }
 
 /** When the next question about this run is asked (ns). Nothing is hidden after a fault or in a comparison. */
 function veilAhead(state: AppState): number | null {
-  if (!state.run || state.other !== null || state.run.tuple.interventions.length > 0) return null
+  if (!state.run || state.other !== null || state.run.inputs.interventions.length > 0) return null
   const isAboutThis = (id: string): boolean => {
     const question = predictionOf(state, id)
     return question !== null && isOfThisRun(state, question)
@@ -137,11 +142,11 @@ export function nextAsk(
   state: AppState,
   wanted: (question: string) => boolean = () => true,
 ): Cursor | null {
-  const { beats, cursor, answers } = state
+  const { storySteps, cursor, answers } = state
   if (state.replay || userFaults(state).length > 0) return null
   let found: Cursor | null = null
   storyOf(state).forEach(({ ask }, i) => {
-    const begin = beats[i]
+    const begin = storySteps[i]
     if (!ask || !wanted(ask)) return
     if (!begin || !isOpen(answers[ask]) || compareCursors(begin, cursor) <= 0) return
     if (!found || compareCursors(begin, found) < 0) found = begin
@@ -163,25 +168,28 @@ export function isOfSweep({ metrics }: ScenarioDocument, { metric }: Prediction)
 }
 
 /** The answering run. A question with overrides or faults of its own leaves out the user's faults. */
-export function askedTuple(tuple: RunTuple, { overrides, interventions }: Prediction): RunTuple {
+export function askedInputs(
+  inputs: RunInputs,
+  { overrides, interventions }: Prediction,
+): RunInputs {
   return {
-    ...tuple,
-    switches: { ...tuple.switches, ...overrides },
-    interventions: interventions ?? (overrides ? [] : tuple.interventions),
+    ...inputs,
+    parameters: { ...inputs.parameters, ...overrides },
+    interventions: interventions ?? (overrides ? [] : inputs.interventions),
   }
 }
 
 /** Whether the run on screen is the answering run; the overrides may equal the current parameters. */
 export function isOfThisRun(
-  { document, tuple }: Pick<AppState, 'document' | 'tuple'>,
+  { document, inputs }: Pick<AppState, 'document' | 'inputs'>,
   question: Prediction,
 ): boolean {
   if (question.interventions !== undefined || question.untilMs !== undefined) return false
-  if (!document || !tuple || isOfSweep(document, question)) return false
-  if (question.overrides && tuple.interventions.length > 0) return false
-  const asked = { ...tuple.switches, ...question.overrides }
-  const here = changedSwitches(document, tuple.switches)
-  const there = changedSwitches(document, asked)
+  if (!document || !inputs || isOfSweep(document, question)) return false
+  if (question.overrides && inputs.interventions.length > 0) return false
+  const asked = { ...inputs.parameters, ...question.overrides }
+  const here = changedParameters(document, inputs.parameters)
+  const there = changedParameters(document, asked)
   const keys = new Set([...Object.keys(here), ...Object.keys(there)])
   return [...keys].every((key) => here[key] === there[key])
 }
@@ -198,7 +206,7 @@ export function runAnswer(state: AppState, question: Prediction): RunAnswer | nu
   if (!state.document) return null
   const metrics = needsCompanion(state.document, question)
     ? state.companions[question.id]
-    : state.run?.tuple === state.tuple
+    : state.run?.inputs === state.inputs
       ? state.run?.summary?.metrics
       : undefined
   return metrics && metrics !== 'broken-off' ? answerOf(question, metrics) : null

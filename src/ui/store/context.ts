@@ -58,8 +58,8 @@ export function useRunHere(every = SETTLE_MS): RunHere | null {
 }
 
 /** Which compared run holds the selection; null without a comparison. */
-export function useFutureHere(): 1 | 2 | null {
-  return useApp((s) => (s.other === null ? null : (s.selection?.future ?? 1)))
+export function useComparedRun(): 1 | 2 | null {
+  return useApp((s) => (s.other === null ? null : (s.selection?.comparedRun ?? 1)))
 }
 
 /** Selects within the same run: record indexes differ between runs. */
@@ -67,6 +67,8 @@ export function useSelectHere(): (mark: Mark) => void {
   const store = useAppStore()
   return (mark) => {
     const { selection, select } = store.getState()
-    select(selection?.future === undefined ? mark : { ...mark, future: selection.future })
+    select(
+      selection?.comparedRun === undefined ? mark : { ...mark, comparedRun: selection.comparedRun },
+    )
   }
 }

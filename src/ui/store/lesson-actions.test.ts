@@ -1,9 +1,9 @@
 import { beforeEach, expect, test, vi } from 'vitest'
-import { beatCursors } from '../../analysis/beats.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import { toldStory } from '../../document/told.ts'
 import { exchange, trial } from '../../testing/trial.ts'
-import { adjacentBeat, beatHere, beatOrder, questionHere } from './asking.ts'
+import { adjacentStep, questionHere, stepHere, stepOrder } from './asking.ts'
 import { playLesson } from './lesson-playback.ts'
 import { linkOf, readLink } from './link.ts'
 import { Runs } from './runs.ts'
@@ -28,12 +28,12 @@ const document = {
 
 let store: ReturnType<typeof createAppStore>
 const state = () => store.getState()
-const shown = () => beatHere(state())?.id
+const shown = () => stepHere(state())?.id
 
 /** Does the work of the worker and the picture; every record counts as an event. */
 function deliver() {
-  const { tuple } = state()
-  const run = state().run?.tuple === tuple ? state().run : { tuple, ...trial(document, tuple) }
+  const { inputs } = state()
+  const run = state().run?.inputs === inputs ? state().run : { inputs, ...trial(document, inputs) }
   const { trace } = run
   const scale = {
     trace,
@@ -41,12 +41,12 @@ function deliver() {
     positionAt: (cursor) => trace.prefix(cursor),
     cursorAt: (position) => trace.cursorAfter(Math.floor(position) - 1),
   }
-  store.setState({ run, scale, beats: beatCursors(trace, toldStory(document)), placed: true })
+  store.setState({ run, scale, storySteps: stepCursors(trace, toldStory(document)), placed: true })
 }
 
 function press(direction = 1, times = 1) {
   for (let i = 0; i < times; i++) {
-    state().beat(direction)
+    state().storyStep(direction)
     deliver()
     while (state().playing) playLesson(store, 0.5)
   }
@@ -57,19 +57,19 @@ beforeEach(() => {
     vi.spyOn(Runs.prototype, name).mockImplementation(() => undefined),
   )
   store = createAppStore(() => document)
-  state().openRun({ document, authored: false, tuple: defaultTuple(document) })
+  state().openRun({ document, authored: false, inputs: defaultInputs(document) })
   return () => spies.map((spy) => spy.mockRestore())
 })
 
 test('Next plays to the step instead of jumping, even if pressed before the run arrives', () => {
-  state().beat(1)
+  state().storyStep(1)
   deliver()
   expect(shown()).toBe('reply')
   playLesson(store, 3)
   expect(state().cursor.time).toBeGreaterThan(0)
-  expect(state().cursor.time).toBeLessThan(state().beats[1].time)
+  expect(state().cursor.time).toBeLessThan(state().storySteps[1].time)
   playLesson(store, 4)
-  expect(state()).toMatchObject({ cursor: state().beats[1], playing: false })
+  expect(state()).toMatchObject({ cursor: state().storySteps[1], playing: false })
 })
 
 test('a reveal plays the answering run, and the story resumes on its own run', () => {
@@ -77,7 +77,7 @@ test('a reveal plays the answering run, and the story resumes on its own run', (
   expect(shown()).toBe('question')
   const { run } = state()
   press()
-  expect(state().run.tuple.interventions).toEqual([crash])
+  expect(state().run.inputs.interventions).toEqual([crash])
   expect(state().cursor.time).toBe(5e6)
   expect(questionHere(state()).id).toBe('crash')
   press()
@@ -100,7 +100,7 @@ test('no step is shown after a fault, and Next leads to the end and back into th
   expect(state().cursor.time).toBe(state().run.summary.simulatedNs)
   expect(shown()).toBeUndefined()
   press()
-  expect(state().tuple.interventions).toEqual([])
+  expect(state().inputs.interventions).toEqual([])
   expect(shown()).toBe('problem')
 })
 
@@ -119,21 +119,21 @@ test('switching views keeps the instant and the selection, and the link keeps th
 })
 
 test('steps follow the order of the run and skip those that do not occur', () => {
-  const beats = [3, 9, null, 5, 5, 12].map((time) => (time ? { time, ordinal: -1 } : null))
-  expect(beatOrder({ beats })).toEqual([0, 3, 4, 1, 5])
-  expect(adjacentBeat({ beats, cursor: beats[1] }, -1)).toBe(4)
-  expect(adjacentBeat({ beats, cursor: beats[5] }, 1)).toBeNull()
+  const storySteps = [3, 9, null, 5, 5, 12].map((time) => (time ? { time, ordinal: -1 } : null))
+  expect(stepOrder({ storySteps })).toEqual([0, 3, 4, 1, 5])
+  expect(adjacentStep({ storySteps, cursor: storySteps[1] }, -1)).toBe(4)
+  expect(adjacentStep({ storySteps, cursor: storySteps[5] }, 1)).toBeNull()
 })
 
 test.each([0, 1])('listed steps start with the first, although the second is at %i ms', (ms) => {
   const story = [step('late', { ms: 3 }), step('early', { ms })]
   const listed = { ...document, story, storyOrder: 'listed' }
-  state().openRun({ document: listed, authored: true, tuple: defaultTuple(listed) })
-  const run = { tuple: state().tuple, ...trial(listed) }
+  state().openRun({ document: listed, authored: true, inputs: defaultInputs(listed) })
+  const run = { inputs: state().inputs, ...trial(listed) }
   const scale = { trace: run.trace, events: [], positionAt: () => 0 }
-  store.setState({ run, scale, beats: beatCursors(run.trace, story), placed: true })
+  store.setState({ run, scale, storySteps: stepCursors(run.trace, story), placed: true })
   const seen = [1, 1, -1, -1, -1].map((direction) => {
-    state().beat(direction)
+    state().storyStep(direction)
     if (state().playing) playLesson(store, 1)
     return shown()
   })

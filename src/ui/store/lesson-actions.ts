@@ -5,14 +5,14 @@ import { BEGIN } from '../../analysis/steps.ts'
 import { finishDraft, stepWithoutStory } from './annotating.ts'
 import type { Answer, AppActions, LessonActions, Store } from './app-state.ts'
 import {
-  adjacentBeat,
-  beatOrder,
-  currentBeat,
+  adjacentStep,
+  currentStep,
   hasBegun,
   hasStory,
   isChangedHere,
   isLesson,
   questionHere,
+  stepOrder,
   userFaults,
 } from './asking.ts'
 import { applySuggestion, injectFault, setParameter, undoFaults } from './lesson-faults.ts'
@@ -43,12 +43,12 @@ export function withLesson(
     // Both want the lesson as students will see it.
     show: (dialog) => (dialog !== 'share' || finishDraft(store)) && details.show(dialog),
     present: (on) => (!on || finishDraft(store)) && details.present(on),
-    beat: (direction) => {
+    storyStep: (direction) => {
       // A challenge does not hold up a lecture.
       if (get().challenge && get().lecture && direction > 0 && isAtEnd(get()))
         return openSuccessor(get())
       if (!hasStory(get())) return whenReady(store, () => stepWithoutStory(store, direction))
-      if (!isLesson(get()) && !get().replay) return details.beat(direction)
+      if (!isLesson(get()) && !get().replay) return details.storyStep(direction)
       // A slide remote cannot reach Dismiss. A notice that offers an action stays.
       if (get().run && get().notice && !get().notice?.action) get().say(null)
       whenReady(store, () => {
@@ -123,12 +123,12 @@ function next(store: StoreApi<Store>, runs: Runs): void {
     if (!approach) startReplay(store, runs)
     return
   }
-  const index = (hasBegun(state) ? adjacentBeat(state, 1) : beatOrder(state)[0]) ?? -1
-  const begin = state.beats[index]
+  const index = (hasBegun(state) ? adjacentStep(state, 1) : stepOrder(state)[0]) ?? -1
+  const begin = state.storySteps[index]
   if (begin) playTo(store, begin, index)
   else if (userFaults(state).length > 0) playTo(store, endOf(state))
   else {
-    if (state.beats.length === 0) jump(store, endOf(state))
+    if (state.storySteps.length === 0) jump(store, endOf(state))
     store.setState({
       finished: true,
       playing: false,
@@ -144,8 +144,8 @@ function back(store: StoreApi<Store>): void {
   if (isChangedHere(store.getState())) return undoFaults(store, hasTyped(store.getState()))
   finishApproach(store)
   const state = store.getState()
-  const here = currentBeat(state)
-  const begin = state.beats[here]
-  const index = begin && isBeyond(state.cursor, begin) ? here : adjacentBeat(state, -1)
-  jump(store, state.beats[index ?? -1] ?? BEGIN, index)
+  const here = currentStep(state)
+  const begin = state.storySteps[here]
+  const index = begin && isBeyond(state.cursor, begin) ? here : adjacentStep(state, -1)
+  jump(store, state.storySteps[index ?? -1] ?? BEGIN, index)
 }

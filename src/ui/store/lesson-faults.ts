@@ -3,10 +3,10 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../analysis/steps.ts'
 import type { Suggestion } from '../../document/document.ts'
-import type { Intervention } from '../../trace/tuple.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 import type { Store } from './app-state.ts'
-import { beatHere, storyOf } from './asking.ts'
-import { inOrder } from './futures.ts'
+import { stepHere, storyOf } from './asking.ts'
+import { inOrder } from './compared-runs.ts'
 import { endOf, finishApproach, jump, playTo, scaleOf } from './lesson-playback.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 import { cursorOf, endReplay } from './replay.ts'
@@ -21,9 +21,9 @@ export function injectFault(
   fault: Intervention,
   ...later: Intervention[]
 ): void {
-  const { tuple, change } = store.getState()
+  const { inputs, change } = store.getState()
   const cursor = { time: fault.time, ordinal: -1 }
-  change({ interventions: inOrder([...(tuple?.interventions ?? []), fault, ...later]) })
+  change({ interventions: inOrder([...(inputs?.interventions ?? []), fault, ...later]) })
   store.setState({ ...NOTHING_SELECTED, cursor, dialog: null, pane: 'story' })
   afterRun(store, () => {
     const state = store.getState()
@@ -36,11 +36,11 @@ export function injectFault(
 }
 
 export function undoFaults(store: StoreApi<Store>, onlyLast = false): void {
-  const { tuple, change } = store.getState()
-  const kept = tuple?.interventions.slice(0, onlyLast ? -1 : 0) ?? []
+  const { inputs, change } = store.getState()
+  const kept = inputs?.interventions.slice(0, onlyLast ? -1 : 0) ?? []
   change({ interventions: kept })
   store.setState({
-    cursor: { time: tuple?.interventions[kept.length]?.time ?? 0, ordinal: -1 },
+    cursor: { time: inputs?.interventions[kept.length]?.time ?? 0, ordinal: -1 },
     notice: null,
   })
 }
@@ -48,14 +48,14 @@ export function undoFaults(store: StoreApi<Store>, onlyLast = false): void {
 /** Stays on the same step if the new run has it. */
 export function setParameter(store: StoreApi<Store>, turn: () => void): void {
   const { waiting } = store.getState()
-  const id = beatHere(store.getState())?.id
+  const id = stepHere(store.getState())?.id
   turn()
   if (waiting.length > 0) store.setState({ waiting })
   else if (id)
     afterRun(store, () => {
       const state = store.getState()
-      const index = storyOf(state).findIndex((beat) => beat.id === id)
-      const begin = state.beats[index]
+      const index = storyOf(state).findIndex((step) => step.id === id)
+      const begin = state.storySteps[index]
       jump(store, begin ?? BEGIN, begin ? index : 0)
     })
 }
@@ -66,13 +66,13 @@ export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion):
   const state = store.getState()
   if ('set' in suggestion) {
     const before = storyOf(state)
-    state.change({ switches: { ...state.tuple?.switches, ...suggestion.set } })
+    state.change({ parameters: { ...state.inputs?.parameters, ...suggestion.set } })
     // Play to the first step that the change adds to the story.
     return afterRun(store, () => {
       const now = store.getState()
-      const index = storyOf(now).findIndex((beat, i) => now.beats[i] && !before.includes(beat))
+      const index = storyOf(now).findIndex((step, i) => now.storySteps[i] && !before.includes(step))
       jump(store, BEGIN)
-      playTo(store, now.beats[index] ?? endOf(now), index < 0 ? null : index)
+      playTo(store, now.storySteps[index] ?? endOf(now), index < 0 ? null : index)
     })
   }
   const { label: _label, when: _when, at, restartMs, ...fault } = suggestion

@@ -16,8 +16,12 @@ export const endOf = (state: AppState): Cursor => ({ time: endOnScreen(state), o
 export const scaleOf = ({ scale, run }: AppState): EventScale | null =>
   scale?.trace === run?.trace ? scale : null
 
-export function jump(store: StoreApi<Store>, cursor: Cursor, beat: number | null = null): void {
-  const title = beat === null ? undefined : storyOf(store.getState())[beat]?.title
+export function jump(
+  store: StoreApi<Store>,
+  cursor: Cursor,
+  storyStep: number | null = null,
+): void {
+  const title = storyStep === null ? undefined : storyOf(store.getState())[storyStep]?.title
   store.setState({
     cursor,
     approach: null,
@@ -25,23 +29,24 @@ export function jump(store: StoreApi<Store>, cursor: Cursor, beat: number | null
     played: true,
     finished: false,
     asking: null,
-    ...(beat === null ? {} : { pinned: beat, spoken: title ?? '', spokenOf: null }),
+    ...(storyStep === null ? {} : { pinned: storyStep, spoken: title ?? '', spokenOf: null }),
   })
   syncQuestion(store)
 }
 
 /** Plays up to `to`; jumps if the user prefers reduced motion. */
-export function playTo(store: StoreApi<Store>, to: Cursor, beat: number | null = null): void {
+export function playTo(store: StoreApi<Store>, to: Cursor, storyStep: number | null = null): void {
   const state = store.getState()
   const still =
     !isLesson(state) || globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches
-  if (still || compareCursors(state.cursor, to) >= 0) jump(store, to, beat)
-  else store.setState({ approach: { from: state.cursor, to, beat }, playing: true, asking: null })
+  if (still || compareCursors(state.cursor, to) >= 0) jump(store, to, storyStep)
+  else
+    store.setState({ approach: { from: state.cursor, to, storyStep }, playing: true, asking: null })
 }
 
 export function finishApproach(store: StoreApi<Store>): void {
   const { approach } = store.getState()
-  if (approach) jump(store, approach.to, approach.beat)
+  if (approach) jump(store, approach.to, approach.storyStep)
 }
 
 /** A cursor cannot express progress between two events of one instant, so that is kept beside it. */
@@ -63,8 +68,8 @@ export function playLesson(store: StoreApi<Store>, seconds: number): void {
   const position =
     (exactPositions.get(state.cursor) ?? scale.positionAt(state.cursor)) + speed * seconds
   if (position >= last) {
-    const first = state.beats.findIndex((begin) => begin && compareCursors(begin, to) === 0)
-    return jump(store, to, approach ? approach.beat : first < 0 ? null : first)
+    const first = state.storySteps.findIndex((begin) => begin && compareCursors(begin, to) === 0)
+    return jump(store, to, approach ? approach.storyStep : first < 0 ? null : first)
   }
   const next = scale.cursorAt(position)
   const cursor = { ...(compareCursors(next, state.cursor) > 0 ? next : state.cursor) }

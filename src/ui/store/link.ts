@@ -3,10 +3,10 @@
 import type { Annotation } from '../../document/annotation-schema.ts'
 import { bindDocument } from '../../document/bind.ts'
 import type { Challenge } from '../../document/challenge-schema.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import { changedParameters } from '../../document/parameters.ts'
 import type { Refused } from '../../document/refusal.ts'
-import { changedSwitches } from '../../document/switches.ts'
 import { toldStory } from '../../document/told.ts'
 import type { Carrier } from '../../share/carrier.ts'
 import { type Author, decodeWith, encodeWith } from '../../share/link-text.ts'
@@ -14,7 +14,7 @@ import { resolveRevision } from '../../share/revision.ts'
 import type { LinkState } from '../../share/state.ts'
 import { loadFailure, notLoaded } from '../load-failure.ts'
 import type { AppState, FindScenario, Mark, Notice, Opening, Source } from './app-state.ts'
-import { currentBeat, storyOf } from './asking.ts'
+import { currentStep, storyOf } from './asking.ts'
 
 /** Loaded with the user's first own document. */
 let carrier: Carrier | null = null
@@ -24,16 +24,16 @@ export function setCarrier(its: Carrier): void {
 
 /** What follows the page's own address; empty for the gallery. */
 export function linkOf(state: AppState): string {
-  const { document, tuple, screen } = state
+  const { document, inputs, screen } = state
   if (screen === 'lab') return labLink(state.labQuery)
   if (screen === 'editor') return EDITOR_LINK
-  if (screen !== 'scenario' || !document || !tuple) return ''
+  if (screen !== 'scenario' || !document || !inputs) return ''
   const { time, ordinal } = state.cursor
-  const summary = state.run?.tuple === tuple ? state.run.summary : null
+  const summary = state.run?.inputs === inputs ? state.run.summary : null
   const { annotation, challenge, lecture } = state
   const source = state.base ?? { document, authored: state.authored }
   const link: LinkState = {
-    tuple: { ...tuple, switches: changedSwitches(document, tuple.switches) },
+    inputs: { ...inputs, parameters: changedParameters(document, inputs.parameters) },
     ...(source.authored ? { document: source.document } : {}),
     ...(annotation ? { annotation } : {}),
     ...(lecture ? { lecture } : {}),
@@ -41,7 +41,7 @@ export function linkOf(state: AppState): string {
     cursor: { time: Math.round(time), ordinal },
     ...stepOf(state),
     selection: state.selection?.entity ?? null,
-    ...(state.selection?.future === 2 ? { selectedIn: 2 } : {}),
+    ...(state.selection?.comparedRun === 2 ? { selectedIn: 2 } : {}),
     view: {
       layer: state.layer,
       pacing: state.pacing,
@@ -56,10 +56,10 @@ export function linkOf(state: AppState): string {
 
 /** Named only if the instant alone would open another step. */
 function stepOf(state: AppState): Pick<LinkState, 'step'> {
-  const { beats, cursor, document, pinned, replay } = state
-  const index = currentBeat({ beats, cursor, document, pinned })
+  const { storySteps, cursor, document, pinned, replay } = state
+  const index = currentStep({ storySteps, cursor, document, pinned })
   const step = storyOf(state)[index]?.id
-  return !step || replay || index === currentBeat({ beats, cursor, document }) ? {} : { step }
+  return !step || replay || index === currentStep({ storySteps, cursor, document }) ? {} : { step }
 }
 
 export const EDITOR_LINK = '#editor'
@@ -85,10 +85,10 @@ export function opensWire(document: ScenarioDocument): boolean {
 }
 
 function compareOf({ other, awaited, document }: AppState): LinkState['view']['compare'] {
-  const tuple = other?.tuple ?? awaited
-  if (!tuple || !document) return null
-  const { switches, interventions } = tuple
-  return { switches: changedSwitches(document, switches), interventions }
+  const inputs = other?.inputs ?? awaited
+  if (!inputs || !document) return null
+  const { parameters, interventions } = inputs
+  return { parameters: changedParameters(document, parameters), interventions }
 }
 
 /** The plain link of a scenario, for its card in the gallery. */
@@ -97,7 +97,7 @@ export function linkTo(
   challenge?: Pick<Challenge, 'id' | 'set'>,
 ): string {
   return encodeWith(null, {
-    tuple: { ...defaultTuple(scenario), switches: challenge?.set ?? {} },
+    inputs: { ...defaultInputs(scenario), parameters: challenge?.set ?? {} },
     ...(challenge ? { challenge: challenge.id } : {}),
     cursor: { time: 0, ordinal: -1 },
     selection: null,
@@ -131,7 +131,7 @@ export function readLink(
     )
   if (!decoded.ok) return decoded
   const { state } = decoded
-  const { scenario } = state.tuple
+  const { scenario } = state.inputs
   const found = state.document ?? find(scenario)
   if (!found)
     return {
@@ -164,14 +164,14 @@ const cannotOpen = (reason: string): Read => ({
 })
 
 function openingOf(state: LinkState, found: ScenarioDocument): Read {
-  const { tuple, view, challenge = null, lecture = null } = state
-  const revision = resolveRevision(tuple.revision, found.revision)
+  const { inputs, view, challenge = null, lecture = null } = state
+  const revision = resolveRevision(inputs.revision, found.revision)
   if (!revision.ok) return revision
   const base = { document: found, authored: state.document !== undefined }
   const result = withAnnotation(base, state.annotation ?? null)
   if (!result.ok) return cannotOpen(result.sentence)
   const { document } = result.source
-  const bind = bindDocument(document, tuple.switches)
+  const bind = bindDocument(document, inputs.parameters)
   if (!bind.ok) return cannotOpen(bind.sentence)
   if (challenge !== null && !document.challenges?.some(({ id }) => id === challenge))
     return cannotOpen(`the scenario has no challenge “${challenge}”`)
@@ -179,11 +179,11 @@ function openingOf(state: LinkState, found: ScenarioDocument): Read {
     ...result.source,
     challenge,
     lecture,
-    tuple: { ...tuple, revision: document.revision },
+    inputs: { ...inputs, revision: document.revision },
     cursor: state.cursor,
     pinned: Math.max(
       0,
-      toldStory(document, tuple.switches).findIndex(({ id }) => id === state.step),
+      toldStory(document, inputs.parameters).findIndex(({ id }) => id === state.step),
     ),
     selection: selectionOf(state),
     layer: view.layer,
@@ -198,33 +198,33 @@ function openingOf(state: LinkState, found: ScenarioDocument): Read {
 function selectionOf({ selection, selectedIn, view }: LinkState): Mark | null {
   if (selection === null) return null
   return selectedIn && view.compare
-    ? { entity: selection, future: selectedIn }
+    ? { entity: selection, comparedRun: selectedIn }
     : { entity: selection }
 }
 
 /** Whether a link needs only runs that are already loaded. */
 export function sameRun(state: AppState, opening: Opening): boolean {
-  const { tuple, document } = state
-  if (state.screen !== 'scenario' || !tuple || !document) return false
-  const key = (one: typeof tuple, its: ScenarioDocument): string =>
+  const { inputs, document } = state
+  if (state.screen !== 'scenario' || !inputs || !document) return false
+  const key = (one: typeof inputs, its: ScenarioDocument): string =>
     JSON.stringify([
       one.scenario,
       one.seed,
-      changedSwitches(its, one.switches),
-      one.interventions.map(({ time, cut, action, target, amount, text }) => [
+      changedParameters(its, one.parameters),
+      one.interventions.map(({ time, cut: crashPoint, action, target, amount, text }) => [
         text,
         time,
-        cut,
+        crashPoint,
         action,
         target,
         amount,
       ]),
     ])
   const beside = state.other ?? state.apart
-  const wanted = opening.compare && key({ ...opening.tuple, ...opening.compare }, opening.document)
+  const wanted = opening.compare && key({ ...opening.inputs, ...opening.compare }, opening.document)
   return (
-    key(tuple, document) === key(opening.tuple, opening.document) &&
-    (!wanted || (beside !== null && key(beside.tuple, document) === wanted)) &&
+    key(inputs, document) === key(opening.inputs, opening.document) &&
+    (!wanted || (beside !== null && key(beside.inputs, document) === wanted)) &&
     state.authored === opening.authored &&
     (['annotation', 'challenge', 'lecture'] as const).every(
       (part) => JSON.stringify(state[part]) === JSON.stringify(opening[part] ?? null),

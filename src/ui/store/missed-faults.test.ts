@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { ownInterventions } from '../../document/placed-faults.ts'
-import { defaultTuple } from '../../runner/run.ts'
+import { defaultInputs } from '../../runner/run.ts'
 import { exchange, trial } from '../../testing/trial.ts'
-import type { Intervention } from '../../trace/tuple.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 import { missedWords } from './missed-faults.ts'
 
 const lose = (target: string): Intervention => ({ time: 0, action: 'lose', target })
@@ -30,11 +30,11 @@ test.each([
   const acts = done.map((target) =>
     target === 'S' ? { time: 0, action: 'crash', target } : lose(target),
   )
-  const tuple = { ...defaultTuple(document), interventions: acts }
+  const inputs = { ...defaultInputs(document), interventions: acts }
   const own = ownInterventions(document)
   const run = {
-    tuple,
-    ...trial(document, tuple),
+    inputs,
+    ...trial(document, inputs),
     interventions: [...own, ...acts],
     given: own.length,
   }

@@ -2,17 +2,17 @@
 
 import { actWords } from '../../analysis/act-words.ts'
 import { moment } from '../../analysis/numbers.ts'
-import { type Intervention, isTyped, written } from '../../trace/tuple.ts'
+import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import type { RunView } from './app-state.ts'
 
 /** Reports the user's faults, and those in the user's own file if its run is unchanged. */
 export function missedWords(run: RunView, authored: boolean): string | null {
-  const { tuple, summary, interventions = [], given = 0 } = run
+  const { inputs, summary, interventions = [], given = 0 } = run
   const missed = (all: readonly Intervention[]) =>
     all.filter((what) => summary?.didNotApply.includes(written(what)))
-  const own = missed(tuple.interventions.filter((each) => !isTyped(each)))
+  const own = missed(inputs.interventions.filter((each) => !isTyped(each)))
   if (own.length > 0) return `${found(run, own, 'you')}. Remove it under “Your faults”.`
-  const placed = authored && tuple.interventions.length === 0 ? interventions.slice(0, given) : []
+  const placed = authored && inputs.interventions.length === 0 ? interventions.slice(0, given) : []
   const its = missed(placed)
   return its.length > 0
     ? `${found(run, its, 'the scenario')}. The file has it under “interventions”.`

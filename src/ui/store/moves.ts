@@ -15,14 +15,22 @@ import type { Cursor } from '../../trace/cursor.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Intervention } from '../../trace/tuple.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 import type { AppActions, Mark, RunRecord, RunView, Store } from './app-state.ts'
-import { adjacentBeat, currentBeat, hasBegun, storyOf, syncQuestion } from './asking.ts'
+import { adjacentStep, currentStep, hasBegun, storyOf, syncQuestion } from './asking.ts'
 import { endOnScreen, runOf, runsOnScreen } from './on-screen.ts'
 
 type Moves = Pick<
   AppActions,
-  'seek' | 'step' | 'stepLane' | 'beat' | 'goToBeat' | 'toStart' | 'toEnd' | 'play' | 'toDifference'
+  | 'seek'
+  | 'step'
+  | 'stepLane'
+  | 'storyStep'
+  | 'goToStep'
+  | 'toStart'
+  | 'toEnd'
+  | 'play'
+  | 'toDifference'
 >
 
 export function moves(store: StoreApi<Store>): Moves {
@@ -38,8 +46,8 @@ export function moves(store: StoreApi<Store>): Moves {
     },
     step: (direction) => step(store, direction),
     stepLane: (direction) => stepLane(store, direction),
-    beat: (direction) => beat(store, direction),
-    goToBeat: (index) => goToBeat(store, index),
+    storyStep: (direction) => storyStep(store, direction),
+    goToStep: (index) => goToStep(store, index),
     toStart: () => moveTo(store, BEGIN, 'The start of the run.'),
     toEnd: () => toEnd(store),
     play: (on) => play(store, on ?? !get().playing),
@@ -122,9 +130,9 @@ function step(
 
 /** Where a question is asked is a stop of its own, both ways, unless the instant is one anyway. */
 export function askBetween(state: Store, limit: Cursor, direction: 1 | -1): Cursor | null {
-  const { beats, cursor } = state
+  const { storySteps, cursor } = state
   const story = storyOf(state)
-  const asks = beats.filter(
+  const asks = storySteps.filter(
     (begin, i): begin is Cursor => begin !== null && story[i]?.ask !== undefined,
   )
   const between = asks.filter(
@@ -159,16 +167,16 @@ function laneOf({ trace }: RunView, selection: Mark): Wanted | undefined {
  * A slide remote has one button forward: it goes to the moment of a question, then shows the answer, and then goes
  * on. Each is a press of its own, so that a class has its time between them.
  */
-function beat(store: StoreApi<Store>, direction: 1 | -1): void {
+function storyStep(store: StoreApi<Store>, direction: 1 | -1): void {
   const state = store.getState()
-  const here = currentBeat(state)
-  const begin = state.beats[here]
+  const here = currentStep(state)
+  const begin = state.storySteps[here]
   // The first press begins the story.
-  if (direction > 0 && begin && !hasBegun(state)) return goToBeat(store, here)
+  if (direction > 0 && begin && !hasBegun(state)) return goToStep(store, here)
   if (direction > 0 && atVeil(state) && leaveQuestion(store)) return
   const inside = begin ? isBeyond(state.cursor, begin) : false
-  const next = direction < 0 && inside && begin ? here : adjacentBeat(state, direction)
-  if (next !== null) goToBeat(store, next)
+  const next = direction < 0 && inside && begin ? here : adjacentStep(state, direction)
+  if (next !== null) goToStep(store, next)
   else if (direction > 0 && !isWhole(state)) waitFor(store, 'beat')
   else if (direction > 0) state.toEnd()
   else moveTo(store, BEGIN, 'The start of the run.')
@@ -181,8 +189,8 @@ export function isBeyond(cursor: Cursor, begin: Cursor): boolean {
 }
 
 /** Whether the requested run has arrived completely and its steps are placed. */
-export function isWhole({ run, tuple, placed }: Store): boolean {
-  return run !== null && run.tuple === tuple && placed
+export function isWhole({ run, inputs, placed }: Store): boolean {
+  return run !== null && run.inputs === inputs && placed
 }
 
 /** Remembers a move that is ahead of the simulation. */
@@ -198,14 +206,14 @@ export function moveOn(store: StoreApi<Store>): void {
   if (state.bound !== 'beat') return toStrike(store, state.bound)
   // A question that has opened meanwhile has not been seen yet.
   if (atVeil(state)) store.setState({ bound: null })
-  else beat(store, 1)
+  else storyStep(store, 1)
 }
 
 /** A fault on a frame takes effect on arrival: move there, unless another frame is sent first. */
 function toStrike(store: StoreApi<Store>, { target }: Intervention): void {
   const state = store.getState()
-  const { run, tuple, cursor, veilFrom } = state
-  if (!run || run.tuple !== tuple) return
+  const { run, inputs, cursor, veilFrom } = state
+  if (!run || run.inputs !== inputs) return
   const { trace } = run
   const frame = trace.find(target)
   const isStruck = (i: RecordIndex): boolean =>
@@ -223,9 +231,9 @@ function toStrike(store: StoreApi<Store>, { target }: Intervention): void {
   syncQuestion(store)
 }
 
-function goToBeat(store: StoreApi<Store>, index: number): void {
-  const { beats, run } = store.getState()
-  const begin = beats[index]
+function goToStep(store: StoreApi<Store>, index: number): void {
+  const { storySteps, run } = store.getState()
+  const begin = storySteps[index]
   const told = storyOf(store.getState())[index]
   if (!begin || !told) return
   const seen = run ? lookedAt(run.trace, told) : undefined

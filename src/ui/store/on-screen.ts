@@ -19,7 +19,7 @@ export function endOnScreen(state: Pick<AppState, 'run' | 'other'>): number {
 
 /** The run that a mark belongs to. */
 export function runOf(state: Pick<AppState, 'run' | 'other'>, mark: Mark | null): RunView | null {
-  return mark?.future === 2 ? state.other : state.run
+  return mark?.comparedRun === 2 ? state.other : state.run
 }
 
 /** A comparison starts with no selection, so that the inspector lists the differences. */

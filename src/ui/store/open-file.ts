@@ -1,7 +1,7 @@
 /** A file from outside: a teacher's own scenario, or a makefile; either is checked as the hostile input that it may be. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import { isMakefile } from '../../document/input-file.ts'
 import { isSavedSession } from '../../document/with-session.ts'
 import { loadFailure, notLoaded } from '../load-failure.ts'
@@ -42,7 +42,7 @@ async function openScenario(store: StoreApi<Store>, name: string, text: string):
       action: { label: 'Open in the editor', run: () => editText(store.getState(), name, text) },
     })
   const { document } = load
-  openRun({ document, authored: true, tuple: defaultTuple(document) })
+  openRun({ document, authored: true, inputs: defaultInputs(document) })
   // A line typed at the start would replace the saved ones.
   if (isSavedSession(document)) afterRun(store, () => store.getState().toEnd())
 }
@@ -59,7 +59,7 @@ async function openMakefile(
   try {
     const document = await find(MAKES)
     if (!document) return say(notLoaded(MAKES))
-    openRun({ document, authored: false, tuple: defaultTuple(document) })
+    openRun({ document, authored: false, inputs: defaultInputs(document) })
     store.setState({ makefile: text })
     show('makefile')
   } catch {

@@ -1,18 +1,18 @@
 /** Revealing an answer: the run that gave it replaces the story's run until the story continues. */
 import type { StoreApi } from 'zustand/vanilla'
-import { beatCursors } from '../../analysis/beats.ts'
 import { BEGIN } from '../../analysis/steps.ts'
-import type { Beat, Prediction } from '../../document/document.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import type { Prediction, StoryStep } from '../../document/document.ts'
 import type { Cursor } from '../../trace/cursor.ts'
-import type { RunTuple } from '../../trace/tuple.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { AppState, Store } from './app-state.ts'
 import {
-  askedTuple,
-  beatHere,
-  currentBeat,
+  askedInputs,
+  currentStep,
   isOfThisRun,
   questionHere,
   runAnswer,
+  stepHere,
 } from './asking.ts'
 import { endOf, finishApproach, playTo } from './lesson-playback.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
@@ -21,36 +21,39 @@ import { afterRun } from './when-ready.ts'
 
 export function cursorOf(
   { run }: Pick<AppState, 'run'>,
-  at: Beat['at'] | undefined,
+  at: StoryStep['at'] | undefined,
 ): Cursor | null {
-  return (run && at && beatCursors(run.trace, [{ at }])[0]) ?? null
+  return (run && at && stepCursors(run.trace, [{ at }])[0]) ?? null
 }
 
 /** A question that searches for a threshold is shown by the run at that threshold. */
-function answeringTuple(state: Store, tuple: RunTuple, question: Prediction): RunTuple {
-  const asked = askedTuple(tuple, question)
+function answeringInputs(state: Store, inputs: RunInputs, question: Prediction): RunInputs {
+  const asked = askedInputs(inputs, question)
   const finds = state.document?.metrics.find(({ name }) => name === question.metric)?.finds
   const value = runAnswer(state, question)?.value
   if (!finds || typeof value !== 'number') return asked
-  return { ...asked, switches: { ...asked.switches, ...finds.overrides, [finds.switch]: value } }
+  return {
+    ...asked,
+    parameters: { ...asked.parameters, ...finds.overrides, [finds.switch]: value },
+  }
 }
 
 export function startReplay(store: StoreApi<Store>, runs: Runs): void {
   finishApproach(store)
   const state = store.getState()
-  const { tuple, run, beats, cursor, document, answers } = state
-  const [beat, question] = [beatHere(state), questionHere(state)]
-  if (state.replay || !beat || !question || !tuple || !document) return
+  const { inputs, run, storySteps, cursor, document, answers } = state
+  const [storyStep, question] = [stepHere(state), questionHere(state)]
+  if (state.replay || !storyStep || !question || !inputs || !document) return
   const sameRun = isOfThisRun(state, question)
-  const answering = sameRun ? tuple : answeringTuple(state, tuple, question)
+  const answering = sameRun ? inputs : answeringInputs(state, inputs, question)
   store.setState({
     ...NOTHING_SELECTED,
-    replay: { beat, home: { tuple, run, beats, cursor, pinned: currentBeat(state) } },
+    replay: { storyStep, home: { inputs, run, storySteps, cursor, pinned: currentStep(state) } },
     answers: {
       ...answers,
       [question.id]: { choice: null, ...answers[question.id], revealed: true },
     },
-    tuple: answering,
+    inputs: answering,
     asking: null,
     veilFrom: null,
     other: null,

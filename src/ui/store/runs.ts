@@ -1,28 +1,28 @@
 /** Brings runs from the workers to the store: the main run, the compared run and the background runs. */
 import type { StoreApi } from 'zustand/vanilla'
-import { BeatSearch, beatCursors } from '../../analysis/beats.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { follow as followPace, usualSpeed } from '../../analysis/pacing.ts'
-import type { Beat, Prediction, ScenarioDocument } from '../../document/document.ts'
+import { StepSearch, stepCursors } from '../../analysis/story-steps.ts'
+import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
 import { ownInterventions } from '../../document/placed-faults.ts'
 import type { Chunk } from '../../trace/record.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
 import { Trace } from '../../trace/trace.ts'
-import type { RunTuple } from '../../trace/tuple.ts'
 import { type RunListener, SimulationClient } from '../../worker/client.ts'
 import { whenIdle, workOn } from '../slices.ts'
 import { hasGrown } from '../taking-in.ts'
 import type { RunView, Store } from './app-state.ts'
-import { askedTuple, isOfSweep, needsCompanion, storyOf, syncQuestion } from './asking.ts'
+import { askedInputs, isOfSweep, needsCompanion, storyOf, syncQuestion } from './asking.ts'
 import { missedWords } from './missed-faults.ts'
 import { moveOn } from './moves.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 
-/** Beats that are not found yet are looked for again with so few chunks; in a longer run, when it is whole. */
+/** Steps that are not found yet are looked for again with so few chunks; in a longer run, when it is whole. */
 const EARLY_CHUNKS = 4
 
 /** Records looked at before other work has its turn. */
-const BEATS_AT_A_TIME = 1 << 13
+const STEPS_AT_A_TIME = 1 << 13
 
 /** A growing run redraws all views, so the interval doubles between these bounds. */
 const GROW_MS = { first: 300, most: 2000 }
@@ -50,14 +50,14 @@ export class Runs {
   }
 
   private growing = false
-  private finished: { tuple: RunTuple; document: ScenarioDocument } | null = null
+  private finished: { inputs: RunInputs; document: ScenarioDocument } | null = null
 
   /** Returns to this scenario's last finished run, if it has one. */
   cancel(): void {
     const { document, change, say } = this.store.getState()
     this.stopMain?.()
     if (this.finished?.document === document) {
-      change(this.finished.tuple)
+      change(this.finished.inputs)
       return say({ sentence: 'Simulation cancelled. The previous settings are restored.' })
     }
     const sentence = 'Simulation cancelled.'
@@ -65,9 +65,9 @@ export class Runs {
     say({ sentence, action: { label: 'Run again', run: () => this.again() } })
   }
 
-  /** Asks for the run of `tuple`; what is on the screen stays until the first of it arrives. */
+  /** Asks for the run of `inputs`; what is on the screen stays until the first of it arrives. */
   start(
-    tuple: RunTuple,
+    inputs: RunInputs,
     document: ScenarioDocument,
     { fresh = false, beside = null }: { fresh?: boolean; beside?: RunView | null } = {},
   ): void {
@@ -83,7 +83,7 @@ export class Runs {
     const show = (): void => {
       if (!incoming.setup) return
       const { setup, trace, summary } = incoming
-      const run = view(tuple, document, setup, trace, summary)
+      const run = view(inputs, document, setup, trace, summary)
       this.store.setState((state) => ({ run, grown: state.grown + 1 }))
       this.arrived(incoming, summary !== null)
       const { authored, say } = this.store.getState()
@@ -92,7 +92,7 @@ export class Runs {
     }
     this.stopMain?.()
     this.stopMain = this.main.run(
-      { tuple, document, level: 'everything' },
+      { inputs, document, level: 'everything' },
       {
         setup: (setup) => Object.assign(incoming, { setup, trace: new Trace(), chunks: 0 }),
         chunk: (chunk) => {
@@ -102,7 +102,7 @@ export class Runs {
         },
         done: (summary) => {
           incoming.summary = summary
-          if (!this.store.getState().replay) this.finished = { tuple, document }
+          if (!this.store.getState().replay) this.finished = { inputs, document }
           show()
         },
         failed: (sentence) => this.fail(sentence),
@@ -141,26 +141,27 @@ export class Runs {
     if (!document || (!whole && chunks > EARLY_CHUNKS)) return
     const story = storyOf(this.store.getState())
     if (whole && chunks > EARLY_CHUNKS) return this.searchOn(trace, story)
-    const beats = beatCursors(trace, story)
+    const storySteps = stepCursors(trace, story)
     // Each update redraws all views.
-    const isNews = whole || chunks === 1 || !isSameBeats(beats, this.store.getState().beats)
-    if (isNews) this.place(trace, beats, whole)
+    const isNews =
+      whole || chunks === 1 || !isSameSteps(storySteps, this.store.getState().storySteps)
+    if (isNews) this.place(trace, storySteps, whole)
     else moveOn(this.store)
   }
 
   /** Searches a long run for its steps between frames. */
-  private searchOn(trace: Trace, story: readonly Beat[]): void {
-    const search = new BeatSearch(trace, story)
+  private searchOn(trace: Trace, story: readonly StoryStep[]): void {
+    const search = new StepSearch(trace, story)
     workOn(() => {
       if (this.store.getState().run?.trace !== trace) return false
-      if (search.look(BEATS_AT_A_TIME)) return true
+      if (search.look(STEPS_AT_A_TIME)) return true
       this.place(trace, search.cursors, true)
       return false
     })
   }
 
-  private place(trace: Trace, beats: Store['beats'], whole: boolean): void {
-    this.store.setState({ beats, placed: whole, ...(whole ? { landing: false } : {}) })
+  private place(trace: Trace, storySteps: Store['storySteps'], whole: boolean): void {
+    this.store.setState({ storySteps, placed: whole, ...(whole ? { landing: false } : {}) })
     if (this.fresh) {
       this.store.setState({ speed: usualSpeed(trace) })
       if (whole) this.fresh = false
@@ -171,18 +172,18 @@ export class Runs {
 
   private fail(sentence: string): void {
     this.store.setState({ refused: sentence, landing: false })
-    const { say, run, tuple } = this.store.getState()
+    const { say, run, inputs } = this.store.getState()
     // Without a run nothing on the screen could take out again what it cannot be run with.
-    const stuck = run === null && tuple !== null && tuple.interventions.length > 0
+    const stuck = run === null && inputs !== null && inputs.interventions.length > 0
     const without = { label: 'Run without the faults', run: () => this.without() }
     say({ sentence: ended(sentence), ...(stuck ? { action: without } : {}) })
   }
 
   private without(): void {
-    const { tuple, document } = this.store.getState()
-    if (!tuple || !document) return
-    const untouched = { ...tuple, interventions: [] }
-    this.store.setState({ tuple: untouched, refused: null, notice: null })
+    const { inputs, document } = this.store.getState()
+    if (!inputs || !document) return
+    const untouched = { ...inputs, interventions: [] }
+    this.store.setState({ inputs: untouched, refused: null, notice: null })
     this.start(untouched, document)
   }
 
@@ -204,19 +205,19 @@ export class Runs {
   }
 
   private again(): void {
-    const { tuple, document } = this.store.getState()
+    const { inputs, document } = this.store.getState()
     this.store.setState({ notice: null, refused: null })
-    if (tuple && document) this.start(tuple, document)
+    if (inputs && document) this.start(inputs, document)
   }
 
   /** Simulates the run to compare with. */
-  startOther(tuple: RunTuple, document: ScenarioDocument): void {
-    this.store.setState({ awaited: tuple })
+  startOther(inputs: RunInputs, document: ScenarioDocument): void {
+    this.store.setState({ awaited: inputs })
     this.side ??= new SimulationClient()
     this.side.run(
-      { tuple, document, level: 'everything' },
+      { inputs, document, level: 'everything' },
       collect(
-        tuple,
+        inputs,
         document,
         (apart) => {
           if (this.store.getState().document !== document) return
@@ -233,15 +234,20 @@ export class Runs {
 
   /** Runs what a prediction asks about when that is not the run on the screen; its metrics are all that is wanted. */
   ask(prediction: Prediction): void {
-    const { tuple, document, companions } = this.store.getState()
-    if (!tuple || !document || !needsCompanion(document, prediction) || prediction.id in companions)
+    const { inputs, document, companions } = this.store.getState()
+    if (
+      !inputs ||
+      !document ||
+      !needsCompanion(document, prediction) ||
+      prediction.id in companions
+    )
       return
-    const asked = askedTuple(tuple, prediction)
+    const asked = askedInputs(inputs, prediction)
     const until = prediction.untilMs
     const its = until === undefined ? document : { ...document, until: { timeMs: until } }
     const put = (metrics: Store['companions'][string]): void => {
       const now = this.store.getState()
-      if (now.tuple === tuple || now.replay?.home.tuple === tuple)
+      if (now.inputs === inputs || now.replay?.home.inputs === inputs)
         this.store.setState((state) => ({
           companions: { ...state.companions, [prediction.id]: metrics },
         }))
@@ -249,7 +255,7 @@ export class Runs {
     put(null)
     this.companion ??= new SimulationClient()
     this.companion.run(
-      { tuple: asked, document: its, level: 'nothing', derived: isOfSweep(document, prediction) },
+      { inputs: asked, document: its, level: 'nothing', derived: isOfSweep(document, prediction) },
       {
         done: (summary) => put(summary.metrics),
         failed: () => put('broken-off'),
@@ -259,25 +265,25 @@ export class Runs {
   }
 }
 
-function isSameBeats(one: Store['beats'], other: Store['beats']): boolean {
+function isSameSteps(one: Store['storySteps'], other: Store['storySteps']): boolean {
   return one.every((at, i) => at?.time === other[i]?.time && at?.ordinal === other[i]?.ordinal)
 }
 
 function view(
-  tuple: RunTuple,
+  inputs: RunInputs,
   document: ScenarioDocument,
   setup: RunSetup,
   trace: Trace,
   summary: RunView['summary'],
 ): RunView {
-  const own = ownInterventions(document, tuple.switches)
-  const interventions = [...own, ...tuple.interventions]
-  return { tuple, setup, trace, summary, interventions, given: own.length }
+  const own = ownInterventions(document, inputs.parameters)
+  const interventions = [...own, ...inputs.interventions]
+  return { inputs, setup, trace, summary, interventions, given: own.length }
 }
 
 /** A run that is shown only when it is whole. */
 function collect(
-  tuple: RunTuple,
+  inputs: RunInputs,
   document: ScenarioDocument,
   done: (run: RunView) => void,
   failed: (sentence: string) => void,
@@ -290,7 +296,7 @@ function collect(
     const chunk = waiting.shift()
     if (chunk) trace.append(chunk)
     if (waiting.length > 0) return true
-    if (setup && whole) done(view(tuple, document, setup, trace, whole))
+    if (setup && whole) done(view(inputs, document, setup, trace, whole))
     whole = null
     return false
   }

@@ -2,10 +2,10 @@
 
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import type { StoreApi } from 'zustand/vanilla'
-import { beatCursors } from '../../analysis/beats.ts'
 import { BEGIN } from '../../analysis/steps.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
 import { recordWords } from '../../analysis/words.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { toldStory } from '../../document/told.ts'
 import { encodeLink } from '../../share/link.ts'
@@ -13,11 +13,11 @@ import { USUAL_VIEW } from '../../share/state.ts'
 import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
 import { exchange, trial } from '../../testing/trial.ts'
 import type { RecordPredicate } from '../../trace/predicate.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import { Trace } from '../../trace/trace.ts'
-import type { RunTuple } from '../../trace/tuple.ts'
 import { keyOf } from '../keyboard.ts'
 import type { RunView, Store } from './app-state.ts'
-import { beatHere, currentBeat, questionHere, runAnswer, storyOf } from './asking.ts'
+import { currentStep, questionHere, runAnswer, stepHere, storyOf } from './asking.ts'
 import { linkOf, readLink, sameRun } from './link.ts'
 import { moveOn } from './moves.ts'
 import { createAppStore } from './store.ts'
@@ -25,21 +25,21 @@ import { createAppStore } from './store.ts'
 const document = fixtureDocument('lost-reply') as ScenarioDocument
 globalThis.requestAnimationFrame ??= () => 0
 
-const runView = (tuple: RunTuple): RunView => ({ tuple, ...trial(document, tuple) })
+const runView = (inputs: RunInputs): RunView => ({ inputs, ...trial(document, inputs) })
 
 let store: StoreApi<Store>
 const state = (): Store => store.getState()
 beforeEach(() => {
   store = createAppStore(fixtureDocument, { view: 'details' })
-  state().openRun({ document, authored: false, tuple: defaultTuple(document) })
-  const run = runView(state().tuple as RunTuple)
-  store.setState({ run, beats: beatCursors(run.trace, toldStory(document)), placed: true })
+  state().openRun({ document, authored: false, inputs: defaultInputs(document) })
+  const run = runView(state().inputs as RunInputs)
+  store.setState({ run, storySteps: stepCursors(run.trace, toldStory(document)), placed: true })
 })
 
 test('a run that cannot be made for what was done to it can be made without', async () => {
-  const tuple = defaultTuple(document)
-  const notice = async (interventions: RunTuple['interventions']): Promise<Store['notice']> => {
-    state().openRun({ document, authored: false, tuple: { ...tuple, interventions } })
+  const inputs = defaultInputs(document)
+  const notice = async (interventions: RunInputs['interventions']): Promise<Store['notice']> => {
+    state().openRun({ document, authored: false, inputs: { ...inputs, interventions } })
     await vi.waitFor(() => expect(state().notice).not.toBeNull())
     return state().notice
   }
@@ -48,7 +48,7 @@ test('a run that cannot be made for what was done to it can be made without', as
   const { action } = (await notice([{ time: 1, action: 'crash', target: 'Nobody' }])) ?? {}
   expect(action?.label).toBe('Run without the faults')
   action?.run()
-  expect(state().tuple).toEqual({ ...tuple, interventions: [] })
+  expect(state().inputs).toEqual({ ...inputs, interventions: [] })
 })
 
 describe('moving', () => {
@@ -66,24 +66,24 @@ describe('moving', () => {
     expect(state().cursor).toEqual(BEGIN)
   })
 
-  test('page keys alone lead through every beat, and past every question', () => {
+  test('page keys alone lead through every step, and past every question', () => {
     const seen = new Set<number>()
     for (let i = 0; i < 40; i++) {
-      seen.add(currentBeat(state()))
-      state().beat(1)
+      seen.add(currentStep(state()))
+      state().storyStep(1)
     }
     expect(seen.size).toBe(storyOf(state()).length)
     expect(state().cursor.time).toBe(state().run?.summary?.simulatedNs)
   })
 
-  test('each press changes what is told: the scenario’s question first, then beat after beat', () => {
-    const told = (): string | undefined => beatHere(state())?.title ?? document.asks
+  test('each press changes what is told: the scenario’s question first, then step after beat', () => {
+    const told = (): string | undefined => stepHere(state())?.title ?? document.asks
     expect(told()).toBe(document.asks)
     for (const { title } of storyOf(state())) {
       const before = told()
       for (let press = 0; press < 3 && told() === before; press++) {
         expect(press === 0 || state().answers[questionHere(state())?.id ?? '']).toBeTruthy()
-        state().beat(1)
+        state().storyStep(1)
       }
       expect(told()).toBe(title)
     }
@@ -91,16 +91,16 @@ describe('moving', () => {
     expect(told()).toBe(document.asks)
   })
 
-  test('back from the end of the instant of a beat is to the beat before', () => {
+  test('back from the end of the instant of a step is to the step before', () => {
     const run = state().run as RunView
     const last = run.trace.length - 1
     const begin = { time: run.trace.time(last), ordinal: 0 }
     store.setState({
-      beats: state().beats.map((its, i, all) => (i === all.length - 1 ? begin : its)),
+      storySteps: state().storySteps.map((its, i, all) => (i === all.length - 1 ? begin : its)),
     })
-    for (let i = 0; i < 40; i++) state().beat(1)
-    state().beat(-1)
-    expect(currentBeat(state())).toBe(state().beats.length - 2)
+    for (let i = 0; i < 40; i++) state().storyStep(1)
+    state().storyStep(-1)
+    expect(currentStep(state())).toBe(state().storySteps.length - 2)
   })
 
   test('the end of the run is no place to stay when Play is pressed', () => {
@@ -119,7 +119,7 @@ describe('moving', () => {
       return spokenOf ? recordWords(spokenOf.run, spokenOf.record) : ''
     }
     const before = said()
-    const run = runView({ ...(state().tuple as RunTuple), switches: { duplicateTable: 'off' } })
+    const run = runView({ ...(state().inputs as RunInputs), parameters: { duplicateTable: 'off' } })
     store.setState({ run })
     expect(recordWords(run, state().spokenOf?.record ?? 0)).not.toBe(before)
     expect(said()).toBe(before)
@@ -134,42 +134,45 @@ describe('moving', () => {
 })
 
 describe('a press that is ahead of the run', () => {
-  test('waits for the beat, and is not lost', () => {
-    const { beats } = state()
-    store.setState({ beats: beats.map((begin, i) => (i === 0 ? begin : null)), placed: false })
-    state().beat(1)
+  test('waits for the step, and is not lost', () => {
+    const { storySteps } = state()
+    store.setState({
+      storySteps: storySteps.map((begin, i) => (i === 0 ? begin : null)),
+      placed: false,
+    })
+    state().storyStep(1)
     const before = state().cursor
-    state().beat(1)
+    state().storyStep(1)
     expect(state().cursor).toEqual(before)
     expect(state().spoken).toMatch(/still being simulated/)
     moveOn(store)
     expect(state().cursor).toEqual(before)
-    store.setState({ beats, placed: true })
+    store.setState({ storySteps, placed: true })
     moveOn(store)
-    expect(currentBeat(state())).toBe(1)
+    expect(currentStep(state())).toBe(1)
     moveOn(store)
-    expect(currentBeat(state())).toBe(1)
+    expect(currentStep(state())).toBe(1)
   })
 
   test('to the end goes as far as the run has come, and on with it', () => {
     const whole = state().run as RunView
-    const { tuple } = state()
+    const { inputs } = state()
     const half = new Trace()
     store.setState({ run: { ...whole, trace: half, summary: null }, placed: false })
     state().toEnd()
     expect(state().cursor.time).toBe(0)
-    store.setState({ run: whole, tuple, placed: true })
+    store.setState({ run: whole, inputs, placed: true })
     moveOn(store)
     expect(state().cursor.time).toBe(whole.summary?.simulatedNs)
   })
 
   test('is forgotten when the reader goes elsewhere', () => {
-    const { beats } = state()
-    store.setState({ beats: beats.map(() => null), placed: false })
-    state().beat(1)
+    const { storySteps } = state()
+    store.setState({ storySteps: storySteps.map(() => null), placed: false })
+    state().storyStep(1)
     state().step(1)
     const there = state().cursor
-    store.setState({ beats, placed: true })
+    store.setState({ storySteps, placed: true })
     moveOn(store)
     expect(state().cursor).toEqual(there)
   })
@@ -177,7 +180,7 @@ describe('a press that is ahead of the run', () => {
 
 describe('predicting', () => {
   function toQuestion(): void {
-    for (let i = 0; i < 20 && state().asking === null; i++) state().beat(1)
+    for (let i = 0; i < 20 && state().asking === null; i++) state().storyStep(1)
   }
 
   test('a question veils what is to come, keeps the choice, and is answered by the run', () => {
@@ -199,7 +202,7 @@ describe('predicting', () => {
 
   test('before it is reached, a question about this run veils what lies behind it', () => {
     state().toStart()
-    const asked = state().beats[storyOf(state()).findIndex(({ ask }) => ask === 'frames')]
+    const asked = state().storySteps[storyOf(state()).findIndex(({ ask }) => ask === 'frames')]
     expect(asked?.time).toBeGreaterThan(0)
     expect(state().asking).toBe(null)
     expect(state().veilFrom).toBe(asked?.time)
@@ -210,13 +213,13 @@ describe('predicting', () => {
     expect(state().veilFrom).toBe(null)
   })
 
-  test('asked at the first beat: the moment, then the answer, then on, a press each', () => {
+  test('asked at the first step: the moment, then the answer, then on, a press each', () => {
     const [first, ...others] = document.story
     if (!first) throw new Error('No story.')
     const [question] = document.predictions
     const story = [
       { ...first, ask: question?.id ?? '' },
-      ...others.map(({ ask: _, ...beat }) => beat),
+      ...others.map(({ ask: _, ...step }) => step),
     ]
     const asking = { ...document, story }
     const openAgain = (): void => {
@@ -224,20 +227,20 @@ describe('predicting', () => {
       state().toStart()
     }
     openAgain()
-    const begin = state().beats[0]
+    const begin = state().storySteps[0]
     expect(begin?.time).toBeGreaterThan(0)
     expect(state()).toMatchObject({ asking: null, veilFrom: begin?.time })
-    state().beat(1)
+    state().storyStep(1)
     expect(state().cursor).toEqual(begin)
     expect(state()).toMatchObject({ asking: question?.id, veilFrom: begin?.time, answers: {} })
-    state().beat(1)
+    state().storyStep(1)
     expect(state().cursor).toEqual(begin)
     expect(state().asking).toBe(null)
     expect(state().answers[question?.id ?? '']?.revealed).toBe(true)
-    state().beat(1)
-    expect(currentBeat(state())).toBe(1)
+    state().storyStep(1)
+    expect(currentStep(state())).toBe(1)
     openAgain()
-    for (let i = 0; i < 200 && (state().beats[0]?.time ?? 0) > state().cursor.time; i++) {
+    for (let i = 0; i < 200 && (state().storySteps[0]?.time ?? 0) > state().cursor.time; i++) {
       expect(state()).toMatchObject({ asking: null, veilFrom: begin?.time })
       state().step(1)
     }
@@ -248,15 +251,15 @@ describe('predicting', () => {
     store.setState({ document, answers: {} })
   })
 
-  test('a beat may look at the process that it happens to', () => {
+  test('a step may look at the process that it happens to', () => {
     const [first] = document.story
     if (!first) throw new Error('No story.')
     const lookedAt = (at: RecordPredicate): string | undefined => {
       const story = [{ ...first, at, look: ['*'] }]
       const trace = state().run?.trace as Trace
       const asking = { ...document, story }
-      store.setState({ document: asking, beats: beatCursors(trace, story), cursor: BEGIN })
-      state().beat(1)
+      store.setState({ document: asking, storySteps: stepCursors(trace, story), cursor: BEGIN })
+      state().storyStep(1)
       return state().selection?.entity
     }
     expect(lookedAt({ kind: 'sendOpen' })).toBe('A.client')
@@ -266,7 +269,7 @@ describe('predicting', () => {
     store.setState({ document })
   })
 
-  test('a question whose overrides are what the switches say is about this run', () => {
+  test('a question whose overrides are what the parameters say is about this run', () => {
     const asking = (overrides: Record<string, string>): number | null => {
       const predictions = document.predictions.map((each) => ({ ...each, overrides }))
       store.setState({ document: { ...document, predictions }, answers: {} })
@@ -279,7 +282,7 @@ describe('predicting', () => {
     store.setState({ document, answers: {} })
   })
 
-  test('two futures are looked at without a veil', () => {
+  test('two runs are looked at without a veil', () => {
     state().toStart()
     store.setState({ other: state().run })
     expect(state().veilFrom).toBe(null)
@@ -297,7 +300,7 @@ describe('predicting', () => {
 })
 
 describe('another run', () => {
-  test('a switch that cannot be turned so is refused with a sentence', () => {
+  test('a parameter that cannot be turned so is refused with a sentence', () => {
     state().turn('retriesMax', 99)
     expect(state().refused ?? '').toMatch(/retriesMax/)
     state().turn('retriesMax', 5)
@@ -307,13 +310,13 @@ describe('another run', () => {
   test('what is done is kept in the order of time, and can be taken out', () => {
     state().intervene({ time: 5e6, action: 'crash', target: 'S' })
     state().intervene({ time: 1e6, action: 'crash', target: 'A' })
-    expect(state().tuple?.interventions.map(({ target }) => target)).toEqual(['A', 'S'])
+    expect(state().inputs?.interventions.map(({ target }) => target)).toEqual(['A', 'S'])
     expect(state().apart).not.toBe(null)
     state().takeOut(0)
-    expect(state().tuple?.interventions.map(({ target }) => target)).toEqual(['S'])
+    expect(state().inputs?.interventions.map(({ target }) => target)).toEqual(['S'])
   })
 
-  test('comparing wants another future', () => {
+  test('comparing wants another run', () => {
     state().compare(true)
     expect(state().notice?.sentence).toMatch(/only one run/)
     state().toDifference()
@@ -349,9 +352,9 @@ describe('links', () => {
 
   test('with a document in them wait for what reads it', async () => {
     const own = exchange(1)
-    const tuple = defaultTuple(own)
+    const inputs = defaultInputs(own)
     const cursor = { time: 0, ordinal: -1 }
-    const link = encodeLink({ tuple, document: own, cursor, selection: null, view: USUAL_VIEW })
+    const link = encodeLink({ inputs, document: own, cursor, selection: null, view: USUAL_VIEW })
     const read = readLink(link, () => undefined)
     expect(read).toBeInstanceOf(Promise)
     expect(await read).toMatchObject({ ok: true, opening: { authored: true } })
@@ -394,7 +397,7 @@ describe('opening a scenario that is still being loaded', () => {
 
   test('leaves the reader where he has gone meanwhile', async () => {
     const own = { ...document, id: 'own' }
-    const opening = { document: own, authored: true, tuple: defaultTuple(own) }
+    const opening = { document: own, authored: true, inputs: defaultInputs(own) }
     expect((await later(document, () => state().openRun(opening))).document?.id).toBe('own')
   })
 })

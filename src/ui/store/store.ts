@@ -10,7 +10,7 @@ import { invalidate } from '../frame.ts'
 import { firstTheme } from '../theme/first-theme.ts'
 import type { AppActions, AppState, FindScenario, Mark, Store } from './app-state.ts'
 import { predictionOf, questionHere, syncQuestion } from './asking.ts'
-import { futures } from './futures.ts'
+import { comparedRuns } from './compared-runs.ts'
 import { withLesson } from './lesson-actions.ts'
 import { recall, remember, rememberPresenting } from './memory.ts'
 import { moves, stopsOf } from './moves.ts'
@@ -27,14 +27,14 @@ function initialState(): AppState {
     base: null,
     challenge: null,
     lecture: null,
-    tuple: null,
+    inputs: null,
     refused: null,
     run: null,
     other: null,
     awaited: null,
     apart: null,
     grown: 0,
-    beats: [],
+    storySteps: [],
     placed: false,
     landing: false,
     bound: null,
@@ -97,8 +97,8 @@ function lastHappening(state: Store): Mark | null {
   const last = isHere ? spokenOf : stopsOf(after, runsOnScreen(state), -1)[0]
   if (!last) return null
   const { trace } = last.run
-  const future = last.run === state.other ? { future: 2 as const } : {}
-  return { entity: trace.nameOf(trace.entity(last.record)), record: last.record, ...future }
+  const comparedRun = last.run === state.other ? { comparedRun: 2 as const } : {}
+  return { entity: trace.nameOf(trace.entity(last.record)), record: last.record, ...comparedRun }
 }
 
 type Looks = Pick<
@@ -213,7 +213,7 @@ export function createAppStore(
       ...initialState(),
       ...change,
       ...withLesson(api, runs, {
-        ...futures(api, runs, find),
+        ...comparedRuns(api, runs, find),
         ...moves(api),
         ...looks(api),
         ...predicting(api, runs),

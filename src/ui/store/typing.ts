@@ -3,16 +3,16 @@
 import type { StoreApi } from 'zustand'
 import type { Cursor } from '../../trace/cursor.ts'
 import { Kind } from '../../trace/kinds.ts'
+import { isTyped } from '../../trace/run-inputs.ts'
 import { TYPED_LINES_MAX } from '../../trace/terminal.ts'
-import { isTyped } from '../../trace/tuple.ts'
 import type { AppState, Store } from './app-state.ts'
-import { inOrder } from './futures.ts'
+import { inOrder } from './compared-runs.ts'
 import { endOf, jump, playTo, scaleOf } from './lesson-playback.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 import { afterRun } from './when-ready.ts'
 
-export const hasTyped = ({ tuple }: AppState): boolean =>
-  tuple?.interventions.some(isTyped) ?? false
+export const hasTyped = ({ inputs }: AppState): boolean =>
+  inputs?.interventions.some(isTyped) ?? false
 
 /** After the last event of the picture only timers remain. */
 function restingPoint(state: AppState): Cursor {
@@ -50,7 +50,7 @@ export function playLive(store: StoreApi<Store>, host = ''): void {
 
 export function typeAtCursor(store: StoreApi<Store>, target: string, text: string): void {
   const state = store.getState()
-  const before = state.tuple?.interventions ?? []
+  const before = state.inputs?.interventions ?? []
   if (before.filter(isTyped).length >= TYPED_LINES_MAX)
     return state.say({
       sentence: `A run has at most ${TYPED_LINES_MAX} typed lines. Save it under Share, or undo a line.`,

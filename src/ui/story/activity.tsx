@@ -27,14 +27,14 @@ export function ChallengeButtons(): ReactElement | null {
           onClick={(event) => {
             event.currentTarget.closest<HTMLElement>('.story')?.focus({ preventScroll: true })
             const { authored, annotation, base, lecture, openRun } = getState()
-            const tuple = startOf(document, challenge)
+            const inputs = startOf(document, challenge)
             openRun({
               document,
               authored,
               annotation,
               base,
               lecture,
-              tuple,
+              inputs,
               challenge: challenge.id,
             })
           }}

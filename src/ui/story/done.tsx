@@ -4,7 +4,7 @@ import type { ReactElement } from 'react'
 import { actWords } from '../../analysis/act-words.ts'
 import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
 import { moment } from '../../analysis/numbers.ts'
-import { type Intervention, isTyped, written } from '../../trace/tuple.ts'
+import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import { Bold } from '../bold.tsx'
 import { Button } from '../button.tsx'
 import { lessonModelOf } from '../lesson/load-model.ts'
@@ -13,7 +13,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 
 export function Done(): ReactElement | null {
   const store = useAppStore()
-  const list = useApp((s) => s.tuple?.interventions)
+  const list = useApp((s) => s.inputs?.interventions)
   const run = useApp((s) => s.run)
   const model = useApp((s) => (isLesson(s) ? lessonModelOf(s.run) : null))
   if (!list || list.every(isTyped) || !run) return null

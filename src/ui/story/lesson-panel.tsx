@@ -5,7 +5,7 @@ import { Button } from '../button.tsx'
 import { nextLesson, placeInPath } from '../gallery/path.ts'
 import { part } from '../part.tsx'
 import type { AppState, Pane, Store } from '../store/app-state.ts'
-import { currentBeat, hasBegun, hasStory, isChangedHere, questionHere } from '../store/asking.ts'
+import { currentStep, hasBegun, hasStory, isChangedHere, questionHere } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { endOnScreen } from '../store/on-screen.ts'
 import { hasTyped } from '../store/typing.ts'
@@ -32,7 +32,7 @@ const PANES = {
 }
 
 function isBusy(state: Store): boolean {
-  const answerPending = state.companions[state.replay?.beat.ask ?? ''] === null
+  const answerPending = state.companions[state.replay?.storyStep.ask ?? ''] === null
   return !isReady(state) || state.waiting.length > 0 || answerPending
 }
 
@@ -43,7 +43,7 @@ export function LessonPanel(): ReactElement {
   const told = useApp(hasStory)
   const playing = useApp((s) => s.playing)
   const finished = useApp((s) => s.finished)
-  const index = useApp((s) => (hasBegun(s) ? currentBeat(s.replay?.home ?? s) : -1))
+  const index = useApp((s) => (hasBegun(s) ? currentStep(s.replay?.home ?? s) : -1))
   const panel = useRef<HTMLElement>(null)
   useFittedText(panel)
   useSuccessor()
@@ -113,7 +113,7 @@ function nextLabel(state: AppState): string {
 }
 
 function StoryPane(): ReactElement {
-  const { beat, reveal } = useAppStore().getState()
+  const { storyStep, reveal } = useAppStore().getState()
   const progress = useApp(progressLabel)
   const lecture = useApp((s) => s.lecture)
   const listed = placeInPath(useApp((s) => (s.authored ? '' : (s.document?.id ?? ''))))
@@ -141,13 +141,13 @@ function StoryPane(): ReactElement {
         {comparing && !asking && !finished ? <Results /> : null}
       </div>
       <div className="step-buttons">
-        <Button look="line" onClick={() => beat(-1)}>
+        <Button look="line" onClick={() => storyStep(-1)}>
           {changed ? 'Undo' : 'Back'}
         </Button>
         <Button
           look={isLast ? 'line' : 'solid'}
           aria-disabled={isLast}
-          onClick={() => (asking ? reveal() : beat(1))}
+          onClick={() => (asking ? reveal() : storyStep(1))}
         >
           {isLast ? 'Finished' : next}
         </Button>

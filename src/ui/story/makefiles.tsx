@@ -1,4 +1,4 @@
-/** Where a program is made: the ways to another one, which are too good to lie among fifteen switches. */
+/** Where a program is made: the ways to another one, which are too good to lie among fifteen parameters. */
 import type { ReactElement } from 'react'
 import { otherProgram } from '../../document/other-program.ts'
 import { Button } from '../button.tsx'
@@ -7,7 +7,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 export function Makefiles(): ReactElement | null {
   const store = useAppStore()
   const document = useApp((s) => s.document)
-  const turned = useApp((s) => s.tuple?.switches)
+  const turned = useApp((s) => s.inputs?.parameters)
   if (!document?.processes.some(({ program }) => program === 'make-master')) return null
   const other = otherProgram(document, turned ?? {})
   return (

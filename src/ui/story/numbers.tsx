@@ -3,14 +3,14 @@ import type { ReactElement } from 'react'
 import { countWords, type FigureRow, figureRows, metricRows } from '../../analysis/metrics-view.ts'
 import { CATEGORIES } from '../../analysis/provenance.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import type { SwitchValue } from '../../trace/tuple.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { useApp } from '../store/context.ts'
 
 export function valuesNow(
   document: ScenarioDocument,
-  changed: Readonly<Record<string, SwitchValue>> | undefined,
-): Record<string, SwitchValue> {
-  const values: Record<string, SwitchValue> = {}
+  changed: Readonly<Record<string, ParameterValue>> | undefined,
+): Record<string, ParameterValue> {
+  const values: Record<string, ParameterValue> = {}
   for (const { key, default: fallback } of document.switches)
     values[key] = changed?.[key] ?? fallback
   return values
@@ -18,7 +18,7 @@ export function valuesNow(
 
 export function Numbers(): ReactElement | null {
   const document = useApp((s) => s.document)
-  const changed = useApp((s) => s.tuple?.switches)
+  const changed = useApp((s) => s.inputs?.parameters)
   const summary = useApp((s) => s.run?.summary)
   const veiled = useApp((s) => s.veilFrom !== null)
   if (!document) return null

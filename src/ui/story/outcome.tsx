@@ -2,7 +2,7 @@
 import { type ReactElement, useMemo } from 'react'
 import { isTrue } from '../../analysis/facts.ts'
 import { invariantsAt } from '../../analysis/invariants.ts'
-import { valuesOf } from '../../document/switches.ts'
+import { valuesOf } from '../../document/parameters.ts'
 import { useApp } from '../store/context.ts'
 import { endedWords } from '../transport/end-reason.ts'
 import { failuresOf } from './failures.ts'
@@ -20,7 +20,7 @@ export function Outcome(): ReactElement {
     const finished = {
       trace: run.trace,
       metrics: run.summary.metrics,
-      parameters: valuesOf(document, run.tuple.switches),
+      parameters: valuesOf(document, run.inputs.parameters),
     }
     return document.outcomes?.find(({ when }) => when.every((fact) => isTrue(fact, finished)))
   }, [document, run])

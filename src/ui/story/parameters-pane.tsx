@@ -1,12 +1,12 @@
 import type { ReactElement } from 'react'
 import { Numbers } from './numbers.tsx'
+import { ParameterValues } from './parameters.tsx'
 import { Plots } from './plots.tsx'
-import { Switches } from './switches.tsx'
 
 export function ParametersPane(): ReactElement {
   return (
     <>
-      <Switches expanded />
+      <ParameterValues expanded />
       <Numbers />
       <Plots />
     </>

@@ -12,13 +12,13 @@ export function Plots(): ReactElement | null {
   const veiled = useApp((s) => s.veilFrom !== null)
   const answers = useApp((s) => s.answers)
   if (!document) return null
-  const { id, sweeps = [], switches, predictions } = document
+  const { id, sweeps = [], switches: parameters, predictions } = document
   const open = predictions.filter((each) => !answers[each.id]?.revealed)
   // What a question still asks for is not shown, for whatever run.
   const isHidden = ({ metrics }: SweepPart): boolean =>
     veiled && open.some(({ metric }) => metrics.includes(metric))
   // The lab knows the library alone.
-  const swept = !authored && switches.length > 0
+  const swept = !authored && parameters.length > 0
   if (sweeps.length === 0 && !swept) return null
   return (
     <div className="plots">

@@ -3,7 +3,7 @@ import { type FormEvent, type ReactElement, useState } from 'react'
 import { valueWords } from '../../analysis/numbers.ts'
 import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/predictions.ts'
 import type { Prediction } from '../../document/document.ts'
-import { changedSwitches } from '../../document/switches.ts'
+import { changedParameters } from '../../document/parameters.ts'
 import { Bold } from '../bold.tsx'
 import { Button } from '../button.tsx'
 import type { Answer, AppState } from '../store/app-state.ts'
@@ -155,9 +155,9 @@ function NumberAnswer({ question, answer, runs }: AnswerProps): ReactElement {
 
 /** The explanation was written for the default parameters, and says so if they have been changed. */
 function Explanation({ question }: { readonly question: Prediction }): ReactElement {
-  const changed = useApp(({ document, tuple, replay }) => {
-    const switches = (replay?.home.tuple ?? tuple)?.switches ?? {}
-    const keys = document ? Object.keys(changedSwitches(document, switches)) : []
+  const changed = useApp(({ document, inputs, replay }) => {
+    const parameters = (replay?.home.inputs ?? inputs)?.parameters ?? {}
+    const keys = document ? Object.keys(changedParameters(document, parameters)) : []
     return keys.some((key) => question.overrides?.[key] === undefined)
   })
   return (
@@ -174,9 +174,9 @@ function Explanation({ question }: { readonly question: Prediction }): ReactElem
 function OtherRun({ question }: { readonly question: Prediction }): ReactElement | null {
   const showAsked = useApp((s) => s.showAsked)
   const document = useApp((s) => s.document)
-  const tuple = useApp((s) => s.replay?.home.tuple ?? s.tuple)
+  const inputs = useApp((s) => s.replay?.home.inputs ?? s.inputs)
   const replaying = useApp((s) => s.replay !== null)
-  if (!document || !tuple || isOfThisRun({ document, tuple }, question)) return null
+  if (!document || !inputs || isOfThisRun({ document, inputs }, question)) return null
   if (replaying)
     return (
       <p className="other-run">

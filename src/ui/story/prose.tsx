@@ -12,7 +12,7 @@ export function Prose({ text }: { readonly text: string }): ReactElement | null 
     metrics: run?.summary?.metrics ?? null,
     named: document.metrics,
     switches: document.switches,
-    turned: run?.tuple.switches ?? {},
+    turned: run?.inputs.parameters ?? {},
   }
   const paragraphs = text.split(/\n\s*\n/).map((paragraph) => filled(paragraph, values))
   return (

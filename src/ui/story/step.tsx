@@ -1,21 +1,21 @@
 /** The story at the cursor, in either view: the introduction, a step, an answer, an outcome or the takeaway. */
 
 import type { ReactElement } from 'react'
-import { changedSwitches } from '../../document/switches.ts'
+import { changedParameters } from '../../document/parameters.ts'
 import { Button } from '../button.tsx'
 import type { AppState } from '../store/app-state.ts'
 import {
-  beatHere,
-  beatOrder,
-  currentBeat,
+  currentStep,
   hasBegun,
   hasStory,
   isChangedHere,
   questionHere,
+  stepHere,
+  stepOrder,
 } from '../store/asking.ts'
 import { useApp } from '../store/context.ts'
 import { hasTyped } from '../store/typing.ts'
-import { missingWords } from './missing-beats.ts'
+import { missingWords } from './missing-steps.ts'
 import { Outcome } from './outcome.tsx'
 import { PredictionCard } from './prediction-card.tsx'
 import { Prose } from './prose.tsx'
@@ -28,15 +28,15 @@ export function progressLabel(state: AppState): string {
   if (isChangedHere(state)) return hasTyped(state) ? '' : 'Outcome with your fault'
   if (state.finished) return 'End of the lesson'
   const place = { ...state, ...state.replay?.home }
-  const order = beatOrder(place)
+  const order = stepOrder(place)
   if (order.length === 0 || state.landing) return ''
   if (!hasBegun(state)) return order.length === 1 ? '1 step' : `${order.length} steps`
-  return `Step ${order.indexOf(currentBeat(place)) + 1} of ${order.length}`
+  return `Step ${order.indexOf(currentStep(place)) + 1} of ${order.length}`
 }
 
 export function Step(): ReactElement {
   const asks = useApp((s) => (s.landing ? 'Simulating…' : s.document?.asks))
-  const beat = useApp((s) => (s.replay || s.beats[currentBeat(s)] ? beatHere(s) : undefined))
+  const step = useApp((s) => (s.replay || s.storySteps[currentStep(s)] ? stepHere(s) : undefined))
   const question = useApp(questionHere)
   const changed = useApp(isChangedHere)
   const finished = useApp((s) => s.finished)
@@ -49,8 +49,8 @@ export function Step(): ReactElement {
   if (finished) return <Takeaway />
   return (
     <>
-      <h2>{replaying ? 'The answer' : (beat?.title ?? asks)}</h2>
-      {beat && !replaying ? <Prose text={`${beat.text} ${beat.try ?? ''}`.trim()} /> : null}
+      <h2>{replaying ? 'The answer' : (step?.title ?? asks)}</h2>
+      {step && !replaying ? <Prose text={`${step.text} ${step.try ?? ''}`.trim()} /> : null}
       <ChangedParameters />
       {missing === null ? null : <p className="told quiet">{missing}</p>}
       {question ? <PredictionCard key={question.id} question={question} /> : null}
@@ -62,13 +62,15 @@ export function Step(): ReactElement {
 function ChangedParameters(): ReactElement | null {
   const change = useApp((s) => s.change)
   const changed = useApp(
-    ({ base, document, tuple }) =>
-      base && document && Object.keys(changedSwitches(document, tuple?.switches ?? {})).length > 0,
+    ({ base, document, inputs }) =>
+      base &&
+      document &&
+      Object.keys(changedParameters(document, inputs?.parameters ?? {})).length > 0,
   )
   return changed ? (
     <p className="told">
       <b>This text was written for other parameters.</b>{' '}
-      <Button look="line" onClick={() => change({ switches: {} })}>
+      <Button look="line" onClick={() => change({ parameters: {} })}>
         Restore them
       </Button>
     </p>

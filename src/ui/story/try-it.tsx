@@ -1,17 +1,17 @@
 /** The faults and parameter changes that the lesson suggests. */
 import type { ReactElement } from 'react'
-import { holds, valuesOf } from '../../document/switches.ts'
+import { holds, valuesOf } from '../../document/parameters.ts'
 import { Button } from '../button.tsx'
-import { beatHere } from '../store/asking.ts'
+import { stepHere } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
 export function TryIt(): ReactElement | null {
   const { applySuggestion, show } = useAppStore().getState()
   const document = useApp((s) => s.document)
-  const switches = useApp((s) => s.run?.tuple.switches)
-  const suggestions = useApp((s) => beatHere(s)?.suggestions) ?? document?.suggestions ?? []
-  if (!document || !switches) return null
-  const values = valuesOf(document, switches)
+  const parameters = useApp((s) => s.run?.inputs.parameters)
+  const suggestions = useApp((s) => stepHere(s)?.suggestions) ?? document?.suggestions ?? []
+  if (!document || !parameters) return null
+  const values = valuesOf(document, parameters)
   const offered = suggestions
     .filter(({ when = [] }) => when.every((condition) => holds(condition, values)))
     .filter(

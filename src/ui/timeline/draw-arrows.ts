@@ -26,21 +26,21 @@ interface Batch {
 }
 
 /** Says how many arrows there are for each one drawn: 1 when all are. */
-export function drawArrows(scene: Scene, future: number): number {
-  const index = scene.indexes[future]
+export function drawArrows(scene: Scene, comparedRun: number): number {
+  const index = scene.indexes[comparedRun]
   if (!index) return 1
   const batch: Batch = { request: [], many: [], reply: [], lost: [], local: [], localReply: [] }
   const frames = isAtLeast(scene.state.layer, 'message')
   const arrows = frames ? index.frameArrows : index.messageArrows
-  const wanted = scene.focus.find((f) => f.strong && f.future === future)?.entity ?? NONE
+  const wanted = scene.focus.find((f) => f.strong && f.comparedRun === comparedRun)?.entity ?? NONE
   const to = Math.min(scene.to, scene.until)
   const own = wanted === NONE ? [] : index.trace.recordsOf(wanted).slice(0, MOST_WANTED)
   const most = MOST_ARROWS / scene.indexes.length
   const across = arrows.inView(scene.from, to, most, own)
   const local = frames ? index.localArrows.inView(scene.from, to, most, own) : { shown: [], all: 0 }
   heights.clear()
-  for (const i of across.shown) place(scene, index, future, arrows, i, batch)
-  for (const i of local.shown) placeLocal(scene, index, future, i, batch)
+  for (const i of across.shown) place(scene, index, comparedRun, arrows, i, batch)
+  for (const i of local.shown) placeLocal(scene, index, comparedRun, i, batch)
   // In a closed lane there is no room for those within a machine.
   const within = batch.local.length + batch.localReply.length
   paint(scene, batch, across.shown.length + within)
@@ -57,12 +57,12 @@ const heights = new Map<EntityId, number | undefined>()
 function y(
   scene: Scene,
   index: TimelineIndex,
-  future: number,
+  comparedRun: number,
   entity: EntityId,
 ): number | undefined {
   if (heights.has(entity)) return heights.get(entity)
   const host = index.hostOf(entity)
-  const row = host && rowFor(scene, future, host, entity === host.entity ? 'wire' : entity)
+  const row = host && rowFor(scene, comparedRun, host, entity === host.entity ? 'wire' : entity)
   const at = row && middle(scene, row)
   heights.set(entity, at)
   return at
@@ -71,19 +71,19 @@ function y(
 function place(
   scene: Scene,
   index: TimelineIndex,
-  future: number,
+  comparedRun: number,
   arrows: Arrows,
   i: number,
   batch: Batch,
 ): void {
   const from = arrows.from[i] as number
   const to = arrows.to[i] as number
-  const y0 = y(scene, index, future, from)
+  const y0 = y(scene, index, comparedRun, from)
   if (y0 === undefined) return
   const leaves = arrows.leaves[i] as number
   const arrives = arrows.arrives[i] as number
   const kind = arrows.kind[i]
-  const y1 = to === NONE ? y0 + 13 : y(scene, index, future, to)
+  const y1 = to === NONE ? y0 + 13 : y(scene, index, comparedRun, to)
   if (y1 === undefined) return
   const x0 = scene.axis.x(leaves)
   const x1 = scene.axis.x(Math.min(arrives, scene.until))
@@ -99,7 +99,7 @@ function place(
 function placeLocal(
   scene: Scene,
   index: TimelineIndex,
-  future: number,
+  comparedRun: number,
   i: number,
   batch: Batch,
 ): void {
@@ -107,8 +107,8 @@ function placeLocal(
   const from = arrows.from[i] as number
   const to = arrows.to[i] as number
   if ((arrows.arrives[i] as number) > scene.until) return
-  const y0 = y(scene, index, future, from)
-  const y1 = y(scene, index, future, to)
+  const y0 = y(scene, index, comparedRun, from)
+  const y1 = y(scene, index, comparedRun, to)
   if (y0 === undefined || y1 === undefined || y0 === y1) return
   const line = {
     x0: scene.axis.x(arrows.leaves[i] as number),

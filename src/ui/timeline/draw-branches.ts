@@ -41,7 +41,7 @@ export function drawBranches(scene: Scene, row: Row): void {
 }
 
 function texts(scene: Scene, row: Row, slot: number): readonly string[] {
-  const index = scene.indexes[row.future]
+  const index = scene.indexes[row.comparedRun]
   return index && row.host ? spanTexts(index, row.host.branches, slot, scene.until) : []
 }
 

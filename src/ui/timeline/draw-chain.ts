@@ -11,7 +11,7 @@ import { middle, type PlacedNumber, rowFor, type Scene } from './scene.ts'
 export function placeOf(
   scene: Scene,
   index: TimelineIndex,
-  future: number,
+  comparedRun: number,
   record: RecordIndex,
 ): { x: number; y: number } | undefined {
   const { trace } = index
@@ -35,7 +35,7 @@ export function placeOf(
           : disk !== NONE
             ? disk
             : 'first'
-  const row = rowFor(scene, future, host, wanted)
+  const row = rowFor(scene, comparedRun, host, wanted)
   return row && { x: scene.axis.x(trace.time(record)), y: middle(scene, row) }
 }
 
@@ -52,18 +52,18 @@ interface Cause {
 
 /**
  * Where the chain's numbers stand: words keep off them, so it is known before anything is written. None is later than
- * what they are the causes of, where it would seem to be of the future: those of a row that has no such place for each
+ * what they are the causes of, where it would seem to be of the compared run: those of a row that has no such place for each
  * share one ring.
  */
 export function placeChain(scene: Scene): void {
-  const future = scene.state.selection?.future === 2 ? 1 : 0
-  const index = scene.indexes[future]
+  const comparedRun = scene.state.selection?.comparedRun === 2 ? 1 : 0
+  const index = scene.indexes[comparedRun]
   if (!index) return
   const rows = new Map<number, Cause[]>()
   scene.state.chain.forEach((record, i) => {
     if (record >= index.trace.length || index.trace.time(record) > scene.until) return
     const time = index.trace.time(record)
-    const place = placeOf(scene, index, future, record)
+    const place = placeOf(scene, index, comparedRun, record)
     if (!place || time < scene.from || time > scene.to) return
     const row = rows.get(place.y) ?? []
     rows.set(place.y, row)

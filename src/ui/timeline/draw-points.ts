@@ -18,7 +18,7 @@ export function pointRow(scene: Scene, row: Row, kind: PointKind): Row | undefin
     kind === PointKind.collision ||
     kind === PointKind.duplicate ||
     kind === PointKind.ignored
-  return rowFor(scene, row.future, row.host, onWire ? 'wire' : 'first')
+  return rowFor(scene, row.comparedRun, row.host, onWire ? 'wire' : 'first')
 }
 
 export function isShown(scene: Scene, kind: PointKind): boolean {
@@ -142,8 +142,8 @@ function ringCrowd(
   after: number,
   y: number,
 ): void {
-  for (const { future, record } of scene.focus) {
-    if (future !== row.future || record === NONE) continue
+  for (const { comparedRun, record } of scene.focus) {
+    if (comparedRun !== row.comparedRun || record === NONE) continue
     const at = countWhile(list, (i) => (points.record[i] as number) < record, first)
     const i = list[at]
     if (at >= after || i === undefined || points.record[i] !== record) continue
@@ -171,7 +171,7 @@ function ringPoint(
 ): void {
   const focus = scene.focus.find(
     (f) =>
-      f.future === row.future &&
+      f.comparedRun === row.comparedRun &&
       (f.record === record || (f.entity === entity && f.record === NONE)),
   )
   if (focus) scene.rings.push({ x: x - 13, y: y - 13, width: 26, height: 26, strong: focus.strong })

@@ -10,7 +10,7 @@ import type { Scene } from './scene.ts'
 const WIDTH = 1000
 const LOOK = { height: 10, words: false, box: false }
 
-const ROW = { y: 0, height: 20, future: 0 } as unknown as Row
+const ROW = { y: 0, height: 20, comparedRun: 0 } as unknown as Row
 
 /** So many spans side by side up to a time, each for a fifth of its place. */
 function rowOf(many: number, to = 1e9): Spans {

@@ -198,7 +198,7 @@ function write(
   { slot, box: whole, next }: Named,
   drawn: readonly Stretch[],
 ): void {
-  const index = scene.indexes[row.future]
+  const index = scene.indexes[row.comparedRun]
   if (!index) return
   const { pen, palette: p } = scene
   const piece = scene.axis.piece(whole.x, whole.x + whole.width, 11 * p.note)

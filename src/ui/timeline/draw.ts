@@ -29,9 +29,9 @@ export function drawScene(scene: Scene, difference: FirstDifference | null): voi
   drawGrid(scene)
   drawFigures(scene)
   let each = 1
-  for (const future of scene.indexes.keys())
+  for (const comparedRun of scene.indexes.keys())
     onLanes(() => {
-      each = Math.max(each, drawArrows(scene, future))
+      each = Math.max(each, drawArrows(scene, comparedRun))
     })
   for (const row of layout.rows) if (isSeen(scene, row)) onLanes(() => drawRow(scene, row))
   onLanes(() => {
@@ -137,7 +137,7 @@ function drawFigures(scene: Scene): void {
 const DISK_LOOK = { height: 14, words: true, box: false }
 
 function drawRow(scene: Scene, row: Row): void {
-  const index = scene.indexes[row.future]
+  const index = scene.indexes[row.comparedRun]
   const { host } = row
   if (!host || !index) return
   drawDead(scene, row)
@@ -147,12 +147,12 @@ function drawRow(scene: Scene, row: Row): void {
     const words = isAtLeast(scene.state.layer, 'packet')
     drawSpans(scene, row, host.cpu, { height: words ? 14 : 10, words, box: false })
   } else if (row.disk) drawSpans(scene, row, row.disk.spans, DISK_LOOK)
-  else if (row.kind === 'wire') drawWire(scene, row, index, cableOf(scene, row.future))
+  else if (row.kind === 'wire') drawWire(scene, row, index, cableOf(scene, row.comparedRun))
   else if (row.kind === 'lane') drawLane(scene, row, index)
 }
 
-function cableOf(scene: Scene, future: number): CableSetup | undefined {
-  const setup = runsOf(scene.state)[future]?.setup
+function cableOf(scene: Scene, comparedRun: number): CableSetup | undefined {
+  const setup = runsOf(scene.state)[comparedRun]?.setup
   // Carrier sense is computed for a single bus only.
   return setup?.networks ? undefined : setup?.cable
 }
@@ -186,7 +186,7 @@ function drawLane(scene: Scene, row: Row, index: TimelineIndex): void {
   }
   drawSpans(scene, row, host.cpu, { height: 10, words: false, box: false })
   const deep = isAtLeast(scene.state.layer, 'frame')
-  if (deep) drawWire(scene, row, index, cableOf(scene, row.future))
+  if (deep) drawWire(scene, row, index, cableOf(scene, row.comparedRun))
   else {
     const words = isAtLeast(scene.state.layer, 'packet')
     drawSpans(scene, row, host.transmits, { height: 14, words, box: false })

@@ -12,7 +12,7 @@ const REACH = 4
 export interface Hit {
   readonly entity: EntityId
   readonly record: RecordIndex
-  readonly future: number
+  readonly comparedRun: number
 }
 
 export function rowAt(scene: Scene, y: number): Row | undefined {
@@ -57,7 +57,7 @@ function pointAt(scene: Scene, row: Row, x: number, y: number): Hit | undefined 
       return {
         entity: points.entity[i] as number,
         record: points.record[i] as number,
-        future: row.future,
+        comparedRun: row.comparedRun,
       }
   }
   return undefined
@@ -83,16 +83,16 @@ function spanAt(scene: Scene, row: Row, x: number): Hit | undefined {
       return {
         entity: spans.entity(best),
         record: spans.record(best),
-        future: row.future,
+        comparedRun: row.comparedRun,
       }
   }
   return undefined
 }
 
 export function markOf(scene: Scene, hit: Hit): Mark {
-  const trace = scene.indexes[hit.future]?.trace
+  const trace = scene.indexes[hit.comparedRun]?.trace
   if (!trace) return { entity: '' }
-  const future = hit.future === 1 ? { future: 2 as const } : {}
-  const mark = { entity: trace.nameOf(hit.entity), record: hit.record, ...future }
+  const comparedRun = hit.comparedRun === 1 ? { comparedRun: 2 as const } : {}
+  const mark = { entity: trace.nameOf(hit.entity), record: hit.record, ...comparedRun }
   return remember(mark, trace, hit.entity)
 }

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import type { Row } from '../../analysis/timeline/rows.ts'
 import { scrollFor } from './lane-in-sight.ts'
 
-/** Three lanes of 20 px for each of two futures, P's of two rows. */
-const rows = [0, 1].flatMap((future) =>
+/** Three lanes of 20 px for each of two runs, P's of two rows. */
+const rows = [0, 1].flatMap((comparedRun) =>
   ['A', 'P', 'P', 'S'].map((name, i) => ({
-    future,
+    comparedRun,
     host: { name },
     first: true,
-    y: future * 80 + i * 20,
+    y: comparedRun * 80 + i * 20,
     height: 20,
   })),
 ) as unknown as readonly Row[]
@@ -24,8 +24,8 @@ test('those below or above the window come to its nearer edge', () => {
   expect(scrollFor(rows, { entity: 'A.client/send1' }, { top: 50, height: 60 })).toBe(0)
 })
 
-test('a mark of the second future is looked for among its lanes', () => {
-  expect(scrollFor(rows, { entity: 'A', future: 2 }, { top: 0, height: 60 })).toBe(40)
+test('a mark of the second run is looked for among its lanes', () => {
+  expect(scrollFor(rows, { entity: 'A', comparedRun: 2 }, { top: 0, height: 60 })).toBe(40)
   expect(scrollFor(rows, { entity: 'A' }, { top: 100, height: 60 })).toBe(0)
 })
 

@@ -1,4 +1,4 @@
-/** What is selected is brought into sight: more machines than fit, or a second future, lie below the edge. */
+/** What is selected is brought into sight: more machines than fit, or a second run, lie below the edge. */
 import { type RefObject, useEffect, useRef } from 'react'
 import type { Row } from '../../analysis/timeline/rows.ts'
 import type { Mark } from '../store/app-state.ts'
@@ -9,11 +9,11 @@ interface Seen {
   readonly height: number
 }
 
-/** How far the lanes are to be scrolled, px, so that those of a mark's machine are seen, in its future; null: not at all. */
+/** How far the lanes are to be scrolled, px, so that those of a mark's machine are seen, in its run; null: not at all. */
 export function scrollFor(rows: readonly Row[], mark: Mark, { top, height }: Seen): number | null {
   const host = mark.entity.split(/[./#]/)[0]
-  const future = (mark.future ?? 1) - 1
-  const its = rows.filter((row) => row.host?.name === host && row.future === future)
+  const comparedRun = (mark.comparedRun ?? 1) - 1
+  const its = rows.filter((row) => row.host?.name === host && row.comparedRun === comparedRun)
   const [first] = its
   const last = its[its.length - 1]
   if (!first || !last) return null

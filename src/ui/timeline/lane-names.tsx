@@ -5,7 +5,7 @@ import type { HostTrack } from '../../analysis/timeline/tracks.ts'
 
 interface Props {
   readonly layout: Layout
-  readonly futures: number
+  readonly comparedRuns: number
   readonly narrow: boolean
   readonly chosen: string | null
   readonly toggle: (host: HostTrack, open: boolean) => void
@@ -14,10 +14,10 @@ interface Props {
 export function LaneNames(props: Props): ReactElement {
   return (
     <>
-      {props.futures > 1 ? <Numbers {...props} /> : null}
+      {props.comparedRuns > 1 ? <Numbers {...props} /> : null}
       {props.layout.rows.map((row) => (
         <Name
-          key={`${row.future} ${row.host?.name ?? row.kind} ${row.label} ${row.kind}`}
+          key={`${row.comparedRun} ${row.host?.name ?? row.kind} ${row.label} ${row.kind}`}
           {...props}
           row={row}
         />
@@ -26,20 +26,22 @@ export function LaneNames(props: Props): ReactElement {
   )
 }
 
-/** Which of two futures the rows are of: its number stays in sight as long as one of its rows does. */
+/** Which of two runs the rows are of: its number stays in sight as long as one of its rows does. */
 function Numbers({ layout }: Props): ReactElement {
   return (
     <>
-      {[0, 1].map((future) => {
-        const rows = layout.rows.filter((row) => row.future === future && row.kind !== 'divide')
+      {[0, 1].map((comparedRun) => {
+        const rows = layout.rows.filter(
+          (row) => row.comparedRun === comparedRun && row.kind !== 'divide',
+        )
         const ref = (element: HTMLElement | null): void => {
           if (!element) return
           element.style.top = `${rows[0]?.y ?? 0}px`
           element.style.height = `${rows.reduce((sum, { height }) => sum + height, 0)}px`
         }
         return (
-          <div key={future} ref={ref} className="tl-future" aria-hidden="true">
-            <span className="tl-disc">{future + 1}</span>
+          <div key={comparedRun} ref={ref} className="tl-future" aria-hidden="true">
+            <span className="tl-disc">{comparedRun + 1}</span>
           </div>
         )
       })}
@@ -47,7 +49,13 @@ function Numbers({ layout }: Props): ReactElement {
   )
 }
 
-function Name({ row, futures, narrow, chosen, toggle }: Props & { row: Row }): ReactElement | null {
+function Name({
+  row,
+  comparedRuns,
+  narrow,
+  chosen,
+  toggle,
+}: Props & { row: Row }): ReactElement | null {
   const ref = (element: HTMLElement | null): void => {
     if (!element) return
     element.style.top = `${row.y}px`
@@ -70,7 +78,7 @@ function Name({ row, futures, narrow, chosen, toggle }: Props & { row: Row }): R
     )
   const open = row.kind !== 'lane'
   const isChosen = chosen === host.name
-  const where = futures > 1 ? `Run ${row.future + 1}: ` : ''
+  const where = comparedRuns > 1 ? `Run ${row.comparedRun + 1}: ` : ''
   return (
     <div ref={ref} className={`tl-name${open ? ' tl-open' : ''}`}>
       {narrow ? (

@@ -59,7 +59,7 @@ export class MarksLayer {
         this.buttons.show(lists)
         return false
       }
-      const where = scene.indexes.length > 1 ? `Run ${row.future + 1}: ` : ''
+      const where = scene.indexes.length > 1 ? `Run ${row.comparedRun + 1}: ` : ''
       const list = this.buttons.list(`${where}${row.host?.name}, ${row.label}`)
       left = this.addPoints(list, scene, row, left)
       for (const spans of spansOf(scene, row)) left = this.add(list, scene, row, spans, left)
@@ -69,7 +69,7 @@ export class MarksLayer {
   }
 
   private add(list: HTMLElement, scene: Scene, row: Row, spans: Spans, left: number): number {
-    const index = scene.indexes[row.future]
+    const index = scene.indexes[row.comparedRun]
     if (!index || spans.beginning(scene.from, scene.to) > MOST) return left
     let free = left
     spans.each(scene.from, Math.min(scene.to, scene.until), (slot) => {
@@ -80,7 +80,7 @@ export class MarksLayer {
       const hit = {
         entity: spans.entity(slot),
         record: spans.record(slot),
-        future: row.future,
+        comparedRun: row.comparedRun,
       }
       const words = spanWords(index, spans, slot, scene.until)
       this.put(list, scene, row, { x0, x1, hit, words })
@@ -104,7 +104,7 @@ export class MarksLayer {
       const hit = {
         entity: points.entity[i] as number,
         record: points.record[i] as number,
-        future: row.future,
+        comparedRun: row.comparedRun,
       }
       const words = `${POINT_WORDS[kind]}, at ${(time / 1e6).toFixed(3)} ms`
       this.put(list, scene, row, { x0: x - 9, x1: x + 9, hit, words })

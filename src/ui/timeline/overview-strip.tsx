@@ -4,8 +4,8 @@ import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { Axis, lengthOf, positionOf } from '../../analysis/axis.ts'
 import type { OverviewTick } from '../../analysis/timeline/overview.ts'
+import { ComparedRunLabel } from '../compared-run-label.tsx'
 import { invalidate, onFrame } from '../frame.ts'
-import { OfFuture } from '../of-future.tsx'
 import { listenToPinch } from '../pinch.ts'
 import type { Store } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
@@ -225,7 +225,7 @@ export function OverviewStrip({ store, withWindow = false }: StripProps): ReactE
   return (
     <div className="tl-strip">
       <span className="tl-strip-name">
-        {two ? <OfFuture future={1} /> : isWhole ? 'Whole run' : 'Run so far'}
+        {two ? <ComparedRunLabel comparedRun={1} /> : isWhole ? 'Whole run' : 'Run so far'}
       </span>
       <div
         ref={slider}

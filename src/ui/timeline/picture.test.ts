@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import { exchange, trial } from '../../testing/trial.ts'
 import { onFrame } from '../frame.ts'
 import { whenIdle } from '../slices.ts'
@@ -25,7 +25,7 @@ test('scrolled lanes are redrawn at their new position', async () => {
   vi.stubGlobal('getComputedStyle', () => ({ getPropertyValue: () => '20' }))
   vi.stubGlobal('document', { createElement: () => canvas })
   const document = exchange(1)
-  const run = { tuple: defaultTuple(document), ...trial(document) }
+  const run = { inputs: defaultInputs(document), ...trial(document) }
   indexFor(run)
   await whenIdle()
   const store = createAppStore(() => undefined, { document, run })

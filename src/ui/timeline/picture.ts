@@ -216,7 +216,7 @@ export class Picture {
     // Two stacked runs leave no room for more than a lane each.
     if (indexes.length === 1 && indexes[0]?.hosts.find(asks) === host) return true
     if (!this.view.follows || !state.selection) return false
-    const index = indexes[(state.selection.future ?? 1) - 1]
+    const index = indexes[(state.selection.comparedRun ?? 1) - 1]
     const entity = index ? entityOf(index.trace, state.selection) : NONE
     const own = entity === NONE ? NONE : index?.trace.within(entity, EntityType.host)
     return own !== NONE && index?.trace.nameOf(own as number) === host.name
@@ -271,7 +271,7 @@ function sameRows(p: Layout, q: Layout): boolean {
         r.process === s.process &&
         r.label === s.label &&
         r.height === s.height &&
-        r.future === s.future
+        r.comparedRun === s.comparedRun
       )
     })
   )

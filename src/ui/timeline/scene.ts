@@ -54,7 +54,7 @@ export interface PlacedNumber {
 
 export interface Focus {
   readonly entity: EntityId
-  readonly future: number
+  readonly comparedRun: number
   readonly record: number
   readonly strong: boolean
   /** A processor does many things: only what began with the record is meant. */
@@ -109,13 +109,13 @@ export function focusOf(state: AppState, indexes: readonly TimelineIndex[]): Foc
   const list: Focus[] = []
   const add = (mark: Mark | null, strong: boolean): void => {
     if (!mark) return
-    indexes.forEach((index, future) => {
+    indexes.forEach((index, comparedRun) => {
       const entity = entityOf(index.trace, mark)
-      const here = future + 1 === (mark.future ?? 1)
+      const here = comparedRun + 1 === (mark.comparedRun ?? 1)
       if (entity === NONE) return
       const record = here ? (mark.record ?? NONE) : NONE
       const exact = LASTING.has(index.trace.typeOf(entity))
-      list.push({ entity, future, record, strong, exact })
+      list.push({ entity, comparedRun, record, strong, exact })
     })
   }
   add(state.selection, true)
@@ -131,7 +131,8 @@ export function focusOn(
 ): Focus | undefined {
   if (scene.focus.length === 0) return undefined
   return scene.focus.find(
-    (f) => f.entity === entity && f.future === row.future && (!f.exact || f.record === record),
+    (f) =>
+      f.entity === entity && f.comparedRun === row.comparedRun && (!f.exact || f.record === record),
   )
 }
 
@@ -142,13 +143,13 @@ export function middle(scene: Scene, row: Row): number {
 /** The row on which a machine's frames, processor or process are drawn. */
 export function rowFor(
   scene: Scene,
-  future: number,
+  comparedRun: number,
   host: HostTrack,
   wanted: 'wire' | 'processor' | 'first' | EntityId,
 ): Row | undefined {
   let first: Row | undefined
   for (const row of scene.layout.rows) {
-    if (row.future !== future || row.host !== host) continue
+    if (row.comparedRun !== comparedRun || row.host !== host) continue
     first ??= row
     const owner = row.process?.entity ?? row.disk?.entity
     if (row.kind === wanted || (owner !== undefined && owner === wanted)) return row

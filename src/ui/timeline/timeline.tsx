@@ -225,7 +225,7 @@ function Lanes({ store }: Props): ReactElement {
   const kept = useRef(refs)
   const view = viewFor(store)
   const [shown, show] = useState<Shown>(null)
-  const futures = useStore(store, (s) => (s.other ? 2 : 1))
+  const comparedRuns = useStore(store, (s) => (s.other ? 2 : 1))
   const selection = useStore(store, (s) => s.selection)
   const chosen = selection?.entity ?? null
   useLaneInSight(refs.scroll, shown?.layout.rows, view.follows ? selection : null)
@@ -245,12 +245,12 @@ function Lanes({ store }: Props): ReactElement {
       </div>
       <div ref={refs.scroll} className="tl-scroll">
         <div ref={refs.marks} className="tl-marks" />
-        <div className={futures > 1 ? 'tl-names tl-two' : 'tl-names'}>
+        <div className={comparedRuns > 1 ? 'tl-names tl-two' : 'tl-names'}>
           {shown ? (
             <LaneNames
               layout={shown.layout}
               narrow={shown.narrow}
-              futures={futures}
+              comparedRuns={comparedRuns}
               chosen={chosen}
               toggle={toggle}
             />

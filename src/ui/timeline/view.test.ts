@@ -1,4 +1,4 @@
-// The window on two futures of different length.
+// The window on two runs of different length.
 import { expect, test } from 'vitest'
 import type { TimelineIndex } from '../../analysis/timeline/index.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -14,14 +14,14 @@ function stateOf(two: boolean, time = 0): AppState {
   return { run, other, veilFrom: null, pacing: 'broken', cursor: { time } } as unknown as AppState
 }
 
-test('the whole of two futures that are about as long is shown', () => {
+test('the whole of two runs that are about as long is shown', () => {
   const view = new TimelineView()
   view.update(stateOf(true), [index(9e6), index(10e6)])
   expect(view.fitted).toBe(true)
   expect(view.to).toBeGreaterThanOrEqual(10e6)
 })
 
-test('of two futures of very different length the stretch of the shorter is shown first', () => {
+test('of two runs of very different length the stretch of the shorter is shown first', () => {
   const view = new TimelineView()
   const one = stateOf(false)
   const two = { ...stateOf(true), run: one.run }
@@ -35,7 +35,7 @@ test('of two futures of very different length the stretch of the shorter is show
   expect(view.to).toBeGreaterThanOrEqual(100e6)
 })
 
-test('one future alone is shown whole again', () => {
+test('one run alone is shown whole again', () => {
   const view = new TimelineView()
   const two = stateOf(true)
   view.update(two, [index(8e6), index(100e6)])
@@ -44,7 +44,7 @@ test('one future alone is shown whole again', () => {
   expect(view.to).toBeGreaterThanOrEqual(100e6)
 })
 
-test('a reader who stands beyond the shorter future keeps the whole', () => {
+test('a reader who stands beyond the shorter compared run keeps the whole', () => {
   const view = new TimelineView()
   view.update(stateOf(true, 50e6), [index(8e6), index(100e6)])
   expect(view.to).toBeGreaterThanOrEqual(100e6)

@@ -16,7 +16,7 @@ import type { TimelineIndex } from '../../analysis/timeline/index.ts'
 import type { AppState } from '../store/app-state.ts'
 import { runsOf } from './indexes.ts'
 
-/** Of two futures the shorter one is looked at first where the whole of the longer would squeeze it so far. */
+/** Of two runs the shorter one is looked at first where the whole of the longer would squeeze it so far. */
 const SQUEEZED = 0.75
 
 const GAP = 20
@@ -56,7 +56,7 @@ export class TimelineView {
   version = 0
   private key = ''
   private trace: unknown = null
-  /** The two futures that the window was last placed for, and whether it still stands where it was placed. */
+  /** The two runs that the window was last placed for, and whether it still stands where it was placed. */
   private beside: unknown = null
   private placed = false
 
@@ -75,15 +75,15 @@ export class TimelineView {
       this.segments = segmentsFor(state, indexes)
       this.version++
     }
-    this.placeFutures(state, indexes)
+    this.placeComparedRuns(state, indexes)
     if (this.fitted) {
       this.from = this.segments[0]?.from ?? 0
       this.to = this.segments.at(-1)?.to ?? 1e6
     }
   }
 
-  /** Where two futures part lies within both of them: that stretch first, the rest of the longer one on demand. */
-  private placeFutures(state: AppState, indexes: readonly TimelineIndex[]): void {
+  /** Where two runs part lies within both of them: that stretch first, the rest of the longer one on demand. */
+  private placeComparedRuns(state: AppState, indexes: readonly TimelineIndex[]): void {
     const [one, two] = indexes
     if (!two) {
       if (this.placed) this.fit()

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { beatCursors } from '../../analysis/beats.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
 import { recordWords } from '../../analysis/words.ts'
-import { defaultTuple } from '../../document/default-tuple.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { toldStory } from '../../document/told.ts'
 import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
@@ -15,14 +15,14 @@ globalThis.requestAnimationFrame ??= () => 0
 
 test.each<Layer>(['message', 'signal'])('%s: what is next is where a step leads to', (layer) => {
   const document = fixtureDocument('message-exchange') as ScenarioDocument
-  const tuple = defaultTuple(document)
-  const run = { tuple, ...trial(document, tuple) }
+  const inputs = defaultInputs(document)
+  const run = { inputs, ...trial(document, inputs) }
   const store = createAppStore(fixtureDocument, { view: 'details' })
   const state = store.getState
-  state().openRun({ document, authored: false, tuple, layer })
+  state().openRun({ document, authored: false, inputs, layer })
   const answers = document.predictions.map(({ id }) => [id, { choice: 0, revealed: true }])
-  const beats = beatCursors(run.trace, toldStory(document))
-  store.setState({ run, beats, placed: true, answers: Object.fromEntries(answers) })
+  const storySteps = stepCursors(run.trace, toldStory(document))
+  store.setState({ run, storySteps, placed: true, answers: Object.fromEntries(answers) })
   state().toStart()
   let steps = 0
   for (; state().cursor.time < (run.summary?.simulatedNs ?? 0); steps++) {

@@ -66,15 +66,15 @@ function EndStep({
 
 function Steps(): ReactElement {
   const store = useAppStore()
-  const { toStart, toEnd, step, beat } = store.getState()
+  const { toStart, toEnd, step, storyStep } = store.getState()
   return (
     <div className="steps">
       <EndStep name="To start" act={toStart} />
-      <Step name="Previous step" glyph="i-first" act={() => beat(-1)} />
+      <Step name="Previous step" glyph="i-first" act={() => storyStep(-1)} />
       <Step name="Previous event" glyph="i-back" act={() => step(-1)} />
       <PlayButton />
       <Step name="Next event" glyph="i-fwd" act={() => step(1)} />
-      <Step name="Next step" glyph="i-beat" act={() => beat(1)} />
+      <Step name="Next step" glyph="i-beat" act={() => storyStep(1)} />
       <EndStep name="To end" flip act={toEnd} />
     </div>
   )

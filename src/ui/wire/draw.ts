@@ -63,5 +63,5 @@ function drawPane(scene: WireScene, pane: Pane): void {
   pen.fillStyle = p.ink
   pen.textAlign = 'left'
   pen.textBaseline = 'middle'
-  pen.fillText(String(pane.future + 1), 8 - p.left, pane.top + p.tick)
+  pen.fillText(String(pane.comparedRun + 1), 8 - p.left, pane.top + p.tick)
 }

@@ -10,7 +10,7 @@ import { metreAt, type Pane, type WireScene } from './wire-scene.ts'
 export interface Hit {
   readonly entity: EntityId
   readonly record: RecordIndex
-  readonly future: number
+  readonly comparedRun: number
 }
 
 const REACH = 9
@@ -32,7 +32,7 @@ function tapAt(pane: Pane, y: number): Hit | undefined {
     const away = Math.abs(row - y)
     if (away > nearest) continue
     nearest = away
-    best = { entity: host.entity, record: NONE, future: pane.future }
+    best = { entity: host.entity, record: NONE, comparedRun: pane.comparedRun }
   }
   return best
 }
@@ -41,7 +41,7 @@ function signAt(scene: WireScene, pane: Pane, x: number, y: number): Hit | undef
   for (const sign of pane.window.signs) {
     const at = signPlace(scene, pane, sign)
     if (at && Math.abs(at.x - x) <= REACH && Math.abs(at.y - y) <= REACH)
-      return { entity: sign.frame, record: sign.record, future: pane.future }
+      return { entity: sign.frame, record: sign.record, comparedRun: pane.comparedRun }
   }
   return undefined
 }
@@ -58,7 +58,7 @@ function stateAt(scene: WireScene, pane: Pane, x: number, y: number): Hit | unde
     hit = {
       entity: states.entity(slot),
       record: states.record(slot),
-      future: pane.future,
+      comparedRun: pane.comparedRun,
     }
   })
   return hit
@@ -71,7 +71,9 @@ function waveAt(scene: WireScene, pane: Pane, x: number, y: number): Hit | undef
   const wave = pane.window.waves.findLast(({ strips }) =>
     strips.some((strip) => covers(strip, nsPerMetre, time, metre)),
   )
-  return wave ? { entity: wave.frame, record: wave.record, future: pane.future } : undefined
+  return wave
+    ? { entity: wave.frame, record: wave.record, comparedRun: pane.comparedRun }
+    : undefined
 }
 
 export function wireMark(scene: WireScene, x: number, y: number): Mark | null {
@@ -80,12 +82,12 @@ export function wireMark(scene: WireScene, x: number, y: number): Mark | null {
 }
 
 export function markOf(scene: WireScene, hit: Hit): Mark {
-  const trace = scene.panes[hit.future]?.index.trace
+  const trace = scene.panes[hit.comparedRun]?.index.trace
   if (!trace) return { entity: '' }
   const mark: Mark = {
     entity: trace.nameOf(hit.entity),
     ...(hit.record === NONE ? {} : { record: hit.record }),
-    ...(hit.future === 1 ? { future: 2 as const } : {}),
+    ...(hit.comparedRun === 1 ? { comparedRun: 2 as const } : {}),
   }
   return remember(mark, trace, hit.entity)
 }

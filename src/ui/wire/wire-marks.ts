@@ -62,9 +62,9 @@ export class WireMarks {
   private build(): void {
     const { scene } = this
     if (!scene) return
-    const told = scene.panes.map(({ index, window, future }) => {
+    const told = scene.panes.map(({ index, window, comparedRun }) => {
       const words = windowWords(index, window)
-      return scene.panes.length > 1 ? `Run ${future + 1}: ${words}` : words
+      return scene.panes.length > 1 ? `Run ${comparedRun + 1}: ${words}` : words
     })
     this.say(told.join(' '))
     this.buttons.show(scene.panes.flatMap((pane) => this.lists(scene, pane)))
@@ -102,7 +102,7 @@ function sameView(p: WireScene, q: WireScene): boolean {
 /** By the tap’s machine: the tap first, then its signals, then its signs. */
 function stopsOf(store: StoreApi<Store>, scene: WireScene, pane: Pane): Map<number, Stop[]> {
   const { palette: p, axis, until } = scene
-  const { index, window, future } = pane
+  const { index, window, comparedRun } = pane
   const stops = new Map<number, Stop[]>()
   let left = MOST
   const add = (ordinal: number, stop: Stop): void => {
@@ -112,7 +112,7 @@ function stopsOf(store: StoreApi<Store>, scene: WireScene, pane: Pane): Map<numb
   for (const { host, row } of pane.taps)
     stops.set(host.ordinal, [
       {
-        hit: { entity: host.entity, record: NONE, future },
+        hit: { entity: host.entity, record: NONE, comparedRun },
         words: `${host.name}, tap at ${metresWords(Math.round(host.metre))}`,
         x: 4,
         y: row - 10,
@@ -125,7 +125,7 @@ function stopsOf(store: StoreApi<Store>, scene: WireScene, pane: Pane): Map<numb
     const x0 = p.left + axis.x(Math.max(wave.from, axis.from))
     const x1 = p.left + axis.x(Math.min(wave.to, until, axis.to))
     add(wave.host.ordinal, {
-      hit: { entity: wave.frame, record: wave.record, future },
+      hit: { entity: wave.frame, record: wave.record, comparedRun },
       words: capital(waveWords(index, wave)),
       x: x0,
       y: (rows.get(wave.host.ordinal) ?? 0) - 12,
@@ -133,12 +133,12 @@ function stopsOf(store: StoreApi<Store>, scene: WireScene, pane: Pane): Map<numb
       height: 24,
     })
   }
-  const run = runsOf(store.getState())[future]
+  const run = runsOf(store.getState())[comparedRun]
   for (const sign of window.signs) {
     const at = signPlace(scene, pane, sign)
     if (!at || !run) continue
     add(sign.host, {
-      hit: { entity: sign.frame, record: sign.record, future },
+      hit: { entity: sign.frame, record: sign.record, comparedRun },
       words: signWords(run, sign),
       x: p.left + at.x - 10,
       y: at.y - 10,

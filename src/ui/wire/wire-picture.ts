@@ -100,16 +100,16 @@ export class WirePicture {
     const ruler = rulerHeight(p.tick)
     const each = (this.height - ruler) / Math.max(1, runs.length)
     const foot = Math.round(p.tick * 1.75)
-    return runs.map(({ index, windows }, future) => {
-      const top = ruler + each * future
+    return runs.map(({ index, windows }, comparedRun) => {
+      const top = ruler + each * comparedRun
       const place = { top, bottom: top + each - foot, index }
       return {
         ...place,
-        future,
+        comparedRun,
         window: windows.show(axis.from, axis.to, until, axis.width / PIXELS),
         foot,
         ...tapsOf(place, p.tick * 1.1),
-        focus: focusIn(state, index, future),
+        focus: focusIn(state, index, comparedRun),
       }
     })
   }

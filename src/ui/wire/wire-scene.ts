@@ -1,4 +1,4 @@
-/** Everything one picture of the wire is made of: one pane for each future, on one axis. */
+/** Everything one picture of the wire is made of: one pane for each run, on one axis. */
 import type { Axis, PlacedSegment } from '../../analysis/axis.ts'
 import type { Tick } from '../../analysis/timeline/ticks.ts'
 import type { WireHost, WireIndex } from '../../analysis/wire/wire-index.ts'
@@ -25,7 +25,7 @@ export interface WireScene {
 }
 
 export interface Pane {
-  readonly future: number
+  readonly comparedRun: number
   readonly index: WireIndex
   readonly window: WireWindow
   /** The plot, px from the top of the picture. */
@@ -93,10 +93,10 @@ export function tapsOf(
 }
 
 /** The selected and the hovered thing, where this run has it. */
-export function focusIn(state: AppState, index: WireIndex, future: number): PaneFocus[] {
+export function focusIn(state: AppState, index: WireIndex, comparedRun: number): PaneFocus[] {
   const list: PaneFocus[] = []
   const add = (mark: Mark | null, strong: boolean): void => {
-    if (!mark || (mark.future ?? 1) !== future + 1) return
+    if (!mark || (mark.comparedRun ?? 1) !== comparedRun + 1) return
     const entity = entityOf(index.trace, mark)
     if (entity !== NONE) list.push({ entity, strong })
   }

@@ -6,7 +6,7 @@ import { tokenSite } from '../scenarios/token-site/document.ts'
 import { describeLesson } from './lesson.ts'
 
 test('after an election only the winner is called the sequencer', () => {
-  const run = trial(orderedMulticast, { switches: { happens: 'sequencer-crashes' } })
+  const run = trial(orderedMulticast, { parameters: { happens: 'sequencer-crashes' } })
   const roles = Object.values(cardHistories(run, describeLesson)).map(({ roles }) => roles.at(-1))
   expect(roles[0]).toBe('ex-sequencer')
   expect(roles.filter((role) => role === 'sequencer')).toHaveLength(1)

@@ -6,8 +6,8 @@ import { Kind } from '../../../trace/kinds.ts'
 import { orderedMulticast } from './ordered-multicast/document.ts'
 import { tokenSite } from './token-site/document.ts'
 
-const run = (document, switches, ...faults) =>
-  trial(document, { switches, interventions: faults.map(parseFault) })
+const run = (document, parameters, ...faults) =>
+  trial(document, { parameters, interventions: faults.map(parseFault) })
 
 const logOf = ({ trace }, host) =>
   records(trace, Kind.logged, new RegExp(`^${host}`)).map((i) => trace.string(trace.b(i)))
@@ -15,8 +15,8 @@ const ALL = ['A1', 'A2', 'A3', 'B1', 'B2', 'B3']
 
 test.each([{}, { resilience: 2 }, { ordering: 'bb' }, { lossPercent: 0 }, { timers: 'amoeba' }])(
   'a new sequencer sends its own pending messages: %o',
-  (switches) => {
-    const result = run(orderedMulticast, { happens: 'sequencer-crashes', ...switches })
+  (parameters) => {
+    const result = run(orderedMulticast, { happens: 'sequencer-crashes', ...parameters })
     expect(result.summary.violations).toEqual([])
     for (const host of ['R2', 'R3', 'R4', 'R5'])
       expect(logOf(result, host)).toEqual(expect.arrayContaining(ALL))

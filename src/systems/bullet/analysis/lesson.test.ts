@@ -10,7 +10,7 @@ test.each([
   ['immutable', false],
   ['in-place', true],
 ])('%s files: a read that mixes two saves is shown as torn', (files, isTorn) => {
-  const { R1 } = cardHistories(trial(immutableVersions, { switches: { files } }), describeLesson)
+  const { R1 } = cardHistories(trial(immutableVersions, { parameters: { files } }), describeLesson)
   expect(R1.statuses.includes('torn read')).toBe(isTorn)
 })
 
@@ -18,7 +18,7 @@ test.each([
   ['on', 0],
   ['off', 1],
 ])('comparison %s: the graph of versions marks %i edits as lost', (comparison, lost) => {
-  const run = trial(swapTheName, { switches: { comparison } })
+  const run = trial(swapTheName, { parameters: { comparison } })
   const figure = buildLessonModel(run, [describeLesson]).figures.get('versions')
   const { nodes } = figure({ past: (records) => records })
   expect(nodes.filter(({ note }) => note === 'edit lost')).toHaveLength(lost)

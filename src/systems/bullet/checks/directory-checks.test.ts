@@ -4,17 +4,17 @@ import type { Argument, ScenarioDocument } from '../../../document/document.ts'
 import { FakeRun } from '../../../testing/fake-run.ts'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../trace/run-inputs.ts'
 import { DirectoryMode } from '../records.ts'
 import { swapTheName } from '../scenarios/swap-the-name/document.ts'
 import { replicasAgree } from './replicas-agree.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 const run = (
-  switches: Switches = {},
+  parameters: ParameterValues = {},
   interventions: readonly Intervention[] = [],
   document: ScenarioDocument = swapTheName,
-) => trial(document, { switches, interventions })
+) => trial(document, { parameters, interventions })
 const broken = (...asked: Parameters<typeof run>) => [
   ...new Set(run(...asked).summary.violations.map(({ check }) => check)),
 ]

@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../trace/run-inputs.ts'
 import { immutableVersions } from '../scenarios/immutable-versions/document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 const run = (
-  switches: Switches = {},
+  parameters: ParameterValues = {},
   interventions: readonly Intervention[] = [],
   document: ScenarioDocument = immutableVersions,
-) => trial(document, { switches, interventions })
+) => trial(document, { parameters, interventions })
 const broken = (...asked: Parameters<typeof run>) => [
   ...new Set(run(...asked).summary.violations.map(({ check }) => check)),
 ]

@@ -19,7 +19,7 @@ import { ROOM_BYTES } from './directory/courier.ts'
 import { Refused } from './directory/server.ts'
 import { ask, createVersion, fillVersion, type Got, readVersion } from './immutable-store/client.ts'
 import { PART_BYTES, partLength, versionName } from './immutable-store/identifiers.ts'
-import { FILE_THING } from './immutable-store/names.ts'
+import { FILE_OBJECT } from './immutable-store/names.ts'
 import { Request } from './protocol.ts'
 import { paint, traceSave } from './version-users.ts'
 
@@ -75,7 +75,7 @@ function* edit(state: EditorState): Step<void> {
     const reading = { servers: state.stores, into: state.content, pauseNs: 0 }
     const read = yield* readVersion(base, reading)
     if (read.value === null) return yield* say(`Version ${versionName(base)}`, read)
-    yield* State(FILE_THING, Field.denotes, base, 0)
+    yield* State(FILE_OBJECT, Field.denotes, base, 0)
     yield* Delay(state.workNs)
     if (yield* save(state, 2 + n * state.editors + state.place, base)) return
   }
@@ -106,7 +106,7 @@ function* save(state: EditorState, number: number, base: number): Step<boolean> 
   const swapped = yield* swapNames(directories, base === 0 ? [swap, first] : [swap], room)
   if (order === 'name-first') yield* fill(state, server, version)
   const isSaved = swapped.value !== null
-  if (isSaved) yield* State(FILE_THING, Field.denotes, version, 0)
+  if (isSaved) yield* State(FILE_OBJECT, Field.denotes, version, 0)
   yield* Emit('saveEnded', { save: number, version: isSaved ? version : 0 })
   yield* Show('saved', isSaved ? versionName(version) : 'no')
   if (isSaved) return true
@@ -162,7 +162,7 @@ export function* nameReader({ directories, stores, length, times }: ReaderOption
     const got = yield* readVersion(version, reading)
     const outcome = got.value === null ? 'failed' : 'whole'
     yield* Emit('versionRead', { version, outcome })
-    if (got.value !== null) yield* State(FILE_THING, Field.denotes, version, 0)
+    if (got.value !== null) yield* State(FILE_OBJECT, Field.denotes, version, 0)
   }
 }
 

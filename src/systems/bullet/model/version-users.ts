@@ -17,7 +17,7 @@ import {
 import { Field } from '../../../trace/fields.ts'
 import { ask, overwritePart, readVersion, saveVersion } from './immutable-store/client.ts'
 import { PART_BYTES, partLength, partsOf, versionName } from './immutable-store/identifiers.ts'
-import { FILE_THING } from './immutable-store/names.ts'
+import { FILE_OBJECT } from './immutable-store/names.ts'
 import { Request } from './protocol.ts'
 
 /** The name that is saved, and the one that the version before keeps where it keeps any. */
@@ -145,7 +145,7 @@ function* open(reader: Reader, into: Segment, copies: Map<number, Uint8Array>): 
   if (copy && (!reader.validates || (yield* isCurrent(reader, version, copy)))) {
     for (let part = 0; part < partsOf(copy.length); part++) yield* seen(version, part, copy)
     yield* Emit('versionRead', { version, outcome: 'ownCopy' })
-    yield* State(FILE_THING, Field.denotes, version, 0)
+    yield* State(FILE_OBJECT, Field.denotes, version, 0)
     return
   }
   const near = nearestFirst(reader)
@@ -155,7 +155,7 @@ function* open(reader: Reader, into: Segment, copies: Map<number, Uint8Array>): 
   else copies.set(version, into.bytes.slice(0, got.value))
   const outcome = got.value === null ? 'failed' : 'whole'
   yield* Emit('versionRead', { version, outcome })
-  if (got.value !== null) yield* State(FILE_THING, Field.denotes, version, 0)
+  if (got.value !== null) yield* State(FILE_OBJECT, Field.denotes, version, 0)
 }
 
 function nearestFirst({ servers, place }: Reader): readonly Pid[] {

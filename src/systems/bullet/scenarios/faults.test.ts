@@ -6,8 +6,8 @@ import { Kind } from '../../../trace/kinds.ts'
 import { immutableVersions } from './immutable-versions/document.ts'
 import { swapTheName } from './swap-the-name/document.ts'
 
-const run = (document, switches, ...faults) =>
-  trial(document, { switches, interventions: faults.map(parseFault) })
+const run = (document, parameters, ...faults) =>
+  trial(document, { parameters, interventions: faults.map(parseFault) })
 
 test.each(['R2', 'F1'])('rebooting %s does not change the state of the name', (host) => {
   expect(run(swapTheName, {}, `5s:reboot:${host}`).summary.metrics.recoveredState).toBe('new')

@@ -10,7 +10,11 @@ test('a collision hidden by a cable cut is a known limit', () => {
     parseFault('122.757us:cut:cable=1250'),
     parseFault('47.800633ms:heal:cable'),
   ]
-  const { summary } = trial(ethernetCollision, { seed: 47, switches: { frames: 2 }, interventions })
+  const { summary } = trial(ethernetCollision, {
+    seed: 47,
+    parameters: { frames: 2 },
+    interventions,
+  })
   expect(summary.violations).toEqual([])
   expect(summary.limits[0].limit).toBe('cable-changed')
 })
@@ -24,6 +28,6 @@ test.each([ethernetCollision, ethernetUnderLoad])(
 
 test('oracle access keeps running after a cable cut', () => {
   const interventions = [parseFault('159.223582ms:cut:cable=31')]
-  const tuple = { seed: 102, switches: { access: 'oracle' }, interventions }
-  expect(trial(ethernetUnderLoad, tuple).summary.violations).toEqual([])
+  const inputs = { seed: 102, parameters: { access: 'oracle' }, interventions }
+  expect(trial(ethernetUnderLoad, inputs).summary.violations).toEqual([])
 })

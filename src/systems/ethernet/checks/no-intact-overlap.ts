@@ -1,5 +1,5 @@
-import { cutMetre } from '../../../trace/cut-place.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
+import { partitionMetre } from '../../../trace/partition-place.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 interface Signal {
@@ -10,22 +10,27 @@ interface Signal {
   end: number
 }
 
-interface Cut {
+interface Partition {
   readonly metre: number
   readonly from: number
   until: number
 }
 
-function watchCuts(context: FoldContext): readonly Cut[] {
-  const cuts: Cut[] = []
-  context.on('cableCut', (cut) =>
-    cuts.push({ metre: cutMetre(cut), from: cut.time, until: Number.POSITIVE_INFINITY }),
+function watchPartitions(context: FoldContext): readonly Partition[] {
+  const partitions: Partition[] = []
+  context.on('cableCut', (partition) =>
+    partitions.push({
+      metre: partitionMetre(partition),
+      from: partition.time,
+      until: Number.POSITIVE_INFINITY,
+    }),
   )
   context.on('cableHealed', (repair) => {
-    for (const cut of cuts)
-      if (cut.metre === cutMetre(repair)) cut.until = Math.min(cut.until, repair.time)
+    for (const partition of partitions)
+      if (partition.metre === partitionMetre(repair))
+        partition.until = Math.min(partition.until, repair.time)
   })
-  return cuts
+  return partitions
 }
 
 /** Recomputes signal positions independently of the cable model. */
@@ -39,7 +44,7 @@ export const noIntactOverlap: Checker = {
     const places = new Map(context.setup.hosts.map(({ entity, metre }) => [entity, metre]))
     let signals: Signal[] = []
     let longest = 0
-    const cuts = watchCuts(context)
+    const partitions = watchPartitions(context)
     // A repeater may delay a signal less when it follows another frame; that difference is not an overlap.
     const slack = repeaters.length * repeaterNs
     const travel = (from: number, to: number) => {
@@ -50,12 +55,12 @@ export const noIntactOverlap: Checker = {
     const presence = (signal: Signal, metre: number): readonly [number, number] => {
       const delay = travel(signal.metre, metre)
       let [from, to] = [signal.begin + delay, signal.end + delay]
-      for (const cut of cuts) {
-        if ((cut.metre - signal.metre) * (cut.metre - metre) > 0) continue
-        const rest = travel(cut.metre, metre)
-        if (signal.begin + travel(signal.metre, cut.metre) - slack < cut.from)
-          to = Math.min(to, cut.from + rest)
-        else from = Math.max(from, cut.until + rest)
+      for (const partition of partitions) {
+        if ((partition.metre - signal.metre) * (partition.metre - metre) > 0) continue
+        const rest = travel(partition.metre, metre)
+        if (signal.begin + travel(signal.metre, partition.metre) - slack < partition.from)
+          to = Math.min(to, partition.from + rest)
+        else from = Math.max(from, partition.until + rest)
       }
       return [from, to]
     }
@@ -84,7 +89,7 @@ export const noIntactOverlap: Checker = {
       for (const other of signals) {
         if (other === own) continue
         const [from, to] = presence(other, metre)
-        if (to - from <= slack && cuts.length > 0) continue
+        if (to - from <= slack && partitions.length > 0) continue
         if (from >= own.end + there - slack || to <= own.begin + there + slack) continue
         verdict.broken(
           `${context.nameOf(receiver)} accepted ${context.nameOf(entity)}, although ${context.nameOf(other.attempt)} overlapped it at ${metre} m.`,

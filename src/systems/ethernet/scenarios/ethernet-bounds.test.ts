@@ -1,18 +1,18 @@
 // Any parameter values give a valid run or a clear error.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { ScenarioDocument, Switch, TrafficPart } from '../../../document/document.ts'
+import type { Parameter, ScenarioDocument, TrafficPart } from '../../../document/document.ts'
 import { room, trial } from '../../../testing/trial.ts'
-import type { SwitchValue } from '../../../trace/tuple.ts'
+import type { ParameterValue } from '../../../trace/run-inputs.ts'
 import { ethernetCollision } from './ethernet-collision/document.ts'
 import { ethernetUnderLoad } from './ethernet-under-load/document.ts'
 
 /** Invariants that must hold for all parameter values. */
 const ALWAYS = ['conservation', 'no-intact-overlap', 'attempts-within-limit', 'goodput-within-rate']
 
-function told(document: ScenarioDocument, switches: Record<string, SwitchValue>): string[] {
+function told(document: ScenarioDocument, parameters: Record<string, ParameterValue>): string[] {
   try {
-    const { summary } = trial(document, { switches }, 'nothing', {
+    const { summary } = trial(document, { parameters }, 'nothing', {
       checks: true,
       limits: { eventsMax: 200_000 },
     })
@@ -28,7 +28,10 @@ function told(document: ScenarioDocument, switches: Record<string, SwitchValue>)
 }
 
 /** Ends of the range more often than the middle of it. */
-function turnedTo(each: Switch, most: Readonly<Record<string, number>>): fc.Arbitrary<SwitchValue> {
+function turnedTo(
+  each: Parameter,
+  most: Readonly<Record<string, number>>,
+): fc.Arbitrary<ParameterValue> {
   if (each.kind === 'choice') return fc.constantFrom(...each.values.map(({ value }) => value))
   const max = Math.min(each.max, most[each.key] ?? each.max)
   const ends = fc.constantFrom(each.min, max)
@@ -45,8 +48,8 @@ test.each([
       Object.fromEntries(document.switches.map((each) => [each.key, turnedTo(each, most)])),
     )
     fc.assert(
-      fc.property(turned, (switches) => {
-        expect(told(document, switches)).toEqual([])
+      fc.property(turned, (parameters) => {
+        expect(told(document, parameters)).toEqual([])
       }),
       { numRuns: 25, seed: 4 },
     )
@@ -58,7 +61,7 @@ const load = (
   count: number,
   metres: number,
   traffic: Partial<TrafficPart>,
-  options: Record<string, SwitchValue> = {},
+  options: Record<string, ParameterValue> = {},
 ) =>
   room({
     network: { preset: 'eth10', metres, options },

@@ -6,7 +6,7 @@ import { isStale, jobWords, memorySummary, queuesAt, queuesText, tableText } fro
 
 const { trace } = trial(
   { ...processorPool, until: { timeMs: 70_000 }, metrics: [], checks: [] },
-  { switches: { processors: 'private', happens: 'processor-dies' } },
+  { parameters: { processors: 'private', happens: 'processor-dies' } },
 )
 const at = (ms: number) => queuesAt(trace, trace.prefix({ time: ms * 1e6, ordinal: -1 }))
 
@@ -56,7 +56,7 @@ test('a crashed host has no jobs', () => {
 describe('a run server’s table', () => {
   const all = trial(
     { ...processorPool, until: { timeMs: 70_000 }, metrics: [], checks: [] },
-    { switches: { happens: 'together', pollSeconds: 25, memoryKB: 900 } },
+    { parameters: { happens: 'together', pollSeconds: 25, memoryKB: 900 } },
   ).trace
   const queues = (ms: number) => queuesAt(all, all.prefix({ time: ms * 1e6, ordinal: -1 }))
 
@@ -96,7 +96,7 @@ describe('a run server’s table', () => {
   test('is absent after a crash or without polling', () => {
     const dead = trial(
       { ...processorPool, until: { timeMs: 62_000 }, metrics: [], checks: [] },
-      { switches: { happens: 'server-dies' } },
+      { parameters: { happens: 'server-dies' } },
     ).trace
     const at = (ms: number) => queuesAt(dead, dead.prefix({ time: ms * 1e6, ordinal: -1 }))
     expect(tableText(at(59_999), 6e10)).not.toBe(null)

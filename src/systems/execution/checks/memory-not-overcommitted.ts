@@ -7,7 +7,7 @@ export const memoryNotOvercommitted: Checker = {
   label: 'jobs fit into memory',
   says: 'Jobs and programs on a processor never need more memory than it has.',
   start(context, verdict) {
-    const { memoryKB, jobKB } = context.switches
+    const { memoryKB, jobKB } = context.parameters
     if (typeof memoryKB !== 'number' || typeof jobKB !== 'number') return {}
     const used = new Map<EntityId, number>()
     const change = (process: EntityId, byKB: number): number => {

@@ -14,7 +14,7 @@ function trackContact(
 ): (worker: EntityId, queue: EntityId, sinceNs: number) => boolean {
   const faults = new Faults(context)
   const retryNs = new Map<EntityId, number>()
-  const backoffNs = Number(context.switches.pollSeconds ?? 0) * 1e9
+  const backoffNs = Number(context.parameters.pollSeconds ?? 0) * 1e9
   context.observe([Kind.sendClose], ({ entity, a, time }) => {
     if (a !== SendResult.replied) retryNs.set(context.parentOf(entity), time + backoffNs)
   })
@@ -29,7 +29,7 @@ export const noIdleWhileQueued: Checker = {
   label: 'no processor idle while jobs wait',
   says: 'If all processors take jobs from one queue, none is idle while a job waits.',
   start(context, verdict) {
-    const { processors, compute } = context.switches
+    const { processors, compute } = context.parameters
     if (processors !== 'one-queue' || compute !== 'pool') return {}
     const state = new IdleProcessors(context)
     const wasCutOff = trackContact(context)

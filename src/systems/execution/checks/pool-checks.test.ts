@@ -9,8 +9,8 @@ const SECOND = 1e9
 const QUEUE = { processors: 'one-queue', compute: 'pool' }
 
 /** A processor on B is free from 1 s on, and a job waits on A from 2 s on. */
-function both(switches: Readonly<Record<string, string>> = QUEUE): FakeRun {
-  const run = new FakeRun({ switches }).check(noIdleWhileQueued)
+function both(parameters: Readonly<Record<string, string>> = QUEUE): FakeRun {
+  const run = new FakeRun({ parameters }).check(noIdleWhileQueued)
   run.at(SECOND).emit(Kind.processorFree, 'B.job')
   return run.at(2 * SECOND).emit(Kind.jobQueued, 'A.all', 7)
 }
@@ -51,8 +51,8 @@ test('does not apply to private processors', () => {
 
 /** Two jobs of 300 KB and a program of 100 KB each, in 800 KB. */
 function filled(): FakeRun {
-  const switches = { memoryKB: 800, jobKB: 300 }
-  const run = new FakeRun({ switches }).check(memoryNotOvercommitted)
+  const parameters = { memoryKB: 800, jobKB: 300 }
+  const run = new FakeRun({ parameters }).check(memoryNotOvercommitted)
   run.at(SECOND).emit(Kind.jobInMemory, 'A.queue', 7, 400)
   return run.at(2 * SECOND).emit(Kind.jobInMemory, 'A.queue', 8, 400)
 }

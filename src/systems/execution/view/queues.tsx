@@ -1,6 +1,6 @@
 /** Inspector panel: each processor's running and queued jobs. */
 import type { ReactElement } from 'react'
-import { OfFuture } from '../../../ui/of-future.tsx'
+import { ComparedRunLabel } from '../../../ui/compared-run-label.tsx'
 import { useRunHere, useSelectHere } from '../../../ui/store/context.ts'
 import {
   ageWords,
@@ -34,7 +34,7 @@ export function Queues(): ReactElement | null {
       <summary>
         Processors and their jobs
         <small>{queues.filter(({ running }) => running !== null).length} at work</small>
-        <OfFuture />
+        <ComparedRunLabel />
       </summary>
       <p className="inspect-note">{queuesText(queues)}</p>
       {table === null ? null : <p className="inspect-note">{table}</p>}

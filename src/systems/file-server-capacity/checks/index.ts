@@ -53,7 +53,7 @@ const bottleneckLaw: Checker = {
   says: 'A server completes no more requests than the processor time per request allows.',
   start(context, verdict) {
     const demanded = new Map<EntityId, number>()
-    const speedup = Number(context.switches.serverSpeedup ?? 1)
+    const speedup = Number(context.parameters.serverSpeedup ?? 1)
     context.observe([Kind.loadAnswered], ({ a: server, b, time, index }) => {
       if (b === 0 || server < 0) return
       const args = programOf(context, server)?.args

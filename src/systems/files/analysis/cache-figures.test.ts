@@ -9,8 +9,8 @@ const count = ({ cells }, tone) => cells.filter((cell) => cell.tone === tone).le
 test.each(['through', 'delayed'])(
   'with %s writes the drawn cache is full whenever the server evicts, and a crash empties it',
   async (writes) => {
-    const switches = { writes, cacheKB: 64, clients: 1 }
-    const run = trial(fileServerCache, { switches }, 'everything', { derived: false })
+    const parameters = { writes, cacheKB: 64, clients: 1 }
+    const run = trial(fileServerCache, { parameters }, 'everything', { derived: false })
     const cache = await figureOf(run, 'cache')
     const evictions = records(run.trace, Kind.blockEvicted)
     expect(evictions.length).toBeGreaterThan(10)
@@ -21,8 +21,8 @@ test.each(['through', 'delayed'])(
 )
 
 test('the dirty blocks drawn before a crash are the data that it loses', async () => {
-  const switches = { writes: 'delayed', clients: 1 }
-  const run = trial(fileServerCache, { switches }, 'everything', { derived: false })
+  const parameters = { writes: 'delayed', clients: 1 }
+  const run = trial(fileServerCache, { parameters }, 'everything', { derived: false })
   const cache = await figureOf(run, 'cache')
   const dirty = count(cache(records(run.trace, Kind.crash)[0]), 'timer')
   expect(dirty).toBeGreaterThan(1)

@@ -38,7 +38,7 @@ export class CallbackTable {
         if (server !== entity) continue
         entries.delete(key)
         // A silent restart chosen as a parameter is the faulty variant, not a limit.
-        if (context.switches.restart !== 'silent') lost.set(key, ERASED)
+        if (context.parameters.restart !== 'silent') lost.set(key, ERASED)
       }
     })
   }

@@ -46,7 +46,7 @@ export const dirtyWithinDelay: Checker = {
   label: 'dirty blocks are flushed in time',
   says: 'No block stays dirty for longer than the delay.',
   start(context, verdict) {
-    const { delaySeconds } = context.switches
+    const { delaySeconds } = context.parameters
     if (delaySeconds === undefined) return {}
     const delay = Number(delaySeconds) * NS_PER_SECOND
     const limitOf = flushLimits(context)

@@ -120,7 +120,7 @@ test('one-lookup-a-read fails if a read is not looked up, or twice, or a write i
 
 test('dirty-within-delay fails if a block is written back too late, or never', () => {
   const run = (seconds: number, clean: boolean) => {
-    const its = new Pages({ switches: { delaySeconds: 3 } }).check(dirtyWithinDelay)
+    const its = new Pages({ parameters: { delaySeconds: 3 } }).check(dirtyWithinDelay)
     its.emit(Kind.blockDirty, 'B.files', 7).at(seconds * 1e9)
     if (clean) its.emit(Kind.blockClean, 'B.files', 7)
     its.end()
@@ -141,7 +141,7 @@ test('one-close fails if a file holds what no single close put there', () => {
 
 test('stale-within-timeout fails if a copy is used for longer than its time', () => {
   const run = (seconds: number) => {
-    const its = new Pages({ switches: { policy: 'time-out', timeoutSeconds: 3 } })
+    const its = new Pages({ parameters: { policy: 'time-out', timeoutSeconds: 3 } })
     its.check(staleWithinTimeout).at(1e9).emit(Kind.fileSaved, 'A.x', 1, 1)
     its.at((1 + seconds) * 1e9).emit(Kind.fileOpening, 'A.y', 1)
     return its.emit(Kind.fileOpened, 'A.y', 1, 0).told.length

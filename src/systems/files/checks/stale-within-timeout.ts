@@ -8,7 +8,7 @@ export const staleWithinTimeout: Checker = {
   label: 'the time to live bounds staleness',
   says: 'No open returns a version that has been stale for longer than the time to live.',
   start(context, verdict) {
-    const { policy, timeoutSeconds } = context.switches
+    const { policy, timeoutSeconds } = context.parameters
     if (policy !== 'time-out') return {}
     const longest = Number(timeoutSeconds) * NS_PER_SECOND
     cachedOpens(context, ({ process, file, version, newest, newestSince, time, index, limit }) => {

@@ -11,7 +11,7 @@ test.each([
   const document = libraryDocument(id)
   for (const { key, min, max } of document.switches.filter(({ kind }) => kind === 'number'))
     for (const value of [min, max]) {
-      const { summary } = trial(document, { switches: { ...small, [key]: value } }, 'nothing', {
+      const { summary } = trial(document, { parameters: { ...small, [key]: value } }, 'nothing', {
         checks: true,
         derived: false,
       })

@@ -1,6 +1,6 @@
 /** Describes the records of job control and of a search by a group. */
 
-import { processName, thingName } from '../../../analysis/names.ts'
+import { entityTitle, processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 
@@ -15,7 +15,7 @@ const DONE: readonly string[] = [
 
 export const descriptions = {
   controlAsked: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} asks to ${ASKED[b] ?? 'stop'} ${a < 0 ? 'a process' : thingName(trace, a)}.`,
+    `${processName(trace, entity)} asks to ${ASKED[b] ?? 'stop'} ${a < 0 ? 'a process' : entityTitle(trace, a)}.`,
   controlled: ({ trace, a, b }) => `${processName(trace, a)} ${DONE[b] ?? 'is stopped'}.`,
   updateApplied: ({ trace, entity, a }) => `${processName(trace, entity)} **applies** update ${a}.`,
   searchBegun: ({ trace, entity, a }) =>
@@ -29,5 +29,5 @@ export const descriptions = {
   searchEnded: ({ trace, entity, a }) =>
     `${processName(trace, entity)} reports **${a}** as the length of the shortest tour.`,
   jobEnded: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} considers ${thingName(trace, a)} **destroyed**: ${count(b, 'kernel')} answered.`,
+    `${processName(trace, entity)} considers ${entityTitle(trace, a)} **destroyed**: ${count(b, 'kernel')} answered.`,
 } satisfies Descriptions

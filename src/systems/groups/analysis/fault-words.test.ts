@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { recordWords } from '../../../analysis/words.ts'
 import { type Room, room, trial } from '../../../testing/trial.ts'
-import type { Intervention } from '../../../trace/tuple.ts'
+import type { Intervention } from '../../../trace/run-inputs.ts'
 
 const script = (name: string, host: string, ops: readonly unknown[], user = 'ann') => ({
   name,

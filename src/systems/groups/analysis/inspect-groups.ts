@@ -7,7 +7,7 @@ import {
   type Looked,
   nothing,
 } from '../../../analysis/inspection.ts'
-import { capital, exchangeName, hostName, thingName } from '../../../analysis/names.ts'
+import { capital, entityTitle, exchangeName, hostName } from '../../../analysis/names.ts'
 import { count, moment } from '../../../analysis/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Field } from '../../../trace/fields.ts'
@@ -34,7 +34,7 @@ export const lookGroup: Look = (at, group) => {
     facts.push({ term: 'created by', value: trace.nameOf(trace.a(made)), since: made })
   return {
     ...nothing,
-    title: capital(thingName(trace, group)),
+    title: capital(entityTitle(trace, group)),
     facts,
     note: 'Only an observer sees the whole list: each kernel knows the members on its own machine.',
   }
@@ -85,7 +85,7 @@ export function membershipFacts({ trace, prefix }: Looked, process: EntityId): F
   return [
     {
       term: 'member of',
-      value: groups.map((group) => thingName(trace, group)).join(', ') || 'no group',
+      value: groups.map((group) => entityTitle(trace, group)).join(', ') || 'no group',
       ...(since === NONE ? {} : { since }),
     },
   ]
@@ -108,7 +108,7 @@ export const lookMembership: Look = (at, membership) => {
   if (group >= 0) facts.push(...deliveryFacts(at, process, group))
   return {
     ...nothing,
-    title: capital(thingName(trace, membership)),
+    title: capital(entityTitle(trace, membership)),
     badge: now >= 0 ? null : { word: 'not a member', tone: 'plain' },
     facts,
   }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { type Room, records, room, type Trial, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import type { Intervention } from '../../../trace/tuple.ts'
+import type { Intervention } from '../../../trace/run-inputs.ts'
 
 const CHECKS = [
   'members-only',

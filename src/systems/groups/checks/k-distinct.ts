@@ -29,7 +29,7 @@ export const kDistinct: Checker = {
       if (context.localName(entity) !== 'outcome' || b !== enough) return
       verdict.exercised()
       const k = Number(
-        programOf(context, context.parentOf(entity))?.args.k ?? context.switches.k ?? 1,
+        programOf(context, context.parentOf(entity))?.args.k ?? context.parameters.k ?? 1,
       )
       const had = repliers.get(context.parentOf(entity))?.size ?? 0
       if (had >= k) return

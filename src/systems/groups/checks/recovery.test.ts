@@ -33,14 +33,14 @@ test.each([
   ],
   ['the master restarts with a new map', restarting(jobAsAGroup), [at(60, 'reboot', 'W1')]],
 ])('the search finds the optimum after %s', (_, document, interventions) => {
-  const { trace, summary } = trial(document, { switches: { suspendAtMs: 0 }, interventions })
+  const { trace, summary } = trial(document, { parameters: { suspendAtMs: 0 }, interventions })
   expect(records(trace, Kind.searchEnded)).toHaveLength(1)
   expect(summary.violations).toEqual([])
 })
 
 test('a restarted client’s updates are not mistaken for resends', () => {
   const { summary } = trial(restarting(kOfNReplies), {
-    switches: { lossPercent: 0 },
+    parameters: { lossPercent: 0 },
     interventions: [at(150, 'reboot', 'A')],
   })
   expect(summary).toMatchObject({
@@ -51,7 +51,7 @@ test('a restarted client’s updates are not mistaken for resends', () => {
 
 test('k-distinct checks every update, not only the first success', () => {
   const { summary } = trial(kOfNReplies, {
-    switches: { lossPercent: 0, members: 3, k: 3, counts: 'replies' },
+    parameters: { lossPercent: 0, members: 3, k: 3, counts: 'replies' },
     interventions: [at(50, 'crash', 'R1')],
   })
   expect(summary.violations.map(({ check }) => check)).toContain('k-distinct')
@@ -71,8 +71,8 @@ test.each([
     { workers: 2 },
     [at(120, 'cut', 'cable', 40), at(6500, 'heal', 'cable')],
   ],
-])('names the limit %s', (limit, document, switches, interventions) => {
-  const { summary } = trial(document, { switches, interventions }, 'summaries')
+])('names the limit %s', (limit, document, parameters, interventions) => {
+  const { summary } = trial(document, { parameters, interventions }, 'summaries')
   expect(summary.violations).toEqual([])
   expect(summary.limits.map((each) => each.limit)).toContain(limit)
 })

@@ -206,7 +206,7 @@ export const kReachedMs: Metric = {
   name: 'kReachedMs',
   start(context) {
     const queries = queriesOf(context)
-    const k = Number(context.switches.k ?? 1)
+    const k = Number(context.parameters.k ?? 1)
     let reached: number | null = null
     context.observe([CHANGE + Field.value], ({ entity, time, b }) => {
       if (context.localName(entity) !== 'replies' || b < k) return
@@ -222,7 +222,7 @@ export const kthReplyMs: Metric = {
   name: 'kthReplyMs',
   start(context) {
     const queries = queriesOf(context)
-    const k = Number(context.switches.k ?? 1)
+    const k = Number(context.parameters.k ?? 1)
     return () => queries.mean((query) => since(query.taken[k - 1] ?? -1, query))
   },
 }

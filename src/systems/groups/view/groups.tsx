@@ -1,7 +1,7 @@
 /** Panels with a global view: delivery by member, and delivery logs. */
 import { type ReactElement, useState } from 'react'
 import { groupName } from '../../../analysis/names.ts'
-import { OfFuture } from '../../../ui/of-future.tsx'
+import { ComparedRunLabel } from '../../../ui/compared-run-label.tsx'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useRunHere, useSelectHere } from '../../../ui/store/context.ts'
 import { deliveryGrid, gridWords, groupsSoFar } from '../analysis/delivery-grid.ts'
@@ -41,7 +41,7 @@ function Delivery({ run, prefix }: Props): ReactElement | null {
       <summary>
         Delivery by member
         <small>{groups.length === 1 ? groupName(trace, group) : `${groups.length} groups`}</small>
-        <OfFuture />
+        <ComparedRunLabel />
       </summary>
       {groups.length > 1 ? (
         <fieldset className="heard-groups">
@@ -78,7 +78,7 @@ function Logs({ run, prefix }: Props): ReactElement | null {
       <summary>
         Delivery logs
         <small>{logs.differs < 0 ? 'consistent' : `diverge at ${logs.places[logs.differs]}`}</small>
-        <OfFuture />
+        <ComparedRunLabel />
       </summary>
       <p className="inspect-note">{logsWords(trace, logs)}</p>
       <LogTable

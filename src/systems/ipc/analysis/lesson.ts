@@ -57,5 +57,5 @@ export function describeLesson(lesson: Lesson): void {
     )
   }
   // Without filtering, the kernel still tracks the request that it is serving.
-  if (lesson.tuple?.switches.duplicateTable !== 'off') describeDuplicateFilter(lesson)
+  if (lesson.inputs?.parameters.duplicateTable !== 'off') describeDuplicateFilter(lesson)
 }

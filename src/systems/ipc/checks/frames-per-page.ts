@@ -15,7 +15,7 @@ export const framesPerPageExact: Checker = {
   label: 'a page uses the minimum of frames',
   says: 'While nothing is lost, a page takes two frames with segments and four without, and more only if it is larger than a packet.',
   start(context, verdict) {
-    const { segments, pageBytes } = context.switches
+    const { segments, pageBytes } = context.parameters
     if (pageBytes === undefined) return {}
     const minimum = expected(segments !== 'off', Number(pageBytes))
     const frames = new Map<EntityId, number>()

@@ -5,10 +5,10 @@ import { trial } from '../../../testing/trial.ts'
 import { scenarios } from '../scenarios/index.ts'
 
 const documents = scenarios.map(({ document }) => document)
-const run = (id, fault, switches = {}) =>
+const run = (id, fault, parameters = {}) =>
   trial(
     documents.find((each) => each.id === id),
-    { switches, interventions: [parseFault(fault)] },
+    { parameters, interventions: [parseFault(fault)] },
   ).summary
 
 test.each([
@@ -23,8 +23,8 @@ test.each([
 
 test.each([{ duplicateTable: 'off' }, { alienRetentionMs: 20 }])(
   'a short delay does not excuse %j',
-  (switches) => {
-    const { violations } = run('lost-reply', '0ns:delay:A.client/send1/SEND.2=100', switches)
+  (parameters) => {
+    const { violations } = run('lost-reply', '0ns:delay:A.client/send1/SEND.2=100', parameters)
     expect(violations).toMatchObject([{ check: 'executed-at-most-once' }])
   },
 )

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { Alien } from '../../../kernel/v/aliens.ts'
 import { trial } from '../../../testing/trial.ts'
-import type { Intervention } from '../../../trace/tuple.ts'
+import type { Intervention } from '../../../trace/run-inputs.ts'
 import { slowOrDead } from '../scenarios/slow-or-dead/document.ts'
 
 const mutant = vi.hoisted(() => ({ deaf: false }))
@@ -15,8 +15,12 @@ vi.mock('../../../kernel/v/retransmit.ts', async (original) => {
   return { ...real, keepWaiting }
 })
 
-const broken = (document: ScenarioDocument, switches = {}, interventions: Intervention[] = []) => {
-  const { violations } = trial(document, { switches, interventions }).summary
+const broken = (
+  document: ScenarioDocument,
+  parameters = {},
+  interventions: Intervention[] = [],
+) => {
+  const { violations } = trial(document, { parameters, interventions }).summary
   return [...new Set(violations.map(({ check }) => check))]
 }
 const destroyed = [
@@ -27,10 +31,10 @@ const destroyed = [
 test.each(['reply-pending', 'probe'])(
   'answering-is-alive: a kernel that does not hear the answers, %s',
   (liveness) => {
-    const switches = { liveness, serviceMs: 5000, retriesMax: liveness === 'probe' ? 1 : 5 }
-    expect(broken(slowOrDead, switches)).toEqual([])
+    const parameters = { liveness, serviceMs: 5000, retriesMax: liveness === 'probe' ? 1 : 5 }
+    expect(broken(slowOrDead, parameters)).toEqual([])
     mutant.deaf = true
-    expect(broken(slowOrDead, switches)).toEqual(['answering-is-alive'])
+    expect(broken(slowOrDead, parameters)).toEqual(['answering-is-alive'])
     mutant.deaf = false
   },
 )
@@ -58,7 +62,7 @@ test('refused-not-done: a kernel that remembers nothing of a request whose serve
 })
 
 test('no-orphans: a kernel without orphan extermination', () => {
-  const switches = { world: 'client-dies', liveness: 'reply-pending' }
-  expect(broken(slowOrDead, switches)).toEqual([])
-  expect(broken(slowOrDead, { ...switches, orphanExtermination: 'off' })).toEqual(['no-orphans'])
+  const parameters = { world: 'client-dies', liveness: 'reply-pending' }
+  expect(broken(slowOrDead, parameters)).toEqual([])
+  expect(broken(slowOrDead, { ...parameters, orphanExtermination: 'off' })).toEqual(['no-orphans'])
 })

@@ -5,17 +5,21 @@ import { Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
 import { framesPerPageExact } from './frames-per-page.ts'
 import { straightToPlace } from './straight-to-place.ts'
 
-type Switches = Readonly<Record<string, string | number>>
+type ParameterValues = Readonly<Record<string, string | number>>
 type Original = () => Promise<Record<string, unknown>>
 const lost = { time: 0, action: 'lose', target: 'W.loader/send1/DATA.3' }
 
 /** Violated checks of a scenario's run, everything loaded anew so that what is mocked is in it. */
-async function broken(id: string, switches: Switches, interventions = [] as (typeof lost)[]) {
+async function broken(
+  id: string,
+  parameters: ParameterValues,
+  interventions = [] as (typeof lost)[],
+) {
   const { trial } = await import('../../../testing/trial.ts')
   const { libraryDocument } = await import('../../../registry/catalogue.ts')
   const document = libraryDocument(id)
   if (!document) throw new Error(`There is no ${id}.`)
-  const { summary } = trial(document, { switches, interventions })
+  const { summary } = trial(document, { parameters, interventions })
   return new Set(summary.violations.map(({ check }) => check))
 }
 function mutate(path: string, change: (original: Record<string, unknown>) => object): void {
@@ -37,9 +41,9 @@ describe('the unmodified kernel', () => {
     ['page-read', {}],
     ['page-read', { segments: 'off', direction: 'write' }],
     ['program-load', { transferKB: 8 }],
-  ] as const)('%s, %j: nothing is broken', async (id, switches) => {
-    expect(await broken(id, switches)).toEqual(new Set())
-    if (id === 'program-load') expect(await broken(id, switches, [lost])).toEqual(new Set())
+  ] as const)('%s, %j: nothing is broken', async (id, parameters) => {
+    expect(await broken(id, parameters)).toEqual(new Set())
+    if (id === 'program-load') expect(await broken(id, parameters, [lost])).toEqual(new Set())
   })
 })
 
@@ -69,8 +73,8 @@ describe('same-bytes', () => {
         }
       },
     }))
-    const switches = { transferKB: 8, onError: 'selective' }
-    expect(await broken('program-load', switches, [lost])).toContain('same-bytes')
+    const parameters = { transferKB: 8, onError: 'selective' }
+    expect(await broken('program-load', parameters, [lost])).toContain('same-bytes')
   })
 })
 
@@ -92,7 +96,7 @@ describe('one-acknowledgement', () => {
     if (!document) throw new Error('There is no program-load.')
     const options = { ...document.kernel?.options, bulk: 'window' }
     const asking = { ...document, kernel: { dialect: 'v' as const, options } }
-    const { summary } = trial(asking, { switches: { transferKB: 8 } })
+    const { summary } = trial(asking, { parameters: { transferKB: 8 } })
     expect(summary.violations.map(({ check }) => check)).toContain('one-acknowledgement')
   })
 })
@@ -125,7 +129,7 @@ describe('straight-to-place', () => {
 describe('known limits', () => {
   test('frames-per-page: a crash during the request', () => {
     const page = (crash: boolean) => {
-      const run = new FakeRun({ switches: { segments: 'on', pageBytes: 512 } })
+      const run = new FakeRun({ parameters: { segments: 'on', pageBytes: 512 } })
       run.check(framesPerPageExact).emit(Kind.granted, 'A.client/send1')
       for (const n of [1, 2, 3]) run.emit(Kind.packetOut, `A.client/send1/SEND.${n}`)
       if (crash) run.emit(Kind.crash, 'B')
@@ -134,8 +138,8 @@ describe('known limits', () => {
     expect([page(true), page(false)]).toEqual([0, 1])
   })
   test('one-acknowledgement: a packet that comes after its move is over', async () => {
-    const switches = { transferKB: 8, onError: 'selective' }
+    const parameters = { transferKB: 8, onError: 'selective' }
     const late = { ...lost, action: 'delay', amount: 300_000 }
-    expect(await broken('program-load', switches, [late])).toEqual(new Set())
+    expect(await broken('program-load', parameters, [late])).toEqual(new Set())
   })
 })

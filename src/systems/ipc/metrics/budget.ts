@@ -80,8 +80,8 @@ const hardwareMs: Metric = {
 /** How many instructions fit into the protocol's share of a leg. */
 const instructionsInBudget: Metric = {
   name: 'instructionsInBudget',
-  start({ switches }) {
-    const { mips, protocolMicros } = switches
+  start({ parameters }) {
+    const { mips, protocolMicros } = parameters
     const known = typeof mips === 'number' && typeof protocolMicros === 'number'
     return () => (known ? mips * protocolMicros : 0)
   },

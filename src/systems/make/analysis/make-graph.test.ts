@@ -7,7 +7,7 @@ import { JOB_STATES, jobGraph, jobNow } from './make-graph.ts'
 const { trace } = trial(
   { ...parallelMake, metrics: [], checks: [] },
   {
-    switches: { files: 7, ioMsPerCompile: 60 },
+    parameters: { files: 7, ioMsPerCompile: 60 },
     interventions: [{ time: 3_500_000_000, action: 'crash', target: 'P2' }],
   },
 )

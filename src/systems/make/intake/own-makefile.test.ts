@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { defaultTuple } from '../../../runner/run.ts'
+import { defaultInputs } from '../../../runner/run.ts'
 import { decodeLink, encodeLink } from '../../../share/link.ts'
 import { USUAL_VIEW } from '../../../share/state.ts'
 import { trial } from '../../../testing/trial.ts'
@@ -17,7 +17,7 @@ describe('a makefile of one’s own', () => {
   test('is in the document, which runs', () => {
     const document = own()
     expect(makefileOf(document)).toBe(TEXT)
-    const { summary } = trial(document, { switches: {} }, 'summaries')
+    const { summary } = trial(document, { parameters: {} }, 'summaries')
     expect(summary.violations).toEqual([])
     expect(summary.metrics).toMatchObject({ criticalPathSeconds: 12, workSeconds: 15 })
   })
@@ -27,7 +27,7 @@ describe('a makefile of one’s own', () => {
   test('is carried by the link, and can be written over', () => {
     const document = own()
     const state = {
-      tuple: defaultTuple(document),
+      inputs: defaultInputs(document),
       document,
       cursor: { time: 0, ordinal: 0 },
       selection: null,

@@ -1,6 +1,6 @@
 /** Puts a user's makefile into the scenario document, which is then run, shared and saved. */
 
-import type { Beat, ProcessPart, ScenarioDocument } from '../../../document/document.ts'
+import type { ProcessPart, ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import { MAKEFILE_BYTES_MAX, withoutFence } from '../../../document/input-file.ts'
 import { HOST_LIMITS, type Load, loadDocument } from '../../../document/load.ts'
 import { TEXT_MAX } from '../../../document/plain.ts'
@@ -10,7 +10,7 @@ import { MakefileError, NOWHERE } from '../makefile/makefile-error.ts'
 import { takesCpu } from './pack.ts'
 
 /** Parameters that apply to any makefile. */
-const SWITCHES = [
+const PARAMETERS = [
   'processors',
   'order',
   'cpuMsPerCompile',
@@ -24,7 +24,7 @@ const SWITCHES = [
   'pollSeconds',
   'answers',
 ]
-const BEATS = [
+const STORY_STEPS = [
   'graph',
   'critical',
   'given',
@@ -40,7 +40,7 @@ const BEATS = [
 ]
 /** A document keeps each line as a text, and may not have many more parts. */
 const LINES_MAX = 40_000
-/** A recipe's time, ms, as the makefile may name it and the scenario's switch turns it. */
+/** A recipe's time, ms, as the makefile may name it and the scenario's parameter turns it. */
 const RECIPE_MS = { name: 'CPU', switch: 'cpuMsPerCompile' } as const
 
 /** With the master's machine, the file server and the run server a link's document may have no more. */
@@ -108,8 +108,11 @@ function checkLines(lines: readonly string[]): void {
 }
 
 /** The variables that the scenario supplies, at the default parameters. */
-export function givenBy({ switches }: ScenarioDocument, text: string): ReadonlyMap<string, string> {
-  const turned = switches.find(({ key }) => key === RECIPE_MS.switch)
+export function givenBy(
+  { switches: parameters }: ScenarioDocument,
+  text: string,
+): ReadonlyMap<string, string> {
+  const turned = parameters.find(({ key }) => key === RECIPE_MS.switch)
   return new Map(turned && takesCpu(text) ? [[RECIPE_MS.name, String(turned.default)]] : [])
 }
 
@@ -124,7 +127,7 @@ function written(base: ScenarioDocument, text: string, graph: MakeGraph): Scenar
     subtitle: 'Parallel make',
     from: '',
     switches: base.switches
-      .filter(({ key }) => SWITCHES.includes(key))
+      .filter(({ key }) => PARAMETERS.includes(key))
       .map((each) =>
         each.key === 'processors' && each.kind === 'number'
           ? { ...each, max: PROCESSORS_MAX }
@@ -141,27 +144,27 @@ function written(base: ScenarioDocument, text: string, graph: MakeGraph): Scenar
       x: { ...x, values: x.values.filter((value) => Number(value) <= PROCESSORS_MAX) },
     })),
     story: base.story
-      .filter(({ id }) => BEATS.includes(id))
-      .map((beat) => fitted(plain(beat), graph)),
+      .filter(({ id }) => STORY_STEPS.includes(id))
+      .map((step) => fitted(plain(step), graph)),
     predictions: [],
     suggestions: (base.suggestions ?? []).filter(
-      (each) => !('set' in each) || Object.keys(each.set).every((key) => SWITCHES.includes(key)),
+      (each) => !('set' in each) || Object.keys(each.set).every((key) => PARAMETERS.includes(key)),
     ),
   }
 }
 
 /** A step that waits for the nth job or read must also occur in a small build. */
-function fitted(beat: Beat, { order, files }: MakeGraph): Beat {
-  if (beat.id === 'made')
-    return { ...beat, at: { kind: 'jobOpen', nth: Math.min(12, order.length) } }
-  if (beat.id !== 'together') return beat
+function fitted(step: StoryStep, { order, files }: MakeGraph): StoryStep {
+  if (step.id === 'made')
+    return { ...step, at: { kind: 'jobOpen', nth: Math.min(12, order.length) } }
+  if (step.id !== 'together') return step
   const reads = files.reduce((sum, file) => sum + file.reads.length, 0)
-  return { ...beat, at: { kind: 'inputRead', nth: Math.min(4, reads || 1) } }
+  return { ...step, at: { kind: 'inputRead', nth: Math.min(4, reads || 1) } }
 }
 
-function plain({ when = [], ask: _, ...beat }: Beat): Beat {
-  const kept = when.filter(({ switch: key }) => SWITCHES.includes(key))
-  return kept.length > 0 ? { ...beat, when: kept } : beat
+function plain({ when = [], ask: _, ...step }: StoryStep): StoryStep {
+  const kept = when.filter(({ switch: key }) => PARAMETERS.includes(key))
+  return kept.length > 0 ? { ...step, when: kept } : step
 }
 
 function argumentsOf({ args }: ProcessPart, text: string): NonNullable<ProcessPart['args']> {

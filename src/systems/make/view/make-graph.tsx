@@ -3,7 +3,7 @@ import { linkHorizontal } from 'd3-shape'
 import { type KeyboardEvent, type ReactElement, useMemo, useState } from 'react'
 import { figure } from '../../../analysis/numbers.ts'
 import { NONE } from '../../../trace/record.ts'
-import { OfFuture } from '../../../ui/of-future.tsx'
+import { ComparedRunLabel } from '../../../ui/compared-run-label.tsx'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useRunHere, useSelectHere } from '../../../ui/store/context.ts'
 import { useSizes } from '../../../ui/theme/use-sizes.ts'
@@ -55,7 +55,7 @@ export function MakeGraph(): ReactElement | null {
         <small>
           {counts[3] ?? 0} of {graph.jobs.length} made
         </small>
-        <OfFuture />
+        <ComparedRunLabel />
       </summary>
       <p className="inspect-note">
         {told.map((state) => `${counts[JOB_STATES.indexOf(state)]} ${state}`).join(', ')}. The

@@ -1,6 +1,6 @@
 /** A makefile of the reader's own: pasted, dropped or opened, checked as it is written, and run. */
 import { type ReactElement, useState } from 'react'
-import { defaultTuple } from '../../../document/default-tuple.ts'
+import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialogs/dialog.tsx'
@@ -44,7 +44,7 @@ export function MakefileDialog(): ReactElement | null {
     store.getState().openRun({
       document: load.document,
       authored: true,
-      tuple: defaultTuple(load.document),
+      inputs: defaultInputs(load.document),
     })
   }
   return (

@@ -5,7 +5,7 @@ import { processMigration } from '../scenarios/process-migration/document.ts'
 import { hasMovers, migrationText, movingAt, progressText, roundWords } from './rounds.ts'
 
 const { trace, setup } = trial(processMigration, {
-  switches: { addressSpaceKB: 64, workingSetKB: 32 },
+  parameters: { addressSpaceKB: 64, workingSetKB: 32 },
 })
 
 test('remaining pages fall each round until the freeze', () => {
@@ -51,7 +51,7 @@ test('describes progress at every record', () => {
 
 test('reports an in-doubt handover', () => {
   const doubted = trial(processMigration, {
-    switches: { addressSpaceKB: 64, workingSetKB: 32, happens: 'call-lost' },
+    parameters: { addressSpaceKB: 64, workingSetKB: 32, happens: 'call-lost' },
   }).trace
   const asked = records(doubted, Kind.moveInDoubt)[0] as number
   const moving = movingAt(doubted, asked + 1)
@@ -63,7 +63,7 @@ test('reports an in-doubt handover', () => {
 test('a destination crash aborts the round', () => {
   const interventions = [{ time: 400_000_000, action: 'crash', target: 'New' }]
   const dies = trial(processMigration, {
-    switches: { addressSpaceKB: 64, workingSetKB: 32 },
+    parameters: { addressSpaceKB: 64, workingSetKB: 32 },
     interventions,
   })
   const took = (prefix: number) => {
@@ -79,7 +79,7 @@ test.each([
   ['word-lost', 1300, 'The program runs at the destination. The source has crashed.'],
 ])('%s: a source crash at %i ms ends the migration', (happens, ms, said) => {
   const { trace } = trial(processMigration, {
-    switches: { addressSpaceKB: 64, workingSetKB: 32, happens },
+    parameters: { addressSpaceKB: 64, workingSetKB: 32, happens },
     interventions: [{ time: ms * 1e6, action: 'crash', target: 'Old' }],
   })
   const moving = movingAt(trace, trace.length)

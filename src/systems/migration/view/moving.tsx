@@ -1,7 +1,7 @@
 /** Inspector panel: pages left to copy, by round. */
 import type { ReactElement } from 'react'
 import { durationWords } from '../../../analysis/timeline/ticks.ts'
-import { OfFuture } from '../../../ui/of-future.tsx'
+import { ComparedRunLabel } from '../../../ui/compared-run-label.tsx'
 import { useRunHere, useSelectHere } from '../../../ui/store/context.ts'
 import {
   type Moving,
@@ -35,7 +35,7 @@ export function MovingPages(): ReactElement | null {
       <summary>
         Migration progress
         <small>{progressText(moving)}</small>
-        <OfFuture />
+        <ComparedRunLabel />
       </summary>
       <p className="inspect-note">{migrationText(moving)}</p>
       <Drain moving={moving} now={here.cursor.time} />

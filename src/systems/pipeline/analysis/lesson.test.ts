@@ -4,7 +4,7 @@ import { trial } from '../../../testing/trial.ts'
 import { pipeline } from '../scenarios/pipeline/document.ts'
 
 test('the work figure counts service time, not time spent blocked or waiting', async () => {
-  const run = trial(pipeline, { switches: { records: 20 } }, 'everything', { derived: false })
+  const run = trial(pipeline, { parameters: { records: 20 } }, 'everything', { derived: false })
   const { rows } = (await figureOf(run, 'work'))()
   const [read, format, check, print, total, elapsed] = rows.map(({ parts }) => parts[0].value)
   expect([read, format, check, print].map((ms) => Math.round(ms / 200))).toEqual([1, 3, 1, 1])

@@ -11,7 +11,7 @@ export const slowestSetsPace: Checker = {
   start(context, verdict) {
     const micros = new Map<EntityId, { readonly each: number; readonly since: number }>()
     const passed = new Map<EntityId, number>()
-    const varies = Number(context.switches.variationPercent ?? 0) > 0
+    const varies = Number(context.parameters.variationPercent ?? 0) > 0
     context.observe([Kind.stageKnown], ({ entity, a, time }) => {
       micros.set(entity, { each: a * NS_PER_US, since: time })
     })

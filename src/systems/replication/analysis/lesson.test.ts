@@ -9,8 +9,8 @@ test.each([
   [{}, [], { stale: false, older: false }],
   [{ w: 2 }, [], { stale: true, older: false }],
   [{}, ['215ms:cut:cable=125', '1050ms:heal:cable'], { stale: false, older: true }],
-])('marks the reads that the metrics count: %o %o', (switches, faults, expected) => {
-  const run = trial(priceOfConsistency, { switches, interventions: faults.map(parseFault) })
+])('marks the reads that the metrics count: %o %o', (parameters, faults, expected) => {
+  const run = trial(priceOfConsistency, { parameters, interventions: faults.map(parseFault) })
   const items = buildLessonModel(run, [describeLesson]).items.all.flatMap(
     (item) => item.repeats ?? [item],
   )

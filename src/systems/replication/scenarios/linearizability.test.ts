@@ -4,19 +4,19 @@ import { trialDoubled } from '../../../testing/doubled.ts'
 import { trial } from '../../../testing/trial.ts'
 import { priceOfConsistency } from './price-of-consistency/document.ts'
 
-const run = (document, switches, ...faults) =>
-  trial(document, { switches, interventions: faults.map(parseFault) })
+const run = (document, parameters, ...faults) =>
+  trial(document, { parameters, interventions: faults.map(parseFault) })
 
 const PARTIAL_WRITE = ['215ms:cut:cable=125', '1050ms:heal:cable']
 
 test.each([
   [{}, PARTIAL_WRITE],
   [{ happens: 'partition', r: 1, w: 5 }, []],
-])('a failed write makes reads go backwards, unless they write back: %o', (switches, faults) => {
-  const plain = run(priceOfConsistency, switches, ...faults).summary
+])('a failed write makes reads go backwards, unless they write back: %o', (parameters, faults) => {
+  const plain = run(priceOfConsistency, parameters, ...faults).summary
   expect(plain.violations.map(({ check }) => check)).toEqual(['linearizable'])
   expect(plain.metrics.readInversions).toBeGreaterThan(0)
-  const repaired = run(priceOfConsistency, { ...switches, writeBack: 'on' }, ...faults).summary
+  const repaired = run(priceOfConsistency, { ...parameters, writeBack: 'on' }, ...faults).summary
   expect(repaired).toMatchObject({ violations: [], metrics: { readInversions: 0 } })
 })
 
@@ -27,8 +27,8 @@ test('overlapping failures count once in the unavailable time', () => {
 })
 
 test('two replicated files are judged separately', () => {
-  const doubled = (switches) =>
-    trialDoubled(priceOfConsistency, { switches }, { offsetMs: 3000 }).summary
+  const doubled = (parameters) =>
+    trialDoubled(priceOfConsistency, { parameters }, { offsetMs: 3000 }).summary
   expect(doubled({})).toMatchObject({
     violations: [],
     metrics: { staleReads: 0, readInversions: 0 },

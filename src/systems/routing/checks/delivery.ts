@@ -2,9 +2,9 @@
 
 import type { Faults } from '../../../checks/faults.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { cutMetre } from '../../../trace/cut-place.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
 import { networksOf } from '../../../trace/networks.ts'
+import { partitionMetre } from '../../../trace/partition-place.ts'
 import type { EntityId, RecordHead } from '../../../trace/record.ts'
 import { Losses } from './losses.ts'
 
@@ -15,11 +15,14 @@ function watchPaths(
   context: FoldContext,
   faults: Faults,
 ): (from: EntityId, to: EntityId) => boolean {
-  const cuts = new Map<EntityId, number[]>()
-  context.on('cableCut', (cut) =>
-    cuts.set(cut.entity, [...(cuts.get(cut.entity) ?? []), cutMetre(cut)]),
+  const partitions = new Map<EntityId, number[]>()
+  context.on('cableCut', (partition) =>
+    partitions.set(partition.entity, [
+      ...(partitions.get(partition.entity) ?? []),
+      partitionMetre(partition),
+    ]),
   )
-  context.on('cableHealed', ({ entity }) => cuts.delete(entity))
+  context.on('cableHealed', ({ entity }) => partitions.delete(entity))
   const forwards = (at: EntityId): boolean =>
     !faults.isDown(at) &&
     ![...faults.terminated].some((each) => faults.hostOf(each) === at && faults.obstacle(at, each))
@@ -30,10 +33,10 @@ function watchPaths(
         const own = attachments.find((each) => each.host === at)
         if (!own) continue
         for (const other of attachments) {
-          const isCut = cuts
+          const isPartitioned = partitions
             .get(entity)
             ?.some((metre) => kind !== 'bus' || (metre - own.metre) * (metre - other.metre) <= 0)
-          if (!isCut && forwards(other.host)) reached.add(other.host)
+          if (!isPartitioned && forwards(other.host)) reached.add(other.host)
         }
       }
     return reached.has(faults.hostOf(to))

@@ -6,8 +6,8 @@ import { Kind } from '../../../trace/kinds.ts'
 import { oneMachineImage } from './one-machine-image/document.ts'
 import { terminalAsServer } from './terminal-as-server/document.ts'
 
-const summaryOf = (document, switches) =>
-  trial(document, { switches }, 'nothing', { checks: true }).summary
+const summaryOf = (document, parameters) =>
+  trial(document, { parameters }, 'nothing', { checks: true }).summary
 const documents = scenarios.shell.map(({ document }) => document)
 const REGIMES = ['distributed', 'network']
 
@@ -41,7 +41,7 @@ test.each(documents)('two instances of $id do not confuse the checks', (document
 
 test('both regimes print the same bytes if nothing moves', () => {
   const [one, other] = REGIMES.map((regime) => {
-    const { trace } = trial(oneMachineImage, { switches: { regime, change: 'none' } })
+    const { trace } = trial(oneMachineImage, { parameters: { regime, change: 'none' } })
     return records(trace, Kind.printEnded).map((i) => trace.b(i))
   })
   expect(new Set(one).size).toBe(4)

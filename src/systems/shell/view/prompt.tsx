@@ -1,8 +1,8 @@
 /** The line being typed, with history, completion and Ctrl-C. Only a finished line enters the simulation. */
 
 import { type ClipboardEvent, type KeyboardEvent, type ReactElement, useRef, useState } from 'react'
+import { isTyped } from '../../../trace/run-inputs.ts'
 import { INTERRUPT, lineProblem, TYPED_LINES_MAX } from '../../../trace/terminal.ts'
-import { isTyped } from '../../../trace/tuple.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { complete, type TerminalState, terminalRecords } from '../analysis/screen.ts'
@@ -29,7 +29,7 @@ function useLineEditor({ run, host, state, onType }: PromptProps): LineEditor {
   const edit = (text: string, remark = ''): void => show({ line: text, note: remark })
   const submit = (lines: readonly string[], rest = ''): void => {
     const isFull =
-      (store.getState().tuple?.interventions.filter(isTyped).length ?? 0) + lines.length >
+      (store.getState().inputs?.interventions.filter(isTyped).length ?? 0) + lines.length >
       TYPED_LINES_MAX
     const problem =
       state.status === 'down'
@@ -91,8 +91,8 @@ export function Prompt(props: PromptProps): ReactElement {
   const { line, note, edit, onKeyDown, onPaste } = useLineEditor(props)
   const { host, state } = props
   const isPast = useApp(
-    ({ tuple, cursor }) =>
-      tuple?.interventions.some((each) => isTyped(each) && each.time > cursor.time) ?? false,
+    ({ inputs, cursor }) =>
+      inputs?.interventions.some((each) => isTyped(each) && each.time > cursor.time) ?? false,
   )
   const invitation = state.lines.length === 0 ? 'type a command' : ''
   const hints = {

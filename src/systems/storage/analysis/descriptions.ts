@@ -1,7 +1,7 @@
 /** Descriptions of stable storage records. */
 
 import { pageName } from '../../../analysis/disks/page-name.ts'
-import { processName, thingName } from '../../../analysis/names.ts'
+import { entityTitle, processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { Described, Descriptions } from '../../../analysis/told.ts'
 import { NONE } from '../../../trace/record.ts'
@@ -39,5 +39,5 @@ export const descriptions = {
   cleanupOpen: (record) =>
     `${who(record)} **compares the copies** of ${count(record.pages, 'page')}.`,
   cleanupRule: (record) => `${page(record, record.page)}: ${RULES[record.rule]}.`,
-  cleanupClose: (record) => `${thingName(record.trace, record.entity)} is complete.`,
+  cleanupClose: (record) => `${entityTitle(record.trace, record.entity)} is complete.`,
 } satisfies Descriptions

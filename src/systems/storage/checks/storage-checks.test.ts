@@ -3,13 +3,16 @@ import { describe, expect, test } from 'vitest'
 import { runScenario } from '../../../runner/run.ts'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../trace/run-inputs.ts'
 import { stableStorage } from '../scenarios/stable-storage/document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 const CHECKS = ['old-or-new', 'pair-equal', 'never-back', 'checksum-heeded']
-const run = (switches: Switches = {}, interventions: readonly Intervention[] = [], seed = 1) =>
-  trial(stableStorage, { switches, interventions, seed })
+const run = (
+  parameters: ParameterValues = {},
+  interventions: readonly Intervention[] = [],
+  seed = 1,
+) => trial(stableStorage, { parameters, interventions, seed })
 const broken = (...asked: Parameters<typeof run>) => [
   ...new Set(run(...asked).summary.violations.map(({ check }) => check)),
 ]
@@ -75,14 +78,14 @@ function swarm(seed: number): Intervention[] {
 }
 
 test('only the faulty variants fail under 300 seeds of faults', () => {
-  const violated = (seed: number, switches: Switches) =>
+  const violated = (seed: number, parameters: ParameterValues) =>
     runScenario(
       stableStorage,
       {
         scenario: 'stable-storage',
         revision: 1,
         seed,
-        switches: { cutAfter: 0, ...switches },
+        parameters: { cutAfter: 0, ...parameters },
         interventions: swarm(seed),
       },
       { level: 'nothing', checks: true, derived: false },

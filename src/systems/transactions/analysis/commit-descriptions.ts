@@ -1,6 +1,6 @@
 /** Descriptions of log, lock and commit records. */
 
-import { hostName, processName, thingName } from '../../../analysis/names.ts'
+import { entityTitle, hostName, processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { BRANCH_WORDS } from '../../../analysis/state-labels.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
@@ -17,13 +17,13 @@ const SOURCES = {
 
 export const COMMIT_SENTENCES = {
   logAppended: ({ trace, entity, sequence, contents }) =>
-    `${thingName(trace, entity)} gets record ${sequence}, **${contents}**, not forced.`,
+    `${entityTitle(trace, entity)} gets record ${sequence}, **${contents}**, not forced.`,
   logForced: ({ trace, entity, sequence, contents }) =>
-    `${thingName(trace, entity)} gets record ${sequence}, **${contents}**, as a forced write.`,
+    `${entityTitle(trace, entity)} gets record ${sequence}, **${contents}**, as a forced write.`,
   logWritten: ({ trace, entity, sequence }) =>
-    `${thingName(trace, entity)} is **on the disk** up to record ${sequence}.`,
+    `${entityTitle(trace, entity)} is **on the disk** up to record ${sequence}.`,
   logFound: ({ trace, entity, sequence, contents }) =>
-    `${thingName(trace, entity)} still has record ${sequence}, **${contents}**.`,
+    `${entityTitle(trace, entity)} still has record ${sequence}, **${contents}**.`,
   commitBegun: ({ trace, entity, participants }) =>
     `${hostName(trace, entity)} starts to **commit ${trace.localName(entity)}** with ${count(participants, 'participant')}.`,
   voted: ({ trace, entity, vote }) =>
@@ -41,11 +41,11 @@ export const COMMIT_SENTENCES = {
   inquiriesStopped: ({ trace, entity }) =>
     `${hostName(trace, entity)} reaches its retry limit and **stops asking** about ${trace.localName(entity)}.`,
   lockAwaited: ({ trace, entity, waiter, queued }) =>
-    `${processName(trace, waiter)} **waits for ${thingName(trace, entity)}**; ${count(queued, 'request')} in the queue.`,
+    `${processName(trace, waiter)} **waits for ${entityTitle(trace, entity)}**; ${count(queued, 'request')} in the queue.`,
   lockWaitsFor: ({ trace, entity, waiter, holder }) =>
-    `**T${waiter} waits for T${holder}**, which holds ${thingName(trace, entity)}.`,
+    `**T${waiter} waits for T${holder}**, which holds ${entityTitle(trace, entity)}.`,
   lockGranted: ({ trace, entity, holder }) =>
-    `${processName(trace, holder)} is granted ${thingName(trace, entity)}.`,
+    `${processName(trace, holder)} is granted ${entityTitle(trace, entity)}.`,
   itemSeen: ({ trace, entity, reader }) =>
     `${processName(trace, reader)} **reads** ${trace.localName(entity)} of ${hostName(trace, entity)}.`,
 } satisfies Descriptions

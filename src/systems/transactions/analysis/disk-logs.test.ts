@@ -41,7 +41,7 @@ test('a crash loses volatile records', () => {
 })
 
 test('a crashed machine shows its prepared state', () => {
-  const crashed = trial(twoPhaseCommit, { switches: { happens: 'participant-crashes' } })
+  const crashed = trial(twoPhaseCommit, { parameters: { happens: 'participant-crashes' } })
   const { trace } = crashed
   const prefix = after(crashed, Kind.crash, /^P1$/) + 40
   const p1 = trace.find('P1')

@@ -9,7 +9,7 @@ import {
   type Looked,
   nothing,
 } from '../../../analysis/inspection.ts'
-import { capital, hostName, processName, thingName } from '../../../analysis/names.ts'
+import { capital, entityTitle, hostName, processName } from '../../../analysis/names.ts'
 import { count, moment } from '../../../analysis/numbers.ts'
 import { BRANCH_WORDS } from '../../../analysis/state-labels.ts'
 import { EntityType } from '../../../trace/entities.ts'
@@ -50,7 +50,7 @@ export const lookBranch: Look = (at, branch) => {
   }
   return {
     ...nothing,
-    title: capital(thingName(trace, branch)),
+    title: capital(entityTitle(trace, branch)),
     badge: badgeOf(state),
     facts,
     note: state === 'prepared' ? NOTE_IN_DOUBT : null,
@@ -86,11 +86,11 @@ export const lookLock: Look = (at, lock) => {
   const inLine = waiting.slice(-waiters)
   return {
     ...nothing,
-    title: capital(thingName(trace, lock)),
+    title: capital(entityTitle(trace, lock)),
     facts: [
       {
         term: 'held by',
-        value: holder < 0 ? 'nobody' : thingName(trace, holder),
+        value: holder < 0 ? 'nobody' : entityTitle(trace, holder),
         ...changed(at, lock, Field.lockHolder),
       },
       {
@@ -106,7 +106,7 @@ export const lookLog: Look = (at, log) => {
   const { trace, prefix } = at
   return {
     ...nothing,
-    title: capital(thingName(trace, log)),
+    title: capital(entityTitle(trace, log)),
     facts: [
       {
         term: 'on the disk',

@@ -10,7 +10,7 @@ const shown = (run: Trial, prefix: number) =>
   at(run, prefix).map(({ host, item, holder, waiters }) => [host, item, holder, ...waiters])
 
 test('transactions that lock in opposite orders deadlock', () => {
-  const run = trial(twoPhaseCommit, { switches: { happens: 'deadlock' } })
+  const run = trial(twoPhaseCommit, { parameters: { happens: 'deadlock' } })
   const waits = records(run.trace, Kind.lockWaitsFor)
   expect(waits).toHaveLength(2)
   const [first = 0, second = 0] = waits

@@ -4,7 +4,7 @@ import { trialDoubled } from '../../../testing/doubled.ts'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
-function run(id, switches, ...faults) {
+function run(id, parameters, ...faults) {
   const interventions = faults.map(([ms, action, target, amount]) => ({
     time: ms * 1e6,
     action,
@@ -15,7 +15,7 @@ function run(id, switches, ...faults) {
     metrics,
     violations,
     limits = [],
-  } = trial(libraryDocument(id), { switches, interventions }, 'nothing', {
+  } = trial(libraryDocument(id), { parameters, interventions }, 'nothing', {
     checks: true,
     derived: false,
   }).summary

@@ -22,7 +22,7 @@ test.each([
 ])(
   'the history of %s intentions shows what a redo does',
   async (intentions, cutAfter, redo, end) => {
-    const run = trial(libraryDocument('intentions-list'), { switches: { intentions, cutAfter } })
+    const run = trial(libraryDocument('intentions-list'), { parameters: { intentions, cutAfter } })
     const { rows } = (await figureOf(run, 'history'))()
     const lines = rows.map(
       ({ label, cells }) => `${label}: ${cells.slice(2).map(chipText).join(' ')}`,

@@ -1,6 +1,6 @@
 /** The inspector's lock table, with any deadlock cycle. */
 import type { ReactElement } from 'react'
-import { OfFuture } from '../../../ui/of-future.tsx'
+import { ComparedRunLabel } from '../../../ui/compared-run-label.tsx'
 import { useRunHere, useSelectHere } from '../../../ui/store/context.ts'
 import { findCycle, locksWords, lockWaitsAt } from '../analysis/lock-waits.ts'
 import './logs.css'
@@ -21,7 +21,7 @@ export function Locks(): ReactElement | null {
         <small>
           {cycle ? 'deadlock' : locks.length === 0 ? 'none held' : `${locks.length} held`}
         </small>
-        <OfFuture />
+        <ComparedRunLabel />
       </summary>
       <p className={cycle ? 'inspect-note circle' : 'inspect-note'}>
         {cycle ? <i aria-hidden="true">↻</i> : null} {locksWords(locks)}

@@ -1,6 +1,6 @@
 /** The inspector's view of each machine's log. */
 import type { ReactElement } from 'react'
-import { OfFuture } from '../../../ui/of-future.tsx'
+import { ComparedRunLabel } from '../../../ui/compared-run-label.tsx'
 import { useRunHere, useSelectHere } from '../../../ui/store/context.ts'
 import {
   type DiskLog,
@@ -39,7 +39,7 @@ export function DiskLogs(): ReactElement | null {
       <summary>
         Logs on the disks
         <small>{logs.length === 1 ? logs[0]?.host : `${logs.length} machines`}</small>
-        <OfFuture />
+        <ComparedRunLabel />
       </summary>
       <p className="inspect-note">{diskLogsWords(logs)}</p>
       <div className="disk-log-scroll">

@@ -158,14 +158,18 @@ function drawWires(
   { model, prefix, highlights }: Moment,
   { network, box, drops }: PlacedNetwork,
 ): void {
-  const cut = model.partitions.find(
+  const partition = model.partitions.find(
     (each) => each.network === network?.entity && each.at < prefix && each.end >= prefix,
   )
-  const paint = { stroke: cut ? 'loss' : 'wire', weight: 2, dashed: !network || cut !== undefined }
+  const paint = {
+    stroke: partition ? 'loss' : 'wire',
+    weight: 2,
+    dashed: !network || partition !== undefined,
+  }
   for (const { port, tap } of drops) sketch.line(port, tap, paint)
   if (!network) return
   const { kind, name, label, attachments } = network
-  const matches = [name, KIND_NAMES[kind], cut ? 'partition' : ''].flatMap((text) =>
+  const matches = [name, KIND_NAMES[kind], partition ? 'partition' : ''].flatMap((text) =>
     highlights.of(text),
   )
   if (kind === 'bus') sketch.rect(box, { fill: 'coax', stroke: 'wire' }, 3)
@@ -181,9 +185,13 @@ function drawWires(
     sketch.path(`${pathThrough(...cornersOf(box))}Z`, { ...paint, weight: 4 })
     sketch.arrow([x - 8, box.y], [x + 8, box.y], 'strong')
   }
-  if (cut) sketch.cross([x, kind === 'ring' ? box.y + box.height : y])
+  if (partition) sketch.cross([x, kind === 'ring' ? box.y + box.height : y])
   const hosts = attachments.map(({ host }) => model.trace.nameOf(host)).join(', ')
-  const state = !cut ? '' : kind === 'bus' ? `, cut at ${Math.round(cut.metre)} m` : ', cut'
+  const state = !partition
+    ? ''
+    : kind === 'bus'
+      ? `, cut at ${Math.round(partition.metre)} m`
+      : ', cut'
   const description = `Network ${name} (${label}) connects ${hosts}${state}`
   sketch.targets.push({
     type: 'network',

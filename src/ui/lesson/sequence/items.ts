@@ -34,7 +34,7 @@ interface Ray {
 }
 
 /** The lane just beyond a partition that stops a message on its way to `to`. */
-function laneBeyondCut(
+function laneBeyondPartition(
   { model }: Moment,
   frame: Frame,
   { node, at: sent }: Item,
@@ -42,9 +42,9 @@ function laneBeyondCut(
   arrives: number,
 ): number | undefined {
   if (model.setup.networks) return undefined
-  const cuts = model.partitions.filter(({ at, end }) => at < arrives && end > sent)
+  const partitions = model.partitions.filter(({ at, end }) => at < arrives && end > sent)
   const isBeyond = (other: LessonNode): boolean =>
-    cuts.some(({ metre }) => node.metre < metre !== other.metre < metre)
+    partitions.some(({ metre }) => node.metre < metre !== other.metre < metre)
   if (!isBeyond(to)) return undefined
   const own = frame.laneOf(node)
   const direction = Math.sign(frame.laneOf(to) - own)
@@ -61,13 +61,13 @@ function raysOf(moment: Moment, frame: Frame, { item, x, arrivalXs }: Slot): Ray
   const rays = new Map<string, Ray>()
   item.arrivals.forEach(({ to: node, at, lost: fate }, i) => {
     if (frame.laneOf(node) === own) return
-    const beyondCut = fate ? laneBeyondCut(moment, frame, item, node, at) : undefined
-    const lane = beyondCut ?? frame.laneOf(node)
+    const beyondPartition = fate ? laneBeyondPartition(moment, frame, item, node, at) : undefined
+    const lane = beyondPartition ?? frame.laneOf(node)
     const to: Point = [frame.x(arrivalXs[i] ?? x), frame.y(2 * lane)]
     const lost = at < moment.prefix ? fate : undefined
     // The cross is on the partition's line, unless the label is there.
-    const isAtCut = beyondCut !== undefined && Math.abs(lane - own) > 1
-    const shortOfLane = 1 - (isAtCut ? 0.5 : 0.2) / Math.abs(lane - own)
+    const isAtPartition = beyondPartition !== undefined && Math.abs(lane - own) > 1
+    const shortOfLane = 1 - (isAtPartition ? 0.5 : 0.2) / Math.abs(lane - own)
     const part = lost ? shortOfLane : progressOf(moment, item.at, at)
     // The tip must show beyond the label, which is in the first gap.
     const least = Math.min(0.9, 0.5 + 24 / frame.pitch) / Math.abs(lane - own)

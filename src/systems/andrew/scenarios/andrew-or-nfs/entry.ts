@@ -25,7 +25,7 @@ export const entry: LibraryEntry = {
     'Vice',
     'file handle',
   ],
-  moment: { beat: 'hit', says: 'With a callback, an open costs the server nothing.' },
+  moment: { step: 'hit', says: 'With a callback, an open costs the server nothing.' },
   thumbnail: [
     drum(135, 56, 44, 58),
     ...[24, 56, 88].flatMap((y) => [
@@ -40,14 +40,14 @@ export const entry: LibraryEntry = {
     {
       fix: 'callback expiry',
       check: 'close-to-open',
-      switches: { callbackSeconds: 10 },
+      parameters: { callbackSeconds: 10 },
       args: { 'file-sharer': { callbackSeconds: 3600 } },
       faults: ['20s:cut:cable=60'],
     },
     {
       fix: 'retrying a break',
       check: 'breaks-retried',
-      switches: { happens: 'partition' },
+      parameters: { happens: 'partition' },
       ...without('retry'),
     },
     { fix: 'storing every byte', check: 'same-tree', ...without('last-byte') },

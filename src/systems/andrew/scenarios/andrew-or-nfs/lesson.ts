@@ -1,4 +1,4 @@
-import type { Beat } from '../../../../document/document.ts'
+import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
@@ -12,7 +12,7 @@ import {
 } from '../../../../document/shorthand.ts'
 
 const AFS2 = is('design', 'afs-2')
-const read = (nth: number): Beat['at'] => ({ kind: 'contentsRead', entity: 'R.reader', nth })
+const read = (nth: number): StoryStep['at'] => ({ kind: 'contentsRead', entity: 'R.reader', nth })
 const DONE = { kind: 'benchmarkPhase', where: { phase: 'done' }, nth: -1 }
 const USUAL = {
   files: 7,

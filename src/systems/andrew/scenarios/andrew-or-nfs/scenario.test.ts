@@ -6,7 +6,7 @@ import { andrewOrNfs } from './document.ts'
 
 test('every design leaves the same files, also across a server reboot', () => {
   const tree = (design, interventions = []) => {
-    const { trace } = trial(andrewOrNfs, { switches: { design, files: 3 }, interventions })
+    const { trace } = trial(andrewOrNfs, { parameters: { design, files: 3 }, interventions })
     return new Map(
       records(trace, Kind.vnodeStored).map((i) => [trace.string(trace.b(i)), trace.a(i)]),
     )
@@ -19,7 +19,7 @@ test('every design leaves the same files, also across a server reboot', () => {
 
 test('NFS is faster alone and slower under load', () => {
   const ratio = (loadUnits) =>
-    trial(andrewOrNfs, { switches: { design: 'nfs', loadUnits } }, 'nothing').summary.metrics
+    trial(andrewOrNfs, { parameters: { design: 'nfs', loadUnits } }, 'nothing').summary.metrics
       .afsRatio
   expect(ratio(1)).toBeLessThan(1)
   expect(ratio(8)).toBeGreaterThan(1)
@@ -27,7 +27,7 @@ test('NFS is faster alone and slower under load', () => {
 
 test('in a lasting partition the callback expires on both sides', () => {
   const { trace, summary } = trial(andrewOrNfs, {
-    switches: { callbackSeconds: 25 },
+    parameters: { callbackSeconds: 25 },
     interventions: [{ time: 20e9, action: 'cut', target: 'cable', amount: 60 }],
   })
   expect(summary.metrics.staleReads).toBe(1)

@@ -3,9 +3,9 @@ export const settings: TestSettings = {
   golden: { layer: 'message', fromMs: 10_000 },
   scale: { loadUnits: 10 },
   otherAnswers: [
-    { prediction: 'partition', switches: { callbackSeconds: 5 }, answer: /^Neither/ },
-    { prediction: 'validation', switches: { design: 'afs-2' }, answer: /^Hardly/ },
-    { prediction: 'slowdown', switches: { design: 'afs-2' }, answer: /^Less/ },
-    { prediction: 'nfs', switches: { loadUnits: 1 }, answer: /^Still NFS/ },
+    { prediction: 'partition', parameters: { callbackSeconds: 5 }, answer: /^Neither/ },
+    { prediction: 'validation', parameters: { design: 'afs-2' }, answer: /^Hardly/ },
+    { prediction: 'slowdown', parameters: { design: 'afs-2' }, answer: /^Less/ },
+    { prediction: 'nfs', parameters: { loadUnits: 1 }, answer: /^Still NFS/ },
   ],
 }

@@ -17,7 +17,7 @@ export const entry: LibraryEntry = {
     'distributed shared memory',
     'UID',
   ],
-  moment: { beat: 'fault', says: 'One load becomes a message, a disk read and a page.' },
+  moment: { step: 'fault', says: 'One load becomes a message, a disk read and a page.' },
   thumbnail: [
     ...page('box', 36, 28),
     drum(214, 56),

@@ -10,7 +10,7 @@ test.each([
   ['off', 1],
 ])('with locking %s there are %d clashes and stale reads', (locking, expected) => {
   expect(
-    trial(apolloStore, { switches: { locking, readersPerObject: 3 } }).summary.metrics,
+    trial(apolloStore, { parameters: { locking, readersPerObject: 3 } }).summary.metrics,
   ).toMatchObject({ clashesReported: expected, staleReads: expected })
 })
 

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { pages: 64, readersPerObject: 2 },
   otherAnswers: [
-    { prediction: 'faults', switches: { residentPages: 63 }, answer: /^128/ },
-    { prediction: 'clash', switches: { locking: 'on' }, answer: /^11/ },
+    { prediction: 'faults', parameters: { residentPages: 63 }, answer: /^128/ },
+    { prediction: 'clash', parameters: { locking: 'on' }, answer: /^11/ },
   ],
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention } from '../../../../trace/tuple.ts'
+import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const METRICS = [
   'framesPerBroadcast',

@@ -31,8 +31,8 @@ export const entry: LibraryEntry = {
     'failover',
   ],
   moment: {
-    beat: 'swapped',
-    switches: { ordering: 'off' },
+    step: 'swapped',
+    parameters: { ordering: 'off' },
     says: 'Two members have the same two messages in different orders.',
   },
   thumbnail: [
@@ -47,14 +47,14 @@ export const entry: LibraryEntry = {
     {
       fix: 'resending in a new view',
       check: 'multicasts-delivered',
-      switches: { happens: 'sequencer-crashes' },
+      parameters: { happens: 'sequencer-crashes' },
       args: { 'ordered-member': { resubmit: 'off' } },
       faults: [],
     },
-    { fix: 'order', switches: { ordering: 'off' }, check: 'prefix-logs' },
+    { fix: 'order', parameters: { ordering: 'off' }, check: 'prefix-logs' },
     {
       fix: 'wait for r acknowledgements',
-      switches: { acks: 'not-awaited', resilience: 1, happens: 'sequencer-crashes' },
+      parameters: { acks: 'not-awaited', resilience: 1, happens: 'sequencer-crashes' },
       check: 'survivors-agree',
     },
   ],

@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('ordering', 'Ordering', {
     description:
       'PB sends a message to the sequencer, which multicasts it. With BB the sender multicasts it and the sequencer adds the number. The size threshold, 1,400 bytes, is our choice.',

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { trial } from '../../../../testing/trial.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { orderedMulticast } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(orderedMulticast, { switches, ...rest }, 'summaries').summary
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(orderedMulticast, { parameters, ...rest }, 'summaries').summary
 const CRASHES = { happens: 'sequencer-crashes', lossPercent: 0 }
 
 describe('order', () => {
@@ -57,7 +57,7 @@ test('loss, delay, duplication and a crash at any time violate no invariant', {
       target,
       ...(action === 'delay' ? { amount: 20_000 } : {}),
     })
-    const switches = {
+    const parameters = {
       ordering: seed % 2 ? 'pb' : 'bb',
       resilience: seed % 4,
       lossPercent: (seed * 7) % 21,
@@ -68,7 +68,7 @@ test('loss, delay, duplication and a crash at any time violate no invariant', {
       at(seed * 2, ACTS[(seed + 1) % 3] as string, '*'),
       ...(seed % 4 > 0 ? [at(15 + seed, 'crash', `R${1 + (seed % 5)}`)] : []),
     ]
-    const { violations, endReason } = run(switches, { seed, interventions })
+    const { violations, endReason } = run(parameters, { seed, interventions })
     expect([seed, violations, endReason]).toEqual([seed, [], 'quiescent'])
   }
 })

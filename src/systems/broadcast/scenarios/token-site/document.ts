@@ -7,7 +7,7 @@ import { parameters } from './parameters.ts'
 const FIRST_MS = 5
 const CRASH_MS = 12
 /** Between R1 and R2. */
-const CUT_METRE = 65
+const PARTITION_METRE = 65
 const CRASHES = is('happens', 'token-site-crashes')
 const lose = (timeMs: number, target: string, when: Condition): PlacedFault => ({
   timeMs,
@@ -83,7 +83,7 @@ export const tokenSite: ScenarioDocument = {
       timeMs: 45,
       action: 'cut',
       target: 'cable',
-      amount: CUT_METRE,
+      amount: PARTITION_METRE,
       when: [is('happens', 'partition')],
     },
     { timeMs: 1500, action: 'heal', target: 'cable', when: [is('happens', 'partition')] },

@@ -20,7 +20,7 @@ export const entry: LibraryEntry = {
     'resiliency',
   ],
   moment: {
-    beat: 'one-packet',
+    step: 'one-packet',
     says: 'One packet acknowledges for all, assigns the sequence number and passes the token.',
   },
   thumbnail: [
@@ -41,7 +41,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'failure detection',
       check: 'multicasts-delivered',
-      switches: { happens: 'token-site-crashes' },
+      parameters: { happens: 'token-site-crashes' },
       args: { 'token-site': { tries: 1_000_000, retryMs: 5000 } },
       faults: [],
       untilMs: 300_000,
@@ -49,24 +49,28 @@ export const entry: LibraryEntry = {
     {
       fix: 'a single token',
       check: 'prefix-logs',
-      switches: { majority: 'not-required', happens: 'partition' },
+      parameters: { majority: 'not-required', happens: 'partition' },
       faults: [],
     },
     {
       fix: 'copies before delivery',
       check: 'survivors-agree',
-      switches: { delivery: 'at-once', happens: 'token-site-crashes' },
+      parameters: { delivery: 'at-once', happens: 'token-site-crashes' },
       faults: [],
     },
     {
       fix: 'token for a whole history only',
-      switches: { tokenGuard: 'unchecked', lossPercent: 10 },
+      parameters: { tokenGuard: 'unchecked', lossPercent: 10 },
       check: 'token-complete',
     },
-    { fix: 'wait for L + 1 sites', switches: { delivery: 'at-once' }, check: 'held-by-resilience' },
+    {
+      fix: 'wait for L + 1 sites',
+      parameters: { delivery: 'at-once' },
+      check: 'held-by-resilience',
+    },
     {
       fix: 'majority',
-      switches: { majority: 'not-required', happens: 'partition' },
+      parameters: { majority: 'not-required', happens: 'partition' },
       check: 'majority-list',
     },
   ],

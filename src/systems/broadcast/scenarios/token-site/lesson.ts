@@ -12,7 +12,7 @@ import {
 const UP = isNot('happens', 'token-site-crashes')
 const CRASH = is('happens', 'token-site-crashes')
 const CALM = is('happens', 'nothing')
-const CUT = is('happens', 'partition')
+const PARTITIONED = is('happens', 'partition')
 const ACK_LOST = is('happens', 'ack-lost')
 const GUARDED = is('tokenGuard', 'complete')
 const RESILIENT = is('delivery', 'resilient')
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
     }),
     step('partition', 'A partition isolates R1', {
       at: { kind: 'cableCut' },
-      when: [CUT],
+      when: [PARTITIONED],
       text: 'The token cannot cross the **partition**, so it will stop circulating.',
       highlight: ['partition', 'R1'],
     }),
@@ -83,19 +83,19 @@ export const lesson: Lesson = {
     }),
     step('majority', 'Only a majority may continue', {
       at: { kind: 'installed', nth: 2 },
-      when: [CUT, MAJORITY],
+      when: [PARTITIONED, MAJORITY],
       text: 'The other sites form a new token list. R1 alone is no **majority**, so its messages must wait.',
       highlight: ['NEW-LIST'],
     }),
     step('two-lists', 'Split brain', {
       at: { kind: 'installed', entity: 'R1.site', where: { members: 1 } },
-      when: [CUT, SPLIT],
+      when: [PARTITIONED, SPLIT],
       text: 'Without the majority rule R1 forms a list alone. Two tokens can now give the same number to different messages.',
       highlight: ['R1: 1 member'],
     }),
     step('back', 'R1 rejoins', {
       at: { kind: 'installed', entity: 'R1.site' },
-      when: [CUT, MAJORITY],
+      when: [PARTITIONED, MAJORITY],
       text: 'The partition has healed. R1 joins a new list and will fetch the history that it missed.',
       highlight: ['R1: * member*'],
     }),

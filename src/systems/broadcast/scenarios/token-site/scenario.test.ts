@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { trial } from '../../../../testing/trial.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { tokenSite } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(tokenSite, { switches, ...rest }, 'summaries').summary
-const broken = (switches: Switches, seed = 1) => [
-  ...new Set(run(switches, { seed }).violations.map(({ check }) => check)),
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(tokenSite, { parameters, ...rest }, 'summaries').summary
+const broken = (parameters: ParameterValues, seed = 1) => [
+  ...new Set(run(parameters, { seed }).violations.map(({ check }) => check)),
 ]
 const HAPPENS = ['nothing', 'token-site-crashes', 'ack-lost', 'partition']
 
@@ -73,8 +73,8 @@ test('two sites that are cut off may go their own way at L = 1, and not at L = 2
     { time: 1_500_000_000, action: 'heal', target: 'cable' },
   ]
   const outcomes = (resilience: number) => {
-    const switches = { resilience, letters: 40, broadcastsPerSecond: 300, lossPercent: 20 }
-    const { violations, limits = [] } = run(switches, { interventions: acts })
+    const parameters = { resilience, letters: 40, broadcastsPerSecond: 300, lossPercent: 20 }
+    const { violations, limits = [] } = run(parameters, { interventions: acts })
     expect(violations).toEqual([])
     return limits.map(({ check, limit }) => `${check}: ${limit}`)
   }
@@ -94,7 +94,7 @@ test('loss, delay, duplication, a crash and a cut that heals violate no invarian
       ...(amount === undefined ? {} : { amount }),
     })
     const resilience = 1 + (seed % 3)
-    const switches = {
+    const parameters = {
       resilience,
       lossPercent: (seed * 7) % 21,
       sites: 5 + (seed % 4),
@@ -108,7 +108,7 @@ test('loss, delay, duplication, a crash and a cut that heals violate no invarian
         ? [at(20 + seed, 'cut', 'cable', 65), at(500 + seed * 20, 'heal', 'cable')]
         : []),
     ].sort((one, other) => one.time - other.time)
-    const { violations, endReason } = run(switches, { seed, interventions })
+    const { violations, endReason } = run(parameters, { seed, interventions })
     expect([seed, violations, endReason]).toEqual([seed, [], 'quiescent'])
   }
 })

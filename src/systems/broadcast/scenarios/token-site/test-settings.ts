@@ -5,12 +5,12 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'frames',
-      switches: { broadcastsPerSecond: 1 },
+      parameters: { broadcastsPerSecond: 1 },
       answer: /^Three/,
     },
     {
       prediction: 'survives',
-      switches: { delivery: 'at-once' },
+      parameters: { delivery: 'at-once' },
       answer: /^Only R1/,
     },
   ],

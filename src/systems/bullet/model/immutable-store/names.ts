@@ -7,14 +7,14 @@ import { versionName } from './identifiers.ts'
 
 /** The first name's version, as shown in the Details view. It survives a crash. */
 const SHOWN = 1
-export const NAME_THING = { type: 'copy', name: 'name' } as const
+export const NAME_OBJECT = { type: 'copy', name: 'name' } as const
 /** The version that a reader has in memory. */
-export const FILE_THING = { type: 'copy', name: 'file' } as const
+export const FILE_OBJECT = { type: 'copy', name: 'file' } as const
 
 /** For the observer: what a name denotes at this server from now on. */
 export function* traceName(name: number, version: number): Step<void> {
   yield* Emit('nameLinked', { entry: name, version })
-  if (name === SHOWN) yield* State(NAME_THING, Field.denotes, version, null)
+  if (name === SHOWN) yield* State(NAME_OBJECT, Field.denotes, version, null)
 }
 
 export class NameTable {

@@ -21,13 +21,13 @@ const FIRST_READ_MS = 4000
 const SECOND_READ_MS = 14_000
 const THIRD_READ_MS = 23_000
 const RESTART_MS = 500
-const isCut: readonly Condition[] = [above('cutAtMs', 0)]
+const isPartitioned: readonly Condition[] = [above('cutAtMs', 0)]
 const cutMs = parameter('cutAtMs')
 const fault = (action: string, timeMs: Term): PlacedFault => ({
   timeMs,
   action,
   target: 'F1',
-  when: isCut,
+  when: isPartitioned,
 })
 const FILES = { processes: 'files' }
 const file = { servers: FILES, ...bound('fileKB', 'files') }

@@ -24,7 +24,7 @@ export const entry: LibraryEntry = {
     'Amoeba',
   ],
   moment: {
-    beat: 'one-colour',
+    step: 'one-colour',
     says: 'The file was saved while it was being read, and the reader has one version of it, whole.',
   },
   thumbnail: [
@@ -43,21 +43,25 @@ export const entry: LibraryEntry = {
     {
       fix: 'reading one version',
       check: 'one-version-a-read',
-      switches: { files: 'in-place' },
+      parameters: { files: 'in-place' },
       faults: [],
     },
     {
       fix: 'marking named versions',
       check: 'reachable-kept',
-      switches: { laterHours: 26 },
+      parameters: { laterHours: 26 },
       args: { 'store-keeper': { nameCount: 0 } },
       faults: [],
     },
     {
       fix: 'a new version for each save',
-      switches: { files: 'in-place' },
+      parameters: { files: 'in-place' },
       check: 'bytes-never-change',
     },
-    { fix: 'answer after the disk', switches: { replyAfterDisk: 'off' }, check: 'saved-survives' },
+    {
+      fix: 'answer after the disk',
+      parameters: { replyAfterDisk: 'off' },
+      check: 'saved-survives',
+    },
   ],
 }

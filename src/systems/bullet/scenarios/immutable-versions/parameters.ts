@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('files', 'Update method', {
     description: 'It makes a new version beside the old one, or it overwrites the file.',
     values: { immutable: 'makes a new version', 'in-place': 'overwrites the file' },

@@ -1,16 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { cutAt, enumerate } from '../../../../runner/cuts.ts'
-import { defaultTuple } from '../../../../runner/run.ts'
+import { crashPointAt, enumerate } from '../../../../runner/crash-points.ts'
+import { defaultInputs } from '../../../../runner/run.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { immutableVersions } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, interventions: readonly Intervention[] = [], seed = 1) =>
-  trial(immutableVersions, { switches, interventions, seed })
-const metrics = (switches: Switches) =>
-  trial(immutableVersions, { switches }, 'summaries').summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (
+  parameters: ParameterValues = {},
+  interventions: readonly Intervention[] = [],
+  seed = 1,
+) => trial(immutableVersions, { parameters, interventions, seed })
+const metrics = (parameters: ParameterValues) =>
+  trial(immutableVersions, { parameters }, 'summaries').summary.metrics
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 const at = (ms: number, action: string, target: string): Intervention => ({
   time: Math.round(ms * 1e6),
@@ -109,11 +112,11 @@ describe('versions that no name leads to', () => {
 
 describe('every cut of F1 from the first reading to the second', () => {
   /** Every so many of them; state and what broke, each once. */
-  const found = (switches: Switches, step: number) => {
-    const tuple = { ...defaultTuple(immutableVersions), switches }
-    const all = enumerate(immutableVersions, tuple, false)
+  const found = (parameters: ParameterValues, step: number) => {
+    const inputs = { ...defaultInputs(immutableVersions), parameters }
+    const all = enumerate(immutableVersions, inputs, false)
     const some = Array.from({ length: Math.ceil(all.count / step) }, (_, i) =>
-      cutAt(immutableVersions, all, i * step),
+      crashPointAt(immutableVersions, all, i * step),
     )
     expect(some.length).toBeGreaterThan(8)
     const words = some.map(({ state, broken: its }) => [state, ...its].join(' '))

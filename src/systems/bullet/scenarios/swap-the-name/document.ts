@@ -13,7 +13,7 @@ const TROUBLE_MS = 3900
 const RESTART_MS = 500
 const LAST_LOOK_MS = 12_000
 const METRES = 500
-const CUT_METRE = 215
+const PARTITION_METRE = 215
 const CRASHES = above('crashAtMs', 0)
 const CRASHES_AGAIN = above('crashAgainMs', 0)
 const crashMs = parameter('crashAtMs')
@@ -138,7 +138,7 @@ export const swapTheName: ScenarioDocument = {
     fault('crash', 'D1', againMs, [CRASHES, CRASHES_AGAIN]),
     fault('reboot', 'D1', { sum: [againMs, RESTART_MS] }, [CRASHES, CRASHES_AGAIN]),
     fault('crash', 'D2', TROUBLE_MS, [is('partner', 'dies'), is('servers', 2)]),
-    fault('cut', 'cable', TROUBLE_MS, [is('partner', 'cut-off')], CUT_METRE),
+    fault('cut', 'cable', TROUBLE_MS, [is('partner', 'cut-off')], PARTITION_METRE),
     fault('heal', 'cable', healMs, [is('partner', 'cut-off')]),
   ],
   // Whoever asks a machine that is gone for good asks as long as one watches.

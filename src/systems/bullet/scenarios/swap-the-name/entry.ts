@@ -24,7 +24,7 @@ export const entry: LibraryEntry = {
     'Amoeba',
   ],
   moment: {
-    beat: 'both-know',
+    step: 'both-know',
     says: 'One block on the disk of each server is written, and the name refers to another file.',
   },
   thumbnail: [
@@ -39,7 +39,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'giving up on a silent partner',
       check: 'version-operations-finish',
-      switches: { partner: 'dies' },
+      parameters: { partner: 'dies' },
       args: { directory: { partnerTimeoutSeconds: 10_000 } },
       faults: [],
       untilMs: 320_000,
@@ -50,6 +50,6 @@ export const entry: LibraryEntry = {
       args: { editor: { order: 'name-first' } },
       faults: [],
     },
-    { fix: 'comparison', switches: { comparison: 'off' }, check: 'no-lost-update' },
+    { fix: 'comparison', parameters: { comparison: 'off' }, check: 'no-lost-update' },
   ],
 }

@@ -16,7 +16,7 @@ const SEVERAL = atLeast('editors', 2)
 const COMPARES = is('comparison', 'on')
 const BLIND = is('comparison', 'off')
 const DOWN = is('partner', 'dies')
-const CUT = is('partner', 'cut-off')
+const PARTITIONED = is('partner', 'cut-off')
 
 export const lesson: Lesson = {
   story: [
@@ -87,14 +87,14 @@ export const lesson: Lesson = {
     }),
     step('fork', 'Split brain', {
       at: { kind: 'directoryMode', where: { mode: 'oneCopy' }, nth: 2 },
-      when: [CUT, PAIR, SEVERAL],
+      when: [PARTITIONED, PAIR, SEVERAL],
       text: 'Each server mistakes the **partition** for a crash and serves alone. The name now refers to a different version on each side.',
       highlight: ['serves alone', 'D*: Name'],
       figure: 'versions',
     }),
     step('one-again', 'One side’s update is lost', {
       at: { kind: 'directoryMode', where: { mode: 'twoCopies' }, nth: 4 },
-      when: [CUT, PAIR, SEVERAL],
+      when: [PARTITIONED, PAIR, SEVERAL],
       text: 'After the partition heals, one server adopts the other’s directory and discards its own update. A majority of three servers would have prevented this.',
       highlight: ['D*: Name'],
       figure: 'versions',

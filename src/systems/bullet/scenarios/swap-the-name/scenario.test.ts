@@ -1,17 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { cutAt, enumerate } from '../../../../runner/cuts.ts'
-import { defaultTuple } from '../../../../runner/run.ts'
+import { crashPointAt, enumerate } from '../../../../runner/crash-points.ts'
+import { defaultInputs } from '../../../../runner/run.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { DirectoryMode } from '../../records.ts'
 import { swapTheName } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, interventions: readonly Intervention[] = [], seed = 1) =>
-  trial(swapTheName, { switches, interventions, seed })
-const metrics = (switches: Switches, interventions: readonly Intervention[] = []) =>
-  trial(swapTheName, { switches, interventions }, 'summaries').summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (
+  parameters: ParameterValues = {},
+  interventions: readonly Intervention[] = [],
+  seed = 1,
+) => trial(swapTheName, { parameters, interventions, seed })
+const metrics = (parameters: ParameterValues, interventions: readonly Intervention[] = []) =>
+  trial(swapTheName, { parameters, interventions }, 'summaries').summary.metrics
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 const at = (ms: number, action: string, target: string): Intervention => ({
   time: Math.round(ms * 1e6),
@@ -68,11 +71,11 @@ describe('after the commit point', () => {
 })
 
 test('every cut of one server leads to old or to new, and breaks nothing', () => {
-  const tuple = { ...defaultTuple(swapTheName), switches: { editors: 1, servers: 1 } }
-  const found = enumerate(swapTheName, tuple, false)
+  const inputs = { ...defaultInputs(swapTheName), parameters: { editors: 1, servers: 1 } }
+  const found = enumerate(swapTheName, inputs, false)
   // Those between the second save's request and the end of it; all others are the page's.
   const outcomes = (found.rows[0]?.instants ?? []).flatMap(({ time }, index) =>
-    time > 4.1e9 && time < 4.2e9 ? [cutAt(swapTheName, found, index)] : [],
+    time > 4.1e9 && time < 4.2e9 ? [crashPointAt(swapTheName, found, index)] : [],
   )
   expect(outcomes.length).toBeGreaterThan(20)
   expect([...new Set(outcomes.map(({ state }) => state))].sort()).toEqual(['new', 'old'])

@@ -18,7 +18,7 @@ export const entry: LibraryEntry = {
     'PBFT',
     'traitor',
   ],
-  moment: { beat: 'lie', says: 'A traitor relays the opposite of its order.' },
+  moment: { step: 'lie', says: 'A traitor relays the opposite of its order.' },
   thumbnail: [
     machine(135, 22),
     machine(70, 88),
@@ -31,13 +31,13 @@ export const entry: LibraryEntry = {
     {
       fix: 'more than 3m generals',
       check: 'interactive-consistency',
-      switches: { algorithm: 'om', n: 3 },
+      parameters: { algorithm: 'om', n: 3 },
       faults: [],
     },
     {
       fix: 'signature verification',
       check: 'interactive-consistency',
-      switches: { algorithm: 'sm' },
+      parameters: { algorithm: 'sm' },
       args: { general: { verification: 'off' } },
       faults: [],
     },

@@ -24,9 +24,9 @@ export const settings: TestSettings = {
     },
   ],
   otherAnswers: [
-    { prediction: 'three', switches: { n: 4 }, answer: /attacks/ },
-    { prediction: 'twin', switches: { m: 0 }, answer: /^No/ },
-    { prediction: 'signatures', switches: { algorithm: 'om' }, answer: /retreats/ },
-    { prediction: 'cost', switches: { algorithm: 'sm' }, answer: /^36/ },
+    { prediction: 'three', parameters: { n: 4 }, answer: /attacks/ },
+    { prediction: 'twin', parameters: { m: 0 }, answer: /^No/ },
+    { prediction: 'signatures', parameters: { algorithm: 'om' }, answer: /retreats/ },
+    { prediction: 'cost', parameters: { algorithm: 'sm' }, answer: /^36/ },
   ],
 }

@@ -17,7 +17,7 @@ export const entry: LibraryEntry = {
     'dynamic reconfiguration',
     'message queue',
   ],
-  moment: { beat: 'migrate', says: 'A port moves to another server with its queued messages.' },
+  moment: { step: 'migrate', says: 'A port moves to another server with its queued messages.' },
   thumbnail: [
     machine(60, 56, 76, 56),
     machine(210, 56, 76, 56),
@@ -28,7 +28,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'migration with the queue',
       check: 'queue-migrates',
-      switches: { migration: 'left' },
+      parameters: { migration: 'left' },
       faults: [],
     },
     {
@@ -46,7 +46,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'site test',
       check: 'addressing-mode',
-      switches: { addressing: 'exclusive', members: 1 },
+      parameters: { addressing: 'exclusive', members: 1 },
       args: { 'chorus-nucleus': { omit: 'site-test' } },
       faults: [],
     },

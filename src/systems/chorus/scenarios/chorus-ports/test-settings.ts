@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   scale: { messages: 50 },
   otherAnswers: [
-    { prediction: 'left', switches: { serviceMs: 1 }, answer: /handled/ },
-    { prediction: 'functional', switches: { addressing: 'broadcast' }, answer: /^All/ },
-    { prediction: 'associative', switches: { addressing: 'functional' }, answer: /^Another/ },
+    { prediction: 'left', parameters: { serviceMs: 1 }, answer: /handled/ },
+    { prediction: 'functional', parameters: { addressing: 'broadcast' }, answer: /^All/ },
+    { prediction: 'associative', parameters: { addressing: 'functional' }, answer: /^Another/ },
   ],
 }

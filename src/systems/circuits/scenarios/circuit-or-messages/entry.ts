@@ -23,7 +23,7 @@ export const entry: LibraryEntry = {
     'buffer management',
   ],
   moment: {
-    beat: 'packets',
+    step: 'packets',
     says: 'A circuit fills packets without regard to the boundaries of writes.',
   },
   thumbnail: [
@@ -47,14 +47,14 @@ export const entry: LibraryEntry = {
     {
       fix: 'reassembly',
       check: 'message-whole',
-      switches: { transport: 'message' },
+      parameters: { transport: 'message' },
       args: { 'link-writer': { defect: 'no-reassembly' } },
       faults: [],
     },
     {
       fix: 'keepalive',
       check: 'links-end',
-      switches: { keepalive: 'off' },
+      parameters: { keepalive: 'off' },
       faults: ['4ms:crash:A'],
     },
     {

@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { rounds: 10 },
   otherAnswers: [
-    { prediction: 'boundaries', switches: { transport: 'circuit' }, answer: /^Yes/ },
-    { prediction: 'frames', switches: { transport: 'circuit' }, answer: /^Seven/ },
-    { prediction: 'half-open', switches: { keepalive: 'on' }, answer: /freed/ },
+    { prediction: 'boundaries', parameters: { transport: 'circuit' }, answer: /^Yes/ },
+    { prediction: 'frames', parameters: { transport: 'circuit' }, answer: /^Seven/ },
+    { prediction: 'half-open', parameters: { keepalive: 'on' }, answer: /freed/ },
   ],
 }

@@ -18,7 +18,7 @@ export const entry: LibraryEntry = {
     'object mobility',
   ],
   moment: {
-    beat: 'reactivated',
+    step: 'reactivated',
     says: 'An invocation reactivates the mailbox from its checkpoint.',
   },
   thumbnail: [

@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   scale: { deliveries: 30 },
   otherAnswers: [
-    { prediction: 'recovered', switches: { checkpoint: 'each' }, answer: /m3/ },
-    { prediction: 'race', switches: { failure: 'partition' }, answer: /^Two/ },
-    { prediction: 'partition', switches: { failure: 'none' }, answer: /^One/ },
+    { prediction: 'recovered', parameters: { checkpoint: 'each' }, answer: /m3/ },
+    { prediction: 'race', parameters: { failure: 'partition' }, answer: /^Two/ },
+    { prediction: 'partition', parameters: { failure: 'none' }, answer: /^One/ },
   ],
 }

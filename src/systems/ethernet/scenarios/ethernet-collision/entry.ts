@@ -31,7 +31,7 @@ export const entry: LibraryEntry = {
     'Metcalfe and Boggs',
   ],
   moment: {
-    beat: 'news',
+    step: 'news',
     says: 'The first sender notices the collision only because it is still sending.',
   },
   thumbnail: [
@@ -43,10 +43,10 @@ export const entry: LibraryEntry = {
     collision(135, 56),
   ],
   mutants: [
-    { fix: 'random backoff', switches: { backoff: 'off' }, check: 'quiesces' },
+    { fix: 'random backoff', parameters: { backoff: 'off' }, check: 'quiesces' },
     {
       fix: 'minimum frame size',
-      switches: { padding: 'off', frameBytes: 8 },
+      parameters: { padding: 'off', frameBytes: 8 },
       check: 'every-collision-seen',
     },
   ],

@@ -1,4 +1,4 @@
-import type { Beat } from '../../../../document/document.ts'
+import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
@@ -12,7 +12,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { OTHER_OUTCOMES } from '../shared.ts'
 
-const ARRIVED: Omit<Beat, 'id'> = {
+const ARRIVED: Omit<StoryStep, 'id'> = {
   at: { kind: 'accepted', entity: 'S1/frame1' },
   title: 'S1’s frame has arrived',
   text: 'A station that senses another’s signal **defers** until the cable is idle, so this frame is received intact. The stations have taken turns without any coordinator.',
@@ -21,7 +21,7 @@ const ARRIVED: Omit<Beat, 'id'> = {
   layer: 'frame',
 }
 
-const UNDETECTED: Omit<Beat, 'id'> = {
+const UNDETECTED: Omit<StoryStep, 'id'> = {
   at: { kind: 'damaged', entity: 'S1/frame1', where: { reason: 'ownTransmission' } },
   title: 'A collision goes undetected',
   text: 'S1’s frame is damaged, but S1 finished before S2’s signal reached it, so it will not retry. The frame is too short for this cable.',

@@ -5,16 +5,16 @@ import { records, trial } from '../../../../testing/trial.ts'
 import { EntityType } from '../../../../trace/entities.ts'
 import { DamageReason, FrameOutcome, Kind } from '../../../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../../../trace/record.ts'
+import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import type { Trace } from '../../../../trace/trace.ts'
-import type { SwitchValue } from '../../../../trace/tuple.ts'
 import { ethernetCollision } from './document.ts'
 
 /** The chain in words behind the first record that is asked for. */
 function why(
-  switches: Readonly<Record<string, SwitchValue>>,
+  parameters: Readonly<Record<string, ParameterValue>>,
   wanted: (kind: number, a: number, b: number, name: string) => boolean,
 ): string[] {
-  const { trace, setup } = trial(ethernetCollision, { switches })
+  const { trace, setup } = trial(ethernetCollision, { parameters })
   for (let i = 0; i < trace.length; i++)
     if (wanted(trace.kind(i), trace.a(i), trace.b(i), trace.nameOf(trace.entity(i))))
       return whyChain(trace, i).map(({ record }) => recordWords({ trace, setup }, record))
@@ -34,8 +34,8 @@ function stationsBehind(trace: Trace, index: RecordIndex): ReadonlySet<string> {
 describe('why?', () => {
   test.each([{}, { backoff: 'off' }, { stations: 3 }] as const)(
     'with %o a frame that waited or collided has its own history, not that of the one in its way',
-    (switches) => {
-      const { trace } = trial(ethernetCollision, { switches })
+    (parameters) => {
+      const { trace } = trial(ethernetCollision, { parameters })
       const sent = records(trace, Kind.transmitOpen)
       expect(sent.length).toBeGreaterThan(2)
       for (const record of sent) expect(stationsBehind(trace, record).size).toBe(1)

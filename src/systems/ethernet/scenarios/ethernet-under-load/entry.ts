@@ -23,7 +23,7 @@ export const entry: LibraryEntry = {
     'access delay',
   ],
   moment: {
-    beat: 'plateau',
+    step: 'plateau',
     says: 'Every station wants the cable all the time, and nothing collapses.',
   },
   thumbnail: [
@@ -36,7 +36,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'random backoff',
       check: 'channel-progress',
-      switches: { stations: 2 },
+      parameters: { stations: 2 },
       network: { randomBackoff: false },
       faults: [],
     },

@@ -23,7 +23,7 @@ export const entry: LibraryEntry = {
     'anycast',
   ],
   moment: {
-    beat: 'idlest',
+    step: 'idlest',
     says: 'The idle host replies first because its program manager did not wait for the CPU.',
   },
   thumbnail: [
@@ -46,16 +46,20 @@ export const entry: LibraryEntry = {
     },
     {
       fix: 'querying the hosts',
-      switches: { policy: 'polled' },
+      parameters: { policy: 'polled' },
       args: { 'program-manager': { policy: 'delayed' } },
       faults: [],
       check: 'willing-host',
     },
     {
       fix: 'no second start',
-      switches: { unsure: 'elsewhere', happens: 'host-dies' },
+      parameters: { unsure: 'elsewhere', happens: 'host-dies' },
       check: 'starts-once',
     },
-    { fix: 'offers without reservations', switches: { offer: 'place' }, check: 'reserves-nothing' },
+    {
+      fix: 'offers without reservations',
+      parameters: { offer: 'place' },
+      check: 'reserves-nothing',
+    },
   ],
 }

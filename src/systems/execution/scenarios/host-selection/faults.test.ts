@@ -4,8 +4,8 @@ import { trialDoubled } from '../../../../testing/doubled.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { hostSelection } from './document.ts'
 
-const run = (switches, ...faults) =>
-  trial(hostSelection, { switches, interventions: faults.map(parseFault) }, 'summaries', {
+const run = (parameters, ...faults) =>
+  trial(hostSelection, { parameters, interventions: faults.map(parseFault) }, 'summaries', {
     derived: false,
   })
 

@@ -1,8 +1,8 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 import { placements } from '../shared.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('policy', 'Selection policy', {
     description:
       'Ask a run server that polls the hosts, or multicast a query and take the first reply.',

@@ -2,20 +2,20 @@ import { describe, expect, test } from 'vitest'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { CHANGE, Field } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { hostSelection } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}, lossPercent = 0) =>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}, lossPercent = 0) =>
   trial(
     { ...hostSelection, network: { ...hostSelection.network, lossPercent } },
-    { switches, ...rest },
+    { parameters, ...rest },
     'summaries',
   ).summary
 const broken = ({ violations }: Trial['summary']) => [
   ...new Set(violations.map(({ check }) => check)),
 ]
-const of = (switches: Switches) => run(switches).metrics
+const of = (parameters: ParameterValues) => run(parameters).metrics
 
 describe('the chosen host', () => {
   test('is idle if managers wait for the CPU', () => {
@@ -77,14 +77,14 @@ describe('each check catches its mutant', () => {
   test.each([
     ['reserves-nothing', { offer: 'place' }],
     ['starts-once', { happens: 'host-dies', unsure: 'elsewhere' }],
-  ])('%s', (check, switches) => {
-    expect(broken(run(switches))).toContain(check)
+  ])('%s', (check, parameters) => {
+    expect(broken(run(parameters))).toContain(check)
     expect(
-      broken(run({ ...switches, policy: 'delayed', offer: 'nothing', unsure: 'told' })),
+      broken(run({ ...parameters, policy: 'delayed', offer: 'nothing', unsure: 'told' })),
     ).toEqual([])
   })
   test('unused reservations expire', () => {
-    const { trace } = trial(hostSelection, { switches: { offer: 'place' } })
+    const { trace } = trial(hostSelection, { parameters: { offer: 'place' } })
     const last = new Map<number, number>()
     for (const i of records(trace, CHANGE + Field.placeFor)) last.set(trace.entity(i), trace.b(i))
     expect(last.size).toBe(6)
@@ -121,10 +121,10 @@ test('a program starts exactly once, or its user is told', { timeout: 60_000 }, 
       at(1000 + ((seed * 11) % 90), 'crash', 'H6'),
       ...back,
     ]
-    const switches = { users, pollSeconds: 1, policy: seed % 4 ? 'delayed' : 'first' }
+    const parameters = { users, pollSeconds: 1, policy: seed % 4 ? 'delayed' : 'first' }
     const result = trial(
       { ...hostSelection, network: { ...hostSelection.network, lossPercent: seed % 11 } },
-      { switches, seed, interventions },
+      { parameters, seed, interventions },
     )
     expect([seed, result.summary.violations]).toEqual([seed, []])
     const all = ends(result)

@@ -28,8 +28,8 @@ export const entry: LibraryEntry = {
     'Amoeba',
   ],
   moment: {
-    beat: 'refused',
-    switches: { happens: 'server-dies' },
+    step: 'refused',
+    parameters: { happens: 'server-dies' },
     says: 'Processors are idle, yet jobs are rejected: the run server is a single point of failure.',
   },
   thumbnail: [
@@ -51,24 +51,24 @@ export const entry: LibraryEntry = {
     {
       fix: 'dispatch only on a fresh request',
       check: 'jobs-finish',
-      switches: { processors: 'one-queue' },
+      parameters: { processors: 'one-queue' },
       args: { 'job-queue': { dispatch: 'push' } },
       faults: ['90s:crash:P8'],
     },
     {
       fix: 'no resubmission after a timeout',
       check: 'job-on-one-processor',
-      switches: { unsure: 'elsewhere' },
+      parameters: { unsure: 'elsewhere' },
       faults: [1, 2, 3, 4, 5, 6].map((n) => `0ns:lose:W1.user/send2/REPLY.${n}`),
     },
     {
       fix: 'blocking at the queue',
-      switches: { processors: 'one-queue', freeProcessor: 'asks-again' },
+      parameters: { processors: 'one-queue', freeProcessor: 'asks-again' },
       check: 'no-idle-while-queued',
     },
     {
       fix: 'admission control',
-      switches: { room: 'taken', memoryKB: 512 },
+      parameters: { room: 'taken', memoryKB: 512 },
       check: 'memory-not-overcommitted',
     },
   ],

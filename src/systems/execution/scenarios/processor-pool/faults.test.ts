@@ -5,8 +5,8 @@ import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { processorPool } from './document.ts'
 
-const run = (switches, ...faults) =>
-  trial(processorPool, { switches, interventions: faults.map(parseFault) }, 'summaries', {
+const run = (parameters, ...faults) =>
+  trial(processorPool, { parameters, interventions: faults.map(parseFault) }, 'summaries', {
     derived: false,
   })
 
@@ -40,6 +40,6 @@ test('a placement reserves twice the job’s memory until the next poll', () => 
 })
 
 test.each(['pooled', 'one-queue'])('two pools are checked separately: %s', (processors) => {
-  const { summary } = trialDoubled(processorPool, { switches: { processors, users: 3, pool: 2 } })
+  const { summary } = trialDoubled(processorPool, { parameters: { processors, users: 3, pool: 2 } })
   expect([summary.violations, summary.limits]).toEqual([[], undefined])
 })

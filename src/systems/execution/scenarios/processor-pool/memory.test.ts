@@ -2,16 +2,16 @@
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { JobRefusal } from '../../records.ts'
 import { processorPool } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 const SEEDS = [1, 2, 3, 4]
-const run = (switches: Switches, seed: number) =>
-  trial(processorPool, { switches, seed }, 'summaries', { checks: true, derived: false })
-const mean = (switches: Switches, metric: string): number =>
-  SEEDS.reduce((sum, seed) => sum + Number(run(switches, seed).summary.metrics[metric]), 0) /
+const run = (parameters: ParameterValues, seed: number) =>
+  trial(processorPool, { parameters, seed }, 'summaries', { checks: true, derived: false })
+const mean = (parameters: ParameterValues, metric: string): number =>
+  SEEDS.reduce((sum, seed) => sum + Number(run(parameters, seed).summary.metrics[metric]), 0) /
   SEEDS.length
 
 /** Jobs so few and short that most find all processors idle. */
@@ -106,7 +106,8 @@ describe('a full processor', () => {
 })
 
 test('rejects oversized runs and jobs', () => {
-  const refused = (switches: Switches) => () => trial(processorPool, { switches }, 'nothing')
+  const refused = (parameters: ParameterValues) => () =>
+    trial(processorPool, { parameters }, 'nothing')
   expect(refused({ users: 20, minutes: 60 })).toThrow(/400 at most/)
   expect(refused({ memoryKB: 512, jobKB: 500 })).toThrow(/must be smaller/)
 })

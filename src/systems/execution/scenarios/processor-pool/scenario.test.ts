@@ -1,27 +1,29 @@
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { JobRefusal } from '../../records.ts'
 import { processorPool } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(processorPool, { switches, ...rest }, 'nothing', { checks: true, derived: false }).summary
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(processorPool, { parameters, ...rest }, 'nothing', { checks: true, derived: false }).summary
 const mean = (values: readonly number[]): number =>
   values.reduce((sum, each) => sum + each, 0) / values.length
-const over = (switches: Switches, metric: string, seeds = 6): number =>
+const over = (parameters: ParameterValues, metric: string, seeds = 6): number =>
   mean(
-    Array.from({ length: seeds }, (_, i) => Number(run(switches, { seed: i + 1 }).metrics[metric])),
+    Array.from({ length: seeds }, (_, i) =>
+      Number(run(parameters, { seed: i + 1 }).metrics[metric]),
+    ),
   )
 
 /** Jobs of a second, so that an hour and a half is as long as many hours of longer ones; programs need no loading. */
 const SHORT = { jobSeconds: 1, jobsPerMinute: 40, users: 4, pool: 4, textKB: 0, minutes: 90 }
-function responseOf(switches: Switches): number {
+function responseOf(parameters: ParameterValues): number {
   const seconds = [1, 2].map((seed) => {
-    const tuple = { switches: { ...SHORT, ...switches }, seed }
+    const inputs = { parameters: { ...SHORT, ...parameters }, seed }
     return Number(
-      trial(processorPool, tuple, 'nothing', { derived: false }).summary.metrics.responseSeconds,
+      trial(processorPool, inputs, 'nothing', { derived: false }).summary.metrics.responseSeconds,
     )
   })
   return mean(seconds)
@@ -67,7 +69,7 @@ test('an unfinished job counts with its age', () => {
 
 describe('the same jobs', () => {
   const jobs = (processors: string) => {
-    const { trace } = trial(processorPool, { switches: { processors }, seed: 3 }, 'summaries')
+    const { trace } = trial(processorPool, { parameters: { processors }, seed: 3 }, 'summaries')
     return records(trace, Kind.jobSubmitted).map((i) => [trace.a(i), trace.b(i)])
   }
   test('arrive under every policy', () => {
@@ -104,7 +106,7 @@ describe('the run server is down', () => {
   const down = run({ happens: 'server-dies' })
   test('running jobs finish and no new job is queued', () => {
     expect(Number(down.metrics.jobsRefused)).toBeGreaterThan(10)
-    const { trace } = trial(processorPool, { switches: { happens: 'server-dies' } }, 'summaries')
+    const { trace } = trial(processorPool, { parameters: { happens: 'server-dies' } }, 'summaries')
     const late = (kind: number) => records(trace, kind).filter((i) => trace.time(i) > 61e9).length
     expect(late(Kind.jobFinished)).toBeGreaterThan(0)
     expect(late(Kind.jobQueued)).toBe(0)
@@ -118,7 +120,7 @@ describe('the run server is down for half a minute', () => {
   const begun = (processors: string) => {
     const { trace, summary } = trial(
       processorPool,
-      { switches: { happens: 'server-returns', processors } },
+      { parameters: { happens: 'server-returns', processors } },
       'summaries',
     )
     const between = (from: number, to: number) =>
@@ -141,8 +143,8 @@ describe('the run server is down for half a minute', () => {
 })
 
 describe('each check catches its mutant', () => {
-  const broken = (switches: Switches, rest: Partial<RunTuple> = {}) => [
-    ...new Set(run(switches, rest).violations.map(({ check }) => check)),
+  const broken = (parameters: ParameterValues, rest: Partial<RunInputs> = {}) => [
+    ...new Set(run(parameters, rest).violations.map(({ check }) => check)),
   ]
   test('no-idle-while-queued', () => {
     expect(broken({ processors: 'one-queue', freeProcessor: 'asks-again' })).toEqual([

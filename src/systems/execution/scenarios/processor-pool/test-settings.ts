@@ -5,10 +5,10 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'private-or-shared',
-      switches: { jobsPerMinute: 1, jobSeconds: 1 },
+      parameters: { jobsPerMinute: 1, jobSeconds: 1 },
       answer: /^Almost/,
     },
-    { prediction: 'fresh-news', switches: { freeProcessor: 'asks-again' }, answer: /^Often/ },
-    { prediction: 'server-down', switches: { users: 1, jobsPerMinute: 1 }, answer: /^A few/ },
+    { prediction: 'fresh-news', parameters: { freeProcessor: 'asks-again' }, answer: /^Often/ },
+    { prediction: 'server-down', parameters: { users: 1, jobsPerMinute: 1 }, answer: /^A few/ },
   ],
 }

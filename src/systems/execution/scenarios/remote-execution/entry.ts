@@ -21,8 +21,8 @@ export const entry: LibraryEntry = {
     'rexec',
   ],
   moment: {
-    beat: 'stranger',
-    switches: { leftBehind: 'names' },
+    step: 'stranger',
+    parameters: { leftBehind: 'names' },
     says: 'The name resolves without an error, but to another user’s file.',
   },
   thumbnail: [
@@ -42,12 +42,16 @@ export const entry: LibraryEntry = {
       faults: ['0ns:lose:U.shell/send1/SEND.1'],
       untilMs: 100_000,
     },
-    { fix: 'passing the naming context', switches: { leftBehind: 'names' }, check: 'user-context' },
+    {
+      fix: 'passing the naming context',
+      parameters: { leftBehind: 'names' },
+      check: 'user-context',
+    },
     {
       fix: 'owner priority',
-      switches: { guests: 'equal', happens: 'owner-returns' },
+      parameters: { guests: 'equal', happens: 'owner-returns' },
       check: 'owner-first',
     },
-    { fix: 'cleanup', switches: { afterwards: 'left' }, check: 'nothing-left' },
+    { fix: 'cleanup', parameters: { afterwards: 'left' }, check: 'nothing-left' },
   ],
 }

@@ -4,8 +4,8 @@ import { trialDoubled } from '../../../../testing/doubled.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { remoteExecution } from './document.ts'
 
-const run = (switches, ...faults) =>
-  trial(remoteExecution, { switches, interventions: faults.map(parseFault) }, 'summaries', {
+const run = (parameters, ...faults) =>
+  trial(remoteExecution, { parameters, interventions: faults.map(parseFault) }, 'summaries', {
     derived: false,
   })
 

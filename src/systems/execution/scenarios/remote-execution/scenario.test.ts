@@ -3,14 +3,14 @@ import { lookedAt } from '../../../../analysis/looked-at.ts'
 import { whatIf } from '../../../../analysis/what-if.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { remoteExecution } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}, lossPercent = 0) =>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}, lossPercent = 0) =>
   trial(
     { ...remoteExecution, network: { ...remoteExecution.network, lossPercent } },
-    { switches, ...rest },
+    { parameters, ...rest },
   )
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 /** What has been shown, and where. */
@@ -60,12 +60,12 @@ describe('an incomplete environment', () => {
 })
 
 test('the story selects the name server that answered wrongly', () => {
-  const beat = remoteExecution.story.find(({ id }) => id === 'stranger')
+  const step = remoteExecution.story.find(({ id }) => id === 'stranger')
   const seeds = [1, 2, 3, 4, 5, 6].map((seed) => {
     const { trace } = run({ leftBehind: 'names' }, { seed })
     const [made] = records(trace, Kind.environmentMade)
     const host = trace.nameOf(trace.parentOf(trace.entity(made as number)))
-    expect(beat && lookedAt(trace, beat)).toBe(`${host}.own-names`)
+    expect(step && lookedAt(trace, step)).toBe(`${host}.own-names`)
     return host
   })
   expect(new Set(seeds).size).toBeGreaterThan(1)

@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message' },
   otherAnswers: [
-    { prediction: 'names', switches: { place: 'here' }, answer: /^It works/ },
-    { prediction: 'crash', switches: { programKB: 500 }, answer: /^.*empty/ },
+    { prediction: 'names', parameters: { place: 'here' }, answer: /^It works/ },
+    { prediction: 'crash', parameters: { programKB: 500 }, answer: /^.*empty/ },
   ],
 }

@@ -18,7 +18,7 @@ export const entry: LibraryEntry = {
     'multithreaded server',
     'file server',
   ],
-  moment: { beat: 'utilization', says: 'The server’s processor is far busier than the network.' },
+  moment: { step: 'utilization', says: 'The server’s processor is far busier than the network.' },
   thumbnail: [
     ...[30, 65, 100, 135].flatMap((x) => [machine(x, 30, 26, 22), machine(x, 82, 26, 22)]),
     line('wire', 'M16 56H195'),
@@ -27,14 +27,14 @@ export const entry: LibraryEntry = {
   mutants: [
     {
       fix: 'think time',
-      switches: { seconds: 5 },
+      parameters: { seconds: 5 },
       args: { 'thinking-client': { omit: 'thinking' } },
       check: 'response-time-law',
       faults: [],
     },
     {
       fix: 'processor time for a request',
-      switches: { seconds: 5, workstations: 60 },
+      parameters: { seconds: 5, workstations: 60 },
       args: { 'file-server': { omit: 'service' } },
       check: 'bottleneck-law',
       faults: [],

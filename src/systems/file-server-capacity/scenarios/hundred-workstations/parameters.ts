@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   numberParameter('workstations', 'Workstations', [1, 10, 100], {
     description:
       'Each of these diskless workstations thinks, sends a request and waits for the reply, over and over.',

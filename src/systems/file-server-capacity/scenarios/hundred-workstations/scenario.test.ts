@@ -13,7 +13,7 @@ test('mean-value analysis of the published demands', () => {
 test.each([1, 2])('100 workstations saturate %i servers as the analysis predicts', (servers) => {
   const { metrics } = trial(
     hundredWorkstations,
-    { switches: { workstations: 100, servers, seconds: 10 } },
+    { parameters: { workstations: 100, servers, seconds: 10 } },
     'nothing',
   ).summary
   expect(metrics.requestsPerSecond / servers).toBeCloseTo(25, 0)
@@ -25,7 +25,7 @@ test.each([1, 2])('100 workstations saturate %i servers as the analysis predicts
 test('a paused workstation is a named limit of the response time law', () => {
   const { summary } = trial(hundredWorkstations, {
     seed: 142,
-    switches: { workstations: 3 },
+    parameters: { workstations: 3 },
     interventions: [{ time: 25_675_314_167, action: 'pause', target: 'W2', amount: 5_456_687 }],
   })
   expect(summary).toMatchObject({ violations: [], limits: [{ limit: 'client-paused' }] })

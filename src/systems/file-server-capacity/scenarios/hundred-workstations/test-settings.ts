@@ -3,7 +3,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { workstations: 100 },
   otherAnswers: [
-    { prediction: 'forty', switches: { threads: 1 }, answer: /16/ },
-    { prediction: 'upgrade', switches: { serverSpeedup: 2 }, answer: /fraction/ },
+    { prediction: 'forty', parameters: { threads: 1 }, answer: /16/ },
+    { prediction: 'upgrade', parameters: { serverSpeedup: 2 }, answer: /fraction/ },
   ],
 }

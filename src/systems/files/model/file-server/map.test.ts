@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention } from '../../../../trace/tuple.ts'
+import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { PageRefusal } from '../../records.ts'
 
 type Args = Record<string, string | number>

@@ -28,7 +28,7 @@ export const entry: LibraryEntry = {
     'distributed file system',
   ],
   moment: {
-    beat: 'hit',
+    step: 'hit',
     says: 'A cache hit needs no disk access.',
   },
   thumbnail: [
@@ -43,14 +43,14 @@ export const entry: LibraryEntry = {
     drum(226, 56, 40, 52),
   ],
   mutants: [
-    { fix: 'writing through', switches: { writes: 'delayed' }, check: 'answered-survives' },
+    { fix: 'writing through', parameters: { writes: 'delayed' }, check: 'answered-survives' },
     {
       fix: 'replying with an error',
       args: { 'file-server': { omit: 'error-reply' } },
       check: 'file-requests-finish',
       faults: ['1100ms:wreck:F/disk'],
       untilMs: 40_000,
-      switches: { power: 'stays' },
+      parameters: { power: 'stays' },
     },
     {
       fix: 'the cache lookup',
@@ -60,7 +60,7 @@ export const entry: LibraryEntry = {
     },
     {
       fix: 'flushing in time',
-      switches: { writes: 'delayed', delaySeconds: 5 },
+      parameters: { writes: 'delayed', delaySeconds: 5 },
       args: { 'file-server': { delaySeconds: 60 } },
       check: 'dirty-within-delay',
       faults: [],

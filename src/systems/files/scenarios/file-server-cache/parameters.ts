@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('writes', 'Write policy', {
     description: 'Whether a write is acknowledged before or after it reaches the disk.',
     values: { delayed: 'delayed write', through: 'write-through' },

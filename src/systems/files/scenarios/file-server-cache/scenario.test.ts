@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { type Trial, trial } from '../../../../testing/trial.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { fileServerCache } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(fileServerCache, { switches, ...rest }, 'summaries')
-const metric = (name: string, switches: Switches = {}) =>
-  Number(run(switches).summary.metrics[name])
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(fileServerCache, { parameters, ...rest }, 'summaries')
+const metric = (name: string, parameters: ParameterValues = {}) =>
+  Number(run(parameters).summary.metrics[name])
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 
 describe('the cache', () => {
@@ -18,8 +18,8 @@ describe('the cache', () => {
     expect(reads[4]).toBeGreaterThan(0.95 * (reads[3] as number))
   })
   test('the bottleneck moves from the disk to the processor', () => {
-    const share = (switches: Switches) =>
-      metric('diskBusyPercent', switches) / metric('serverCpuPercent', switches)
+    const share = (parameters: ParameterValues) =>
+      metric('diskBusyPercent', parameters) / metric('serverCpuPercent', parameters)
     expect(share({ cacheKB: 0 })).toBeGreaterThan(3)
     expect(share({ writes: 'delayed', cacheKB: 512 })).toBeLessThan(1)
   })
@@ -69,8 +69,8 @@ describe('a crash loses', () => {
 test('dirty-within-delay fails without the flush daemon', () => {
   const { processes, ...rest } = fileServerCache
   const alone = { ...rest, processes: processes.filter(({ name }) => name !== 'update') }
-  const switches = { writes: 'delayed', delaySeconds: 3, power: 'stays', cacheKB: 8192 }
-  const check = (document: typeof fileServerCache) => broken(trial(document, { switches }))
+  const parameters = { writes: 'delayed', delaySeconds: 3, power: 'stays', cacheKB: 8192 }
+  const check = (document: typeof fileServerCache) => broken(trial(document, { parameters }))
   expect(check(fileServerCache)).toEqual([])
   expect(check({ ...alone, checks: ['dirty-within-delay'] })).toEqual(['dirty-within-delay'])
 })
@@ -85,7 +85,7 @@ test('invariants hold under loss and client crashes', {
       { time: (1000 + seed * 43) * 1e6, action: 'duplicate', target: '*/SEND.*' },
       { time: (1000 + seed * 59) * 1e6, action: 'crash', target: 'C2' },
     ]
-    const switches = {
+    const parameters = {
       writes: seed % 2 ? 'delayed' : 'through',
       delaySeconds: [5, 10, 30][seed % 3] as number,
       cacheKB: [0, 16, 64, 512][seed % 4] as number,
@@ -93,7 +93,7 @@ test('invariants hold under loss and client crashes', {
       blockKB: [0.5, 4, 8][seed % 3] as number,
       power: 'stays',
     }
-    const { summary } = run(switches, { seed, interventions })
+    const { summary } = run(parameters, { seed, interventions })
     expect([seed, summary.violations, summary.endReason]).toEqual([seed, [], 'quiescent'])
     written += Number(summary.metrics.writeMs)
   }

@@ -5,9 +5,9 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'doubled',
-      switches: { clients: 10, localityPercent: 20, writes: 'delayed' },
+      parameters: { clients: 10, localityPercent: 20, writes: 'delayed' },
       answer: /noticeably/,
     },
-    { prediction: 'lost', switches: { cacheKB: 0 }, answer: /^None/ },
+    { prediction: 'lost', parameters: { cacheKB: 0 }, answer: /^None/ },
   ],
 }

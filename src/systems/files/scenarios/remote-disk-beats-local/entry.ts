@@ -22,7 +22,7 @@ export const entry: LibraryEntry = {
     'distributed file system',
   ],
   moment: {
-    beat: 'ahead',
+    step: 'ahead',
     says: 'While one page travels, the server’s disk reads the next.',
   },
   thumbnail: [
@@ -43,7 +43,7 @@ export const entry: LibraryEntry = {
     },
     ...['last-write-read', 'not-faster-than-disk'].map((check) => ({
       fix: 'reading the disk',
-      switches: { readAhead: 'off' },
+      parameters: { readAhead: 'off' },
       args: { 'file-server': { omit: 'disk-read' } },
       check,
       faults: [],

@@ -1,4 +1,4 @@
-import type { Beat } from '../../../../document/document.ts'
+import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
@@ -13,7 +13,7 @@ import {
 export const PAGES = 60
 
 const SEQUENTIAL = is('access', 'sequential')
-const remotePage = (nth: number): Beat['at'] => ({ kind: 'readDone', entity: 'D.remote', nth })
+const remotePage = (nth: number): StoryStep['at'] => ({ kind: 'readDone', entity: 'D.remote', nth })
 const COLD_READ = {
   remoteDiskMs: 20,
   readAhead: 'on',
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       ask: 'page',
     }),
     ...Object.entries({ cold: 1, warm: 2 }).map(
-      ([cache, passes]): Beat =>
+      ([cache, passes]): StoryStep =>
         step(`remote-done-${cache}`, 'D has read its file', {
           at: remotePage(passes * PAGES),
           when: [is('cache', cache)],

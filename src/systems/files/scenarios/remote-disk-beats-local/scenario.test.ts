@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { derivedMetrics } from '../../../../runner/derive.ts'
-import { defaultTuple } from '../../../../runner/run.ts'
+import { defaultInputs } from '../../../../runner/run.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { remoteDiskBeatsLocal } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(remoteDiskBeatsLocal, { switches, ...rest }, 'summaries')
-const metrics = (switches: Switches = {}) => run(switches).summary.metrics
-const page = (switches: Switches = {}) => Number(metrics(switches).pageMs)
-const crossover = (switches: Switches) =>
-  derivedMetrics(remoteDiskBeatsLocal, { ...defaultTuple(remoteDiskBeatsLocal), switches })
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(remoteDiskBeatsLocal, { parameters, ...rest }, 'summaries')
+const metrics = (parameters: ParameterValues = {}) => run(parameters).summary.metrics
+const page = (parameters: ParameterValues = {}) => Number(metrics(parameters).pageMs)
+const crossover = (parameters: ParameterValues) =>
+  derivedMetrics(remoteDiskBeatsLocal, { ...defaultInputs(remoteDiskBeatsLocal), parameters })
     .crossoverClients
 
 describe('the longer of disk and exchange decides', () => {
@@ -83,7 +83,7 @@ test('the same bytes whatever is fetched ahead or kept, and under loss and crash
         target: seed % 2 ? 'F' : 'D',
       },
     ]
-    const switches = {
+    const parameters = {
       clients: 1 + (seed % 5),
       readAhead: seed % 2 ? 'on' : 'off',
       access: seed % 3 ? 'sequential' : 'random',
@@ -91,7 +91,7 @@ test('the same bytes whatever is fetched ahead or kept, and under loss and crash
       cache: seed % 4 ? 'cold' : 'warm',
       remoteDiskMs: 5 + (seed % 26),
     }
-    const { summary } = run(switches, { seed, interventions })
+    const { summary } = run(parameters, { seed, interventions })
     expect([seed, summary.violations, summary.endReason]).toEqual([seed, [], 'quiescent'])
     hits += Number(summary.metrics.readAheadHits)
   }

@@ -5,12 +5,12 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'page',
-      switches: { cache: 'warm' },
+      parameters: { cache: 'warm' },
       answer: /^About 6/,
     },
     {
       prediction: 'crossover',
-      switches: { clients: 2 },
+      parameters: { clients: 2 },
       answer: /^D/,
     },
   ],

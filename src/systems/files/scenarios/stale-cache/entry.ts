@@ -25,7 +25,7 @@ export const entry: LibraryEntry = {
     'distributed file system',
   ],
   moment: {
-    beat: 'told',
+    step: 'told',
     says: 'The server invalidates every other copy before it acknowledges a store.',
   },
   thumbnail: [
@@ -35,16 +35,16 @@ export const entry: LibraryEntry = {
     ...arrow('rep', 190, 70, 78, 88),
   ],
   mutants: [
-    { fix: 'validation or callback', switches: { policy: 'none' }, check: 'current-at-open' },
+    { fix: 'validation or callback', parameters: { policy: 'none' }, check: 'current-at-open' },
     {
       fix: 'the restart notice',
-      switches: { restart: 'silent' },
+      parameters: { restart: 'silent' },
       check: 'table-covers-belief',
       faults: [],
     },
     {
       fix: 'expiry of copies',
-      switches: { policy: 'time-out', timeoutSeconds: 1 },
+      parameters: { policy: 'time-out', timeoutSeconds: 1 },
       args: { 'cache-user': { timeoutSeconds: 600 } },
       check: 'stale-within-timeout',
       faults: [],

@@ -1,4 +1,4 @@
-import type { Beat } from '../../../../document/document.ts'
+import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
@@ -13,7 +13,7 @@ import {
 
 const CALLBACK = is('policy', 'callback')
 const SHARING = atLeast('workstations', 2)
-const opened = (nth: number): Beat['at'] => ({ kind: 'fileOpened', entity: 'W2.user', nth })
+const opened = (nth: number): StoryStep['at'] => ({ kind: 'fileOpened', entity: 'W2.user', nth })
 const SAVED = { kind: 'fileSaved', entity: 'W1.user' }
 const REBOOT = { kind: 'reboot', entity: 'F' }
 const STALE = metricIs('staleReads', '>', 0)

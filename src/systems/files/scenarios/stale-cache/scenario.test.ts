@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { isTrue } from '../../../../analysis/facts.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { staleCache } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(staleCache, { switches, ...rest }, 'summaries')
-const metrics = (switches: Switches = {}) => run(switches).summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(staleCache, { parameters, ...rest }, 'summaries')
+const metrics = (parameters: ParameterValues = {}) => run(parameters).summary.metrics
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 const at = (ms: number, action: string, target: string, amount = 0): Intervention => ({
   time: ms * 1e6,
@@ -102,7 +102,7 @@ test('invariants hold under loss, duplication and client crashes', {
 }, () => {
   let told = 0
   for (let seed = 1; seed <= 80; seed++) {
-    const switches = {
+    const parameters = {
       policy: ['callback', 'check-on-open', 'callback', 'time-out'][seed % 4] as string,
       restart: seed % 3 ? 'none' : 'announced',
       sharedPercent: 60,
@@ -117,8 +117,8 @@ test('invariants hold under loss, duplication and client crashes', {
       at(900 + seed * 67, 'duplicate', '*/SEND.*'),
       at(900 + seed * 97, seed % 2 ? 'crash' : 'reboot', 'W2'),
     ]
-    const its = run(switches, { seed, interventions })
-    const promised = switches.policy === 'time-out' ? ['current-at-open'] : []
+    const its = run(parameters, { seed, interventions })
+    const promised = parameters.policy === 'time-out' ? ['current-at-open'] : []
     expect([seed, broken(its).filter((check) => !promised.includes(check))]).toEqual([seed, []])
     expect(its.summary.endReason).toBe('quiescent')
     told += Number(its.summary.metrics.callbacksBroken)

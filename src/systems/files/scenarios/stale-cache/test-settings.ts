@@ -5,9 +5,9 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'unchanged',
-      switches: { policy: 'check-on-open' },
+      parameters: { policy: 'check-on-open' },
       answer: /^On every/,
     },
-    { prediction: 'silent', switches: { restart: 'announced' }, answer: /^Version 2/ },
+    { prediction: 'silent', parameters: { restart: 'announced' }, answer: /^Version 2/ },
   ],
 }

@@ -16,7 +16,7 @@ export const entry: LibraryEntry = {
     'egress filtering',
     'default deny',
   ],
-  moment: { beat: 'denied', says: 'A call to an unpublished service ends at the gateway.' },
+  moment: { step: 'denied', says: 'A call to an unpublished service ends at the gateway.' },
   thumbnail: [
     line('wire', 'M150 56H230'),
     machine(40, 32),
@@ -30,10 +30,10 @@ export const entry: LibraryEntry = {
     {
       fix: 'outbound filter',
       check: 'no-broadcast-outside',
-      switches: { outward: 'off' },
+      parameters: { outward: 'off' },
       faults: [],
     },
-    { fix: 'inbound filter', check: 'published-only', switches: { inward: 'off' }, faults: [] },
+    { fix: 'inbound filter', check: 'published-only', parameters: { inward: 'off' }, faults: [] },
     {
       fix: 'binding to one boot of the proxy',
       check: 'at-most-once-end-to-end',

@@ -1,8 +1,8 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 import { ON_RESET } from '../shared.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('outward', 'Outbound filter', {
     description: 'The filter keeps each site’s broadcasts from being forwarded to the other site.',
     values: { on: 'on', off: 'off' },

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { stormMs: 2000 },
   otherAnswers: [
-    { prediction: 'storm', switches: { outward: 'on' }, answer: /^None/ },
-    { prediction: 'reboot', switches: { onReset: 'fail' }, answer: /^Once/ },
+    { prediction: 'storm', parameters: { outward: 'on' }, answer: /^None/ },
+    { prediction: 'reboot', parameters: { onReset: 'fail' }, answer: /^Once/ },
   ],
 }

@@ -16,7 +16,7 @@ export const entry: LibraryEntry = {
     'sliding window',
   ],
   moment: {
-    beat: 'window',
+    step: 'window',
     says: 'A window of packets is on its way before the first is acknowledged.',
   },
   thumbnail: [
@@ -29,13 +29,13 @@ export const entry: LibraryEntry = {
     {
       fix: 'reporting a broken circuit',
       check: 'at-most-once-end-to-end',
-      switches: { onReset: 'retry', failure: 'reboot' },
+      parameters: { onReset: 'retry', failure: 'reboot' },
       faults: [],
     },
     {
       fix: 'reordering',
       check: 'remote-file-intact',
-      switches: { windowPackets: 2 },
+      parameters: { windowPackets: 2 },
       args: { 'gateway-proxy': { defect: 'no-reordering' } },
       faults: ['0ns:lose:G2.agent/link1/DATA.5', '0ns:duplicate:G2.agent/link1/DATA.6'],
       untilMs: 10_000,
@@ -43,7 +43,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'the agreed window',
       check: 'rate-within-window',
-      switches: { windowPackets: 1 },
+      parameters: { windowPackets: 1 },
       args: { 'gateway-proxy': { windowPackets: 64 } },
       faults: [],
     },

@@ -1,8 +1,8 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 import { ON_RESET } from '../shared.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('gateway', 'Gateways', {
     description:
       'The gateways either carry each call over a wide-area protocol of their own or relay the local protocol’s frames unchanged.',

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { fileKB: 640 },
   otherAnswers: [
-    { prediction: 'bridge', switches: { wanDelayMs: 10 }, answer: /^1 to 3/ },
-    { prediction: 'loss', switches: { failure: 'reboot', onReset: 'retry' }, answer: /^Twice/ },
+    { prediction: 'bridge', parameters: { wanDelayMs: 10 }, answer: /^1 to 3/ },
+    { prediction: 'loss', parameters: { failure: 'reboot', onReset: 'retry' }, answer: /^Twice/ },
   ],
 }

@@ -20,7 +20,7 @@ export const entry: LibraryEntry = {
     'delivery guarantees',
   ],
   moment: {
-    beat: 'half-way',
+    step: 'half-way',
     says: 'Ten Sends have succeeded, yet the replicas disagree.',
   },
   thumbnail: [
@@ -41,12 +41,12 @@ export const entry: LibraryEntry = {
     },
     {
       fix: 'discarding of late replies',
-      switches: { lateReplies: 'accepted' },
+      parameters: { lateReplies: 'accepted' },
       check: 'late-reply-discarded',
     },
     {
       fix: 'duplicate table of the members',
-      switches: { duplicates: 'off' },
+      parameters: { duplicates: 'off' },
       check: 'member-at-most-once',
     },
   ],

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind, SendResult } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { firstReply, UPDATES } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(firstReply, { switches, ...rest })
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(firstReply, { parameters, ...rest })
 
 describe('the first reply', () => {
   test('guarantees nothing about the others: a fifth of 2,000 deliveries is missed', () => {
@@ -72,15 +72,15 @@ test('loss, duplicates, delay, crashes and cuts violate no invariant', { timeout
       at(41, 'cut', 'cable', 90),
       at(47, 'heal', 'cable'),
     ]
-    const switches = { lossPercent: seed % 41, members: 4, nextSendMs: seed % 50 }
-    const { summary } = trial(firstReply, { seed, switches, interventions }, 'summaries')
+    const parameters = { lossPercent: seed % 41, members: 4, nextSendMs: seed % 50 }
+    const { summary } = trial(firstReply, { seed, parameters, interventions }, 'summaries')
     expect([seed, summary.violations]).toEqual([seed, []])
   }
 })
 
 test('a member that joins during a Send is not counted as a recipient', () => {
   const { summary } = trial(firstReply, {
-    switches: { members: 1, lossPercent: 40 },
+    parameters: { members: 1, lossPercent: 40 },
     interventions: [{ time: 18_000, action: 'slow', target: 'S1', amount: 1 }],
   })
   expect(summary.metrics.membersMissedPercent).toBeGreaterThanOrEqual(0)

@@ -5,10 +5,10 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'missed',
-      switches: { serviceSpreadMs: 50, retransmitMs: 20 },
+      parameters: { serviceSpreadMs: 50, retransmitMs: 20 },
       seed: 7,
       answer: /^After/,
     },
-    { prediction: 'slow', switches: { members: 5, lossPercent: 20 }, answer: /^Never/ },
+    { prediction: 'slow', parameters: { members: 5, lossPercent: 20 }, answer: /^Never/ },
   ],
 }

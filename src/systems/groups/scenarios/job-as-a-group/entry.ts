@@ -20,7 +20,7 @@ export const entry: LibraryEntry = {
     'group operations',
   ],
   moment: {
-    beat: 'suspend',
+    step: 'suspend',
     says: 'One multicast suspends a job on six machines.',
   },
   thumbnail: [
@@ -33,7 +33,7 @@ export const entry: LibraryEntry = {
   mutants: [
     {
       fix: 'reassignment of a failed worker’s task',
-      switches: { suspendAtMs: 0 },
+      parameters: { suspendAtMs: 0 },
       args: { 'search-master': { reassign: 'no' } },
       faults: ['80ms:crash:W3'],
       untilMs: 7000,
@@ -41,7 +41,7 @@ export const entry: LibraryEntry = {
     },
     {
       fix: 'checking acknowledgements against a list',
-      switches: { destroy: '1-reliable', lossPercent: 20 },
+      parameters: { destroy: '1-reliable', lossPercent: 20 },
       check: 'job-gone',
     },
   ],

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { shortestOfAll } from '../../checks/same-optimum.ts'
 import { jobAsAGroup } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(jobAsAGroup, { switches, ...rest }, 'summaries')
-const metrics = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  run(switches, rest).summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(jobAsAGroup, { parameters, ...rest }, 'summaries')
+const metrics = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  run(parameters, rest).summary.metrics
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 const lost = (target: string): Intervention => ({ time: 0, action: 'lose', target })
 const DESTROY_AT = (host: string) => [lost(`O.operator/end*/DESTROY.1@${host}`)]
@@ -137,7 +137,7 @@ test('loss, duplicates, delay and crashes violate no invariant', { timeout: 120_
       at(0, 'duplicate', '*/DESTROY.1'),
       at(0, 'delay', '*/BOUND.1', 30_000),
     ]
-    const switches = {
+    const parameters = {
       workers: 4 + (seed % 5),
       destroy: 'all-reliable',
       share: seed % 2 ? 'never' : 'on-improvement',
@@ -145,7 +145,7 @@ test('loss, duplicates, delay and crashes violate no invariant', { timeout: 120_
       lossPercent: seed % 21,
       destroyAtMs: seed % 5 ? 0 : 50 * (seed % 7),
     }
-    const { summary } = run(switches, { seed, interventions })
+    const { summary } = run(parameters, { seed, interventions })
     expect([seed, summary.endReason, summary.violations]).toEqual([seed, 'quiescent', []])
   }
 })

@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message', fromMs: 90 },
   otherAnswers: [
-    { prediction: 'missed', switches: { destroy: 'all-reliable' }, answer: /^None/ },
-    { prediction: 'listed', switches: { destroy: '1-reliable' }, answer: /^The master/ },
+    { prediction: 'missed', parameters: { destroy: 'all-reliable' }, answer: /^None/ },
+    { prediction: 'listed', parameters: { destroy: '1-reliable' }, answer: /^The master/ },
   ],
 }

@@ -19,7 +19,7 @@ export const entry: LibraryEntry = {
     'group communication',
   ],
   moment: {
-    beat: 'enough',
+    step: 'enough',
     says: 'The kernel guarantees one reply; the application collects the rest.',
   },
   thumbnail: [
@@ -38,9 +38,9 @@ export const entry: LibraryEntry = {
     },
     {
       fix: 'counting distinct members',
-      switches: { counts: 'replies' },
+      parameters: { counts: 'replies' },
       check: 'k-distinct',
     },
-    { fix: 'update numbers', switches: { resend: 'not' }, check: 'counts-each-once' },
+    { fix: 'update numbers', parameters: { resend: 'not' }, check: 'counts-each-once' },
   ],
 }

@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('about', 'Application', {
     description:
       'Update a counter, or synchronise clocks that are off by up to 50 ms. The client takes the median time, or announces its own if it waits for no reply.',

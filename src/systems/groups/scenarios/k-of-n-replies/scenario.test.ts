@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { records, room, trial } from '../../../../testing/trial.ts'
 import { Kind, SendResult } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { kOfNReplies } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(kOfNReplies, { switches, ...rest })
-const metrics = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  run(switches, rest).summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(kOfNReplies, { parameters, ...rest })
+const metrics = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  run(parameters, rest).summary.metrics
 const lost = (what: string): Intervention => ({ time: 0, action: 'lose', target: what })
 
 describe('0-reliable', () => {
@@ -68,8 +68,8 @@ describe('all', () => {
 })
 
 describe('a check fails', () => {
-  const check = (switches: Switches, seed = 1) =>
-    new Set(run(switches, { seed }).summary.violations.map(({ check: id }) => id))
+  const check = (parameters: ParameterValues, seed = 1) =>
+    new Set(run(parameters, { seed }).summary.violations.map(({ check: id }) => id))
 
   test('counts-each-once, where a second Send is carried out again', () => {
     expect(check({ k: 8, lossPercent: 20, resend: 'not' })).toContain('counts-each-once')
@@ -127,13 +127,13 @@ test('loss, duplicates, delay, crashes and cuts violate no invariant', { timeout
       at(20, 'cut', 'cable', 110),
       at(40, 'heal', 'cable'),
     ]
-    const switches = {
+    const parameters = {
       class: CLASSES[seed % 4] as string,
       lossPercent: seed % 31,
       k: 1 + (seed % 8),
       deadlineMs: 5 + 5 * (seed % 12),
     }
-    const { summary } = trial(kOfNReplies, { seed, switches, interventions }, 'summaries')
+    const { summary } = trial(kOfNReplies, { seed, parameters, interventions }, 'summaries')
     expect([seed, summary.violations]).toEqual([seed, []])
   }
 })

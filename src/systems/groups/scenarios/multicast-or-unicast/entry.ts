@@ -22,7 +22,7 @@ export const entry: LibraryEntry = {
     'publish/subscribe',
   ],
   moment: {
-    beat: 'first',
+    step: 'first',
     says: 'One multicast query, and one unicast reply per member.',
   },
   thumbnail: [
@@ -45,12 +45,12 @@ export const entry: LibraryEntry = {
     },
     {
       fix: 'matching the whole group identifier',
-      switches: { match: 'address', idsSharing16Bits: 1 },
+      parameters: { match: 'address', idsSharing16Bits: 1 },
       check: 'members-only',
     },
     {
       fix: 'silence from kernels without members',
-      switches: { nack: 'always', filter: 'none' },
+      parameters: { nack: 'always', filter: 'none' },
       check: 'no-nack-to-group',
     },
   ],

@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('transport', 'Transport', {
     description: 'One multicast to the group, or one unicast to each member in turn.',
     values: { unicast: 'unicast', group: 'multicast' },

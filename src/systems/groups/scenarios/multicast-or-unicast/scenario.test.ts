@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { trial } from '../../../../testing/trial.ts'
-import type { SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { multicastOrUnicast } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const metrics = (switches: Switches) =>
-  trial(multicastOrUnicast, { switches }, 'nothing').summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const metrics = (parameters: ParameterValues) =>
+  trial(multicastOrUnicast, { parameters }, 'nothing').summary.metrics
 
 describe('one frame or n', () => {
   test.each([1, 2, 5, 8, 17, 32])('1 + n frames against 2n, with %i members', (members) => {
@@ -44,7 +44,7 @@ describe('who pays', () => {
 
 test('loss, crashes and cuts violate no invariant', { timeout: 60_000 }, () => {
   for (let seed = 1; seed <= 60; seed++) {
-    const switches = {
+    const parameters = {
       transport: seed % 2 ? 'group' : 'unicast',
       filter: ['exact', 'hash', 'none'][seed % 3] as string,
       idsSharing16Bits: seed % 5,
@@ -60,7 +60,7 @@ test('loss, crashes and cuts violate no invariant', { timeout: 60_000 }, () => {
       ...multicastOrUnicast,
       network: { ...multicastOrUnicast.network, lossPercent: 10 },
     }
-    const { summary } = trial(document, { seed, switches, interventions }, 'summaries')
+    const { summary } = trial(document, { seed, parameters, interventions }, 'summaries')
     expect([seed, summary.violations]).toEqual([seed, []])
   }
 })

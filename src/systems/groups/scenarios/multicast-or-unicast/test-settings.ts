@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'packet' },
   otherAnswers: [
-    { prediction: 'frames', switches: { transport: 'group' }, answer: /^Nine/ },
-    { prediction: 'bystander', switches: { filter: 'exact' }, answer: /^Nothing/ },
+    { prediction: 'frames', parameters: { transport: 'group' }, answer: /^Nine/ },
+    { prediction: 'bystander', parameters: { filter: 'exact' }, answer: /^Nothing/ },
   ],
 }

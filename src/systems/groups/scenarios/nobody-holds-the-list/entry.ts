@@ -21,7 +21,7 @@ export const entry: LibraryEntry = {
     'membership service',
   ],
   moment: {
-    beat: 'second',
+    step: 'second',
     says: 'An unanswered probe is the only evidence that an identifier is free.',
   },
   thumbnail: [
@@ -40,7 +40,11 @@ export const entry: LibraryEntry = {
       untilMs: 7000,
       check: 'joins-finish',
     },
-    { fix: 'the access check on join', switches: { users: 'unchecked' }, check: 'same-user' },
-    { fix: 'removal of terminated members', switches: { ended: 'kept' }, check: 'union-is-truth' },
+    { fix: 'the access check on join', parameters: { users: 'unchecked' }, check: 'same-user' },
+    {
+      fix: 'removal of terminated members',
+      parameters: { ended: 'kept' },
+      check: 'union-is-truth',
+    },
   ],
 }

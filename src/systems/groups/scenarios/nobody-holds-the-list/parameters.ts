@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('group', 'Access', {
     description: 'Whether only processes of the founder’s user may join.',
     values: { restricted: 'restricted to the founder’s user', open: 'unrestricted' },

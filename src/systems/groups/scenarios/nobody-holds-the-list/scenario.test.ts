@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { trial } from '../../../../testing/trial.ts'
-import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { nobodyHoldsTheList } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, interventions: readonly Intervention[] = []) =>
-  trial(nobodyHoldsTheList, { switches, interventions }).summary
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, interventions: readonly Intervention[] = []) =>
+  trial(nobodyHoldsTheList, { parameters, interventions }).summary
 
 test('a crash sends no message and makes the founder’s list stale', () => {
   expect(run().metrics).toMatchObject({ membershipFrames: 0, staleListEntries: 2 })
@@ -19,13 +19,13 @@ test('a local group takes nobody from another machine', () => {
   expect(run({ place: 'local' }).metrics.deniedJoins).toBe(4)
 })
 test('identifiers collide only across a partition', () => {
-  const cut = [
+  const partition = [
     { time: 950_000_000, action: 'cut', target: 'cable', amount: 300 },
     { time: 1_300_000_000, action: 'heal', target: 'cable' },
   ]
   expect(run({ numbers: 1 }).metrics.groupsPerId).toBe(1)
-  expect(run({ numbers: 1 }, cut).metrics.groupsPerId).toBe(2)
-  expect(run({}, cut).metrics.groupsPerId).toBe(1)
+  expect(run({ numbers: 1 }, partition).metrics.groupsPerId).toBe(2)
+  expect(run({}, partition).metrics.groupsPerId).toBe(1)
 })
 test.each([
   ['union-is-truth', 'ended', 'kept'],
@@ -53,7 +53,7 @@ test('loss, crashes, reboots and cuts violate no invariant', { timeout: 60_000 }
     const network = { ...nobodyHoldsTheList.network, lossPercent: 5 }
     const { summary } = trial(
       { ...nobodyHoldsTheList, network },
-      { seed, switches: { joinRate: seed % 11, numbers: seed }, interventions },
+      { seed, parameters: { joinRate: seed % 11, numbers: seed }, interventions },
       'summaries',
     )
     expect([seed, summary.violations]).toEqual([seed, []])

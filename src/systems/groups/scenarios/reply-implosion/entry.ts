@@ -21,7 +21,7 @@ export const entry: LibraryEntry = {
     'burst',
   ],
   moment: {
-    beat: 'bounced',
+    step: 'bounced',
     says: 'An undamaged reply finds no free buffer and is lost; its sender does not learn of it.',
   },
   thumbnail: [

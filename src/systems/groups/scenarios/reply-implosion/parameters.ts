@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('jitter', 'Jitter', {
     description: 'Whether each member’s kernel waits a random time before it replies.',
     values: { off: 'off', on: 'on' },

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { replyImplosion } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 
 /** Mean of a metric over twenty seeds. */
-function mean(name: string, switches: Switches = {}): number {
+function mean(name: string, parameters: ParameterValues = {}): number {
   let sum = 0
   for (let seed = 1; seed <= 20; seed++)
-    sum += Number(trial(replyImplosion, { seed, switches }, 'nothing').summary.metrics[name])
+    sum += Number(trial(replyImplosion, { seed, parameters }, 'nothing').summary.metrics[name])
   return sum / 20
 }
-const lost = (switches: Switches = {}) => mean('repliesLostPercent', switches)
+const lost = (parameters: ParameterValues = {}) => mean('repliesLostPercent', parameters)
 
 describe('replies that find no buffer', { timeout: 60_000 }, () => {
   test('grow as a share with the group size', () => {
@@ -36,7 +36,7 @@ describe('replies that find no buffer', { timeout: 60_000 }, () => {
     expect(lost({ drainMicros: 2000 })).toBeGreaterThan(lost())
   })
   test('add up: sent is received and lost, and the wire lost none', () => {
-    const { trace, summary } = trial(replyImplosion, { switches: { members: 24 } })
+    const { trace, summary } = trial(replyImplosion, { parameters: { members: 24 } })
     const count = (kind: number) => records(trace, kind, /REPLY/).length
     expect(count(Kind.packetOut)).toBe(24)
     expect(count(Kind.accepted) + count(Kind.overrun)).toBe(24)
@@ -77,14 +77,14 @@ test('loss, duplicates, delay, crashes and cuts violate no invariant', { timeout
       at(12, 'cut', 'cable', 32),
       at(400, 'heal', 'cable'),
     ]
-    const switches = {
+    const parameters = {
       members: 4 + (seed % 30),
       nicBuffers: 1 + (seed % 5),
       jitter: seed % 3 ? 'on' : 'off',
     }
     const network = { ...replyImplosion.network, lossPercent: seed % 31 }
     const document = { ...replyImplosion, network }
-    const { summary } = trial(document, { seed, switches, interventions }, 'summaries')
+    const { summary } = trial(document, { seed, parameters, interventions }, 'summaries')
     expect([seed, summary.violations]).toEqual([seed, []])
   }
 })

@@ -38,8 +38,8 @@ export const entry: LibraryEntry = {
     'fault tolerance',
   ],
   moment: {
-    beat: 'duplicate-forgotten',
-    switches: { duplicateTable: 'off' },
+    step: 'duplicate-forgotten',
+    parameters: { duplicateTable: 'off' },
     says: 'Without a duplicate filter, the server executes the retransmission too.',
   },
   thumbnail: [
@@ -55,12 +55,12 @@ export const entry: LibraryEntry = {
   mutants: [
     {
       fix: 'duplicate filter',
-      switches: { duplicateTable: 'off' },
+      parameters: { duplicateTable: 'off' },
       check: 'executed-at-most-once',
     },
     {
       fix: 'duplicate filter that survives a reboot',
-      switches: { duplicateTable: 'volatile' },
+      parameters: { duplicateTable: 'volatile' },
       check: 'executed-at-most-once',
     },
     withoutTimeout('3ms:crash:S'),

@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('duplicateTable', 'Duplicate filter', {
     description: 'What the server’s kernel remembers about requests that it has already answered.',
     values: { off: 'off', volatile: 'lost in a reboot', kept: 'kept across a reboot' },

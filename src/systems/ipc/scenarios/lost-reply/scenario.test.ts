@@ -3,14 +3,14 @@ import { bindDocument } from '../../../../document/bind.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Field } from '../../../../trace/fields.ts'
 import { Kind, SendResult } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { lostReply } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(lostReply, { switches, ...rest })
-const metrics = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  run(switches, rest).summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(lostReply, { parameters, ...rest })
+const metrics = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  run(parameters, rest).summary.metrics
 
 /** Between the work and the second SEND. */
 const reboot: Intervention = { time: 12_000_000, action: 'reboot', target: 'S' }
@@ -58,7 +58,7 @@ describe('an idempotent operation', () => {
 })
 
 describe('a reboot between the work and the second SEND', () => {
-  const rebooted = (switches: Switches) => run(switches, { interventions: [reboot] })
+  const rebooted = (parameters: ParameterValues) => run(parameters, { interventions: [reboot] })
 
   test('table kept: the reply comes from the alien that outlived it', () => {
     expect(rebooted({}).summary.metrics).toMatchObject({ executions: 1, duplicatesSuppressed: 1 })
@@ -95,8 +95,8 @@ describe('user faults', () => {
 })
 
 describe('at most once', () => {
-  const promised = (switches: Switches) => {
-    const bind = bindDocument(lostReply, switches)
+  const promised = (parameters: ParameterValues) => {
+    const bind = bindDocument(lostReply, parameters)
     return bind.ok && bind.bound.promised['executed-at-most-once']
   }
 
@@ -114,12 +114,12 @@ describe('at most once', () => {
   })
 
   test('is kept over 200 seeds with loss and a reboot', { timeout: 60_000 }, () => {
-    const switches = { lossPercent: 30, requests: 5 }
+    const parameters = { lossPercent: 30, requests: 5 }
     let arose = 0
     for (let seed = 1; seed <= 200; seed++) {
       const interventions = seed % 2 === 0 ? [{ ...reboot, time: seed * 1_000_000 }] : []
-      const tuple = { switches, seed, interventions }
-      const { summary } = trial(lostReply, tuple, 'summaries')
+      const inputs = { parameters, seed, interventions }
+      const { summary } = trial(lostReply, inputs, 'summaries')
       expect([seed, summary.violations]).toEqual([seed, []])
       expect(Number(summary.metrics.executions)).toBeLessThanOrEqual(1)
       arose += Number(summary.metrics.duplicatesSuppressed) > 0 ? 1 : 0

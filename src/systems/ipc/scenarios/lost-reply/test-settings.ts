@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'packet' },
   otherAnswers: [
-    { prediction: 'unfiltered', switches: { duplicateTable: 'kept' }, answer: /^Nothing/ },
-    { prediction: 'rebooted', switches: { binding: 'checked' }, answer: /^Once/ },
+    { prediction: 'unfiltered', parameters: { duplicateTable: 'kept' }, answer: /^Nothing/ },
+    { prediction: 'rebooted', parameters: { binding: 'checked' }, answer: /^Once/ },
   ],
 }

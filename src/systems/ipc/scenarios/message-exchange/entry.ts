@@ -28,7 +28,7 @@ export const entry: LibraryEntry = {
     'Cheriton',
   ],
   moment: {
-    beat: 'returned',
+    step: 'returned',
     says: 'Two frames are enough: the reply also acknowledges the request.',
   },
   thumbnail: [

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind, SendResult } from '../../../../trace/kinds.ts'
-import type { SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { messageExchange } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const metrics = (switches: Switches) =>
-  trial(messageExchange, { switches }, 'nothing').summary.metrics
-const exchangeMs = (switches: Switches) => Number(metrics(switches).exchangeMs)
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const metrics = (parameters: ParameterValues) =>
+  trial(messageExchange, { parameters }, 'nothing').summary.metrics
+const exchangeMs = (parameters: ParameterValues) => Number(metrics(parameters).exchangeMs)
 
 /** To within so many percent. */
 function near(measured: number, value: number, percent: number): void {
@@ -20,8 +20,8 @@ describe('figures', () => {
     ['remote, 8 MHz', { clock: '8' }, 3.18],
     ['local, 10 MHz', { place: 'local' }, 0.77],
     ['local, 8 MHz', { place: 'local', clock: '8' }, 1],
-  ] as const)('%s within 3 %%, which is calibration', (_, switches, value) => {
-    near(exchangeMs(switches), value, 3)
+  ] as const)('%s within 3 %%, which is calibration', (_, parameters, value) => {
+    near(exchangeMs(parameters), value, 3)
   })
 
   test('processor times at 10 MHz, with which the preset was calibrated', () => {
@@ -69,7 +69,7 @@ describe('the exchange', () => {
 
   test('carries messages of 32 bytes, never more or less', () => {
     for (const place of ['local', 'remote']) {
-      const { trace } = trial(messageExchange, { switches: { place } })
+      const { trace } = trial(messageExchange, { parameters: { place } })
       const sent = [...records(trace, Kind.sendOpen), ...records(trace, Kind.replied)]
       expect(sent.length).toBe(6)
       for (const i of sent) expect(trace.bytes(trace.b(i))?.data).toHaveLength(32)
@@ -78,7 +78,7 @@ describe('the exchange', () => {
 
   test('has the same programs do the same, wherever the server is', () => {
     const told = (place: string) => {
-      const { trace } = trial(messageExchange, { switches: { place } })
+      const { trace } = trial(messageExchange, { parameters: { place } })
       return [Kind.sendOpen, Kind.received, Kind.executed, Kind.replied, Kind.sendClose].map(
         (kind) => records(trace, kind).map((i) => trace.nameOf(trace.entity(i))),
       )
@@ -90,7 +90,7 @@ describe('the exchange', () => {
 describe('user faults', () => {
   test('destroy the server before it Receives: the Send fails, and says why', () => {
     const { trace, summary } = trial(messageExchange, {
-      switches: { exchanges: 1 },
+      parameters: { exchanges: 1 },
       interventions: [{ time: 1_000_000, action: 'destroy', target: 'S.server' }],
     })
     const closed = records(trace, Kind.sendClose).map((i) => trace.a(i))
@@ -109,7 +109,7 @@ describe('user faults', () => {
 
   test('lose a frame: the exchange succeeds all the same, 100 ms later', () => {
     const { summary } = trial(messageExchange, {
-      switches: { exchanges: 1 },
+      parameters: { exchanges: 1 },
       interventions: [{ time: 0, action: 'lose', target: 'A.client/send1/SEND.1' }],
     })
     expect(summary.metrics.framesPerExchange).toBe(3)
@@ -122,7 +122,11 @@ describe('user faults', () => {
       const values =
         each.kind === 'choice' ? each.values.map(({ value }) => value) : [each.min, each.max]
       for (const value of values) {
-        const { summary } = trial(messageExchange, { switches: { [each.key]: value } }, 'summaries')
+        const { summary } = trial(
+          messageExchange,
+          { parameters: { [each.key]: value } },
+          'summaries',
+        )
         expect([each.key, value, summary.violations]).toEqual([each.key, value, []])
       }
     }

@@ -21,7 +21,7 @@ function senderOf(trace: Trace, index: RecordIndex): string {
 
 describe('with several clients at once', () => {
   test.each([2, 3, 8])('%d: each frame came of its own client’s Send and of nobody else’s', (n) => {
-    const { trace } = trial(messageExchange, { switches: { clients: n } })
+    const { trace } = trial(messageExchange, { parameters: { clients: n } })
     let frames = 0
     for (let i = 0; i < trace.length; i++) {
       if (trace.kind(i) !== Kind.transmitOpen) continue

@@ -24,7 +24,7 @@ export const entry: LibraryEntry = {
     'round trips',
   ],
   moment: {
-    beat: 'rides',
+    step: 'rides',
     says: 'One packet is the data, the reply and the acknowledgement.',
   },
   thumbnail: [
@@ -40,7 +40,7 @@ export const entry: LibraryEntry = {
     ...arrow('rep', 214, 84, 230, 30),
   ],
   mutants: [
-    { fix: 'access check', switches: { grantCheck: 'off' }, check: 'segment-bounds' },
+    { fix: 'access check', parameters: { grantCheck: 'off' }, check: 'segment-bounds' },
     {
       fix: 'piggybacking',
       check: 'frames-per-page',

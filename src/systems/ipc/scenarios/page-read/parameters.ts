@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('segments', 'Piggybacking', {
     description: 'Whether a page may travel in the same packet as the message or the reply.',
     values: { off: 'off: separate transfer', on: 'on: in the request or reply' },

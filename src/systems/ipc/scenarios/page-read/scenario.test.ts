@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind, MoveRefusal } from '../../../../trace/kinds.ts'
-import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { pageRead } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(pageRead, { switches, ...rest })
-const metrics = (switches: Switches = {}) => run(switches).summary.metrics
-const broken = (switches: Switches, seed = 1) =>
-  run(switches, { seed }).summary.violations.map(({ check }) => check)
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(pageRead, { parameters, ...rest })
+const metrics = (parameters: ParameterValues = {}) => run(parameters).summary.metrics
+const broken = (parameters: ParameterValues, seed = 1) =>
+  run(parameters, { seed }).summary.violations.map(({ check }) => check)
 
 describe('frames for a page', () => {
   test.each([
@@ -21,8 +21,8 @@ describe('frames for a page', () => {
     [{ pageBytes: 4096 }, 6],
     [{ pageBytes: 4096, direction: 'write' }, 6],
     [{ pageBytes: 4096, segments: 'off' }, 7],
-  ])('%j: %i', (switches, frames) => {
-    expect(metrics(switches).framesPerPage).toBe(frames)
+  ])('%j: %i', (parameters, frames) => {
+    expect(metrics(parameters).framesPerPage).toBe(frames)
   })
 })
 
@@ -68,10 +68,10 @@ test('invariants hold at every parameter’s extremes, with loss', {
       for (const pageBytes of [128, 4096])
         for (let seed = 1; seed <= 10; seed++) {
           const interventions = [{ time: seed * 700_000, action: 'lose', target: '*' }]
-          const switches = { segments, direction, pageBytes, clock: seed % 2 ? '8' : '10' }
-          const { summary } = trial(pageRead, { switches, seed, interventions }, 'summaries')
-          expect([switches, seed, summary.violations, summary.endReason]).toEqual([
-            switches,
+          const parameters = { segments, direction, pageBytes, clock: seed % 2 ? '8' : '10' }
+          const { summary } = trial(pageRead, { parameters, seed, interventions }, 'summaries')
+          expect([parameters, seed, summary.violations, summary.endReason]).toEqual([
+            parameters,
             seed,
             [],
             'quiescent',

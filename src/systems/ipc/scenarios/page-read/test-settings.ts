@@ -5,9 +5,9 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'frames',
-      switches: { pageBytes: 4096 },
+      parameters: { pageBytes: 4096 },
       answer: /^More/,
     },
-    { prediction: 'wire', switches: { pageBytes: 4096 }, answer: /half/ },
+    { prediction: 'wire', parameters: { pageBytes: 4096 }, answer: /half/ },
   ],
 }

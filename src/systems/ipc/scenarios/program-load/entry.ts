@@ -27,7 +27,7 @@ export const entry: LibraryEntry = {
     'acknowledgement',
   ],
   moment: {
-    beat: 'placed',
+    step: 'placed',
     says: 'The sender transmits packets back to back, without waiting for acknowledgements.',
   },
   thumbnail: [

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind, MoveResult, SendResult } from '../../../../trace/kinds.ts'
-import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { programLoad } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(programLoad, { switches, ...rest })
-const metrics = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(programLoad, { switches, ...rest }, 'nothing').summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(programLoad, { parameters, ...rest })
+const metrics = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(programLoad, { parameters, ...rest }, 'nothing').summary.metrics
 const lose = (target: string) => [{ time: 0, action: 'lose', target: `W.loader/send1/${target}` }]
 
 test('time never grows with the unit, whatever else', { timeout: 60_000 }, () => {
@@ -22,7 +22,7 @@ test('time never grows with the unit, whatever else', { timeout: 60_000 }, () =>
 })
 
 describe('published protocol rankings', () => {
-  const ms = (protocol: string, more: Switches = {}) =>
+  const ms = (protocol: string, more: ParameterValues = {}) =>
     Number(metrics({ network: 'eth10', protocol, ...more }).loadMs)
   test('a blast is slightly ahead of a window, both are far ahead of stop-and-wait', () => {
     expect(ms('window') / ms('blast')).toBeGreaterThan(1)
@@ -107,9 +107,9 @@ test('under loss every way of recovery brings the same bytes', { timeout: 120_00
     for (const onError of ['whole', 'go-back-n', 'selective'])
       for (let seed = 1; seed <= 12; seed++) {
         const lossPercent = seed % 2 === 0 ? 10 : 3
-        const switches = { protocol, onError, lossPercent, transferKB: 16, unitKB: 8 }
-        const { summary } = trial(programLoad, { switches, seed }, 'summaries')
-        expect([switches, seed, summary.violations]).toEqual([switches, seed, []])
+        const parameters = { protocol, onError, lossPercent, transferKB: 16, unitKB: 8 }
+        const { summary } = trial(programLoad, { parameters, seed }, 'summaries')
+        expect([parameters, seed, summary.violations]).toEqual([parameters, seed, []])
         expect(summary.endReason).toBe('quiescent')
       }
 })

@@ -5,12 +5,12 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'slower',
-      switches: { network: 'eth10' },
+      parameters: { network: 'eth10' },
       answer: /twice/,
     },
     {
       prediction: 'resent',
-      switches: { onError: 'selective' },
+      parameters: { onError: 'selective' },
       answer: /^One/,
     },
   ],

@@ -32,7 +32,7 @@ export const entry: LibraryEntry = {
     'RPC',
   ],
   moment: {
-    beat: 'done-unheard',
+    step: 'done-unheard',
     says: 'The client has given up, and the job takes effect.',
   },
   thumbnail: [
@@ -48,7 +48,7 @@ export const entry: LibraryEntry = {
   mutants: [
     {
       fix: 'extermination of orphans',
-      switches: { orphanExtermination: 'off' },
+      parameters: { orphanExtermination: 'off' },
       check: 'no-orphans',
     },
     withoutTimeout('500ms:crash:S'),

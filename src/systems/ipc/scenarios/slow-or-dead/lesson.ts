@@ -1,4 +1,4 @@
-import type { Beat } from '../../../../document/document.ts'
+import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
@@ -64,7 +64,7 @@ export const lesson: Lesson = {
       layer: 'packet',
     }),
     ...['reply-pending', 'probe'].map(
-      (detector): Beat =>
+      (detector): StoryStep =>
         step(`answered-${detector}`, 'The reply arrives', {
           at: { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'replied' } },
           when: [SLOW, is('liveness', detector)],
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       look: ['S.server'],
       layer: 'message',
     }),
-    ...['dead-before', 'dead-after'].flatMap((world): Beat[] => [
+    ...['dead-before', 'dead-after'].flatMap((world): StoryStep[] => [
       step(`dies-${world}`, 'The server crashes', {
         at: { kind: 'crash', entity: 'S' },
         when: [is('world', world)],

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { slowOrDead } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(slowOrDead, { switches, ...rest })
-const metrics = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  run(switches, rest).summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(slowOrDead, { parameters, ...rest })
+const metrics = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  run(parameters, rest).summary.metrics
 
 const WORLDS = ['slow', 'dead-before', 'dead-after'] as const
 const LIVENESS = ['bare-timeout', 'reply-pending', 'probe'] as const
 
 /** What A’s lane shows of the first Send, without the times of its end. */
-function lane(switches: Switches): string[] {
-  const { trace } = run(switches)
+function lane(parameters: ParameterValues): string[] {
+  const { trace } = run(parameters)
   return records(trace, Kind.packetOut, /client\/send1\/(SEND|ENQUIRE)/)
     .map((i) => trace.nameOf(trace.entity(i)))
     .concat(records(trace, Kind.sendClose, /client\/send1$/).map((i) => `ends: ${trace.a(i)}`))
@@ -116,7 +116,7 @@ describe('user faults', () => {
       ]
       const { summary } = trial(
         { ...slowOrDead, network: { ...slowOrDead.network, lossPercent: 10 } },
-        { seed, switches: { liveness, serviceMs: 400 }, interventions },
+        { seed, parameters: { liveness, serviceMs: 400 }, interventions },
         'summaries',
       )
       expect([seed, summary.violations]).toEqual([seed, []])

@@ -24,7 +24,7 @@ export const entry: LibraryEntry = {
     'cost breakdown',
   ],
   moment: {
-    beat: 'wire',
+    step: 'wire',
     says: 'Transmission is a small part of the latency; the rest is interfaces and software.',
   },
   thumbnail: [

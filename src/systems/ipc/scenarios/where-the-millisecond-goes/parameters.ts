@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   numberParameter('protocolMicros', 'Protocol', [50, 250, 4000], {
     description: 'Time in the message-passing routines of both kernels, for one message.',
     unit: 'µs',

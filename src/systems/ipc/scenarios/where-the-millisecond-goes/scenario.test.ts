@@ -1,15 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { trial } from '../../../../testing/trial.ts'
-import type { SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { whereTheMillisecondGoes } from './document.ts'
 
-function metrics(switches: Readonly<Record<string, SwitchValue>> = {}): Record<string, number> {
-  const { summary } = trial(whereTheMillisecondGoes, { switches }, 'summaries')
+function metrics(
+  parameters: Readonly<Record<string, ParameterValue>> = {},
+): Record<string, number> {
+  const { summary } = trial(whereTheMillisecondGoes, { parameters }, 'summaries')
   expect(summary.violations).toEqual([])
   return summary.metrics as Record<string, number>
 }
-const callMs = (switches: Readonly<Record<string, SwitchValue>>) =>
-  metrics(switches).nullRpcMs as number
+const callMs = (parameters: Readonly<Record<string, ParameterValue>>) =>
+  metrics(parameters).nullRpcMs as number
 
 /** The signal’s way along the cable, there and back, which the budget leaves out. */
 const TRAVEL_MS = 0.000866
@@ -47,16 +49,16 @@ describe('latency components', () => {
       { hardwareMicros: 50 },
       { hardwareMicros: 110 },
     ]
-    for (const switches of corners) {
-      const { hardwareMs, schedulingMs, protocolMs, nullRpcMs } = metrics(switches)
+    for (const parameters of corners) {
+      const { hardwareMs, schedulingMs, protocolMs, nullRpcMs } = metrics(parameters)
       const sum = Number(hardwareMs) + Number(schedulingMs) + Number(protocolMs)
       expect(sum).toBeCloseTo(nullRpcMs as number, 6)
     }
   })
 
   test('rate × leg = 1 for one sender that waits', () => {
-    for (const switches of [{}, { protocolMicros: 1000 }]) {
-      const { messagesPerSecond, nullRpcMs } = metrics(switches)
+    for (const parameters of [{}, { protocolMicros: 1000 }]) {
+      const { messagesPerSecond, nullRpcMs } = metrics(parameters)
       const legSeconds = (nullRpcMs as number) / 2 / 1000
       expect((messagesPerSecond as number) * legSeconds).toBeCloseTo(1, 9)
     }

@@ -3,10 +3,10 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'packet' },
   otherAnswers: [
-    { prediction: 'null-call', switches: { protocolMicros: 1000 }, answer: /^More/ },
+    { prediction: 'null-call', parameters: { protocolMicros: 1000 }, answer: /^More/ },
     {
       prediction: 'free-wire',
-      switches: { protocolMicros: 50, schedulingMicros: 50 },
+      parameters: { protocolMicros: 50, schedulingMicros: 50 },
       answer: /^Remove/,
     },
   ],

@@ -18,7 +18,7 @@ export const entry: LibraryEntry = {
     'layering',
     'kernel panic',
   ],
-  moment: { beat: 'request', says: 'One read passes through six daemons.' },
+  moment: { step: 'request', says: 'One read passes through six daemons.' },
   thumbnail: [
     ...[16, 37, 58].map((y) => box('box', 24, y, 60, 16, 3)),
     box('kern', 24, 79, 60, 18, 3),
@@ -43,7 +43,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'separate address spaces',
       check: 'fault-isolation',
-      switches: { build: 'monolithic' },
+      parameters: { build: 'monolithic' },
       faults: ['3ms:destroy:S.files'],
     },
   ],

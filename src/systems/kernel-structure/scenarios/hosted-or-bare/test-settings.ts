@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { requests: 10 },
   otherAnswers: [
-    { prediction: 'bare', switches: { build: 'hosted' }, answer: /^Almost/ },
-    { prediction: 'monolithic', switches: { build: 'hosted' }, answer: /running/ },
-    { prediction: 'isolated', switches: { build: 'monolithic' }, answer: /stop/ },
+    { prediction: 'bare', parameters: { build: 'hosted' }, answer: /^Almost/ },
+    { prediction: 'monolithic', parameters: { build: 'hosted' }, answer: /running/ },
+    { prediction: 'isolated', parameters: { build: 'monolithic' }, answer: /stop/ },
   ],
 }

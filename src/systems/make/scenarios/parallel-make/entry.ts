@@ -30,7 +30,7 @@ export const entry: LibraryEntry = {
     'Lua',
   ],
   moment: {
-    beat: 'biggest-last',
+    step: 'biggest-last',
     says: 'Three processors are idle while the link waits for one long job.',
   },
   thumbnail: [
@@ -63,7 +63,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'failure detector',
       check: 'make-finishes',
-      switches: { files: 4 },
+      parameters: { files: 4 },
       args: { 'make-watcher': { everyMs: 1_000_000 } },
       faults: ['3s:crash:P2'],
       untilMs: 400_000,
@@ -71,7 +71,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'removal of assigned jobs from the ready list',
       check: 'made-once',
-      switches: { files: 4 },
+      parameters: { files: 4 },
       args: { 'make-master': { leaves: 'when-done' } },
       faults: [],
       untilMs: 4000,
@@ -79,29 +79,29 @@ export const entry: LibraryEntry = {
     {
       fix: 'running the recipe',
       check: 'speedup-bounded',
-      switches: { files: 4 },
+      parameters: { files: 4 },
       args: { builder: { existing: 'taken' } },
       faults: [],
     },
     {
       fix: 'complete dependencies',
       check: 'same-output',
-      switches: { files: 4, graph: 'missing' },
+      parameters: { files: 4, graph: 'missing' },
       faults: [],
     },
     {
       fix: 'dependency in the makefile',
-      switches: { graph: 'missing' },
+      parameters: { graph: 'missing' },
       check: 'prerequisites-first',
     },
     {
       fix: 'dependency on the edited file',
-      switches: { graph: 'missing', processors: 1, touched: 'one' },
+      parameters: { graph: 'missing', processors: 1, touched: 'one' },
       check: 'nothing-older',
     },
     {
       fix: 'reply on completion',
-      switches: { placement: 'run-server', answers: 'when-begun' },
+      parameters: { placement: 'run-server', answers: 'when-begun' },
       check: 'virtual-processors',
     },
   ],

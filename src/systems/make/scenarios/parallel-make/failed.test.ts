@@ -1,12 +1,12 @@
 // What every job needs is gone for good: the make fails, says so, and comes to its end, as one on a single machine would.
 import { describe, expect, test } from 'vitest'
-import { beatCursors } from '../../../../analysis/beats.ts'
+import { stepCursors } from '../../../../analysis/story-steps.ts'
 import { recordSentence } from '../../../../analysis/words.ts'
 import type { ScenarioDocument } from '../../../../document/document.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { RecordingLevel } from '../../../../trace/record.ts'
-import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { jobCounts } from '../../analysis/job-counts.ts'
 import { JOB_STATES } from '../../analysis/make-graph.ts'
 import { parallelMake } from './document.ts'
@@ -18,9 +18,9 @@ const alone: ScenarioDocument = {
 const SMALL = { files: 6, ioMsPerCompile: 60 }
 const run = (
   interventions: readonly Intervention[],
-  switches: Record<string, SwitchValue> = {},
+  parameters: Record<string, ParameterValue> = {},
   level: RecordingLevel = 'summaries',
-) => trial(alone, { switches: { ...SMALL, ...switches }, interventions }, level)
+) => trial(alone, { parameters: { ...SMALL, ...parameters }, interventions }, level)
 const at = (ms: number, action: string, target: string): Intervention => ({
   time: ms * 1e6,
   action,
@@ -54,7 +54,7 @@ describe.each(['asks', 'run-server'])('permanent file server crash: %s', (placem
     expect(t.summary.metrics).toMatchObject({ makespanSeconds: null, programState: null })
   })
   test('the story omits the link step', () => {
-    const cursors = beatCursors(trace, parallelMake.story)
+    const cursors = stepCursors(trace, parallelMake.story)
     const told = parallelMake.story.filter((_, i) => cursors[i]).map(({ id }) => id)
     expect(told).not.toEqual(expect.arrayContaining(['link']))
     expect(told).not.toEqual(expect.arrayContaining(['biggest-last']))

@@ -5,8 +5,8 @@ import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { parallelMake } from './document.ts'
 
-const run = (switches, ...faults) =>
-  trial(parallelMake, { switches, interventions: faults.map(parseFault) }, 'summaries', {
+const run = (parameters, ...faults) =>
+  trial(parallelMake, { parameters, interventions: faults.map(parseFault) }, 'summaries', {
     derived: false,
   })
 const SMALL = { files: 4, ioMsPerCompile: 60 }
@@ -26,9 +26,9 @@ test('make fails visibly once every worker is gone', () => {
 test.each(['asks', 'run-server'])(
   'two makes are checked and measured separately: %s',
   (placement) => {
-    const switches = { ...SMALL, placement }
-    const { summary } = trialDoubled(parallelMake, { switches }, { offsetMs: 5000 })
-    const { programState, workSeconds } = run(switches).summary.metrics
+    const parameters = { ...SMALL, placement }
+    const { summary } = trialDoubled(parallelMake, { parameters }, { offsetMs: 5000 })
+    const { programState, workSeconds } = run(parameters).summary.metrics
     expect([summary.violations, summary.limits]).toEqual([[], undefined])
     expect(summary.metrics).toMatchObject({ programState, workSeconds, targetsRebuilt: 0 })
   },

@@ -1,10 +1,10 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 import { placements } from '../../../execution/scenarios/shared.ts'
 
 export const VIRTUAL_MAX = 64
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   numberParameter('processors', 'Processors', [1, 4, 64], { description: 'Workers in the pool.' }),
   choiceParameter('order', 'Scheduling order', {
     description: 'Which ready job is assigned first.',

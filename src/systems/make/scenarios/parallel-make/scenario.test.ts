@@ -2,26 +2,26 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
 import { type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { makeGraph } from '../../makefile/graph.ts'
 import { parallelMake } from './document.ts'
 import { LUA_FILES, LUA_MAKEFILE } from './lua-graph.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 /** Without the companion on one processor that each run would bring along. */
 const alone: ScenarioDocument = {
   ...parallelMake,
   metrics: parallelMake.metrics.filter(({ kind }) => kind === 'run'),
 }
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}, document = alone) =>
-  trial(document, { switches, ...rest }, 'summaries')
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}, document = alone) =>
+  trial(document, { parameters, ...rest }, 'summaries')
 /** No checker watches: that is what most of a run’s time goes into. */
-const metrics = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(alone, { switches, ...rest }, 'nothing').summary.metrics
-const seconds = (switches: Switches) => Number(metrics(switches).makespanSeconds)
+const metrics = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(alone, { parameters, ...rest }, 'nothing').summary.metrics
+const seconds = (parameters: ParameterValues) => Number(metrics(parameters).makespanSeconds)
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 /** The same with other arguments of its programs. */
-const withArgs = (program: string, args: Record<string, SwitchValue>): ScenarioDocument => ({
+const withArgs = (program: string, args: Record<string, ParameterValue>): ScenarioDocument => ({
   ...alone,
   processes: alone.processes.map((each) =>
     each.program === program ? { ...each, args: { ...each.args, ...args } } : each,
@@ -102,8 +102,8 @@ describe('an edit after the build', () => {
     [{ touched: 'most' }, 22],
     [{ ...LUA, touched: 'some' }, 14],
     [{ ...LUA, touched: 'most' }, 29],
-  ])('%j: rebuilds %i targets', (switches, jobs) => {
-    const t = run(switches)
+  ])('%j: rebuilds %i targets', (parameters, jobs) => {
+    const t = run(parameters)
     expect(broken(t)).toEqual([])
     expect(t.summary.metrics).toMatchObject({ jobsMadeAgain: jobs, targetsRebuilt: 0 })
   })
@@ -113,7 +113,7 @@ describe('an edit after the build', () => {
     expect(one).toBe(four)
     expect(one).not.toBe(metrics({ ...small, touched: 'nothing' }).programState)
     // As after a make of everything: who leaves out what is up to date leaves out nothing else.
-    const all = trial(withArgs('file-server', { times: 'off' }), { switches: small }, 'nothing')
+    const all = trial(withArgs('file-server', { times: 'off' }), { parameters: small }, 'nothing')
     expect(all.summary.metrics).toMatchObject({ jobsMadeAgain: 9, programState: one })
   })
   test('rebuilds everything if the server lost its timestamps', () => {

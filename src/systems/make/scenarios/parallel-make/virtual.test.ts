@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
 import { type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { NoMachine } from '../../records.ts'
 import { parallelMake } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 const alone: ScenarioDocument = {
   ...parallelMake,
   metrics: parallelMake.metrics.filter(({ kind }) => kind === 'run'),
@@ -15,12 +15,12 @@ const alone: ScenarioDocument = {
 const NAMED = { placement: 'run-server' }
 /** Nine jobs, which take some seconds. */
 const SMALL = { ...NAMED, files: 6, ioMsPerCompile: 60 }
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}, document = alone) =>
-  trial(document, { switches: { ...NAMED, ...switches }, ...rest }, 'summaries')
-const metrics = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(alone, { switches: { ...NAMED, ...switches }, ...rest }, 'nothing').summary.metrics
-const seconds = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  Number(metrics(switches, rest).makespanSeconds)
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}, document = alone) =>
+  trial(document, { parameters: { ...NAMED, ...parameters }, ...rest }, 'summaries')
+const metrics = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(alone, { parameters: { ...NAMED, ...parameters }, ...rest }, 'nothing').summary.metrics
+const seconds = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  Number(metrics(parameters, rest).makespanSeconds)
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 const at = (ms: number, action: string, target: string): Intervention => ({
   time: ms * 1e6,
@@ -29,7 +29,7 @@ const at = (ms: number, action: string, target: string): Intervention => ({
 })
 const records = ({ trace }: Trial, kind: number) =>
   Array.from({ length: trace.length }, (_, i) => i).filter((i) => trace.kind(i) === kind)
-const withArgs = (program: string, args: Record<string, SwitchValue>): ScenarioDocument => ({
+const withArgs = (program: string, args: Record<string, ParameterValue>): ScenarioDocument => ({
   ...alone,
   processes: alone.processes.map((each) =>
     each.program === program ? { ...each, args: { ...each.args, ...args } } : each,
@@ -60,9 +60,9 @@ describe('placement from a load table', () => {
     })
   })
   test('extra virtual processors partly offset naive placement', () => {
-    const mean = (switches: Switches) =>
+    const mean = (parameters: ParameterValues) =>
       [1, 2, 3].reduce(
-        (sum, seed) => sum + seconds({ ...switches, placements: 'ignored' }, { seed }),
+        (sum, seed) => sum + seconds({ ...parameters, placements: 'ignored' }, { seed }),
         0,
       ) / 3
     const [two, four, eight] = [2, 4, 8].map((virtualProcessors) =>

@@ -28,7 +28,7 @@ export const entry: LibraryEntry = {
     'checkpoint',
   ],
   moment: {
-    beat: 'turned-back',
+    step: 'turned-back',
     says: 'The first round is complete; only the pages dirtied meanwhile must be copied again.',
   },
   thumbnail: [
@@ -52,31 +52,31 @@ export const entry: LibraryEntry = {
     {
       fix: 'retransmission timer',
       check: 'migration-finishes',
-      switches: { addressSpaceKB: 64 },
+      parameters: { addressSpaceKB: 64 },
       kernel: { retransmitMs: 600_000 },
       faults: ['0ns:lose:Old.mover/send3/SEND.1'],
       untilMs: 50_000,
     },
-    { fix: 'deleting the source copy', switches: { oldCopy: 'kept' }, check: 'one-copy-runs' },
+    { fix: 'deleting the source copy', parameters: { oldCopy: 'kept' }, check: 'one-copy-runs' },
     {
       fix: 'status query while in doubt',
-      switches: { inDoubt: 'goes-on', happens: 'word-lost' },
+      parameters: { inDoubt: 'goes-on', happens: 'word-lost' },
       check: 'one-copy-runs',
     },
     {
       fix: 'keeping the source copy while in doubt',
-      switches: { inDoubt: 'gives-up', happens: 'call-lost' },
+      parameters: { inDoubt: 'gives-up', happens: 'call-lost' },
       check: 'program-kept',
     },
-    { fix: 'final copy', switches: { rest: 'left' }, check: 'same-memory' },
+    { fix: 'final copy', parameters: { rest: 'left' }, check: 'same-memory' },
     {
       fix: 'migrating the duplicate filter',
-      switches: { answers: 'stay', happens: 'answer-lost' },
+      parameters: { answers: 'stay', happens: 'answer-lost' },
       check: 'executed-at-most-once',
     },
     {
       fix: 'reply-pending',
-      switches: { replyPending: 'off', method: 'freeze-and-copy' },
+      parameters: { replyPending: 'off', method: 'freeze-and-copy' },
       check: 'counted-in-order',
     },
   ],

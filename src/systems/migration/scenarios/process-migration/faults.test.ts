@@ -4,8 +4,8 @@ import { trialDoubled } from '../../../../testing/doubled.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { processMigration } from './document.ts'
 
-const run = (switches, ...faults) =>
-  trial(processMigration, { switches, interventions: faults.map(parseFault) }, 'summaries', {
+const run = (parameters, ...faults) =>
+  trial(processMigration, { parameters, interventions: faults.map(parseFault) }, 'summaries', {
     derived: false,
   })
 
@@ -21,11 +21,11 @@ test.each(['5066ms:reboot:Old', '2s:crash:Old'])(
 )
 
 test('two migrations are checked and measured separately', () => {
-  const switches = { addressSpaceKB: 64, method: 'freeze-and-copy' }
-  const { summary } = trialDoubled(processMigration, { switches }, { offsetMs: 50 })
+  const parameters = { addressSpaceKB: 64, method: 'freeze-and-copy' }
+  const { summary } = trialDoubled(processMigration, { parameters }, { offsetMs: 50 })
   expect([summary.violations, summary.limits]).toEqual([[], undefined])
   expect(summary.metrics).toMatchObject({ runningCopyState: 'New and XNew', copiedKB: 128 })
-  expect(summary.metrics.freezeMs / run(switches).summary.metrics.freezeMs).toBeCloseTo(2, 0)
+  expect(summary.metrics.freezeMs / run(parameters).summary.metrics.freezeMs).toBeCloseTo(2, 0)
 })
 
 test('a destination that reboots after issuing its ticket aborts the migration', () => {

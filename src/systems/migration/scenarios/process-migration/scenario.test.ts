@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { kindNumber } from '../../../../trace/named-record.ts'
-import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { processMigration } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}, lossPercent = 0) =>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}, lossPercent = 0) =>
   trial(
     { ...processMigration, network: { ...processMigration.network, lossPercent } },
-    { switches: { addressSpaceKB: 64, workingSetKB: 32, ...switches }, ...rest },
+    { parameters: { addressSpaceKB: 64, workingSetKB: 32, ...parameters }, ...rest },
   )
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 /** What the client heard, in order. */
@@ -52,14 +52,14 @@ describe('pre-copy and stop-and-copy', () => {
     expect(summary.metrics.runningCopyState).toBe('New')
   })
   test('only what the other machine has acknowledged counts as copied', () => {
-    const copied = (rest: Partial<RunTuple> = {}) =>
+    const copied = (rest: Partial<RunInputs> = {}) =>
       Number(run({ method: 'freeze-and-copy' }, rest).summary.metrics.copiedKB)
     expect(copied()).toBe(64)
-    const cut = (time: number) =>
+    const partition = (time: number) =>
       copied({ interventions: [{ time, action: 'crash', target: 'New' }] })
-    expect(cut(327e6)).toBe(0)
+    expect(partition(327e6)).toBe(0)
     // A MoveTo takes 26 ms for its 8 KB.
-    expect(cut(450e6)).toBe(32)
+    expect(partition(450e6)).toBe(32)
   })
   test('the program has the same identifier before and after', () => {
     const { trace } = run()
@@ -69,13 +69,13 @@ describe('pre-copy and stop-and-copy', () => {
 })
 
 /** The client stands on another machine. */
-const from = (host: string, switches: Switches = {}) => {
+const from = (host: string, parameters: ParameterValues = {}) => {
   const processes = processMigration.processes.map((part) =>
     part.name === 'client' ? { ...part, host } : part,
   )
   return trial(
     { ...processMigration, processes },
-    { switches: { addressSpaceKB: 64, workingSetKB: 32, ...switches } },
+    { parameters: { addressSpaceKB: 64, workingSetKB: 32, ...parameters } },
   )
 }
 
@@ -96,8 +96,8 @@ describe('a local client', () => {
 
 test('on the 3 Mb network, too, a logical host is found where it has gone', () => {
   const network = { ...processMigration.network, preset: 'eth3' }
-  const switches = { addressSpaceKB: 64, workingSetKB: 32, happens: 'here-lost' }
-  const moved = trial({ ...processMigration, network }, { switches })
+  const parameters = { addressSpaceKB: 64, workingSetKB: 32, happens: 'here-lost' }
+  const moved = trial({ ...processMigration, network }, { parameters })
   expect(counts(moved)).toEqual(inOrder(counts(moved).length))
   expect([moved.summary.metrics.runningCopyState, broken(moved)]).toEqual(['New', []])
 })
@@ -201,8 +201,8 @@ test('requests execute once under loss and destination crashes', () => {
 })
 
 describe.each([64, 1024])('with %i KB faults strike where the story says', (addressSpaceKB) => {
-  const at = (switches: Switches) =>
-    trial(processMigration, { switches: { addressSpaceKB, ...switches } }, 'summaries')
+  const at = (parameters: ParameterValues) =>
+    trial(processMigration, { parameters: { addressSpaceKB, ...parameters } }, 'summaries')
   test('the new machine dies in the second round', () => {
     const { trace } = at({ happens: 'new-dies' })
     const died = records(trace, Kind.crash)[0] as number

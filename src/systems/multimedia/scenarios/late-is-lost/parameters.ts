@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('delivery', 'Delivery', {
     description:
       'Real-time delivery gives up on a lost packet, whereas reliable delivery retransmits it and holds back those behind it.',

@@ -4,8 +4,8 @@ import { failingExtremes } from '../../../../testing/extremes.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { lateIsLost } from './document.ts'
 
-const run = (switches) =>
-  trial(lateIsLost, { switches: { lossPercent: 0, ...switches } }, 'nothing').summary.metrics
+const run = (parameters) =>
+  trial(lateIsLost, { parameters: { lossPercent: 0, ...parameters } }, 'nothing').summary.metrics
 
 test('real-time delivery never retransmits, and misses fewer frames', () => {
   const realTime = run({ lossPercent: 5 })

@@ -4,9 +4,9 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { frames: 500 },
   otherAnswers: [
-    { prediction: 'reliable', switches: { playoutMs: 300 }, answer: /^None/ },
-    { prediction: 'key', switches: { keyframeEvery: 11 }, answer: /^One/ },
-    { prediction: 'batch', switches: { processors: 2 }, answer: /^No/ },
-    { prediction: 'batch', switches: { realTimeClass: 'on' }, answer: /^No/ },
+    { prediction: 'reliable', parameters: { playoutMs: 300 }, answer: /^None/ },
+    { prediction: 'key', parameters: { keyframeEvery: 11 }, answer: /^One/ },
+    { prediction: 'batch', parameters: { processors: 2 }, answer: /^No/ },
+    { prediction: 'batch', parameters: { realTimeClass: 'on' }, answer: /^No/ },
   ],
 }

@@ -17,7 +17,7 @@ export const entry: LibraryEntry = {
     'video server',
     'resource reservation',
   ],
-  moment: { beat: 'edf', says: 'The disk reads one block for each viewer in every period.' },
+  moment: { step: 'edf', says: 'The disk reads one block for each viewer in every period.' },
   thumbnail: [
     drum(56, 56),
     ...[22, 56, 90].flatMap((y) => [machine(220, y), ...arrow('rep', 84, 56, 198, y)]),
@@ -26,7 +26,7 @@ export const entry: LibraryEntry = {
     ...['admitted-never-starves', 'reservation-fits'].map((check) => ({
       fix: 'admission control',
       check,
-      switches: { admission: 'off', streamKbps: 3000 },
+      parameters: { admission: 'off', streamKbps: 3000 },
       faults: [],
     })),
     {

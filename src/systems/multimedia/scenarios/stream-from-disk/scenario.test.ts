@@ -3,7 +3,7 @@ import { failingExtremes } from '../../../../testing/extremes.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { streamFromDisk } from './document.ts'
 
-const run = (switches) => trial(streamFromDisk, { switches }, 'nothing').summary.metrics
+const run = (parameters) => trial(streamFromDisk, { parameters }, 'nothing').summary.metrics
 
 test('EDF protects streams from a bulk reader, and FIFO does not', () => {
   expect(run({ bulk: 'on' })).toMatchObject({ streamsAdmitted: 4, glitches: 0 })

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   scale: { blocks: 40 },
   otherAnswers: [
-    { prediction: 'admitted', switches: { blockKB: 128 }, answer: /^Three/ },
-    { prediction: 'overload', switches: { streams: 3 }, answer: /^Nobody/ },
+    { prediction: 'admitted', parameters: { blockKB: 128 }, answer: /^Three/ },
+    { prediction: 'overload', parameters: { streams: 3 }, answer: /^Nobody/ },
   ],
 }

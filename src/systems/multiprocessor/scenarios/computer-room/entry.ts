@@ -19,7 +19,7 @@ export const entry: LibraryEntry = {
     'speed of light',
   ],
   moment: {
-    beat: 'false-sharing',
+    step: 'false-sharing',
     says: 'A line bounces between caches that never use the same address.',
   },
   thumbnail: [
@@ -30,7 +30,7 @@ export const entry: LibraryEntry = {
   mutants: ['single-writer-or-readers', 'last-store-loaded', 'processors-finish'].map((check) => ({
     fix: 'snooping',
     check,
-    switches: { coherence: 'off', data: 'flag' },
+    parameters: { coherence: 'off', data: 'flag' },
     faults: [],
   })),
 }

@@ -44,7 +44,7 @@ test.each([
   [2, 0],
 ])('with %d networks, a cut fails %d calls', (networks, failed) => {
   const { trace } = trial(computerRoom, {
-    switches: { machines: 2, networks },
+    parameters: { machines: 2, networks },
     interventions: [{ time: 24e6, action: 'cut', target: 'cable', amount: 4 }],
   })
   expect(records(trace, Kind.pingFailed)).toHaveLength(failed)
@@ -52,7 +52,7 @@ test.each([
 
 test('a call over 1,000 km is no faster than its signal', () => {
   expect(
-    trial(computerRoom, { switches: { distanceMetres: 1e6 } }).summary.metrics.rpcMs,
+    trial(computerRoom, { parameters: { distanceMetres: 1e6 } }).summary.metrics.rpcMs,
   ).toBeCloseTo(1.4 + 8.66, 1)
 })
 

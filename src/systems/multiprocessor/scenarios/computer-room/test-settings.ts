@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { increments: 100 },
   otherAnswers: [
-    { prediction: 'padding', switches: { data: 'neighbours' }, answer: /^Some/ },
-    { prediction: 'flag', switches: { coherence: 'on' }, answer: /^1/ },
-    { prediction: 'distance', switches: { distanceMetres: 10 }, answer: /^Still/ },
+    { prediction: 'padding', parameters: { data: 'neighbours' }, answer: /^Some/ },
+    { prediction: 'flag', parameters: { coherence: 'on' }, answer: /^1/ },
+    { prediction: 'distance', parameters: { distanceMetres: 10 }, answer: /^Still/ },
   ],
 }

@@ -29,7 +29,7 @@ export const entry: LibraryEntry = {
     'ARP',
   ],
   moment: {
-    beat: 'old-hint',
+    step: 'old-hint',
     says: 'A stale cache entry is detected on use and replaced.',
   },
   thumbnail: [
@@ -52,14 +52,14 @@ export const entry: LibraryEntry = {
     },
     {
       fix: 'removal of a moved name',
-      switches: { handOver: 'kept' },
+      parameters: { handOver: 'kept' },
       check: 'owner-answers',
     },
     {
       fix: 'validation of hints on use',
-      switches: { hintCheck: 'trusted' },
+      parameters: { hintCheck: 'trusted' },
       check: 'hint-checked',
     },
-    { fix: 'multicast lookup', switches: { scheme: 'central' }, check: 'found-while-up' },
+    { fix: 'multicast lookup', parameters: { scheme: 'central' }, check: 'found-while-up' },
   ],
 }

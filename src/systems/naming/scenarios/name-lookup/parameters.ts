@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('scheme', 'Name resolution', {
     description: 'Ask one server with a table of all names, or multicast to all file servers.',
     values: { central: 'central name server', multicast: 'multicast' },

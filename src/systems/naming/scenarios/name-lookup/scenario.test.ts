@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { type Trial, trial } from '../../../../testing/trial.ts'
-import type { Intervention, RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { nameLookup } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(nameLookup, { switches, ...rest }, 'summaries')
-const metrics = (switches: Switches = {}) => run(switches).summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(nameLookup, { parameters, ...rest }, 'summaries')
+const metrics = (parameters: ParameterValues = {}) => run(parameters).summary.metrics
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 const calm = { moveEverySeconds: 0, dies: 'nobody' }
 
@@ -54,8 +54,8 @@ describe('each check fails when its mechanism is turned off', () => {
     ['hint-checked', { hintCheck: 'trusted' }],
     ['owner-answers', { handOver: 'kept', hints: 'off' }],
     ['found-while-up', { scheme: 'central' }],
-  ])('%s', (check, switches) => {
-    expect(broken(run(switches))).toContain(check)
+  ])('%s', (check, parameters) => {
+    expect(broken(run(parameters))).toContain(check)
   })
 })
 
@@ -72,7 +72,7 @@ test('loss and crashes at any time violate no invariant', { timeout: 60_000 }, (
       at(seed * 11, 'duplicate', '*/SEND.*'),
       at(seed * 17, 'crash', `C${2 + (seed % 3)}`),
     ]
-    const switches = {
+    const parameters = {
       servers: 4,
       opens: 6,
       dies: 'nobody',
@@ -80,7 +80,7 @@ test('loss and crashes at any time violate no invariant', { timeout: 60_000 }, (
       lossPercent: seed % 11,
       lookupsPerSecond: 2,
     }
-    const { summary } = run(switches, { seed, interventions })
+    const { summary } = run(parameters, { seed, interventions })
     expect([seed, summary.violations]).toEqual([seed, []])
     failed += Number(summary.metrics.opensFailed)
   }

@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message' },
   otherAnswers: [
-    { prediction: 'moved-names', switches: { hintCheck: 'trusted' }, answer: /^F1 opens/ },
-    { prediction: 'central', switches: { scheme: 'multicast' }, answer: /^Yes/ },
+    { prediction: 'moved-names', parameters: { hintCheck: 'trusted' }, answer: /^F1 opens/ },
+    { prediction: 'central', parameters: { scheme: 'multicast' }, answer: /^Yes/ },
   ],
 }

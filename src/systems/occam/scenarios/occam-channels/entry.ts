@@ -19,8 +19,8 @@ export const entry: LibraryEntry = {
     'Cannon’s algorithm',
   ],
   moment: {
-    beat: 'deadlock',
-    switches: { order: 'output-first' },
+    step: 'deadlock',
+    parameters: { order: 'output-first' },
     says: 'Four blocked outputs form a cycle.',
   },
   thumbnail: [
@@ -34,11 +34,11 @@ export const entry: LibraryEntry = {
     ...arrow('req', 85, 74, 85, 38),
   ],
   mutants: [
-    { fix: 'PAR', check: 'channels-progress', switches: { order: 'output-first' }, faults: [] },
+    { fix: 'PAR', check: 'channels-progress', parameters: { order: 'output-first' }, faults: [] },
     {
       fix: 'withholding the ACK',
       check: 'meet-together',
-      switches: { order: 'one-reversed' },
+      parameters: { order: 'one-reversed' },
       args: { 'occam-node': { acknowledge: 'on-arrival' } },
       faults: [],
     },

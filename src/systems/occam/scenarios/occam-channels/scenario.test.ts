@@ -6,8 +6,10 @@ import { occamChannels } from './document.ts'
 
 test.each([{ order: 'par' }, { order: 'one-reversed' }, { order: 'output-first', buffers: 'one' }])(
   'the torus squares a matrix with %o',
-  (switches) => {
-    const { trace } = trial(occamChannels, { switches: { ...switches, shape: 'grid', side: 3 } })
+  (parameters) => {
+    const { trace } = trial(occamChannels, {
+      parameters: { ...parameters, shape: 'grid', side: 3 },
+    })
     const results = [...records(trace, Kind.occamFinished)].sort(
       (x, y) => trace.entity(x) - trace.entity(y),
     )

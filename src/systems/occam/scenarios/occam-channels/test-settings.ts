@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { rounds: 10 },
   otherAnswers: [
-    { prediction: 'all-output', switches: { buffers: 'one' }, answer: /^None/ },
-    { prediction: 'reversed', switches: { order: 'output-first' }, answer: /^None/ },
+    { prediction: 'all-output', parameters: { buffers: 'one' }, answer: /^None/ },
+    { prediction: 'reversed', parameters: { order: 'output-first' }, answer: /^None/ },
   ],
 }

@@ -21,7 +21,7 @@ export const entry: LibraryEntry = {
     'Amoeba File Service',
   ],
   moment: {
-    beat: 'conflict',
+    step: 'conflict',
     says: 'Two versions touch the same page, and the second fails validation.',
   },
   thumbnail: [
@@ -33,20 +33,20 @@ export const entry: LibraryEntry = {
     {
       fix: 'comparing the read set',
       check: 'serializable-versions',
-      switches: { validation: 'writes', workload: 'write-skew' },
+      parameters: { validation: 'writes', workload: 'write-skew' },
       faults: [],
     },
     {
       fix: 'merging',
       check: 'serializable-versions',
-      switches: { rounds: 1 },
+      parameters: { rounds: 1 },
       args: { 'tree-server': { merge: 'off' } },
       faults: [],
     },
     {
       fix: 'an atomic test-and-set',
       check: 'one-chain',
-      switches: { testAndSet: 'split' },
+      parameters: { testAndSet: 'split' },
       faults: [],
     },
     {

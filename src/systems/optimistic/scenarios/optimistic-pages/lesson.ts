@@ -1,4 +1,4 @@
-import type { Beat } from '../../../../document/document.ts'
+import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
@@ -20,7 +20,7 @@ const TOUR = [
   atLeast('pages', 16),
 ]
 const TWO = { clerks: 2, pages: 20, slowMs: 0, testAndSet: 'atomic' }
-const committed = (nth: number): Beat['at'] => ({
+const committed = (nth: number): StoryStep['at'] => ({
   kind: 'bookingEnded',
   where: { outcome: 'committed' },
   nth,

@@ -7,7 +7,7 @@ import { optimisticPages } from './document.ts'
 test.each(['random', 'same-page', 'write-skew', 'remove'])(
   'eight clerks all commit: %s',
   (workload) => {
-    const { summary } = trial(optimisticPages, { switches: { workload, clerks: 8 } })
+    const { summary } = trial(optimisticPages, { parameters: { workload, clerks: 8 } })
     expect(summary).toMatchObject({ violations: [], metrics: { commits: 16, lostUpdates: 0 } })
     expect(summary.limits).toBeUndefined()
   },
@@ -15,7 +15,7 @@ test.each(['random', 'same-page', 'write-skew', 'remove'])(
 
 test('a crashed clerk’s version is never visible', () => {
   const { trace } = trial(optimisticPages, {
-    switches: { rounds: 1 },
+    parameters: { rounds: 1 },
     interventions: [{ time: 139e6, action: 'crash', target: 'C1' }],
   })
   expect(records(trace, Kind.bookingWrote, /^C1/)).toHaveLength(2)
@@ -35,7 +35,7 @@ test('two instances give no false violation', () => {
 
 test('of the 28 pairs of 8 pages, all but C(6, 2) conflict with a given pair', () => {
   const { summary } = trial(optimisticPages, {
-    switches: { workload: 'every-pair', pages: 8, rounds: 28 },
+    parameters: { workload: 'every-pair', pages: 8, rounds: 28 },
   })
   expect(summary).toMatchObject({ violations: [], metrics: { commits: 56, aborts: 28 - 15 } })
 })

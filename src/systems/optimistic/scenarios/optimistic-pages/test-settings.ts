@@ -3,7 +3,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { rounds: 20 },
   otherAnswers: [
-    { prediction: 'lost', switches: { validation: 'reads-and-writes' }, answer: /^2/ },
-    { prediction: 'odds', switches: { pagesTouched: 8, rounds: 5 }, answer: /^Most/ },
+    { prediction: 'lost', parameters: { validation: 'reads-and-writes' }, answer: /^2/ },
+    { prediction: 'odds', parameters: { pagesTouched: 8, rounds: 5 }, answer: /^Most/ },
   ],
 }

@@ -23,7 +23,7 @@ export const entry: LibraryEntry = {
     'flow control',
   ],
   moment: {
-    beat: 'pace',
+    step: 'pace',
     says: 'The slowest stage hardly ever waits, and all the others wait for it.',
   },
   thumbnail: [
@@ -58,7 +58,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'processing every record',
       check: 'slowest-sets-pace',
-      switches: { recordsPerMessage: 4 },
+      parameters: { recordsPerMessage: 4 },
       args: { 'stream-stage': { works: 'each-message' } },
       faults: [],
     },

@@ -3,18 +3,22 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { pipeline } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 const MS = 1_000_000
 const RECORDS = 10
 const alone: ScenarioDocument = {
   ...pipeline,
   metrics: pipeline.metrics.filter(({ kind }) => kind === 'run'),
 }
-const run = (interventions: readonly Intervention[], switches: Switches = {}, document = alone) =>
-  trial(document, { switches: { records: RECORDS, ...switches }, interventions }, 'summaries')
+const run = (
+  interventions: readonly Intervention[],
+  parameters: ParameterValues = {},
+  document = alone,
+) =>
+  trial(document, { parameters: { records: RECORDS, ...parameters }, interventions }, 'summaries')
 
 const told = ({ trace }: Trial, kind: number) =>
   records(trace, kind).map((i) => trace.nameOf(trace.entity(i)))
@@ -60,7 +64,7 @@ describe.each([...STAGES, 'B.to-format', 'C.to-check', 'D.to-print'])('process %
 
 /** Between the machines. */
 const PLACES = [70, 150, 230]
-const cut = (time: number, metre: number): Intervention => ({
+const partition = (time: number, metre: number): Intervention => ({
   time,
   action: 'cut',
   target: 'ether',
@@ -71,7 +75,7 @@ const healed = (time: number): Intervention => ({ time, action: 'heal', target: 
 describe('the cable is cut', () => {
   test.each(PLACES)('at %d m permanently: both sides stop', (metre) => {
     for (const time of SOME) {
-      const t = run([cut(time, metre)])
+      const t = run([partition(time, metre)])
       expect([time, t.summary.endReason, broken(t)]).toEqual([time, 'quiescent', []])
       expect([time, STAGES.filter((name) => !ends(t).includes(name))]).toEqual([time, []])
       const passedBy = (name: string) =>
@@ -83,7 +87,7 @@ describe('the cable is cut', () => {
   test.each(PLACES)('at %d m briefly: nothing is lost', (metre) => {
     for (const time of SOME)
       for (const forMs of [50, 1000, 2500]) {
-        const t = run([cut(time, metre), healed(time + forMs * MS)])
+        const t = run([partition(time, metre), healed(time + forMs * MS)])
         const { endReason, metrics } = t.summary
         const now = [time, forMs, endReason, metrics.recordsLost, ...broken(t)]
         expect(now).toEqual([time, forMs, 'quiescent', 0])
@@ -93,7 +97,7 @@ describe('the cable is cut', () => {
   test('and heals after some timeouts: all stages stop', () => {
     for (const metre of PLACES)
       for (const forMs of [3000, 3200, 4000, 5000, 6500, 8000, 12_000]) {
-        const t = run([cut(200 * MS, metre), healed((200 + forMs) * MS)])
+        const t = run([partition(200 * MS, metre), healed((200 + forMs) * MS)])
         expect([metre, forMs, t.summary.endReason, broken(t)]).toEqual([
           metre,
           forMs,

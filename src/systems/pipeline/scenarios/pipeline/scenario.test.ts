@@ -2,23 +2,23 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
 import { type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { pipeline } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
+type ParameterValues = Readonly<Record<string, ParameterValue>>
 /** Without the companion on one processor that each run would bring along. */
 const alone: ScenarioDocument = {
   ...pipeline,
   metrics: pipeline.metrics.filter(({ kind }) => kind === 'run'),
 }
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}, document = alone) =>
-  trial(document, { switches, ...rest }, 'summaries')
-const metrics = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(alone, { switches, ...rest }, 'nothing').summary.metrics
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}, document = alone) =>
+  trial(document, { parameters, ...rest }, 'summaries')
+const metrics = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(alone, { parameters, ...rest }, 'nothing').summary.metrics
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 const few = { records: 20 }
 
-const withArgs = (matches: RegExp, args: Record<string, SwitchValue>): ScenarioDocument => ({
+const withArgs = (matches: RegExp, args: Record<string, ParameterValue>): ScenarioDocument => ({
   ...alone,
   processes: alone.processes.map((each) =>
     matches.test(each.program) ? { ...each, args: { ...each.args, ...args } } : each,
@@ -33,7 +33,7 @@ test('the output is independent of the configuration', () => {
     { bufferRecords: 0 },
     { recordsPerMessage: 7 },
     { variationPercent: 100 },
-  ].map((switches) => metrics({ ...few, ...switches }).outputState)
+  ].map((parameters) => metrics({ ...few, ...parameters }).outputState)
   expect(new Set([...sums, metrics(few, { seed: 2 }).outputState]).size).toBe(1)
 })
 
@@ -46,8 +46,8 @@ describe('the pace', () => {
     expect(Number(metrics({ formatMs: 15 }).makespanMs)).toBeLessThan(0.65 * Number(makespanMs))
   })
   test('gains from buffering only if times vary', () => {
-    const perSecond = (switches: Switches) =>
-      Number(metrics({ formatMs: 10, ...switches }).throughputPerSecond)
+    const perSecond = (parameters: ParameterValues) =>
+      Number(metrics({ formatMs: 10, ...parameters }).throughputPerSecond)
     const varies = { variationPercent: 100 }
     expect(perSecond({ ...varies, bufferRecords: 16 })).toBeGreaterThan(
       1.1 * perSecond({ ...varies, bufferRecords: 0 }),
@@ -112,13 +112,13 @@ describe('six packets of a stage are lost in a row', () => {
 })
 
 describe('each check catches its mutant', () => {
-  test.each<[string, RegExp, Record<string, SwitchValue>, Switches]>([
+  test.each<[string, RegExp, Record<string, ParameterValue>, ParameterValues]>([
     ['stream-whole', /^pipe$/, { next: 'newest' }, {}],
     ['buffer-bounds', /^pipe$/, { bound: 'ignored' }, {}],
     ['slowest-sets-pace', /^stream-s/, { works: 'each-message' }, { recordsPerMessage: 4 }],
-  ])('%s', (check, program, args, switches) => {
+  ])('%s', (check, program, args, parameters) => {
     const document = withArgs(program, args)
-    expect(broken(run({ ...few, ...switches }, {}, document))).toEqual([check])
-    expect(broken(run({ ...few, ...switches }))).toEqual([])
+    expect(broken(run({ ...few, ...parameters }, {}, document))).toEqual([check])
+    expect(broken(run({ ...few, ...parameters }))).toEqual([])
   })
 })

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention } from '../../../../trace/tuple.ts'
+import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const CHECKS = ['reads-latest', 'serves-only-when-current', 'versions-monotone', 'minority-refuses']
 const METRICS = [
@@ -259,14 +259,14 @@ test('loss, delay, duplication, crashes, new disks and a partition violate no in
     const who = servers[seed % 5] as string
     const other = servers[(seed * 3 + 1) % 5] as string
     const isNew = seed % 3 === 0
-    const cuts = seed % 4 === 0
+    const partitions = seed % 4 === 0
     const interventions = [
       at(when(7), ACTS[seed % 4] as string, '*', 20_000),
       at(when(11), ACTS[(seed + 1) % 4] as string, '*/SEND.*', 400_000),
       at(when(13), ACTS[(seed + 2) % 4] as string, '*/REPLY.*', 50_000),
       ...down(who, when(17), when(17) + 150 + seed, isNew ? 'new' : 'kept'),
       ...(other !== who && seed % 2 ? down(other, when(19), when(19) + 300) : []),
-      ...(cuts
+      ...(partitions
         ? [at(when(23), 'cut', 'cable@225', 225), at(when(23) + 900, 'heal', 'cable@225', 225)]
         : []),
     ].sort((x, y) => x.time - y.time)

@@ -1,5 +1,5 @@
 /** What servers, clients and the writer of a replicated file have in common: its versions, and what they are called. */
-import type { Message, Pid, Step, Thing } from '../../../../kernel/api.ts'
+import type { Message, Pid, Step, TracedObject } from '../../../../kernel/api.ts'
 import { message, Reply } from '../../../../kernel/api.ts'
 
 /** 0 is the file as every server had it at the beginning; what the writer stores is numbered from 1. */
@@ -17,8 +17,8 @@ export const ORIGINAL: Copy = { version: 0, content: '' }
 export type Scheme = 'lazy' | 'available-copies' | 'quorum'
 
 /** A server’s copy, and the file as a client sees it. */
-export const COPY: Thing = { type: 'copy', name: 'copy' }
-export const FILE: Thing = { type: 'copy', name: 'file' }
+export const COPY: TracedObject = { type: 'copy', name: 'copy' }
+export const FILE: TracedObject = { type: 'copy', name: 'file' }
 
 export const inMessage = ({ value, text }: Message): Copy => ({ version: value, content: text })
 

@@ -15,7 +15,7 @@ const CRASH_MS = 240
 const BACK_MS = 740
 /** While S3 is the one server that has both the writer's last version and B for a reader. */
 const EMPTY_MS = 450
-const CUT_METRE = 225
+const PARTITION_METRE = 225
 const fault = (
   timeMs: number,
   action: string,
@@ -139,7 +139,7 @@ export const priceOfConsistency: ScenarioDocument = {
       is('happens', 'comes-back-empty'),
       atLeast('replicas', 3),
     ]),
-    fault(CRASH_MS, 'cut', 'cable', [is('happens', 'partition')], CUT_METRE),
+    fault(CRASH_MS, 'cut', 'cable', [is('happens', 'partition')], PARTITION_METRE),
     fault(CRASH_MS + 2000, 'heal', 'cable', [is('happens', 'partition')]),
   ],
   until: { quiescent: true },

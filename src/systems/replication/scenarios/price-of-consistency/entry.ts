@@ -37,7 +37,7 @@ export const entry: LibraryEntry = {
     'fault tolerance',
   ],
   moment: {
-    beat: 'they-meet',
+    step: 'they-meet',
     says: 'The read quorum overlaps the write quorum at S3, which has the newest version.',
   },
   thumbnail: [
@@ -49,13 +49,13 @@ export const entry: LibraryEntry = {
     {
       fix: 'read write-back',
       check: 'linearizable',
-      switches: { writeBack: 'off' },
+      parameters: { writeBack: 'off' },
       faults: ['215ms:cut:cable=125', '1050ms:heal:cable'],
     },
     {
       fix: 'giving up on a silent replica',
       check: 'replica-operations-finish',
-      switches: { happens: 'one-crashes' },
+      parameters: { happens: 'one-crashes' },
       kernel: { retriesMax: 10_000 },
       faults: [],
       untilMs: 40_000,
@@ -63,21 +63,21 @@ export const entry: LibraryEntry = {
     {
       fix: 'failing without a quorum',
       check: 'minority-refuses',
-      switches: { happens: 'partition' },
+      parameters: { happens: 'partition' },
       args: { 'copy-client': { whenShort: 'goes-on' } },
       faults: [],
     },
     {
       fix: 'ignoring older versions',
       check: 'versions-monotone',
-      switches: { scheme: 'lazy', readPercent: 50, catchUp: 'off' },
+      parameters: { scheme: 'lazy', readPercent: 50, catchUp: 'off' },
       args: { 'copy-server': { accepts: 'any' } },
       faults: ['250ms:crash:S1', '420ms:reboot:S1'],
     },
-    { fix: 'overlapping quorums', switches: { w: 2 }, check: 'reads-latest' },
+    { fix: 'overlapping quorums', parameters: { w: 2 }, check: 'reads-latest' },
     {
       fix: 'catching up',
-      switches: { scheme: 'available-copies', catchUp: 'off', happens: 'comes-back' },
+      parameters: { scheme: 'available-copies', catchUp: 'off', happens: 'comes-back' },
       check: 'serves-only-when-current',
     },
   ],

@@ -18,7 +18,7 @@ const CALM = is('happens', 'nothing')
 const FIVE = is('replicas', 5)
 const R3 = is('r', 3)
 const W3 = is('w', 3)
-const CUT = is('happens', 'partition')
+const PARTITIONED = is('happens', 'partition')
 const ONE = is('happens', 'one-crashes')
 const TWO = is('happens', 'two-crash')
 const BACK = is('happens', 'comes-back')
@@ -52,7 +52,7 @@ export const lesson: Lesson = {
     }),
     step('cut', 'The network is partitioned', {
       at: { kind: 'cableCut' },
-      when: [CUT, FIVE],
+      when: [PARTITIONED, FIVE],
       text: 'A can reach S1, S2 and S3; B only S4 and S5. Neither can tell the **partition** from crashes.',
       highlight: ['partition'],
     }),
@@ -90,7 +90,7 @@ export const lesson: Lesson = {
     }),
     step('refused', 'The minority side is unavailable', {
       at: { kind: 'copyReadRefused', entity: 'B/file' },
-      when: [QUORUM, CUT, FIVE, R3, W3],
+      when: [QUORUM, PARTITIONED, FIVE, R3, W3],
       text: 'B reaches two replicas but needs three. Its read fails instead of returning data that may be stale.',
       highlight: ['read failed'],
     }),

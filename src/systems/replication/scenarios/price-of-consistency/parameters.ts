@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('scheme', 'Replication protocol', {
     description:
       'Quorums read R and write W replicas. Available copies writes all that answer and reads one. Lazy replication writes one and propagates later.',

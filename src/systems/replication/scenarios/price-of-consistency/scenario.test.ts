@@ -4,14 +4,14 @@ import { bindDocument } from '../../../../document/bind.ts'
 import { parseFault } from '../../../../runner/mutants.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { priceOfConsistency } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}) => trial(priceOfConsistency, { switches })
-const metrics = (switches: Switches = {}) => run(switches).summary.metrics
-const broken = (switches: Switches) =>
-  [...new Set(run(switches).summary.violations.map(({ check }) => check))].sort()
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}) => trial(priceOfConsistency, { parameters })
+const metrics = (parameters: ParameterValues = {}) => run(parameters).summary.metrics
+const broken = (parameters: ParameterValues) =>
+  [...new Set(run(parameters).summary.violations.map(({ check }) => check))].sort()
 
 describe('cost', () => {
   test.each([
@@ -114,7 +114,7 @@ test.each([
 
 test('an available copy whose disk refuses a write serves no reads until it stores a later one', () => {
   const { trace, summary } = trial(priceOfConsistency, {
-    switches: { scheme: 'available-copies' },
+    parameters: { scheme: 'available-copies' },
     interventions: ['268ms:wreck:S1/disk', '398ms:replace:S1/disk'].map(parseFault),
   })
   expect(summary.metrics.staleReads).toBe(0)

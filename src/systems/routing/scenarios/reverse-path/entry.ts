@@ -15,7 +15,7 @@ export const entry: LibraryEntry = {
     'spanning tree',
     'DVMRP',
   ],
-  moment: { beat: 'discard', says: 'A copy that arrives off the reverse path is discarded.' },
+  moment: { step: 'discard', says: 'A copy that arrives off the reverse path is discarded.' },
   thumbnail: [
     line('wire', 'M35 56L102 26H168L235 56L168 86H102L35 56M102 26V86M168 26V86'),
     machine(35, 56),
@@ -24,7 +24,12 @@ export const entry: LibraryEntry = {
     dot('grp', 35, 56, 5),
   ],
   mutants: [
-    { fix: 'reverse path check', check: 'once-each', switches: { algorithm: 'flood' }, faults: [] },
+    {
+      fix: 'reverse path check',
+      check: 'once-each',
+      parameters: { algorithm: 'flood' },
+      faults: [],
+    },
     {
       fix: 'routing updates',
       check: 'broadcasts-arrive',

@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message', fromMs: 4200 },
   scale: { broadcasts: 70 },
   otherAnswers: [
-    { prediction: 'count', switches: { topology: 'tree' }, answer: /^7/ },
-    { prediction: 'extended', switches: { algorithm: 'basic' }, answer: /^At least/ },
-    { prediction: 'stale', switches: { updates: 'on' }, answer: /^Nobody/ },
+    { prediction: 'count', parameters: { topology: 'tree' }, answer: /^7/ },
+    { prediction: 'extended', parameters: { algorithm: 'basic' }, answer: /^At least/ },
+    { prediction: 'stale', parameters: { updates: 'on' }, answer: /^Nobody/ },
   ],
 }

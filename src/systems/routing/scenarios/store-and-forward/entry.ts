@@ -20,7 +20,7 @@ export const entry: LibraryEntry = {
     'internetwork',
     'hop count',
   ],
-  moment: { beat: 'forward', says: 'Every line adds a full transmission time.' },
+  moment: { step: 'forward', says: 'Every line adds a full transmission time.' },
   thumbnail: [
     line('wire', 'M35 40H235M35 40L102 86L168 40'),
     ...[35, 102, 168, 235].map((x) => machine(x, 40)),
@@ -31,7 +31,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'hop limit',
       check: 'hop-limit',
-      switches: { routes: 'loop' },
+      parameters: { routes: 'loop' },
       args: { 'pup-gateway': { hopLimit: 99 } },
       faults: [],
     },
@@ -44,7 +44,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'sequence check',
       check: 'in-order-or-broken',
-      switches: { service: 'circuit' },
+      parameters: { service: 'circuit' },
       args: { 'pup-receiver': { ignores: 'gaps' } },
       faults: ['0ns:lose:A.sender/data2/DATA.2'],
     },

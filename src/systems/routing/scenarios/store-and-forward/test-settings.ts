@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message', fromMs: 2200 },
   scale: { messagesPerCall: 100 },
   otherAnswers: [
-    { prediction: 'size', switches: { packetBytes: 532 }, answer: /same time/ },
-    { prediction: 'cut', switches: { service: 'circuit' }, answer: /^Only/ },
-    { prediction: 'reboot', switches: { service: 'datagram' }, answer: /^All/ },
+    { prediction: 'size', parameters: { packetBytes: 532 }, answer: /same time/ },
+    { prediction: 'cut', parameters: { service: 'circuit' }, answer: /^Only/ },
+    { prediction: 'reboot', parameters: { service: 'datagram' }, answer: /^All/ },
   ],
 }

@@ -25,8 +25,8 @@ export const entry: LibraryEntry = {
     'access transparency',
   ],
   moment: {
-    beat: 'garbled',
-    switches: { conversion: 'off' },
+    step: 'garbled',
+    parameters: { conversion: 'off' },
     says: 'Without conversion, 1 arrives as 16,777,216.',
   },
   thumbnail: [
@@ -39,13 +39,13 @@ export const entry: LibraryEntry = {
     {
       fix: 'byte-order conversion',
       check: 'round-trip',
-      switches: { conversion: 'off' },
+      parameters: { conversion: 'off' },
       faults: [],
     },
     {
       fix: 'the exporter id',
       check: 'binding-current',
-      switches: { bindingCheck: 'off' },
+      parameters: { bindingCheck: 'off' },
       faults: ['20ms:reboot:S'],
     },
     {
@@ -57,7 +57,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'waiting while probes are answered',
       check: 'probes-keep-call',
-      switches: { calleeMs: 3000 },
+      parameters: { calleeMs: 3000 },
       kernel: { liveness: 'bare-timeout' },
       faults: [],
     },

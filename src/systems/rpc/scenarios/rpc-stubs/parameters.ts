@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('conversion', 'Byte-order conversion', {
     description: 'Whether the stubs convert integers to and from big-endian.',
     values: { off: 'off', on: 'on' },

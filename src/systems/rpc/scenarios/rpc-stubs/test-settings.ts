@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { calls: 10 },
   otherAnswers: [
-    { prediction: 'alias', switches: { aliased: 'no' }, answer: /^Yes/ },
-    { prediction: 'reboot', switches: { bindingCheck: 'off' }, answer: /executes/ },
+    { prediction: 'alias', parameters: { aliased: 'no' }, answer: /^Yes/ },
+    { prediction: 'reboot', parameters: { bindingCheck: 'off' }, answer: /executes/ },
   ],
 }

@@ -19,7 +19,7 @@ export const entry: LibraryEntry = {
     'locate',
     'transport protocol',
   ],
-  moment: { beat: 'amoeba', says: 'Amoeba spends a third packet to free the server at once.' },
+  moment: { step: 'amoeba', says: 'Amoeba spends a third packet to free the server at once.' },
   thumbnail: [
     LINES,
     ...[36, 104, 192].flatMap((x) => [

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { requests: 20 },
   otherAnswers: [
-    { prediction: 'moved', switches: { dialect: 'v' }, answer: /^It fails/ },
-    { prediction: 'crash', switches: { dialect: 'all' }, answer: /was executed/ },
+    { prediction: 'moved', parameters: { dialect: 'v' }, answer: /^It fails/ },
+    { prediction: 'crash', parameters: { dialect: 'all' }, answer: /was executed/ },
   ],
 }

@@ -22,7 +22,7 @@ export const entry: LibraryEntry = {
     'forgery',
     'security',
   ],
-  moment: { beat: 'refused', says: 'The check no longer matches the changed rights.' },
+  moment: { step: 'refused', says: 'The check no longer matches the changed rights.' },
   thumbnail: [24, 66].flatMap((y) => [
     box('box', 30, y, 72, 22, 3),
     box('box', 106, y, 36, 22, 3),
@@ -30,11 +30,16 @@ export const entry: LibraryEntry = {
     box('ink', 168, y, 72, 22, 3),
   ]),
   mutants: [
-    { fix: 'the check field', check: 'rights-shrink', switches: { checkField: 'off' }, faults: [] },
+    {
+      fix: 'the check field',
+      check: 'rights-shrink',
+      parameters: { checkField: 'off' },
+      faults: [],
+    },
     {
       fix: 'the F-box',
       check: 'port-matches',
-      switches: { fBox: 'off', attack: 'impersonate' },
+      parameters: { fBox: 'off', attack: 'impersonate' },
       faults: [],
     },
     {

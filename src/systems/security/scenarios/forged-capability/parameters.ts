@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('checkField', 'Check field', {
     description: 'Whether the server verifies the check of each capability.',
     values: { off: 'off', on: 'on' },

@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { reads: 55 },
   otherAnswers: [
-    { prediction: 'guess', switches: { checkBits: 48 }, answer: /fails/ },
-    { prediction: 'impostor', switches: { fBox: 'off' }, answer: /^Mallory/ },
-    { prediction: 'copy', switches: { transfer: 'encrypted' }, answer: /refuses/ },
+    { prediction: 'guess', parameters: { checkBits: 48 }, answer: /fails/ },
+    { prediction: 'impostor', parameters: { fBox: 'off' }, answer: /^Mallory/ },
+    { prediction: 'copy', parameters: { transfer: 'encrypted' }, answer: /refuses/ },
   ],
 }

@@ -22,7 +22,7 @@ export const entry: LibraryEntry = {
     'eavesdropping',
     'secure channel',
   ],
-  moment: { beat: 'challenge', says: 'A challenge proves that the first call is fresh.' },
+  moment: { step: 'challenge', says: 'A challenge proves that the first call is fresh.' },
   thumbnail: [
     ...coax(56),
     ...tapped(55, 56, -1),
@@ -35,25 +35,25 @@ export const entry: LibraryEntry = {
     {
       fix: 'the sequence check',
       check: 'only-key-holders',
-      switches: { sequenceCheck: 'off' },
+      parameters: { sequenceCheck: 'off' },
       faults: [],
     },
     {
       fix: 'the challenge',
       check: 'only-key-holders',
-      switches: { challenge: 'off' },
+      parameters: { challenge: 'off' },
       faults: ['200ms:reboot:S'],
     },
     {
       fix: 'encryption of calls',
       check: 'only-key-holders',
-      switches: { encryption: 'off', attack: 'tamper' },
+      parameters: { encryption: 'off', attack: 'tamper' },
       faults: [],
     },
     {
       fix: 'encryption of results',
       check: 'only-key-holders',
-      switches: { encryption: 'off', attack: 'impersonate' },
+      parameters: { encryption: 'off', attack: 'impersonate' },
       faults: [],
     },
     {

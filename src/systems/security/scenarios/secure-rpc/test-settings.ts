@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { calls: 30 },
   otherAnswers: [
-    { prediction: 'packets', switches: { calls: 1 }, answer: /^Four/ },
-    { prediction: 'reboot', switches: { challenge: 'on' }, answer: /rejects/ },
+    { prediction: 'packets', parameters: { calls: 1 }, answer: /^Four/ },
+    { prediction: 'reboot', parameters: { challenge: 'on' }, answer: /rejects/ },
   ],
 }

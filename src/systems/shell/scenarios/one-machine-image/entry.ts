@@ -13,7 +13,7 @@ export const entry: LibraryEntry = {
     'location independence',
     'resource sharing',
   ],
-  moment: { beat: 'hint', says: 'The file has moved, and the same name still finds it.' },
+  moment: { step: 'hint', says: 'The file has moved, and the same name still finds it.' },
   thumbnail: [
     ...around(24, 14, 222, 82),
     box('box', 44, 40, 40, 30, 4),
@@ -25,7 +25,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'location-free names',
       check: 'no-address-in-program',
-      switches: { regime: 'network' },
+      parameters: { regime: 'network' },
       faults: [],
     },
     {

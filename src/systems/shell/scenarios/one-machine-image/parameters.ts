@@ -1,8 +1,8 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 import { TOUR } from '../shared.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('regime', 'Operating system', {
     description: 'Whether the user or the system finds the host of each file and device.',
     values: { distributed: 'distributed: name', network: 'network: host:name' },

@@ -16,7 +16,7 @@ export const entry: LibraryEntry = {
     'telnet',
     'keyboard',
   ],
-  moment: { beat: 'line', says: 'Forty keystrokes, one reply.' },
+  moment: { step: 'line', says: 'Forty keystrokes, one reply.' },
   thumbnail: [
     box('box', 30, 30, 70, 48, 5),
     line('req', 'M42 44l9 8-9 8M58 62h16'),
@@ -29,7 +29,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'the input focus',
       check: 'one-reader',
-      switches: { handover: 'mid-line' },
+      parameters: { handover: 'mid-line' },
       args: { 'terminal-server': { focus: 'off' } },
       faults: [],
     },
@@ -42,7 +42,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'asking for the next line',
       check: 'lines-are-read',
-      switches: { hosts: 1 },
+      parameters: { hosts: 1 },
       args: { 'line-reader': { asks: 'once' } },
       faults: [],
     },

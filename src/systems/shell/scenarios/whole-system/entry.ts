@@ -14,7 +14,7 @@ export const entry: LibraryEntry = {
     'cluster',
     'demo',
   ],
-  moment: { beat: 'make', says: 'One command, four compilers on four machines.' },
+  moment: { step: 'make', says: 'One command, four compilers on four machines.' },
   thumbnail: [
     box('box', 24, 14, 76, 48, 5),
     line('req', 'M36 28l9 8-9 8M52 46h16'),
@@ -26,21 +26,21 @@ export const entry: LibraryEntry = {
     {
       fix: 'majority quorums',
       check: 'reads-see-commits',
-      switches: { tour: 'off' },
+      parameters: { tour: 'off' },
       args: { 'command-shell': { quorum: 1 } },
       faults: ['500ms:crash:F1', '1s:type:W1:echo new > a', '3s:reboot:F1', '3.1s:type:W2:cat a'],
     },
     {
       fix: 'validation at commit',
       check: 'commits-are-serial',
-      switches: { tour: 'off' },
+      parameters: { tour: 'off' },
       args: { 'file-replica': { validation: 'off' } },
       faults: ['1s:type:W1:begin; echo one >> a', '2s:type:W2:echo two >> a', '3s:type:W1:commit'],
     },
     {
       fix: 'reporting errors',
       check: 'commands-end',
-      switches: { tour: 'off' },
+      parameters: { tour: 'off' },
       args: { 'command-shell': { onError: 'retry' } },
       faults: ['1s:type:W1:cat nothing'],
       untilMs: 35_000,

@@ -1,8 +1,8 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { numberParameter } from '../../../../document/shorthand.ts'
 import { TOUR } from '../shared.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   numberParameter('workstations', 'Workstations', [1, 2, 4], {
     description: 'Each has a terminal and a shell.',
   }),

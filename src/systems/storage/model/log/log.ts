@@ -1,6 +1,6 @@
 /** A write-ahead log. Appended records are volatile; a force makes its record and all earlier ones durable. */
 
-import type { Semaphore, Step, Thing } from '../../../../kernel/api.ts'
+import type { Semaphore, Step, TracedObject } from '../../../../kernel/api.ts'
 import {
   CreateSemaphore,
   Delay,
@@ -24,7 +24,7 @@ export const USUAL_PLACE: LogPlace = { firstBlock: 0, blocks: 1024 }
 /** Describes a record for the trace. */
 export type DescribeRecord = (record: LogRecord) => string
 
-export const LOG: Thing = { type: 'log', name: 'log' }
+export const LOG: TracedObject = { type: 'log', name: 'log' }
 
 export class Log {
   /** The records read during recovery. */

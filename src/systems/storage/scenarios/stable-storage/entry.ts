@@ -27,7 +27,7 @@ export const entry: LibraryEntry = {
     'Lampson and Sturgis',
   ],
   moment: {
-    beat: 'cut',
+    step: 'cut',
     says: 'One copy is torn, the other is whole: what was there is not lost.',
   },
   thumbnail: [
@@ -45,14 +45,14 @@ export const entry: LibraryEntry = {
       faults: [],
       untilMs: 8000,
     },
-    { fix: 'checksums', check: 'checksum-heeded', switches: { checksums: 'off' }, faults: [] },
+    { fix: 'checksums', check: 'checksum-heeded', parameters: { checksums: 'off' }, faults: [] },
     {
       fix: 'completing an interrupted write',
       check: 'never-back',
-      switches: { cleanupCompares: 'off', cutAfter: 2.5 },
+      parameters: { cleanupCompares: 'off', cutAfter: 2.5 },
       faults: ['700ms:decay:S/disk1=1', '710ms:reboot:S'],
     },
-    { fix: 'second copy that waits', switches: { copies: 'concurrent' }, check: 'old-or-new' },
-    { fix: 'comparison at recovery', switches: { cleanupCompares: 'off' }, check: 'pair-equal' },
+    { fix: 'second copy that waits', parameters: { copies: 'concurrent' }, check: 'old-or-new' },
+    { fix: 'comparison at recovery', parameters: { cleanupCompares: 'off' }, check: 'pair-equal' },
   ],
 }

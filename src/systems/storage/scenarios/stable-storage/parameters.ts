@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('copies', 'The two copies are written', {
     description: 'The second copy is written when the first is safe; or both are written at once.',
     values: { 'one-after-the-other': 'one after the other', concurrent: 'both at once' },

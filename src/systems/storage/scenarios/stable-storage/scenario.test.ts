@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { cutEverywhere, enumerate } from '../../../../runner/cuts.ts'
-import { defaultTuple } from '../../../../runner/run.ts'
+import { enumerate, tryCrashPoints } from '../../../../runner/crash-points.ts'
+import { defaultInputs } from '../../../../runner/run.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { CleanupRule } from '../../records.ts'
 import { stableStorage } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, interventions: readonly Intervention[] = []) =>
-  trial(stableStorage, { switches, interventions })
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, interventions: readonly Intervention[] = []) =>
+  trial(stableStorage, { parameters, interventions })
 const metrics = (...asked: Parameters<typeof run>) => run(...asked).summary.metrics
 const rules = (...asked: Parameters<typeof run>) => {
   const { trace } = run(...asked)
@@ -46,9 +46,9 @@ describe('the three rules of Cleanup', () => {
 })
 
 describe('every crash point', () => {
-  const states = (switches: Switches) => {
-    const found = enumerate(stableStorage, { ...defaultTuple(stableStorage), switches }, false)
-    const outcomes = cutEverywhere(stableStorage, found)
+  const states = (parameters: ParameterValues) => {
+    const found = enumerate(stableStorage, { ...defaultInputs(stableStorage), parameters }, false)
+    const outcomes = tryCrashPoints(stableStorage, found)
     expect(outcomes.length).toBeGreaterThan(60)
     return {
       states: [...new Set(outcomes.map(({ state }) => state))],
@@ -65,9 +65,9 @@ describe('every crash point', () => {
   })
   test('during Cleanup also leaves the old or the new value', () => {
     const once = [at(325, 'crash', 'S'), at(375, 'reboot', 'S')]
-    const tuple = { ...defaultTuple(stableStorage), interventions: once }
-    const found = enumerate(stableStorage, tuple, true)
-    const second = cutEverywhere(stableStorage, found)
+    const inputs = { ...defaultInputs(stableStorage), interventions: once }
+    const found = enumerate(stableStorage, inputs, true)
+    const second = tryCrashPoints(stableStorage, found)
     expect(found.rows.flatMap(({ instants }) => instants).some(({ time }) => time > 380e6)).toBe(
       true,
     )
@@ -104,7 +104,7 @@ test('decay of one copy at a time is repaired', () => {
   let decays = 0
   for (let seed = 1; seed <= 6; seed++) {
     const { trace, summary } = trial(stableStorage, {
-      switches: { cutAfter: 0, decayPerDay: 0.5 },
+      parameters: { cutAfter: 0, decayPerDay: 0.5 },
       seed,
     })
     decays += records(trace, Kind.blockDecayed).length

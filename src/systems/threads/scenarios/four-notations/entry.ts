@@ -21,7 +21,7 @@ export const entry: LibraryEntry = {
     'synchronization',
   ],
   moment: {
-    beat: 'overtaken',
+    step: 'overtaken',
     says: 'A second consumer takes the item before the signalled one can.',
   },
   thumbnail: [
@@ -38,19 +38,19 @@ export const entry: LibraryEntry = {
     {
       fix: 'WHILE around Wait',
       check: 'buffer-bounds',
-      switches: { waitingTest: 'if' },
+      parameters: { waitingTest: 'if' },
       faults: [],
     },
     {
       fix: 'retest before taking an item',
       check: 'sequential-result',
-      switches: { waitingTest: 'if' },
+      parameters: { waitingTest: 'if' },
       faults: [],
     },
     {
       fix: 'the monitor’s lock',
       check: 'mutual-exclusion',
-      switches: { producers: 2 },
+      parameters: { producers: 2 },
       args: { 'parallel-sum': { lock: 'off' } },
       faults: [],
     },

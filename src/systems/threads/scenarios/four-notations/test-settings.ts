@@ -4,13 +4,13 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { items: 60 },
   otherAnswers: [
-    { prediction: 'if', switches: { consumers: 1 }, answer: /waits/ },
+    { prediction: 'if', parameters: { consumers: 1 }, answer: /waits/ },
     {
       prediction: 'semaphores',
-      switches: { notation: 'modula', waitingTest: 'if' },
+      parameters: { notation: 'modula', waitingTest: 'if' },
       answer: /^Yes/,
     },
-    { prediction: 'rendezvous', switches: { notation: 'modula' }, answer: /^Three/ },
-    { prediction: 'grain', switches: { grain: 64 }, answer: /^Faster/ },
+    { prediction: 'rendezvous', parameters: { notation: 'modula' }, answer: /^Three/ },
+    { prediction: 'grain', parameters: { grain: 64 }, answer: /^Faster/ },
   ],
 }

@@ -19,13 +19,13 @@ export const entry: LibraryEntry = {
     'lightweight process',
     'P and V',
   ],
-  moment: { beat: 'p', says: 'A semaphore keeps a second thread out of the critical section.' },
+  moment: { step: 'p', says: 'A semaphore keeps a second thread out of the critical section.' },
   thumbnail: [0, 1, 2, 3].flatMap((i) => [
     box('dash', 36 + 22 * i, 16 + 22 * i, 110, 14),
     box('ink', 146 + 22 * i, 16 + 22 * i, 20, 14),
   ]),
   mutants: [
-    { fix: 'semaphore', check: 'mutual-exclusion', switches: { semaphores: 'off' }, faults: [] },
-    { fix: 'V after every P', check: 'workers-respond', switches: { forgetAt: 1 }, faults: [] },
+    { fix: 'semaphore', check: 'mutual-exclusion', parameters: { semaphores: 'off' }, faults: [] },
+    { fix: 'V after every P', check: 'workers-respond', parameters: { forgetAt: 1 }, faults: [] },
   ],
 }

@@ -16,7 +16,7 @@ export const entry: LibraryEntry = {
     'goodput',
     'jumbo frames',
   ],
-  moment: { beat: 'idle', says: 'The wire is idle while the host prepares each packet.' },
+  moment: { step: 'idle', says: 'The wire is idle while the host prepares each packet.' },
   thumbnail: ['kern', 'ink', 'req'].flatMap((look, i) =>
     lane(look, 26 + 24 * i, [
       [30 + 35 * i, 34],
@@ -39,7 +39,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'the token holding timer',
       check: 'token-gap',
-      switches: { pairs: 2, fileKB: 300, overlap: 'on', protocolMicros: 50, hardwareMicros: 50 },
+      parameters: { pairs: 2, fileKB: 300, overlap: 'on', protocolMicros: 50, hardwareMicros: 50 },
       network: { tokenHolding: 'unlimited' },
       faults: [],
     },

@@ -3,7 +3,7 @@ import { failingExtremes } from '../../../../testing/extremes.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { howMuchOfTheWire } from './document.ts'
 
-const run = (switches) => trial(howMuchOfTheWire, { switches }, 'nothing').summary.metrics
+const run = (parameters) => trial(howMuchOfTheWire, { parameters }, 'nothing').summary.metrics
 
 test('further pairs use the idle time, up to the bandwidth', () => {
   expect(run({ pairs: 2 }).aggregateMbps).toBeGreaterThan(63)

@@ -4,9 +4,9 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { fileKB: 1000 },
   otherAnswers: [
-    { prediction: 'rate', switches: { overlap: 'on' }, answer: /^Nearly/ },
-    { prediction: 'upgrade', switches: { protocolMicros: 0 }, answer: /^Several/ },
-    { prediction: 'layered', switches: { protocol: 'lean' }, answer: /^Also/ },
-    { prediction: 'loss', switches: { protocol: 'layered' }, answer: /^Only/ },
+    { prediction: 'rate', parameters: { overlap: 'on' }, answer: /^Nearly/ },
+    { prediction: 'upgrade', parameters: { protocolMicros: 0 }, answer: /^Several/ },
+    { prediction: 'layered', parameters: { protocol: 'lean' }, answer: /^Also/ },
+    { prediction: 'loss', parameters: { protocol: 'layered' }, answer: /^Only/ },
   ],
 }

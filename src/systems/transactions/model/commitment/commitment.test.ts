@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention } from '../../../../trace/tuple.ts'
+import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const CHECKS = [
   'one-decision',
@@ -250,7 +250,7 @@ test('message faults, crashes and partitions violate no invariant', {
     const when = (n: number) => 45 + ((seed * n) % 160)
     const who = ['C', 'P1', 'P2', 'P3'][seed % 4] as string
     const other = ['P3', 'C', 'P1', 'P2'][(seed >> 2) % 4] as string
-    const cuts = seed % 5 === 0
+    const partitions = seed % 5 === 0
     const interventions = [
       at(when(7), ACTS[seed % 4] as string, '*', 20_000),
       at(when(11), ACTS[(seed + 1) % 4] as string, '*/SEND.*', 400_000),
@@ -261,7 +261,7 @@ test('message faults, crashes and partitions violate no invariant', {
       ...(seed % 7 > 3
         ? [at(when(19), 'crash', other), at(when(19) + 900 + seed, 'reboot', other)]
         : []),
-      ...(cuts
+      ...(partitions
         ? [at(when(23), 'cut', 'cable@75', 75), at(when(23) + 1500, 'heal', 'cable@75', 75)]
         : []),
     ].sort((x, y) => x.time - y.time)
@@ -340,8 +340,8 @@ describe('mutants', () => {
     expect(broken(commitment({ ...dead, policy: 'cooperative' }))).toEqual([])
   })
   test.each([60, 60.3, 75, 90])('nobody can be told across a cut at %d m', (amount) => {
-    const cut = { time: 200e6, action: 'cut', target: 'cable', amount }
-    const apart = { interventions: [...down(150, 'C', 0), cut], watcher: { rounds: 5 } }
+    const partition = { time: 200e6, action: 'cut', target: 'cable', amount }
+    const apart = { interventions: [...down(150, 'C', 0), partition], watcher: { rounds: 5 } }
     expect(broken(commitment({ ...apart, policy: 'cooperative' }))).toEqual([])
   })
 })

@@ -1,5 +1,5 @@
 /** A participant's exclusive locks, with FIFO queues. */
-import { Emit, type Pid, State, type Step, type Thing } from '../../../../kernel/api.ts'
+import { Emit, type Pid, State, type Step, type TracedObject } from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
 import { branchOf, type Tid } from './transaction.ts'
 
@@ -10,7 +10,7 @@ export interface Waiting {
   readonly text: string
 }
 
-const lockOf = (item: string): Thing => ({ type: 'lock', name: item })
+const lockOf = (item: string): TracedObject => ({ type: 'lock', name: item })
 
 export class Locks {
   private readonly holders = new Map<string, Tid>()

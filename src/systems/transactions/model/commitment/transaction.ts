@@ -1,5 +1,5 @@
 /** Transaction ids, site sets and log records, shared by the coordinator and the participants. */
-import { Emit, State, type Step, type Thing } from '../../../../kernel/api.ts'
+import { Emit, State, type Step, type TracedObject } from '../../../../kernel/api.ts'
 import { BRANCH_STATES, type BranchState, Field } from '../../../../trace/fields.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
@@ -17,7 +17,7 @@ export const withoutSite = (sites: Sites, place: number): Sites => sites & ~(1 <
 export const countSites = (sites: Sites): number =>
   sites === 0 || Number.isNaN(sites) ? 0 : (sites & 1) + countSites(sites >>> 1)
 
-export const branchOf = (tid: Tid): Thing => ({ type: 'branch', name: `T${tid}` })
+export const branchOf = (tid: Tid): TracedObject => ({ type: 'branch', name: `T${tid}` })
 
 const RECORD_WORDS = Object.fromEntries(
   Object.entries(CommitRecord).map(([name, type]) => [type, name]),

@@ -25,7 +25,7 @@ export const entry: LibraryEntry = {
     'commit latency',
   ],
   moment: {
-    beat: 'presumed-abort',
+    step: 'presumed-abort',
     says: 'Each participant forces COMMIT and acknowledges it, only so that the coordinator may forget.',
   },
   thumbnail: [
@@ -38,26 +38,26 @@ export const entry: LibraryEntry = {
     {
       fix: 'the write-ahead rule',
       check: 'log-before-page',
-      switches: { logBeforePage: 'off' },
+      parameters: { logBeforePage: 'off' },
       faults: [],
     },
     {
       fix: 'an undo record for a stolen page',
       check: 'transactions-serializable',
-      switches: { logBeforePage: 'off', transactions: 2 },
+      parameters: { logBeforePage: 'off', transactions: 2 },
       faults: ['750ms:reboot:P1'],
     },
     {
       fix: 'the COLLECTING record',
       check: 'one-decision',
-      switches: { variant: 'presumed-commit' },
+      parameters: { variant: 'presumed-commit' },
       args: { 'variant-coordinator': { collecting: 'off' } },
       faults: ['810ms:reboot:C'],
     },
     {
       fix: 'the termination protocol',
       check: 'transactions-terminate',
-      switches: { variant: 'three-phase' },
+      parameters: { variant: 'three-phase' },
       args: { 'variant-participant': { termination: 'off' } },
       faults: ['925ms:crash:C'],
     },

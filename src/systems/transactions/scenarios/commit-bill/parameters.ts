@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('variant', 'Commit protocol', {
     description:
       'Read-only, delayed and three-phase commit build on presumed abort. Delayed commit includes the read-only optimisation.',

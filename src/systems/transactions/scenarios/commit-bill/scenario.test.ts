@@ -4,8 +4,8 @@ import { Kind } from '../../../../trace/kinds.ts'
 import { commitBill } from './document.ts'
 
 const at = (ms, action, target, amount?) => ({ time: ms * 1e6, action, target, amount })
-function run(switches, ...interventions) {
-  const { trace, summary } = trial(commitBill, { switches, interventions })
+function run(parameters, ...interventions) {
+  const { trace, summary } = trial(commitBill, { parameters, interventions })
   expect(summary.violations).toEqual([])
   return {
     trace,
@@ -22,8 +22,8 @@ const COSTS = {
   'delayed-commit': (n) => [4 * n, n + 1],
   'three-phase': (n) => [6 * n, 3 * n + 2],
 }
-function cost(switches) {
-  const { messagesSent, forcedWrites } = run(switches)
+function cost(parameters) {
+  const { messagesSent, forcedWrites } = run(parameters)
   return [messagesSent, forcedWrites]
 }
 
@@ -57,13 +57,13 @@ test('group commit helps concurrent clients and delays a single one', () => {
 
 test.each(Object.keys(COSTS))('%s recovers from a crash after any log record', (variant) => {
   for (const outcome of ['commit', 'abort']) {
-    const switches = { variant, outcome, participants: 2 }
-    const { trace } = run(switches)
+    const parameters = { variant, outcome, participants: 2 }
+    const { trace } = run(parameters)
     for (const ms of records(trace, Kind.recordOf).map((i) => Math.ceil(trace.time(i) / 1e6)))
       for (const host of ['C', 'P1'])
         expect(
           run(
-            { ...switches, transactions: 2 },
+            { ...parameters, transactions: 2 },
             at(ms, 'crash', host),
             at(ms + 1700, 'reboot', host),
           ).limits,
@@ -72,12 +72,12 @@ test.each(Object.keys(COSTS))('%s recovers from a crash after any log record', (
 })
 
 test('in three-phase commit a partitioned minority blocks, and later follows the majority', () => {
-  const cut = at(925, 'cut', 'cable', 130)
-  expect(run({ variant: 'three-phase' }, cut)).toMatchObject({
+  const partition = at(925, 'cut', 'cable', 130)
+  expect(run({ variant: 'three-phase' }, partition)).toMatchObject({
     participantState: 'in-doubt',
     limits: ['no-quorum'],
   })
-  expect(run({ variant: 'three-phase' }, cut, at(20_000, 'heal', 'cable'))).toMatchObject({
+  expect(run({ variant: 'three-phase' }, partition, at(20_000, 'heal', 'cable'))).toMatchObject({
     participantState: 'aborted',
     limits: [],
   })

@@ -11,18 +11,18 @@ const POINTS = {
   'after-one-decision': 249.5,
 } as const
 /** Between C and all others. */
-const CUT_METRE = 90
+const PARTITION_METRE = 90
 
 function struck(point: keyof typeof POINTS): readonly PlacedFault[] {
   const at = POINTS[point]
   const again = { sum: [at, parameter('rebootMs')] }
   const crash = [is('crashPoint', point), is('fault', 'crash')]
-  const cut = [is('crashPoint', point), is('fault', 'partition')]
+  const partition = [is('crashPoint', point), is('fault', 'partition')]
   return [
     { timeMs: at, action: 'crash', target: 'C', when: crash },
     { timeMs: again, action: 'reboot', target: 'C', when: crash },
-    { timeMs: at, action: 'cut', target: 'cable', amount: CUT_METRE, when: cut },
-    { timeMs: again, action: 'heal', target: 'cable', when: cut },
+    { timeMs: at, action: 'cut', target: 'cable', amount: PARTITION_METRE, when: partition },
+    { timeMs: again, action: 'heal', target: 'cable', when: partition },
   ]
 }
 

@@ -26,7 +26,7 @@ export const entry: LibraryEntry = {
     'distributed transaction',
   ],
   moment: {
-    beat: 'queue',
+    step: 'queue',
     says: 'Every processor is idle, and two clients wait for a lock that only a dead machine can free.',
   },
   thumbnail: [
@@ -48,13 +48,13 @@ export const entry: LibraryEntry = {
     {
       fix: 'blocking after a YES vote',
       check: 'one-decision',
-      switches: { participant: 'impatient', crashPoint: 'after-force' },
+      parameters: { participant: 'impatient', crashPoint: 'after-force' },
       faults: [],
     },
     {
       fix: 'waiting for the decision',
       check: 'no-unilateral-abort',
-      switches: { participant: 'impatient' },
+      parameters: { participant: 'impatient' },
       faults: [],
     },
     {

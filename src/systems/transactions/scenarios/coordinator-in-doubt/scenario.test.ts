@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { DecidedBy } from '../../records.ts'
 import { coordinatorInDoubt } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(coordinatorInDoubt, { switches, ...rest })
-const metrics = (switches: Switches = {}) => run(switches).summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(coordinatorInDoubt, { parameters, ...rest })
+const metrics = (parameters: ParameterValues = {}) => run(parameters).summary.metrics
 const broken = ({ summary }: Trial) =>
   [...new Set(summary.violations.map(({ check }) => check))].sort()
 const POINTS = ['first-vote', 'after-votes', 'after-force', 'after-one-decision'] as const

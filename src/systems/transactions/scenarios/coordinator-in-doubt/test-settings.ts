@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message' },
   otherAnswers: [
-    { prediction: 'unilateral', switches: { participant: 'patient' }, answer: /^Yes/ },
-    { prediction: 'held', switches: { crashPoint: 'after-one-decision' }, answer: /^About/ },
+    { prediction: 'unilateral', parameters: { participant: 'patient' }, answer: /^Yes/ },
+    { prediction: 'held', parameters: { crashPoint: 'after-one-decision' }, answer: /^About/ },
   ],
 }

@@ -23,8 +23,8 @@ export const entry: LibraryEntry = {
     'fault tolerance',
   ],
   moment: {
-    beat: 'power',
-    switches: { atomic: 'off' },
+    step: 'power',
+    parameters: { atomic: 'off' },
     says: 'The debit is on the disk, the credit is not, and recovery cannot tell.',
   },
   thumbnail: [
@@ -43,11 +43,11 @@ export const entry: LibraryEntry = {
     {
       fix: 'replying to an abort',
       check: 'transaction-requests-finish',
-      switches: { ending: 'abort', failAtMs: 0 },
+      parameters: { ending: 'abort', failAtMs: 0 },
       args: { 'number-server': { abortReply: 'off' } },
       faults: [],
       untilMs: 45_000,
     },
-    { fix: 'transaction', switches: { atomic: 'off', failAtMs: 0 }, check: 'atomic-outcome' },
+    { fix: 'transaction', parameters: { atomic: 'off', failAtMs: 0 }, check: 'atomic-outcome' },
   ],
 }

@@ -1,25 +1,26 @@
 // The state counts come from enumerating crash points.
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { columnsOf, cutOf } from '../../../../lab/cuts.ts'
-import { cutEverywhere, enumerate } from '../../../../runner/cuts.ts'
+import { columnsOf, crashPointOf } from '../../../../lab/crash-points.ts'
+import { enumerate, tryCrashPoints } from '../../../../runner/crash-points.ts'
 import { derivedMetrics } from '../../../../runner/derive.ts'
-import { defaultTuple } from '../../../../runner/run.ts'
+import { defaultInputs } from '../../../../runner/run.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { halfDoneWork } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, interventions = []) =>
-  trial(halfDoneWork, { switches, interventions }, 'summaries')
-const metrics = (switches: Switches = {}) => run(switches).summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, interventions = []) =>
+  trial(halfDoneWork, { parameters, interventions }, 'summaries')
+const metrics = (parameters: ParameterValues = {}) => run(parameters).summary.metrics
 
-function everyCut(switches: Switches, document: ScenarioDocument = halfDoneWork) {
-  const found = enumerate(document, { ...defaultTuple(document), switches }, false)
-  return columnsOf(cutEverywhere(document, found))
+function everyCrashPoint(parameters: ParameterValues, document: ScenarioDocument = halfDoneWork) {
+  const found = enumerate(document, { ...defaultInputs(document), parameters }, false)
+  return columnsOf(tryCrashPoints(document, found))
 }
-const states = (switches: Switches) => everyCut(switches).map(({ state }) => state)
+const states = (parameters: ParameterValues) =>
+  everyCrashPoint(parameters).map(({ state }) => state)
 
 const QUICK = { recovery: 'replay', filesOnDisk: 20 }
 const LOOSE = { atomic: 'off', ...QUICK }
@@ -27,7 +28,7 @@ const BACK = { ...LOOSE, writePolicy: 'back' }
 
 describe('a crash at every point', { timeout: 180_000 }, () => {
   test.each([2, 3])('of %d writes in order leaves one state more', (writesPerJob) => {
-    const found = everyCut({ ...LOOSE, writesPerJob })
+    const found = everyCrashPoint({ ...LOOSE, writesPerJob })
     expect(found).toHaveLength(writesPerJob + 1)
     // The client asks for the next write only when the last one is on the disk.
     const names = ['debit', 'credit', 'log', 'receipt']
@@ -50,13 +51,13 @@ describe('a crash at every point', { timeout: 180_000 }, () => {
       'debit-only',
       'log-only',
     ])
-    const { over: _, ...cuts } = halfDoneWork.cuts as NonNullable<ScenarioDocument['cuts']>
-    expect(everyCut(BACK, { ...halfDoneWork, cuts })).toHaveLength(4)
+    const { over: _, ...partitions } = halfDoneWork.cuts as NonNullable<ScenarioDocument['cuts']>
+    expect(everyCrashPoint(BACK, { ...halfDoneWork, cuts: partitions })).toHaveLength(4)
   })
 
   test.each(['through', 'back'])('of a transaction leaves two, writes %s', (writePolicy) => {
     const failure = writePolicy === 'back' ? 'processor' : 'power'
-    const found = everyCut({ ...QUICK, atomic: 'on', writePolicy, failure })
+    const found = everyCrashPoint({ ...QUICK, atomic: 'on', writePolicy, failure })
     expect(found.map(({ state }) => state)).toEqual(['after', 'before'])
     expect(found.flatMap(({ broken }) => [...broken])).toEqual([])
   })
@@ -70,8 +71,8 @@ describe('a crash at every point', { timeout: 180_000 }, () => {
   })
 
   test('is what the metrics count', () => {
-    const tuple = { ...defaultTuple(halfDoneWork), switches: BACK }
-    expect(derivedMetrics(halfDoneWork, tuple)).toEqual({
+    const inputs = { ...defaultInputs(halfDoneWork), parameters: BACK }
+    expect(derivedMetrics(halfDoneWork, inputs)).toEqual({
       statesReachable: 8,
       inconsistentStates: 7,
     })
@@ -86,24 +87,24 @@ describe('a crash at every point', { timeout: 180_000 }, () => {
         return { ...host, disk: rest }
       }),
     }
-    expect(everyCut(LOOSE, torn).length).toBeGreaterThan(4)
+    expect(everyCrashPoint(LOOSE, torn).length).toBeGreaterThan(4)
   })
 })
 
 describe('a second crash', { timeout: 180_000 }, () => {
   test('during recovery gives the same result', () => {
-    const switches = { ...QUICK, failAtMs: 0 }
-    const { trace } = trial(halfDoneWork, { switches })
+    const parameters = { ...QUICK, failAtMs: 0 }
+    const { trace } = trial(halfDoneWork, { parameters })
     const committed = trace.time(records(trace, Kind.intentionsKept)[0] as number)
     const back = committed + 50_000_000
     const interventions = [
       { time: committed + 1_000_000, action: 'crash', target: 'F' },
       { time: back, action: 'reboot', target: 'F' },
     ]
-    const tuple = { ...defaultTuple(halfDoneWork), switches, interventions }
-    const found = enumerate(halfDoneWork, tuple, true)
-    const again = cutEverywhere(halfDoneWork, found).filter(
-      ({ index }) => cutOf(found, index).instant.time >= back,
+    const inputs = { ...defaultInputs(halfDoneWork), parameters, interventions }
+    const found = enumerate(halfDoneWork, inputs, true)
+    const again = tryCrashPoints(halfDoneWork, found).filter(
+      ({ index }) => crashPointOf(found, index).instant.time >= back,
     )
     expect(again.length).toBeGreaterThan(10)
     for (const { state, broken } of again) expect([state, broken]).toEqual(['after', []])

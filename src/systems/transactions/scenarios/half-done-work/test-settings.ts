@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message' },
   otherAnswers: [
-    { prediction: 'states', switches: { failure: 'disk' }, answer: /^Two/ },
-    { prediction: 'cut', switches: { atomic: 'on' }, answer: /finished/ },
+    { prediction: 'states', parameters: { failure: 'disk' }, answer: /^Two/ },
+    { prediction: 'cut', parameters: { atomic: 'on' }, answer: /finished/ },
   ],
 }

@@ -25,7 +25,7 @@ export const entry: LibraryEntry = {
     'stable storage',
   ],
   moment: {
-    beat: 'flag',
+    step: 'flag',
     says: 'No account has changed, yet the transaction is committed.',
   },
   thumbnail: [
@@ -42,16 +42,16 @@ export const entry: LibraryEntry = {
     {
       fix: 'replying to an abort',
       check: 'transaction-requests-finish',
-      switches: { end: 'abort', cutAfter: 0 },
+      parameters: { end: 'abort', cutAfter: 0 },
       args: { 'transaction-server': { abortReply: 'off' } },
       faults: [],
       untilMs: 45_000,
     },
-    { fix: 'list before its flag', switches: { flag: 'before' }, check: 'list-complete-at-flag' },
-    { fix: 'flag before the reply', switches: { reply: 'before' }, check: 'reply-after-flag' },
+    { fix: 'list before its flag', parameters: { flag: 'before' }, check: 'list-complete-at-flag' },
+    { fix: 'flag before the reply', parameters: { reply: 'before' }, check: 'reply-after-flag' },
     {
       fix: 'idempotent entries',
-      switches: { intentions: 'relative', cutAfter: 0 },
+      parameters: { intentions: 'relative', cutAfter: 0 },
       check: 'replay-idempotent',
     },
   ],

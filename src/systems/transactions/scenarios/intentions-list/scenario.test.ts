@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { recordWords } from '../../../../analysis/words.ts'
-import { cutEverywhere, enumerate } from '../../../../runner/cuts.ts'
-import { defaultTuple } from '../../../../runner/run.ts'
+import { enumerate, tryCrashPoints } from '../../../../runner/crash-points.ts'
+import { defaultInputs } from '../../../../runner/run.ts'
 import { records, room, trial } from '../../../../testing/trial.ts'
 import { CHANGE, Field } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { Intervention, SwitchValue } from '../../../../trace/tuple.ts'
+import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { RecoveryFound } from '../../records.ts'
 import { intentionsList } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, interventions: readonly Intervention[] = []) =>
-  trial(intentionsList, { switches, interventions })
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, interventions: readonly Intervention[] = []) =>
+  trial(intentionsList, { parameters, interventions })
 const metrics = (...asked: Parameters<typeof run>) => run(...asked).summary.metrics
 const broken = (...asked: Parameters<typeof run>) => [
   ...new Set(run(...asked).summary.violations.map(({ check }) => check)),
@@ -68,9 +68,9 @@ describe('the flag decides', () => {
 })
 
 describe('every crash point', () => {
-  const states = (switches: Switches) => {
-    const found = enumerate(intentionsList, { ...defaultTuple(intentionsList), switches }, false)
-    const outcomes = cutEverywhere(intentionsList, found)
+  const states = (parameters: ParameterValues) => {
+    const found = enumerate(intentionsList, { ...defaultInputs(intentionsList), parameters }, false)
+    const outcomes = tryCrashPoints(intentionsList, found)
     return {
       states: [...new Set(outcomes.map(({ state }) => state))].sort(),
       broken: [...new Set(outcomes.flatMap(({ broken: checks }) => checks))].sort(),

@@ -5,9 +5,9 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'twice',
-      switches: { intentions: 'relative' },
+      parameters: { intentions: 'relative' },
       answer: /^Something/,
     },
-    { prediction: 'relative', switches: { intentions: 'absolute' }, answer: /^None/ },
+    { prediction: 'relative', parameters: { intentions: 'absolute' }, answer: /^None/ },
   ],
 }

@@ -22,7 +22,7 @@ export const entry: LibraryEntry = {
     'Argus',
     'Camelot',
   ],
-  moment: { beat: 'alternative', says: 'One child has aborted, and its siblings keep their work.' },
+  moment: { step: 'alternative', says: 'One child has aborted, and its siblings keep their work.' },
   thumbnail: [
     line('ink-l', 'M135 26 42 84M135 26 166 84M135 26 228 84'),
     line('dashl', 'M135 26 104 84'),
@@ -34,19 +34,19 @@ export const entry: LibraryEntry = {
     {
       fix: 'provisional child commits',
       check: 'no-child-survives-top-abort',
-      switches: { childCommit: 'at-once', end: 'abort' },
+      parameters: { childCommit: 'at-once', end: 'abort' },
       faults: [],
     },
     {
       fix: 'undoing committed children',
       check: 'transactions-serializable',
-      switches: { childCommit: 'at-once', end: 'abort' },
+      parameters: { childCommit: 'at-once', end: 'abort' },
       faults: [],
     },
     {
       fix: 'locks between siblings',
       check: 'locks-inherited',
-      switches: { depth: 2, children: 'parallel' },
+      parameters: { depth: 2, children: 'parallel' },
       args: { 'booking-server': { siblingLocks: 'off' } },
       faults: [],
     },

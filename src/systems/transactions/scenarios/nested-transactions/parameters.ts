@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('nesting', 'Nesting', {
     description: 'Each booking is a subtransaction, or the whole trip is one flat transaction.',
     values: { on: 'nested', off: 'flat' },

@@ -4,8 +4,8 @@ import { Kind } from '../../../../trace/kinds.ts'
 import { nestedTransactions } from './document.ts'
 
 const at = (ms, action, target, amount?) => ({ time: ms * 1e6, action, target, amount })
-function run(switches, ...interventions) {
-  const { trace, summary } = trial(nestedTransactions, { switches, interventions })
+function run(parameters, ...interventions) {
+  const { trace, summary } = trial(nestedTransactions, { parameters, interventions })
   expect(summary.violations).toEqual([])
   return {
     trace,

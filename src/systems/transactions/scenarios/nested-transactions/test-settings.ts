@@ -3,7 +3,7 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   scale: { trips: 10 },
   otherAnswers: [
-    { prediction: 'flat', switches: { nesting: 'on' }, answer: /stays/ },
-    { prediction: 'top-abort', switches: { childCommit: 'at-once' }, answer: /^Yes/ },
+    { prediction: 'flat', parameters: { nesting: 'on' }, answer: /stays/ },
+    { prediction: 'top-abort', parameters: { childCommit: 'at-once' }, answer: /^Yes/ },
   ],
 }

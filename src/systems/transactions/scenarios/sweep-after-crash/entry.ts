@@ -20,7 +20,7 @@ export const entry: LibraryEntry = {
     'volatile state',
   ],
   moment: {
-    beat: 'sweep',
+    step: 'sweep',
     says: 'One abort releases a window, a lock, a file and an update on three machines.',
   },
   thumbnail: [
@@ -33,13 +33,13 @@ export const entry: LibraryEntry = {
     {
       fix: 'clean-up by transaction',
       check: 'nothing-bears-the-tid',
-      switches: { cleanup: 'off' },
+      parameters: { cleanup: 'off' },
       faults: [],
     },
     {
       fix: 'one-phase commit',
       check: 'commit-roles',
-      switches: { failure: 'none' },
+      parameters: { failure: 'none' },
       args: { 'recovery-manager': { voters: 'all' } },
       faults: [],
     },

@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   choiceParameter('cleanup', 'Clean-up by transaction', {
     description: 'Managers watch for a failed owner and end its transaction.',
     values: { on: 'on', off: 'off' },

@@ -4,8 +4,8 @@ import { Kind } from '../../../../trace/kinds.ts'
 import { sweepAfterCrash } from './document.ts'
 
 const at = (ms, action, target, amount?) => ({ time: ms * 1e6, action, target, amount })
-function run(switches, ...interventions) {
-  const { trace, summary } = trial(sweepAfterCrash, { switches, interventions })
+function run(parameters, ...interventions) {
+  const { trace, summary } = trial(sweepAfterCrash, { parameters, interventions })
   expect(summary.violations).toEqual([])
   return {
     trace,

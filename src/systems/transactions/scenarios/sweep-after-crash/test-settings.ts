@@ -3,7 +3,7 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   scale: { sessions: 10 },
   otherAnswers: [
-    { prediction: 'links', switches: { failure: 'crash', cleanup: 'off' }, answer: /^None/ },
-    { prediction: 'leak', switches: { cleanup: 'on' }, answer: /^All are/ },
+    { prediction: 'links', parameters: { failure: 'crash', cleanup: 'off' }, answer: /^None/ },
+    { prediction: 'leak', parameters: { cleanup: 'on' }, answer: /^All are/ },
   ],
 }

@@ -33,7 +33,7 @@ export const entry: LibraryEntry = {
     'fault tolerance',
   ],
   moment: {
-    beat: 'instant',
+    step: 'instant',
     says: 'One record on one disk, and all machines have committed; only one of them knows.',
   },
   thumbnail: [

@@ -1,7 +1,7 @@
-import type { Switch } from '../../../../document/document.ts'
+import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 
-export const parameters: readonly Switch[] = [
+export const parameters: readonly Parameter[] = [
   numberParameter('participants', 'Participants', [1, 3, 8], {
     description: 'Machines at which the transaction changes something.',
   }),

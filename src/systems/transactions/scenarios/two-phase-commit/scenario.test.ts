@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
-import type { RunTuple, SwitchValue } from '../../../../trace/tuple.ts'
+import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { twoPhaseCommit } from './document.ts'
 
-type Switches = Readonly<Record<string, SwitchValue>>
-const run = (switches: Switches = {}, rest: Partial<RunTuple> = {}) =>
-  trial(twoPhaseCommit, { switches, ...rest })
-const metrics = (switches: Switches = {}) => run(switches).summary.metrics
+type ParameterValues = Readonly<Record<string, ParameterValue>>
+const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
+  trial(twoPhaseCommit, { parameters, ...rest })
+const metrics = (parameters: ParameterValues = {}) => run(parameters).summary.metrics
 const has = ({ trace }: Trial, kind: number, entity: RegExp) => records(trace, kind, entity)
 
 describe('what it costs', () => {
@@ -28,9 +28,9 @@ describe('what it costs', () => {
     },
   )
   test('a slower disk is waited for N + 1 times one by one, and twice as a group', () => {
-    const slower = (switches: Switches) =>
-      Number(metrics({ ...switches, forceMs: 25 }).commitMs) -
-      Number(metrics({ ...switches, forceMs: 15 }).commitMs)
+    const slower = (parameters: ParameterValues) =>
+      Number(metrics({ ...parameters, forceMs: 25 }).commitMs) -
+      Number(metrics({ ...parameters, forceMs: 15 }).commitMs)
     expect(Math.round(slower({}))).toBe(40)
     expect(Math.round(slower({ transport: 'group' }))).toBe(20)
   })

@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message' },
   otherAnswers: [
-    { prediction: 'restart', switches: { noVotes: 1 }, answer: /^Nothing/ },
-    { prediction: 'blocking', switches: { transport: 'group' }, answer: /^They commit/ },
+    { prediction: 'restart', parameters: { noVotes: 1 }, answer: /^Nothing/ },
+    { prediction: 'blocking', parameters: { transport: 'group' }, answer: /^They commit/ },
   ],
 }

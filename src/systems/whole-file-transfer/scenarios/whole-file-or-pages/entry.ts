@@ -17,7 +17,7 @@ export const entry: LibraryEntry = {
     'whole-file caching',
     'distributed file system',
   ],
-  moment: { beat: 'times', says: 'The same read through three services.' },
+  moment: { step: 'times', says: 'The same read through three services.' },
   thumbnail: [
     machine(36, 56, 44, 36),
     drum(232, 56, 40, 56),
@@ -34,7 +34,7 @@ export const entry: LibraryEntry = {
     {
       fix: 'buffering writes until close',
       check: 'atomic-close',
-      switches: { happens: 'client-crashes' },
+      parameters: { happens: 'client-crashes' },
       args: { 'sample-client': { cache: 'off' } },
       faults: [],
     },

@@ -1,4 +1,4 @@
-import type { Beat } from '../../../../document/document.ts'
+import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
@@ -19,7 +19,10 @@ const END = { kind: 'runEnd' }
 const USUAL = { service: 'all', sizes: 'fixed', opens: 1, serverMemoryMB: 8 }
 
 /** A service's step, whether it runs alone or with the others. */
-function firstRead(service: string, step: Pick<Beat, 'title' | 'text' | 'highlight'>): Beat[] {
+function firstRead(
+  service: string,
+  step: Pick<StoryStep, 'title' | 'text' | 'highlight'>,
+): StoryStep[] {
   const at = { kind: 'sampleRead', where: { path: `${service}*` } }
   return [
     { ...step, at, id: service, when: [ALL] },

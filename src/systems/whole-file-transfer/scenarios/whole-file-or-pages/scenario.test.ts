@@ -10,7 +10,7 @@ test.each([
   ['immutable', 128, 0],
 ])('%s moves %i KB to read the start of a 64 KB file twice', (service, kilobytes, diskOps) => {
   const { summary } = trial(wholeFileOrPages, {
-    switches: { service, fileKB: 64, readPercent: 1, serverMemoryMB: 0 },
+    parameters: { service, fileKB: 64, readPercent: 1, serverMemoryMB: 0 },
   })
   expect(summary.metrics).toMatchObject({
     dataBytesMoved: kilobytes * 1024,
@@ -21,7 +21,7 @@ test.each([
 
 test('the largest file survives a reboot, and Bullet refuses it clearly', () => {
   const { trace, summary } = trial(wholeFileOrPages, {
-    switches: { fileKB: 1024, opens: 1 },
+    parameters: { fileKB: 1024, opens: 1 },
     interventions: [{ time: 280e9, action: 'reboot', target: 'A' }],
   })
   expect(summary).toMatchObject({ violations: [], metrics: { recoveredState: 'new-new' } })
@@ -34,7 +34,7 @@ test('two instances give no false violation', () => {
 
 test('a file too large for the only service is an error, not an empty run', () => {
   const run = (fileKB) =>
-    trial(wholeFileOrPages, { switches: { service: 'immutable', fileKB, opens: 1 } })
+    trial(wholeFileOrPages, { parameters: { service: 'immutable', fileKB, opens: 1 } })
   expect(run(465).summary.metrics.recoveredState).toBe('new')
   expect(() => run(466)).toThrow(/up to 465 KB/)
 })

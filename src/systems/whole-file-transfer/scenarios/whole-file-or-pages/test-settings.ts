@@ -3,7 +3,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message', fromMs: 60_000 },
   scale: { fileKB: 120 },
   otherAnswers: [
-    { prediction: 'part', switches: { readPercent: 100 }, answer: /^Fetching/ },
-    { prediction: 'crash', switches: { happens: 'nothing' }, answer: /^The new/ },
+    { prediction: 'part', parameters: { readPercent: 100 }, answer: /^Fetching/ },
+    { prediction: 'crash', parameters: { happens: 'nothing' }, answer: /^The new/ },
   ],
 }

@@ -1,0 +1,37 @@
+/** run(scenario@revision, parameters, seed, interventions) → trace: the arguments, which a link writes down. */
+export type ParameterValue = string | number | boolean
+
+/** `TIME:ACTION:TARGET`. Acts after all events of its time, or after `cut` of them where a cut inside one instant is asked. */
+export interface Intervention {
+  /** ns */
+  readonly time: number
+  /** Events of that instant already past; absent: after all of them. */
+  readonly cut?: number
+  readonly action: string
+  /** Identity of what it acts on; a frame target means the first matching frame on the wire at or after the time; `@F2` at one tap. */
+  readonly target: string
+  /** us for delay, percent for slow, metre for cut; absent where the action has no amount. */
+  readonly amount?: number
+  /** The line, for `type`. */
+  readonly text?: string
+}
+
+/** As a summary names an intervention that found nothing to act on. */
+export function written({ time, action, target }: Intervention): string {
+  return `${time}ns:${action}:${target}`
+}
+
+export interface RunInputs {
+  readonly scenario: string
+  readonly revision: number
+  readonly parameters: Readonly<Record<string, ParameterValue>>
+  readonly seed: number
+  readonly interventions: readonly Intervention[]
+}
+
+export const isTyped = ({ action }: Pick<Intervention, 'action'>): boolean => action === 'type'
+
+/** A scenario that types its own commands stops its script, faults included, at the user's first line. */
+export function scriptEnd(own: readonly Intervention[], users: readonly Intervention[]): number {
+  return Math.min(...(own.some(isTyped) ? users : []).filter(isTyped).map(({ time }) => time))
+}

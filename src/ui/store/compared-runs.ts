@@ -1,0 +1,237 @@
+/** Chooses what is simulated: the scenario, its parameters, faults and the run to compare with. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { actWords } from '../../analysis/act-words.ts'
+import { moment } from '../../analysis/numbers.ts'
+import { BEGIN } from '../../analysis/steps.ts'
+import { bindDocument } from '../../document/bind.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { USUAL_VIEW } from '../../share/state.ts'
+import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
+import { notLoaded } from '../load-failure.ts'
+import type { AppActions, AppState, FindScenario, Opening, RunView, Store } from './app-state.ts'
+import { askedInputs, draftOf, predictionOf } from './asking.ts'
+import { openLecture } from './lecture.ts'
+import { rememberPresenting } from './memory.ts'
+import { NOTHING_SELECTED } from './on-screen.ts'
+import type { Runs } from './runs.ts'
+
+type ComparedRuns = Pick<
+  AppActions,
+  | 'open'
+  | 'openRun'
+  | 'gallery'
+  | 'openLab'
+  | 'openEditor'
+  | 'openLecture'
+  | 'change'
+  | 'turn'
+  | 'intervene'
+  | 'takeOut'
+  | 'cancelRun'
+  | 'compare'
+  | 'showAsked'
+>
+
+/** Clears what was derived from the previous run; answers are kept. */
+const NEW_RUN: Partial<AppState> = {
+  refused: null,
+  replay: null,
+  approach: null,
+  finished: false,
+  waiting: [],
+  asking: null,
+  companions: {},
+  chain: [],
+  link: null,
+  hover: null,
+}
+
+/** Nothing of the scenario before stays. */
+const NEW_SCENARIO: Partial<AppState> = {
+  ...NEW_RUN,
+  screen: 'scenario',
+  run: null,
+  other: null,
+  awaited: null,
+  apart: null,
+  storySteps: [],
+  placed: false,
+  bound: null,
+  played: false,
+  playing: false,
+  veilFrom: null,
+  answers: {},
+  notice: null,
+  dialog: null,
+  sheet: false,
+  pane: 'story',
+  spoken: '',
+  spokenOf: null,
+}
+
+export function comparedRuns(store: StoreApi<Store>, runs: Runs, find: FindScenario): ComparedRuns {
+  const get = store.getState
+  return {
+    open: (id) => open(store, find, id),
+    openRun: (opening) => openRun(store, runs, opening),
+    gallery: () => leave(store, { screen: 'gallery' }),
+    openLab: (labQuery = '') => leave(store, { screen: 'lab', labQuery }),
+    openEditor: () => leave(store, { screen: 'editor' }),
+    openLecture: (lecture) => openLecture(store, find, lecture),
+    change: (changes) => {
+      const { inputs, run } = get()
+      if (!inputs) return
+      store.setState({ apart: run })
+      rerun(store, runs, { ...inputs, ...changes })
+    },
+    turn: (key, value) =>
+      get().change({ parameters: { ...get().inputs?.parameters, [key]: value } }),
+    intervene: (what) => {
+      const { inputs, run } = get()
+      if (!inputs) return
+      store.setState({ apart: run, dialog: null })
+      const interventions = inOrder([...inputs.interventions, what])
+      if (run) tellAct(store, run, what)
+      rerun(store, runs, { ...inputs, interventions }, { beside: run })
+      // A fault acts last in its instant.
+      store.setState({ cursor: { time: what.time, ordinal: -1 }, bound: what })
+    },
+    takeOut: (index) =>
+      get().change({ interventions: get().inputs?.interventions.toSpliced(index, 1) ?? [] }),
+    cancelRun: () => runs.cancel(),
+    compare: (on) => compare(store, runs, on),
+    showAsked: (id) => {
+      const { inputs, document } = get()
+      const question = predictionOf(get(), id)
+      if (!inputs || !document || !question) return
+      store.setState(TELLS_DIFFERENCES)
+      runs.startOther(askedInputs(inputs, question), document)
+    },
+  }
+}
+
+function leave(store: StoreApi<Store>, to: Pick<AppState, 'screen'> & Partial<AppState>): void {
+  // Else the next scenario would be presented when it is loaded anew.
+  rememberPresenting(false)
+  store.setState({
+    ...to,
+    view: 'lesson',
+    waiting: [],
+    approach: null,
+    playing: false,
+    presenting: false,
+    dialog: null,
+    notice: null,
+  })
+}
+
+function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
+  const { say, openRun } = store.getState()
+  const found = find(id)
+  if (!found) {
+    store.setState({ screen: 'gallery' })
+    return say({ sentence: `There is no scenario “${id}”. Choose one below.` })
+  }
+  const start = (document: ScenarioDocument): void =>
+    openRun({ document, authored: false, inputs: defaultInputs(document) })
+  if (!(found instanceof Promise)) return start(found)
+  const { screen, document: before } = store.getState()
+  // The user may have navigated away meanwhile.
+  const isWaiting = (): boolean => {
+    const now = store.getState()
+    return now.screen === screen && now.document === before
+  }
+  found.then(
+    (document) => isWaiting() && start(document),
+    () => isWaiting() && say(notLoaded(id)),
+  )
+}
+
+function openRun(store: StoreApi<Store>, runs: Runs, opening: Opening): void {
+  const { document, authored, inputs } = opening
+  store.setState({
+    ...NEW_SCENARIO,
+    document,
+    authored,
+    annotation: opening.annotation ?? null,
+    base: opening.base ?? null,
+    challenge: opening.challenge ?? null,
+    lecture: opening.lecture ?? null,
+    inputs,
+    cursor: opening.cursor ?? BEGIN,
+    // A draft opens with the step at its instant selected.
+    pinned: Math.max(
+      0,
+      draftOf(opening)?.steps.findIndex(({ time }) => time === opening.cursor?.time) ??
+        opening.pinned ??
+        0,
+    ),
+    played: (opening.cursor?.time ?? 0) > 0,
+    landing: (opening.cursor?.time ?? 0) > 0,
+    selection: opening.selection ?? null,
+    layer: opening.layer ?? USUAL_VIEW.layer,
+    pacing: opening.pacing ?? 'broken',
+    view: opening.view ?? store.getState().view,
+    wire: opening.wire ?? document.view?.wire ?? false,
+  })
+  rerun(store, runs, inputs, { fresh: true })
+  if (!opening.compare) return
+  runs.startOther({ ...inputs, ...opening.compare }, document)
+  // `rerun` cleared a selection in the second run.
+  store.setState({ selection: opening.selection ?? null })
+}
+
+/** Requests a run, unless the parameters violate a constraint. */
+function rerun(
+  store: StoreApi<Store>,
+  runs: Runs,
+  inputs: RunInputs,
+  how: Parameters<Runs['start']>[2] = {},
+): void {
+  const { document } = store.getState()
+  if (!document) return
+  const bind = bindDocument(document, inputs.parameters)
+  store.setState({ ...NEW_RUN, ...ofOne(store.getState()), inputs, playing: false })
+  if (bind.ok) runs.start(inputs, document, how)
+  else store.setState({ refused: bind.sentence })
+}
+
+function tellAct(store: StoreApi<Store>, run: RunView, what: Intervention): void {
+  const act = `At ${moment(what.time)} ${actWords(run.trace, what).replaceAll('**', '')}.`
+  store.setState({ spoken: `${act} This is another run.`, spokenOf: null })
+}
+
+export function inOrder(list: readonly Intervention[]): readonly Intervention[] {
+  return [...list].sort((one, two) => one.time - two.time)
+}
+
+/** Ends a comparison, moving the selection to the first run. */
+function ofOne({ selection, chain }: AppState): Pick<AppState, 'other' | 'selection' | 'chain'> {
+  const isInSecond = selection?.comparedRun === 2
+  return isInSecond
+    ? { other: null, selection: { entity: selection.entity }, chain: [] }
+    : { other: null, selection, chain }
+}
+
+const TELLS_DIFFERENCES: Partial<AppState> = {
+  ...NOTHING_SELECTED,
+  sheet: true,
+}
+
+function compare(store: StoreApi<Store>, runs: Runs, on: boolean): void {
+  const { apart, other, inputs, document, say } = store.getState()
+  if (!on) return store.setState(ofOne(store.getState()))
+  if (other) return
+  const { replay } = store.getState()
+  if (replay && replay.home.inputs !== inputs) return store.setState({ other: replay.home.run })
+  if (apart) return store.setState({ other: apart, ...TELLS_DIFFERENCES })
+  if (!inputs || !document) return
+  const changed = inputs.interventions.length > 0 || Object.keys(inputs.parameters).length > 0
+  if (!changed)
+    return say({ sentence: 'There is only one run. Inject a fault or change a parameter first.' })
+  store.setState(TELLS_DIFFERENCES)
+  const parameters = inputs.interventions.length > 0 ? inputs.parameters : {}
+  runs.startOther({ ...inputs, parameters, interventions: [] }, document)
+}

@@ -1,0 +1,157 @@
+/** What a student may turn, one line each, in a drawer under the story's title. */
+import { type ReactElement, useEffect, useState } from 'react'
+import { unitFor } from '../../analysis/numbers.ts'
+import type { ChoiceParameter, NumberParameter, Parameter } from '../../document/document.ts'
+import type { ParameterValue } from '../../trace/run-inputs.ts'
+import { Button } from '../button.tsx'
+import { useApp, useAppStore } from '../store/context.ts'
+
+/** More lines than this would push the figures below out of sight. */
+const OPEN_AT_MOST = 7
+
+export function ParameterValues({
+  expanded = false,
+}: {
+  readonly expanded?: boolean
+}): ReactElement | null {
+  const store = useAppStore()
+  const document = useApp((s) => s.document)
+  const played = useApp((s) => s.played)
+  const refused = useApp((s) => s.refused)
+  const turned = useApp((s) => s.inputs?.parameters)
+  const [open, setOpen] = useState(
+    expanded || (!played && (document?.switches.length ?? 0) <= OPEN_AT_MOST),
+  )
+  // Closed in the same drawing in which the story begins: a moment later it would close under a click.
+  const [hadPlayed, setHadPlayed] = useState(played)
+  if (played !== hadPlayed) {
+    setHadPlayed(played)
+    if (played && !expanded) setOpen(false)
+  }
+  if (!document || document.switches.length === 0) return null
+  const changed = document.switches.filter(
+    ({ key, default: usual }) => turned?.[key] !== undefined && turned[key] !== usual,
+  )
+  const reset = (): void => {
+    for (const { key, default: usual } of changed) store.getState().turn(key, usual)
+  }
+  return (
+    <details
+      className="drawer switches"
+      open={open}
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
+      <summary>
+        {expanded ? 'Values' : 'Parameters'}
+        <small>{changed.length === 0 ? 'defaults' : `${changed.length} changed`}</small>
+      </summary>
+      {document.switches.map((each) => (
+        <ParameterLine
+          key={each.key}
+          its={each}
+          value={turned?.[each.key] ?? each.default}
+          pair={each.key === document.pair}
+        />
+      ))}
+      {changed.length > 0 ? (
+        <Button look="line" onClick={reset}>
+          Reset to defaults
+        </Button>
+      ) : null}
+      {refused === null ? null : <p className="refused">{refused}</p>}
+    </details>
+  )
+}
+
+interface LineProps<T extends Parameter> {
+  readonly its: T
+  readonly value: ParameterValue
+  readonly pair: boolean
+}
+
+function ParameterLine({ its, value, pair }: LineProps<Parameter>): ReactElement {
+  return its.kind === 'choice' ? (
+    <ChoiceLine its={its} value={value} pair={pair} />
+  ) : (
+    <NumberLine its={its} value={value} pair={pair} />
+  )
+}
+
+const SEGMENTS_MAX = 26
+
+function ChoiceLine({ its, value, pair }: LineProps<ChoiceParameter>): ReactElement {
+  const store = useAppStore()
+  const { key, label, says, values, fix } = its
+  const short = values.reduce((sum, each) => sum + each.label.length, 0) <= SEGMENTS_MAX
+  if (!short)
+    return (
+      <label className="switch" title={says}>
+        <span className="switch-name">{label}</span>
+        <select
+          value={String(value)}
+          onChange={(event) => store.getState().turn(key, event.target.value)}
+        >
+          {values.map((each) => (
+            <option key={each.value} value={each.value}>
+              {each.label}
+              {pair && each.value === fix ? ' (the fix)' : ''}
+            </option>
+          ))}
+        </select>
+      </label>
+    )
+  return (
+    <fieldset className="switch" title={says}>
+      <legend className="switch-name">{label}</legend>
+      <span className="seg">
+        {values.map((each) => (
+          <label key={each.value} className={String(value) === each.value ? 'on' : ''}>
+            <input
+              type="radio"
+              className="aside"
+              name={`switch-${key}`}
+              checked={String(value) === each.value}
+              onChange={() => store.getState().turn(key, each.value)}
+            />
+            {each.label}
+            {pair && each.value === fix ? <em>fix</em> : null}
+          </label>
+        ))}
+      </span>
+    </fieldset>
+  )
+}
+
+const TURN_MS = 120
+
+/** The value updates at once; the rerun is debounced. */
+function NumberLine({ its, value }: LineProps<NumberParameter>): ReactElement {
+  const store = useAppStore()
+  const { key, label, says, min, max, step, unit } = its
+  const [shown, setShown] = useState(Number(value))
+  useEffect(() => setShown(Number(value)), [value])
+  useEffect(() => {
+    if (shown === Number(value)) return undefined
+    const timer = setTimeout(() => store.getState().turn(key, shown), TURN_MS)
+    return () => clearTimeout(timer)
+  }, [shown, value, key, store])
+  return (
+    <label className="switch" title={says}>
+      <span className="switch-name">{label}</span>
+      <input
+        type="range"
+        className="slider"
+        min={min}
+        max={max}
+        step={step}
+        value={shown}
+        aria-valuetext={`${shown} ${unitFor(shown, unit)}`}
+        onChange={(event) => setShown(Number(event.target.value))}
+      />
+      <output className="num">
+        {shown}
+        {unit === '' ? '' : ` ${unitFor(shown, unit)}`}
+      </output>
+    </label>
+  )
+}
