@@ -3,17 +3,18 @@ import { count } from '../../../analysis/numbers.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 
 export const descriptions = {
-  linkCreated: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} creates a ${trace.string(b)} endpoint.`,
-  linkState: ({ trace, entity, b }) =>
-    `The endpoint of ${processName(trace, entity)} is **${trace.string(b)}**.`,
-  linkBuffers: ({ trace, entity, a }) =>
-    `${processName(trace, entity)} holds ${count(a, 'packet buffer')}.`,
+  linkCreated: ({ trace, entity, service }) =>
+    `${processName(trace, entity)} creates a ${service} endpoint.`,
+  linkState: ({ trace, entity, state }) =>
+    `The endpoint of ${processName(trace, entity)} is **${state}**.`,
+  linkBuffers: ({ trace, entity, buffers }) =>
+    `${processName(trace, entity)} holds ${count(buffers, 'packet buffer')}.`,
   linkTimeout: ({ trace, entity }) =>
     `${processName(trace, entity)} **times out** waiting for its peer.`,
-  packetFilled: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} puts ${count(b, 'byte')} into packet ${a}.`,
-  linkWritten: ({ trace, entity, a }) =>
-    `${processName(trace, entity)} writes ${count(a, 'byte')}.`,
-  linkRead: ({ trace, entity, a }) => `${processName(trace, entity)} reads ${count(a, 'byte')}.`,
+  packetFilled: ({ trace, entity, sequence, bytes }) =>
+    `${processName(trace, entity)} puts ${count(bytes, 'byte')} into packet ${sequence}.`,
+  linkWritten: ({ trace, entity, bytes }) =>
+    `${processName(trace, entity)} writes ${count(bytes, 'byte')}.`,
+  linkRead: ({ trace, entity, bytes }) =>
+    `${processName(trace, entity)} reads ${count(bytes, 'byte')}.`,
 } satisfies Descriptions

@@ -14,17 +14,16 @@ type Row = Bars['rows'][number] & { readonly index: number }
 
 /** Cuts the stream of writes into the given packets or reads. */
 function rowsOf(
-  writes: readonly LessonRecord[],
-  pieces: readonly LessonRecord[],
+  writes: readonly LessonRecord<'linkWritten' | 'packetFilled' | 'linkRead'>[],
+  pieces: readonly LessonRecord<'linkWritten' | 'packetFilled' | 'linkRead'>[],
   name: string,
-  size: 'a' | 'b',
 ): Row[] {
   let write = 0
   let used = 0
   return pieces.slice(0, ROWS_MAX).map((piece, i) => {
     const parts: Row['parts'][number][] = []
-    for (let rest = piece[size]; rest > 0 && write < writes.length; ) {
-      const length = writes[write]?.a ?? 0
+    for (let rest = piece.bytes; rest > 0 && write < writes.length; ) {
+      const length = writes[write]?.bytes ?? 0
       const value = Math.min(rest, length - used)
       parts.push({ value, label: `w${write + 1}`, tone: TONES[write % TONES.length] ?? 'plain' })
       rest -= value
@@ -41,7 +40,7 @@ function addFigures(lesson: Lesson): void {
   const writes = lesson.records('linkWritten').filter(({ entity }) => entity === writer)
   const add = (name: string, title: string, rows: readonly Row[]): void =>
     lesson.figure(name, (now) => ({ type: 'bars', title, unit: 'B', rows: now.past(rows) }))
-  add('writes', 'The writes, in bytes', rowsOf(writes, writes, 'write ', 'a'))
+  add('writes', 'The writes, in bytes', rowsOf(writes, writes, 'write '))
   add(
     'packets',
     'The writes (w1, w2, …) in each packet',
@@ -49,7 +48,6 @@ function addFigures(lesson: Lesson): void {
       writes,
       lesson.records('packetFilled').filter(({ entity }) => entity === writer),
       'DATA #',
-      'b',
     ),
   )
   add(
@@ -59,7 +57,6 @@ function addFigures(lesson: Lesson): void {
       writes,
       lesson.records('linkRead').filter(({ entity }) => entity === reader),
       'read ',
-      'a',
     ),
   )
 }
@@ -75,21 +72,21 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'DATA') return { label: `DATA #${field('sequence')}`, tone, train: 'DATA' }
     return type === 'ACK' ? { label: type, tone, dashed: false } : { label: type, tone }
   })
-  const isCircuit = lesson.records('linkCreated')[0]?.text === 'circuit'
+  const isCircuit = lesson.records('linkCreated')[0]?.service === 'circuit'
   for (const record of lesson.records('linkState')) {
     const text = isCircuit
-      ? `circuit ${record.text}`
-      : ({ open: 'active', closed: 'idle' }[record.text] ?? 'failed')
-    lesson.status(record, record.host, text, STATE_TONES[record.text])
+      ? `circuit ${record.state}`
+      : ({ open: 'active', closed: 'idle' }[record.state] ?? 'failed')
+    lesson.status(record, record.host, text, STATE_TONES[record.state])
   }
   for (const record of lesson.records('linkBuffers'))
-    lesson.row(record, record.host, 'Buffers', [`${record.a}`])
+    lesson.row(record, record.host, 'Buffers', [`${record.buffers}`])
   for (const record of lesson.records('linkTimeout'))
     lesson.event(record, `${record.host} times out.`)
   const totals = new Map<string, number>()
   for (const record of lesson.records('linkWritten', 'linkRead')) {
     const key = `${record.entity} ${record.type}`
-    totals.set(key, (totals.get(key) ?? 0) + record.a)
+    totals.set(key, (totals.get(key) ?? 0) + record.bytes)
     lesson.row(record, record.host, record.type === 'linkRead' ? 'Read' : 'Written', [
       `${totals.get(key)} B`,
     ])

@@ -1,6 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { streamByte, streamHash } from '../records.ts'
 
@@ -20,23 +19,24 @@ function trackEnds(context: FoldContext): (process: EntityId) => End {
   const byId = new Map<number, End>()
   const current = new Map<EntityId, End>()
   const endOf = (process: EntityId): End => current.get(process) as End
-  context.observe([Kind.linkCreated], ({ entity, a, b }) => {
+  context.on('linkCreated', ({ entity, endpoint, service }) => {
     const end = {
-      isMessage: context.stringOf(b) === 'message',
+      isMessage: service === 'message',
       boundaries: [],
       peer: undefined,
       read: 0,
       reads: 0,
     }
-    byId.set(a, end)
+    byId.set(endpoint, end)
     current.set(entity, end)
   })
-  context.observe([Kind.linkState, Kind.linkWritten, Kind.linkRead], ({ kind, entity, a }) => {
-    const end = endOf(entity)
-    if (kind === Kind.linkState) end.peer = byId.get(a)
-    else if (kind === Kind.linkWritten) end.boundaries.push((end.boundaries.at(-1) ?? 0) + a)
+  context.on(['linkState', 'linkWritten', 'linkRead'], (record) => {
+    const end = endOf(record.entity)
+    if (record.type === 'linkState') end.peer = byId.get(record.peer)
+    else if (record.type === 'linkWritten')
+      end.boundaries.push((end.boundaries.at(-1) ?? 0) + record.bytes)
     else {
-      end.read += a
+      end.read += record.bytes
       end.reads++
       if (end.peer) end.peer.reader ??= end
     }
@@ -50,13 +50,13 @@ const streamPrefix: Checker = {
   says: 'The bytes read are a prefix of the bytes written, and all of them when a circuit closes normally.',
   start(context, verdict) {
     const endOf = trackEnds(context)
-    context.observe([Kind.linkRead], ({ entity, a, b, index }) => {
+    context.on('linkRead', ({ entity, bytes, digest, index }) => {
       verdict.exercised()
       const end = endOf(entity)
       const { read, peer } = end
-      const expected = Uint8Array.from({ length: a }, (_, i) => streamByte(read - a + i))
-      const what = `${context.nameOf(entity)} read bytes ${read - a + 1} to ${read}`
-      if (read > (peer?.boundaries.at(-1) ?? 0) || streamHash(expected) !== b)
+      const expected = Uint8Array.from({ length: bytes }, (_, i) => streamByte(read - bytes + i))
+      const what = `${context.nameOf(entity)} read bytes ${read - bytes + 1} to ${read}`
+      if (read > (peer?.boundaries.at(-1) ?? 0) || streamHash(expected) !== digest)
         verdict.broken(`${what}, which differ from those written.`, index)
       else if (peer?.reader === end) return
       else if (end.isMessage)
@@ -67,10 +67,10 @@ const streamPrefix: Checker = {
         })
       else verdict.broken(`${what} on a second circuit.`, index)
     })
-    context.observe([Kind.linkState], ({ entity, b, index }) => {
+    context.on('linkState', ({ entity, state, index }) => {
       const { isMessage, read, peer } = endOf(entity)
       const written = peer?.boundaries.at(-1) ?? 0
-      if (!isMessage && context.stringOf(b) === 'closed' && read < written)
+      if (!isMessage && state === 'closed' && read < written)
         verdict.broken(`${context.nameOf(entity)} closed after ${read} of ${written} bytes.`, index)
     })
     return {}
@@ -83,17 +83,20 @@ const messageWhole: Checker = {
   says: 'No packet carries parts of two messages, and each read returns exactly one.',
   start(context, verdict) {
     const endOf = trackEnds(context)
-    const filled = new Map<End, { readonly bytes: number; readonly messages: number }>()
-    context.observe([Kind.packetFilled], ({ entity, a, b, index }) => {
+    const filled = new Map<End, { readonly offset: number; readonly messages: number }>()
+    context.on('packetFilled', ({ entity, sequence, bytes, index }) => {
       const end = endOf(entity)
       if (!end.isMessage) return
-      const { bytes = 0, messages = 0 } = filled.get(end) ?? {}
+      const { offset = 0, messages = 0 } = filled.get(end) ?? {}
       const boundary = end.boundaries[messages] ?? 0
-      if (bytes + b > boundary)
-        verdict.broken(`Packet ${a} of ${context.nameOf(entity)} spans two messages.`, index)
-      filled.set(end, { bytes: bytes + b, messages: messages + Number(bytes + b >= boundary) })
+      if (offset + bytes > boundary)
+        verdict.broken(`Packet ${sequence} of ${context.nameOf(entity)} spans two messages.`, index)
+      filled.set(end, {
+        offset: offset + bytes,
+        messages: messages + Number(offset + bytes >= boundary),
+      })
     })
-    context.observe([Kind.linkRead], ({ entity, index }) => {
+    context.on('linkRead', ({ entity, index }) => {
       const { isMessage, read, reads, peer } = endOf(entity)
       if (!isMessage) return
       verdict.exercised()
@@ -114,16 +117,13 @@ const linksEnd = livenessCheck({
   deadlineMs: 10_000,
   track(context, operations) {
     const held = new Map<EntityId, number>()
-    context.observe([Kind.linkCreated], (at) =>
-      operations.begin([at.entity], at, { what: 'the connection' }),
-    )
-    context.observe([Kind.linkBuffers], (at) => {
-      held.set(at.entity, at.a)
+    context.on('linkCreated', (at) => operations.begin([at.entity], at, { what: 'the connection' }))
+    context.on('linkBuffers', (at) => {
+      held.set(at.entity, at.buffers)
       operations.progress([at.entity], at)
     })
-    context.observe([Kind.linkState], ({ entity, b }) => {
-      if (['closed', 'broken'].includes(context.stringOf(b)) && !held.get(entity))
-        operations.finish([entity])
+    context.on('linkState', ({ entity, state }) => {
+      if (['closed', 'broken'].includes(state) && !held.get(entity)) operations.finish([entity])
     })
   },
 })

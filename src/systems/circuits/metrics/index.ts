@@ -1,5 +1,4 @@
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { tally } from '../../rpc/metrics/tally.ts'
 
@@ -10,11 +9,11 @@ const framesPerRequest: Metric = {
     const writers = new Set<EntityId>()
     let frames = 0
     let writes = 0
-    context.observe([Kind.processCreated], ({ entity, b }) => {
-      if (context.stringOf(b) === 'link-writer') writers.add(entity)
+    context.on('processCreated', ({ entity, program }) => {
+      if (program === 'link-writer') writers.add(entity)
     })
-    context.observe([Kind.packetOut], () => frames++)
-    context.observe([Kind.linkWritten], ({ entity }) => {
+    context.on('packetOut', () => frames++)
+    context.on('linkWritten', ({ entity }) => {
       if (writers.has(entity)) writes++
     })
     return () => (writes === 0 ? null : frames / writes)
@@ -26,8 +25,8 @@ const buffersHeld: Metric = {
   name: 'buffersHeld',
   start(context) {
     const held = new Map<EntityId, number>()
-    context.observe([Kind.linkBuffers], ({ entity, a }) => held.set(entity, a))
-    context.observe([Kind.processDestroyed], ({ entity }) => held.delete(entity))
+    context.on('linkBuffers', ({ entity, buffers }) => held.set(entity, buffers))
+    context.on('processDestroyed', ({ entity }) => held.delete(entity))
     return () => [...held.values()].reduce((sum, count) => sum + count, 0)
   },
 }
@@ -38,12 +37,12 @@ const straddles: Metric = {
   start(context) {
     const unsent = new Map<EntityId, number[]>()
     let count = 0
-    context.observe([Kind.linkCreated], ({ entity }) => unsent.set(entity, []))
-    context.observe([Kind.linkWritten], ({ entity, a }) => unsent.get(entity)?.push(a))
-    context.observe([Kind.packetFilled], ({ entity, b }) => {
+    context.on('linkCreated', ({ entity }) => unsent.set(entity, []))
+    context.on('linkWritten', ({ entity, bytes }) => unsent.get(entity)?.push(bytes))
+    context.on('packetFilled', ({ entity, bytes }) => {
       const writes = unsent.get(entity) ?? []
-      if (b > (writes[0] ?? b)) count++
-      let rest = b
+      if (bytes > (writes[0] ?? bytes)) count++
+      let rest = bytes
       while (rest > 0) rest -= writes.shift() ?? rest
       if (rest < 0) writes.unshift(-rest)
     })
@@ -52,15 +51,15 @@ const straddles: Metric = {
 }
 
 /** From opening the first link to the first or last record of a kind. */
-function elapsed(name: string, kind: number, which: 'first' | 'last'): Metric {
+function elapsed(name: string, kind: 'linkWritten' | 'linkRead', which: 'first' | 'last'): Metric {
   return {
     name,
     start(context) {
       let beganNs: number | undefined
       let took: number | null = null
-      context.observe([Kind.linkCreated, kind], (record) => {
+      context.on(['linkCreated', kind], (record) => {
         beganNs ??= record.time
-        if (record.kind === kind && (took === null || which === 'last'))
+        if (record.type === kind && (took === null || which === 'last'))
           took = (record.time - beganNs) / 1e6
       })
       return () => took
@@ -69,11 +68,11 @@ function elapsed(name: string, kind: number, which: 'first' | 'last'): Metric {
 }
 
 /** Bytes copied between user, stream and packet buffers, at both ends. */
-const bytesCopied = tally('bytesCopied', Kind.linkBuffers, ({ b }) => b)
+const bytesCopied = tally('bytesCopied', 'linkBuffers', ({ copiedBytes }) => copiedBytes)
 /** Time from opening to the first write. */
-const setupMs = elapsed('setupMs', Kind.linkWritten, 'first')
+const setupMs = elapsed('setupMs', 'linkWritten', 'first')
 /** Time from opening to the last read. */
-const transferMs = elapsed('transferMs', Kind.linkRead, 'last')
+const transferMs = elapsed('transferMs', 'linkRead', 'last')
 
 export const metrics: readonly Metric[] = [
   framesPerRequest,

@@ -4,7 +4,6 @@
  */
 import type { Pid, ReceivedFrame, Step } from '../../../kernel/api.ts'
 import { Emit, GetTime, NEVER, Random, ReceiveFrame, SendFrame } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Circuit } from './circuit.ts'
 import { CIRCUIT_FORMAT } from './extension.ts'
 import { EMPTY, type Link, type LinkOptions, type LinkPacket } from './link.ts'
@@ -38,7 +37,7 @@ export class Channel {
     this.links++
     this.highestSent = 0
     this.recorded = { state: '', peer: 0, buffersHeld: 0, bytesCopied: 0, timeouts: 0 }
-    yield* Emit(Kind.linkCreated, null, id, options.kind)
+    yield* Emit('linkCreated', { endpoint: id, service: options.kind })
     return this.link
   }
 
@@ -112,7 +111,7 @@ export class Channel {
       if (!packet) return
       if (packet.type === 'DATA' && packet.sequence > this.highestSent) {
         this.highestSent = packet.sequence
-        yield* Emit(Kind.packetFilled, null, packet.sequence, packet.data.length)
+        yield* Emit('packetFilled', { sequence: packet.sequence, bytes: packet.data.length })
       }
       yield* this.send(packet, this.address)
     }
@@ -135,10 +134,12 @@ export class Channel {
     const { state, peer, buffersHeld, bytesCopied, timeouts } = this.link
     const before = this.recorded
     this.recorded = { state, peer, buffersHeld, bytesCopied, timeouts }
-    if (timeouts > before.timeouts) yield* Emit(Kind.linkTimeout, null)
+    if (timeouts > before.timeouts) yield* Emit('linkTimeout', {})
     if (buffersHeld !== before.buffersHeld || bytesCopied > before.bytesCopied)
-      yield* Emit(Kind.linkBuffers, null, buffersHeld, bytesCopied - before.bytesCopied)
-    if (state !== before.state || peer !== before.peer)
-      yield* Emit(Kind.linkState, null, peer, state)
+      yield* Emit('linkBuffers', {
+        buffers: buffersHeld,
+        copiedBytes: bytesCopied - before.bytesCopied,
+      })
+    if (state !== before.state || peer !== before.peer) yield* Emit('linkState', { peer, state })
   }
 }

@@ -1,7 +1,6 @@
 /** A writer and a reader that run unchanged over a circuit or over messages. */
 import type { Arguments, Pid, Program, ProgramDefinition, Step } from '../../../kernel/api.ts'
 import { arg, defineProgram, Emit, Listen, NEVER } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { streamByte, streamHash } from '../records.ts'
 import { Channel } from './channel.ts'
 import { CIRCUIT_FORMAT } from './extension.ts'
@@ -61,13 +60,13 @@ function* listen(args: Arguments<typeof SHARED>, self: Pid, port: Pid): Step<Cha
 }
 
 function* write(channel: Channel, bytes: Uint8Array): Step {
-  yield* Emit(Kind.linkWritten, null, bytes.length)
+  yield* Emit('linkWritten', { bytes: bytes.length })
   yield* channel.write(bytes)
 }
 
 function* read(channel: Channel, args: Arguments<typeof SHARED>): Step<Uint8Array | null> {
   const bytes = yield* channel.read(Math.floor(args.readBytes))
-  if (bytes) yield* Emit(Kind.linkRead, null, bytes.length, streamHash(bytes))
+  if (bytes) yield* Emit('linkRead', { bytes: bytes.length, digest: streamHash(bytes) })
   return bytes
 }
 
@@ -106,7 +105,7 @@ function* reader(args: Arguments<typeof READER_ARGS>, self: Pid): Program {
     for (let bytes = yield* read(channel, args); bytes; bytes = yield* read(channel, args)) {
       if (!echoed) continue
       // A blocking write could deadlock with a peer that is still writing.
-      yield* Emit(Kind.linkWritten, null, bytes.length)
+      yield* Emit('linkWritten', { bytes: bytes.length })
       link.write(bytes)
     }
     yield* channel.close()

@@ -1,7 +1,6 @@
 /** Figures for a loaded Ethernet: goodput, each station's share, and the backoff ranges. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { FigureSource } from '../../../analysis/lesson/figure.ts'
-import { FrameOutcome } from '../../../trace/kinds.ts'
 import { countWhile } from '../../../trace/search.ts'
 
 const SAMPLES = 80
@@ -16,17 +15,17 @@ function sampled(untilNs: number, value: (ns: number) => number): [number, numbe
   })
 }
 
-function byStation(
+function byStation<R extends LessonRecord>(
   { setup }: Lesson,
-  records: readonly LessonRecord[],
-): [string, LessonRecord[]][] {
-  const lists = new Map(setup.hosts.map(({ name }): [string, LessonRecord[]] => [name, []]))
+  records: readonly R[],
+): [string, R[]][] {
+  const lists = new Map(setup.hosts.map(({ name }): [string, R[]] => [name, []]))
   for (const record of records) lists.get(record.host)?.push(record)
   return [...lists]
 }
 
 function goodputFigure(lesson: Lesson, sent: readonly LessonRecord[]): FigureSource {
-  const bytes = new Map(lesson.records('frameQueued').map(({ entity, a }) => [entity, a]))
+  const bytes = new Map(lesson.records('frameQueued').map(({ entity, bytes }) => [entity, bytes]))
   const totalBits = [0]
   for (const { entity } of sent)
     totalBits.push((totalBits.at(-1) ?? 0) + 8 * (bytes.get(entity) ?? 0))
@@ -69,8 +68,8 @@ function backoffFigure(lesson: Lesson): FigureSource {
   return ({ past }) => {
     const ranges = stations
       .flatMap(([, records]) => past(records, 1))
-      .filter(({ type }) => type === 'backoffOpen')
-      .map(({ b }) => b)
+      .filter((record) => record.type === 'backoffOpen')
+      .map(({ window }) => window)
     return {
       type: 'bars',
       title: 'Number of stations by backoff range',
@@ -85,7 +84,7 @@ function backoffFigure(lesson: Lesson): FigureSource {
 }
 
 export function addLoadFigures(lesson: Lesson): void {
-  const sent = lesson.records('frameDone').filter(({ a }) => a === FrameOutcome.sent)
+  const sent = lesson.records('frameDone').filter(({ outcome }) => outcome === 'sent')
   lesson.figure('goodput', goodputFigure(lesson, sent))
   lesson.figure('shares', sharesFigure(lesson, sent))
   lesson.figure('backoff', backoffFigure(lesson))

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { FrameOutcome, Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const ATTEMPTS_MAX = 16
@@ -10,7 +9,7 @@ export const attemptsWithinLimit: Checker = {
   says: 'A frame is tried at most sixteen times, and given up only after the sixteenth.',
   start(context, verdict) {
     const tries = new Map<EntityId, number>()
-    context.observe([Kind.transmitOpen], ({ entity, index }) => {
+    context.on('transmitOpen', ({ entity, index }) => {
       const frame = context.parentOf(entity)
       const count = (tries.get(frame) ?? 0) + 1
       tries.set(frame, count)
@@ -18,10 +17,10 @@ export const attemptsWithinLimit: Checker = {
       if (count > ATTEMPTS_MAX)
         verdict.broken(`${context.nameOf(frame)} was tried for the ${count}th time.`, index)
     })
-    context.observe([Kind.frameDone], ({ entity, a, index }) => {
+    context.on('frameDone', ({ entity, outcome, index }) => {
       const count = tries.get(entity) ?? 0
       tries.delete(entity)
-      if (a !== FrameOutcome.abandoned || count >= ATTEMPTS_MAX) return
+      if (outcome !== 'abandoned' || count >= ATTEMPTS_MAX) return
       verdict.broken(`${context.nameOf(entity)} was given up after ${count} attempts.`, index)
     })
     return {}

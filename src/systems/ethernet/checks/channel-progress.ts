@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { FrameOutcome, Kind } from '../../../trace/kinds.ts'
 
 /** About four times the longest backoff. */
 const DEADLINE_MS = 200
@@ -21,10 +20,10 @@ export const channelProgress: Checker = {
       stalledNs = 0
       verdict.broken(`Frames waited for ${DEADLINE_MS} ms, and none got through.`)
     }
-    context.observe([Kind.frameQueued, Kind.frameDone], ({ kind, time, a }) => {
-      advance(time)
-      waiting += kind === Kind.frameQueued ? 1 : -1
-      if (kind !== Kind.frameDone || a !== FrameOutcome.sent) return
+    context.on(['frameQueued', 'frameDone'], (record) => {
+      advance(record.time)
+      waiting += record.type === 'frameQueued' ? 1 : -1
+      if (record.type !== 'frameDone' || record.outcome !== 'sent') return
       stalledNs = 0
       verdict.exercised()
     })

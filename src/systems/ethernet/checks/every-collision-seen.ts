@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { DamageReason, Kind } from '../../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../../trace/record.ts'
 
 /** Holds if the cable and the frames have legal lengths. */
@@ -21,13 +20,11 @@ export const everyCollisionSeen: Checker = {
         because,
       })
     }
-    context.observe([Kind.cableCut, Kind.cableHealed], ({ time }) => {
+    context.on(['cableCut', 'cableHealed'], ({ time }) => {
       rewiredNs = time
     })
-    context.observe([Kind.transmitOpen], ({ time, entity }) =>
-      started.set(context.parentOf(entity), time),
-    )
-    context.observe([Kind.collision], ({ time, entity, index }) => {
+    context.on('transmitOpen', ({ time, entity }) => started.set(context.parentOf(entity), time))
+    context.on('collision', ({ time, entity, index }) => {
       verdict.exercised()
       const frame = context.parentOf(entity)
       const elapsedNs = time - (started.get(frame) ?? time)
@@ -39,12 +36,12 @@ export const everyCollisionSeen: Checker = {
         index,
       )
     })
-    context.observe([Kind.damaged], ({ entity, a, b, index }) => {
-      if (b !== DamageReason.collision && b !== DamageReason.ownTransmission) return
+    context.on('damaged', ({ entity, receiver, reason, index }) => {
+      if (reason !== 'collision' && reason !== 'ownTransmission') return
       verdict.exercised()
       report(
         entity,
-        `${context.nameOf(entity)} collided at ${context.nameOf(a)}, and its sender did not detect it.`,
+        `${context.nameOf(entity)} collided at ${context.nameOf(receiver)}, and its sender did not detect it.`,
         index,
       )
     })

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** A tap hears one signal at a time, so no station can have received more bits than the line has time for. */
@@ -11,19 +10,19 @@ export const goodputWithinRate: Checker = {
     const { bitNs = 100 } = context.setup.cable
     const frames = new Map<EntityId, { bits: number; receivers: Set<EntityId> }>()
     const received = new Map<EntityId, number>()
-    context.observe([Kind.transmitOpen], ({ entity, a }) =>
-      frames.set(context.parentOf(entity), { bits: a, receivers: new Set() }),
+    context.on('transmitOpen', ({ entity, bits }) =>
+      frames.set(context.parentOf(entity), { bits, receivers: new Set() }),
     )
-    context.observe([Kind.accepted], ({ entity, a }) => {
+    context.on('accepted', ({ entity, receiver }) => {
       verdict.exercised()
       const frame = frames.get(entity)
       // An injected duplicate takes no time on the cable; `conservation` reports any other.
-      if (!frame || frame.receivers.has(a)) return
-      frame.receivers.add(a)
-      received.set(a, (received.get(a) ?? 0) + frame.bits)
+      if (!frame || frame.receivers.has(receiver)) return
+      frame.receivers.add(receiver)
+      received.set(receiver, (received.get(receiver) ?? 0) + frame.bits)
     })
     // Receptions come within a crossing of the frame's end, so the table is kept small by the tally.
-    context.observe([Kind.tally], ({ entity }) => frames.delete(context.parentOf(entity)))
+    context.on('tally', ({ entity }) => frames.delete(context.parentOf(entity)))
     return {
       end: (endNs) => {
         for (const [host, sum] of received) {

@@ -55,7 +55,7 @@ export const delayP95Ms = metric('delayP95Ms', (l) => {
 export const goodputMbps = metric('goodputMbps', (l, ns) => share(l.payloadBits * MBPS, ns))
 /** Whole frames with preamble and gap, as Boggs, Mogul and Kent count. */
 export const throughputMbps = metric('throughputMbps', (l, ns) => share(l.wholeBits * MBPS, ns))
-/** Time during which somebody was sending, frames and fragments alike. */
+/** Time during which any station was sending, frames and fragments alike. */
 export const wireBusyPercent = metric('wireBusyPercent', (l, ns) => percent(l.busyUntil(ns), ns))
 /** Share of the time that whole frames take, without preambles and gaps: E of the paper of 1976. */
 export const efficiency = metric('efficiency', (l, ns, { setup }) =>

@@ -2,8 +2,8 @@
  * What became of each frame on the cable, kept once for all metrics that ask. Attempts of a frame are its children,
  * and a frame's sender is known when it first transmits.
  */
-import type { Emission, FoldContext } from '../../../trace/fold.ts'
-import { DamageReason, FrameOutcome, Kind } from '../../../trace/kinds.ts'
+import type { FoldContext } from '../../../trace/fold.ts'
+import type { RecordOf } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 interface Waiting {
@@ -67,20 +67,20 @@ export class FrameLedger {
     const { gapBits = 0, slotBits = 512, bitNs = 100 } = context.setup.cable
     this.gapBits = gapBits
     this.lateNs = slotBits * bitNs
-    context.observe([Kind.frameQueued], (e) => this.queued(e))
-    context.observe([Kind.deferOpen], ({ entity }) => {
+    context.on('frameQueued', (e) => this.queued(e))
+    context.on('deferOpen', ({ entity }) => {
       const frame = this.frames.get(entity)
       if (frame && frame.attempts === 0) frame.deferred = true
     })
-    context.observe([Kind.transmitOpen], (e) => this.began(e))
-    context.observe([Kind.transmitClose], (e) => this.ended(e))
-    context.observe([Kind.collision], (e) => this.collided(e))
-    context.observe([Kind.frameDone], (e) => this.done(e))
-    context.observe([Kind.damaged], ({ time, b }) => {
-      const silent = b === DamageReason.collision || b === DamageReason.ownTransmission
+    context.on('transmitOpen', (e) => this.began(e))
+    context.on('transmitClose', (e) => this.ended(e))
+    context.on('collision', (e) => this.collided(e))
+    context.on('frameDone', (e) => this.done(e))
+    context.on('damaged', ({ time, reason }) => {
+      const silent = reason === 'collision' || reason === 'ownTransmission'
       if (silent && this.counts(time)) this.silentLosses++
     })
-    context.observe([Kind.queueFull], ({ time }) => {
+    context.on('queueFull', ({ time }) => {
       if (this.counts(time)) this.refused++
     })
   }
@@ -89,19 +89,19 @@ export class FrameLedger {
     return time >= this.context.warmUpNs
   }
 
-  private queued({ time, entity, a }: Emission): void {
+  private queued({ time, entity, bytes }: RecordOf<'frameQueued'>): void {
     const counts = this.counts(time)
     this.frames.set(entity, {
       since: time,
       counts,
-      payloadBytes: a,
+      payloadBytes: bytes,
       host: -1,
       attempts: 0,
       deferred: false,
     })
   }
 
-  private began({ time, entity, a, b }: Emission): void {
+  private began({ time, entity, bits, sender }: RecordOf<'transmitOpen'>): void {
     const of = this.context.parentOf(entity)
     if (this.open.size === 0) {
       this.busySince = time
@@ -110,10 +110,10 @@ export class FrameLedger {
       this.activeContest = this.contest
       this.contest = null
     }
-    this.open.set(entity, { since: time, frame: of, bits: a })
+    this.open.set(entity, { since: time, frame: of, bits })
     const frame = this.frames.get(of)
     if (!frame) return
-    frame.host = b
+    frame.host = sender
     frame.attempts++
     if (frame.attempts > this.attemptsMax) this.attemptsMax = frame.attempts
     if (frame.attempts > 1 || !frame.counts) return
@@ -121,20 +121,20 @@ export class FrameLedger {
     if (frame.deferred) this.deferred++
   }
 
-  private ended({ time, entity, a, b }: Emission): void {
+  private ended({ time, entity, bits, outcome }: RecordOf<'transmitClose'>): void {
     const attempt = this.open.get(entity)
     if (!attempt) return
     this.open.delete(entity)
     if (this.open.size === 0) this.busyNs += this.busyIn(time)
     if (!this.counts(time)) return
-    if (b === 0) {
+    if (outcome === 'whole') {
       const frame = this.frames.get(attempt.frame)
-      this.wholeBits += a + this.gapBits
+      this.wholeBits += bits + this.gapBits
       if (frame) this.payloadBits += 8 * frame.payloadBytes
-    } else if (b === 1) {
+    } else if (outcome === 'jammed') {
       this.fragments++
-      if (a < this.fragmentBitsMin) this.fragmentBitsMin = a
-      if (a > this.fragmentBitsMax) this.fragmentBitsMax = a
+      if (bits < this.fragmentBitsMin) this.fragmentBitsMin = bits
+      if (bits > this.fragmentBitsMax) this.fragmentBitsMax = bits
     }
   }
 
@@ -142,7 +142,7 @@ export class FrameLedger {
     return Math.max(0, until - Math.max(this.busySince, this.context.warmUpNs))
   }
 
-  private collided({ time, entity, a }: Emission): void {
+  private collided({ time, entity, attempt: number }: RecordOf<'collision'>): void {
     const attempt = this.open.get(entity)
     if (!attempt) return
     const host = this.frames.get(attempt.frame)?.host ?? -1
@@ -150,7 +150,7 @@ export class FrameLedger {
       this.collisions++
       if (time - attempt.since > this.lateNs) this.lateCollisions++
     }
-    this.met.push({ host, attempt: a })
+    this.met.push({ host, attempt: number })
     const [one, other] = this.met
     this.contest = null
     this.activeContest = null
@@ -160,14 +160,14 @@ export class FrameLedger {
       this.contest = { fresh: fresh.host, loser: loser.host, collisions: loser.attempt }
   }
 
-  private done({ time, entity, a }: Emission): void {
+  private done({ time, entity, outcome }: RecordOf<'frameDone'>): void {
     const frame = this.frames.get(entity)
     this.frames.delete(entity)
     if (!frame) return
     if (this.activeContest) this.decide(this.activeContest, frame.host)
     if (!this.counts(time)) return
-    if (a === FrameOutcome.abandoned) this.abandoned++
-    if (a !== FrameOutcome.sent) return
+    if (outcome === 'abandoned') this.abandoned++
+    if (outcome !== 'sent') return
     this.sent++
     const { host, payloadBytes } = frame
     this.bytesBy.set(host, (this.bytesBy.get(host) ?? 0) + payloadBytes)
@@ -189,7 +189,7 @@ export class FrameLedger {
     list[collisions] = (list[collisions] as number) + by
   }
 
-  /** ns during which somebody was sending, up to the run's end. */
+  /** The time in ns during which any station was sending, up to the run's end. */
   busyUntil(endNs: number): number {
     return this.busyNs + (this.open.size > 0 ? this.busyIn(endNs) : 0)
   }

@@ -2,7 +2,6 @@ import type { Lesson, MessageStyle, Packet } from '../../../analysis/lesson/desc
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { capital, hostName } from '../../../analysis/names.ts'
 import { length } from '../../../analysis/numbers.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const LOCAL_NAMES: Readonly<Record<string, string | null>> = {
@@ -16,7 +15,7 @@ const ROUNDS_NUMBERED = 2
 const isAck = (type: string): boolean => type.endsWith('ACK') && type !== 'NACK'
 
 const wasReceived = (trace: Lesson['trace'], { exchange, sent }: Packet): boolean =>
-  trace.recordsOf(exchange, 0, sent).some((i) => trace.kind(i) === Kind.received)
+  trace.recordsOf(exchange, 0, sent).some((i) => trace.read(i).type === 'received')
 
 function styleOf(
   { trace }: Lesson,
@@ -87,7 +86,7 @@ function addProgress(lesson: Lesson): void {
 export function describeLesson(lesson: Lesson): void {
   const calls = lesson.records('siteCallBegan')
   const callOf = new Map(calls.map((call) => [call.entity, call]))
-  const hasFile = calls.some(({ b }) => b > 0)
+  const hasFile = calls.some(({ bytes }) => bytes > 0)
   lesson.omit('variables', 'duplicates', 'timeouts')
   const numbers = numberFirstRounds(lesson)
   lesson.nameMessages((packet) => {
@@ -98,38 +97,38 @@ export function describeLesson(lesson: Lesson): void {
       : style
   })
   for (const record of calls)
-    lesson.status(record, record.host, `calls service ${record.a}`, 'pending')
+    lesson.status(record, record.host, `calls service ${record.service}`, 'pending')
   for (const record of lesson.records('siteCallEnded')) {
     const began = callOf.get(record.entity)?.time ?? 0
     const took = hasFile ? ` in ${length(Number((record.time - began).toPrecision(3)))}` : ''
-    if (record.text === 'ok') lesson.status(record, record.host, `done${took}`, 'reply')
-    else lesson.status(record, record.host, record.text, 'loss')
+    if (record.outcome === 'ok') lesson.status(record, record.host, `done${took}`, 'reply')
+    else lesson.status(record, record.host, record.outcome, 'loss')
   }
 
   for (const record of lesson.records('siteCallFiltered'))
     if (!hasFile)
       lesson.mark(
         record,
-        record.a,
-        `service ${callOf.get(record.entity)?.a} ${record.text}`,
-        record.text === 'denied' ? 'loss' : 'plain',
+        record.gateway,
+        `service ${callOf.get(record.entity)?.service} ${record.outcome}`,
+        record.outcome === 'denied' ? 'loss' : 'plain',
       )
   const executions = new Map<EntityId, number>()
   for (const record of lesson.records('siteCallExecuted')) {
-    executions.set(record.a, (executions.get(record.a) ?? 0) + 1)
-    lesson.mark(record, record.a, 'execute', 'strong')
-    lesson.row(record, record.a, 'Executions', [String(executions.get(record.a))])
+    executions.set(record.server, (executions.get(record.server) ?? 0) + 1)
+    lesson.mark(record, record.server, 'execute', 'strong')
+    lesson.row(record, record.server, 'Executions', [String(executions.get(record.server))])
   }
   for (const record of lesson.records('linkTimeout'))
     lesson.mark(record, record.host, 'timeout', 'timer')
   if (hasFile) {
     for (const record of lesson.records('linkState'))
-      lesson.row(record, record.host, 'Circuit', [record.text])
+      lesson.row(record, record.host, 'Circuit', [record.state])
     addProgress(lesson)
     return
   }
   for (const record of lesson.records('broadcastFiltered'))
-    lesson.row(record, record.host, capital(record.text), [String(record.a)])
+    lesson.row(record, record.host, capital(record.outcome), [String(record.count)])
   for (const [identity, { program, args }] of Object.entries(lesson.setup.programs ?? {})) {
     if (program !== 'gateway-agent') continue
     const count = Number(args.published)

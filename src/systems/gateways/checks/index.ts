@@ -1,6 +1,6 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
-import type { Checker, Emission, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind, PacketType } from '../../../trace/kinds.ts'
+import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
+import type { RecordOf } from '../../../trace/named-record.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
@@ -12,7 +12,7 @@ const noBroadcastOutside: Checker = {
   label: 'broadcasts stay local',
   says: 'No local broadcast is sent on a wide-area line.',
   start(context, verdict) {
-    context.observe([Kind.broadcastFiltered], () => verdict.exercised())
+    context.on('broadcastFiltered', () => verdict.exercised())
     observeLeaks(context, ({ index }) =>
       verdict.broken('A local broadcast was forwarded to the wide-area line.', index),
     )
@@ -25,11 +25,11 @@ const publishedOnly: Checker = {
   label: 'only published services',
   says: 'A request from another site is executed only by a published service.',
   start(context, verdict) {
-    observeRemoteExecutions(context, ({ entity, b, index }, isPublished) => {
+    observeRemoteExecutions(context, ({ entity, service, index }, isPublished) => {
       verdict.exercised()
       if (!isPublished)
         verdict.broken(
-          `${context.nameOf(entity)} reached service ${b}, which is not published.`,
+          `${context.nameOf(entity)} reached service ${service}, which is not published.`,
           index,
         )
     })
@@ -44,7 +44,7 @@ const onceEndToEnd: Checker = {
   says: 'A client’s call is executed at most once, however many gateways pass it on.',
   start(context, verdict) {
     const executed = new Set<EntityId>()
-    context.observe([Kind.siteCallExecuted], ({ entity, index }) => {
+    context.on('siteCallExecuted', ({ entity, index }) => {
       verdict.exercised()
       if (executed.has(entity))
         verdict.broken(`${context.nameOf(entity)} was executed again.`, index)
@@ -56,13 +56,13 @@ const onceEndToEnd: Checker = {
 
 function observeSuccesses(
   context: FoldContext,
-  succeeded: (at: Emission, bytes: number, tookNs: number) => void,
+  succeeded: (at: RecordOf<'siteCallEnded'>, bytes: number, tookNs: number) => void,
 ): void {
-  const calls = new Map<EntityId, { time: number; b: number }>()
-  context.observe([Kind.siteCallBegan], ({ entity, time, b }) => calls.set(entity, { time, b }))
-  context.observe([Kind.siteCallEnded], (at) => {
+  const calls = new Map<EntityId, { time: number; bytes: number }>()
+  context.on('siteCallBegan', ({ entity, time, bytes }) => calls.set(entity, { time, bytes }))
+  context.on('siteCallEnded', (at) => {
     const call = calls.get(at.entity)
-    if (call && context.stringOf(at.b) === 'ok') succeeded(at, call.b, at.time - call.time)
+    if (call && at.outcome === 'ok') succeeded(at, call.bytes, at.time - call.time)
   })
 }
 
@@ -71,9 +71,9 @@ const fileIntact: Checker = {
   label: 'the file arrives intact',
   says: 'A successful call returns exactly the server’s bytes.',
   start(context, verdict) {
-    observeSuccesses(context, ({ entity, a, index }, bytes) => {
+    observeSuccesses(context, ({ entity, digest, index }, bytes) => {
       verdict.exercised()
-      if (a !== streamHash(new Uint8Array(bytes).map((_, i) => streamByte(i))))
+      if (digest !== streamHash(new Uint8Array(bytes).map((_, i) => streamByte(i))))
         verdict.broken(`${context.nameOf(entity)} returned the wrong bytes.`, index)
     })
     return {}
@@ -86,7 +86,7 @@ const rateWithinWindow: Checker = {
   says: 'A converted transfer is no faster than the line, or than one window per round trip.',
   start(context, verdict) {
     const agents = new Map<EntityId, EntityId>()
-    context.observe([Kind.siteCallFiltered], ({ entity, a }) => agents.set(entity, a))
+    context.on('siteCallFiltered', ({ entity, gateway }) => agents.set(entity, gateway))
     observeSuccesses(context, ({ entity, index }, bytes, tookNs) => {
       const agent = agents.get(entity)
       if (agent === undefined) return
@@ -125,18 +125,18 @@ const callsFinish = livenessCheck({
             says: `The gateway thread ${context.nameOf(thread)} was terminated.`,
           }
     }
-    context.observe([Kind.siteCallBegan], (at) => {
+    context.on('siteCallBegan', (at) => {
       open.add(at.entity)
       operations.begin([at.entity], at, {
         client: context.parentOf(at.entity),
-        what: `the call to service ${at.a}`,
+        what: `the call to service ${at.service}`,
         limit,
       })
     })
-    context.observe([Kind.packetOut], (at) => {
-      if (at.a === PacketType.DATA) for (const call of open) operations.progress([call], at)
+    context.on('packetOut', (at) => {
+      if (at.packetType === 'DATA') for (const call of open) operations.progress([call], at)
     })
-    context.observe([Kind.siteCallEnded], ({ entity }) => {
+    context.on('siteCallEnded', ({ entity }) => {
       open.delete(entity)
       operations.finish([entity])
     })

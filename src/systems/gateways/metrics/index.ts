@@ -1,5 +1,4 @@
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { frameNetworks } from '../../../trace/networks.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { observeLeaks, observeRemoteExecutions } from '../../../trace/sites.ts'
@@ -16,9 +15,9 @@ const counter =
 const transferMs: Metric['start'] = (context) => {
   const began = new Map<EntityId, number>()
   const times: number[] = []
-  context.observe([Kind.siteCallBegan], ({ entity, time }) => began.set(entity, time))
-  context.observe([Kind.siteCallEnded], ({ entity, time, b }) => {
-    if (context.stringOf(b) === 'ok') times.push(time - (began.get(entity) ?? 0))
+  context.on('siteCallBegan', ({ entity, time }) => began.set(entity, time))
+  context.on('siteCallEnded', ({ entity, time, outcome }) => {
+    if (outcome === 'ok') times.push(time - (began.get(entity) ?? 0))
   })
   return () =>
     times.length > 0 ? times.reduce((sum, each) => sum + each) / times.length / 1e6 : null
@@ -29,11 +28,11 @@ const wanBusyPercent: Metric['start'] = (context) => {
   const networkOf = frameNetworks(context)
   const busyNs = new Map<EntityId, number>()
   let percent: number | null = null
-  context.observe([Kind.transmitOpen], ({ entity, a, b }) => {
+  context.on('transmitOpen', ({ entity, bits, sender }) => {
     const { kind, bitNs } = networkOf(context.parentOf(entity))
-    if (kind === 'line') busyNs.set(b, (busyNs.get(b) ?? 0) + a * bitNs)
+    if (kind === 'line') busyNs.set(sender, (busyNs.get(sender) ?? 0) + bits * bitNs)
   })
-  context.observe([Kind.siteCallEnded], ({ time }) => {
+  context.on('siteCallEnded', ({ time }) => {
     percent = Math.min(100, (100 * Math.max(0, ...busyNs.values())) / Math.max(1, time))
   })
   return () => percent
@@ -48,20 +47,21 @@ const intrusionsDelivered = counter((context, add) =>
 )
 
 /** Executions of calls, repeats included. */
-const executions = counter((context, add) => context.observe([Kind.siteCallExecuted], add))
+const executions = counter((context, add) => context.on('siteCallExecuted', add))
 
 /** Executions of a call after its first. */
 const duplicateExecutions = counter((context, add) => {
   const executed = new Set<EntityId>()
-  context.observe([Kind.siteCallExecuted], ({ entity }) =>
+  context.on('siteCallExecuted', ({ entity }) =>
     executed.has(entity) ? add() : executed.add(entity),
   )
 })
 
 /** Expired retransmission and probe timers of both protocols. */
 const retransmissions = counter((context, add) =>
-  context.observe([Kind.linkTimeout, Kind.timerEnd], ({ kind, a, entity }) => {
-    if (kind === Kind.linkTimeout || (a === 1 && /\/(send|getpid)\d/.test(context.nameOf(entity))))
+  context.on(['linkTimeout', 'timerEnd'], (record) => {
+    if (record.type === 'linkTimeout') add()
+    else if (record.outcome === 'fired' && /\/(send|getpid)\d/.test(context.nameOf(record.entity)))
       add()
   }),
 )

@@ -12,7 +12,6 @@ import {
   RelayFrame,
   SendFrame,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { CIRCUIT_FORMAT } from '../../circuits/model/extension.ts'
 
 const QUEUE_MAX = 32
@@ -38,7 +37,7 @@ function* bridge(forwards: 'nothing' | 'all' | 'broadcasts'): Program {
         (yield* RelayFrame(number, received, { queueMax: QUEUE_MAX })) === 'queued'
           ? 'forwarded'
           : 'dropped'
-    if (isBroadcast) yield* Emit(Kind.broadcastFiltered, null, ++counts[outcome], outcome)
+    if (isBroadcast) yield* Emit('broadcastFiltered', { count: ++counts[outcome], outcome })
   }
 }
 

@@ -11,7 +11,6 @@ import {
   Result,
   V,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { Link } from '../../circuits/model/link.ts'
 import {
   aboutCall,
@@ -89,10 +88,9 @@ function* agent(options: TrunkOptions, admits: (service: number) => boolean): Pr
       const { link, id, call } = queue.shift() as (typeof queue)[number]
       const isAdmitted = admits(call.service)
       yield* Emit(
-        Kind.siteCallFiltered,
+        'siteCallFiltered',
+        { gateway: options.self, outcome: isAdmitted ? 'admitted' : 'denied' },
         aboutCall(call),
-        { process: options.self },
-        isAdmitted ? 'admitted' : 'denied',
       )
       const { code, data } = isAdmitted ? yield* end.call(call) : failure(Result.refused)
       yield* trunk.send(link, [id, code], data)

@@ -19,7 +19,6 @@ import {
   Send,
   SetPid,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { streamByte, streamHash } from '../../circuits/records.ts'
 
 export interface Call {
@@ -98,9 +97,13 @@ function* client(
   for (let number = 1; number <= calls; number++) {
     if (number > 1) yield* Delay(pauseNs)
     const call = { service, client: self, number, wanted }
-    yield* Emit(Kind.siteCallBegan, aboutCall(call), service, wanted)
+    yield* Emit('siteCallBegan', { service, bytes: wanted }, aboutCall(call))
     const { code, data } = yield* end.call(call)
-    yield* Emit(Kind.siteCallEnded, aboutCall(call), streamHash(data), OUTCOMES[code] ?? 'failed')
+    yield* Emit(
+      'siteCallEnded',
+      { digest: streamHash(data), outcome: OUTCOMES[code] ?? 'failed' },
+      aboutCall(call),
+    )
   }
 }
 
@@ -110,7 +113,7 @@ function* server(self: Pid, first: number, count: number, workNs: number): Progr
   for (;;) {
     const { from, message: request } = yield* Receive()
     const call = callIn(request)
-    yield* Emit(Kind.siteCallExecuted, aboutCall(call), { process: self }, call.service)
+    yield* Emit('siteCallExecuted', { server: self, service: call.service }, aboutCall(call))
     if (workNs > 0) yield* Compute(workNs)
     yield* end.reply(from, request, {
       code: Result.ok,

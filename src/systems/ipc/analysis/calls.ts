@@ -1,7 +1,7 @@
 /** What every IPC lesson shows: blocked processes, failed calls and program variables. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Tone } from '../../../analysis/lesson/figure.ts'
-import { outcomeOf, sendResultName } from '../../../trace/kinds.ts'
+import { outcomeOf } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const STATES: Readonly<Record<string, readonly [string, Tone]>> = {
@@ -31,7 +31,7 @@ function describeStates(lesson: Lesson, processes: ReadonlySet<EntityId>): void 
     names.set(host, (names.get(host) ?? new Set<string>()).add(baseName(name)))
   const withLane = new Set<EntityId>()
   for (const record of records) {
-    const [text, tone] = STATES[record.text] ?? ['running', 'strong']
+    const [text, tone] = STATES[record.after] ?? ['running', 'strong']
     if (names.get(record.host)?.size === 1) lesson.status(record, record.entity, text, tone)
     else {
       withLane.add(record.entity)
@@ -45,7 +45,8 @@ function describeVariables(lesson: Lesson, processes: ReadonlySet<EntityId>): vo
   const scripts = new Set(lesson.processes('script'))
   lesson.omit('variables')
   for (const record of lesson.records('change:value', 'change:text')) {
-    const { entity, name, text } = record
+    const { entity, name } = record
+    const text = String(record.after)
     const owner = lesson.trace.parentOf(entity)
     if (scripts.has(owner)) lesson.row(record, entity, name, [text])
     else if (processes.has(owner))
@@ -61,9 +62,8 @@ export function describeCalls(lesson: Lesson, client: string, server: string): v
   describeVariables(lesson, processes)
   for (const process of lesson.processes(client)) lesson.role(process, 'client')
   for (const record of lesson.records('sendClose')) {
-    const result = sendResultName(record.a)
+    const { result } = record
     if (
-      result &&
       result !== 'replied' &&
       outcomeOf(result) !== 'nobody-waits' &&
       processes.has(lesson.trace.parentOf(record.entity))

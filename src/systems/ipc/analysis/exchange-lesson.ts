@@ -13,10 +13,12 @@ export function describeLesson(lesson: Lesson): void {
     return type === 'SEND' ? 'REQUEST' : type
   })
   for (const record of lesson.records('sendOpen', 'received', 'replied')) {
-    const { type, entity, index, a } = record
+    const { type, entity, index } = record
     if (!clients.has(trace.parentOf(entity))) continue
     if (type === 'sendOpen')
       lesson.span(record, trace.closeOf(index), entity, 'Send()', { tone: 'pending' })
-    else lesson.mark(record, a, type === 'received' ? 'Receive() returns' : 'Reply()', 'strong')
+    else if (type === 'received')
+      lesson.mark(record, record.receiver, 'Receive() returns', 'strong')
+    else lesson.mark(record, record.replier, 'Reply()', 'strong')
   }
 }

@@ -1,29 +1,27 @@
 /** Failure detection in the Lesson view: a long job, which becomes an orphan once its client stops waiting. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { RecordName } from '../../../trace/named-record.ts'
 import { NONE } from '../../../trace/record.ts'
 import { describeCalls } from './calls.ts'
 
 function describeJobs(lesson: Lesson): void {
   const { trace } = lesson
   const servers = new Set(lesson.processes('job-server'))
-  const first = (entity: number, kind: number, after = 0): number =>
-    trace.recordsOf(entity).find((i) => i > after && trace.kind(i) === kind) ?? NONE
-  for (const { type, index, entity, a: server } of lesson.records(
-    'received',
-    'executed',
-    'orphanEnded',
-  )) {
+  const first = (entity: number, type: RecordName, after = 0): number =>
+    trace.recordsOf(entity).find((i) => i > after && trace.read(i).type === type) ?? NONE
+  for (const record of lesson.records('received', 'executed', 'orphanEnded')) {
+    const { type, index, entity } = record
+    const server = type === 'received' ? record.receiver : record.server
     if (!servers.has(server)) continue
     if (type === 'executed') lesson.mark(index, server, 'takes effect')
     else if (type === 'orphanEnded') lesson.mark(index, server, 'orphan killed', 'loss')
     else {
       const end = Math.min(
-        first(entity, Kind.replied, index),
-        first(entity, Kind.orphanEnded, index),
-        first(server, Kind.processDestroyed),
+        first(entity, 'replied', index),
+        first(entity, 'orphanEnded', index),
+        first(server, 'processDestroyed'),
       )
-      const abandoned = Math.max(index, first(entity, Kind.sendClose))
+      const abandoned = Math.max(index, first(entity, 'sendClose'))
       if (abandoned > index) lesson.span(index, Math.min(end, abandoned), server, 'job')
       if (abandoned < end) lesson.span(abandoned, end, server, 'orphan', { tone: 'pending' })
     }
@@ -40,6 +38,6 @@ export function describeLesson(lesson: Lesson): void {
     return { label: type, dashed: false }
   })
   for (const record of lesson.records('ignored'))
-    if (record.name.startsWith('REPLY.') && record.text !== 'notMine')
-      lesson.mark(record, record.a, 'discarded', 'muted')
+    if (record.name.startsWith('REPLY.') && record.reason !== 'notMine')
+      lesson.mark(record, record.receiver, 'discarded', 'muted')
 }

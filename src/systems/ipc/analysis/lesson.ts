@@ -15,7 +15,7 @@ function describeDuplicateFilter(lesson: Lesson): void {
       table.clear()
       continue
     }
-    if (record.text === 'free') table.delete(record.name)
+    if (record.after === 'free') table.delete(record.name)
     else {
       const exchange = trace.value(record.entity, Field.alienFor, record.index + 1) ?? -1
       const request =
@@ -24,7 +24,7 @@ function describeDuplicateFilter(lesson: Lesson): void {
           : `${hostName(trace, exchange)} #${trace.localName(exchange).replace(/\D/g, '')}`
       table.set(
         record.name,
-        record.text === 'replied' ? `${request} + reply` : { text: request, tone: 'pending' },
+        record.after === 'replied' ? `${request} + reply` : { text: request, tone: 'pending' },
       )
     }
     lesson.row(record, record.host, 'Duplicate filter', [...table.values()])
@@ -48,10 +48,10 @@ export function describeLesson(lesson: Lesson): void {
     return type === 'REPLY' ? { label: `REPLY ${value}`, train: 'REPLY' } : undefined
   })
   for (const record of lesson.records('executed')) {
-    const isRepeat = record.b > 1
+    const isRepeat = record.executions > 1
     lesson.mark(
       record,
-      record.a,
+      record.server,
       isRepeat ? 'execute again' : 'execute',
       isRepeat ? 'loss' : 'strong',
     )

@@ -1,7 +1,6 @@
 /** Where a call's time goes: processors and network to scale, and the totals by activity. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { GanttBar, Now, Tone } from '../../../analysis/lesson/figure.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { NONE } from '../../../trace/record.ts'
 
 interface Activity extends GanttBar {
@@ -19,11 +18,11 @@ const TONES: Readonly<Record<string, Tone>> = {
   kernel: 'request',
 }
 
-function activityOf({ text: stage, a: process }: LessonRecord, isBudget: boolean): string {
+function activityOf({ stage, owner }: LessonRecord<'burstOpen'>, isBudget: boolean): string {
   if (stage.startsWith('after')) return 'cleanup'
   if (stage.endsWith('interface')) return 'copy'
   if (stage === 'switch') return isBudget ? 'scheduling' : 'kernel'
-  if (process >= 0 || stage === 'paused') return stage
+  if (owner >= 0 || stage === 'paused') return stage
   return isBudget ? 'protocol' : 'kernel'
 }
 
@@ -38,7 +37,7 @@ function activitiesOf(lesson: Lesson): Activity[] {
   const endOf = ({ type, entity, index }: LessonRecord): number => {
     const handed =
       type === 'frameQueued'
-        ? trace.recordsOf(entity).find((i) => trace.kind(i) === Kind.handed)
+        ? trace.recordsOf(entity).find((i) => trace.read(i).type === 'handed')
         : undefined
     const end = handed ?? trace.closeOf(index)
     return end === NONE ? trace.simulatedNs : trace.time(end)

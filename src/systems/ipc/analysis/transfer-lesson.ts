@@ -1,6 +1,5 @@
 /** Page access and bulk transfer in the Lesson view: granted segments and numbered data packets. */
 import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.ts'
-import { PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { describeCalls } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
@@ -20,13 +19,12 @@ function describeSegments(lesson: Lesson): void {
   for (const client of clients) lesson.row(0, client, 'Segment', [])
   for (const record of lesson.records('granted', 'replied', 'sendClose')) {
     if (!clients.has(lesson.trace.parentOf(record.entity))) continue
-    const bytes = Math.floor(record.b / 4)
-    const size = bytes % 1024 === 0 ? `${bytes / 1024} KB` : `${bytes} bytes`
-    lesson.row(record, record.entity, 'Segment', [
-      record.type === 'granted'
-        ? `${size}, ${record.b & 2 ? 'writable' : 'readable'}`
-        : { text: 'access revoked', tone: 'muted' },
-    ])
+    if (record.type === 'granted') {
+      const { bytes, rights } = record
+      const size = bytes % 1024 === 0 ? `${bytes / 1024} KB` : `${bytes} bytes`
+      const access = rights === 'write' || rights === 'both' ? 'writable' : 'readable'
+      lesson.row(record, record.entity, 'Segment', [`${size}, ${access}`])
+    } else lesson.row(record, record.entity, 'Segment', [{ text: 'access revoked', tone: 'muted' }])
   }
   for (const record of lesson.records('moveRefused'))
     lesson.mark(record, record.entity, 'access denied', 'loss')
@@ -40,17 +38,17 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
   const numbers = new Map<EntityId, number>()
   const styles = new Map<EntityId, MessageStyle>()
   for (const record of lesson.records('carried', 'packetIn', 'placed', 'packetOut')) {
-    const { type, entity, name, a, b } = record
+    const { type, entity, name } = record
     const exchange = trace.parentOf(entity)
     const transfer = transfers.get(exchange) ?? {
-      start: b,
+      start: type === 'carried' ? record.address : 0,
       received: new Set<number>(),
       firstMissing: 1,
       highestArrived: 0,
     }
     if (type === 'carried' && name.startsWith('DATA')) {
       transfers.set(exchange, transfer)
-      const number = Math.floor((b - transfer.start) / PACKET_BYTES) + 1
+      const number = Math.floor((record.address - transfer.start) / PACKET_BYTES) + 1
       numbers.set(entity, number)
       styles.set(entity, { label: `DATA #${number}`, train: 'DATA' })
     } else if (type === 'packetIn') {
@@ -60,7 +58,7 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
       while (transfer.received.has(transfer.firstMissing)) transfer.firstMissing++
       if (loaders.has(trace.parentOf(exchange)))
         lesson.row(record, exchange, 'Packets received', [String(transfer.received.size)])
-    } else if (type === 'packetOut' && a === PacketType.MOVE_ACK) {
+    } else if (type === 'packetOut' && record.packetType === 'MOVE-ACK') {
       const hasGap = transfer.highestArrived >= transfer.firstMissing
       styles.set(entity, {
         label: hasGap ? `ACK, #${transfer.firstMissing} missing` : 'ACK',
@@ -80,7 +78,7 @@ export function describeLesson(lesson: Lesson): void {
   const withData = new Set(
     lesson
       .records('carried')
-      .filter(({ a }) => a > 0)
+      .filter(({ bytes }) => bytes > 0)
       .map(({ entity }) => entity),
   )
   lesson.nameMessages(({ program, entity, type, code }) => {

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { watchLateDuplicates } from './late-duplicates.ts'
 
@@ -11,12 +10,12 @@ export const executedAtMostOnce: Checker = {
   start(context, verdict) {
     const late = watchLateDuplicates(context)
     const times = new Map<EntityId, number>()
-    context.observe([Kind.executed], ({ entity, a, index }) => {
+    context.on('executed', ({ entity, server, index }) => {
       verdict.exercised()
       const soFar = (times.get(entity) ?? 0) + 1
       times.set(entity, soFar)
       if (soFar === 1) return
-      const says = `${context.nameOf(a)} executed ${context.nameOf(entity)} ${soFar} times.`
+      const says = `${context.nameOf(server)} executed ${context.nameOf(entity)} ${soFar} times.`
       if (!late.has(entity)) return verdict.broken(says, index)
       verdict.assumptionFailed({
         limit: 'duplicate-after-expiry',

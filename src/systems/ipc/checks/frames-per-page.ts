@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { FrameOutcome, Kind, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const PACKET_BYTES = 1024
@@ -21,30 +20,28 @@ export const framesPerPageExact: Checker = {
     const frames = new Map<EntityId, number>()
     const excused = new Set<EntityId>()
     const excuse = (frame: EntityId) => void excused.add(context.parentOf(frame))
-    context.observe([Kind.lost, Kind.damaged, Kind.overrun, Kind.aliensFull], ({ entity }) =>
-      excuse(entity),
-    )
-    context.observe([Kind.duplicate, Kind.ignored], ({ entity }) => excuse(entity))
-    context.observe([Kind.frameDone], ({ entity, a }) => {
-      if (a !== FrameOutcome.sent) excuse(entity)
+    context.on(['lost', 'damaged', 'overrun', 'aliensFull'], ({ entity }) => excuse(entity))
+    context.on(['duplicate', 'ignored'], ({ entity }) => excuse(entity))
+    context.on('frameDone', ({ entity, outcome }) => {
+      if (outcome !== 'sent') excuse(entity)
     })
-    context.observe([Kind.timerEnd], ({ entity, a }) => {
-      if (a === 1) excuse(entity)
+    context.on('timerEnd', ({ entity, outcome }) => {
+      if (outcome === 'fired') excuse(entity)
     })
-    context.observe([Kind.crash], () => {
+    context.on('crash', () => {
       for (const exchange of frames.keys()) excused.add(exchange)
     })
-    context.observe([Kind.resumed], ({ entity }) => excuse(entity))
-    context.observe([Kind.granted], ({ entity }) => frames.set(entity, 0))
-    context.observe([Kind.packetOut], ({ entity }) => {
+    context.on('resumed', ({ entity }) => excuse(entity))
+    context.on('granted', ({ entity }) => frames.set(entity, 0))
+    context.on('packetOut', ({ entity }) => {
       const exchange = context.parentOf(entity)
       const soFar = frames.get(exchange)
       if (soFar !== undefined) frames.set(exchange, soFar + 1)
     })
-    context.observe([Kind.sendClose], ({ entity, a, index }) => {
+    context.on('sendClose', ({ entity, result, index }) => {
       const count = frames.get(entity)
       frames.delete(entity)
-      if (count === undefined || a !== SendResult.replied) return
+      if (count === undefined || result !== 'replied') return
       verdict.exercised()
       if (count === minimum) return
       const says = `${context.nameOf(entity)} took ${count} frames for its page, not ${minimum}.`

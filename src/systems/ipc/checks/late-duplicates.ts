@@ -1,18 +1,15 @@
-/** A duplicate filter with finite retention assumes bounded delays. This finds the requests for which that failed. */
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Action, Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** When each client's filter entry last expired. An entry erased by a crash, or freed on Reply, has not expired. */
 function watchExpiry(context: FoldContext): ReadonlyMap<EntityId, number> {
   const expiredAt = new Map<EntityId, number>()
   let erasedAt = -1
-  context.observe([Kind.crash, Kind.replied], ({ time }) => {
+  context.on(['crash', 'replied'], ({ time }) => {
     erasedAt = time
   })
-  context.observe([CHANGE + Field.alienFor], ({ time, a, b }) => {
-    if (a >= 0 && b < 0 && time !== erasedAt) expiredAt.set(context.parentOf(a), time)
+  context.on('change:alienFor', ({ time, before, after }) => {
+    if (before >= 0 && after < 0 && time !== erasedAt) expiredAt.set(context.parentOf(before), time)
   })
   return expiredAt
 }
@@ -24,18 +21,17 @@ export function watchLateDuplicates(context: FoldContext): ReadonlySet<EntityId>
   const sentAt = new Map<EntityId, number>()
   const stalledHosts = new Set<EntityId>()
   let hasTimingFault = false
-  context.observe([Kind.intervention], ({ a }) => {
-    hasTimingFault ||= a === Action.delay || a === Action.pause || a === Action.slow
+  context.on('intervention', ({ action }) => {
+    hasTimingFault ||= action === 'delay' || action === 'pause' || action === 'slow'
   })
-  context.observe([Kind.slow], ({ entity }) => stalledHosts.add(entity))
-  context.observe([Kind.burstOpen], ({ entity, b }) => {
-    if (hasTimingFault && context.stringOf(b) === 'paused')
-      stalledHosts.add(context.parentOf(entity))
+  context.on('slow', ({ entity }) => stalledHosts.add(entity))
+  context.on('burstOpen', ({ entity, stage }) => {
+    if (hasTimingFault && stage === 'paused') stalledHosts.add(context.parentOf(entity))
   })
-  context.observe([Kind.packetOut], ({ entity, time, a }) => {
-    if (a === PacketType.SEND) sentAt.set(entity, time)
+  context.on('packetOut', ({ entity, time, packetType }) => {
+    if (packetType === 'SEND') sentAt.set(entity, time)
   })
-  context.observe([Kind.packetIn], ({ entity }) => {
+  context.on('packetIn', ({ entity }) => {
     if (!hasTimingFault) return
     const exchange = context.parentOf(entity)
     const client = context.parentOf(exchange)

@@ -1,5 +1,4 @@
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
-import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const MESSAGE_BYTES = 32
@@ -18,7 +17,7 @@ function packetBytes({ setup }: FoldContext): {
   return { packet, message }
 }
 
-/** The interface is told a length in bytes, and the formats say how it divides. */
+/** The interface is given a length in bytes, and the formats say how it divides. */
 export const message32Bytes: Checker = {
   id: 'message-32-bytes',
   label: 'every message has 32 bytes',
@@ -27,19 +26,19 @@ export const message32Bytes: Checker = {
     const { packet, message } = packetBytes(context)
     const frames = new Set<EntityId>()
     const data = new Map<EntityId, number>()
-    context.observe([Kind.packetOut], ({ entity, a }) => {
-      if (a === PacketType.SEND || a === PacketType.REPLY) frames.add(entity)
+    context.on('packetOut', ({ entity, packetType }) => {
+      if (packetType === 'SEND' || packetType === 'REPLY') frames.add(entity)
     })
-    context.observe([Kind.carried], ({ entity, a }) => data.set(entity, a))
-    context.observe([Kind.frameQueued], ({ entity, a, index }) => {
+    context.on('carried', ({ entity, bytes }) => data.set(entity, bytes))
+    context.on('frameQueued', ({ entity, bytes, index }) => {
       // Piggybacked data is not part of the message.
       const beside = data.get(entity) ?? 0
       data.delete(entity)
       if (!frames.delete(entity)) return
       verdict.exercised()
-      const bytes = a - beside - (packet - message)
-      if (bytes === MESSAGE_BYTES) return
-      verdict.broken(`${context.nameOf(entity)} carries a message of ${bytes} bytes.`, index)
+      const size = bytes - beside - (packet - message)
+      if (size === MESSAGE_BYTES) return
+      verdict.broken(`${context.nameOf(entity)} carries a message of ${size} bytes.`, index)
     })
     return {}
   },

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** Applies once the server's kernel receives a packet from the client's next incarnation. */
@@ -13,7 +12,7 @@ export const noOrphans: Checker = {
     /** Each server's unanswered requests, oldest first. */
     const work = new Map<EntityId, EntityId[]>()
     const orphans = new Set<EntityId>()
-    const told = new Set<EntityId>()
+    const reported = new Set<EntityId>()
     const clientOf = (exchange: EntityId) => context.parentOf(exchange)
     const end = (exchange: EntityId) => {
       for (const list of work.values()) {
@@ -21,32 +20,32 @@ export const noOrphans: Checker = {
         if (at >= 0) list.splice(at, 1)
       }
     }
-    context.observe([Kind.processDestroyed], ({ entity }) => {
+    context.on('processDestroyed', ({ entity }) => {
       work.delete(entity)
       const machine = context.parentOf(entity)
       dead.set(machine, (dead.get(machine) ?? new Set()).add(entity))
     })
-    context.observe([Kind.received], ({ entity, a }) => {
-      work.set(a, [...(work.get(a) ?? []), entity])
+    context.on('received', ({ entity, receiver }) => {
+      work.set(receiver, [...(work.get(receiver) ?? []), entity])
     })
-    context.observe([Kind.replied, Kind.orphanEnded], ({ entity }) => end(entity))
-    context.observe([Kind.packetIn], ({ entity, a }) => {
+    context.on(['replied', 'orphanEnded'], ({ entity }) => end(entity))
+    context.on('packetIn', ({ entity, receiver }) => {
       const sender = clientOf(context.parentOf(entity))
       const machine = context.parentOf(sender)
       const former = dead.get(machine)
-      if (machine === a || !former || former.has(sender)) return
+      if (machine === receiver || !former || former.has(sender)) return
       for (const [process, exchanges] of work) {
-        if (context.parentOf(process) !== a) continue
+        if (context.parentOf(process) !== receiver) continue
         for (const exchange of exchanges) if (former.has(clientOf(exchange))) orphans.add(exchange)
       }
       verdict.exercised()
     })
-    context.observe([Kind.burstOpen], ({ a, index }) => {
-      const exchange = a < 0 ? undefined : work.get(a)?.at(-1)
-      if (exchange === undefined || !orphans.has(exchange) || told.has(exchange)) return
-      told.add(exchange)
+    context.on('burstOpen', ({ owner, index }) => {
+      const exchange = owner < 0 ? undefined : work.get(owner)?.at(-1)
+      if (exchange === undefined || !orphans.has(exchange) || reported.has(exchange)) return
+      reported.add(exchange)
       verdict.broken(
-        `${context.nameOf(a)} is still executing ${context.nameOf(exchange)}, although its kernel has heard from the restarted client.`,
+        `${context.nameOf(owner)} is still executing ${context.nameOf(exchange)}, although its kernel has heard from the restarted client.`,
         index,
       )
     })

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { FrameOutcome, Kind, MoveResult, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 interface Train {
@@ -19,41 +18,40 @@ export const oneAcknowledgement: Checker = {
     const trains = new Map<EntityId, Train>()
     const excused = new Set<EntityId>()
     /** Data packets sent but not yet received. */
-    const under = new Map<EntityId, Set<EntityId>>()
+    const inTransit = new Map<EntityId, Set<EntityId>>()
     const excuse = (frame: EntityId) => void excused.add(context.parentOf(frame))
-    context.observe(
-      [Kind.lost, Kind.damaged, Kind.overrun, Kind.duplicate, Kind.ignored],
-      ({ entity }) => excuse(entity),
+    context.on(['lost', 'damaged', 'overrun', 'duplicate', 'ignored'], ({ entity }) =>
+      excuse(entity),
     )
-    context.observe([Kind.frameDone], ({ entity, a }) => {
-      if (a !== FrameOutcome.sent) excuse(entity)
+    context.on('frameDone', ({ entity, outcome }) => {
+      if (outcome !== 'sent') excuse(entity)
     })
-    context.observe([Kind.moveOpen], ({ entity }) => {
+    context.on('moveOpen', ({ entity }) => {
       trains.set(context.parentOf(entity), { move: entity, writes: false, data: 0, acks: 0 })
     })
-    context.observe([Kind.moveRange], ({ entity, b }) => {
+    context.on('moveRange', ({ entity, isWrite }) => {
       const train = trains.get(context.parentOf(entity))
-      if (train?.move === entity) train.writes = b % 2 === 1
+      if (train?.move === entity) train.writes = isWrite
     })
-    context.observe([Kind.packetOut], ({ entity, a }) => {
+    context.on('packetOut', ({ entity, packetType }) => {
       const train = trains.get(context.parentOf(entity))
       if (!train) return
-      if (a === PacketType.DATA) {
+      if (packetType === 'DATA') {
         train.data++
         const exchange = context.parentOf(entity)
-        const out = under.get(exchange) ?? new Set()
-        under.set(exchange, out.add(entity))
-      } else if (a === PacketType.MOVE_ACK) train.acks++
+        const out = inTransit.get(exchange) ?? new Set()
+        inTransit.set(exchange, out.add(entity))
+      } else if (packetType === 'MOVE-ACK') train.acks++
     })
-    context.observe([Kind.packetIn], ({ entity }) => {
-      under.get(context.parentOf(entity))?.delete(entity)
+    context.on('packetIn', ({ entity }) => {
+      inTransit.get(context.parentOf(entity))?.delete(entity)
     })
-    context.observe([Kind.moveClose], ({ entity, a, index }) => {
+    context.on('moveClose', ({ entity, result, index }) => {
       const exchange = context.parentOf(entity)
       const train = trains.get(exchange)
       trains.delete(exchange)
-      if (under.get(exchange)?.size) excused.add(exchange)
-      if (!train || train.data === 0 || a !== MoveResult.done) return
+      if (inTransit.get(exchange)?.size) excused.add(exchange)
+      if (!train || train.data === 0 || result !== 'done') return
       verdict.exercised()
       if (train.acks === (train.writes ? 1 : 0)) return
       const says = `${context.nameOf(entity)} was acknowledged ${train.acks} times for ${train.data} packets.`

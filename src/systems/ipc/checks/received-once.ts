@@ -1,8 +1,6 @@
 import { groupSends } from '../../../checks/group-sends.ts'
 import { isSend } from '../../../checks/sends.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker, KnownLimit } from '../../../trace/fold.ts'
-import { Action, FrameOutcome, Kind, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { watchLateDuplicates } from './late-duplicates.ts'
 
@@ -25,46 +23,43 @@ export const receivedOnce: Checker = {
     const crashed = new Set<EntityId>()
     let duplicated = false
     const excuse = (frame: EntityId) => void excused.add(context.parentOf(frame))
-    context.observe([Kind.crash], ({ entity }) => crashed.add(entity))
-    context.observe([Kind.intervention], ({ a }) => {
-      if (a === Action.duplicate) duplicated = true
+    context.on('crash', ({ entity }) => crashed.add(entity))
+    context.on('intervention', ({ action }) => {
+      if (action === 'duplicate') duplicated = true
     })
-    context.observe([Kind.lost, Kind.damaged, Kind.overrun, Kind.aliensFull], ({ entity }) =>
-      excuse(entity),
-    )
-    context.observe([Kind.frameDone], ({ entity, a }) => {
-      if (a !== FrameOutcome.sent) excuse(entity)
+    context.on(['lost', 'damaged', 'overrun', 'aliensFull'], ({ entity }) => excuse(entity))
+    context.on('frameDone', ({ entity, outcome }) => {
+      if (outcome !== 'sent') excuse(entity)
     })
     const forgotten = new Set<EntityId>()
     /** Requests accepted as new although the kernel still had an entry for them. */
     const unrecognised = new Set<EntityId>()
     const aliens = new Map<string, number>()
-    context.observe([CHANGE + Field.alienFor], ({ entity, a, b }) => {
+    context.on('change:alienFor', ({ entity, before, after }) => {
       const kernel = context.parentOf(entity)
       const held = (exchange: EntityId) => aliens.get(`${kernel} ${exchange}`) ?? 0
-      if (a >= 0) aliens.set(`${kernel} ${a}`, held(a) - 1)
-      if (b < 0) return void (times.has(a) && forgotten.add(a))
-      if (held(b) > 0) unrecognised.add(b)
-      aliens.set(`${kernel} ${b}`, held(b) + 1)
+      if (before >= 0) aliens.set(`${kernel} ${before}`, held(before) - 1)
+      if (after < 0) return void (times.has(before) && forgotten.add(before))
+      if (held(after) > 0) unrecognised.add(after)
+      aliens.set(`${kernel} ${after}`, held(after) + 1)
     })
     const excusedAsLate = (send: EntityId) =>
       late.has(send) || (forgotten.has(send) && !unrecognised.has(send))
-    context.observe([Kind.forwarded], ({ entity }) =>
-      forwards.set(entity, (forwards.get(entity) ?? 0) + 1),
-    )
-    context.observe([Kind.received], ({ entity, a, index }) => {
+    context.on('forwarded', ({ entity }) => forwards.set(entity, (forwards.get(entity) ?? 0) + 1))
+    context.on('received', ({ entity, receiver, index }) => {
       const soFar = (times.get(entity) ?? 0) + 1
       times.set(entity, soFar)
       verdict.exercised()
       // A group's message is received by each member: member-at-most-once counts those.
       if (soFar <= 1 + (forwards.get(entity) ?? 0) || toGroups.has(entity)) return
-      const says = `${context.nameOf(a)} received ${context.nameOf(entity)} ${soFar} times.`
-      const isRepeated = duplicated || excused.has(entity) || crashed.has(context.parentOf(a))
+      const says = `${context.nameOf(receiver)} received ${context.nameOf(entity)} ${soFar} times.`
+      const isRepeated =
+        duplicated || excused.has(entity) || crashed.has(context.parentOf(receiver))
       if (isRepeated || excusedAsLate(entity)) verdict.assumptionFailed(unfiltered(says, index))
       else verdict.broken(says, index)
     })
-    context.observe([Kind.sendClose], ({ entity, a, index }) => {
-      if (a !== SendResult.replied || times.has(entity) || !isSend(context, entity)) return
+    context.on('sendClose', ({ entity, result, index }) => {
+      if (result !== 'replied' || times.has(entity) || !isSend(context, entity)) return
       verdict.broken(`${context.nameOf(entity)} was answered, but never received.`, index)
     })
     return {}

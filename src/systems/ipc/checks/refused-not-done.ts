@@ -1,6 +1,6 @@
 import { isSend } from '../../../checks/sends.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind, outcomeOf, sendResultName } from '../../../trace/kinds.ts'
+import { outcomeOf } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** Covers executions both before and after the rejection. */
@@ -16,13 +16,12 @@ export const refusedNotDone: Checker = {
         `${context.nameOf(exchange)} was reported as not executed, but ${context.nameOf(by)} executed it.`,
         index,
       )
-    context.observe([Kind.executed], ({ entity, a, index }) => {
-      done.set(entity, a)
-      if (refused.has(entity)) broken(entity, a, index)
+    context.on('executed', ({ entity, server, index }) => {
+      done.set(entity, server)
+      if (refused.has(entity)) broken(entity, server, index)
     })
-    context.observe([Kind.sendClose], ({ entity, a, index }) => {
-      const result = sendResultName(a)
-      if (!result || outcomeOf(result) !== 'surely-not-executed' || !isSend(context, entity)) return
+    context.on('sendClose', ({ entity, result, index }) => {
+      if (outcomeOf(result) !== 'surely-not-executed' || !isSend(context, entity)) return
       verdict.exercised()
       refused.add(entity)
       const by = done.get(entity)

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 interface RequestState {
@@ -26,32 +25,32 @@ export const replyToBlocked: Checker = {
       exchanges.set(entity, made)
       return made
     }
-    context.observe([Kind.packetOut], ({ entity, a }) => {
-      if (a !== PacketType.SEND) return
+    context.on('packetOut', ({ entity, packetType }) => {
+      if (packetType !== 'SEND') return
       const exchange = asked(context.parentOf(entity))
       if (!exchange.answered) exchange.copies++
     })
-    context.observe([Kind.received], ({ entity, a }) => {
+    context.on('received', ({ entity, receiver }) => {
       const exchange = asked(entity)
-      exchange.by.push(a)
+      exchange.by.push(receiver)
       exchange.receipts++
     })
-    context.observe([Kind.forwarded], ({ entity, a }) => {
+    context.on('forwarded', ({ entity, forwarder }) => {
       const exchange = asked(entity)
-      const at = exchange.by.indexOf(a)
+      const at = exchange.by.indexOf(forwarder)
       if (at >= 0) exchange.by.splice(at, 1)
       exchange.receipts--
     })
-    context.observe([Kind.sendClose], ({ entity, a }) => {
-      if (a === SendResult.replied) asked(entity).answered = true
+    context.on('sendClose', ({ entity, result }) => {
+      if (result === 'replied') asked(entity).answered = true
     })
-    context.observe([Kind.replied], ({ entity, a, index }) => {
+    context.on('replied', ({ entity, replier, index }) => {
       verdict.exercised()
       const exchange = asked(entity)
-      const at = exchange.by.indexOf(a)
+      const at = exchange.by.indexOf(replier)
       if (at < 0) {
         verdict.broken(
-          `${context.nameOf(a)} replied to ${context.nameOf(entity)}, which it has not received or has answered before.`,
+          `${context.nameOf(replier)} replied to ${context.nameOf(entity)}, which it has not received or has answered before.`,
           index,
         )
         return
@@ -59,7 +58,7 @@ export const replyToBlocked: Checker = {
       exchange.by.splice(at, 1)
       if (!exchange.answered || exchange.receipts <= exchange.copies) return
       verdict.broken(
-        `${context.nameOf(a)} replied to ${context.nameOf(entity)}, whose sender has its answer and is not blocked on it.`,
+        `${context.nameOf(replier)} replied to ${context.nameOf(entity)}, whose sender has its answer and is not blocked on it.`,
         index,
       )
     })

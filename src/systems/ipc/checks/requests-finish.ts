@@ -1,5 +1,4 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 /** A crash or a partition excuses nothing: the call must then time out. */
 export const requestsFinish = livenessCheck({
@@ -10,18 +9,18 @@ export const requestsFinish = livenessCheck({
   deadlineMs: 300_000,
   track(context, operations) {
     const servers = new Map<number, number>()
-    context.observe([Kind.sendOpen], (at) =>
+    context.on('sendOpen', (at) =>
       operations.begin([at.entity], at, {
         client: context.parentOf(at.entity),
         what: context.localName(at.entity),
       }),
     )
-    context.observe([Kind.received], ({ entity, a }) => servers.set(entity, a))
-    context.observe([Kind.moveOpen], (at) => {
+    context.on('received', ({ entity, receiver }) => servers.set(entity, receiver))
+    context.on('moveOpen', (at) => {
       const server = servers.get(context.parentOf(at.entity))
       if (server !== undefined)
         operations.begin([at.entity], at, { client: server, what: context.localName(at.entity) })
     })
-    context.observe([Kind.sendClose, Kind.moveClose], ({ entity }) => operations.finish([entity]))
+    context.on(['sendClose', 'moveClose'], ({ entity }) => operations.finish([entity]))
   },
 })

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { ContentSide, Kind, MoveResult, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** Compares the hashes that the two kernels compute independently. */
@@ -12,16 +11,16 @@ export const sameBytes: Checker = {
     const sent = new Map<EntityId, number>()
     /** Transfers and replies whose data has not arrived yet. */
     const owed = new Set<EntityId>()
-    context.observe([Kind.content], ({ entity, a, b, index }) => {
-      if (b === ContentSide.source) {
-        sources.set(entity, a)
+    context.on('content', ({ entity, hash, side, index }) => {
+      if (side === 'source') {
+        sources.set(entity, hash)
         owed.add(entity)
-      } else if (b === ContentSide.sent) sent.set(entity, a)
+      } else if (side === 'sent') sent.set(entity, hash)
       else {
         verdict.exercised()
-        const theirs = b === ContentSide.destination ? sources : sent
-        if (b === ContentSide.destination) owed.delete(entity)
-        if (theirs.get(entity) !== a)
+        const theirs = side === 'destination' ? sources : sent
+        if (side === 'destination') owed.delete(entity)
+        if (theirs.get(entity) !== hash)
           verdict.broken(
             `The data received for ${context.nameOf(entity)} differs from the data sent.`,
             index,
@@ -32,11 +31,11 @@ export const sameBytes: Checker = {
       if (!owed.delete(entity)) return
       verdict.broken(`${context.nameOf(entity)} completed with data missing.`, index)
     }
-    context.observe([Kind.moveClose], ({ entity, a, index }) => {
-      if (a === MoveResult.done) over(entity, index)
+    context.on('moveClose', ({ entity, result, index }) => {
+      if (result === 'done') over(entity, index)
     })
-    context.observe([Kind.sendClose], ({ entity, a, index }) => {
-      if (a === SendResult.replied) over(entity, index)
+    context.on('sendClose', ({ entity, result, index }) => {
+      if (result === 'replied') over(entity, index)
     })
     return {}
   },

@@ -1,15 +1,12 @@
 import { EntityType } from '../../../trace/entities.ts'
-import type { Checker, Emission, FoldContext, Verdict } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { Checker, FoldContext, Verdict } from '../../../trace/fold.ts'
+import type { RecordOf } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const READ = 1
-const WRITE = 2
 
 interface Segment {
   readonly start: number
   readonly end: number
-  readonly rights: number
+  readonly rights: string
 }
 
 export const segmentBounds: Checker = {
@@ -32,22 +29,22 @@ class SegmentBounds {
   constructor(context: FoldContext, verdict: Verdict) {
     this.context = context
     this.verdict = verdict
-    context.observe([Kind.granted], ({ entity, a, b }) => {
-      this.granted.set(entity, { start: a, end: a + Math.floor(b / 4), rights: b % 4 })
+    context.on('granted', ({ entity, start, bytes, rights }) => {
+      this.granted.set(entity, { start, end: start + bytes, rights })
     })
-    context.observe([Kind.received], ({ entity }) => void this.pending.add(entity))
-    context.observe([Kind.replied, Kind.forwarded], ({ entity }) => this.pending.delete(entity))
-    context.observe([Kind.moveRefused], () => verdict.exercised())
-    context.observe([Kind.moveRange], (emission) => this.range(emission))
-    context.observe([Kind.segmentWritten], ({ entity, a, b, index }) =>
-      this.inside({ entity, start: a, bytes: b, right: WRITE, index }),
+    context.on('received', ({ entity }) => void this.pending.add(entity))
+    context.on(['replied', 'forwarded'], ({ entity }) => this.pending.delete(entity))
+    context.on('moveRefused', () => verdict.exercised())
+    context.on('moveRange', (record) => this.range(record))
+    context.on('segmentWritten', ({ entity, start, bytes, index }) =>
+      this.inside({ entity, start, bytes, right: 'write', index }),
     )
-    context.observe([Kind.segmentRead], ({ entity, a, b, index }) =>
-      this.inside({ entity, start: a, bytes: b, right: READ, index }),
+    context.on('segmentRead', ({ entity, start, bytes, index }) =>
+      this.inside({ entity, start, bytes, right: 'read', index }),
     )
   }
 
-  private range({ entity, a, b, index }: Emission): void {
+  private range({ entity, start, bytes, isWrite, index }: RecordOf<'moveRange'>): void {
     const { context, verdict } = this
     verdict.exercised()
     const isMove = context.typeOf(entity) === EntityType.move
@@ -57,22 +54,21 @@ class SegmentBounds {
         `${context.nameOf(entity)} began when ${context.nameOf(exchange)} was not between Receive and Reply.`,
         index,
       )
-    const right = b % 2 === 1 ? WRITE : READ
-    this.inside({ entity: exchange, start: a, bytes: Math.floor(b / 2), right, index })
+    this.inside({ entity: exchange, start, bytes, right: isWrite ? 'write' : 'read', index })
   }
 
   private inside(what: {
     readonly entity: EntityId
     readonly start: number
     readonly bytes: number
-    readonly right: number
+    readonly right: 'read' | 'write'
     readonly index: number
   }): void {
     const { entity, start, bytes, right, index } = what
     const segment = this.granted.get(entity)
     const name = this.context.nameOf(entity)
-    const verb = right === WRITE ? 'written' : 'read'
-    if (!segment || (segment.rights & right) === 0)
+    const verb = right === 'write' ? 'written' : 'read'
+    if (!segment || (segment.rights !== right && segment.rights !== 'both'))
       return this.verdict.broken(`The segment of ${name} was ${verb} without permission.`, index)
     if (start >= segment.start && start + bytes <= segment.end) return
     this.verdict.broken(

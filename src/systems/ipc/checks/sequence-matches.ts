@@ -1,6 +1,5 @@
 import { isSend } from '../../../checks/sends.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 interface Progress {
@@ -18,29 +17,29 @@ export const sequenceMatches: Checker = {
   start(context, verdict) {
     const open = new Map<EntityId, Progress>()
     const replies = new Set<EntityId>()
-    context.observe([Kind.sendOpen], ({ entity }) => {
+    context.on('sendOpen', ({ entity }) => {
       if (!isSend(context, entity)) return
       open.set(entity, { replied: false, remote: false, answered: false })
     })
-    context.observe([Kind.replied], ({ entity }) => {
+    context.on('replied', ({ entity }) => {
       const progress = open.get(entity)
       if (progress) progress.replied = true
     })
-    context.observe([Kind.packetOut], ({ entity, a }) => {
-      if (a === PacketType.REPLY) replies.add(entity)
-      if (a !== PacketType.SEND) return
+    context.on('packetOut', ({ entity, packetType }) => {
+      if (packetType === 'REPLY') replies.add(entity)
+      if (packetType !== 'SEND') return
       const progress = open.get(context.parentOf(entity))
       if (progress) progress.remote = true
     })
-    context.observe([Kind.packetIn], ({ entity }) => {
+    context.on('packetIn', ({ entity }) => {
       if (!replies.delete(entity)) return
       const progress = open.get(context.parentOf(entity))
       if (progress) progress.answered = true
     })
-    context.observe([Kind.sendClose], ({ entity, a, index }) => {
+    context.on('sendClose', ({ entity, result, index }) => {
       const progress = open.get(entity)
       open.delete(entity)
-      if (!progress || a !== SendResult.replied) return
+      if (!progress || result !== 'replied') return
       verdict.exercised()
       if (!progress.replied) {
         verdict.broken(`${context.nameOf(entity)} returned a reply that no process sent.`, index)

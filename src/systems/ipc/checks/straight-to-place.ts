@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** Buffering would show as a delay between receiving a packet and placing it. */
@@ -10,28 +9,25 @@ export const straightToPlace: Checker = {
   start(context, verdict) {
     const data = new Set<EntityId>()
     const pending = new Map<EntityId, number>()
-    context.observe([Kind.packetOut], ({ entity, a }) => {
-      if (a === PacketType.DATA) data.add(entity)
+    context.on('packetOut', ({ entity, packetType }) => {
+      if (packetType === 'DATA') data.add(entity)
     })
-    context.observe([Kind.packetIn], ({ entity, time }) => {
+    context.on('packetIn', ({ entity, time }) => {
       if (data.has(entity)) pending.set(entity, time)
     })
-    context.observe(
-      [Kind.placed, Kind.duplicate, Kind.ignored],
-      ({ entity, kind, time, index }) => {
-        if (!data.has(entity)) return
-        const since = pending.get(entity)
-        pending.delete(entity)
-        if (kind === Kind.placed) verdict.exercised()
-        if (since === time) return
-        verdict.broken(
-          since === undefined
-            ? `${context.nameOf(entity)} was used before it was received.`
-            : `${context.nameOf(entity)} was kept for ${time - since} ns before it was used.`,
-          index,
-        )
-      },
-    )
+    context.on(['placed', 'duplicate', 'ignored'], ({ entity, type, time, index }) => {
+      if (!data.has(entity)) return
+      const since = pending.get(entity)
+      pending.delete(entity)
+      if (type === 'placed') verdict.exercised()
+      if (since === time) return
+      verdict.broken(
+        since === undefined
+          ? `${context.nameOf(entity)} was used before it was received.`
+          : `${context.nameOf(entity)} was kept for ${time - since} ns before it was used.`,
+        index,
+      )
+    })
     return {
       end: () => {
         for (const frame of pending.keys())

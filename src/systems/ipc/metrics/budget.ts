@@ -3,7 +3,6 @@
 import { Bursts, BusyTime } from '../../../metrics/busy.ts'
 import { Sends } from '../../../metrics/sends.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 
@@ -62,11 +61,11 @@ const hardwareMs: Metric = {
         inFlight.delete(exchange)
       },
     })
-    context.observe([Kind.frameQueued], ({ time, entity }) => {
+    context.on('frameQueued', ({ time, entity }) => {
       const exchange = context.parentOf(entity)
       if (inFlight.has(exchange)) frames.set(entity, { exchange, queuedAt: time })
     })
-    context.observe([Kind.handed], ({ time, entity }) => {
+    context.on('handed', ({ time, entity }) => {
       const frame = frames.get(entity)
       if (!frame) return
       frames.delete(entity)

@@ -2,7 +2,6 @@
 
 import { Sends } from '../../../metrics/sends.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS, NS_PER_SECOND } from '../../../trace/time-units.ts'
 
@@ -48,12 +47,7 @@ const exchangesPerSecond: Metric = {
   },
 }
 
-const OF_A_SEND: readonly number[] = [
-  PacketType.SEND,
-  PacketType.REPLY,
-  PacketType.REPLY_PENDING,
-  PacketType.NACK,
-]
+const SEND_PACKETS = ['SEND', 'REPLY', 'REPLY-PENDING', 'NACK']
 
 /** Packets per finished Send, including retransmissions and late replies. */
 const framesPerExchange: Metric = {
@@ -68,8 +62,8 @@ const framesPerExchange: Metric = {
         inFlight.delete(exchange)
       },
     })
-    context.observe([Kind.packetOut], ({ entity, a }) => {
-      if (!OF_A_SEND.includes(a)) return
+    context.on('packetOut', ({ entity, packetType }) => {
+      if (!SEND_PACKETS.includes(packetType)) return
       const exchange = context.parentOf(entity)
       const soFar = inFlight.get(exchange)
       if (soFar !== undefined) inFlight.set(exchange, soFar + 1)
@@ -83,15 +77,15 @@ const framesPerExchange: Metric = {
 const offeredLoadKbps: Metric = {
   name: 'offeredLoadKbps',
   start(context) {
-    let bytes = 0
+    let queued = 0
     let atLastClose = 0
     const sends = new Sends(context, {
       closed: () => {
-        atLastClose = bytes
+        atLastClose = queued
       },
     })
-    context.observe([Kind.frameQueued], ({ a }) => {
-      if (sends.firstOpenNs >= 0) bytes += a
+    context.on('frameQueued', ({ bytes }) => {
+      if (sends.firstOpenNs >= 0) queued += bytes
     })
     return () => {
       const span = sends.lastCloseNs - sends.firstOpenNs

@@ -2,19 +2,19 @@
 
 import { Sends } from '../../../metrics/sends.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind, outcomeOf, PacketType, sendResultName } from '../../../trace/kinds.ts'
+import { outcomeOf } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 /** When each process ended, ns; a process that lives is not in it. */
 function deaths(context: FoldContext): ReadonlyMap<EntityId, number> {
   const ended = new Map<EntityId, number>()
-  context.observe([Kind.processDestroyed], ({ entity, time }) => ended.set(entity, time))
+  context.on('processDestroyed', ({ entity, time }) => ended.set(entity, time))
   return ended
 }
 
 interface Suspicion {
-  /** The process that the Send went to; -1 where nobody knew it. */
+  /** The process that the Send went to; -1 if unknown. */
   readonly server: EntityId
   readonly opened: number
   readonly closed: number
@@ -24,7 +24,7 @@ interface Suspicion {
 function suspicions(context: FoldContext, found: (suspicion: Suspicion) => void): void {
   const servers = new Map<EntityId, EntityId>()
   const since = new Map<EntityId, number>()
-  context.observe([Kind.sendOpen], ({ entity, a }) => servers.set(entity, a))
+  context.on('sendOpen', ({ entity, destination }) => servers.set(entity, destination))
   new Sends(context, {
     opened: (exchange, time) => void since.set(exchange, time),
     closed: (exchange, time, result) => {
@@ -66,8 +66,8 @@ const replyPendingFrames: Metric = {
   name: 'replyPendingFrames',
   start(context) {
     let count = 0
-    context.observe([Kind.packetOut], ({ time, a }) => {
-      if (time >= context.warmUpNs && a === PacketType.REPLY_PENDING) count++
+    context.on('packetOut', ({ time, packetType }) => {
+      if (time >= context.warmUpNs && packetType === 'REPLY-PENDING') count++
     })
     return () => count
   },
@@ -81,9 +81,8 @@ const orphanCpuMs: Metric = {
     const work = new Map<EntityId, EntityId[]>()
     const running = new Map<EntityId, { readonly exchange: EntityId; readonly since: number }>()
     let nanos = 0
-    context.observe([Kind.sendClose], ({ entity, time, a }) => {
-      const name = sendResultName(a)
-      if (name && outcomeOf(name) === 'nobody-waits') orphaned.set(entity, time)
+    context.on('sendClose', ({ entity, time, result }) => {
+      if (outcomeOf(result) === 'nobody-waits') orphaned.set(entity, time)
     })
     const stop = (processor: EntityId, time: number) => {
       const burst = running.get(processor)
@@ -91,21 +90,21 @@ const orphanCpuMs: Metric = {
       const from = burst && orphaned.get(burst.exchange)
       if (burst && from !== undefined) nanos += Math.max(0, time - Math.max(burst.since, from))
     }
-    context.observe([Kind.received], ({ entity, a }) => {
-      work.set(a, [...(work.get(a) ?? []), entity])
+    context.on('received', ({ entity, receiver }) => {
+      work.set(receiver, [...(work.get(receiver) ?? []), entity])
     })
-    context.observe([Kind.replied, Kind.orphanEnded], ({ entity }) => {
+    context.on(['replied', 'orphanEnded'], ({ entity }) => {
       for (const [process, list] of work)
         work.set(
           process,
           list.filter((each) => each !== entity),
         )
     })
-    context.observe([Kind.burstOpen], ({ entity, time, a }) => {
-      const exchange = a < 0 ? undefined : work.get(a)?.at(-1)
+    context.on('burstOpen', ({ entity, time, owner }) => {
+      const exchange = owner < 0 ? undefined : work.get(owner)?.at(-1)
       if (exchange !== undefined) running.set(entity, { exchange, since: time })
     })
-    context.observe([Kind.burstClose], ({ entity, time }) => stop(entity, time))
+    context.on('burstClose', ({ entity, time }) => stop(entity, time))
     return (endNs) => {
       for (const processor of [...running.keys()]) stop(processor, endNs)
       return nanos / NS_PER_MS
@@ -129,9 +128,8 @@ const clientOutcomeState: Metric = {
         if (outcome !== 'nobody-waits') state ??= outcome
       },
     })
-    context.observe([Kind.sendClose], ({ entity, a }) => {
-      if (context.localName(entity).startsWith('getpid') && sendResultName(a) === 'noAnswer')
-        notFound = true
+    context.on('sendClose', ({ entity, result }) => {
+      if (context.localName(entity).startsWith('getpid') && result === 'noAnswer') notFound = true
     })
     return () => state ?? (!asked && notFound ? 'surely-not-executed' : 'waiting')
   },

@@ -2,23 +2,22 @@
 
 import { Sends } from '../../../metrics/sends.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind, MoveResult, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 
-/** Selects Sends by the access granted (1 read, 2 write), excluding those whose transfer failed. */
-function pageTime(name: string, right: number): Metric {
+/** Selects Sends by the access granted, excluding those whose transfer failed. */
+function pageTime(name: string, access: 'read' | 'write'): Metric {
   return {
     name,
     start(context) {
       const granted = new Set<EntityId>()
       let total = 0
       let count = 0
-      context.observe([Kind.granted], ({ entity, b }) => {
-        if (b % 4 === right) granted.add(entity)
+      context.on('granted', ({ entity, rights }) => {
+        if (rights === access) granted.add(entity)
       })
-      context.observe([Kind.moveClose], ({ entity, a }) => {
-        if (a === MoveResult.noAnswer) granted.delete(context.parentOf(entity))
+      context.on('moveClose', ({ entity, result }) => {
+        if (result === 'noAnswer') granted.delete(context.parentOf(entity))
       })
       const opened = new Map<EntityId, number>()
       new Sends(context, {
@@ -37,19 +36,13 @@ function pageTime(name: string, right: number): Metric {
   }
 }
 /** Mean duration of a successful page read. */
-const pageReadMs = pageTime('pageReadMs', 2)
+const pageReadMs = pageTime('pageReadMs', 'write')
 /** Mean duration of a successful page write. */
-const pageWriteMs = pageTime('pageWriteMs', 1)
+const pageWriteMs = pageTime('pageWriteMs', 'read')
 /** Mean duration of a successful program load. */
-const loadMs = pageTime('loadMs', 2)
+const loadMs = pageTime('loadMs', 'write')
 
-const OF_A_PAGE: readonly number[] = [
-  PacketType.SEND,
-  PacketType.REPLY,
-  PacketType.DATA,
-  PacketType.MOVE_FROM,
-  PacketType.MOVE_ACK,
-]
+const PAGE_PACKETS = ['SEND', 'REPLY', 'DATA', 'MOVE-FROM', 'MOVE-ACK']
 
 /** Packets per completed Send. */
 const framesPerPage: Metric = {
@@ -57,8 +50,8 @@ const framesPerPage: Metric = {
   start(context) {
     let frames = 0
     const sends = new Sends(context)
-    context.observe([Kind.packetOut], ({ entity, a }) => {
-      if (OF_A_PAGE.includes(a) && sends.counts(context.parentOf(entity))) frames++
+    context.on('packetOut', ({ entity, packetType }) => {
+      if (PAGE_PACKETS.includes(packetType) && sends.counts(context.parentOf(entity))) frames++
     })
     return () => (sends.completed === 0 ? null : frames / sends.completed)
   },
@@ -71,11 +64,11 @@ const wireSharePercent: Metric = {
     let onWire = 0
     const since = new Map<EntityId, number>()
     const sends = new Sends(context)
-    context.observe([Kind.transmitOpen], ({ entity, time }) => {
+    context.on('transmitOpen', ({ entity, time }) => {
       const exchange = context.parentOf(context.parentOf(entity))
       if (sends.open.has(exchange)) since.set(entity, time)
     })
-    context.observe([Kind.transmitClose], ({ entity, time }) => {
+    context.on('transmitClose', ({ entity, time }) => {
       const begun = since.get(entity)
       since.delete(entity)
       if (begun !== undefined) onWire += time - begun
@@ -98,31 +91,29 @@ function counting(name: string, count: (context: FoldContext, add: () => void) =
 }
 
 /** Transfers denied because the client was not blocked or had not granted the memory. */
-const movesRefused = counting('movesRefused', (context, add) =>
-  context.observe([Kind.moveRefused], add),
-)
+const movesRefused = counting('movesRefused', (context, add) => context.on('moveRefused', add))
 /** Data packets, including retransmissions. */
 const packetsSent = counting('packetsSent', (context, add) =>
-  context.observe([Kind.packetOut], ({ a }) => {
-    if (a === PacketType.DATA) add()
+  context.on('packetOut', ({ packetType }) => {
+    if (packetType === 'DATA') add()
   }),
 )
 /** Packets that acknowledge bytes of a move. */
 const acksSent = counting('acksSent', (context, add) =>
-  context.observe([Kind.packetOut], ({ a }) => {
-    if (a === PacketType.MOVE_ACK) add()
+  context.on('packetOut', ({ packetType }) => {
+    if (packetType === 'MOVE-ACK') add()
   }),
 )
 /** Retransmitted data packets. */
 const packetsResent = counting('packetsResent', (context, add) => {
   const data = new Set<EntityId>()
   const out = new Set<string>()
-  context.observe([Kind.packetOut], ({ entity, a }) => {
-    if (a === PacketType.DATA) data.add(entity)
+  context.on('packetOut', ({ entity, packetType }) => {
+    if (packetType === 'DATA') data.add(entity)
   })
-  context.observe([Kind.carried], ({ entity, b }) => {
+  context.on('carried', ({ entity, address }) => {
     if (!data.delete(entity)) return
-    const place = `${context.parentOf(entity)} ${b}`
+    const place = `${context.parentOf(entity)} ${address}`
     if (out.has(place)) add()
     out.add(place)
   })
@@ -132,13 +123,13 @@ const packetsResent = counting('packetsResent', (context, add) => {
 const throughputKBps: Metric = {
   name: 'throughputKBps',
   start(context) {
-    let bytes = 0
+    let moved = 0
     const sends = new Sends(context)
-    context.observe([Kind.moveClose], ({ b }) => {
-      bytes += b
+    context.on('moveClose', ({ bytes }) => {
+      moved += bytes
     })
     return () =>
-      sends.completedNs === 0 ? null : bytes / 1024 / (sends.completedNs / (1000 * NS_PER_MS))
+      sends.completedNs === 0 ? null : moved / 1024 / (sends.completedNs / (1000 * NS_PER_MS))
   },
 }
 

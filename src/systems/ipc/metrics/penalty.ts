@@ -4,7 +4,6 @@
  * that carry data.
  */
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 
@@ -18,35 +17,31 @@ class Penalties {
   private readonly waiting = new Map<EntityId, EntityId[]>()
 
   constructor(context: FoldContext) {
-    const out = context.stringId('to interface')
-    const into = context.stringId('from interface')
-    const stage = new Map<EntityId, { readonly id: number; readonly since: number }>()
+    const bursts = new Map<EntityId, { readonly stage: string; readonly since: number }>()
     let handedOver = -1
-    context.observe([Kind.burstOpen], ({ entity, time, b }) => {
-      stage.set(entity, { id: b, since: time })
+    context.on('burstOpen', ({ entity, time, stage }) => bursts.set(entity, { stage, since: time }))
+    context.on('burstClose', ({ entity, time, outcome }) => {
+      const burst = bursts.get(entity)
+      bursts.delete(entity)
+      if (outcome !== 'done' || !burst) return
+      if (burst.stage === 'to interface') handedOver = burst.since
+      if (burst.stage === 'from interface') this.arrived(context.parentOf(entity), time)
     })
-    context.observe([Kind.burstClose], ({ entity, time, a }) => {
-      const burst = stage.get(entity)
-      stage.delete(entity)
-      if (a !== 0 || !burst) return
-      if (burst.id === out) handedOver = burst.since
-      if (burst.id === into) this.arrived(context.parentOf(entity), time)
-    })
-    context.observe([Kind.packetOut], ({ entity, time }) => {
+    context.on('packetOut', ({ entity, time }) => {
       if (time >= context.warmUpNs && handedOver >= 0)
         this.inFlight.set(entity, { since: handedOver, bytes: 0 })
       handedOver = -1
     })
-    context.observe([Kind.frameQueued], ({ entity, a }) => {
+    context.on('frameQueued', ({ entity, bytes }) => {
       const datagram = this.inFlight.get(entity)
-      if (datagram) datagram.bytes = a
+      if (datagram) datagram.bytes = bytes
     })
-    context.observe([Kind.handed], ({ entity, a }) => {
-      const frames = this.waiting.get(a)
+    context.on('handed', ({ entity, receiver }) => {
+      const frames = this.waiting.get(receiver)
       if (frames) frames.push(entity)
-      else this.waiting.set(a, [entity])
+      else this.waiting.set(receiver, [entity])
     })
-    context.observe([Kind.crash], ({ entity }) => this.waiting.delete(entity))
+    context.on('crash', ({ entity }) => this.waiting.delete(entity))
   }
 
   private arrived(host: EntityId, time: number): void {

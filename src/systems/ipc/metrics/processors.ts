@@ -3,7 +3,6 @@
 import { Bursts, BusyTime } from '../../../metrics/busy.ts'
 import { Sends } from '../../../metrics/sends.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 
@@ -25,8 +24,8 @@ function watchCost(context: FoldContext): (endNs: number) => Cost | null {
   })
   const busy: BusyTime[] = []
   for (const { processor } of context.setup.hosts) busy[processor] = new BusyTime(sends)
-  context.observe([Kind.received], ({ entity, a }) => {
-    if (sends.counts(entity)) servers.add(context.parentOf(a))
+  context.on('received', ({ entity, receiver }) => {
+    if (sends.counts(entity)) servers.add(context.parentOf(receiver))
   })
   const bursts = new Bursts(context, (processor, since, until) => {
     busy[processor]?.add(since, until)

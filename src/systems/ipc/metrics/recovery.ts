@@ -2,7 +2,6 @@
 
 import { Sends } from '../../../metrics/sends.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** The most executions of any one request. */
@@ -11,8 +10,8 @@ const executions: Metric = {
   start(context) {
     const sends = new Sends(context)
     let most = 0
-    context.observe([Kind.executed], ({ entity, b }) => {
-      if (sends.counts(entity)) most = Math.max(most, b)
+    context.on('executed', ({ entity, executions }) => {
+      if (sends.counts(entity)) most = Math.max(most, executions)
     })
     return () => most
   },
@@ -23,7 +22,7 @@ const duplicatesSuppressed: Metric = {
   name: 'duplicatesSuppressed',
   start(context) {
     let count = 0
-    context.observe([Kind.duplicate], ({ time }) => {
+    context.on('duplicate', ({ time }) => {
       if (time >= context.warmUpNs) count++
     })
     return () => count
@@ -37,8 +36,8 @@ const retransmissions: Metric = {
     const sent = new Set<EntityId>()
     let count = 0
     const sends = new Sends(context, { closed: (exchange) => sent.delete(exchange) })
-    context.observe([Kind.packetOut], ({ entity, a }) => {
-      if (a !== PacketType.SEND) return
+    context.on('packetOut', ({ entity, packetType }) => {
+      if (packetType !== 'SEND') return
       const exchange = context.parentOf(entity)
       if (!sends.open.has(exchange)) return
       if (sent.has(exchange)) count++
@@ -48,7 +47,7 @@ const retransmissions: Metric = {
   },
 }
 
-/** Sends that came back without a reply. One that ended with its own process has not failed: nobody waits. */
+/** Sends that came back without a reply. One that ended because its client died has not failed. */
 const sendFailures: Metric = {
   name: 'sendFailures',
   start(context) {

@@ -1,13 +1,17 @@
 /** Remote page reads and writes, recorded for the consistency checks. */
 import type { Message, Pid, Segment, Step } from '../../../kernel/api.ts'
 import { contentHash, Emit, message, Request, Result, Send } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { resultWords, type SendResultName } from '../../../trace/send-results.ts'
 
 /** Packs a file and a page into a request's value. */
 export function pageNumber(file: number, page: number): number {
   return file * 0x10000 + page
 }
+
+const fileAndPage = (packed: number): { file: number; page: number } => ({
+  file: Math.floor(packed / 0x10000),
+  page: packed % 0x10000,
+})
 
 const WORDS: Readonly<Record<number, string>> = {
   [Result.noSuchFile]: 'there is no such file',
@@ -18,32 +22,35 @@ const WORDS: Readonly<Record<number, string>> = {
 
 /** Describes why a request failed. */
 export function whyNot({
-  message: said,
+  message: reply,
   result,
 }: {
   message: Message | null
   result: SendResultName
 }): string {
-  return said ? (WORDS[said.code] ?? 'refused') : resultWords(result)
+  return reply ? (WORDS[reply.code] ?? 'refused') : resultWords(result)
 }
 
 /** Returns null on success, or the error. */
 export function* readPage(server: Pid, page: number, into: Segment): Step<string | null> {
-  yield* Emit(Kind.readBegun, null, page)
+  yield* Emit('readBegun', fileAndPage(page))
   const grant = { rights: 'write', start: into.start, length: into.length } as const
   const answer = yield* Send(server, message(Request.readPage, page, '', grant))
   if (answer.message?.code !== Result.ok) return whyNot(answer)
-  yield* Emit(Kind.readDone, null, page, contentHash(into.bytes))
+  yield* Emit('readDone', {
+    ...fileAndPage(page),
+    digest: contentHash(into.bytes),
+  })
   return null
 }
 
 export function* writePage(server: Pid, page: number, from: Segment): Step<string | null> {
   const hash = contentHash(from.bytes)
-  yield* Emit(Kind.writeBegun, null, page, hash)
+  yield* Emit('writeBegun', { ...fileAndPage(page), digest: hash })
   const grant = { rights: 'read', start: from.start, length: from.length } as const
   const answer = yield* Send(server, message(Request.writePage, page, '', grant))
   if (answer.message?.code !== Result.ok) return whyNot(answer)
-  yield* Emit(Kind.writeDone, null, page, hash)
+  yield* Emit('writeDone', { ...fileAndPage(page), digest: hash })
   return null
 }
 

@@ -18,7 +18,7 @@ export function describeLesson(lesson: Lesson): void {
   const rejected = new Map(
     lesson
       .records('pupDiscarded')
-      .filter(({ text }) => text === 'wrong line')
+      .filter(({ reason }) => reason === 'wrong line')
       .map((record) => [arrivalBefore(lesson, record.index), record]),
   )
   lesson.nameMessages(({ type, entity }) =>
@@ -27,11 +27,18 @@ export function describeLesson(lesson: Lesson): void {
   for (const { entity, sent, from } of lesson.packets) {
     const record = rejected.get(entity)
     if (record)
-      lesson.message(sent, from, [{ to: record.a, at: record.index, lost: 'discarded' }], copy)
+      lesson.message(sent, from, [{ to: record.node, at: record.index, lost: 'discarded' }], copy)
   }
   const history = new Map<string, { index: number; count: number }[]>()
-  for (const { index, type, a } of lesson.records('pupForwarded', 'pupDelivered', 'pupDiscarded')) {
-    const key = `${hostName(trace, a)} ${type}`
+  for (const record of lesson.records('pupForwarded', 'pupDelivered', 'pupDiscarded')) {
+    const { index, type } = record
+    const gateway =
+      type === 'pupForwarded'
+        ? record.gateway
+        : type === 'pupDelivered'
+          ? record.recipient
+          : record.node
+    const key = `${hostName(trace, gateway)} ${type}`
     pushTo(history, key, { index, count: (history.get(key)?.length ?? 0) + 1 })
   }
   const columns = [

@@ -3,21 +3,22 @@ import { count } from '../../../analysis/numbers.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 
 export const descriptions = {
-  pupSent: ({ trace, entity, a, b }) =>
-    `${hostName(trace, entity)} sends ${b} bytes for ${hostName(trace, a)}.`,
-  pupForwarded: ({ trace, a, b }) =>
-    `Machine ${hostName(trace, a)} **forwards** the packet ${b > 0 ? `with hop count ${b}` : 'along its circuit'}.`,
-  pupDelivered: ({ trace, a, b }) => `Machine ${hostName(trace, a)} **delivers** ${b} bytes.`,
-  pupDiscarded: ({ trace, a, b }) =>
-    `Machine ${hostName(trace, a)} **discards** the packet: ${trace.string(b)}.`,
-  routeChanged: ({ trace, entity, a, b }) => {
-    const [, distance] = trace.string(b).split('/')
-    return `${hostName(trace, entity)} has ${distance ? `a route of distance ${distance}` : '**no route**'} to network ${a}.`
+  pupSent: ({ trace, entity, recipient, bytes }) =>
+    `${hostName(trace, entity)} sends ${bytes} bytes for ${hostName(trace, recipient)}.`,
+  pupForwarded: ({ trace, gateway, hops }) =>
+    `Machine ${hostName(trace, gateway)} **forwards** the packet ${hops > 0 ? `with hop count ${hops}` : 'along its circuit'}.`,
+  pupDelivered: ({ trace, recipient, bytes }) =>
+    `Machine ${hostName(trace, recipient)} **delivers** ${bytes} bytes.`,
+  pupDiscarded: ({ trace, node, reason }) =>
+    `Machine ${hostName(trace, node)} **discards** the packet: ${reason}.`,
+  routeChanged: ({ trace, entity, network, route }) => {
+    const [, distance] = route.split('/')
+    return `${hostName(trace, entity)} has ${distance ? `a route of distance ${distance}` : '**no route**'} to network ${network}.`
   },
-  circuitEntries: ({ trace, entity, a }) =>
-    `${hostName(trace, entity)} holds state for ${count(a, 'circuit')}.`,
-  circuitCall: ({ trace, entity, b }) =>
-    `The circuit of ${hostName(trace, entity)} is now in the state **${trace.string(b)}**.`,
-  pupMessage: ({ trace, entity, a, b }) =>
-    `${hostName(trace, entity)} sends message ${a} in ${count(b, 'packet')}.`,
+  circuitEntries: ({ trace, entity, circuits }) =>
+    `${hostName(trace, entity)} holds state for ${count(circuits, 'circuit')}.`,
+  circuitCall: ({ trace, entity, state }) =>
+    `The circuit of ${hostName(trace, entity)} is now in the state **${state}**.`,
+  pupMessage: ({ trace, entity, message, packets }) =>
+    `${hostName(trace, entity)} sends message ${message} in ${count(packets, 'packet')}.`,
 } satisfies Descriptions

@@ -3,18 +3,20 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 
+const NO_ROUTE = { next: 'none', distance: '∞' }
+
 function routeOf(
   { trace, setup }: Lesson,
-  record: LessonRecord,
+  record: LessonRecord<'routeChanged' | 'crash'>,
 ): { next: string; distance: string } {
+  if (record.type === 'crash') return NO_ROUTE
   const program = setup.programs?.[trace.nameOf(record.entity).replace(/#\d+$/, '')]
   const fixed = program?.args.staticInterface
-  const [number, distance = ''] = fixed ? [fixed, 'static'] : record.text.split('/')
-  if (record.type === 'crash' || !distance) return { next: 'none', distance: '∞' }
+  const [number, distance = ''] = fixed ? [fixed, 'static'] : record.route.split('/')
+  if (!distance) return NO_ROUTE
   const own = trace.find(record.host)
   const network = networksOf(setup)
     .flatMap(({ attachments }) =>
@@ -30,16 +32,16 @@ function routeOf(
 /** The cards show the next hop to the `featured` network. */
 export function describeRoutes(lesson: Lesson, featured: number, label: string): void {
   const changes = lesson.records('routeChanged')
-  const networks = [...new Set(changes.map(({ a }) => a))].sort((a, b) => a - b)
+  const networks = [...new Set(changes.map(({ network }) => network))].sort((a, b) => a - b)
   const gateways = lesson.setup.hosts
     .map(({ name }) => name)
     .filter((name) => changes.some((each) => each.host === name))
   const history = new Map<string, { index: number; next: string; distance: string }[]>()
   for (const record of lesson.records('routeChanged', 'crash')) {
     const route = { index: record.index, ...routeOf(lesson, record) }
-    for (const network of record.type === 'crash' ? networks : [record.a])
+    for (const network of record.type === 'crash' ? networks : [record.network])
       pushTo(history, `${record.host} ${network}`, route)
-    if (record.type !== 'crash' && record.a === featured)
+    if (record.type !== 'crash' && record.network === featured)
       lesson.row(record, record.host, label, [route.next])
   }
   lesson.figure('routes', (now) => ({
@@ -73,12 +75,17 @@ export function describeRoutes(lesson: Lesson, featured: number, label: string):
   }))
   lesson.omit('states', 'repeats')
   for (const record of lesson.records('pupDiscarded', 'frameDropped'))
-    lesson.mark(record, record.a, record.text, 'loss')
+    lesson.mark(
+      record,
+      record.type === 'pupDiscarded' ? record.node : record.receiver,
+      record.reason,
+      'loss',
+    )
 }
 
 /** The frame whose arrival led to a record within a few causes. */
 export function arrivalBefore({ trace }: Lesson, record: number): EntityId {
   for (let at = record, steps = 0; at !== NONE && steps < 12; at = trace.cause(at), steps++)
-    if (trace.kind(at) === Kind.packetIn) return trace.entity(at)
+    if (trace.read(at).type === 'packetIn') return trace.entity(at)
   return NONE
 }

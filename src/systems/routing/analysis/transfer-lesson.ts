@@ -14,9 +14,9 @@ function addTransmissions(lesson: Lesson): void {
   const bars = lesson
     .records('transmitOpen')
     .filter(({ entity }) => trace.localName(trace.parentOf(entity)).startsWith('DATA'))
-    .map(({ index, time, entity, b }) => ({
+    .map(({ index, time, entity, sender }) => ({
       index,
-      row: trace.nameOf(b),
+      row: trace.nameOf(sender),
       from: time,
       to:
         trace.closeOf(index) === NONE ? Number.POSITIVE_INFINITY : trace.time(trace.closeOf(index)),
@@ -70,7 +70,7 @@ function addPaths(lesson: Lesson): void {
   const { trace } = lesson
   const sent = lesson.records('pupSent')
   const steps = new Map<EntityId, { index: number; chip: Chip }[]>()
-  for (const { type, entity, index, a, text } of lesson.records(
+  for (const record of lesson.records(
     'pupForwarded',
     'pupDelivered',
     'pupDiscarded',
@@ -79,10 +79,13 @@ function addPaths(lesson: Lesson): void {
     'overrun',
     'frameDropped',
   )) {
-    if (type === 'pupForwarded') pushTo(steps, entity, { index, chip: hostName(trace, a) })
+    const { type, entity, index } = record
+    if (type === 'pupForwarded')
+      pushTo(steps, entity, { index, chip: hostName(trace, record.gateway) })
     else if (type === 'pupDelivered')
       pushTo(steps, entity, { index, chip: { text: 'delivered', tone: 'reply' } })
-    else if (type === 'pupDiscarded') pushTo(steps, entity, { index, chip: { text, tone: 'loss' } })
+    else if (type === 'pupDiscarded')
+      pushTo(steps, entity, { index, chip: { text: record.reason, tone: 'loss' } })
     else if (trace.localName(entity).startsWith('DATA'))
       pushTo(steps, trace.parentOf(entity), { index, chip: { text: 'lost', tone: 'loss' } })
   }
@@ -106,7 +109,7 @@ export function describeLesson(lesson: Lesson): void {
   const changes = new Set(
     lesson
       .records('routeChanged')
-      .filter(({ a }) => a === network)
+      .filter((change) => change.network === network)
       .map(({ cause }) => arrivalBefore(lesson, cause)),
   )
   lesson.nameMessages(({ type, exchange, entity, program }) => {
@@ -125,18 +128,18 @@ export function describeLesson(lesson: Lesson): void {
   const counts = new Map<string, number>()
   for (const record of lesson.records('pupSent', 'pupDelivered')) {
     const isSent = record.type === 'pupSent'
-    const name = isSent ? record.host : hostName(trace, record.a)
+    const name = isSent ? record.host : hostName(trace, record.recipient)
     counts.set(name, (counts.get(name) ?? 0) + 1)
     lesson.row(record, name, isSent ? 'Sent' : 'Received', [String(counts.get(name))])
   }
   for (const record of lesson.records('circuitCall'))
-    lesson.status(record, record.host, record.text, record.text === 'broken' ? 'loss' : 'plain')
+    lesson.status(record, record.host, record.state, record.state === 'broken' ? 'loss' : 'plain')
   for (const record of lesson.records('circuitEntries'))
     lesson.status(
       record,
       record.host,
-      record.a > 0 ? 'circuit entry' : '',
-      record.a > 0 ? 'strong' : 'plain',
+      record.circuits > 0 ? 'circuit entry' : '',
+      record.circuits > 0 ? 'strong' : 'plain',
     )
   for (const [identity, { program, args }] of Object.entries(setup.programs ?? {})) {
     if (program !== 'pup-sender') continue

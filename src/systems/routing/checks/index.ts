@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { deliveryCheck } from './delivery.ts'
@@ -9,9 +8,9 @@ const hopLimit: Checker = {
   label: 'no packet loops forever',
   says: 'A packet is forwarded by at most 15 gateways; the sixteenth discards it.',
   start(context, verdict) {
-    context.observe([Kind.pupForwarded], ({ entity, b, index }) => {
+    context.on('pupForwarded', ({ entity, hops, index }) => {
       verdict.exercised()
-      if (b > 15) verdict.broken(`${context.nameOf(entity)} was forwarded ${b} times.`, index)
+      if (hops > 15) verdict.broken(`${context.nameOf(entity)} was forwarded ${hops} times.`, index)
     })
     return {}
   },
@@ -24,11 +23,11 @@ const neverMisdelivered: Checker = {
   start(context, verdict) {
     const wanted = new Map<EntityId, string>()
     const identity = (process: EntityId): string => context.nameOf(process).replace(/#\d+$/, '')
-    context.observe([Kind.pupSent], ({ entity, a }) => wanted.set(entity, identity(a)))
-    context.observe([Kind.pupDelivered], ({ entity, a, index }) => {
+    context.on('pupSent', ({ entity, recipient }) => wanted.set(entity, identity(recipient)))
+    context.on('pupDelivered', ({ entity, recipient, index }) => {
       verdict.exercised()
-      if (wanted.get(entity) !== identity(a))
-        verdict.broken(`${identity(a)} received a packet for ${wanted.get(entity)}.`, index)
+      if (wanted.get(entity) !== identity(recipient))
+        verdict.broken(`${identity(recipient)} received a packet for ${wanted.get(entity)}.`, index)
     })
     return {}
   },
@@ -40,13 +39,11 @@ const inOrderOrBroken: Checker = {
   says: 'A circuit delivers its packets in order, without gaps or duplicates, until it breaks.',
   start(context, verdict) {
     const outstanding = new Map<EntityId, EntityId[]>()
-    context.observe([Kind.circuitCall], ({ entity }) =>
+    context.on('circuitCall', ({ entity }) =>
       outstanding.set(entity, outstanding.get(entity) ?? []),
     )
-    context.observe([Kind.pupSent], ({ entity }) =>
-      outstanding.get(context.parentOf(entity))?.push(entity),
-    )
-    context.observe([Kind.pupDelivered], ({ entity, index }) => {
+    context.on('pupSent', ({ entity }) => outstanding.get(context.parentOf(entity))?.push(entity))
+    context.on('pupDelivered', ({ entity, index }) => {
       const queue = outstanding.get(context.parentOf(entity))
       if (!queue) return
       verdict.exercised()
@@ -68,18 +65,18 @@ const onceEach: Checker = {
     const duplicated = new Set<EntityId>()
     /** By destination network. */
     const changedNs = new Map<unknown, number>()
-    context.observe([Kind.pupSent], ({ entity, time }) => sentNs.set(entity, time))
-    context.observe([Kind.routeChanged], ({ a, time }) => changedNs.set(a, time))
+    context.on('pupSent', ({ entity, time }) => sentNs.set(entity, time))
+    context.on('routeChanged', ({ network, time }) => changedNs.set(network, time))
     const originOf = (packet: EntityId): unknown =>
       programOf(context, context.parentOf(packet))?.args.network
-    context.observe([Kind.accepted], ({ entity }) => {
+    context.on('accepted', ({ entity }) => {
       if (accepted.has(entity)) duplicated.add(context.parentOf(entity))
       accepted.add(entity)
     })
-    context.observe([Kind.pupDelivered], ({ entity, a, index }) => {
+    context.on('pupDelivered', ({ entity, recipient, index }) => {
       verdict.exercised()
-      const key = `${entity} ${a}`
-      const says = `${context.nameOf(context.parentOf(a))} delivered ${context.localName(entity)} again.`
+      const key = `${entity} ${recipient}`
+      const says = `${context.nameOf(context.parentOf(recipient))} delivered ${context.localName(entity)} again.`
       if (!delivered.has(key)) delivered.add(key)
       else if (duplicated.has(entity))
         verdict.assumptionFailed({

@@ -1,7 +1,7 @@
 /** Explains a missing packet, but only by something that happened to it or to its route to that receiver. */
 import type { Faults } from '../../../checks/faults.ts'
-import type { Emission, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind, LossReason } from '../../../trace/kinds.ts'
+import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
+import type { RecordOf } from '../../../trace/named-record.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { type Link, type Period, RouteHistory } from './route-history.ts'
@@ -24,6 +24,17 @@ const DISCARDS: Readonly<Record<string, KnownLimit>> = {
     says: 'An earlier packet of its circuit was missing.',
   },
 }
+
+const FRAME_EVENTS = [
+  'frameAddressed',
+  'frameDone',
+  'frameDropped',
+  'accepted',
+  'lost',
+  'damaged',
+  'overrun',
+] as const
+type Step = RecordOf<'pupForwarded' | 'pupDiscarded' | (typeof FRAME_EVENTS)[number]>
 
 interface Journey {
   readonly sentNs: number
@@ -48,48 +59,34 @@ export class Losses {
     this.context = context
     this.faults = faults
     this.history = new RouteHistory(context, faults)
-    context.observe([Kind.pupSent], ({ entity, time }) =>
+    context.on('pupSent', ({ entity, time }) =>
       this.journeys.set(entity, { sentNs: time, seenNs: time, links: new Map(), losses: [] }),
     )
-    context.observe([Kind.pupForwarded, Kind.pupDiscarded], (at) => this.record(at.entity, at))
-    context.observe(
-      [
-        Kind.frameAddressed,
-        Kind.frameDone,
-        Kind.frameDropped,
-        Kind.accepted,
-        Kind.lost,
-        Kind.damaged,
-        Kind.overrun,
-      ],
-      (at) => this.record(context.parentOf(at.entity), at),
-    )
+    context.on(['pupForwarded', 'pupDiscarded'], (at) => this.record(at.entity, at))
+    context.on(FRAME_EVENTS, (at) => this.record(context.parentOf(at.entity), at))
   }
 
-  private record(packet: EntityId, at: Emission): void {
+  private record(packet: EntityId, at: Step): void {
     const journey = this.journeys.get(packet)
     if (!journey) return
     journey.seenNs = at.time
-    if (at.kind === Kind.frameAddressed) journey.links.set(at.entity, [at.a, at.b])
+    if (at.type === 'frameAddressed') journey.links.set(at.entity, [at.sender, at.receiver])
+    if (at.type === 'pupForwarded' || at.type === 'frameDone') return
     const limit = this.limitOf(at)
-    if (limit)
-      journey.losses.push({
-        host: this.faults.hostOf(at.a),
-        link: journey.links.get(at.entity),
-        limit,
-      })
+    if (!limit) return
+    const host = this.faults.hostOf(at.type === 'pupDiscarded' ? at.node : at.receiver)
+    journey.losses.push({ host, link: journey.links.get(at.entity), limit })
   }
 
   /** A loss at a cut or a dead gateway is no excuse in itself: routing must find a way round. */
-  private limitOf({ kind, a, b }: Emission): KnownLimit | undefined {
-    if (kind === Kind.pupDiscarded || kind === Kind.frameDropped)
-      return DISCARDS[this.context.stringOf(b)]
-    if (kind === Kind.overrun) return CONGESTION
-    const isLost = kind === Kind.lost && (b === LossReason.intervention || b === LossReason.rate)
-    if (!isLost && kind !== Kind.damaged) return undefined
+  private limitOf(at: Step): KnownLimit | undefined {
+    if (at.type === 'pupDiscarded' || at.type === 'frameDropped') return DISCARDS[at.reason]
+    if (at.type === 'overrun') return CONGESTION
+    const isLost = at.type === 'lost' && (at.reason === 'intervention' || at.reason === 'rate')
+    if (!isLost && at.type !== 'damaged') return undefined
     return {
       limit: 'packet-lost',
-      says: `It was ${isLost ? 'lost' : 'corrupted'} on its way to ${this.context.nameOf(a)}, and nothing is retransmitted.`,
+      says: `It was ${isLost ? 'lost' : 'corrupted'} on its way to ${this.context.nameOf(at.receiver)}, and nothing is retransmitted.`,
     }
   }
 

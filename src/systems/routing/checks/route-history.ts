@@ -1,7 +1,6 @@
 /** What each gateway's table said over time, and when gateways and lines failed. */
 import type { Faults } from '../../../checks/faults.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Action, Kind } from '../../../trace/kinds.ts'
 import { networkOf, networksOf } from '../../../trace/networks.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 
@@ -30,14 +29,14 @@ export class RouteHistory {
 
   constructor(context: FoldContext, faults: Faults) {
     const peers = peersByInterface(context)
-    context.observe([Kind.routeChanged], ({ entity, a, b, time }) => {
+    context.on('routeChanged', ({ entity, network, route, time }) => {
       const host = faults.hostOf(entity)
-      const changes = this.changesOf(host, a)
-      const next = peers.get(host)?.[Number.parseInt(context.stringOf(b), 10) - 1] ?? NONE
+      const changes = this.changesOf(host, network)
+      const next = peers.get(host)?.[Number.parseInt(route, 10) - 1] ?? NONE
       changes.push({ time, next })
-      this.changes.set(`${host} ${a}`, changes)
+      this.changes.set(`${host} ${network}`, changes)
     })
-    context.observe([Kind.cableCut, Kind.cableHealed], ({ entity, time }) => {
+    context.on(['cableCut', 'cableHealed'], ({ entity, time }) => {
       const { name, attachments } = networkOf(context.setup, entity)
       const hosts = attachments.map(({ host }) => host)
       this.outages.push({ hosts, period: [time, time], says: `${name} was cut` })
@@ -46,18 +45,16 @@ export class RouteHistory {
       const host = faults.hostOf(entity)
       this.outages.push({ hosts: [host], period, says: `${context.nameOf(host)} ${how}` })
     }
-    context.observe([Kind.crash, Kind.reboot], ({ entity, time }) =>
-      stopped(entity, [time, time], 'crashed'),
-    )
-    context.observe([Kind.processDestroyed], ({ entity, time }) => {
+    context.on(['crash', 'reboot'], ({ entity, time }) => stopped(entity, [time, time], 'crashed'))
+    context.on('processDestroyed', ({ entity, time }) => {
       if (faults.terminated.has(entity)) stopped(entity, [time, time], 'lost a process')
     })
     let pauseNs = 0
-    context.observe([Kind.intervention], ({ a, b }) => {
-      if (a === Action.pause) pauseNs = b * 1000
+    context.on('intervention', ({ action, amount }) => {
+      if (action === 'pause') pauseNs = amount * 1000
     })
-    context.observe([Kind.burstOpen], ({ entity, b, time }) => {
-      if (pauseNs >= LONG_PAUSE_NS && context.stringOf(b) === 'paused')
+    context.on('burstOpen', ({ entity, stage, time }) => {
+      if (pauseNs >= LONG_PAUSE_NS && stage === 'paused')
         stopped(entity, [time, time + pauseNs], 'was paused')
     })
   }

@@ -1,14 +1,17 @@
-import type { Emission, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { Metric } from '../../../trace/fold.ts'
+import type { RecordName, RecordOf } from '../../../trace/named-record.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 
 const programs = ['pup-gateway', 'broadcast-gateway']
 
 const total =
-  (kinds: readonly number[], amount: (at: Emission) => number): Metric['start'] =>
+  <K extends RecordName>(
+    kinds: readonly K[],
+    amount: (at: RecordOf<K>) => number,
+  ): Metric['start'] =>
   (context) => {
     let sum = 0
-    context.observe(kinds, (at) => {
+    context.on(kinds, (at) => {
       sum += amount(at)
     })
     return () => sum
@@ -19,21 +22,21 @@ const deliveryMs: Metric['start'] = (context) => {
   const messages: { fromNs: number; toNs: number; missing: number }[] = []
   const current = new Map<EntityId, (typeof messages)[number]>()
   const awaited = new Map<string, (typeof messages)[number]>()
-  context.observe([Kind.pupMessage], ({ entity, time }) => {
+  context.on('pupMessage', ({ entity, time }) => {
     const message = { fromNs: time, toNs: 0, missing: 0 }
     messages.push(message)
     current.set(context.parentOf(entity), message)
   })
-  context.observe([Kind.pupSent], ({ entity, a }) => {
+  context.on('pupSent', ({ entity, recipient }) => {
     const message = current.get(context.parentOf(context.parentOf(entity)))
     if (!message) return
     message.missing++
-    awaited.set(`${entity} ${a}`, message)
+    awaited.set(`${entity} ${recipient}`, message)
   })
-  context.observe([Kind.pupDelivered], ({ entity, a, time }) => {
-    const message = awaited.get(`${entity} ${a}`)
+  context.on('pupDelivered', ({ entity, recipient, time }) => {
+    const message = awaited.get(`${entity} ${recipient}`)
     if (!message) return
-    awaited.delete(`${entity} ${a}`)
+    awaited.delete(`${entity} ${recipient}`)
     message.missing--
     message.toNs = time
   })
@@ -49,8 +52,8 @@ const deliveryMs: Metric['start'] = (context) => {
 const setupMs: Metric['start'] = (context) => {
   const began = new Map<EntityId, number>()
   let ms: number | null = null
-  context.observe([Kind.circuitCall], ({ entity, time, b }) => {
-    if (context.stringOf(b) === 'connected') ms = (time - (began.get(entity) ?? 0)) / 1e6
+  context.on('circuitCall', ({ entity, time, state }) => {
+    if (state === 'connected') ms = (time - (began.get(entity) ?? 0)) / 1e6
     began.set(entity, time)
   })
   return () => ms
@@ -61,11 +64,11 @@ const reroutes: Metric['start'] = (context) => {
   const next = new Map<string, number>()
   let hasTraffic = false
   let count = 0
-  context.observe([Kind.pupSent], () => {
+  context.on('pupSent', () => {
     hasTraffic = true
   })
-  context.observe([Kind.routeChanged], ({ entity, a, b }) => {
-    const [key, via] = [`${entity} ${a}`, Number.parseInt(context.stringOf(b), 10)]
+  context.on('routeChanged', ({ entity, network, route }) => {
+    const [key, via] = [`${entity} ${network}`, Number.parseInt(route, 10)]
     if (Number.isNaN(via)) return
     if (hasTraffic && (next.get(key) ?? via) !== via) count++
     next.set(key, via)
@@ -77,17 +80,13 @@ const reroutes: Metric['start'] = (context) => {
 const headerOverheadPercent: Metric['start'] = (context) => {
   const senders = new Set<EntityId>()
   let [data, all, frame] = [0, 0, NONE]
-  context.observe([Kind.pupMessage, Kind.circuitCall], ({ entity }) =>
-    senders.add(context.parentOf(entity)),
-  )
-  context.observe(
-    [Kind.pupSent, Kind.frameAddressed, Kind.frameQueued],
-    ({ kind, entity, a, b }) => {
-      if (kind === Kind.pupSent) data += b
-      else if (kind === Kind.frameAddressed) frame = senders.has(a) ? entity : NONE
-      else if (entity === frame) all += a
-    },
-  )
+  context.on(['pupMessage', 'circuitCall'], ({ entity }) => senders.add(context.parentOf(entity)))
+  context.on(['pupSent', 'frameAddressed', 'frameQueued'], (record) => {
+    if (record.type === 'pupSent') data += record.bytes
+    else if (record.type === 'frameAddressed')
+      frame = senders.has(record.sender) ? record.entity : NONE
+    else if (record.entity === frame) all += record.bytes
+  })
   return () => (all > data ? 100 * (1 - data / all) : null)
 }
 
@@ -96,17 +95,15 @@ const perReceiver =
   (score: (delivered: number, rejected: number) => number): Metric['start'] =>
   (context) => {
     const counts = new Map<string, { delivered: number; rejected: number }>()
-    context.observe(
-      [Kind.pupSent, Kind.pupDelivered, Kind.pupDiscarded],
-      ({ kind, entity, a, b }) => {
-        const key = `${entity} ${context.parentOf(a)}`
-        // The source has its own broadcast from the start.
-        const count = counts.get(key) ?? { delivered: kind === Kind.pupSent ? 0 : 1, rejected: 0 }
-        counts.set(key, count)
-        if (kind === Kind.pupDelivered) count.delivered++
-        if (kind === Kind.pupDiscarded && context.stringOf(b) === 'wrong line') count.rejected++
-      },
-    )
+    context.on(['pupSent', 'pupDelivered', 'pupDiscarded'], (record) => {
+      const { type, entity } = record
+      const key = `${entity} ${context.parentOf(type === 'pupDiscarded' ? record.node : record.recipient)}`
+      // The source has its own broadcast from the start.
+      const count = counts.get(key) ?? { delivered: type === 'pupSent' ? 0 : 1, rejected: 0 }
+      counts.set(key, count)
+      if (type === 'pupDelivered') count.delivered++
+      if (type === 'pupDiscarded' && record.reason === 'wrong line') count.rejected++
+    })
     return () =>
       [...counts.values()].reduce(
         (sum, { delivered, rejected }) => sum + score(delivered, rejected),
@@ -118,14 +115,14 @@ const perReceiver =
 const broadcastMs = deliveryMs
 
 /** Data bytes that reached a receiver. */
-const bytesDelivered = total([Kind.pupDelivered], ({ b }) => b)
+const bytesDelivered = total(['pupDelivered'], ({ bytes }) => bytes)
 
 /** Packets that a machine rejected or had no room for. */
-const packetsDiscarded = total([Kind.pupDiscarded, Kind.frameDropped], () => 1)
+const packetsDiscarded = total(['pupDiscarded', 'frameDropped'], () => 1)
 
 /** Packets that gateways forwarded, less those dropped by a full queue. */
-const transmissions = total([Kind.pupForwarded, Kind.frameDropped], ({ kind }) =>
-  kind === Kind.pupForwarded ? 1 : -1,
+const transmissions = total(['pupForwarded', 'frameDropped'], ({ type }) =>
+  type === 'pupForwarded' ? 1 : -1,
 )
 
 /** Pairs of packet and receiver without exactly one delivery. */

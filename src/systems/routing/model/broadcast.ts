@@ -10,7 +10,6 @@ import {
   GetTime,
   Interfaces,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { Incoming } from './encapsulation.ts'
 import { GATEWAY_ARGS, Gateway, gatewayOptions } from './gateway.ts'
 import { type Pup, PupType } from './pup.ts'
@@ -51,7 +50,7 @@ function* receive(gateway: Gateway, algorithm: string, { from, about }: Incoming
     gateway.table.routes.get(pup.from.network)?.hop?.on !== from.on
   )
     return yield* gateway.discard(about, 'wrong line')
-  yield* Emit(Kind.pupDelivered, about, { process: gateway.self }, pup.data.length)
+  yield* Emit('pupDelivered', { recipient: gateway.self, bytes: pup.data.length }, about)
   if (algorithm !== 'separate') yield* spread(gateway, algorithm, pup, about, from.on)
 }
 
@@ -74,9 +73,9 @@ function* originate(
       to: { ...from, network: 0, host: 0 },
       data: new Uint8Array(DATA_BYTES),
     }
-    yield* Emit(Kind.pupMessage, null, id, 1)
+    yield* Emit('pupMessage', { message: id, packets: 1 })
     for (const process of members)
-      if (process !== self) yield* Emit(Kind.pupSent, about, { process }, DATA_BYTES)
+      if (process !== self) yield* Emit('pupSent', { recipient: process, bytes: DATA_BYTES }, about)
     if (algorithm !== 'separate') yield* spread(gateway, algorithm, pup, about)
     else
       for (const [network, { hop }] of gateway.table.routes)

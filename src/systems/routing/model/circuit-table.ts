@@ -1,6 +1,5 @@
 /** A gateway's virtual circuits. Each hop has its own label, chosen by the end nearer the caller. */
 import { type About, Emit, type Pid, Random, type Step } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import {
   type CallPacket,
   control,
@@ -53,10 +52,10 @@ export class CircuitTable {
     const entry = this.find(isOutbound ? 'caller' : 'callee', from, label)
     if (!entry) {
       if (type !== 'DATA') return
-      yield* Emit(Kind.pupDiscarded, about, { process: this.self }, 'no circuit')
+      yield* Emit('pupDiscarded', { node: this.self, reason: 'no circuit' }, about)
       return yield* sendCall(from, control('RESET', label), about)
     }
-    if (type === 'DATA') yield* Emit(Kind.pupForwarded, about, { process: this.self })
+    if (type === 'DATA') yield* Emit('pupForwarded', { gateway: this.self, hops: 0 }, about)
     else if (type !== 'ACCEPT') yield* this.store(this.entries.filter((each) => each !== entry))
     const next = isOutbound ? entry.callee : entry.caller
     yield* sendCall(next, { ...call, label: next.label }, about)
@@ -76,6 +75,6 @@ export class CircuitTable {
 
   private *store(entries: readonly Entry[]): Step {
     this.entries = entries
-    yield* Emit(Kind.circuitEntries, null, entries.length)
+    yield* Emit('circuitEntries', { circuits: entries.length })
   }
 }

@@ -10,7 +10,6 @@ import {
   NEVER,
   ReceiveFrame,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { CircuitTable } from './circuit-table.ts'
 import { type Hop, hostNumber, type Incoming, PROTOCOLS, sendPup, unpack } from './encapsulation.ts'
 import { ADDRESS_MAX, HOPS_MAX, type Pup, PupType } from './pup.ts'
@@ -115,13 +114,13 @@ export class Gateway {
     if (hops.length > 0 && pup.hops >= this.options.hopLimit)
       return yield* this.discard(about, 'hop limit')
     for (const hop of hops) {
-      yield* Emit(Kind.pupForwarded, about, { process: this.self }, pup.hops + 1)
+      yield* Emit('pupForwarded', { gateway: this.self, hops: pup.hops + 1 }, about)
       yield* sendPup(hop, { ...pup, hops: pup.hops + 1 }, about)
     }
   }
 
   *discard(about: About, reason: string): Step {
-    yield* Emit(Kind.pupDiscarded, about, { process: this.self }, reason)
+    yield* Emit('pupDiscarded', { node: this.self, reason }, about)
   }
 
   private nextHop({ to }: Pup): Hop | null {

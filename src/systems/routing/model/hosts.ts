@@ -12,7 +12,6 @@ import {
   Random,
   ReceiveFrame,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import {
   control,
   hostNumber,
@@ -64,46 +63,45 @@ function* send(
   const call = { of: self, what: 'circuit', number: 1 }
   yield* Listen({ protocols: PROTOCOLS })
   if (isCircuit) {
-    yield* Emit(Kind.circuitCall, null, label, 'calling')
+    yield* Emit('circuitCall', { label, state: 'calling' })
     yield* sendCall(hop, { ...control('SETUP', label), data: encodePup(header) }, call)
     const answer = yield* awaitSignal(
       label,
       ['ACCEPT', 'RESET'],
       (yield* GetTime()) + SETUP_TIMEOUT_NS,
     )
-    yield* Emit(Kind.circuitCall, null, label, answer === 'ACCEPT' ? 'connected' : 'broken')
+    yield* Emit('circuitCall', { label, state: answer === 'ACCEPT' ? 'connected' : 'broken' })
     if (answer !== 'ACCEPT') return yield* sendCall(hop, control('CLEAR', label), call)
   }
   for (let number = 1, id = 1; number <= messages; number++) {
     const nextNs = (yield* GetTime()) + INTERVAL_NS
-    yield* Emit(Kind.pupMessage, null, number, Math.ceil(PUP_DATA_MAX / packetBytes))
+    yield* Emit('pupMessage', { message: number, packets: Math.ceil(PUP_DATA_MAX / packetBytes) })
     for (let rest = PUP_DATA_MAX; rest > 0; rest -= packetBytes, id++) {
       const data = new Uint8Array(Math.min(rest, packetBytes)).fill(number)
       const about = { of: self, what: 'data', number: id }
-      yield* Emit(Kind.pupSent, about, { process: to.socket as Pid }, data.length)
+      yield* Emit('pupSent', { recipient: to.socket as Pid, bytes: data.length }, about)
       if (isCircuit)
         yield* sendCall(hop, { type: 'DATA', label, sequence: id % SEQUENCES, data }, about)
       else yield* sendPup(hop, { ...header, id, data }, about)
     }
     if (yield* awaitSignal(label, ['RESET'], nextNs))
-      return yield* Emit(Kind.circuitCall, null, label, 'broken')
+      return yield* Emit('circuitCall', { label, state: 'broken' })
   }
   if (!isCircuit) return
   yield* sendCall(hop, control('CLEAR', label), call)
-  yield* Emit(Kind.circuitCall, null, label, 'cleared')
+  yield* Emit('circuitCall', { label, state: 'cleared' })
 }
 
 function* receive(self: Pid, ignores: 'nothing' | 'socket' | 'gaps'): Program {
   const interfaces = yield* Interfaces()
   /** The next sequence number of each circuit; null once it has ended. */
   const circuits = new Map<string, number | null>()
-  const me = { process: self }
   yield* Listen({ protocols: PROTOCOLS })
   for (;;) {
     const { from, pup, call, about } = unpack((yield* ReceiveFrame()) as ReceivedFrame, interfaces)
     if (pup && pup.to.socket !== self && ignores !== 'socket') continue
     if (!call) {
-      if (pup) yield* Emit(Kind.pupDelivered, about, me, pup.data.length)
+      if (pup) yield* Emit('pupDelivered', { recipient: self, bytes: pup.data.length }, about)
       continue
     }
     const key = `${from.host} ${call.label}`
@@ -115,10 +113,14 @@ function* receive(self: Pid, ignores: 'nothing' | 'socket' | 'gaps'): Program {
     if (call.type !== 'DATA' || call.sequence < (expected ?? 0)) continue
     if (call.sequence === expected || ignores === 'gaps') {
       circuits.set(key, (call.sequence + 1) % SEQUENCES)
-      yield* Emit(Kind.pupDelivered, about, me, call.data.length)
+      yield* Emit('pupDelivered', { recipient: self, bytes: call.data.length }, about)
     } else {
       circuits.set(key, null)
-      yield* Emit(Kind.pupDiscarded, about, me, expected ? 'out of order' : 'no circuit')
+      yield* Emit(
+        'pupDiscarded',
+        { node: self, reason: expected ? 'out of order' : 'no circuit' },
+        about,
+      )
       yield* sendCall(from, control('RESET', call.label), about)
     }
   }

@@ -1,6 +1,5 @@
 /** Distance-vector routing (Bellman–Ford). An update names each route's next hop, which gives split horizon. */
 import { Emit, type InterfaceInfo, NEVER, type Step } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { Hop } from './encapsulation.ts'
 import { HOPS_MAX } from './pup.ts'
 
@@ -80,7 +79,7 @@ export class RoutingTable {
     })
     this.routes = routes
     for (const network of changed)
-      yield* Emit(Kind.routeChanged, null, network, textOf(routes.get(network)))
+      yield* Emit('routeChanged', { network, route: textOf(routes.get(network)) })
     return changed.length > 0
   }
 

@@ -11,9 +11,9 @@ export function transportStyle({ type }: Packet): MessageStyle {
 
 export function showCallStatus(lesson: Lesson): void {
   for (const record of lesson.records('rpcBegun', 'rpcEnded')) {
-    const { type, host, text } = record
-    if (type === 'rpcBegun') lesson.status(record, host, `in ${text}`, 'pending')
-    else if (text === 'ok') lesson.status(record, host, 'returned', 'plain')
-    else lesson.status(record, host, text, 'loss')
+    const { type, host } = record
+    if (type === 'rpcBegun') lesson.status(record, host, `in ${record.procedure}`, 'pending')
+    else if (record.outcome === 'ok') lesson.status(record, host, 'returned', 'plain')
+    else lesson.status(record, host, record.outcome, 'loss')
   }
 }

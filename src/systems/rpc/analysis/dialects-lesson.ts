@@ -10,7 +10,7 @@ const NAMES: Readonly<Record<string, string>> = {
 }
 
 interface Saved {
-  readonly from: LessonRecord
+  readonly from: LessonRecord<'replied'>
   to?: LessonRecord
 }
 
@@ -22,20 +22,20 @@ function showSavedReplies(lesson: Lesson): ReadonlyMap<EntityId, Saved> {
   const saved = new Map<EntityId, Saved>()
   const clients = lesson.processes('service-client')
   for (const record of lesson.records('replied', 'replyReleased', 'change:alienFor')) {
-    const exchange = record.type === 'change:alienFor' ? record.a : record.entity
+    const exchange = record.type === 'change:alienFor' ? record.before : record.entity
     const known = saved.get(exchange)
     if (known) known.to ??= record
     else if (
       record.type === 'replied' &&
       clients.includes(lesson.trace.parentOf(exchange)) &&
-      hostName(lesson.trace, record.a) !== record.host
+      hostName(lesson.trace, record.replier) !== record.host
     )
       saved.set(exchange, { from: record })
   }
   for (const { from, to } of saved.values()) {
-    lesson.span(from, to, from.a, 'saved', { tone: 'pending' })
-    lesson.row(from, from.a, 'Saved', [from.name.replace('send', 'reply ')])
-    if (to) lesson.row(to, from.a, 'Saved', [])
+    lesson.span(from, to, from.replier, 'saved', { tone: 'pending' })
+    lesson.row(from, from.replier, 'Saved', [from.name.replace('send', 'reply ')])
+    if (to) lesson.row(to, from.replier, 'Saved', [])
   }
   return saved
 }
@@ -104,9 +104,9 @@ export function describeLesson(lesson: Lesson): void {
         record,
         record.entity,
         'Cache',
-        record.a < 0 ? [] : [hostName(lesson.trace, record.a)],
+        record.server < 0 ? [] : [hostName(lesson.trace, record.server)],
       )
   for (const record of lesson.records('executed'))
-    lesson.status(record, record.a, record.name.replace('send', 'ran call '), 'strong')
+    lesson.status(record, record.server, record.name.replace('send', 'ran call '), 'strong')
   addCallsFigure(lesson, showSavedReplies(lesson))
 }

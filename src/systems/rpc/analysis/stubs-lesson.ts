@@ -1,4 +1,4 @@
-import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { showCallStatus, transportStyle } from './calls.ts'
 
@@ -8,8 +8,8 @@ interface ShownField {
   readonly bytes: string
 }
 
-function fieldsOf(record: LessonRecord | undefined): ShownField[] {
-  return (record?.text.split('; ') ?? []).map((line) => {
+function fieldsOf(text: string | undefined): ShownField[] {
+  return (text?.split('; ') ?? []).map((line) => {
     const [name = '', value = '', bytes = ''] = line.split(/ = | as /)
     return { name, value: value.replace(/ #\d+$/, ''), bytes: bytes.replace(/..(?=.)/g, '$& ') }
   })
@@ -20,7 +20,7 @@ const compared = (text = '', expected = ''): Chip =>
 
 function addSignature(lesson: Lesson): void {
   const [name, list = '', result] =
-    lesson.records('interfaceExported')[0]?.text.split(/\(|\): /) ?? []
+    lesson.records('interfaceExported')[0]?.signature.split(/\(|\): /) ?? []
   const rows = (name ? [...list.split(', '), `out result: ${result}`] : []).map((parameter) => {
     const [mode = '', label = '', type = ''] = parameter.split(/:? /)
     const cells: Chip[] = [
@@ -40,26 +40,28 @@ function addSignature(lesson: Lesson): void {
 }
 
 function addFigures(lesson: Lesson): void {
-  const sent = lesson.records('marshalled').filter(({ entity, a }) => entity === a)
-  const read = lesson.records('unmarshalled').filter(({ entity, a }) => entity !== a)
+  const sent = lesson.records('marshalled').filter(({ entity, caller }) => entity === caller)
+  const read = lesson.records('unmarshalled').filter(({ entity, caller }) => entity !== caller)
   lesson.figure('arguments', (now) => {
     const [call] = now.past(sent, 1)
-    const arrived = fieldsOf(now.past(read, 1).find(({ index }) => index > (call?.index ?? 0)))
+    const arrived = fieldsOf(
+      now.past(read, 1).find(({ index }) => index > (call?.index ?? 0))?.fields,
+    )
     return {
       type: 'table',
       title: 'The arguments in the CALL message',
       columns: ['Client’s value', 'Bytes (hexadecimal)', 'Server’s value'],
-      rows: fieldsOf(call).map(({ name, value, bytes }, i) => ({
+      rows: fieldsOf(call?.fields).map(({ name, value, bytes }, i) => ({
         label: name,
         cells: [value, { text: bytes, tone: 'request' }, compared(arrived[i]?.value, value)],
       })),
     }
   })
-  const called = lesson.records('rpcBegun')[0]?.text ?? 'the call'
+  const called = lesson.records('rpcBegun')[0]?.procedure ?? 'the call'
   const variables = lesson.records('callerVariables')
   lesson.figure('comparison', (now) => {
-    const [before = [], local = [], remote = []] = [0, 1, 2].map((stage) =>
-      fieldsOf(now.past(variables, 3).find(({ a }) => a === stage)),
+    const [before = [], local = [], remote = []] = ['before', 'afterLocal', 'afterRemote'].map(
+      (stage) => fieldsOf(now.past(variables, 3).find(({ moment }) => moment === stage)?.values),
     )
     return {
       type: 'table',
@@ -95,26 +97,29 @@ export function describeLesson(lesson: Lesson): void {
   })
   showCallStatus(lesson)
   for (const record of lesson.records('interfaceExported'))
-    lesson.row(record, record.host, 'Exports', [record.text.split('(')[0] ?? '', `id ${record.a}`])
+    lesson.row(record, record.host, 'Exports', [
+      record.signature.split('(')[0] ?? '',
+      `id ${record.exporter}`,
+    ])
   for (const record of lesson.records('interfaceBound'))
-    lesson.row(record, record.host, 'Bound to', [`id ${record.a}`])
+    lesson.row(record, record.host, 'Bound to', [`id ${record.exporter}`])
   for (const record of lesson.records('callerVariables'))
-    if (record.a !== 1)
-      lesson.row(record, record.host, 'Variables', record.text.replaceAll(' = ', '=').split('; '))
+    if (record.moment !== 'afterLocal')
+      lesson.row(record, record.host, 'Variables', record.values.replaceAll(' = ', '=').split('; '))
   for (const record of lesson.records('marshalled', 'unmarshalled')) {
     lesson.mark(record, record.host, record.type === 'marshalled' ? 'marshal' : 'unmarshal')
-    if (record.entity !== record.a)
+    if (record.entity !== record.caller)
       lesson.row(
         record,
         record.host,
         'Stack',
-        fieldsOf(record)
+        fieldsOf(record.fields)
           .slice(0, 2)
           .map(({ name, value }) => `${name}=${value}`),
       )
   }
   for (const record of lesson.records('executed'))
-    lesson.mark(record, record.a, 'execute', 'strong')
+    lesson.mark(record, record.server, 'execute', 'strong')
   addSignature(lesson)
   addFigures(lesson)
 }

@@ -1,7 +1,6 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const rpcReturns = livenessCheck({
@@ -10,10 +9,10 @@ const rpcReturns = livenessCheck({
   says: 'Every call by a surviving client returns a result or an error.',
   deadlineMs: 600_000,
   track(context, operations) {
-    context.observe([Kind.rpcBegun], (at) =>
-      operations.begin([at.entity, at.a], at, { what: context.stringOf(at.b) }),
+    context.on('rpcBegun', (at) =>
+      operations.begin([at.entity, at.call], at, { what: at.procedure }),
     )
-    context.observe([Kind.rpcEnded], ({ entity, a }) => operations.finish([entity, a]))
+    context.on('rpcEnded', ({ entity, call }) => operations.finish([entity, call]))
   },
 })
 
@@ -24,10 +23,10 @@ const repliesReleased = livenessCheck({
   deadlineMs: 12_000,
   track(context, operations) {
     const what = (exchange: EntityId): string => `freeing the reply to ${context.nameOf(exchange)}`
-    context.observe([Kind.replyHeld], (at) =>
-      operations.begin([at.a, at.entity], at, { client: at.a, what: what(at.entity) }),
+    context.on('replyHeld', (at) =>
+      operations.begin([at.machine, at.entity], at, { client: at.machine, what: what(at.entity) }),
     )
-    context.observe([Kind.replyReleased], ({ entity, a }) => operations.finish([a, entity]))
+    context.on('replyReleased', ({ entity, machine }) => operations.finish([machine, entity]))
   },
 })
 
@@ -39,20 +38,20 @@ const probesKeepCall: Checker = {
     const answers = new Set<EntityId>()
     const answered = new Set<EntityId>()
     const answeredAtTimeout = new Map<EntityId, boolean>()
-    context.observe([Kind.packetOut], ({ entity, a }) => {
-      if (a === PacketType.ALIVE) answers.add(entity)
+    context.on('packetOut', ({ entity, packetType }) => {
+      if (packetType === 'ALIVE') answers.add(entity)
     })
-    context.observe([Kind.packetIn], ({ entity }) => {
+    context.on('packetIn', ({ entity }) => {
       if (!answers.delete(entity)) return
       verdict.exercised()
       answered.add(context.parentOf(entity))
     })
-    context.observe([Kind.timerEnd], ({ entity, a }) => {
+    context.on('timerEnd', ({ entity, outcome }) => {
       const call = context.parentOf(entity)
-      if (a === 1) answeredAtTimeout.set(call, answered.delete(call))
+      if (outcome === 'fired') answeredAtTimeout.set(call, answered.delete(call))
     })
-    context.observe([Kind.sendClose], ({ entity, a, index }) => {
-      if (a === SendResult.noAnswer && answeredAtTimeout.get(entity))
+    context.on('sendClose', ({ entity, result, index }) => {
+      if (result === 'noAnswer' && answeredAtTimeout.get(entity))
         verdict.broken(
           `${context.nameOf(entity)} timed out although its last probe was answered.`,
           index,
@@ -68,16 +67,16 @@ const roundTrip: Checker = {
   says: 'The values that a stub unmarshals are those that the other stub marshalled.',
   start(context, verdict) {
     const sent = new Map<string, string>()
-    const valuesOf = (text: number): string => context.stringOf(text).replace(/ as [^;]*/g, '')
+    const valuesOf = (fields: string): string => fields.replace(/ as [^;]*/g, '')
     // By name, because a call may outlive the caller that made it.
     const callerOf = (process: EntityId): string => context.nameOf(process).replace(/#\d+$/, '')
-    context.observe([Kind.marshalled], ({ entity, a, b }) =>
-      sent.set(`${callerOf(a)} ${entity === a}`, valuesOf(b)),
+    context.on('marshalled', ({ entity, caller, fields }) =>
+      sent.set(`${callerOf(caller)} ${entity === caller}`, valuesOf(fields)),
     )
-    context.observe([Kind.unmarshalled], ({ entity, a, b, index }) => {
+    context.on('unmarshalled', ({ entity, caller, fields, index }) => {
       verdict.exercised()
-      const expected = sent.get(`${callerOf(a)} ${entity !== a}`)?.split('; ') ?? []
-      const values = valuesOf(b).split('; ')
+      const expected = sent.get(`${callerOf(caller)} ${entity !== caller}`)?.split('; ') ?? []
+      const values = valuesOf(fields).split('; ')
       const wrong = values.findIndex((value, i) => value !== expected[i])
       if (wrong >= 0)
         verdict.broken(
@@ -95,19 +94,17 @@ const bindingCurrent: Checker = {
   says: 'A call is executed only by the server instance that its caller bound to.',
   start(context, verdict) {
     const ids = new Map<EntityId, number | undefined>()
-    context.observe([Kind.bindingRefused], () => verdict.exercised())
-    context.observe([Kind.interfaceExported, Kind.interfaceBound], ({ entity, a }) =>
-      ids.set(entity, a),
+    context.on('bindingRefused', () => verdict.exercised())
+    context.on(['interfaceExported', 'interfaceBound'], ({ entity, exporter }) =>
+      ids.set(entity, exporter),
     )
-    context.observe([Kind.sendOpen], ({ entity }) =>
-      ids.set(entity, ids.get(context.parentOf(entity))),
-    )
-    context.observe([Kind.executed], ({ entity, a, index }) => {
-      if (!ids.has(a)) return
+    context.on('sendOpen', ({ entity }) => ids.set(entity, ids.get(context.parentOf(entity))))
+    context.on('executed', ({ entity, server, index }) => {
+      if (!ids.has(server)) return
       verdict.exercised()
-      if (ids.get(entity) !== ids.get(a))
+      if (ids.get(entity) !== ids.get(server))
         verdict.broken(
-          `${context.nameOf(a)} has exporter id ${ids.get(a)}, but executed a call bound to ${ids.get(entity)}.`,
+          `${context.nameOf(server)} has exporter id ${ids.get(server)}, but executed a call bound to ${ids.get(entity)}.`,
           index,
         )
     })

@@ -1,6 +1,4 @@
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { tally } from './tally.ts'
 
@@ -18,11 +16,11 @@ function trackCalls(context: FoldContext): ReadonlyMap<EntityId, Call> {
   const calls = new Map<EntityId, Call>()
   const callers = new Set<EntityId>()
   const marshalled = new Set<EntityId>()
-  context.observe([Kind.processCreated], ({ entity, b }) => {
-    if (context.stringOf(b) === 'service-client') callers.add(entity)
+  context.on('processCreated', ({ entity, program }) => {
+    if (program === 'service-client') callers.add(entity)
   })
-  context.observe([Kind.marshalled], ({ entity }) => marshalled.add(entity))
-  context.observe([Kind.sendOpen], ({ entity, time }) => {
+  context.on('marshalled', ({ entity }) => marshalled.add(entity))
+  context.on('sendOpen', ({ entity, time }) => {
     const process = context.parentOf(entity)
     if (
       context.localName(entity).startsWith('send') &&
@@ -30,21 +28,21 @@ function trackCalls(context: FoldContext): ReadonlyMap<EntityId, Call> {
     )
       calls.set(entity, { beganNs: time, bytes: 4, packets: 0 })
   })
-  context.observe([Kind.packetOut], ({ entity }) => {
+  context.on('packetOut', ({ entity }) => {
     const parent = context.parentOf(entity)
     const call = calls.get(parent) ?? calls.get(context.parentOf(parent))
     if (call) call.packets++
   })
-  context.observe([Kind.granted, Kind.replied, Kind.sendClose], ({ kind, entity, a, b, time }) => {
-    const call = calls.get(entity)
+  context.on(['granted', 'replied', 'sendClose'], (record) => {
+    const call = calls.get(record.entity)
     if (!call) return
-    if (kind === Kind.granted) call.bytes = b >> 2
-    else if (kind === Kind.replied) call.repliedNs = time
-    else if (a === SendResult.replied) call.tookNs = time - call.beganNs
+    if (record.type === 'granted') call.bytes = record.bytes
+    else if (record.type === 'replied') call.repliedNs = record.time
+    else if (record.result === 'replied') call.tookNs = record.time - call.beganNs
   })
-  context.observe([Kind.replyReleased, CHANGE + Field.alienFor], ({ kind, entity, a, time }) => {
-    const call = calls.get(kind === Kind.replyReleased ? entity : a)
-    if (call?.repliedNs !== undefined) call.heldNs ??= time - call.repliedNs
+  context.on(['replyReleased', 'change:alienFor'], (record) => {
+    const call = calls.get(record.type === 'replyReleased' ? record.entity : record.before)
+    if (call?.repliedNs !== undefined) call.heldNs ??= record.time - call.repliedNs
   })
   return calls
 }
@@ -75,14 +73,15 @@ function ofMedianCall(
 const remoteResultState: Metric = {
   name: 'remoteResultState',
   start(context) {
-    const local = new Map<EntityId, number>()
+    const local = new Map<EntityId, string>()
     let state: string | null = null
-    context.observe([Kind.callerVariables], ({ entity, a, b }) => {
-      if (a === 1) local.set(entity, b)
-      if (a === 2) state ??= local.get(entity) === b ? 'same-as-local' : 'differs-from-local'
+    context.on('callerVariables', ({ entity, moment, values }) => {
+      if (moment === 'afterLocal') local.set(entity, values)
+      if (moment === 'afterRemote')
+        state ??= local.get(entity) === values ? 'same-as-local' : 'differs-from-local'
     })
-    context.observe([Kind.rpcEnded], ({ b }) => {
-      state ??= context.stringOf(b).replaceAll(' ', '-')
+    context.on('rpcEnded', ({ outcome }) => {
+      state ??= outcome.replaceAll(' ', '-')
     })
     return () => state
   },
@@ -97,22 +96,18 @@ const bulkKBps = ofMedianCall('bulkKBps', 'tookNs', (ns, { bytes }) => (bytes * 
 /** Median time for which a server saves a reply. */
 const serverHoldMs = ofMedianCall('serverHoldMs', 'heldNs', (ns) => ns / 1e6)
 /** LOCATE and GETPID frames, and their answers. */
-const locateFrames = tally('locateFrames', Kind.packetOut, ({ entity }, context) =>
+const locateFrames = tally('locateFrames', 'packetOut', ({ entity }, context) =>
   /^(LOCATE|HEREIS|GETPID)/.test(context.localName(entity)),
 )
 /** Calls that returned an error. */
-const rpcFailures = tally(
-  'rpcFailures',
-  Kind.rpcEnded,
-  ({ b }, context) => context.stringOf(b) !== 'ok',
-)
+const rpcFailures = tally('rpcFailures', 'rpcEnded', ({ outcome }) => outcome !== 'ok')
 /** Total processor time of all stubs. */
-const marshalMs = tally('marshalMs', Kind.stubTime, ({ a }) => a / 1e6)
+const marshalMs = tally('marshalMs', 'stubTime', ({ durationNs }) => durationNs / 1e6)
 /** Calls refused for an old exporter id. */
 const staleBindingsRefused = tally(
   'staleBindingsRefused',
-  Kind.bindingRefused,
-  ({ b }, context) => context.stringOf(b) === 'stale binding',
+  'bindingRefused',
+  ({ reason }) => reason === 'stale binding',
 )
 
 export const metrics: readonly Metric[] = [

@@ -1,6 +1,5 @@
 import type { KernelExtension } from '../../../kernel/extension.ts'
 import type { Transport } from '../../../kernel/network/transport.ts'
-import { IgnoreReason, Kind } from '../../../trace/kinds.ts'
 import { ClientSide } from './transport/client-side.ts'
 import { PROCESSORS } from './transport/costs.ts'
 import {
@@ -28,7 +27,7 @@ function transport(dialect: Dialect): Transport {
           const { role, toServer, id } = packet
           if (role === 'locate') server.locate(packet, frame)
           else if (!kernel.isLocal(toServer ? id.server : id.client))
-            kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.notMine)
+            kernel.sim.record('ignored', frame.entity, { receiver: kernel.host, reason: 'notMine' })
           else if (toServer) server.receive(packet, frame)
           else client.receive(packet, frame.from)
         },

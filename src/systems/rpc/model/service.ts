@@ -19,7 +19,6 @@ import {
   Send,
   SetPid,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { mix } from '../../../trace/one-way.ts'
 import { resultWords } from '../../../trace/send-results.ts'
 import { receiveBytes, replyBytes, sendBytes } from './buffers.ts'
@@ -38,10 +37,10 @@ function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
   let server = NO_PROCESS
   for (let n = 1; n <= args.requests; n++) {
     if (n > 1 && args.thinkMs > 0) yield* Delay(args.thinkMs * 1e6)
-    yield* Emit(Kind.rpcBegun, null, n, `call ${n}`)
+    yield* Emit('rpcBegun', { call: n, procedure: `call ${n}` })
     server ||= yield* GetPid(args.service, 'both')
     if (server === NO_PROCESS) {
-      yield* Emit(Kind.rpcEnded, null, n, 'not found')
+      yield* Emit('rpcEnded', { call: n, outcome: 'not found' })
       continue
     }
     const request = message(Code.callProcedure, n)
@@ -53,7 +52,10 @@ function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
     if (ok && (reply.value !== hash || (contentHash(buffer.bytes) | 0) !== hash))
       throw new Error(`The data of call ${n} changed in transit.`)
     if (!reply) server = NO_PROCESS
-    yield* Emit(Kind.rpcEnded, null, n, ok ? 'ok' : reply ? 'transfer failed' : resultWords(result))
+    yield* Emit('rpcEnded', {
+      call: n,
+      outcome: ok ? 'ok' : reply ? 'transfer failed' : resultWords(result),
+    })
   }
   yield* Delay(LINGER_NS)
 }

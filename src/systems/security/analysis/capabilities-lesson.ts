@@ -1,7 +1,6 @@
-import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Figure, Table } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { transportStyle } from '../../rpc/analysis/calls.ts'
 
 const ROLES = { server: 'server', owner: 'owner', friend: 'friend', intruder: 'attacker' }
@@ -20,10 +19,13 @@ const LAYOUT: Figure = {
   ],
 }
 
-const rightsOf = ({ text }: LessonRecord): string => RIGHTS[text.split(' ')[2] ?? ''] ?? 'other'
+type WithCapability = { readonly capability: string }
 
-function rowOf(label: string, record: LessonRecord): Table['rows'][number] {
-  const [port = '', object = '', , check = ''] = record.text.split(' ')
+const rightsOf = ({ capability }: WithCapability): string =>
+  RIGHTS[capability.split(' ')[2] ?? ''] ?? 'other'
+
+function rowOf(label: string, record: WithCapability): Table['rows'][number] {
+  const [port = '', object = '', , check = ''] = record.capability.split(' ')
   return {
     label,
     cells: [
@@ -38,7 +40,9 @@ function rowOf(label: string, record: LessonRecord): Table['rows'][number] {
 function addFigure(lesson: Lesson): void {
   const issued = lesson.records('capabilityIssued')
   const intruders = lesson.processes('capability-intruder')
-  const attempts = lesson.records('capabilityPresented').filter(({ a }) => intruders.includes(a))
+  const attempts = lesson
+    .records('capabilityPresented')
+    .filter(({ client }) => intruders.includes(client))
   lesson.figure('capabilities', (now) => ({
     type: 'table',
     title: 'Capabilities for the file',
@@ -48,10 +52,10 @@ function addFigure(lesson: Lesson): void {
         .past(issued, 2)
         .map((record) => rowOf(rightsOf(record) === 'all' ? 'Original' : 'Restricted', record)),
       ...now.past(attempts, 1).flatMap((record): Table['rows'] => {
-        const [, , , check, expected = ''] = record.text.split(' ')
+        const [, , , check, expected = ''] = record.capability.split(' ')
         const matches = check === expected
         return [
-          rowOf(`From ${hostName(lesson.trace, record.a)}`, record),
+          rowOf(`From ${hostName(lesson.trace, record.client)}`, record),
           {
             label: 'Recomputed',
             cells: [
@@ -69,15 +73,15 @@ function addFigure(lesson: Lesson): void {
 
 function addPortsFigure(lesson: Lesson): void {
   const listeners = lesson.records('portListening')
-  const [getPort, putPort] = listeners[0]?.text.split(' ') ?? []
+  const [getPort, putPort] = listeners[0]?.ports.split(' ') ?? []
   const named = (port = ''): string =>
     `${port === getPort ? 'G' : port === putPort ? 'P' : 'F(P)'} = ${port}`
   lesson.figure('ports', (now) => ({
     type: 'table',
     title: 'What each F-box lets through',
     columns: ['Listens on', 'Receives requests for', 'Requests for P'],
-    rows: now.past(listeners).map(({ host, text }) => {
-      const [given, admitted] = text.split(' ')
+    rows: now.past(listeners).map(({ host, ports }) => {
+      const [given, admitted] = ports.split(' ')
       return {
         label: host,
         cells: [
@@ -95,13 +99,13 @@ function addPortsFigure(lesson: Lesson): void {
 function nameMessages(lesson: Lesson): void {
   const { trace, setup } = lesson
   const codes = setup.formats[0]?.fields.find(({ name }) => name === 'code')?.values
-  const showsLocates = lesson.records('attackTried')[0]?.text === 'listen on P'
+  const showsLocates = lesson.records('attackTried')[0]?.attack === 'listen on P'
   lesson.nameMessages((packet) => {
     const { type, request, program, value } = packet
     if (type === 'REQUEST') return request.replace(' object', '').toUpperCase()
     if (type === 'ACK') return null
     if (type === 'LOCATE' || type === 'HEREIS') {
-      const succeeds = trace.recordsOf(packet.exchange).some((i) => trace.kind(i) === Kind.queued)
+      const succeeds = trace.recordsOf(packet.exchange).some((i) => trace.read(i).type === 'queued')
       if (succeeds && !(showsLocates && program === 'capability-friend')) return null
     }
     if (type !== 'REPLY') return transportStyle(packet)
@@ -123,18 +127,18 @@ export function describeLesson(lesson: Lesson): void {
     lesson.row(record, record.host, 'Rights', chips)
   }
   for (const record of lesson.records('portListening'))
-    lesson.row(record, record.host, 'Port', [record.text.split(' ')[1] ?? ''])
+    lesson.row(record, record.host, 'Port', [record.ports.split(' ')[1] ?? ''])
   for (const record of lesson.records('objectStored'))
-    lesson.row(record, record.host, `File ${record.a}`, [record.text])
+    lesson.row(record, record.host, `File ${record.object}`, [String(record.value)])
   for (const record of lesson.records('attackTried'))
     lesson.status(
       record,
       record.host,
-      record.text === 'guess' ? `guess ${record.a}` : record.text,
+      record.attack === 'guess' ? `guess ${record.attempt}` : record.attack,
       'loss',
     )
   for (const record of lesson.records('capabilityRefused'))
-    lesson.status(record, record.host, record.text, 'loss')
+    lesson.status(record, record.host, record.reason, 'loss')
   for (const record of lesson.records('capabilityAccepted'))
     lesson.status(record, record.host, 'accepted', 'plain')
   lesson.figure('layout', () => LAYOUT)

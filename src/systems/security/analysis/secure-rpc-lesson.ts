@@ -20,7 +20,7 @@ export function describeLesson(lesson: Lesson): void {
     for (const process of lesson.processes(program)) lesson.role(process, role)
   const attackers = lesson.processes('eavesdropper')
   const servers = lesson.processes('secure-server')
-  const forgery = lesson.records('attackTried')[0]?.text === 'replay' ? 'replayed' : 'forged'
+  const forgery = lesson.records('attackTried')[0]?.attack === 'replay' ? 'replayed' : 'forged'
   lesson.nameMessages(({ type, from, exchange }) => {
     if (attackers.includes(from)) return { label: `${forgery} ${type}`, tone: 'loss' }
     if (type === 'CALL') return lesson.trace.localName(exchange).replace('call', 'CALL #')
@@ -45,19 +45,19 @@ export function describeLesson(lesson: Lesson): void {
       { durable: true },
     )
   for (const record of lesson.records('conversationKey'))
-    lesson.row(record, record.host, 'Key', [record.text])
+    lesson.row(record, record.host, 'Key', [record.key])
   for (const record of lesson.records('overheard'))
-    lesson.row(record, record.host, 'Hears', [record.text])
+    lesson.row(record, record.host, 'Hears', [record.message])
   for (const record of lesson.records('secureRejected'))
-    lesson.mark(record, record.host, record.text, 'loss')
+    lesson.mark(record, record.host, record.reason, 'loss')
   const executed = new Map<string, Chip[]>()
   for (const record of lesson.records('secureAccepted')) {
-    const { entity, host, text } = record
+    const { entity, host, message } = record
     if (!servers.includes(entity)) {
-      if (forgery === 'forged') lesson.mark(record, host, text)
+      if (forgery === 'forged') lesson.mark(record, host, message)
       continue
     }
-    const [number = '', ...action] = text.split(' ')
+    const [number = '', ...action] = message.split(' ')
     const chips = [...(executed.get(host) ?? []), number]
     executed.set(host, chips)
     lesson.mark(record, host, action.join(' '), 'strong')

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { hex48, oneWay } from '../../../trace/one-way.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
@@ -10,11 +9,13 @@ const onlyKeyHolders: Checker = {
   start(context, verdict) {
     const authored = new Set<string>()
     const accepted = new Set<string>()
-    context.observe([Kind.secureAuthored], ({ a, b }) => authored.add(`${a} ${b}`))
-    context.observe([Kind.secureAccepted], ({ entity, a, b, index }) => {
+    context.on('secureAuthored', ({ conversation, message }) =>
+      authored.add(`${conversation} ${message}`),
+    )
+    context.on('secureAccepted', ({ entity, conversation, message, index }) => {
       verdict.exercised()
-      const key = `${a} ${b}`
-      const what = `${context.nameOf(entity)} accepted “${context.stringOf(b)}”`
+      const key = `${conversation} ${message}`
+      const what = `${context.nameOf(entity)} accepted “${message}”`
       if (!authored.has(key)) verdict.broken(`${what}, which no key holder sent.`, index)
       else if (accepted.has(key)) verdict.broken(`${what} a second time.`, index)
       accepted.add(key)
@@ -29,13 +30,10 @@ const keysStaySecret: Checker = {
   says: 'No packet contains a conversation key in clear.',
   start(context, verdict) {
     const keys = new Set<string>()
-    context.observe([Kind.conversationKey], ({ b }) => keys.add(context.stringOf(b)))
-    context.observe([Kind.secureBytes], ({ entity, b, index }) => {
+    context.on('conversationKey', ({ key }) => keys.add(key))
+    context.on('secureBytes', ({ entity, body, index }) => {
       if (keys.size > 0) verdict.exercised()
-      const key = context
-        .stringOf(b)
-        .match(/.{8}/g)
-        ?.find((word) => keys.has(word))
+      const key = body.match(/.{8}/g)?.find((word) => keys.has(word))
       if (key) verdict.broken(`${context.nameOf(entity)} sent the key ${key} in clear.`, index)
     })
     return {}
@@ -49,27 +47,27 @@ const rightsShrink: Checker = {
   start(context, verdict) {
     const issued = new Set<string>()
     const held = new Set<string>()
-    context.observe([Kind.capabilityHeld], ({ entity, b }) => held.add(`${entity} ${b}`))
-    context.observe([Kind.capabilityIssued], ({ entity, a, b, index }) => {
-      issued.add(`${entity} ${b}`)
-      const rights = Number.parseInt(context.stringOf(b).split(' ')[2] ?? '', 16)
-      if ((rights & ~a) !== 0)
+    context.on('capabilityHeld', ({ entity, capability }) => held.add(`${entity} ${capability}`))
+    context.on('capabilityIssued', ({ entity, parentRights, capability, index }) => {
+      issued.add(`${entity} ${capability}`)
+      const rights = Number.parseInt(capability.split(' ')[2] ?? '', 16)
+      if ((rights & ~parentRights) !== 0)
         verdict.broken(
           `${context.nameOf(entity)} issued a right that the parent capability lacks.`,
           index,
         )
     })
-    context.observe([Kind.capabilityAccepted], ({ entity, a, b, index }) => {
+    context.on('capabilityAccepted', ({ entity, client, capability, index }) => {
       verdict.exercised()
-      if (!issued.has(`${entity} ${b}`))
+      if (!issued.has(`${entity} ${capability}`))
         verdict.broken(
-          `${context.nameOf(entity)} accepted a capability from ${context.nameOf(a)} that it never issued.`,
+          `${context.nameOf(entity)} accepted a capability from ${context.nameOf(client)} that it never issued.`,
           index,
         )
-      else if (!held.has(`${a} ${b}`))
+      else if (!held.has(`${client} ${capability}`))
         verdict.assumptionFailed({
           limit: 'capability-copied',
-          says: `${context.nameOf(a)} used a copy of a genuine capability. Capabilities must be kept secret.`,
+          says: `${context.nameOf(client)} used a copy of a genuine capability. Capabilities must be kept secret.`,
           because: index,
         })
     })
@@ -83,14 +81,14 @@ const portMatches: Checker = {
   says: 'A request for put-port P reaches only a process that gave a get-port G with F(G) = P.',
   start(context, verdict) {
     const proven = new Set<`${EntityId} ${string}`>()
-    context.observe([Kind.portListening], ({ entity, b }) =>
-      proven.add(`${entity} ${hex48(oneWay(Number.parseInt(context.stringOf(b), 16)))}`),
+    context.on('portListening', ({ entity, ports }) =>
+      proven.add(`${entity} ${hex48(oneWay(Number.parseInt(ports, 16)))}`),
     )
-    context.observe([Kind.portDelivery], ({ a, b, index }) => {
+    context.on('portDelivery', ({ recipient, port, index }) => {
       verdict.exercised()
-      if (!proven.has(`${a} ${context.stringOf(b)}`))
+      if (!proven.has(`${recipient} ${port}`))
         verdict.broken(
-          `${context.nameOf(a)} received a request without knowing the get-port.`,
+          `${context.nameOf(recipient)} received a request without knowing the get-port.`,
           index,
         )
     })

@@ -1,5 +1,4 @@
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { tally } from '../../rpc/metrics/tally.ts'
 
 interface Breaches {
@@ -12,21 +11,23 @@ function trackBreaches(context: FoldContext): Breaches {
   const found: Breaches = { replaysExecuted: 0, forgeriesAccepted: 0, guessesNeeded: null }
   const genuine = new Set<string>()
   const accepted = new Set<string>()
-  let attempt = 0
-  context.observe([Kind.attackTried], ({ a }) => {
-    attempt = a
+  let latestAttempt = 0
+  context.on('attackTried', ({ attempt }) => {
+    latestAttempt = attempt
   })
-  context.observe([Kind.secureAuthored], ({ a, b }) => genuine.add(`${a} ${b}`))
-  context.observe([Kind.capabilityIssued], ({ b }) => genuine.add(`${b}`))
-  context.observe([Kind.secureAccepted], ({ a, b }) => {
-    if (!genuine.has(`${a} ${b}`)) found.forgeriesAccepted++
-    else if (accepted.has(`${a} ${b}`)) found.replaysExecuted++
-    accepted.add(`${a} ${b}`)
+  context.on('secureAuthored', ({ conversation, message }) =>
+    genuine.add(`${conversation} ${message}`),
+  )
+  context.on('capabilityIssued', ({ capability }) => genuine.add(capability))
+  context.on('secureAccepted', ({ conversation, message }) => {
+    if (!genuine.has(`${conversation} ${message}`)) found.forgeriesAccepted++
+    else if (accepted.has(`${conversation} ${message}`)) found.replaysExecuted++
+    accepted.add(`${conversation} ${message}`)
   })
-  context.observe([Kind.capabilityAccepted], ({ b }) => {
-    if (genuine.has(`${b}`)) return
+  context.on('capabilityAccepted', ({ capability }) => {
+    if (genuine.has(capability)) return
     found.forgeriesAccepted++
-    found.guessesNeeded ??= attempt
+    found.guessesNeeded ??= latestAttempt
   })
   return found
 }
@@ -48,7 +49,7 @@ function packets(name: string, position: number): Metric {
     programs: ['secure-client'],
     start(context) {
       const counts = new Map<number, number>()
-      context.observe([Kind.packetOut], ({ entity }) => {
+      context.on('packetOut', ({ entity }) => {
         const call = context.parentOf(entity)
         if (context.localName(call).startsWith('call'))
           counts.set(call, (counts.get(call) ?? 0) + 1)
@@ -63,15 +64,15 @@ const setupMs: Metric = {
   name: 'setupMs',
   programs: ['secure-client'],
   start(context) {
-    const holders = new Map<number, number>()
+    const holders = new Map<string, number>()
     let beganNs: number | undefined
     let took: number | null = null
-    context.observe([Kind.rpcBegun], ({ time }) => {
+    context.on('rpcBegun', ({ time }) => {
       beganNs ??= time
     })
-    context.observe([Kind.conversationKey], ({ b, time }) => {
-      holders.set(b, (holders.get(b) ?? 0) + 1)
-      if (holders.get(b) === 3) took ??= (time - (beganNs ?? 0)) / 1e6
+    context.on('conversationKey', ({ key, time }) => {
+      holders.set(key, (holders.get(key) ?? 0) + 1)
+      if (holders.get(key) === 3) took ??= (time - (beganNs ?? 0)) / 1e6
     })
     return () => took
   },
@@ -88,9 +89,9 @@ const firstCallPackets = packets('firstCallPackets', 0)
 /** Packets between client and server for the last call. */
 const packetsPerCall = packets('packetsPerCall', -1)
 /** Requests that an impostor received. */
-const requestsStolen = tally('requestsStolen', Kind.requestStolen)
+const requestsStolen = tally('requestsStolen', 'requestStolen')
 /** Requests that the file server refused. */
-const operationsRefused = tally('operationsRefused', Kind.capabilityRefused)
+const operationsRefused = tally('operationsRefused', 'capabilityRefused')
 
 export const metrics: readonly Metric[] = [
   replaysExecuted,

@@ -7,7 +7,7 @@ function addTokenFigure(lesson: Lesson, sender: string | undefined): void {
   const targetMs = (networksOf(lesson.setup)[0]?.ttrtNs ?? 0) / 1e6
   const turns = lesson.records('tokenCaptured').filter(({ host }) => host === sender)
   lesson.figure('token', (now) => {
-    const rotationMs = (now.past(turns, 1)[0]?.b ?? 0) / 1000
+    const rotationMs = (now.past(turns, 1)[0]?.rotationUs ?? 0) / 1000
     return {
       type: 'bars',
       title: `How long ${sender ?? 'a station'} may keep the token`,
@@ -42,13 +42,14 @@ export function describeLesson(lesson: Lesson): void {
     'transmitClose',
     'crash',
   )) {
-    const { type, host, text, a } = record
+    const { type, host } = record
     if (type === 'transmitOpen') stages.begin(record, 'wire', host, 'request')
     else if (type === 'transmitClose') stages.end(record, 'wire')
     else if (host !== first?.host) continue
-    else if (type === 'bulkStageBegan') stages.begin(record, text, a ? `#${a}` : 'ACK')
+    else if (type === 'bulkStageBegan')
+      stages.begin(record, record.stage, record.packet ? `#${record.packet}` : 'ACK')
     else
-      for (const row of type === 'crash' ? ['protocol', 'interface'] : [text])
+      for (const row of type === 'crash' ? ['protocol', 'interface'] : [record.stage])
         stages.end(record, row)
   }
   lesson.figure(
@@ -57,21 +58,21 @@ export function describeLesson(lesson: Lesson): void {
   )
   for (const record of lesson.records('bulkStarted')) lesson.status(record, record.host, 'sending')
   for (const record of lesson.records('bulkResent'))
-    lesson.mark(record, record.host, `resend from #${record.a}`, 'timer')
+    lesson.mark(record, record.host, `resend from #${record.packet}`, 'timer')
   for (const record of lesson.records('bulkEnded'))
     lesson.status(
       record,
       record.host,
-      record.a ? 'complete' : 'failed',
-      record.a ? 'strong' : 'loss',
+      record.isComplete ? 'complete' : 'failed',
+      record.isComplete ? 'strong' : 'loss',
     )
   for (const record of lesson.records('tokenCaptured'))
-    lesson.row(record, record.host, 'Token rotation', [`${record.b} µs`])
+    lesson.row(record, record.host, 'Token rotation', [`${record.rotationUs} µs`])
   addTokenFigure(lesson, first?.host)
   const totals = new Map<string, { index: number; mbps: number; bytes: number }[]>()
-  for (const { index, host, time, b } of lesson.records('bulkDelivered')) {
+  for (const { index, host, time, bytes: size } of lesson.records('bulkDelivered')) {
     const history = totals.get(host) ?? []
-    const bytes = (history.at(-1)?.bytes ?? 0) + b
+    const bytes = (history.at(-1)?.bytes ?? 0) + size
     history.push({ index, bytes, mbps: (8000 * bytes) / (time - (first?.time ?? 0)) })
     totals.set(host, history)
     lesson.row(index, host, 'Received', [`${Math.round(bytes / 1000)} KB`])

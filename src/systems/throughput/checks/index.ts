@@ -1,6 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
@@ -10,25 +9,25 @@ const inOrder: Checker = {
   says: 'Packets are delivered once and in order, and a completed transfer has delivered every byte.',
   start(context, verdict) {
     const transfers = new Map<EntityId, { next: number; missing: number }>()
-    context.observe([Kind.bulkStarted], ({ entity, a, b }) => {
-      const transfer = { next: 1, missing: b }
-      transfers.set(entity, transfer).set(a, transfer)
+    context.on('bulkStarted', ({ entity, recipient, bytes }) => {
+      const transfer = { next: 1, missing: bytes }
+      transfers.set(entity, transfer).set(recipient, transfer)
     })
-    context.observe([Kind.bulkDelivered], ({ entity, a, b, index }) => {
+    context.on('bulkDelivered', ({ entity, packet, bytes, index }) => {
       const transfer = transfers.get(entity)
       if (!transfer) return
       verdict.exercised()
-      if (a !== transfer.next)
+      if (packet !== transfer.next)
         verdict.broken(
-          `${context.nameOf(entity)} delivers packet ${a} instead of ${transfer.next}.`,
+          `${context.nameOf(entity)} delivers packet ${packet} instead of ${transfer.next}.`,
           index,
         )
-      transfer.next = a + 1
-      transfer.missing -= b
+      transfer.next = packet + 1
+      transfer.missing -= bytes
     })
-    context.observe([Kind.bulkEnded], ({ entity, a, index }) => {
+    context.on('bulkEnded', ({ entity, isComplete, index }) => {
       const missing = transfers.get(entity)?.missing
-      if (a && missing)
+      if (isComplete && missing)
         verdict.broken(
           `${context.nameOf(entity)} reports success with ${missing} bytes missing.`,
           index,
@@ -44,13 +43,13 @@ const tokenGap: Checker = {
   says: 'On an intact timed-token ring, no rotation takes longer than twice the target token rotation time.',
   start(context, verdict) {
     const targets = new Map(networksOf(context.setup).map(({ entity, ttrtNs }) => [entity, ttrtNs]))
-    context.observe([Kind.tokenCaptured], ({ entity, a, b, index }) => {
-      const target = targets.get(a)
+    context.on('tokenCaptured', ({ entity, ring, rotationUs, index }) => {
+      const target = targets.get(ring)
       if (!target) return
       verdict.exercised()
-      if (b * 1000 > 2 * target)
+      if (rotationUs * 1000 > 2 * target)
         verdict.broken(
-          `The token took ${b / 1000} ms to return to ${context.nameOf(entity)}.`,
+          `The token took ${rotationUs / 1000} ms to return to ${context.nameOf(entity)}.`,
           index,
         )
     })
@@ -64,18 +63,18 @@ const finishes = livenessCheck({
   says: 'Every file transfer completes or reports an error.',
   deadlineMs: 60_000,
   track(context, operations, faults) {
-    context.observe([Kind.bulkStarted], (at) => {
-      const { entity, a } = at
+    context.on('bulkStarted', (at) => {
+      const { entity, recipient } = at
       // A cut ring has no token, so the sender blocks in its interface.
       operations.begin([entity], at, {
         what: 'the transfer',
         limit: () =>
-          faults.arePartitioned(entity, a)
+          faults.arePartitioned(entity, recipient)
             ? { limit: 'partitioned', says: 'The network is still cut.' }
             : null,
       })
     })
-    context.observe([Kind.bulkEnded], ({ entity }) => operations.finish([entity]))
+    context.on('bulkEnded', ({ entity }) => operations.finish([entity]))
   },
 })
 

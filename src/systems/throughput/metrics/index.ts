@@ -1,6 +1,5 @@
 import { LARGEST, recordMetrics } from '../../../metrics/record-metrics.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 const metric = recordMetrics('bulk-sender')
 
@@ -15,15 +14,15 @@ function ofTransfers(
       const totals = { pairs: 0, packets: 0, bits: 0, wireNs: 0, ns: 0 }
       let start = 0
       let wireBits = 0
-      context.observe([Kind.bulkStarted], ({ time }) => {
+      context.on('bulkStarted', ({ time }) => {
         if (totals.pairs++ === 0) start = time
       })
-      context.observe([Kind.transmitClose], ({ a, b }) => {
-        if (b === 0) wireBits += a
+      context.on('transmitClose', ({ bits, outcome }) => {
+        if (outcome === 'whole') wireBits += bits
       })
-      context.observe([Kind.bulkDelivered], ({ time, b }) => {
+      context.on('bulkDelivered', ({ time, bytes }) => {
         totals.packets++
-        totals.bits += 8 * b
+        totals.bits += 8 * bytes
         totals.ns = time - start
         totals.wireNs = wireBits * context.setup.cable.bitNs
       })
@@ -44,9 +43,14 @@ const wireBusyPercent = ofTransfers('wireBusyPercent', ({ wireNs, ns }) => (100 
 /** Mean time per delivered packet of one transfer. */
 const packetMs = ofTransfers('packetMs', ({ ns, pairs, packets }) => (ns * pairs) / packets / 1e6)
 /** The longest token rotation that a sender saw. */
-const tokenGapMaxMs = metric('tokenGapMaxMs', Kind.tokenCaptured, ({ b }) => b / 1000, LARGEST)
+const tokenGapMaxMs = metric(
+  'tokenGapMaxMs',
+  'tokenCaptured',
+  ({ rotationUs }) => rotationUs / 1000,
+  LARGEST,
+)
 /** Data packets sent again. */
-const packetsResent = metric('packetsResent', Kind.bulkResent, ({ b }) => b)
+const packetsResent = metric('packetsResent', 'bulkResent', ({ packets }) => packets)
 
 export const metrics: readonly Metric[] = [
   throughputMbps,

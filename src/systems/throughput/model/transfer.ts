@@ -13,7 +13,6 @@ import {
   P,
   V,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { FORMAT } from './extension.ts'
 
 export const SENDER_ARGS = {
@@ -51,10 +50,10 @@ interface Transfer {
 }
 
 function* stage(name: 'protocol' | 'interface', packet: number, ns: number): Step {
-  yield* Emit(Kind.bulkStageBegan, null, packet, name)
+  yield* Emit('bulkStageBegan', { packet, stage: name })
   if (name === 'protocol') yield* Compute(Math.round(ns))
   else yield* Delay(Math.round(ns))
-  yield* Emit(Kind.bulkStageEnded, null, packet, name)
+  yield* Emit('bulkStageEnded', { packet, stage: name })
 }
 
 /** The last packet carries the round number, which asks for an ACK. */
@@ -103,7 +102,7 @@ export function* sendFile(args: Arguments<typeof SENDER_ARGS>, self: Pid): Progr
   const packets = Math.ceil(bytes / size)
   const sizeOf = (packet: number): number => Math.min(size, bytes - (packet - 1) * size)
   const perRound = args.protocol === 'lean' ? BLAST_PACKETS : 1
-  yield* Emit(Kind.bulkStarted, null, { process: receiver }, bytes)
+  yield* Emit('bulkStarted', { recipient: receiver, bytes })
   let next = 1
   for (let round = 1, failures = 0; next <= packets && failures < ATTEMPTS; round++) {
     const last = Math.min(packets, next + perRound - 1)
@@ -115,9 +114,9 @@ export function* sendFile(args: Arguments<typeof SENDER_ARGS>, self: Pid): Progr
     failures = ack && ack.sequence > next ? 0 : failures + 1
     next = Math.max(next, ack?.sequence ?? 0)
     if (next <= last && failures < ATTEMPTS)
-      yield* Emit(Kind.bulkResent, null, next, last - next + 1)
+      yield* Emit('bulkResent', { packet: next, packets: last - next + 1 })
   }
-  yield* Emit(Kind.bulkEnded, null, Number(next > packets))
+  yield* Emit('bulkEnded', { isComplete: next > packets })
 }
 
 export function* receiveFile(args: Arguments<typeof RECEIVER_ARGS>, self: Pid): Program {
@@ -126,7 +125,7 @@ export function* receiveFile(args: Arguments<typeof RECEIVER_ARGS>, self: Pid): 
     const { from, sequence, bytes, value } = (yield* port.receive()) as PortPacket
     if (sequence === expected || !args.sequenceCheck) {
       expected = sequence + 1
-      yield* Emit(Kind.bulkDelivered, null, sequence, bytes)
+      yield* Emit('bulkDelivered', { packet: sequence, bytes })
     }
     if (value > 0) yield* port.send(from, 'ACK', expected, { value })
   }

@@ -12,7 +12,6 @@ import {
   Result,
   Send,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { resultWords } from '../../../../trace/send-results.ts'
 import { hexOf } from '../../records.ts'
 import { receiveBytes, replyBytes, sendBytes } from '../buffers.ts'
@@ -38,16 +37,16 @@ const SHOWN_BYTES = 8
 /** The mode that does not travel: `out` in a call, `in` in a result. */
 type Omitted = 'in' | 'out'
 
-function* charge(kind: number, caller: Pid, fields: readonly Field[]): Step {
+function* charge(kind: 'marshalled' | 'unmarshalled', caller: Pid, fields: readonly Field[]): Step {
   const nanos = STUB_NS_PER_BYTE * fields.reduce((sum, { bytes }) => sum + bytes.length, 0)
   yield* Compute(nanos)
-  yield* Emit(Kind.stubTime, null, nanos)
+  yield* Emit('stubTime', { durationNs: nanos })
   const lines = fields.map(({ name, value, bytes }) => {
     const shown =
       typeof value === 'object' ? `${value.length} bytes #${contentHash(value) >>> 0}` : value
     return `${name} = ${shown} as ${hexOf(bytes.subarray(0, SHOWN_BYTES))}${bytes.length > SHOWN_BYTES ? '…' : ''}`
   })
-  yield* Emit(kind, null, { process: caller }, lines.join('; '))
+  yield* Emit(kind, { caller, fields: lines.join('; ') })
 }
 
 function fieldsOf(
@@ -69,7 +68,7 @@ function* pack(
   variables: readonly Variable[],
 ): Step<Uint8Array> {
   const fields = fieldsOf(context, omitted, variables)
-  yield* charge(Kind.marshalled, caller, fields)
+  yield* charge('marshalled', caller, fields)
   return Uint8Array.from(fields.flatMap(({ bytes }) => [...bytes]))
 }
 
@@ -87,7 +86,7 @@ function* unpack(
   )
   const targets = variables.filter((_, i) => parameters[i]?.mode !== omitted)
   for (const [i, target] of targets.entries()) target.value = (fields[i] as Field).value
-  yield* charge(Kind.unmarshalled, caller, fields)
+  yield* charge('unmarshalled', caller, fields)
 }
 
 /** Both operations return `ok` or the reason for failure. */
@@ -107,7 +106,7 @@ export function clientStub(context: StubContext, self: Pid, server: Pid): Client
       if (!answer.message) return resultWords(answer.result)
       if (answer.message.code !== Result.ok) return 'wrong interface'
       exporterId = answer.message.value
-      yield* Emit(Kind.interfaceBound, null, exporterId)
+      yield* Emit('interfaceBound', { exporter: exporterId })
       return 'ok'
     },
     *call(variables) {
@@ -140,7 +139,7 @@ export function* serverStub(
   const { signature, buffer } = context
   // From the clock, in tenths of a millisecond, so that a restarted server has a new one.
   const exporterId = Math.ceil((yield* GetTime()) / 1e5) | 0
-  yield* Emit(Kind.interfaceExported, null, exporterId, signature.text)
+  yield* Emit('interfaceExported', { exporter: exporterId, signature: signature.text })
   for (;;) {
     const request = yield* receiveBytes(buffer)
     const { from } = request
@@ -149,12 +148,10 @@ export function* serverStub(
     if (
       isBind ? value !== (hashText(signature.text, 0) | 0) : checksBinding && value !== exporterId
     ) {
-      yield* Emit(
-        Kind.bindingRefused,
-        null,
-        { process: from },
-        isBind ? 'wrong interface' : 'stale binding',
-      )
+      yield* Emit('bindingRefused', {
+        caller: from,
+        reason: isBind ? 'wrong interface' : 'stale binding',
+      })
       yield* Reply(message(isBind ? Code.wrongInterface : Code.staleExporter), from)
     } else if (isBind) yield* Reply(message(Result.ok, exporterId), from)
     else {

@@ -9,7 +9,6 @@ import {
   Emit,
   fromMs,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { parseSignature } from './signature.ts'
 import { clientStub, type StubContext, serverStub, type Variable } from './stubs.ts'
 
@@ -58,17 +57,20 @@ function* caller(args: Arguments<typeof CALLER_ARGS>, self: Pid): Program {
   let outcome = 'unbound'
   for (let n = 1; n <= args.calls; n++) {
     const [local, remote] = [variablesOf(args), variablesOf(args)]
-    yield* Emit(Kind.callerVariables, null, 0, remote.text())
-    yield* Emit(Kind.rpcBegun, null, n, args.aliased ? 'swapAdd(x, x)' : 'swapAdd(x, y)')
+    yield* Emit('callerVariables', { moment: 'before', values: remote.text() })
+    yield* Emit('rpcBegun', {
+      call: n,
+      procedure: args.aliased ? 'swapAdd(x, x)' : 'swapAdd(x, y)',
+    })
     if (outcome !== 'ok') outcome = yield* stub.bind()
     yield* Delay(PAUSE_NS)
     if (outcome === 'ok') outcome = yield* stub.call(remote.list)
     if (outcome === 'ok') {
       swapAdd(local.list)
-      yield* Emit(Kind.callerVariables, null, 1, local.text())
-      yield* Emit(Kind.callerVariables, null, 2, remote.text())
+      yield* Emit('callerVariables', { moment: 'afterLocal', values: local.text() })
+      yield* Emit('callerVariables', { moment: 'afterRemote', values: remote.text() })
     }
-    yield* Emit(Kind.rpcEnded, null, n, outcome)
+    yield* Emit('rpcEnded', { call: n, outcome })
   }
 }
 

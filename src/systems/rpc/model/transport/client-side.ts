@@ -7,7 +7,7 @@ import { finishSend } from '../../../../kernel/v/awaiting.ts'
 import { placeSegment } from '../../../../kernel/v/grants.ts'
 import { segmentCarried } from '../../../../kernel/v/packets.ts'
 import { Timeout } from '../../../../kernel/v/timeout.ts'
-import { Kind, type SendResultName } from '../../../../trace/kinds.ts'
+import type { SendResultName } from '../../../../trace/kinds.ts'
 import {
   type Body,
   type CallId,
@@ -135,7 +135,7 @@ export class ClientSide {
     const { config, sim, host, observer } = this.kernel
     if (config.transportOptions.portCache !== 'off') {
       this.portCache.set(call.awaiting.to, location)
-      sim.emit(Kind.portCached, host, observer.get(location.server) ?? -1)
+      sim.record('portCached', host, { server: observer.get(location.server) ?? -1 })
     }
     this.start(call, location)
   }
@@ -195,7 +195,7 @@ export class ClientSide {
 
   private forget({ awaiting }: Call): void {
     if (this.portCache.delete(awaiting.to))
-      this.kernel.sim.emit(Kind.portCached, this.kernel.host, -1)
+      this.kernel.sim.record('portCached', this.kernel.host, { server: -1 })
   }
 
   private sendFragment(call: Call): void {

@@ -7,7 +7,6 @@ import { pidOf } from '../../../../kernel/process/pid.ts'
 import type { Process } from '../../../../kernel/process/process.ts'
 import { GetPidCall, SetPidCall } from '../../../../kernel/process/system-calls.ts'
 import { getPid, setPid } from '../../../../kernel/v/naming.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { hex48, oneWay } from '../../../../trace/one-way.ts'
 
 /** No machine has this logical host, so a Send to a handle reaches the transport. */
@@ -40,7 +39,7 @@ class PortHandleCall extends SystemCall<Pid> {
     this.port = port
   }
 }
-/** A destination for Send that stands for whoever listens on the put-port. */
+/** A destination for Send that stands for the process that listens on the put-port. */
 export function PortHandle(port: number): SystemCall<Pid> {
   return new PortHandleCall(port)
 }
@@ -60,12 +59,7 @@ export function portOf(kernel: Kernel, pid: Pid): number {
 function listen(kernel: Kernel, process: Process, port: number, skipsF: boolean): Outcome {
   const admitted = skipsF && kernel.config.transportOptions.fBox === 'off' ? port : oneWay(port)
   kernel.volatile(portTable).listeners.set(admitted, process)
-  kernel.sim.emit(
-    Kind.portListening,
-    process.entity,
-    0,
-    kernel.sim.string(`${hex48(port)} ${hex48(admitted)}`),
-  )
+  kernel.sim.record('portListening', process.entity, { ports: `${hex48(port)} ${hex48(admitted)}` })
   return { result: undefined }
 }
 

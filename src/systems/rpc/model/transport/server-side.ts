@@ -7,7 +7,6 @@ import { acceptRequest, type Responder } from '../../../../kernel/network/transp
 import type { Process } from '../../../../kernel/process/process.ts'
 import { resume, wake } from '../../../../kernel/process/run-process.ts'
 import type { SavedReply } from '../../../../kernel/v/aliens.ts'
-import { IgnoreReason, Kind } from '../../../../trace/kinds.ts'
 import { hex48 } from '../../../../trace/one-way.ts'
 import {
   type Body,
@@ -66,7 +65,7 @@ export class ServerSide {
       this.transmit({ ...id, server: server.pid, serverBoot: kernel.incarnation }, frame.from, {
         role: 'hereIs',
       })
-    else kernel.sim.emit(Kind.ignored, frame.entity, kernel.host, IgnoreReason.notMine)
+    else kernel.sim.record('ignored', frame.entity, { receiver: kernel.host, reason: 'notMine' })
   }
 
   receive(packet: RpcPacket, frame: Frame): void {
@@ -97,10 +96,10 @@ export class ServerSide {
       this.collect(entry, packet)
     } else if (last && newer === 0) {
       if (role === 'request' && last.state !== 'receiving')
-        sim.emit(Kind.duplicate, frame.entity, host)
+        sim.record('duplicate', frame.entity, { receiver: host })
       this.continueCall(last, packet)
     } else if (newer < 0 || role === 'ack')
-      sim.emit(Kind.ignored, frame.entity, host, IgnoreReason.oldSequence)
+      sim.record('ignored', frame.entity, { receiver: host, reason: 'oldSequence' })
     // Unless the client is asking after a lost request, a reboot has erased the call.
     else this.transmit(id, frame.from, { role: this.dialect.asksFirst ? 'nak' : 'fail' })
   }
@@ -131,12 +130,10 @@ export class ServerSide {
     if (!body) return this.send(entry, { role: 'more', offset: entry.request.received })
     entry.state = 'executing'
     if (port !== 0)
-      kernel.sim.emit(
-        Kind.portDelivery,
-        exchange.entity,
-        server.entity,
-        kernel.sim.string(hex48(port)),
-      )
+      kernel.sim.record('portDelivery', exchange.entity, {
+        recipient: server.entity,
+        port: hex48(port),
+      })
     const request = {
       from: client,
       exchange,
@@ -162,7 +159,7 @@ export class ServerSide {
     entry.state = 'replying'
     entry.reply = body
     entry.blocked = this.dialect.acknowledgesReplies ? server : null
-    this.kernel.sim.emit(Kind.replyHeld, entry.id.exchange.entity, this.kernel.host)
+    this.kernel.sim.record('replyHeld', entry.id.exchange.entity, { machine: this.kernel.host })
     this.sendReply(entry)
     return entry.blocked ? 'blocked' : 'sent'
   }
@@ -193,7 +190,7 @@ export class ServerSide {
     if (!entry.reply) return
     entry.reply = null
     sim.cancel(entry.timer)
-    sim.emit(Kind.replyReleased, entry.id.exchange.entity, host, sim.string(why))
+    sim.record('replyReleased', entry.id.exchange.entity, { machine: host, reason: why })
     if (entry.blocked) this.unblock(entry.blocked)
   }
 

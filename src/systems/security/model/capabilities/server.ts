@@ -2,7 +2,6 @@
 
 import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Allocate, Emit, message, Random, Reply, Result } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { hex48, oneWay } from '../../../../trace/one-way.ts'
 import { type Incoming, receiveBytes, replyBytes } from '../../../rpc/model/buffers.ts'
 import { ListenOnPort } from '../../../rpc/model/transport/ports.ts'
@@ -39,13 +38,16 @@ function* verify(
 ): Step<string | null> {
   if (!capability) return 'wrong key'
   if (!file) return 'no such file'
-  const client = { process: request.from }
+  const client = request.from
   const expected = checkFor(file.secret, capability.rights, args.checkBits)
-  yield* Emit(Kind.capabilityPresented, null, client, `${textOf(capability)} ${hex48(expected)}`)
+  yield* Emit('capabilityPresented', {
+    client,
+    capability: `${textOf(capability)} ${hex48(expected)}`,
+  })
   if (args.checkField && capability.check !== expected) return 'bad check'
   const needed = NEEDED[request.message.code]
   if (needed === undefined || (capability.rights & needed) !== needed) return 'missing right'
-  yield* Emit(Kind.capabilityAccepted, null, client, textOf(capability))
+  yield* Emit('capabilityAccepted', { client, capability: textOf(capability) })
   return null
 }
 
@@ -63,7 +65,7 @@ export function* fileServer(args: Arguments<typeof CAPABILITY_SERVER_ARGS>, self
       rights,
       check: checkFor((files[object - 1] as File).secret, rights, args.checkBits),
     }
-    yield* Emit(Kind.capabilityIssued, null, parentRights, textOf(capability))
+    yield* Emit('capabilityIssued', { parentRights, capability: textOf(capability) })
     yield* replyBytes(buffer, request, message(Result.ok), encode(capability, keyFor(request)))
   }
   yield* ListenOnPort(args.getPort)
@@ -75,7 +77,7 @@ export function* fileServer(args: Arguments<typeof CAPABILITY_SERVER_ARGS>, self
         secret: (yield* Random(0x1000000)) * 0x1000000 + (yield* Random(0x1000000)),
         value,
       })
-      yield* Emit(Kind.objectStored, null, files.length, value)
+      yield* Emit('objectStored', { object: files.length, value })
       yield* issue(request, files.length, Rights.all, Rights.all)
       continue
     }
@@ -83,14 +85,14 @@ export function* fileServer(args: Arguments<typeof CAPABILITY_SERVER_ARGS>, self
     const file = capability?.port === port ? files[capability.object - 1] : undefined
     const refusal = yield* verify(args, request, capability, file)
     if (refusal || !capability || !file) {
-      yield* Emit(Kind.capabilityRefused, null, { process: request.from }, refusal ?? '')
+      yield* Emit('capabilityRefused', { client: request.from, reason: refusal ?? '' })
       yield* Reply(message(Result.refused), request.from)
     } else if (code === Code.restrictCapability)
       yield* issue(request, capability.object, capability.rights, value)
     else {
       if (code === Code.write) {
         file.value = value
-        yield* Emit(Kind.objectStored, null, capability.object, value)
+        yield* Emit('objectStored', { object: capability.object, value })
       }
       yield* Reply(message(Result.ok, file.value), request.from)
     }

@@ -11,7 +11,6 @@ import {
   Reply,
   Result,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { resultWords } from '../../../../trace/send-results.ts'
 import { receiveBytes, sendBytes } from '../../../rpc/model/buffers.ts'
 import { AMOEBA_DIALECT, type RpcPacket } from '../../../rpc/model/transport/dialect.ts'
@@ -52,14 +51,14 @@ class User {
   }
 
   *call(to: Pid, code: number, value: number, data: Uint8Array): Step<string> {
-    yield* Emit(Kind.rpcBegun, null, ++this.calls, `request ${this.calls}`)
+    yield* Emit('rpcBegun', { call: ++this.calls, procedure: `request ${this.calls}` })
     const answer = yield* sendBytes(this.buffer, to, message(code, value), data, WIRE_BYTES)
     const outcome = !answer.message
       ? resultWords(answer.result)
       : answer.message.code === Result.ok
         ? 'ok'
         : 'refused'
-    yield* Emit(Kind.rpcEnded, null, this.calls, outcome)
+    yield* Emit('rpcEnded', { call: this.calls, outcome })
     return outcome
   }
 
@@ -75,7 +74,7 @@ class User {
   /** The capability that has just arrived in the buffer. */
   *take(from?: Pid): Step<Capability | null> {
     const capability = decode(this.buffer.bytes, this.keyFor(from))
-    if (capability) yield* Emit(Kind.capabilityHeld, null, 0, textOf(capability))
+    if (capability) yield* Emit('capabilityHeld', { capability: textOf(capability) })
     return capability
   }
 
@@ -114,11 +113,11 @@ export function* friend(args: Arguments<typeof CAPABILITY_FRIEND_ARGS>, self: Pi
 }
 
 function* impersonate(user: User, { port }: Capability): Step {
-  yield* Emit(Kind.attackTried, null, 1, 'listen on P')
+  yield* Emit('attackTried', { attempt: 1, attack: 'listen on P' })
   yield* ListenOnPort(port, true)
   for (;;) {
     const { from } = yield* receiveBytes(user.buffer)
-    yield* Emit(Kind.requestStolen, null, { process: from })
+    yield* Emit('requestStolen', { client: from })
     yield* Reply(message(Result.ok, 0), from)
   }
 }
@@ -128,7 +127,7 @@ function* copy(user: User, { port }: Capability): Step {
   for (let frame = yield* ReceiveFrame(0); frame; frame = yield* ReceiveFrame(0)) {
     const { id, fragment } = frame.payload as RpcPacket
     if (id.port !== port || fragment?.message.code !== Code.restrictCapability) continue
-    yield* Emit(Kind.attackTried, null, 1, 'use a copy')
+    yield* Emit('attackTried', { attempt: 1, attack: 'use a copy' })
     yield* user.call(yield* PortHandle(port), Code.write, 0, fragment.data)
     return
   }
@@ -146,7 +145,7 @@ export function* intruder(args: Arguments<typeof CAPABILITY_INTRUDER_ARGS>, self
   if (attack === 'copy') return yield* copy(user, given)
   const guesses = attack === 'guess'
   for (let n = 0; n < (guesses ? args.guessesMax : 1); n++) {
-    yield* Emit(Kind.attackTried, null, n + 1, guesses ? 'guess' : 'set write bit')
+    yield* Emit('attackTried', { attempt: n + 1, attack: guesses ? 'guess' : 'set write bit' })
     const forged = {
       ...given,
       rights: given.rights | Rights.write,

@@ -1,6 +1,5 @@
 import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Emit, GetTime, hashText, Listen, NEVER, Random } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import type { SECURE_CLIENT_ARGS } from '../arguments.ts'
 import type { Words } from '../toy-cipher.ts'
 import {
@@ -80,7 +79,7 @@ function* call(
   sequence: number,
 ): Step<string | null> {
   const { id, key, ticket } = conversation
-  yield* Emit(Kind.secureAuthored, null, id, callText([sequence, AMOUNT]))
+  yield* Emit('secureAuthored', { conversation: id, message: callText([sequence, AMOUNT]) })
   const request: SecurePacket = {
     type: 'CALL',
     source: self,
@@ -102,7 +101,7 @@ function* call(
     const result = openBody(packet, key)
     if (result?.[0] !== sequence)
       return yield* reject(packet, result ? 'old result' : 'bad checksum')
-    yield* Emit(Kind.secureAccepted, null, id, resultText(result))
+    yield* Emit('secureAccepted', { conversation: id, message: resultText(result) })
     return 'ok'
   })
 }
@@ -121,13 +120,13 @@ export function* client(args: Arguments<typeof SECURE_CLIENT_ARGS>, self: Pid): 
   yield* Listen({ protocols: [SECURE_FORMAT.name] })
   let conversation: Conversation | null = null
   for (let n = 1; n <= args.calls; n++) {
-    yield* Emit(Kind.rpcBegun, null, n, `call ${n}`)
+    yield* Emit('rpcBegun', { call: n, procedure: `call ${n}` })
     conversation ??= yield* getKey(args, self, n)
     const outcome: string = conversation
       ? ((yield* call(args, self, conversation, n)) ?? 'no answer')
       : 'no key'
     if (outcome !== 'ok') conversation = null
-    yield* Emit(Kind.rpcEnded, null, n, outcome)
+    yield* Emit('rpcEnded', { call: n, outcome })
     yield* idle(self, THINK_NS)
   }
   yield* idle(self, NEVER)

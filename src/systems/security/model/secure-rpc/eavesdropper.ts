@@ -2,7 +2,6 @@
 
 import type { Arguments, Pid, Program } from '../../../../kernel/api.ts'
 import { Emit, GetTime, Listen, NEVER } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { hexOf } from '../../../rpc/records.ts'
 import type { EAVESDROPPER_ARGS } from '../arguments.ts'
 import { bytesOf } from '../toy-cipher.ts'
@@ -33,14 +32,11 @@ export function* eavesdropper(args: Arguments<typeof EAVESDROPPER_ARGS>, self: P
     if (!packet) break
     if (packet.type !== 'CALL') continue
     const clear = openBody(packet, null)
-    yield* Emit(
-      Kind.overheard,
-      null,
-      0,
-      clear ? callText(clear) : hexOf(bytesOf(packet.body.slice(-1))),
-    )
+    yield* Emit('overheard', {
+      message: clear ? callText(clear) : hexOf(bytesOf(packet.body.slice(-1))),
+    })
     if (!first && attack === 'impersonate') {
-      yield* Emit(Kind.attackTried, null, 1, attack)
+      yield* Emit('attackTried', { attempt: 1, attack })
       yield* answer({ ...packet, about }, 'RESULT', sealAs('RESULT', null, [clear?.[0] ?? 1, 0]))
     }
     first ??= packet
@@ -50,6 +46,6 @@ export function* eavesdropper(args: Arguments<typeof EAVESDROPPER_ARGS>, self: P
   const body = first.body.map((word, i) =>
     attack === 'tamper' && i >= 2 ? (word ^ 0x100) >>> 0 : word,
   )
-  yield* Emit(Kind.attackTried, null, 1, attack)
+  yield* Emit('attackTried', { attempt: 1, attack })
   yield* transmit({ ...first, body, about })
 }

@@ -9,7 +9,6 @@ import {
   ReceiveFrame,
   SendFrame,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { hexOf } from '../../../rpc/records.ts'
 import { bytesOf, seal, unseal, type Words } from '../toy-cipher.ts'
 
@@ -50,7 +49,7 @@ export const callText = ([sequence, amount]: Words): string => `#${sequence} pay
 export const resultText = ([sequence, amount]: Words): string => `#${sequence} paid ${amount}`
 
 export function* recordKey(conversation: number, key: number): Step {
-  yield* Emit(Kind.conversationKey, null, conversation, hexOf(bytesOf([key])))
+  yield* Emit('conversationKey', { conversation, key: hexOf(bytesOf([key])) })
 }
 
 export function* transmit(packet: SecurePacket): Step {
@@ -58,7 +57,7 @@ export function* transmit(packet: SecurePacket): Step {
   const data = bytesOf([...body, ...ticket])
   // On the 3 Mb/s Ethernet a process identifier starts with its station's address.
   const addressed = (yield* Interfaces())[0]?.broadcast === 0 ? { to: destination >>> 24 } : {}
-  yield* Emit(Kind.secureBytes, null, 0, hexOf(data))
+  yield* Emit('secureBytes', { body: hexOf(data) })
   yield* SendFrame(1, {
     ...SECURE_FORMAT.content(type, packet, data),
     ...addressed,
@@ -86,6 +85,6 @@ export function* nextPacket(
 }
 
 export function* reject({ conversation }: SecurePacket, why: string): Step<null> {
-  yield* Emit(Kind.secureRejected, null, conversation, why)
+  yield* Emit('secureRejected', { conversation, reason: why })
   return null
 }

@@ -2,7 +2,6 @@
 
 import type { Arguments, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Compute, Emit, hashText, Listen, Random } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import type { KEY_AUTHORITY_ARGS, SECURE_SERVER_ARGS } from '../arguments.ts'
 import { seal, unseal, type Words } from '../toy-cipher.ts'
 import {
@@ -95,8 +94,8 @@ class Server {
     if (sequence <= conversation.last && this.args.sequenceCheck) yield* reject(call, 'old number')
     else {
       yield* Compute(SERVICE_NS)
-      yield* Emit(Kind.secureAccepted, null, call.conversation, callText(words))
-      yield* Emit(Kind.secureAuthored, null, call.conversation, resultText(words))
+      yield* Emit('secureAccepted', { conversation: call.conversation, message: callText(words) })
+      yield* Emit('secureAuthored', { conversation: call.conversation, message: resultText(words) })
       conversation.last = sequence
       conversation.result = sealAs('RESULT', conversation.key, words)
     }
