@@ -4,6 +4,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { type Plugin, type PluginOption, runnerImport, type UserConfig } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { boundImports } from './scripts/vite/bound-imports.ts'
 import { codeSplitting } from './scripts/vite/chunks.ts'
 import { withContentPolicy } from './scripts/vite/content-policy.ts'
 import { editorData } from './scripts/vite/editor-data.ts'
@@ -58,7 +59,7 @@ function page(plugins: PluginOption[] = []): UserConfig {
 }
 
 /** Tests that mock modules or globals run isolated. The others share loaded modules, which halves their time. */
-const USES_MOCKS = /\bvi\.|\bglobalThis\b|PROGRAMS as Map/
+const USES_MOCKS = /\bvi\.(?!fn\b|waitFor\b)|\bglobalThis\b(?!\.\w+ \?\?=)|PROGRAMS as Map/
 const tests = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .map((file) => `src/${file.replaceAll('\\', '/')}`)
   .filter((file) => /\.test\.tsx?$/.test(file))
@@ -76,6 +77,7 @@ export default defineConfig(({ mode }) => ({
     projects: [
       {
         extends: true,
+        plugins: [boundImports],
         test: {
           name: 'together',
           include: ['src/**/*.test.{ts,tsx}'],

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { sample } from '../testing/sample.ts'
+import { sweepSize } from '../testing/sweep-size.ts'
 import type { ScenarioDocument } from './document.ts'
 import { DOCUMENT_BYTES_MAX, HOST_LIMITS, loadDocument } from './load.ts'
 import type { Known } from './meaning.ts'
@@ -385,7 +386,7 @@ test('whatever comes, there is an answer and never an error', () => {
       const load = loadDocument(changed(path, value), limits)
       if (!load.ok) expect(load.sentence.length).toBeGreaterThan(3)
     }),
-    { numRuns: 3000 },
+    { numRuns: sweepSize(3000) },
   )
   expect(Object.getOwnPropertyNames(Object.prototype)).toEqual(before)
 })

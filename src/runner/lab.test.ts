@@ -6,11 +6,13 @@ import { CATEGORIES, CATEGORY_IDS, isRecalled, provenanceLabel } from '../analys
 import { bindDocument } from '../document/bind.ts'
 import { NETWORK_PRESETS } from '../hardware/ethernet/network-presets.ts'
 import { SUN_PRESETS } from '../kernel/costs/costs.ts'
+import { figureRows, knownMiss } from '../lab/figure-rows.ts'
 import { isExact, runsOf } from '../lab/measure.ts'
 import { hasTolerance, isEnforced, type LabRow, resultOf, rowRequests } from '../lab/row.ts'
 import { labRows } from '../lab/rows.ts'
 import { keyOf } from '../lab/run-request.ts'
 import { tableRow } from '../lab/table.ts'
+import { canEnforce } from '../lab/tags.ts'
 import { library, libraryDocument, measured } from '../registry/catalogue.ts'
 import { runRequests } from './run-requests.ts'
 
@@ -57,6 +59,22 @@ test.each(all.filter((row) => isEnforced(row) && !isLong(row)).map((row) => [row
     expect([verdict, spread?.mean, sentence]).toEqual(['inside', spread?.mean, null])
   },
 )
+
+// A row may average several seeds or replace a scenario's figure, but the page shows the figure beside its own run.
+const figures = library.flatMap((document) =>
+  figureRows([document]).map((row, i) => [
+    row.id,
+    { ...row, seeds: [document.seed ?? 1] },
+    knownMiss(document, document.figures[i]),
+  ]),
+)
+test.each(figures)('%s is computed, and met or missed as declared', (_, row, isMiss) => {
+  const { spread, judgement } = baseline(row)
+  expect(spread?.mean).toBeTypeOf('number')
+  if (isMiss) expect(judgement.inside).toBe(false)
+  else if (canEnforce(row.tag, false) || provenanceLabel(row.tag) === 'derived')
+    expect(judgement.inside).toBe(true)
+})
 
 const inCategory = (id) => all.filter(({ category }) => category === id)
 

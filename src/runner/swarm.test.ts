@@ -10,6 +10,7 @@ import { drawSwarm, FAULTS } from '../swarm/draw.ts'
 import { drawParameters } from '../swarm/parameters.ts'
 import { emptyCells, emptyTally, hitLines, merge } from '../swarm/tally.ts'
 import { lostReply } from '../systems/ipc/scenarios/lost-reply/document.ts'
+import { sweepSize } from '../testing/sweep-size.ts'
 import { defaultInputs } from './run.ts'
 import { runSeed, swarmInputs } from './swarm.ts'
 import { sweepSeeds } from './sweep-seeds.ts'
@@ -197,7 +198,7 @@ describe('what is counted', () => {
 
 test('parameters are drawn with every fix on', () => {
   const seen = new Set<string>()
-  for (let seed = 1; seed <= 200; seed++)
+  for (let seed = 1; seed <= sweepSize(200); seed++)
     for (const document of swept) {
       const drawn = drawParameters(document, seed)
       expect(drawn).toEqual(drawParameters(document, seed))

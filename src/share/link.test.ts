@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { sample } from '../testing/sample.ts'
+import { sweepSize } from '../testing/sweep-size.ts'
 import { LAYERS } from '../trace/record.ts'
 import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import { checksum, toBase64Url } from './letters.ts'
@@ -125,7 +126,7 @@ test('any state comes back as it was', () => {
       expect(link).toMatch(/^#s=[A-Za-z0-9._~!$@/*:=,-]+$/)
       if (link.length <= LINK_CHARS_MAX) expect(decodeLink(link)).toEqual({ ok: true, state })
     }),
-    { numRuns: 500 },
+    { numRuns: sweepSize(500) },
   )
 })
 
@@ -243,7 +244,7 @@ test('text in a link stays text', () => {
   }
 })
 
-test('20,000 damaged links never throw and never touch the prototypes', () => {
+test('damaged links never throw and never touch the prototypes', () => {
   const before = Object.getOwnPropertyNames(Object.prototype)
   const { id, revision } = sample
   const own = { ...full, inputs: { ...full.inputs, scenario: id, revision }, document: sample }
@@ -265,7 +266,7 @@ test('20,000 damaged links never throw and never touch the prototypes', () => {
       const decoded = decodeLink(sign ? signed(damaged) : `#s=${damaged}`)
       if (!decoded.ok && !/^[A-Z].*\.$/s.test(decoded.sentence)) throw new Error(decoded.sentence)
     }),
-    { numRuns: 20_000 },
+    { numRuns: sweepSize(20_000) },
   )
   fc.assert(
     fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => {

@@ -6,6 +6,7 @@
 import { expect, test } from 'vitest'
 import type { TrafficPart } from '../../document/document.ts'
 import { EventQueue } from '../../engine/event-queue.ts'
+import { sweepSize } from '../../testing/sweep-size.ts'
 import { records, room, trial } from '../../testing/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -272,12 +273,12 @@ function bothWays(seed: number) {
   return { first: told(trace), second: new EdgeEthernet(setup.cable, taps).run() }
 }
 
-test('the two implementations agree on a thousand loads', () => {
+test('the two implementations agree on random loads', () => {
   let collisions = 0
-  for (let seed = 1; seed <= 1000; seed++) {
+  for (let seed = 1; seed <= sweepSize(1000); seed++) {
     const { first, second } = bothWays(seed)
     if (first.join() !== second.join()) expect([seed, second]).toEqual([seed, first])
     collisions += first.filter((line) => line.includes('collides')).length
   }
-  expect(collisions).toBeGreaterThan(5000)
+  expect(collisions).toBeGreaterThan(sweepSize(5000))
 }, 60_000)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { pcapng } from '../../export/pcapng.ts'
+import { failingExtremes } from '../../testing/extremes.ts'
 import { records, trial } from '../../testing/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { gatewayFirewall } from './scenarios/gateway-firewall/document.ts'
@@ -49,17 +50,9 @@ test('a capture has one interface per network, each with its own packets', () =>
 test.each([gatewayFirewall, protocolConversion])(
   '$id runs at both ends of each range',
   (document) => {
-    for (const { key, min, max } of document.switches.filter(({ kind }) => kind === 'number'))
-      for (const value of [min, max]) {
-        const run = trial(document, { parameters: { [key]: value } })
-        expect(run.summary, `${key}=${value}`).toMatchObject({
-          endReason: 'quiescent',
-          violations: [],
-        })
-        expect(outcomes(run, /client/)[0]).toBe(
-          key === 'published' && value === 0 ? 'refused' : 'ok',
-        )
-      }
+    const inspect = (run, setting) =>
+      expect(outcomes(run, /client/)[0], setting).toBe(setting === 'published=0' ? 'refused' : 'ok')
+    expect(failingExtremes(document, { numbersOnly: true, inspect })).toEqual([])
   },
 )
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { failingExtremes } from '../../testing/extremes.ts'
 import { records, trial } from '../../testing/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { decodePup, encodePup } from './model/pup.ts'
@@ -50,12 +51,9 @@ test('a looping datagram is forwarded 15 times and leaves no state', () => {
 test.each([storeAndForward, reversePath])(
   '$id delivers everything at both ends of each range',
   (document) => {
-    for (const { key, min, max } of document.switches.filter(({ kind }) => kind === 'number'))
-      for (const value of [min, max])
-        expect(
-          trial(document, { parameters: { [key]: value } }, 'nothing', { checks: true }).summary,
-          `${key}=${value}`,
-        ).toMatchObject({ endReason: 'time', violations: [], metrics: { deliveryErrors: 0 } })
+    const inspect = ({ summary }, setting) =>
+      expect(summary.metrics.deliveryErrors, setting).toBe(0)
+    expect(failingExtremes(document, { numbersOnly: true, ends: ['time'], inspect })).toEqual([])
   },
 )
 

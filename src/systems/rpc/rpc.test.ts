@@ -11,6 +11,7 @@ import {
 } from '../../kernel/process/system-calls.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { trialDoubled } from '../../testing/doubled.ts'
+import { failingExtremes } from '../../testing/extremes.ts'
 import { runPrograms } from '../../testing/programs.ts'
 import { exchange, records, trial } from '../../testing/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -152,14 +153,10 @@ describe.each([
   const document = libraryDocument(id)
 
   test('runs with each parameter at its extremes', () => {
-    for (const { key, min, max, values, fix } of document.switches)
-      for (const value of values?.map((each) => each.value) ?? [min, max]) {
-        const { summary } = trial(document, { parameters: { [key]: value } }, 'nothing', {
-          checks: true,
-        })
-        expect(summary.endReason, `${key}=${value}`).toBe('quiescent')
-        if (!fix) expect(summary.violations, `${key}=${value}`).toEqual([])
-      }
+    const mayViolate = (failure) =>
+      document.switches.some(({ key, fix }) => fix && failure.startsWith(`${key}=`))
+    const inspect = ({ summary }, setting) => expect(summary.endReason, setting).toBe('quiescent')
+    expect(failingExtremes(document, { inspect }).filter((each) => !mayViolate(each))).toEqual([])
   })
 
   test('two instances in one run violate nothing', () => {

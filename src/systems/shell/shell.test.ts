@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { judge } from '../../testing/shell/oracle.ts'
 import { at, session, typed } from '../../testing/shell/session.ts'
+import { sweepSize } from '../../testing/sweep-size.ts'
 
 function outputs(interventions, parameters = {}) {
   const { commands, problems } = session(interventions, parameters)
@@ -240,7 +241,7 @@ describe('transactions and replicas', () => {
 describe('the oracle', () => {
   const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
   test('explains random sessions under faults', () =>
-    expect(seeds.flatMap((seed) => judge(seed).problems)).toEqual([]))
+    expect(seeds.slice(0, sweepSize(20)).flatMap((seed) => judge(seed).problems)).toEqual([]))
   test('rejects a file service that does not validate', () => {
     const mutate = (bound) => ({
       ...bound,

@@ -7,6 +7,7 @@ import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
 import { BadInput } from '../../engine/assert.ts'
 import { library } from '../../registry/catalogue.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
+import { sweepSize } from '../sweep-size.ts'
 import { trial } from '../trial.ts'
 
 /** Promises of the machine room, whatever is turned; the others are the switches' to break. */
@@ -69,7 +70,7 @@ test.each(library.map((document) => [document.id, document] as const))(
           [],
         )
       }),
-      { numRuns: 8, seed: 5 },
+      { numRuns: sweepSize(8), seed: 5 },
     )
   },
 )
@@ -147,8 +148,8 @@ test('a document with any numbers in it is refused in a sentence, or runs', () =
       ran++
       expect(tried(load.document, {}, 1).wrong).toEqual([])
     }),
-    { numRuns: 400, seed: 6 },
+    { numRuns: sweepSize(400), seed: 6 },
   )
-  expect(ran).toBeGreaterThan(40)
-  expect(refused).toBeGreaterThan(40)
+  expect(ran).toBeGreaterThan(sweepSize(40))
+  expect(refused).toBeGreaterThan(sweepSize(40))
 })

@@ -1,20 +1,17 @@
 /** What every scenario of the library owes its readers, at the defaults. */
-import { beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { findRecord } from '../../analysis/matching.ts'
 import { filled } from '../../analysis/placeholders.ts'
 import { sentencesOf } from '../../analysis/sentences.ts'
 import type {
   Comparator,
-  Figure,
   PredictionTest,
   ScenarioDocument,
   StoryStep,
 } from '../../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
 import { toldStory } from '../../document/told.ts'
-import { knownMiss } from '../../lab/figure-rows.ts'
 import { library } from '../../registry/catalogue.ts'
-import { derivedMetrics } from '../../runner/derive.ts'
 import { known } from '../../runner/known.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { CHANGE } from '../../trace/fields.ts'
@@ -23,12 +20,12 @@ import { NONE } from '../../trace/record.ts'
 import type { ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { type Trial, trial } from '../trial.ts'
+import { cachedDerivedMetrics, cachedTrial } from './cached-runs.ts'
+import { testLesson } from './lesson-tests.ts'
 import { OTHER_ANSWERS } from './settings.ts'
 
 type Metrics = Readonly<Record<string, ParameterValue | null>>
 
-/** Tags that a build may fail on; counts of ours are exact. */
-const GATED = ['F', 'V', '[SEED]', '[SRC]', '[ABS]', 'M+', '[MEM✓]', '[DER]', 'D']
 /** What fits the story panel of a presentation. */
 const TEXT_MAX = 360
 
@@ -61,11 +58,11 @@ function answers(document: ScenarioDocument, id: string, parameters = {}, seed =
     parameters: { ...asked.overrides, ...parameters },
     interventions: asked.interventions ?? [],
   }
-  const { summary } = trial(document, inputs, 'nothing')
+  const { summary } = cachedTrial(document, inputs, 'nothing')
   const ofSweep = document.metrics.some(
     ({ name, kind }) => name === asked.metric && kind === 'sweep',
   )
-  const metrics = { ...summary.metrics, ...(ofSweep ? derivedMetrics(document, inputs) : {}) }
+  const metrics = { ...summary.metrics, ...(ofSweep ? cachedDerivedMetrics(document, inputs) : {}) }
   return asked.choices
     .filter((choice) => holds(choice.test, asked.metric, metrics))
     .map((choice) => choice.text)
@@ -86,25 +83,28 @@ function missing(
   document: ScenarioDocument,
   wanted: Set<string>,
   shows: (run: Trial, wanted: Set<string>) => void,
-  first: Trial,
 ): string[] {
-  shows(first, wanted)
+  shows(cachedTrial(document), wanted)
   for (const inputs of shownRuns(document)) {
     if (wanted.size === 0) break
-    shows(trial(document, inputs), wanted)
+    shows(cachedTrial(document, inputs), wanted)
   }
   return [...wanted]
 }
 
-const isGated = ({ tag }: Figure) => GATED.includes(tag.split(/[ ,†]/)[0] as string)
-
-function lines(trace: Trace, before: number): string[] {
-  const all: string[] = []
-  for (let i = 0; i < trace.length && trace.time(i) < before; i++) {
+/** The first record before this time in which two traces differ, or null. */
+function firstDifference(one: Trace, other: Trace, before = Number.POSITIVE_INFINITY) {
+  const recordOf = (trace: Trace, i: number) => {
+    if (i >= trace.length || trace.time(i) >= before) return []
     const { time, kind, entity, a, b, cause, because, span } = trace.at(i)
-    all.push([time, kind, trace.nameOf(entity), a, b, cause, because, span].join(' '))
+    return [time, kind, trace.nameOf(entity), a, b, cause, because, span]
   }
-  return all
+  for (let i = 0; ; i++) {
+    const [left, right] = [recordOf(one, i), recordOf(other, i)]
+    if (left.length !== right.length || left.some((value, k) => !Object.is(value, right[k])))
+      return [i, left, right]
+    if (left.length === 0) return null
+  }
 }
 
 /** The parameters by which every condition holds. */
@@ -133,53 +133,36 @@ function figuresOf(
 }
 
 describe.each(library.map((document) => [document.id, document] as const))('%s', (_, document) => {
-  let run: Trial
-  let trace: Trace
-  let summary: Trial['summary']
-  beforeAll(() => {
-    run = trial(document)
-    trace = run.trace
-    summary = run.summary
-  })
-
   test('loads, and names nothing that this build does not know', () => {
     const load = loadDocument(document, { hosts: HOST_LIMITS.library }, known())
     expect(load).toMatchObject({ ok: true })
   })
 
   test('ends by itself, keeps its promises and uses all its interventions', () => {
+    const { summary } = cachedTrial(document)
     expect(summary.endReason).toBe('timeMs' in document.until ? 'time' : 'quiescent')
     expect(summary.violations).toEqual([])
     expect(summary.didNotApply).toEqual([])
   })
 
   test('lights the lamp of every check that it names, here or where a question or a figure leads', () => {
-    const unlit = missing(
-      document,
-      new Set(document.checks),
-      ({ trace: its }, checks) => {
-        for (let i = 0; i < its.length; i++)
-          if (its.kind(i) === Kind.exercised) checks.delete(its.nameOf(its.entity(i)))
-      },
-      run,
-    )
+    const unlit = missing(document, new Set(document.checks), ({ trace: its }, checks) => {
+      for (let i = 0; i < its.length; i++)
+        if (its.kind(i) === Kind.exercised) checks.delete(its.nameOf(its.entity(i)))
+    })
     expect(unlit).toEqual([])
   })
 
   test('gives every metric of a run a value, here or where a question or a figure leads', () => {
     const ofRun = document.metrics.filter(({ kind }) => kind === 'run').map(({ name }) => name)
-    const unknown = missing(
-      document,
-      new Set(ofRun),
-      ({ summary: { metrics } }, names) => {
-        for (const name of names) if (metrics[name] !== null) names.delete(name)
-      },
-      run,
-    )
+    const unknown = missing(document, new Set(ofRun), ({ summary: { metrics } }, names) => {
+      for (const name of names) if (metrics[name] !== null) names.delete(name)
+    })
     expect(unknown).toEqual([])
   })
 
   test('has steps that occur, in order of time', () => {
+    const { trace } = cachedTrial(document)
     const times = toldStory(document).map(({ id, at }) => {
       if ('ms' in at) return at.ms * 1e6
       const index = findRecord(trace, at)
@@ -196,7 +179,7 @@ describe.each(library.map((document) => [document.id, document] as const))('%s',
       const text = step.try ? `${step.text} ${step.try}` : step.text
       const parameters = sideOf(document, when)
       expect(toldStory(document, parameters).map((each) => each.id)).toContain(id)
-      const its = trial(document, { parameters })
+      const its = cachedTrial(document, { parameters })
       if (!('ms' in at)) expect(findRecord(its.trace, at)).not.toBe(NONE)
       for (const name of look.filter((each) => each !== '*'))
         expect([name, its.trace.find(name)]).not.toContain(NONE)
@@ -226,62 +209,50 @@ describe.each(library.map((document) => [document.id, document] as const))('%s',
     expect(answers(document, id)).toHaveLength(1)
   })
 
-  test.each((document.figures ?? []).map((each) => [each.metric, each.value, each] as const))(
-    'reproduces %s = %d, where its source allows a gate',
-    (metric, value, figure) => {
-      const run = trial(document, { parameters: figure.when ?? {} }, 'nothing').summary
-      const measured = Number(run.metrics[metric])
-      const nearest = Math.min(Math.max(measured, value), figure.to ?? value)
-      const apart = (Math.abs(measured - nearest) / (value || 1)) * 100
-      expect(measured).not.toBeNaN()
-      if (knownMiss(document, figure)) expect(apart).toBeGreaterThan(figure.tolerancePercent)
-      else if (isGated(figure)) expect(apart).toBeLessThanOrEqual(figure.tolerancePercent ?? 0)
-    },
-  )
+  const otherAnswers = OTHER_ANSWERS.filter(({ id }) => id === document.id)
+  test.each(otherAnswers)('changing $parameters changes the answer to $prediction', (changed) => {
+    const now = answers(document, changed.prediction, changed.parameters, changed.seed)
+    expect(now).toHaveLength(1)
+    expect(now[0]).toMatch(changed.answer)
+    expect(now).not.toEqual(answers(document, changed.prediction))
+  })
+
+  test('has parameters that change the answer to every question', () => {
+    const covered = otherAnswers.map(({ prediction }) => prediction)
+    expect(document.predictions.filter(({ id }) => !covered.includes(id))).toEqual([])
+  })
 
   test('is the same run for the same seed', () => {
+    const { trace, summary } = cachedTrial(document)
     const again = trial(document)
     expect(again.summary).toEqual(summary)
-    expect(lines(again.trace, Number.POSITIVE_INFINITY)).toEqual(
-      lines(trace, Number.POSITIVE_INFINITY),
-    )
+    expect(firstDifference(again.trace, trace)).toBeNull()
   })
 
   test('is untouched before an intervention', () => {
+    const { trace, setup } = cachedTrial(document)
     const time = trace.time(Math.floor(trace.length / 2))
     for (const what of [
-      { time, action: 'crash', target: (run.setup.hosts[0] as { name: string }).name },
+      { time, action: 'crash', target: (setup.hosts[0] as { name: string }).name },
       { time, action: 'lose', target: '*' },
     ])
-      expect(lines(trial(document, { interventions: [what] }).trace, time)).toEqual(
-        lines(trace, time),
-      )
+      expect(
+        firstDifference(trial(document, { interventions: [what] }).trace, trace, time),
+      ).toBeNull()
   })
 
   test('can be played back: every change undoes the one before', () => {
+    const { trace } = cachedTrial(document)
     const state = new Map<string, number>()
+    const breaks: number[] = []
     for (let i = 0; i < trace.length; i++) {
       if (trace.kind(i) < CHANGE) continue
       const key = `${trace.entity(i)} ${trace.kind(i)}`
-      if (state.has(key)) expect(trace.a(i)).toBe(state.get(key))
+      if (state.has(key) && !Object.is(trace.a(i), state.get(key))) breaks.push(i)
       state.set(key, trace.b(i))
     }
+    expect(breaks).toEqual([])
   })
-})
 
-test.each(OTHER_ANSWERS)('$id: turning $parameters changes the answer to $prediction', (turned) => {
-  const document = library.find(({ id }) => id === turned.id) as ScenarioDocument
-  const usual = answers(document, turned.prediction)
-  const now = answers(document, turned.prediction, turned.parameters, turned.seed)
-  expect(now).toHaveLength(1)
-  expect(now[0]).toMatch(turned.answer)
-  expect(now).not.toEqual(usual)
+  testLesson(document)
 })
-
-test.each(library)(
-  '$id: every question has parameters that change its answer',
-  ({ id, predictions }) => {
-    const covered = OTHER_ANSWERS.filter((each) => each.id === id).map((each) => each.prediction)
-    expect(predictions.map((each) => each.id).filter((each) => !covered.includes(each))).toEqual([])
-  },
-)

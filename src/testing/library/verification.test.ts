@@ -6,6 +6,7 @@ import { SEEDS_TO_CATCH } from '../../registry/mutants.ts'
 import { seedsToCatch } from '../../runner/mutants.ts'
 import { sweepSeeds } from '../../runner/sweep-seeds.ts'
 import { sweepWide } from '../../runner/wide-sweep.ts'
+import { sweepSize } from '../sweep-size.ts'
 
 describe.each(entries.map((entry) => [entry.document.id, entry]))(
   '%s',
@@ -26,16 +27,16 @@ describe.each(entries.map((entry) => [entry.document.id, entry]))(
 
     if (document.tolerates?.length > 0)
       test('keeps its invariants under the faults that it tolerates', () => {
-        expect(sweepSeeds(document, { from: 1, count: 5, step: 1 })).toMatchObject({
+        expect(sweepSeeds(document, { from: 1, count: sweepSize(5), step: 1 })).toMatchObject({
           failed: [],
-          seeds: 5,
+          seeds: sweepSize(5),
         })
       })
 
     test('has no unexplained violation under arbitrary faults', () => {
-      expect(sweepWide(document, { from: 1, count: 4 })).toMatchObject({
+      expect(sweepWide(document, { from: 1, count: sweepSize(4) })).toMatchObject({
         unexplained: [],
-        seeds: 4,
+        seeds: sweepSize(4),
       })
     })
   },

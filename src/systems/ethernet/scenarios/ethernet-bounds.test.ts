@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Parameter, ScenarioDocument, TrafficPart } from '../../../document/document.ts'
+import { sweepSize } from '../../../testing/sweep-size.ts'
 import { room, trial } from '../../../testing/trial.ts'
 import type { ParameterValue } from '../../../trace/run-inputs.ts'
 import { ethernetCollision } from './ethernet-collision/document.ts'
@@ -51,7 +52,7 @@ test.each([
       fc.property(turned, (parameters) => {
         expect(told(document, parameters)).toEqual([])
       }),
-      { numRuns: 25, seed: 4 },
+      { numRuns: sweepSize(25), seed: 4 },
     )
   },
   60_000,

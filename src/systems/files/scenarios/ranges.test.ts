@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { trial } from '../../../testing/trial.ts'
+import { failingExtremes } from '../../../testing/extremes.ts'
 
 test.each([
   ['hundred-workstations', { seconds: 5, workstations: 2 }],
@@ -8,16 +8,6 @@ test.each([
   ['andrew-or-nfs', { files: 1 }],
   ['optimistic-pages', {}],
 ])('%s runs with each number at either end of its range', (id, small) => {
-  const document = libraryDocument(id)
-  for (const { key, min, max } of document.switches.filter(({ kind }) => kind === 'number'))
-    for (const value of [min, max]) {
-      const { summary } = trial(document, { parameters: { ...small, [key]: value } }, 'nothing', {
-        checks: true,
-        derived: false,
-      })
-      expect(summary, `${key}=${value}`).toMatchObject({
-        violations: [],
-        endReason: expect.stringMatching(/^(time|quiescent)$/),
-      })
-    }
+  const options = { numbersOnly: true, others: () => small, ends: ['quiescent', 'time'] }
+  expect(failingExtremes(libraryDocument(id), options)).toEqual([])
 })

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '../../../registry/generated/scenarios.ts'
 import { trialDoubled } from '../../../testing/doubled.ts'
+import { failingExtremes } from '../../../testing/extremes.ts'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { oneMachineImage } from './one-machine-image/document.ts'
@@ -12,18 +13,9 @@ const documents = scenarios.shell.map(({ document }) => document)
 const REGIMES = ['distributed', 'network']
 
 test.each(documents)('$id runs at both ends of every range', (document) => {
-  for (const { key, min, max } of document.switches.filter(({ kind }) => kind === 'number'))
-    for (const value of [min, max]) {
-      const { violations, endReason } = summaryOf(document, {
-        ...(key === 'copies' ? { fileServers: 3 } : {}),
-        [key]: value,
-      })
-      expect([key, violations, endReason]).toEqual([
-        key,
-        [],
-        expect.stringMatching(/quiescent|time/),
-      ])
-    }
+  const others = (key) => (key === 'copies' ? { fileServers: 3 } : {})
+  const options = { numbersOnly: true, others, ends: ['quiescent', 'time'] }
+  expect(failingExtremes(document, options)).toEqual([])
 })
 
 test.each(documents)('two instances of $id do not confuse the checks', (document) => {

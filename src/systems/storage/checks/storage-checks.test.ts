@@ -1,6 +1,7 @@
 // Each check of stable storage with its mechanism on, and with the mechanism off.
 import { describe, expect, test } from 'vitest'
 import { runScenario } from '../../../runner/run.ts'
+import { sweepSize } from '../../../testing/sweep-size.ts'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../../trace/run-inputs.ts'
@@ -77,7 +78,7 @@ function swarm(seed: number): Intervention[] {
   return acts
 }
 
-test('only the faulty variants fail under 300 seeds of faults', () => {
+test('only the faulty variants fail under many seeds of faults', () => {
   const violated = (seed: number, parameters: ParameterValues) =>
     runScenario(
       stableStorage,
@@ -92,7 +93,7 @@ test('only the faulty variants fail under 300 seeds of faults', () => {
     ).violations.map(({ check }) => check)
   let concurrent = 0
   let unread = 0
-  for (let seed = 1; seed <= 300; seed++) {
+  for (let seed = 1; seed <= sweepSize(300); seed++) {
     expect([seed, violated(seed, {})]).toEqual([seed, []])
     if (violated(seed, { copies: 'concurrent' }).includes('old-or-new')) concurrent++
     if (violated(seed, { cleanupCompares: 'off' }).includes('pair-equal')) unread++

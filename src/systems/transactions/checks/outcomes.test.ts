@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { trialDoubled } from '../../../testing/doubled.ts'
+import { failingExtremes } from '../../../testing/extremes.ts'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
@@ -135,11 +136,8 @@ test.each([
 test.each(['commit-bill', 'nested-transactions', 'sweep-after-crash'])(
   '%s runs with each number at either end of its range',
   (id) => {
-    for (const { key, min, max } of libraryDocument(id).switches.filter(
-      ({ kind }) => kind === 'number',
-    ))
-      for (const value of [min, max])
-        expect(run(id, { [key]: value }), key).toMatchObject({ violated: [], limits: [] })
+    const inspect = ({ summary }, setting) => expect(summary.limits, setting).toBeUndefined()
+    expect(failingExtremes(libraryDocument(id), { numbersOnly: true, inspect })).toEqual([])
   },
 )
 

@@ -1,6 +1,7 @@
 /** The sequencer group: counts, gaps, crashes, and what is kept over many seeds. */
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
@@ -174,7 +175,7 @@ test.each(['R2', 'R4', 'R5'])('a group goes on without %s', (host) => {
 describe('over many seeds', () => {
   const ACTS = ['delay', 'duplicate', 'lose'] as const
   test('loss, delay and duplication lose nothing and mix nothing up', { timeout: 120_000 }, () => {
-    for (let seed = 1; seed <= 60; seed++) {
+    for (let seed = 1; seed <= sweepSize(60); seed++) {
       const args = {
         ordering: seed % 2 ? 'pb' : 'bb',
         resilience: seed % 4,
@@ -192,7 +193,7 @@ describe('over many seeds', () => {
     }
   })
   test('up to r crashes at any time lose nothing', { timeout: 120_000 }, () => {
-    for (let seed = 1; seed <= 60; seed++) {
+    for (let seed = 1; seed <= sweepSize(60); seed++) {
       const resilience = 1 + (seed % 2)
       const args = { ordering: seed % 3 ? 'pb' : 'bb', resilience, letters: 5 }
       const interventions = Array.from({ length: resilience }, (_, i) =>

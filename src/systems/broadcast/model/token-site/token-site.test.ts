@@ -1,6 +1,7 @@
 /** The token list: counts, gaps, crashes, new lists, and what is kept over many seeds. */
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
@@ -184,7 +185,7 @@ test('delivered at once, it may be with one site: held-by-resilience fails', () 
 describe('over many seeds', () => {
   const ACTS = ['delay', 'duplicate', 'lose'] as const
   test('loss, delay and duplication lose nothing and mix nothing up', { timeout: 120_000 }, () => {
-    for (let seed = 1; seed <= 60; seed++) {
+    for (let seed = 1; seed <= sweepSize(60); seed++) {
       const args = {
         resilience: seed % 5,
         letters: 12,
@@ -205,7 +206,7 @@ describe('over many seeds', () => {
     }
   })
   test('up to L crashes at any time lose nothing', { timeout: 120_000 }, () => {
-    for (let seed = 1; seed <= 60; seed++) {
+    for (let seed = 1; seed <= sweepSize(60); seed++) {
       const resilience = 1 + (seed % 2)
       const args = { resilience, letters: 12, perSecond: [20, 100, 400][seed % 3] as number }
       const interventions = Array.from({ length: resilience }, (_, i) =>
@@ -218,7 +219,7 @@ describe('over many seeds', () => {
     }
   })
   test('a partition of up to L sites that heals loses nothing', { timeout: 120_000 }, () => {
-    for (let seed = 1; seed <= 60; seed++) {
+    for (let seed = 1; seed <= sweepSize(60); seed++) {
       const resilience = 1 + (seed % 2)
       const args = { resilience, letters: 12, perSecond: [20, 100, 400][seed % 3] as number }
       const metre = resilience === 1 || seed % 4 > 1 ? 30 : 50

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { trial } from '../../../../testing/trial.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { orderedMulticast } from './document.ts'
@@ -50,7 +51,7 @@ test('loss, delay, duplication and a crash at any time violate no invariant', {
   timeout: 60_000,
 }, () => {
   const ACTS = ['delay', 'duplicate', 'lose']
-  for (let seed = 1; seed <= 100; seed++) {
+  for (let seed = 1; seed <= sweepSize(100); seed++) {
     const at = (ms: number, action: string, target: string): Intervention => ({
       time: ms * 1e6,
       action,

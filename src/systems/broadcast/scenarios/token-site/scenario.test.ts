@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { trial } from '../../../../testing/trial.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { tokenSite } from './document.ts'
@@ -86,7 +87,7 @@ test('loss, delay, duplication, a crash and a cut that heals violate no invarian
   timeout: 120_000,
 }, () => {
   const ACTS = ['delay', 'duplicate', 'lose']
-  for (let seed = 1; seed <= 100; seed++) {
+  for (let seed = 1; seed <= sweepSize(100); seed++) {
     const at = (ms: number, action: string, target: string, amount?: number): Intervention => ({
       time: ms * 1e6,
       action,

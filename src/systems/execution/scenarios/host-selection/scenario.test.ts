@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { CHANGE, Field } from '../../../../trace/fields.ts'
 import { Kind } from '../../../../trace/kinds.ts'
@@ -106,7 +107,7 @@ function ends({ trace }: Trial): readonly (readonly [starts: number, outcome: st
 
 test('a program starts exactly once, or its user is told', { timeout: 60_000 }, () => {
   const seen: Record<string, number> = {}
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= sweepSize(60); seed++) {
     const at = (ms: number, action: string, target: string): Intervention => ({
       time: ms * 1e6,
       action,

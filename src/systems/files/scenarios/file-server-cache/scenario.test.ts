@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { type Trial, trial } from '../../../../testing/trial.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { fileServerCache } from './document.ts'
@@ -57,7 +58,7 @@ describe('a crash loses', () => {
   test('nothing that was written through, whenever it occurs', {
     timeout: 120_000,
   }, () => {
-    for (let seed = 1; seed <= 40; seed++) {
+    for (let seed = 1; seed <= sweepSize(40); seed++) {
       const time = 1.2e9 + seed * 97_300_017
       const interventions: Intervention[] = [{ time, action: 'reboot', target: 'F' }]
       const { summary } = run({ power: 'stays' }, { seed, interventions })
@@ -79,7 +80,7 @@ test('invariants hold under loss and client crashes', {
   timeout: 120_000,
 }, () => {
   let written = 0
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= sweepSize(60); seed++) {
     const interventions: Intervention[] = [
       { time: (1000 + seed * 71) * 1e6, action: 'lose', target: '*' },
       { time: (1000 + seed * 43) * 1e6, action: 'duplicate', target: '*/SEND.*' },

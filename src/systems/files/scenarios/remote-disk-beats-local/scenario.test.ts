@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { derivedMetrics } from '../../../../runner/derive.ts'
 import { defaultInputs } from '../../../../runner/run.ts'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
@@ -72,7 +73,7 @@ test('the same bytes whatever is fetched ahead or kept, and under loss and crash
 }, () => {
   const actions = ['crash', 'reboot', 'reboot'] as const
   let hits = 0
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= sweepSize(60); seed++) {
     const at = (seed * 37) % 2000
     const interventions: Intervention[] = [
       { time: (700 + at) * 1e6, action: 'lose', target: '*' },

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { isTrue } from '../../../../analysis/facts.ts'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
@@ -101,7 +102,7 @@ test('invariants hold under loss, duplication and client crashes', {
   timeout: 120_000,
 }, () => {
   let told = 0
-  for (let seed = 1; seed <= 80; seed++) {
+  for (let seed = 1; seed <= sweepSize(80); seed++) {
     const parameters = {
       policy: ['callback', 'check-on-open', 'callback', 'time-out'][seed % 4] as string,
       restart: seed % 3 ? 'none' : 'announced',

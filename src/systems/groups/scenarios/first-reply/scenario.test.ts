@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind, SendResult } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
@@ -57,7 +58,7 @@ describe('late replies', () => {
 })
 
 test('loss, duplicates, delay, crashes and cuts violate no invariant', { timeout: 60_000 }, () => {
-  for (let seed = 1; seed <= 80; seed++) {
+  for (let seed = 1; seed <= sweepSize(80); seed++) {
     const at = (ms: number, action: string, target: string, amount?: number): Intervention => ({
       time: seed * ms * 1e5,
       action,

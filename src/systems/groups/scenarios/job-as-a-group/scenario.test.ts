@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
@@ -122,7 +123,7 @@ describe('each check fails when its mechanism is turned off', () => {
 })
 
 test('loss, duplicates, delay and crashes violate no invariant', { timeout: 120_000 }, () => {
-  for (let seed = 1; seed <= 40; seed++) {
+  for (let seed = 1; seed <= sweepSize(40); seed++) {
     const at = (ms: number, action: string, target: string, amount?: number): Intervention => ({
       time: Math.round(ms * 1e6),
       action,

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { bindDocument } from '../../../../document/bind.ts'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Field } from '../../../../trace/fields.ts'
 import { Kind, SendResult } from '../../../../trace/kinds.ts'
@@ -113,10 +114,10 @@ describe('at most once', () => {
     expect(run().summary.violations).toEqual([])
   })
 
-  test('is kept over 200 seeds with loss and a reboot', { timeout: 60_000 }, () => {
+  test('is kept over many seeds with loss and a reboot', { timeout: 60_000 }, () => {
     const parameters = { lossPercent: 30, requests: 5 }
     let arose = 0
-    for (let seed = 1; seed <= 200; seed++) {
+    for (let seed = 1; seed <= sweepSize(200); seed++) {
       const interventions = seed % 2 === 0 ? [{ ...reboot, time: seed * 1_000_000 }] : []
       const inputs = { parameters, seed, interventions }
       const { summary } = trial(lostReply, inputs, 'summaries')
@@ -124,7 +125,7 @@ describe('at most once', () => {
       expect(Number(summary.metrics.executions)).toBeLessThanOrEqual(1)
       arose += Number(summary.metrics.duplicatesSuppressed) > 0 ? 1 : 0
     }
-    expect(arose).toBeGreaterThan(50)
+    expect(arose).toBeGreaterThan(sweepSize(50))
   })
 
   test('is kept under a delay as long as the document tolerates, with the shortest promised retention', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { failingExtremes } from '../../../../testing/extremes.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind, SendResult } from '../../../../trace/kinds.ts'
 import type { ParameterValue } from '../../../../trace/run-inputs.ts'
@@ -118,17 +119,6 @@ describe('user faults', () => {
   })
 
   test('every parameter’s extremes give a clean run', () => {
-    for (const each of messageExchange.switches) {
-      const values =
-        each.kind === 'choice' ? each.values.map(({ value }) => value) : [each.min, each.max]
-      for (const value of values) {
-        const { summary } = trial(
-          messageExchange,
-          { parameters: { [each.key]: value } },
-          'summaries',
-        )
-        expect([each.key, value, summary.violations]).toEqual([each.key, value, []])
-      }
-    }
+    expect(failingExtremes(messageExchange)).toEqual([])
   })
 })

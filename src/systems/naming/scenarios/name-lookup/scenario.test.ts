@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { type Trial, trial } from '../../../../testing/trial.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { nameLookup } from './document.ts'
@@ -61,7 +62,7 @@ describe('each check fails when its mechanism is turned off', () => {
 
 test('loss and crashes at any time violate no invariant', { timeout: 60_000 }, () => {
   let failed = 0
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= sweepSize(60); seed++) {
     const at = (ms: number, action: string, target: string): Intervention => ({
       time: ms * 1e6,
       action,

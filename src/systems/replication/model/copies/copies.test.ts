@@ -1,5 +1,6 @@
 /** Copies of a file on real machines: what they cost, what each fault leaves, and what each mutant breaks. */
 import { describe, expect, test } from 'vitest'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
@@ -253,7 +254,7 @@ test('loss, delay, duplication, crashes, new disks and a partition violate no in
 }, () => {
   const ACTS = ['delay', 'duplicate', 'lose', 'corrupt']
   let refused = 0
-  for (let seed = 1; seed <= 120; seed++) {
+  for (let seed = 1; seed <= sweepSize(120); seed++) {
     const when = (n: number) => 150 + ((seed * n) % 700)
     const servers = ['S1', 'S2', 'S3', 'S4', 'S5']
     const who = servers[seed % 5] as string
@@ -283,5 +284,5 @@ test('loss, delay, duplication, crashes, new disks and a partition violate no in
     expect([seed, violated, run.summary.endReason]).toEqual([seed, [], 'quiescent'])
     refused += Number(run.summary.metrics.writesRefused)
   }
-  expect(refused).toBeGreaterThan(10)
+  expect(refused).toBeGreaterThan(sweepSize(10))
 })

@@ -1,5 +1,6 @@
 /** Two-phase commit: costs, crash points and mutants. */
 import { describe, expect, test } from 'vitest'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
@@ -246,7 +247,7 @@ test('message faults, crashes and partitions violate no invariant', {
 }, () => {
   const ACTS = ['delay', 'duplicate', 'lose', 'corrupt']
   const ended = new Map<string, number>()
-  for (let seed = 1; seed <= 200; seed++) {
+  for (let seed = 1; seed <= sweepSize(200); seed++) {
     const when = (n: number) => 45 + ((seed * n) % 160)
     const who = ['C', 'P1', 'P2', 'P3'][seed % 4] as string
     const other = ['P3', 'C', 'P1', 'P2'][(seed >> 2) % 4] as string
@@ -284,10 +285,10 @@ test('message faults, crashes and partitions violate no invariant', {
     expect([seed, state.endsWith('in-doubt')]).toEqual([seed, false])
     ended.set(state, (ended.get(state) ?? 0) + 1)
   }
-  expect(ended.get('committed')).toBeGreaterThan(10)
-  expect(ended.get('aborted')).toBeGreaterThan(10)
-  expect(ended.get('in-doubt-then-committed')).toBeGreaterThan(3)
-  expect(ended.get('in-doubt-then-aborted')).toBeGreaterThan(3)
+  expect(ended.get('committed')).toBeGreaterThan(sweepSize(10))
+  expect(ended.get('aborted')).toBeGreaterThan(sweepSize(10))
+  expect(ended.get('in-doubt-then-committed')).toBeGreaterThan(sweepSize(3))
+  expect(ended.get('in-doubt-then-aborted')).toBeGreaterThan(sweepSize(3))
 })
 
 describe('mutants', () => {

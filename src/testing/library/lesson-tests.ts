@@ -1,12 +1,12 @@
-/** Questions, suggestions and outcomes of every lesson. Filter with `-t <scenario id>`. */
-import { describe, expect, test } from 'vitest'
+/** Questions, suggestions and outcomes of a lesson. library.test.ts runs these, so that they share its runs. */
+import { expect, test } from 'vitest'
 import { isTrue } from '../../analysis/facts.ts'
 import { stepCursors } from '../../analysis/story-steps.ts'
 import { bindDocument } from '../../document/bind.ts'
 import { valuesOf } from '../../document/parameters.ts'
 import { toldStory } from '../../document/told.ts'
 import { library } from '../../registry/catalogue.ts'
-import { trial } from '../trial.ts'
+import { cachedTrial } from './cached-runs.ts'
 
 /** The defaults, then each free parameter in turn: every choice, or a number's minimum and next higher value. */
 function variations(document, fixed) {
@@ -22,11 +22,11 @@ function variations(document, fixed) {
 }
 
 function finishedRun(document, parameters, interventions = [], level = 'everything') {
-  const { trace, summary } = trial(document, { parameters, interventions }, level)
+  const { trace, summary } = cachedTrial(document, { parameters, interventions }, level)
   return { trace, ...summary, parameters: valuesOf(document, parameters) }
 }
 
-describe.each(library.map((document) => [document.id, document]))('%s', (_, document) => {
+export function testLesson(document) {
   const { predictions, outcomes = [], takeaway } = document
 
   test('is a complete lesson', () => {
@@ -99,4 +99,4 @@ describe.each(library.map((document) => [document.id, document]))('%s', (_, docu
       ).toBe(true)
     }
   })
-})
+}

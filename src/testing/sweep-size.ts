@@ -1,0 +1,3 @@
+/** Scales a sweep's number of seeds or cases, or a count over them: all in `npm run test:full`, otherwise a fifth. */
+export const sweepSize = (all: number): number =>
+  process.env.ONE_MACHINE_FULL ? all : Math.ceil(all / 5)
