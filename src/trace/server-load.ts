@@ -1,22 +1,20 @@
-/** Operational analysis of file servers, for both metrics and figures. Times are ns. */
-
-import type { Emission } from './fold.ts'
-import { Kind } from './kinds.ts'
+import type { RecordOf } from './named-record.ts'
 import type { EntityId } from './record.ts'
 import type { RunSetup } from './setup.ts'
 
 export type Resource = 'processor' | 'disk' | 'network'
 export type Totals = Record<Resource | 'requests' | 'response', number>
 
-const OPENS: readonly number[] = [Kind.burstOpen, Kind.diskOpen, Kind.transmitOpen]
-export const LOAD_KINDS: readonly number[] = [
-  ...OPENS,
-  Kind.burstClose,
-  Kind.diskClose,
-  Kind.transmitClose,
-  Kind.loadRequested,
-  Kind.loadAnswered,
-]
+export const LOAD_KINDS = [
+  'burstOpen',
+  'burstClose',
+  'diskOpen',
+  'diskClose',
+  'transmitOpen',
+  'transmitClose',
+  'loadRequested',
+  'loadAnswered',
+] as const
 
 /** Sums busy times and response times from `fromNs` on. Processor and disk are means over the servers. */
 export class ServerLoad {
@@ -36,17 +34,18 @@ export class ServerLoad {
     }
   }
 
-  add({ kind, entity, time, b }: Pick<Emission, 'kind' | 'entity' | 'time' | 'b'>): void {
-    const isFrame = kind === Kind.transmitOpen || kind === Kind.transmitClose
+  add(record: RecordOf<(typeof LOAD_KINDS)[number]>): void {
+    const { type, entity, time } = record
+    const isFrame = type === 'transmitOpen' || type === 'transmitClose'
     const resource = isFrame ? 'network' : this.resources.get(entity)
-    if (kind === Kind.loadRequested || (resource && OPENS.includes(kind)))
+    if (type === 'loadRequested' || (resource && type.endsWith('Open')))
       return void this.since.set(entity, time)
     const since = this.since.get(entity)
     if (isFrame) this.since.delete(entity)
     if (since === undefined || time < this.fromNs) return
     if (resource)
       this.totals[resource] += (time - Math.max(since, this.fromNs)) / (isFrame ? 1 : this.servers)
-    else if (b === 1) {
+    else if (type === 'loadAnswered' && record.isSuccess) {
       this.totals.requests++
       this.totals.response += time - since
     }

@@ -2,7 +2,6 @@
 import { entity, flag, hash, number, oneOf, point, stored, text } from '../../trace/declaration.ts'
 
 export const BENCHMARK_PHASES = ['MakeDir', 'Copy', 'ScanDir', 'ReadAll', 'Make', 'done'] as const
-export const CALL_TYPES = ['validate', 'read', 'write', 'other'] as const
 
 export const records = {
   fileCallBegun: point(1720, 'message', 'process', { path: stored(text(), 'b') }),
@@ -15,7 +14,7 @@ export const records = {
   contentsWritten: point(1724, 'message', 'process', { digest: hash(), path: text() }),
   vnodeStored: point(1725, 'message', 'process, a server', { digest: hash(), path: text() }),
   fileServerCalled: point(1726, 'message', 'process', {
-    call: oneOf(CALL_TYPES),
+    call: oneOf(['validate', 'read', 'write', 'other']),
     bytes: number('file data transferred'),
   }),
   callbackGranted: point(1727, 'message', 'process, a server', { client: entity(), path: text() }),

@@ -1,7 +1,8 @@
 /** Record kinds of systems/broadcast. */
 import { entity, number, oneOf, point, text } from '../../trace/declaration.ts'
 
-export const LeaveReason = { noMajority: 0, diverged: 1, tooFarBehind: 2, unstable: 3 } as const
+const LEAVE_REASONS = ['noMajority', 'diverged', 'tooFarBehind', 'unstable'] as const
+export type LeaveReason = (typeof LEAVE_REASONS)[number]
 
 export const records = {
   // Ordered groups
@@ -40,7 +41,7 @@ export const records = {
     timestamp: number('the last one retained'),
     discarded: number('number of messages'),
   }),
-  memberStopped: point(1200, 'message', 'process', { reason: oneOf(LeaveReason) }),
+  memberStopped: point(1200, 'message', 'process', { reason: oneOf(LEAVE_REASONS) }),
 }
 
 export const datagrams = {

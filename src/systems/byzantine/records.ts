@@ -1,7 +1,9 @@
 /** Record kinds of systems/byzantine. */
 import { number, oneOf, point, text } from '../../trace/declaration.ts'
 
-const ORDERS = ['retreat', 'attack'] as const
+/** In the order of their values in a packet. */
+export const ORDERS = ['retreat', 'attack'] as const
+export type OrderValue = (typeof ORDERS)[number]
 
 export const records = {
   generalStarted: point(2300, 'transaction', 'process', {

@@ -1,17 +1,6 @@
 /** Record kinds of systems/files. */
 import { entity, flag, hash, number, oneOf, point, stored } from '../../trace/declaration.ts'
 
-/** What a file server's start read: every inode, or what was to be done again. */
-export const FilesRecovery = { scan: 0, replay: 1 } as const
-/** Why a page is not read or written. */
-export const PageRefusal = {
-  noSuchFile: 0,
-  noSuchPage: 1,
-  diskFull: 2,
-  unreadable: 3,
-  refused: 4,
-} as const
-
 export const records = {
   // Pages of files
   passBegun: point(320, 'message', 'process', { pass: number('through its file, counted from 1') }),
@@ -27,11 +16,11 @@ export const records = {
   pageRefused: point(480, 'message', 'process, a server', {
     file: stored(number(), 'a', 65536),
     page: stored(number(), 'a', 1, 65536),
-    reason: oneOf(PageRefusal),
+    reason: oneOf(['noSuchFile', 'noSuchPage', 'diskFull', 'unreadable', 'refused']),
   }),
   mapRead: point(481, 'message', 'process, a server', {
     blocks: number('read before it served'),
-    recovery: oneOf(FilesRecovery),
+    recovery: oneOf(['scan', 'replay'], 'it read every inode, or the journal'),
   }),
   inodeRedone: point(482, 'message', 'process, a server', {
     file: number(),

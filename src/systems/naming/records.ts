@@ -1,8 +1,6 @@
 /** Record kinds of systems/naming. */
 import { flag, number, oneOf, point } from '../../trace/declaration.ts'
 
-export const OpenResult = { failed: 0, opened: 1, hintFailed: 2 } as const
-
 export const records = {
   // Names
   nameHeld: point(220, 'message', 'process', {
@@ -19,6 +17,6 @@ export const records = {
   }),
   nameOpened: point(223, 'message', 'process', {
     entry: number('the name'),
-    outcome: oneOf(OpenResult),
+    outcome: oneOf(['failed', 'opened', 'hintFailed']),
   }),
 }

@@ -2,7 +2,6 @@
 import { flag, hash, number, oneOf, point, text } from '../../trace/declaration.ts'
 
 export const SERVICES = ['pages', 'whole-file', 'immutable'] as const
-export const FOUND_STATES = ['old', 'new', 'mixed'] as const
 
 export const records = {
   sampleInstalled: point(1760, 'message', 'process', {
@@ -23,7 +22,7 @@ export const records = {
     path: text(),
   }),
   sampleFound: point(1765, 'transaction', 'process', {
-    state: oneOf(FOUND_STATES, 'of the contents at the server'),
+    state: oneOf(['old', 'new', 'mixed'], 'of the contents at the server'),
     path: text(),
   }),
 }

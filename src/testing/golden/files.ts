@@ -1,6 +1,5 @@
 /** Lines of a golden trace that are about pages of files. */
 
-import { PageRefusal } from '../../systems/files/records.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { TraceRecord } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -27,10 +26,10 @@ export const FILE_SAYINGS: readonly (readonly [number, Say])[] = [
   [Kind.blockClean, by(({ a }) => `has written block ${a} back`)],
   [
     Kind.pageRefused,
-    by(
-      ({ a, b }) =>
-        `refuses page ${page(a)}: ${Object.entries(PageRefusal).find(([, value]) => value === b)?.[0]}`,
-    ),
+    (trace, { entity, a, index }) => [
+      trace.nameOf(entity),
+      `refuses page ${page(a)}: ${trace.field(index, 'pageRefused', 'reason')}`,
+    ],
   ],
   [Kind.mapRead, by(({ a, b }) => `has its map by ${b === 1 ? 'replay' : 'scan'}, ${a} blocks`)],
   [Kind.inodeRedone, by(({ a, b }) => `writes inode ${a} again, ${b} pages`)],

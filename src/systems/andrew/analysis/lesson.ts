@@ -1,19 +1,19 @@
 /** AFS and NFS in the Lesson view. The cards follow the shared file. */
 
-import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { BENCHMARK_PHASES } from '../records.ts'
 import { messageName } from './messages.ts'
 
-const isShared = ({ text }: LessonRecord): boolean => text === '/notes'
+const isShared = ({ path }: { readonly path: string }): boolean => path === '/notes'
 
 function describeSharedFile(lesson: Lesson): void {
   const versions = lesson
     .records('contentsWriting')
     .filter(isShared)
-    .map(({ a }) => a)
+    .map(({ digest }) => digest)
   const calls = new Map<EntityId, { newest: number; isLocal: boolean }>()
   let newest = 0
   for (const record of lesson.records(
@@ -26,11 +26,14 @@ function describeSharedFile(lesson: Lesson): void {
     const { type, entity, host } = record
     const call = calls.get(entity)
     if (call && type === 'fileServerCalled') call.isLocal = false
-    if (!isShared(record)) continue
-    const version = versions.indexOf(record.a)
+    if (type === 'fileServerCalled' || !isShared(record)) continue
+    if (type === 'fileCallBegun') {
+      calls.set(entity, { newest, isLocal: true })
+      continue
+    }
+    const version = versions.indexOf(record.digest)
     const text = version < 0 ? 'partial' : `v${version}`
-    if (type === 'fileCallBegun') calls.set(entity, { newest, isLocal: true })
-    else if (type === 'vnodeStored') lesson.row(record, host, 'File', [text], { durable: true })
+    if (type === 'vnodeStored') lesson.row(record, host, 'File', [text], { durable: true })
     else if (call && type === 'contentsWritten') {
       newest = version
       lesson.row(record, host, 'Wrote', [text])
@@ -56,11 +59,11 @@ function describeCallbacks(lesson: Lesson): void {
     'callbackExpired',
     'crash',
   )) {
-    const { type, host, a } = record
+    const { type, host } = record
     if (type === 'crash') tables.delete(host)
-    if (!isShared(record) || a < 0) continue
+    if (type === 'crash' || !isShared(record) || record.client < 0) continue
     const table = tables.get(host) ?? new Map()
-    const client = lesson.trace.nameOf(lesson.trace.parentOf(a))
+    const client = lesson.trace.nameOf(lesson.trace.parentOf(record.client))
     tables.set(host, table)
     if (type === 'callbackGranted') table.set(client, client)
     else if (type === 'callbackDelayed')
@@ -75,8 +78,7 @@ function describeBenchmark(lesson: Lesson): void {
   const phases = lesson.records('benchmarkPhase')
   const hosts = [...new Set(phases.map(({ host }) => host))]
   const start = phases[0]?.time ?? 0
-  for (const record of phases)
-    lesson.status(record, record.host, BENCHMARK_PHASES[record.a] ?? '', 'strong')
+  for (const record of phases) lesson.status(record, record.host, record.phase, 'strong')
   const design = Object.values(lesson.setup.programs ?? {}).find(
     ({ program }) => program === 'volume-server',
   )?.args.design
@@ -89,7 +91,8 @@ function describeBenchmark(lesson: Lesson): void {
       const reached = (host: string, phase: number): number =>
         Math.min(
           now.time,
-          phases.find((each) => each.host === host && each.a === phase)?.time ?? now.time,
+          phases.find((each) => each.host === host && each.phase === BENCHMARK_PHASES[phase])
+            ?.time ?? now.time,
         )
       return {
         label,
@@ -104,13 +107,13 @@ function describeBenchmark(lesson: Lesson): void {
       }
     }),
   }))
-  const counts = [0, 0, 0, 0]
+  const counts = { validate: 0, read: 0, write: 0, other: 0 }
   const samples = lesson
     .records('fileServerCalled')
     .filter(({ time, host }) => time >= start && hosts.includes(host))
-    .map(({ index, a }) => {
-      counts[a] = (counts[a] ?? 0) + 1
-      return { index, counts: [...counts] }
+    .map(({ index, call }) => {
+      counts[call]++
+      return { index, counts: Object.values(counts) }
     })
   lesson.figure('calls', (now) => ({
     type: 'bars',
@@ -127,7 +130,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'groups', 'states')
   lesson.nameMessages(messageName)
   for (const record of lesson.records('fileCallEnded'))
-    if (record.a === 0) lesson.mark(record, record.host, 'error', 'loss')
+    if (!record.isSuccess) lesson.mark(record, record.host, 'error', 'loss')
   for (const record of lesson.records('note')) lesson.status(record, record.host, 'failed', 'loss')
   describeSharedFile(lesson)
   describeCallbacks(lesson)

@@ -1,33 +1,26 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { BENCHMARK_PHASES } from '../records.ts'
 import { closeToOpen, wholeContents } from './reads.ts'
-
-const DONE = BENCHMARK_PHASES.indexOf('done')
 
 const sameTree: Checker = {
   id: 'same-tree',
   label: 'the server has every output',
   says: 'When a benchmark ends, the server has stored exactly what it wrote, whatever the design.',
   start(context, verdict) {
-    const stored = new Map<number, number>()
-    const written = new Map<EntityId, Map<number, number>>()
-    context.observe([Kind.vnodeStored], ({ a, b }) => stored.set(b, a))
-    context.observe([Kind.contentsWritten], ({ entity, a, b }) =>
-      written.set(entity, (written.get(entity) ?? new Map()).set(b, a)),
+    const stored = new Map<string, number>()
+    const written = new Map<EntityId, Map<string, number>>()
+    context.on('vnodeStored', ({ digest, path }) => stored.set(path, digest))
+    context.on('contentsWritten', ({ entity, digest, path }) =>
+      written.set(entity, (written.get(entity) ?? new Map()).set(path, digest)),
     )
-    context.observe([Kind.benchmarkPhase], ({ entity, a, index }) => {
-      if (a !== DONE) return
+    context.on('benchmarkPhase', ({ entity, phase, index }) => {
+      if (phase !== 'done') return
       verdict.exercised()
       for (const [path, digest] of written.get(entity) ?? [])
         if (stored.get(path) !== digest)
-          verdict.broken(
-            `The server’s ${context.stringOf(path)} differs from what was written.`,
-            index,
-          )
+          verdict.broken(`The server’s ${path} differs from what was written.`, index)
     })
     return {}
   },
@@ -39,13 +32,13 @@ const fileCallsFinish = livenessCheck({
   says: 'Every file call and every benchmark of a surviving client completes or reports an error.',
   deadlineMs: 300_000,
   track(context, operations) {
-    context.observe([Kind.fileCallBegun], (at) => {
-      operations.begin([at.entity], at, { what: `a call on ${context.stringOf(at.b)}` })
+    context.on('fileCallBegun', (at) => {
+      operations.begin([at.entity], at, { what: `a call on ${at.path}` })
       operations.progress([at.entity, 'benchmark'], at)
     })
-    context.observe([Kind.fileCallEnded], ({ entity }) => operations.finish([entity]))
-    context.observe([Kind.benchmarkPhase, Kind.note], (at) => {
-      if (at.kind === Kind.note || at.a === DONE) operations.finish([at.entity, 'benchmark'])
+    context.on('fileCallEnded', ({ entity }) => operations.finish([entity]))
+    context.on(['benchmarkPhase', 'note'], (at) => {
+      if (at.type === 'note' || at.phase === 'done') operations.finish([at.entity, 'benchmark'])
       else operations.begin([at.entity, 'benchmark'], at, { what: 'the benchmark' })
     })
   },
@@ -57,16 +50,16 @@ const breaksRetried = livenessCheck({
   says: 'A callback break that times out is retried until it is delivered or the callback expires.',
   deadlineMs: 60_000,
   track(context, operations) {
-    context.observe([Kind.callbackDelayed], (at) => {
-      const { a, b } = at
-      if (a >= 0)
-        operations.begin([a, b], at, {
-          what: `the callback break for ${context.stringOf(b)}`,
-          needs: () => [a],
+    context.on('callbackDelayed', (at) => {
+      const { client, path } = at
+      if (client >= 0)
+        operations.begin([client, path], at, {
+          what: `the callback break for ${path}`,
+          needs: () => [client],
         })
     })
-    context.observe([Kind.callbackBroken, Kind.callbackExpired, Kind.callbackGranted], ({ a, b }) =>
-      operations.finish([a, b]),
+    context.on(['callbackBroken', 'callbackExpired', 'callbackGranted'], ({ client, path }) =>
+      operations.finish([client, path]),
     )
   },
 })

@@ -1,7 +1,7 @@
 /** Judges each read against the clients' history of writes. */
 
-import type { Checker, Emission, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
+import type { RecordOf } from '../../../trace/named-record.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { diskDamage, hostOf, report, serverOf } from '../../files/checks/limits.ts'
@@ -15,23 +15,23 @@ interface Write {
 
 function observeReads(
   context: FoldContext,
-  judge: (read: Emission, begun: number, writes: readonly Write[]) => void,
+  judge: (read: RecordOf<'contentsRead'>, begun: number, writes: readonly Write[]) => void,
 ): void {
-  const history = new Map<number, Write[]>()
+  const history = new Map<string, Write[]>()
   const begun = new Map<EntityId, number>()
-  context.observe([Kind.fileCallBegun], ({ entity, time }) => begun.set(entity, time))
-  context.observe([Kind.contentsWriting], ({ a, b, time }) =>
-    history.set(b, [
-      ...(history.get(b) ?? []),
-      { digest: a, begun: time, ended: Number.POSITIVE_INFINITY },
+  context.on('fileCallBegun', ({ entity, time }) => begun.set(entity, time))
+  context.on('contentsWriting', ({ digest, path, time }) =>
+    history.set(path, [
+      ...(history.get(path) ?? []),
+      { digest, begun: time, ended: Number.POSITIVE_INFINITY },
     ]),
   )
-  context.observe([Kind.contentsWritten], ({ a, b, time }) => {
-    const write = history.get(b)?.findLast(({ digest }) => digest === a)
+  context.on('contentsWritten', ({ digest, path, time }) => {
+    const write = history.get(path)?.findLast((each) => each.digest === digest)
     if (write) write.ended = time
   })
-  context.observe([Kind.contentsRead], (read) =>
-    judge(read, begun.get(read.entity) ?? 0, history.get(read.b) ?? []),
+  context.on('contentsRead', (read) =>
+    judge(read, begun.get(read.entity) ?? 0, history.get(read.path) ?? []),
   )
 }
 
@@ -40,17 +40,19 @@ function voidCallbacks(context: FoldContext): ReadonlyMap<EntityId, KnownLimit> 
   const delayed = new Set<string>()
   const epochs = new Map<string, number>()
   const limits = new Map<EntityId, KnownLimit>()
-  context.observe([Kind.callbackDelayed], ({ a, b }) => delayed.add(`${a} ${b}`))
-  context.observe([Kind.callbackBroken, Kind.callbackGranted], ({ a, b }) =>
-    delayed.delete(`${a} ${b}`),
+  context.on('callbackDelayed', ({ client, path }) => delayed.add(`${client} ${path}`))
+  context.on(['callbackBroken', 'callbackGranted'], ({ client, path }) =>
+    delayed.delete(`${client} ${path}`),
   )
-  context.observe([Kind.restartNoticed], ({ entity, a }) => epochs.set(hostOf(context, entity), a))
-  context.observe([Kind.reboot], ({ entity, time }) =>
+  context.on('restartNoticed', ({ entity, bootTimeMs }) =>
+    epochs.set(hostOf(context, entity), bootTimeMs),
+  )
+  context.on('reboot', ({ entity, time }) =>
     epochs.set(hostOf(context, entity), Math.floor(time / 1e6)),
   )
-  context.observe([Kind.fileCallBegun], ({ entity, b }) => {
+  context.on('fileCallBegun', ({ entity, path }) => {
     limits.delete(entity)
-    if (delayed.has(`${entity} ${b}`))
+    if (delayed.has(`${entity} ${path}`))
       limits.set(entity, {
         limit: 'callback-break-delayed',
         says: 'The server could not reach the client, whose callback had not yet expired.',
@@ -74,9 +76,9 @@ export const closeToOpen: Checker = {
   says: 'An open returns the contents of the last completed close, or of a concurrent one.',
   start(context, verdict) {
     const limits = voidCallbacks(context)
-    const damage = diskDamage(context, [Kind.blockDecayed, Kind.diskReplaced])
-    observeReads(context, ({ entity, a, b, index }, begun, writes) => {
-      const source = writes.findLast(({ digest }) => digest === a)
+    const damage = diskDamage(context, ['blockDecayed', 'diskReplaced'])
+    observeReads(context, ({ entity, digest, path, index }, begun, writes) => {
+      const source = writes.findLast((each) => each.digest === digest)
       if (!source) return
       verdict.exercised()
       const newer = writes.find((write) => write.begun > source.ended && write.ended < begun)
@@ -87,7 +89,7 @@ export const closeToOpen: Checker = {
       report(
         verdict,
         (isUnexpired ? limits.get(entity) : null) ?? damage(serverOf(context, entity)),
-        `${context.nameOf(entity)} read a stale copy of ${context.stringOf(b)}.`,
+        `${context.nameOf(entity)} read a stale copy of ${path}.`,
         index,
       )
     })
@@ -100,10 +102,10 @@ export const wholeContents: Checker = {
   label: 'contents come from one close',
   says: 'A read never returns a partly written file or a mixture of several writes.',
   start(context, verdict) {
-    const damage = diskDamage(context, [Kind.blockDecayed, Kind.diskReplaced])
-    observeReads(context, ({ entity, a, b, index }, begun, writes) => {
+    const damage = diskDamage(context, ['blockDecayed', 'diskReplaced'])
+    observeReads(context, ({ entity, digest, path, index }, begun, writes) => {
       verdict.exercised()
-      if (writes.some(({ digest }) => digest === a)) return
+      if (writes.some((each) => each.digest === digest)) return
       const inPlace =
         programOf(context, entity)?.args.design === 'nfs' &&
         writes.some(({ ended }) => ended >= begun)
@@ -116,7 +118,7 @@ export const wholeContents: Checker = {
       report(
         verdict,
         known,
-        `${context.nameOf(entity)} read contents of ${context.stringOf(b)} that no close wrote.`,
+        `${context.nameOf(entity)} read contents of ${path} that no close wrote.`,
         index,
       )
     })

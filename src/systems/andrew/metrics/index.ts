@@ -1,12 +1,9 @@
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance, programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { LOAD_KINDS, ServerLoad } from '../../../trace/server-load.ts'
-import { BENCHMARK_PHASES, CALL_TYPES } from '../records.ts'
 
 const programs = ['andrew-benchmark', 'file-sharer']
-const DONE = BENCHMARK_PHASES.indexOf('done')
 
 type Totals = Record<'finished' | 'ns' | 'calls' | 'validations', number>
 
@@ -17,16 +14,16 @@ function ofBenchmarks(name: string, read: (totals: Totals) => number): Metric {
     start(context) {
       const totals = { finished: 0, ns: 0, calls: 0, validations: 0 }
       const starts = new Map<EntityId, number>()
-      context.observe([Kind.benchmarkPhase], ({ entity, time, a }) => {
-        if (a === 0) starts.set(entity, time)
-        if (a !== DONE) return
+      context.on('benchmarkPhase', ({ entity, time, phase }) => {
+        if (phase === 'MakeDir') starts.set(entity, time)
+        if (phase !== 'done') return
         totals.finished++
         totals.ns += time - (starts.get(entity) ?? time)
       })
-      context.observe([Kind.fileServerCalled], ({ entity, a }) => {
+      context.on('fileServerCalled', ({ entity, call }) => {
         if (!starts.has(entity)) return
         totals.calls++
-        if (CALL_TYPES[a] === 'validate') totals.validations++
+        if (call === 'validate') totals.validations++
       })
       return () => (totals.finished > 0 ? read(totals) : null)
     },
@@ -50,10 +47,10 @@ const serverCpuPercent: Metric = {
   start(context) {
     const load = new ServerLoad(context.setup, Number.POSITIVE_INFINITY)
     let percent: number | null = null
-    context.observe(LOAD_KINDS, (emission) => load.add(emission))
-    context.observe([Kind.benchmarkPhase], ({ entity, time, a }) => {
+    context.on(LOAD_KINDS, (record) => load.add(record))
+    context.on('benchmarkPhase', ({ entity, time, phase }) => {
       load.fromNs = Math.min(load.fromNs, time)
-      if (a === DONE && programOf(context, entity)?.args.design !== 'afs-1')
+      if (phase === 'done' && programOf(context, entity)?.args.design !== 'afs-1')
         percent = (100 * load.totals.processor) / (time - load.fromNs)
     })
     return () => percent
@@ -68,17 +65,15 @@ const staleReads = metricPerInstance(
     name: 'staleReads',
     programs,
     start(context) {
-      const written = new Map<number, number[]>()
+      const written = new Map<string, number[]>()
       const before = new Map<EntityId, number[]>()
       let stale = 0
-      context.observe([Kind.contentsWritten], ({ a, b }) =>
-        written.set(b, [a, ...(written.get(b) ?? [])]),
+      context.on('contentsWritten', ({ digest, path }) =>
+        written.set(path, [digest, ...(written.get(path) ?? [])]),
       )
-      context.observe([Kind.fileCallBegun], ({ entity, b }) =>
-        before.set(entity, written.get(b) ?? []),
-      )
-      context.observe([Kind.contentsRead], ({ entity, a }) => {
-        if ((before.get(entity)?.indexOf(a) ?? 0) > 0) stale++
+      context.on('fileCallBegun', ({ entity, path }) => before.set(entity, written.get(path) ?? []))
+      context.on('contentsRead', ({ entity, digest }) => {
+        if ((before.get(entity)?.indexOf(digest) ?? 0) > 0) stale++
       })
       return () => stale
     },

@@ -10,7 +10,6 @@ import {
   Reply,
   Result,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { byteString } from '../../files/model/byte-string.ts'
 import {
   attempt,
@@ -76,7 +75,7 @@ export class Afs2Client implements DirectoryClient {
   private *noticeEpoch(epoch: number): Step {
     if (epoch <= this.epoch) return
     this.epoch = epoch
-    yield* Emit(Kind.restartNoticed, null, epoch)
+    yield* Emit('restartNoticed', { bootTimeMs: epoch })
   }
 
   /** The lifetime counts from the request, so the callback expires here before it does at the server. */

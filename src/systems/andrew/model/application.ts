@@ -1,6 +1,5 @@
 /** File calls as an application makes them, with the records that the checks judge. */
 import { Delay, Emit, GetTime, type Step } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import {
   attempt,
   type FileClient,
@@ -11,24 +10,24 @@ import {
 import { digestOf } from './contents.ts'
 
 export function* recorded<T>(path: string, call: Step<T>): Step<T | FileError> {
-  yield* Emit(Kind.fileCallBegun, null, 0, path)
+  yield* Emit('fileCallBegun', { path })
   const result = yield* attempt(call)
   const failed = result instanceof FileError
-  yield* Emit(Kind.fileCallEnded, null, failed ? 0 : 1, failed ? result.message : path)
+  yield* Emit('fileCallEnded', { isSuccess: !failed, detail: failed ? result.message : path })
   return result
 }
 
 export function* readFile(files: FileClient, path: string): Step<Uint8Array> {
   const bytes = yield* readWhole(files, path)
-  yield* Emit(Kind.contentsRead, null, digestOf(bytes), path)
+  yield* Emit('contentsRead', { digest: digestOf(bytes), path })
   return bytes
 }
 
 export function* writeFile(files: FileClient, path: string, bytes: Uint8Array): Step {
   const digest = digestOf(bytes)
-  yield* Emit(Kind.contentsWriting, null, digest, path)
+  yield* Emit('contentsWriting', { digest, path })
   yield* writeWhole(files, path, bytes)
-  yield* Emit(Kind.contentsWritten, null, digest, path)
+  yield* Emit('contentsWritten', { digest, path })
 }
 
 export function* sleepUntil(seconds: number): Step {

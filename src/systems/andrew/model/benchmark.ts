@@ -1,8 +1,7 @@
 /** The five phases of the Andrew benchmark, on a generated source tree. */
 import { Compute, Delay, Emit, type Step } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { FileError } from '../../files/model/file-client.ts'
-import { BENCHMARK_PHASES } from '../records.ts'
+import type { BENCHMARK_PHASES } from '../records.ts'
 import { readFile, recorded, sleepUntil, writeFile } from './application.ts'
 import type { DirectoryClient } from './connection.ts'
 import { combine, digestOf, generated } from './contents.ts'
@@ -88,5 +87,5 @@ export function* benchmark(
 }
 
 function* phase(name: (typeof BENCHMARK_PHASES)[number]): Step {
-  yield* Emit(Kind.benchmarkPhase, null, BENCHMARK_PHASES.indexOf(name))
+  yield* Emit('benchmarkPhase', { phase: name })
 }

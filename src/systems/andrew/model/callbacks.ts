@@ -1,7 +1,6 @@
 /** The server's callback table. A break that cannot be delivered is retried until the callback expires. */
 import type { Pid, Program, Step } from '../../../kernel/api.ts'
 import { Delay, Emit, Fork, GetTime, message, Send } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 import type { Vnode } from './volume.ts'
 
@@ -35,7 +34,7 @@ export class Callbacks {
         isDelayed: false,
       }),
     )
-    yield* Emit(Kind.callbackGranted, null, { process: client }, path || '/')
+    yield* Emit('callbackGranted', { client, path: path || '/' })
   }
 
   /** An entry stays until its break is acknowledged, so that a concurrent store waits for it too. */
@@ -44,7 +43,7 @@ export class Callbacks {
       if (callback.client === writer || callback.version >= vnode.version) continue
       if ((yield* this.deliver(callback, vnode)) || callback.isDelayed) continue
       callback.isDelayed = true
-      yield* Emit(Kind.callbackDelayed, null, { process: callback.client }, vnode.path || '/')
+      yield* Emit('callbackDelayed', { client: callback.client, path: vnode.path || '/' })
       if (this.retries) yield* Fork('retry', () => this.retry(callback, vnode))
     }
   }
@@ -66,12 +65,7 @@ export class Callbacks {
       if (result !== 'replied' && result !== 'noSuchProcess') return false
     }
     this.byFile.get(fid)?.delete(client)
-    yield* Emit(
-      isExpired ? Kind.callbackExpired : Kind.callbackBroken,
-      null,
-      { process: client },
-      path || '/',
-    )
+    yield* Emit(isExpired ? 'callbackExpired' : 'callbackBroken', { client, path: path || '/' })
     return true
   }
 }

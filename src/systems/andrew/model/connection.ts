@@ -1,14 +1,12 @@
 /** A client's calls to a volume server. */
 import type { Message, Pid, Segment, Step } from '../../../kernel/api.ts'
 import { Emit, message, Result, Send } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import {
   attempt,
   type FileClient,
   FileError,
   type FileErrorCode,
 } from '../../files/model/file-client.ts'
-import { CALL_TYPES } from '../records.ts'
 import { PATH_MAX, Request, type Status, statusOf } from './protocol.ts'
 
 export interface DirectoryClient extends FileClient {
@@ -44,12 +42,10 @@ export class Connection {
       : VALIDATIONS.includes(code)
         ? 'validate'
         : 'other'
-    yield* Emit(
-      Kind.fileServerCalled,
-      null,
-      CALL_TYPES.indexOf(type),
-      status.isDirectory ? 0 : Math.min(status.size, grant?.length ?? 0),
-    )
+    yield* Emit('fileServerCalled', {
+      call: type,
+      bytes: status.isDirectory ? 0 : Math.min(status.size, grant?.length ?? 0),
+    })
     return status
   }
 

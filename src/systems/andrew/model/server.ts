@@ -16,7 +16,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { Callbacks } from './callbacks.ts'
 import { digestOf } from './contents.ts'
@@ -139,9 +138,9 @@ function* prepare(volume: Volume, { initial }: ServerOptions): Step {
   yield* volume.mount()
   for (const [path, bytes] of initial) {
     if (volume.find(ROOT, path)) continue
-    if (bytes) yield* Emit(Kind.contentsWriting, null, digestOf(bytes), path)
+    if (bytes) yield* Emit('contentsWriting', { digest: digestOf(bytes), path })
     yield* volume.put(ROOT, path, bytes)
-    if (bytes) yield* Emit(Kind.contentsWritten, null, digestOf(bytes), path)
+    if (bytes) yield* Emit('contentsWritten', { digest: digestOf(bytes), path })
   }
 }
 

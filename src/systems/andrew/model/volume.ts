@@ -2,7 +2,6 @@
 
 import type { Semaphore, Step } from '../../../kernel/api.ts'
 import { contentHash, DiskRead, DiskWrite, Emit, GetTime, P, V } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { BlockCache } from '../../files/model/file-server/block-cache.ts'
@@ -168,7 +167,10 @@ export class Volume {
     yield* writeOrThrow(this.nextRecord, recordOf(vnode))
     this.nextRecord++
     this.apply(vnode)
-    yield* Emit(Kind.vnodeStored, null, combine(vnode.extents.map(([, hash]) => hash)), vnode.path)
+    yield* Emit('vnodeStored', {
+      digest: combine(vnode.extents.map(([, hash]) => hash)),
+      path: vnode.path,
+    })
     return vnode
   }
 

@@ -2,22 +2,24 @@ import { hostName } from '../../../analysis/names.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 
 export const descriptions = {
-  mappingOpened: ({ trace, entity, b }) =>
-    `${hostName(trace, entity)} starts ${trace.string(b)} the object.`,
-  mappingClosed: ({ trace, entity, b }) =>
-    `${hostName(trace, entity)} stops using the object: ${trace.string(b)}.`,
-  mappedFault: ({ trace, entity, a }) =>
-    `${hostName(trace, entity)} takes a **page fault** on page ${a}.`,
-  mappedPageIn: ({ trace, entity, a }) =>
-    `Page ${a} is now resident on ${hostName(trace, entity)}.`,
-  mappedPageDropped: ({ trace, entity, a, b }) =>
-    `${hostName(trace, entity)} discards page ${a} (${trace.string(b)}).`,
-  mappedLoad: ({ trace, entity, a, b }) => `${hostName(trace, entity)} loads ${b} from page ${a}.`,
-  mappedStore: ({ trace, entity, a, b }) => `${hostName(trace, entity)} stores ${b} in page ${a}.`,
-  homeCreated: ({ trace, b }) => `The object gets the UID ${trace.string(b)}.`,
-  homeLock: ({ trace, a, b }) =>
-    `The lock held by ${hostName(trace, a)} is now: ${trace.string(b)}.`,
-  homeUpdated: ({ a, b }) => `Page ${a} on disk now holds ${b}.`,
-  homeClash: ({ trace, a, b }) =>
-    `**Clash**: ${hostName(trace, a)} wrote from the old version ${b}.`,
+  mappingOpened: ({ trace, entity, purpose }) =>
+    `${hostName(trace, entity)} starts ${purpose} the object.`,
+  mappingClosed: ({ trace, entity, outcome }) =>
+    `${hostName(trace, entity)} stops using the object: ${outcome}.`,
+  mappedFault: ({ trace, entity, page }) =>
+    `${hostName(trace, entity)} takes a **page fault** on page ${page}.`,
+  mappedPageIn: ({ trace, entity, page }) =>
+    `Page ${page} is now resident on ${hostName(trace, entity)}.`,
+  mappedPageDropped: ({ trace, entity, page, reason }) =>
+    `${hostName(trace, entity)} discards page ${page} (${reason}).`,
+  mappedLoad: ({ trace, entity, page, value }) =>
+    `${hostName(trace, entity)} loads ${value} from page ${page}.`,
+  mappedStore: ({ trace, entity, page, value }) =>
+    `${hostName(trace, entity)} stores ${value} in page ${page}.`,
+  homeCreated: ({ uid }) => `The object gets the UID ${uid}.`,
+  homeLock: ({ trace, client, mode }) =>
+    `The lock held by ${hostName(trace, client)} is now: ${mode}.`,
+  homeUpdated: ({ page, value }) => `Page ${page} on disk now holds ${value}.`,
+  homeClash: ({ trace, client, version }) =>
+    `**Clash**: ${hostName(trace, client)} wrote from the old version ${version}.`,
 } satisfies Descriptions

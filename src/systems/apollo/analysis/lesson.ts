@@ -21,13 +21,13 @@ export function describeLesson(lesson: Lesson): void {
     return request === 'map' ? REPLIES.map : `${REPLIES[request]} v${value}`
   })
   for (const record of lesson.records('diskOpen'))
-    lesson.mark(record, record.host, record.b ? 'disk write' : 'disk read')
+    lesson.mark(record, record.host, record.access === 'write' ? 'disk write' : 'disk read')
   for (const record of lesson.records('mappingOpened', 'mappingClosed'))
     lesson.status(
       record,
       record.host,
-      record.text,
-      record.type === 'mappingClosed' && record.text !== 'done' ? 'loss' : 'plain',
+      record.type === 'mappingOpened' ? record.purpose : record.outcome,
+      record.type === 'mappingClosed' && record.outcome !== 'done' ? 'loss' : 'plain',
     )
   for (const home of lesson.processes('object-home')) describeHome(lesson, home)
   for (const client of lesson.processes('object-mapper')) describeClient(lesson, client)
@@ -41,10 +41,10 @@ function describeHome(lesson: Lesson, home: number): void {
   for (const record of lesson.records('homeLock', 'homeUpdated')) {
     if (record.entity !== home) continue
     if (record.type === 'homeUpdated')
-      lesson.row(record, home, 'Object', [`v${++version}`, `counter ${record.b}`], {
+      lesson.row(record, home, 'Object', [`v${++version}`, `counter ${record.value}`], {
         durable: true,
       })
-    else locks.set(hostName(lesson.trace, record.a), record.text)
+    else locks.set(hostName(lesson.trace, record.client), record.mode)
     lesson.row(
       record,
       home,
@@ -65,15 +65,16 @@ function describeClient(lesson: Lesson, client: number): void {
     'mappedLoad',
     'mappedStore',
   )) {
-    const { entity, type, a, b } = record
+    const { entity, type, page } = record
     if (entity !== client) continue
     if (type === 'mappedFault') lesson.mark(record, client, 'page fault', 'timer')
-    if (type === 'mappedStore') lesson.mark(record, client, `store ${b}`, 'strong')
+    if (type === 'mappedStore') lesson.mark(record, client, `store ${record.value}`, 'strong')
     if (type === 'mappedLoad' && previous !== 'mappedPageIn')
-      lesson.mark(record, client, `hit #${a}`)
-    if (type === 'mappedPageIn') resident.add(`#${a}`)
-    if (type === 'mappedPageDropped') resident.delete(`#${a}`)
-    if (record.text === 'stale' && type !== previous) lesson.mark(record, client, 'discard stale')
+      lesson.mark(record, client, `hit #${page}`)
+    if (type === 'mappedPageIn') resident.add(`#${page}`)
+    if (type === 'mappedPageDropped') resident.delete(`#${page}`)
+    if (type === 'mappedPageDropped' && record.reason === 'stale' && type !== previous)
+      lesson.mark(record, client, 'discard stale')
     lesson.row(record, client, 'Resident', [...resident])
     if (type === 'mappedFault') lesson.row(record, client, 'Faults', [String(++faults)])
     previous = type

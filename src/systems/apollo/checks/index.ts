@@ -1,6 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const oneWriter: Checker = {
@@ -9,13 +8,13 @@ const oneWriter: Checker = {
   says: 'While a client holds an object’s write lock, no other client holds any lock on it.',
   start(context, verdict) {
     const objects = new Map<EntityId, Map<EntityId, string>>()
-    context.observe([Kind.homeLock], ({ entity, a, b, index }) => {
+    context.on('homeLock', ({ entity, client, mode, index }) => {
       const holders = objects.get(entity) ?? new Map<EntityId, string>()
-      objects.set(entity, holders.set(a, context.stringOf(b)))
-      const held = [...holders.values()].filter((mode) => mode !== 'none')
+      objects.set(entity, holders.set(client, mode))
+      const held = [...holders.values()].filter((each) => each !== 'none')
       verdict.exercised()
       if (held.length > 1 && held.includes('write'))
-        verdict.broken(`${context.nameOf(a)} is granted a conflicting lock.`, index)
+        verdict.broken(`${context.nameOf(client)} is granted a conflicting lock.`, index)
     })
     return {}
   },
@@ -28,17 +27,17 @@ const pagesCurrent: Checker = {
   start(context, verdict) {
     const locked = new Map<EntityId, EntityId>()
     const pages = new Map<string, number>()
-    context.observe([Kind.homeLock], ({ entity, a, b }) =>
-      context.stringOf(b) === 'none' ? locked.delete(a) : locked.set(a, entity),
+    context.on('homeLock', ({ entity, client, mode }) =>
+      mode === 'none' ? locked.delete(client) : locked.set(client, entity),
     )
-    context.observe([Kind.homeUpdated], ({ entity, a, b }) => pages.set(`${entity} ${a}`, b))
-    context.observe([Kind.mappedLoad], ({ entity, a, b, index }) => {
+    context.on('homeUpdated', ({ entity, page, value }) => pages.set(`${entity} ${page}`, value))
+    context.on('mappedLoad', ({ entity, page, value, index }) => {
       if (!locked.has(entity)) return
-      const current = pages.get(`${locked.get(entity)} ${a}`) ?? 0
+      const current = pages.get(`${locked.get(entity)} ${page}`) ?? 0
       verdict.exercised()
-      if (b !== current)
+      if (value !== current)
         verdict.broken(
-          `${context.nameOf(entity)} loads ${b} from page ${a}, which holds ${current}.`,
+          `${context.nameOf(entity)} loads ${value} from page ${page}, which holds ${current}.`,
           index,
         )
     })
@@ -52,11 +51,11 @@ const mappingsFinish = livenessCheck({
   says: 'Every scan or update of a mapped object completes or reports an error.',
   deadlineMs: 30_000,
   track(context, operations) {
-    context.observe([Kind.mappingOpened], (at) =>
-      operations.begin([at.entity], at, { what: `${context.stringOf(at.b)} the object` }),
+    context.on('mappingOpened', (at) =>
+      operations.begin([at.entity], at, { what: `${at.purpose} the object` }),
     )
-    context.observe([Kind.mappedLoad], (at) => operations.progress([at.entity], at))
-    context.observe([Kind.mappingClosed], ({ entity }) => operations.finish([entity]))
+    context.on('mappedLoad', (at) => operations.progress([at.entity], at))
+    context.on('mappingClosed', ({ entity }) => operations.finish([entity]))
   },
 })
 

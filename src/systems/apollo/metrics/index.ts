@@ -1,26 +1,25 @@
 import { MEAN, recordMetrics } from '../../../metrics/record-metrics.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const metric = recordMetrics('object-home')
 
 /** References to pages that were not resident. */
-const pageFaults = metric('pageFaults', Kind.mappedFault)
+const pageFaults = metric('pageFaults', 'mappedFault')
 /** Mean time to serve a page fault from another node. */
 const remoteFaultMs = metric(
   'remoteFaultMs',
-  Kind.mappedPageIn,
-  ({ b }) => (b < 0 ? null : b / 1000),
+  'mappedPageIn',
+  ({ durationUs }) => (durationUs < 0 ? null : durationUs / 1000),
   MEAN,
 )
 /** Page-outs refused because they were based on an old version. */
-const clashesReported = metric('clashesReported', Kind.homeClash)
+const clashesReported = metric('clashesReported', 'homeClash')
 /** The counter last written at the home node. */
 const storedCounter = metric(
   'storedCounter',
-  Kind.homeUpdated,
-  ({ b }) => b,
+  'homeUpdated',
+  ({ value }) => value,
   (values) => values.at(-1) ?? 0,
 )
 /** Loads that differ from the home node's page. */
@@ -31,10 +30,10 @@ const staleReads: Metric = {
     const homes = new Map<EntityId, EntityId>()
     const pages = new Map<string, number>()
     let stale = 0
-    context.observe([Kind.mappingOpened], ({ entity, a }) => homes.set(entity, a))
-    context.observe([Kind.homeUpdated], ({ entity, a, b }) => pages.set(`${entity} ${a}`, b))
-    context.observe([Kind.mappedLoad], ({ entity, a, b }) => {
-      if (b !== (pages.get(`${homes.get(entity)} ${a}`) ?? 0)) stale++
+    context.on('mappingOpened', ({ entity, home }) => homes.set(entity, home))
+    context.on('homeUpdated', ({ entity, page, value }) => pages.set(`${entity} ${page}`, value))
+    context.on('mappedLoad', ({ entity, page, value }) => {
+      if (value !== (pages.get(`${homes.get(entity)} ${page}`) ?? 0)) stale++
     })
     return () => stale
   },

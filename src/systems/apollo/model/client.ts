@@ -10,7 +10,6 @@ import {
   Random,
   sleepUntil,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { MAPPER_ARGS, Mapping, MappingError } from './mapping.ts'
 import { PAGES_MAX } from './protocol.ts'
 
@@ -19,7 +18,7 @@ function* run(args: Arguments<typeof MAPPER_ARGS>, self: Pid): Program {
   const pages = Math.min(PAGES_MAX, Math.ceil(args.pages))
   const [place, adds] = [args.place, args.adds]
   function* session(purpose: string, body: () => Step): Step {
-    yield* Emit(Kind.mappingOpened, null, { process: args.home }, purpose)
+    yield* Emit('mappingOpened', { home: args.home, purpose })
     const locking = args.locking
     let outcome = 'done'
     try {
@@ -31,7 +30,7 @@ function* run(args: Arguments<typeof MAPPER_ARGS>, self: Pid): Program {
       outcome = error.message
     }
     if (locking) yield* mapping.unlock()
-    yield* Emit(Kind.mappingClosed, null, 0, outcome)
+    yield* Emit('mappingClosed', { outcome })
   }
   if (place <= args.readersPerObject)
     yield* session('scanning', function* () {

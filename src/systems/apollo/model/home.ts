@@ -16,7 +16,6 @@ import {
   ReplyWithSegment,
   Result,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Code, PAGES_MAX } from './protocol.ts'
 
 class Home {
@@ -31,19 +30,19 @@ class Home {
     if (mode === 'none') this.locks.delete(client)
     else if (conflict && checked) return Result.retry
     else this.locks.set(client, mode)
-    yield* Emit(Kind.homeLock, null, { process: client }, mode)
+    yield* Emit('homeLock', { client, mode })
     return Result.ok
   }
 
   *pageOut(client: Pid, stamp: number, bytes: Uint8Array): Step<number> {
     const [version, page] = [Math.floor(stamp / PAGES_MAX), stamp % PAGES_MAX]
     if (version !== this.version) {
-      yield* Emit(Kind.homeClash, null, { process: client }, version)
+      yield* Emit('homeClash', { client, version })
       return Code.versionClash
     }
     if ((yield* DiskWrite(page, bytes)).status !== 'good') return Result.failed
     this.version++
-    yield* Emit(Kind.homeUpdated, null, page, bytes[0])
+    yield* Emit('homeUpdated', { page, value: bytes[0] ?? 0 })
     return Result.ok
   }
 }
@@ -69,7 +68,7 @@ export const objectHome = defineProgram({
       Math.floor((yield* GetTime()) / 1000)
         .toString(16)
         .padStart(11, '0') + logicalHostOf(self).toString(16).padStart(5, '0')
-    yield* Emit(Kind.homeCreated, null, 0, uid)
+    yield* Emit('homeCreated', { uid })
     const home = new Home()
     const buffer = yield* Allocate(PAGE_BYTES)
     for (;;) {

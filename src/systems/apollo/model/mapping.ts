@@ -12,7 +12,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { LruCache } from '../../../trace/lru-cache.ts'
 import { Code, PAGES_MAX } from './protocol.ts'
 
@@ -93,7 +92,7 @@ export class Mapping {
   }
 
   private *drop(page: number, reason: string): Step {
-    if (this.resident.delete(page)) yield* Emit(Kind.mappedPageDropped, null, page, reason)
+    if (this.resident.delete(page)) yield* Emit('mappedPageDropped', { page, reason })
   }
 
   /** Loads the first byte of a page. */
@@ -101,29 +100,27 @@ export class Mapping {
     const copy = this.resident.get(page) ?? (yield* this.fault(page))
     this.resident.set(page, copy)
     yield* Compute(1000)
-    yield* Emit(Kind.mappedLoad, null, page, copy.bytes[0])
+    yield* Emit('mappedLoad', { page, value: copy.bytes[0] ?? 0 })
     return copy
   }
 
   private *fault(page: number): Step<ResidentPage> {
     const start = yield* GetTime()
-    yield* Emit(Kind.mappedFault, null, page)
+    yield* Emit('mappedFault', { page })
     const oldest = this.resident.oldestKey() ?? 0
     if (this.resident.size >= this.args.residentPages) yield* this.drop(oldest, 'evicted')
     const { value } = yield* this.call(Code.pageIn, page, 'write')
-    yield* Emit(
-      Kind.mappedPageIn,
-      null,
+    yield* Emit('mappedPageIn', {
       page,
-      this.remote ? Math.round(((yield* GetTime()) - start) / 1000) : -1,
-    )
+      durationUs: this.remote ? Math.round(((yield* GetTime()) - start) / 1000) : -1,
+    })
     return { bytes: this.buffer.bytes.slice(), version: value }
   }
 
   /** Stores into a resident page and writes it back. */
   *store(page: number, copy: ResidentPage, value: number): Step {
     copy.bytes[0] = value
-    yield* Emit(Kind.mappedStore, null, page, value)
+    yield* Emit('mappedStore', { page, value })
     this.buffer.bytes.set(copy.bytes)
     try {
       const reply = yield* this.call(Code.pageOut, copy.version * PAGES_MAX + page, 'read')

@@ -12,11 +12,15 @@ const HOUSEKEEPING = ['SYNC', 'STATUS', 'STABLE']
 const NUMBER_WORD = 1
 /** The sender's own count; 0 if a packet only passes the token. */
 const MESSAGE_WORD = 6
-/** Indexed by LeaveReason. */
-const STOPPED = ['no majority', 'diverged', 'too far behind', 'gave up']
+const STOPPED = {
+  noMajority: 'no majority',
+  diverged: 'diverged',
+  tooFarBehind: 'too far behind',
+  unstable: 'gave up',
+}
 
 function nameMessages(lesson: Lesson): void {
-  const texts = new Map(lesson.records('broadcast').map(({ entity, text }) => [entity, text]))
+  const texts = new Map(lesson.records('broadcast').map(({ entity, message }) => [entity, message]))
   lesson.nameMessages(({ program, type, exchange, field }) => {
     if (!PROGRAMS.includes(program)) return undefined
     if (HOUSEKEEPING.includes(type)) return null
@@ -38,22 +42,22 @@ function nameMessages(lesson: Lesson): void {
 }
 
 function describeDeliveries(lesson: Lesson, members: readonly string[]): void {
-  const logs = new Map<string, LessonRecord[]>(members.map((host) => [host, []]))
+  const logs = new Map<string, LessonRecord<'logged'>[]>(members.map((host) => [host, []]))
   const current = new Map<string, string[]>()
   for (const record of lesson.records('logged', 'crash')) {
-    const { host, text } = record
+    const { host } = record
     if (record.type === 'crash') current.delete(host)
     else {
       pushTo(logs, host, record)
-      pushTo(current, host, text)
+      pushTo(current, host, record.message)
       lesson.row(record, host, 'Delivered', current.get(host) ?? [])
-      lesson.mark(record, host, text)
+      lesson.mark(record, host, record.message)
     }
   }
   lesson.figure('delivery-logs', ({ past }) => {
     const seen = [...logs].map(([label, log]) => ({
       label,
-      texts: new Map(past(log, 40).map(({ a, text }) => [a, text])),
+      texts: new Map(past(log, 40).map(({ position, message }) => [position, message])),
     }))
     const positions = [...new Set(seen.flatMap(({ texts }) => [...texts.keys()]))].sort(
       (a, b) => a - b,
@@ -81,15 +85,16 @@ function describeHoldBack(lesson: Lesson): void {
   const queues = new Map<number, Map<string, number>>()
   const delivered = new Set<string>()
   for (const record of lesson.records('held', 'logged', 'historyCut')) {
-    const { type, entity, text, a } = record
+    const { type, entity } = record
     const queue = queues.get(entity) ?? new Map<string, number>()
     queues.set(entity, queue)
     if (type === 'logged') {
-      queue.delete(text)
-      delivered.add(`${entity} ${text}`)
+      queue.delete(record.message)
+      delivered.add(`${entity} ${record.message}`)
     } else if (type === 'historyCut') {
-      for (const [each, number] of queue) if (number > a) queue.delete(each)
-    } else if (!delivered.has(`${entity} ${text}`)) queue.set(text, a)
+      for (const [each, sequence] of queue) if (sequence > record.timestamp) queue.delete(each)
+    } else if (!delivered.has(`${entity} ${record.message}`))
+      queue.set(record.message, record.sequence)
     lesson.row(
       record,
       entity,
@@ -114,7 +119,7 @@ function describeSequencers(lesson: Lesson): void {
     const own = setup.programs?.[trace.nameOf(record.entity)]
     if (own?.program !== 'ordered-member') continue
     // The winner of an election is the first to install its view.
-    const view = `${own.args.group} ${record.a}`
+    const view = `${own.args.group} ${record.view}`
     if (!views.has(view)) {
       const previous = sequencers.get(own.args.group)
       if (previous !== undefined && previous !== record.entity)
@@ -133,11 +138,11 @@ function describeToken(lesson: Lesson): void {
   for (const [i, record] of records.entries()) {
     if (
       record.type === 'change:tokenHeld' &&
-      record.b === 0 &&
+      record.after === 'no' &&
       records[i + 1]?.type === 'tokenPassed'
     )
       continue
-    const { type, host, entity, b } = record
+    const { type, host, entity } = record
     const group = lesson.setup.programs?.[lesson.trace.nameOf(entity)]?.args.group
     const previous = passing.get(group)
     if (previous !== undefined && previous !== host) lesson.status(record, previous, '')
@@ -145,7 +150,13 @@ function describeToken(lesson: Lesson): void {
     if (type === 'tokenPassed') {
       passing.set(group, host)
       lesson.status(record, host, 'passes the token', 'pending')
-    } else lesson.status(i === 0 ? 0 : record, host, b === 1 ? 'has the token' : '', 'strong')
+    } else
+      lesson.status(
+        i === 0 ? 0 : record,
+        host,
+        record.after === 'yes' ? 'has the token' : '',
+        'strong',
+      )
   }
   for (const record of lesson.records('tokenAccepted'))
     lesson.mark(record, record.host, 'token', 'strong')
@@ -155,20 +166,20 @@ export function describeLesson(lesson: Lesson): void {
   const members = lesson.processes(...PROGRAMS).map((process) => hostName(lesson.trace, process))
   lesson.omit('states', 'groups')
   const groups = new Map<number, number[]>()
-  for (const { entity, a } of lesson.records('joined')) pushTo(groups, entity, a)
+  for (const { entity, member } of lesson.records('joined')) pushTo(groups, entity, member)
   for (const [group, joined] of groups)
     lesson.group(`Group of ${groupName(lesson.trace, group)}`, joined)
   for (const member of members) lesson.row(0, member, 'Delivered', [])
   for (const site of lesson.processes('token-site')) lesson.role(site, 'site')
   describeToken(lesson)
   for (const record of lesson.records('gapSeen'))
-    lesson.mark(record, record.host, `gap at #${record.a}`, 'timer')
+    lesson.mark(record, record.host, `gap at #${record.first}`, 'timer')
   for (const record of lesson.records('suspected'))
-    lesson.mark(record, record.host, `suspects ${hostName(lesson.trace, record.a)}`, 'timer')
+    lesson.mark(record, record.host, `suspects ${hostName(lesson.trace, record.suspect)}`, 'timer')
   for (const record of lesson.records('installed'))
-    lesson.mark(record, record.host, count(record.b, 'member'), 'group')
+    lesson.mark(record, record.host, count(record.members, 'member'), 'group')
   for (const record of lesson.records('memberStopped')) {
-    lesson.status(record, record.host, `left: ${STOPPED[record.a]}`, 'loss')
+    lesson.status(record, record.host, `left: ${STOPPED[record.reason]}`, 'loss')
     lesson.mark(record, record.host, 'leaves group', 'loss')
   }
   describeSequencers(lesson)

@@ -1,20 +1,20 @@
 /** Evidence for the cases in which an ordered group guarantees nothing. */
+
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import type { LeaveReason } from '../records.ts'
 import { type MemberLogs, memberLogs } from './member-logs.ts'
 
-/** Indexed by LeaveReason. */
-const STOPPED = [
-  ['no-majority', 'it could not reach a majority'],
-  ['resilience-exceeded', 'it had delivered a message that the new view does not have'],
-  ['history-overrun', 'the messages that it missed had left the history buffer'],
-  ['unstable-view', 'timeouts kept changing the view'],
-] as const
+const STOPPED = {
+  noMajority: ['no-majority', 'it could not reach a majority'],
+  diverged: ['resilience-exceeded', 'it had delivered a message that the new view does not have'],
+  tooFarBehind: ['history-overrun', 'the messages that it missed had left the history buffer'],
+  unstable: ['unstable-view', 'timeouts kept changing the view'],
+} as const
 
-export function stoppedLimit(name: string, reason: number): KnownLimit {
-  const [limit, why] = STOPPED[reason] ?? STOPPED[0]
+export function stoppedLimit(name: string, reason: LeaveReason): KnownLimit {
+  const [limit, why] = STOPPED[reason]
   return { limit, says: `${name} left the group: ${why}.` }
 }
 
@@ -35,15 +35,15 @@ export class GroupLimits {
   constructor(context: FoldContext) {
     this.context = context
     const { views, viewOf, deliveries } = this
-    const held = new Map<number, Map<EntityId, number>>()
-    context.observe([Kind.held], ({ entity, a, b }) =>
-      held.set(b, (held.get(b) ?? new Map()).set(entity, a)),
+    const held = new Map<string, Map<EntityId, number>>()
+    context.on('held', ({ entity, sequence, message }) =>
+      held.set(message, (held.get(message) ?? new Map()).set(entity, sequence)),
     )
-    context.observe([Kind.installed], ({ entity, a, b }) => {
-      viewOf.set(entity, a)
-      views.set(a, {
-        size: b,
-        installed: (views.get(a)?.installed ?? new Set<EntityId>()).add(entity),
+    context.on('installed', ({ entity, view, members }) => {
+      viewOf.set(entity, view)
+      views.set(view, {
+        size: members,
+        installed: (views.get(view)?.installed ?? new Set<EntityId>()).add(entity),
       })
     })
     this.members = memberLogs(context, (member, position, text) => {
@@ -57,7 +57,7 @@ export class GroupLimits {
   }
 
   /** The message was stored as widely as the resilience degree requires, but that many holders dropped out. */
-  lostWithHolders(member: EntityId, position: number, text: number | undefined): KnownLimit | null {
+  lostWithHolders(member: EntityId, position: number, text: string | undefined): KnownLimit | null {
     const delivery = this.deliveries.get(`${position} ${text}`)
     if (!delivery || text === undefined) return null
     const { logs, ended } = this.members
@@ -74,7 +74,7 @@ export class GroupLimits {
     const names = absent.map((each) => this.context.nameOf(this.context.parentOf(each))).join(', ')
     return {
       limit: 'resilience-exceeded',
-      says: `The group lost ${names}, which held the delivered message ${this.context.stringOf(text)}. The resilience degree covers the loss of ${resilience}.`,
+      says: `The group lost ${names}, which held the delivered message ${text}. The resilience degree covers the loss of ${resilience}.`,
     }
   }
 

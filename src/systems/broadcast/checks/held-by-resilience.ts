@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { resilienceOf } from './group-limits.ts'
 
@@ -9,26 +8,24 @@ export const heldByResilience: Checker = {
   label: 'L + 1 copies before delivery',
   says: 'Before a site delivers a message, L + 1 sites hold it in their histories.',
   start(context, verdict) {
-    const holders = new Map<number, Set<EntityId>>()
+    const holders = new Map<string, Set<EntityId>>()
     const sites = new Set<EntityId>()
     let smallest = Number.POSITIVE_INFINITY
-    context.observe([Kind.joined], ({ a }) => void sites.add(a))
-    context.observe([Kind.held], ({ entity, b }) => {
-      const own = holders.get(b)
-      if (own) own.add(entity)
-      else holders.set(b, new Set([entity]))
+    context.on('joined', ({ member }) => void sites.add(member))
+    context.on('held', ({ entity, message }) => {
+      holders.set(message, (holders.get(message) ?? new Set<EntityId>()).add(entity))
     })
-    context.observe([Kind.installed], ({ b }) => {
-      smallest = Math.min(smallest, b)
+    context.on('installed', ({ members }) => {
+      smallest = Math.min(smallest, members)
     })
-    context.observe([Kind.logged], ({ entity, a, b, index }) => {
+    context.on('logged', ({ entity, position, message, index }) => {
       verdict.exercised()
       const most = Math.min(resilienceOf(context, entity) + 1, smallest, sites.size)
-      const holding = holders.get(b)?.size ?? 0
+      const holding = holders.get(message)?.size ?? 0
       if (holding >= most) return
       const many = holding === 1 ? 'one site' : `${holding} sites`
       verdict.broken(
-        `${context.nameOf(entity)} delivered number ${a} when ${many} held it, of ${most} that must.`,
+        `${context.nameOf(entity)} delivered number ${position} when ${many} held it, of ${most} that must.`,
         index,
       )
     })

@@ -1,43 +1,42 @@
 /** Reconstructs each list's sequence and each site's history from the records. */
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
-/** Message texts (string ids) by timestamp. */
-type Messages = Map<number, number>
+/** Messages by timestamp. */
+type Messages = Map<number, string>
 
 export interface HeldHistories {
   /** What has been acknowledged in a token list, and in those whose history it began with. */
-  readonly messagesOf: (list: number) => ReadonlyMap<number, number>
+  readonly messagesOf: (list: number) => ReadonlyMap<number, string>
   /** Whether a site holds this message under this timestamp. */
-  readonly holds: (site: EntityId, stamp: number, text: number) => boolean
+  readonly holds: (site: EntityId, stamp: number, text: string) => boolean
 }
 
 export function heldHistories(context: FoldContext): HeldHistories {
-  const texts = new Map<EntityId, number>()
+  const texts = new Map<EntityId, string>()
   const lists = new Map<number, Messages>([[0, new Map()]])
   const listOf = new Map<EntityId, number>()
   const held = new Map<EntityId, Messages>()
   let latest = 0
   const messagesOf = (list: number): Messages => lists.get(list) ?? new Map()
-  context.observe([Kind.broadcast], ({ entity, b }) => void texts.set(entity, b))
-  context.observe([Kind.numbered], ({ entity, a, b }) => {
-    // A site that is cut off may still give timestamps in an old list.
-    lists.get(listOf.get(a) ?? 0)?.set(b, texts.get(entity) ?? -1)
+  context.on('broadcast', ({ entity, message }) => void texts.set(entity, message))
+  context.on('numbered', ({ entity, sequencer, sequence }) => {
+    // A partitioned site may still assign timestamps in an old list.
+    lists.get(listOf.get(sequencer) ?? 0)?.set(sequence, texts.get(entity) ?? '')
   })
-  context.observe([Kind.held], ({ entity, a, b }) => {
-    const own = held.get(entity) ?? new Map<number, number>()
-    held.set(entity, own.set(a, b))
+  context.on('held', ({ entity, sequence, message }) => {
+    const own = held.get(entity) ?? new Map<number, string>()
+    held.set(entity, own.set(sequence, message))
   })
-  context.observe([Kind.listBegins], ({ entity, a, b }) => {
-    listOf.set(entity, a)
-    if (lists.has(a)) return
-    lists.set(a, new Map([...messagesOf(latest)].filter(([stamp]) => stamp <= b)))
-    latest = Math.max(latest, a)
+  context.on('listBegins', ({ entity, list, timestamp }) => {
+    listOf.set(entity, list)
+    if (lists.has(list)) return
+    lists.set(list, new Map([...messagesOf(latest)].filter(([stamp]) => stamp <= timestamp)))
+    latest = Math.max(latest, list)
   })
-  context.observe([Kind.historyCut], ({ entity, a }) => {
+  context.on('historyCut', ({ entity, timestamp }) => {
     const own = held.get(entity)
-    for (const stamp of own?.keys() ?? []) if (stamp > a) own?.delete(stamp)
+    for (const stamp of own?.keys() ?? []) if (stamp > timestamp) own?.delete(stamp)
   })
   return { messagesOf, holds: (site, stamp, text) => held.get(site)?.get(stamp) === text }
 }

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export const majorityList: Checker = {
@@ -8,13 +7,13 @@ export const majorityList: Checker = {
   says: 'A new list of sites has more than half of all sites on it.',
   start(context, verdict) {
     const sites = new Set<EntityId>()
-    const told = new Set<number>()
-    context.observe([Kind.joined], ({ a }) => void sites.add(a))
-    context.observe([Kind.installed], ({ a, b, index }) => {
+    const reported = new Set<number>()
+    context.on('joined', ({ member }) => void sites.add(member))
+    context.on('installed', ({ view, members, index }) => {
       verdict.exercised()
-      if (2 * b > sites.size || told.has(a)) return
-      told.add(a)
-      verdict.broken(`List ${a} begins with ${b} of ${sites.size} sites.`, index)
+      if (2 * members > sites.size || reported.has(view)) return
+      reported.add(view)
+      verdict.broken(`List ${view} begins with ${members} of ${sites.size} sites.`, index)
     })
     return {}
   },

@@ -1,14 +1,13 @@
 /** Tracks the delivery log of each member. */
 
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId, RecordIndex } from '../../../trace/record.ts'
 import { BY_GROUP } from '../records.ts'
 
 export interface MemberLogs {
-  /** What each process delivered, in order: ids of strings. */
-  readonly logs: ReadonlyMap<EntityId, readonly number[]>
+  /** What each process delivered, in order. */
+  readonly logs: ReadonlyMap<EntityId, readonly string[]>
   /** Members that have crashed or left. */
   readonly ended: ReadonlySet<EntityId>
 }
@@ -18,22 +17,23 @@ export function memberLogs(
   logged: (
     process: EntityId,
     position: number,
-    text: number,
+    text: string,
     index: RecordIndex,
   ) => void = () => {},
 ): MemberLogs {
-  const logs = new Map<EntityId, number[]>()
+  const logs = new Map<EntityId, string[]>()
   const ended = new Set<EntityId>()
-  context.observe([Kind.joined], ({ a }) => {
-    if ((programOf(context, a)?.program ?? '') in BY_GROUP && !logs.has(a)) logs.set(a, [])
+  context.on('joined', ({ member }) => {
+    if ((programOf(context, member)?.program ?? '') in BY_GROUP && !logs.has(member))
+      logs.set(member, [])
   })
-  context.observe([Kind.logged], ({ entity, a, b, index }) => {
+  context.on('logged', ({ entity, position, message, index }) => {
     const log = logs.get(entity) ?? []
     logs.set(entity, log)
-    logged(entity, a, b, index)
-    log.push(b)
+    logged(entity, position, message, index)
+    log.push(message)
   })
-  context.observe([Kind.processDestroyed], ({ entity }) => {
+  context.on('processDestroyed', ({ entity }) => {
     if (logs.has(entity)) ended.add(entity)
   })
   return { logs, ended }

@@ -1,6 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { stoppedLimit } from './group-limits.ts'
 
@@ -12,17 +11,17 @@ export const multicastsDelivered = livenessCheck({
   deadlineMs: 240_000,
   track(context, operations) {
     const stopped = new Map<EntityId, KnownLimit>()
-    context.observe([Kind.memberStopped], ({ entity, a }) =>
-      stopped.set(entity, stoppedLimit(context.nameOf(entity), a)),
+    context.on('memberStopped', ({ entity, reason }) =>
+      stopped.set(entity, stoppedLimit(context.nameOf(entity), reason)),
     )
-    context.observe([Kind.broadcast], (at) => {
+    context.on('broadcast', (at) => {
       const client = context.parentOf(at.entity)
-      operations.begin([client, at.b], at, {
+      operations.begin([client, at.message], at, {
         client,
-        what: `the multicast of ${context.stringOf(at.b)}`,
+        what: `the multicast of ${at.message}`,
         limit: () => stopped.get(client) ?? null,
       })
     })
-    context.observe([Kind.logged], ({ entity, b }) => operations.finish([entity, b]))
+    context.on('logged', ({ entity, message }) => operations.finish([entity, message]))
   },
 })

@@ -11,7 +11,7 @@ export const prefixLogs: Checker = {
     const reported = new Set<string>()
     const all: MemberLogs = memberLogs(context, (process, position, text, index) => {
       const { logs, ended } = all
-      const own = logs.get(process) as readonly number[]
+      const own = logs.get(process) as readonly string[]
       if (position !== own.length + 1)
         verdict.broken(
           `${context.nameOf(process)} delivered number ${position} after ${own.length}.`,

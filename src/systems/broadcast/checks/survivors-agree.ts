@@ -1,6 +1,5 @@
 import type { Checker, KnownLimit } from '../../../trace/fold.ts'
-import { EndReason, Kind } from '../../../trace/kinds.ts'
-import { LeaveReason } from '../records.ts'
+import { EndReason } from '../../../trace/kinds.ts'
 import { GroupLimits, stoppedLimit } from './group-limits.ts'
 import { memberLogs } from './member-logs.ts'
 
@@ -11,10 +10,10 @@ export const survivorsAgree: Checker = {
   start(context, verdict) {
     const limits = new GroupLimits(context)
     let noMajority: KnownLimit | null = null
-    context.observe([Kind.memberStopped], ({ entity, a, index }) => {
-      const limit = { ...stoppedLimit(context.nameOf(entity), a), because: index }
+    context.on('memberStopped', ({ entity, reason, index }) => {
+      const limit = { ...stoppedLimit(context.nameOf(entity), reason), because: index }
       verdict.assumptionFailed(limit)
-      if (a === LeaveReason.noMajority) noMajority = limit
+      if (reason === 'noMajority') noMajority = limit
     })
     const { logs, ended } = memberLogs(context)
     return {

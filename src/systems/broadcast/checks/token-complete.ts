@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { heldHistories } from './held-histories.ts'
 
 export const tokenComplete: Checker = {
@@ -8,13 +7,13 @@ export const tokenComplete: Checker = {
   says: 'A site that takes the token holds every message up to the last timestamp.',
   start(context, verdict) {
     const { messagesOf, holds } = heldHistories(context)
-    context.observe([Kind.tokenAccepted], ({ entity, a, b, index }) => {
-      for (const [stamp, text] of messagesOf(b)) {
-        if (stamp > a) continue
+    context.on('tokenAccepted', ({ entity, timestamp, list, index }) => {
+      for (const [stamp, text] of messagesOf(list)) {
+        if (stamp > timestamp) continue
         verdict.exercised()
         if (holds(entity, stamp, text)) continue
         verdict.broken(
-          `${context.nameOf(entity)} took the token at timestamp ${a} without the message of ${stamp}.`,
+          `${context.nameOf(entity)} took the token at timestamp ${timestamp} without the message of ${stamp}.`,
           index,
         )
         return

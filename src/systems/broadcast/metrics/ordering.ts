@@ -1,19 +1,20 @@
 /** What an ordered group costs, and what became of its messages. */
 
+import { countOf } from '../../../metrics/reducers.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { DATAGRAM_TYPES, Kind, PacketType } from '../../../trace/kinds.ts'
+import { DATAGRAM_TYPES } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { BY_GROUP } from '../records.ts'
 
-const TYPES: ReadonlySet<number> = new Set(DATAGRAM_TYPES.map((type) => PacketType[type]))
+const TYPES: ReadonlySet<string> = new Set(DATAGRAM_TYPES.map((type) => type.replaceAll('_', '-')))
 /** Bytes of a packet with a message’s name and none of the message. */
 const SHORT_BYTES = 60
 
 function broadcasts(context: FoldContext): () => number {
   let count = 0
-  context.observe([Kind.broadcast], () => void count++)
+  context.on('broadcast', () => void count++)
   return () => count
 }
 
@@ -27,13 +28,13 @@ export const framesPerBroadcast: Metric = {
     const frames = new Map<EntityId, number>()
     const messages = new Set<EntityId>()
     let last: EntityId = NONE
-    context.observe([Kind.broadcast], ({ entity }) => {
+    context.on('broadcast', ({ entity }) => {
       messages.add(entity)
       last = entity
     })
-    context.observe([Kind.packetOut], ({ entity, a }) => {
+    context.on('packetOut', ({ entity, packetType }) => {
       const about = context.parentOf(entity)
-      if (TYPES.has(a) && /^(letter|gap)/.test(context.localName(about)))
+      if (TYPES.has(packetType) && /^(letter|gap)/.test(context.localName(about)))
         frames.set(about, (frames.get(about) ?? 0) + 1)
     })
     return () => {
@@ -50,8 +51,8 @@ export const framesInAllPerBroadcast: Metric = {
   start(context) {
     let frames = 0
     const sent = broadcasts(context)
-    context.observe([Kind.packetOut], ({ a }) => {
-      if (TYPES.has(a)) frames++
+    context.on('packetOut', ({ packetType }) => {
+      if (TYPES.has(packetType)) frames++
     })
     return () => (sent() === 0 ? null : frames / sent())
   },
@@ -61,15 +62,15 @@ export const framesInAllPerBroadcast: Metric = {
 export const payloadCopies: Metric = {
   name: 'payloadCopies',
   start(context) {
-    const bytes = new Map<EntityId, number>()
+    const multicasts = new Set<EntityId>()
     let total = 0
     let carried = 0
-    context.observe([Kind.broadcast], ({ entity, a }) => {
-      bytes.set(entity, a)
-      total += a
+    context.on('broadcast', ({ entity, bytes }) => {
+      multicasts.add(entity)
+      total += bytes
     })
-    context.observe([Kind.frameQueued], ({ entity, a }) => {
-      if (bytes.has(context.parentOf(entity))) carried += Math.max(0, a - SHORT_BYTES)
+    context.on('frameQueued', ({ entity, bytes }) => {
+      if (multicasts.has(context.parentOf(entity))) carried += Math.max(0, bytes - SHORT_BYTES)
     })
     return () => (total === 0 ? null : carried / total)
   },
@@ -82,13 +83,13 @@ export const broadcastMs: Metric = {
     const open = new Map<string, number>()
     let total = 0
     let count = 0
-    context.observe([Kind.broadcast], ({ entity, b, time }) => {
-      open.set(`${context.parentOf(entity)} ${b}`, time)
+    context.on('broadcast', ({ entity, message, time }) => {
+      open.set(`${context.parentOf(entity)} ${message}`, time)
     })
-    context.observe([Kind.logged], ({ entity, b, time }) => {
-      const since = open.get(`${entity} ${b}`)
+    context.on('logged', ({ entity, message, time }) => {
+      const since = open.get(`${entity} ${message}`)
       if (since === undefined) return
-      open.delete(`${entity} ${b}`)
+      open.delete(`${entity} ${message}`)
       total += time - since
       count++
     })
@@ -99,25 +100,19 @@ export const broadcastMs: Metric = {
 /** Requests for messages that a member has missed. */
 export const retransmitRequests: Metric = {
   name: 'retransmitRequests',
-  start(context) {
-    let count = 0
-    context.observe([Kind.packetOut], ({ a }) => {
-      if (a === PacketType.RETRANS) count++
-    })
-    return () => count
-  },
+  start: countOf('packetOut', ({ packetType }) => packetType === 'RETRANS'),
 }
 
 interface Logs {
-  readonly logs: ReadonlyMap<EntityId, readonly number[]>
+  readonly logs: ReadonlyMap<EntityId, readonly string[]>
   readonly ended: ReadonlySet<EntityId>
 }
 function memberLogs(context: FoldContext): Logs {
-  const logs = new Map<EntityId, number[]>()
+  const logs = new Map<EntityId, string[]>()
   const ended = new Set<EntityId>()
-  context.observe([Kind.joined], ({ a }) => void logs.set(a, []))
-  context.observe([Kind.logged], ({ entity, b }) => void logs.get(entity)?.push(b))
-  context.observe([Kind.processDestroyed], ({ entity }) => void ended.add(entity))
+  context.on('joined', ({ member }) => void logs.set(member, []))
+  context.on('logged', ({ entity, message }) => void logs.get(entity)?.push(message))
+  context.on('processDestroyed', ({ entity }) => void ended.add(entity))
   return { logs, ended }
 }
 

@@ -1,7 +1,7 @@
 /** What a token list costs and how long its messages take. */
 
+import { countOf } from '../../../metrics/reducers.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind, PacketType } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { BY_GROUP } from '../records.ts'
@@ -10,12 +10,12 @@ import { BY_GROUP } from '../records.ts'
 export const deliveryDelayMs: Metric = {
   name: 'deliveryDelayMs',
   start(context) {
-    const since = new Map<number, number>()
+    const since = new Map<string, number>()
     let total = 0
     let count = 0
-    context.observe([Kind.broadcast], ({ b, time }) => void since.set(b, time))
-    context.observe([Kind.logged], ({ b, time }) => {
-      const begun = since.get(b)
+    context.on('broadcast', ({ message, time }) => void since.set(message, time))
+    context.on('logged', ({ message, time }) => {
+      const begun = since.get(message)
       if (begun === undefined) return
       total += time - begun
       count++
@@ -27,14 +27,11 @@ export const deliveryDelayMs: Metric = {
 /** Negative acknowledgements sent. */
 export const nacks: Metric = {
   name: 'nacks',
-  start(context) {
-    let count = 0
-    context.observe([Kind.packetOut], ({ entity, a }) => {
-      const about = context.localName(context.parentOf(entity))
-      if (a === PacketType.LETTER_NACK && about.startsWith('gap')) count++
-    })
-    return () => count
-  },
+  start: countOf(
+    'packetOut',
+    ({ entity, packetType }, context) =>
+      packetType === 'LETTER-NACK' && context.localName(context.parentOf(entity)).startsWith('gap'),
+  ),
 }
 
 /** New lists, each counted once. */
@@ -42,7 +39,7 @@ export const reformations: Metric = {
   name: 'reformations',
   start(context) {
     const lists = new Set<number>()
-    context.observe([Kind.installed], ({ a }) => void lists.add(a))
+    context.on('installed', ({ view }) => void lists.add(view))
     return () => lists.size
   },
 }

@@ -1,11 +1,12 @@
-import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
+import { ORDERS } from '../records.ts'
 
-const orderName = (value: number): string => (value ? 'ATTACK' : 'RETREAT')
+const TONES = { attack: 'request', retreat: 'timer' } as const
 
 function drawCost(lesson: Lesson, rounds: number): void {
   const sent = Array.from({ length: rounds }, (_, i) =>
-    lesson.records('orderSent').filter(({ text }) => text.split(',').length === i + 1),
+    lesson.records('orderSent').filter(({ path }) => path.split(',').length === i + 1),
   )
   lesson.figure('cost', (now) => ({
     type: 'bars',
@@ -25,33 +26,36 @@ export function describeLesson(lesson: Lesson): void {
   )
   lesson.nameMessages((packet) => {
     if (packet.type !== 'COMMAND') return undefined
-    const value = packet.field('data', 0)
+    const order = ORDERS[packet.field('data', 0)] ?? 'retreat'
     // The paper's notation: ATTACK:1:3 is signed by G1 and then by G3.
     const signers = Array.from({ length: isSigned ? packet.field('data', 1) : 0 }, (_, i) =>
       packet.field('data', 2 + i),
     )
-    return { label: [orderName(value), ...signers].join(':'), tone: value ? 'request' : 'timer' }
+    return { label: [order.toUpperCase(), ...signers].join(':'), tone: TONES[order] }
   })
   const generals = lesson.records('generalStarted')
-  const loyalLieutenants = generals.filter(({ a, b }) => a > 1 && b === 0)
-  for (const { entity, a, b, text } of generals) {
-    lesson.role(entity, a === 1 ? 'commander' : 'lieutenant')
-    lesson.status(0, entity, text, b ? 'loss' : 'plain')
+  const loyalLieutenants = generals.filter(
+    ({ general, loyalty }) => general > 1 && loyalty === 'loyal',
+  )
+  for (const { entity, general, loyalty } of generals) {
+    lesson.role(entity, general === 1 ? 'commander' : 'lieutenant')
+    lesson.status(0, entity, loyalty, loyalty === 'traitor' ? 'loss' : 'plain')
   }
   let round = 0
   for (const record of lesson.records('orderRound'))
-    if (record.a > round) lesson.phase(record, `Round ${++round}`)
+    if (record.round > round) lesson.phase(record, `Round ${++round}`)
   for (const record of lesson.records('orderRejected'))
-    lesson.mark(record, record.entity, record.text, 'loss')
-  const accepted = lesson.records('orderAccepted').filter(({ text }) => text.split(',').length <= 2)
+    lesson.mark(record, record.entity, record.reason, 'loss')
+  const accepted = lesson.records('orderAccepted').filter(({ path }) => path.split(',').length <= 2)
   for (const record of accepted)
-    if (record.text === '1') lesson.row(record, record.entity, 'Order', [orderName(record.a)])
+    if (record.path === '1')
+      lesson.row(record, record.entity, 'Order', [record.order.toUpperCase()])
   const decisions = lesson
     .records('generalDecided')
     .filter(({ entity }) => loyalLieutenants.some((each) => each.entity === entity))
   for (const record of decisions) {
-    lesson.status(record, record.entity, `decides ${orderName(record.a)}`, 'strong')
-    lesson.mark(record, record.entity, record.a ? 'attacks' : 'retreats', 'strong')
+    lesson.status(record, record.entity, `decides ${record.order.toUpperCase()}`, 'strong')
+    lesson.mark(record, record.entity, `${record.order}s`, 'strong')
   }
   drawCost(lesson, round)
   lesson.figure('votes', (now) => ({
@@ -59,19 +63,15 @@ export function describeLesson(lesson: Lesson): void {
     title: 'What each loyal lieutenant accepted in rounds 1 and 2',
     columns: [...generals.map(({ host }) => `from ${host}`), 'Decision'],
     rows: loyalLieutenants.map(({ entity, host }) => {
-      const cell = (records: readonly LessonRecord[], path?: string): Chip => {
-        const found = now
-          .past(records)
-          .find((each) => each.entity === entity && (!path || each.text === path))
-        if (!found) return ''
-        return { text: orderName(found.a), tone: path ? (found.a ? 'request' : 'timer') : 'strong' }
-      }
+      const own = now.past(accepted).filter((each) => each.entity === entity)
+      const votes = generals.map(({ general }): Chip => {
+        const vote = own.find(({ path }) => path === (general === 1 ? '1' : `1,${general}`))
+        return vote ? { text: vote.order.toUpperCase(), tone: TONES[vote.order] } : ''
+      })
+      const decision = now.past(decisions).find((each) => each.entity === entity)
       return {
         label: host,
-        cells: [
-          ...generals.map(({ a }) => cell(accepted, a === 1 ? '1' : `1,${a}`)),
-          cell(decisions),
-        ],
+        cells: [...votes, decision ? { text: decision.order.toUpperCase(), tone: 'strong' } : ''],
       }
     }),
   }))

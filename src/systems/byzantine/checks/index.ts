@@ -1,8 +1,8 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance, programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import type { OrderValue } from '../records.ts'
 
 interface General {
   readonly number: number
@@ -10,11 +10,12 @@ interface General {
   readonly entity: EntityId
   /** Its messages that no recipient has accepted. */
   missed: number
-  decision?: number
+  decision?: OrderValue
 }
 
 const differ = (generals: readonly General[]): boolean =>
-  generals.some(({ decision }) => decision === 0) && generals.some(({ decision }) => decision === 1)
+  generals.some(({ decision }) => decision === 'retreat') &&
+  generals.some(({ decision }) => decision === 'attack')
 
 const interactiveConsistency: Checker = {
   id: 'interactive-consistency',
@@ -23,19 +24,24 @@ const interactiveConsistency: Checker = {
   start(context, verdict) {
     const generals = new Map<EntityId, General>()
     const inFlight = new Map<string, General>()
-    context.observe([Kind.generalStarted], ({ entity, a, b }) =>
-      generals.set(entity, { entity, number: a, isTraitor: b === 1, missed: 0 }),
+    context.on('generalStarted', ({ entity, general, loyalty }) =>
+      generals.set(entity, {
+        entity,
+        number: general,
+        isTraitor: loyalty === 'traitor',
+        missed: 0,
+      }),
     )
-    context.observe([Kind.orderSent], ({ entity, a, b }) =>
-      inFlight.set(`${a} ${b}`, generals.get(entity) as General),
+    context.on('orderSent', ({ entity, recipient, path }) =>
+      inFlight.set(`${recipient} ${path}`, generals.get(entity) as General),
     )
-    context.observe([Kind.orderAccepted], ({ entity, b }) =>
-      inFlight.delete(`${generals.get(entity)?.number} ${b}`),
+    context.on('orderAccepted', ({ entity, path }) =>
+      inFlight.delete(`${generals.get(entity)?.number} ${path}`),
     )
     let undecided = 0
     const processes = new Set<EntityId>()
-    context.observe([Kind.processCreated], ({ entity, b }) => {
-      if (context.stringOf(b) !== 'general') return
+    context.on('processCreated', ({ entity, program }) => {
+      if (program !== 'general') return
       processes.add(entity)
       undecided++
     })
@@ -47,7 +53,7 @@ const interactiveConsistency: Checker = {
       for (const [key, sender] of inFlight)
         if (deciders.some(({ number }) => key.startsWith(`${number} `))) sender.missed++
       const correct = deciders.filter(({ missed }) => missed === 0)
-      const says = `Loyal generals differ: ${deciders.map(({ entity, decision }) => `${context.nameOf(context.parentOf(entity))} ${decision ? 'attacks' : 'retreats'}`).join(', ')}.`
+      const says = `Loyal generals differ: ${deciders.map(({ entity, decision }) => `${context.nameOf(context.parentOf(entity))} ${decision}s`).join(', ')}.`
       if (processes.size - deciders.length > m)
         verdict.assumptionFailed({
           limit: 'too-many-faulty',
@@ -60,9 +66,9 @@ const interactiveConsistency: Checker = {
         })
       else verdict.broken(says)
     }
-    context.observe([Kind.generalDecided], ({ entity, a }) => {
+    context.on('generalDecided', ({ entity, order }) => {
       const general = generals.get(entity) as General
-      general.decision = a
+      general.decision = order
       if (general.number > 1) verdict.exercised()
       if (--undecided === 0) judge()
     })
@@ -80,10 +86,11 @@ const generalsDecide = livenessCheck({
   says: 'Every surviving loyal lieutenant decides, whatever the others do.',
   deadlineMs: 60_000,
   track(context, operations) {
-    context.observe([Kind.generalStarted], (at) => {
-      if (at.a > 1 && at.b === 0) operations.begin([at.entity], at, { what: 'the agreement' })
+    context.on('generalStarted', (at) => {
+      if (at.general > 1 && at.loyalty === 'loyal')
+        operations.begin([at.entity], at, { what: 'the agreement' })
     })
-    context.observe([Kind.generalDecided], ({ entity }) => operations.finish([entity]))
+    context.on('generalDecided', ({ entity }) => operations.finish([entity]))
   },
 })
 

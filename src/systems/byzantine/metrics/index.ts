@@ -1,34 +1,38 @@
 import { countOf, maxOf } from '../../../metrics/reducers.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import type { OrderValue } from '../records.ts'
 
 const programs = ['general']
 const ARMY = { general: 'generals' }
 
 function violatedConditions(context: FoldContext): () => string[] {
   const loyal = new Map<EntityId, number>()
-  const decisions = new Set<number>()
-  let order: number | undefined
-  context.observe([Kind.generalStarted], ({ entity, a, b }) => {
-    if (b === 0) loyal.set(entity, a)
+  const decisions = new Set<OrderValue>()
+  let commanded: OrderValue | undefined
+  context.on('generalStarted', ({ entity, general, loyalty }) => {
+    if (loyalty === 'loyal') loyal.set(entity, general)
   })
-  context.observe([Kind.generalDecided], ({ entity, a }) => {
-    if (loyal.get(entity) === 1) order = a
-    else if (loyal.has(entity)) decisions.add(a)
+  context.on('generalDecided', ({ entity, order }) => {
+    if (loyal.get(entity) === 1) commanded = order
+    else if (loyal.has(entity)) decisions.add(order)
   })
   return () => [
     ...(decisions.size > 1 ? ['agreement'] : []),
-    ...(order !== undefined && decisions.has(1 - order) ? ['validity'] : []),
+    ...(commanded && [...decisions].some((each) => each !== commanded) ? ['validity'] : []),
   ]
 }
 
 /** Orders sent by all generals, traitors included. */
-const messagesSent: Metric = { name: 'messagesSent', programs, start: countOf(Kind.orderSent) }
+const messagesSent: Metric = { name: 'messagesSent', programs, start: countOf('orderSent') }
 
 /** Rounds of messages. */
-const rounds: Metric = { name: 'rounds', programs, start: maxOf(Kind.orderRound, ({ a }) => a) }
+const rounds: Metric = {
+  name: 'rounds',
+  programs,
+  start: maxOf('orderRound', ({ round }) => round),
+}
 
 /** How many of the two conditions, agreement and validity, are violated. */
 const agreementViolations: Metric = {

@@ -1,11 +1,11 @@
 /** OM(m) and SM(m) as one lieutenant sees them, without I/O. Generals are numbered from 1. */
 
+import { ORDERS, type OrderValue } from '../records.ts'
+
 export const COMMANDER = 1
-export const RETREAT = 0
-export const ATTACK = 1
 
 export interface Order {
-  readonly value: number
+  readonly value: OrderValue
   /** The generals that it has passed, the commander first. */
   readonly path: readonly number[]
   readonly signatures: readonly number[]
@@ -15,24 +15,26 @@ export interface Algorithm {
   accept(order: Order): void
   /** The orders to pass on that have so far passed `length` generals. */
   relays(length: number): readonly Order[]
-  decide(): number
+  decide(): OrderValue
 }
 
 export function oralMessages(others: readonly number[], m: number): Algorithm {
-  const heard = new Map<string, number>()
-  const valueAt = (path: readonly number[]): number => heard.get(path.join()) ?? RETREAT
+  const received = new Map<string, OrderValue>()
+  const valueAt = (path: readonly number[]): OrderValue => received.get(path.join()) ?? 'retreat'
   const children = (path: readonly number[]): number[][] =>
     others.filter((each) => !path.includes(each)).map((each) => [...path, each])
   const paths = (length: number): number[][] =>
     length === 1 ? [[COMMANDER]] : paths(length - 1).flatMap(children)
   /** The result of the sub-instance commanded by the last general of `path`. */
-  const resolve = (path: readonly number[]): number => {
+  const resolve = (path: readonly number[]): OrderValue => {
     if (path.length > m) return valueAt(path)
     const votes = [valueAt(path), ...children(path).map(resolve)]
-    return 2 * votes.filter((vote) => vote === ATTACK).length > votes.length ? ATTACK : RETREAT
+    return 2 * votes.filter((vote) => vote === 'attack').length > votes.length
+      ? 'attack'
+      : 'retreat'
   }
   return {
-    accept: ({ path, value }) => heard.set(path.join(), value),
+    accept: ({ path, value }) => received.set(path.join(), value),
     relays: (length) =>
       paths(length).map((path) => ({ path, value: valueAt(path), signatures: [] })),
     decide: () => resolve([COMMANDER]),
@@ -40,19 +42,22 @@ export function oralMessages(others: readonly number[], m: number): Algorithm {
 }
 
 export function signedMessages(): Algorithm {
-  const byValue = new Map<number, Order>()
+  const byValue = new Map<OrderValue, Order>()
   return {
     accept(order) {
       if (!byValue.has(order.value)) byValue.set(order.value, order)
     },
     relays: (length) => [...byValue.values()].filter(({ path }) => path.length === length),
-    decide: () => (byValue.has(ATTACK) && !byValue.has(RETREAT) ? ATTACK : RETREAT),
+    decide: () => (byValue.has('attack') && !byValue.has('retreat') ? 'attack' : 'retreat'),
   }
 }
 
 /** A toy signature by the last general of `path`. It is unforgeable only because `sign` refuses to forge it. */
-const signature = (value: number, path: readonly number[]): number =>
-  path.reduce((hash, general) => (hash * 8191 + general * 7919) % 1_000_003, value + 1)
+const signature = (value: OrderValue, path: readonly number[]): number =>
+  path.reduce(
+    (hash, general) => (hash * 8191 + general * 7919) % 1_000_003,
+    ORDERS.indexOf(value) + 1,
+  )
 
 /** Signs for the generals whose keys the caller has, and copies the other signatures. */
 export const sign = (

@@ -1,15 +1,15 @@
 /** Runs an agreement algorithm in synchronous rounds. Each general sends in its own time slot. */
+
 import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import { arg, Emit, GetTime, Random, ReceiveDatagram, Transmit } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { OrderValue } from '../records.ts'
+import { ORDERS } from '../records.ts'
 import {
   type Algorithm,
-  ATTACK,
   COMMANDER,
   isAuthentic,
   type Order,
   oralMessages,
-  RETREAT,
   sign,
   signedMessages,
 } from './algorithms.ts'
@@ -36,7 +36,7 @@ export class General {
   private readonly number: number
   private readonly others: readonly number[]
   private readonly isSigned: boolean
-  private readonly order: number
+
   private readonly algorithm: Algorithm
   private readonly seen = new Set<string>()
   private round = 1
@@ -49,7 +49,7 @@ export class General {
     this.number = this.generals.indexOf(self) + 1
     this.others = this.generals.map((_, i) => i + 1).filter((each) => each !== this.number)
     this.isSigned = args.algorithm === 'sm'
-    this.order = args.order === 'attack' ? ATTACK : RETREAT
+
     this.algorithm = this.isSigned ? signedMessages() : oralMessages(this.others, args.m)
   }
 
@@ -60,19 +60,22 @@ export class General {
       throw new Error(
         '“generals” must list at most 16 processes, this one included, and m must be at most 3.',
       )
-    yield* Emit(Kind.generalStarted, null, number, Number(this.isTraitor(number)))
+    yield* Emit('generalStarted', {
+      general: number,
+      loyalty: this.isTraitor(number) ? 'traitor' : 'loyal',
+    })
     let end = (yield* GetTime()) + GUARD_NS
-    yield* Emit(Kind.orderRound, null, 1)
+    yield* Emit('orderRound', { round: 1 })
     if (number === COMMANDER) {
-      yield* this.relay([{ value: this.order, path: [], signatures: [] }], end)
-      return yield* Emit(Kind.generalDecided, null, this.order)
+      yield* this.relay([{ value: args.order, path: [], signatures: [] }], end)
+      return yield* Emit('generalDecided', { order: args.order })
     }
     end += n * MESSAGE_NS + GUARD_NS
     yield* this.receiveUntil(end)
     while (!args.timeout && this.seen.size === 0) yield* this.receive(Number.POSITIVE_INFINITY)
     let perSender = 1
     for (this.round = 2; this.round <= m + 1; this.round++) {
-      yield* Emit(Kind.orderRound, null, this.round)
+      yield* Emit('orderRound', { round: this.round })
       perSender = (this.isSigned ? 2 : perSender) * Math.max(0, n - this.round)
       const slotNs = perSender * MESSAGE_NS
       yield* this.relay(
@@ -82,7 +85,7 @@ export class General {
       end += (n - 1) * slotNs + 2 * GUARD_NS
       yield* this.receiveUntil(end)
     }
-    yield* Emit(Kind.generalDecided, null, this.algorithm.decide())
+    yield* Emit('generalDecided', { order: this.algorithm.decide() })
   }
 
   private isTraitor(general: number): boolean {
@@ -104,8 +107,8 @@ export class General {
         const value = strategy === 'loyal' ? order.value : yield* this.lie(strategy, to)
         const signatures = this.isSigned ? sign({ ...order, value, path }, hasKey) : []
         const about = { of: this.self, what: 'order', number: ++this.sent }
-        const words = [value, path.length, ...path, ...signatures]
-        yield* Emit(Kind.orderSent, null, to, path.join())
+        const words = [ORDERS.indexOf(value), path.length, ...path, ...signatures]
+        yield* Emit('orderSent', { recipient: to, path: path.join() })
         yield* Transmit(this.generals[to - 1] as Pid, {
           type: 'COMMAND',
           words,
@@ -118,11 +121,13 @@ export class General {
   }
 
   /** Conspirators reinforce a traitorous commander's split, and contradict a loyal commander. */
-  private *lie(strategy: string, to: number): Step<number> {
-    if (strategy === 'random') return yield* Random(2)
-    if (strategy === 'conspiring' && !this.isTraitor(COMMANDER)) return 1 - this.order
+  private *lie(strategy: string, to: number): Step<OrderValue> {
+    const { order } = this.args
+    const opposite = order === 'attack' ? 'retreat' : 'attack'
+    if (strategy === 'random') return (yield* Random(2)) ? 'attack' : 'retreat'
+    if (strategy === 'conspiring' && !this.isTraitor(COMMANDER)) return opposite
     const deceivedParity = this.number === COMMANDER || strategy === 'conspiring' ? 1 : 0
-    return to % 2 === deceivedParity ? 1 - this.order : this.order
+    return to % 2 === deceivedParity ? opposite : order
   }
 
   private *receiveUntil(time: number): Program {
@@ -133,16 +138,17 @@ export class General {
   private *receive(timeoutNs: number): Program {
     const { datagram } = yield* ReceiveDatagram(timeoutNs)
     if (!datagram) return
-    const [value = RETREAT, length = 0, ...rest] = datagram.content.words
+    const [code = 0, length = 0, ...rest] = datagram.content.words
+    const value = ORDERS[code] ?? 'retreat'
     const order = { value, path: rest.slice(0, length), signatures: rest.slice(length) }
     const sender = this.generals.indexOf(datagram.from) + 1
     const key = datagram.content.words.join()
     if (this.seen.has(key) || order.path.at(-1) !== sender) return
     this.seen.add(key)
-    if (length < this.round) return yield* Emit(Kind.orderRejected, null, sender, 'too late')
+    if (length < this.round) return yield* Emit('orderRejected', { sender, reason: 'too late' })
     if (this.isSigned && this.args.verification && !isAuthentic(order))
-      return yield* Emit(Kind.orderRejected, null, sender, 'bad signature')
+      return yield* Emit('orderRejected', { sender, reason: 'bad signature' })
     this.algorithm.accept(order)
-    yield* Emit(Kind.orderAccepted, null, value, order.path.join())
+    yield* Emit('orderAccepted', { order: value, path: order.path.join() })
   }
 }

@@ -2,16 +2,18 @@ import { processName } from '../../../analysis/names.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 
 export const descriptions = {
-  portAttached: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} attaches port ${trace.string(b)}.`,
-  portDetached: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} detaches port ${trace.string(b)}.`,
-  portSent: ({ trace, entity, a }) => `${processName(trace, entity)} sends message ${a}.`,
-  portQueued: ({ trace, entity, a }) => `${processName(trace, entity)} queues message ${a}.`,
-  portReceived: ({ trace, entity, a }) => `${processName(trace, entity)} receives message ${a}.`,
-  portHandled: ({ trace, entity, a }) => `${processName(trace, entity)} has handled message ${a}.`,
-  portDropped: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} gives up on message ${a}: ${trace.string(b)}.`,
-  portLocated: ({ trace, entity, a }) =>
-    `${processName(trace, entity)} finds the port at ${processName(trace, a)}.`,
+  portAttached: ({ trace, entity, port }) => `${processName(trace, entity)} attaches port ${port}.`,
+  portDetached: ({ trace, entity, port }) => `${processName(trace, entity)} detaches port ${port}.`,
+  portSent: ({ trace, entity, message }) =>
+    `${processName(trace, entity)} sends message ${message}.`,
+  portQueued: ({ trace, entity, message }) =>
+    `${processName(trace, entity)} queues message ${message}.`,
+  portReceived: ({ trace, entity, message }) =>
+    `${processName(trace, entity)} receives message ${message}.`,
+  portHandled: ({ trace, entity, message }) =>
+    `${processName(trace, entity)} has handled message ${message}.`,
+  portDropped: ({ trace, entity, message, reason }) =>
+    `${processName(trace, entity)} gives up on message ${message}: ${reason}.`,
+  portLocated: ({ trace, entity, nucleus }) =>
+    `${processName(trace, entity)} finds the port at ${processName(trace, nucleus)}.`,
 } satisfies Descriptions

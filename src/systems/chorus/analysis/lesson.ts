@@ -38,10 +38,10 @@ export function describeLesson(lesson: Lesson): void {
   })
   for (const record of lesson.records('portLocated'))
     lesson.row(record, record.host, 'Hint', [
-      `${name} at ${lesson.trace.nameOf(lesson.trace.parentOf(record.a))}`,
+      `${name} at ${lesson.trace.nameOf(lesson.trace.parentOf(record.nucleus))}`,
     ])
   for (const record of lesson.records('portDropped'))
-    lesson.mark(record, record.host, `m${record.a} ${record.text}`, 'loss')
+    lesson.mark(record, record.host, `m${record.message} ${record.reason}`, 'loss')
   for (const process of lesson.processes('chorus-nucleus'))
     lesson.node(lesson.trace.parentOf(process), { lane: true })
   addGroupFigure(lesson)
@@ -54,7 +54,7 @@ export function describeLesson(lesson: Lesson): void {
     'portReceived',
     'crash',
   )) {
-    const { type, host, text } = record
+    const { type, host } = record
     if (type === 'crash') {
       sites.delete(host)
       continue
@@ -63,12 +63,12 @@ export function describeLesson(lesson: Lesson): void {
     sites.set(host, site)
     // The ports that are set up before the first send are the initial state.
     const at = type === 'portAttached' && record.index < firstSend ? 0 : record
-    if (type === 'portQueued') site.queue.push(`m${record.a}`)
+    if (type === 'portQueued') site.queue.push(`m${record.message}`)
     else if (type === 'portReceived') site.received.push(...site.queue.splice(0, 1))
-    else if (type === 'portAttached' && text === name)
+    else if (type === 'portAttached' && record.port === name)
       lesson.status(at, host, usesGroup ? 'member of G' : 'has port P', 'strong')
     else lesson.status(at, host, usesGroup ? 'not in G' : 'no port', 'muted')
-    if (type === 'portDetached' && text === 'P') site.queue = []
+    if (type === 'portDetached' && record.port === 'P') site.queue = []
     lesson.row(at, host, 'Queue', site.queue)
     lesson.row(at, host, 'Received', site.received)
   }

@@ -1,7 +1,6 @@
 import { Faults } from '../../../checks/faults.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance, programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { byArgumentWithThreads } from '../../../trace/thread-instances.ts'
@@ -12,11 +11,11 @@ const portInOneActor: Checker = {
   says: 'A port is attached to at most one actor at a time.',
   start(context, verdict) {
     const owners = new Set<EntityId>()
-    context.observe([Kind.processDestroyed], ({ entity }) => owners.delete(entity))
-    context.observe([Kind.portAttached, Kind.portDetached], ({ kind, entity, b, index }) => {
-      if (context.stringOf(b) !== 'P') return
+    context.on('processDestroyed', ({ entity }) => owners.delete(entity))
+    context.on(['portAttached', 'portDetached'], ({ type, entity, port, index }) => {
+      if (port !== 'P') return
       verdict.exercised()
-      if (kind === Kind.portDetached) owners.delete(entity)
+      if (type === 'portDetached') owners.delete(entity)
       else if (owners.add(entity).size > 1)
         verdict.broken(
           `${context.nameOf(entity)} attaches a port that another actor still has.`,
@@ -35,21 +34,21 @@ const addressingMode: Checker = {
     const faults = new Faults(context)
     const receivers = new Map<string, EntityId>()
     let mode = ''
-    context.observe([Kind.portSent], ({ entity }) => {
+    context.on('portSent', ({ entity }) => {
       mode = String(programOf(context, entity)?.args.addressing)
     })
-    context.observe([Kind.portQueued], ({ entity, a, b, index }) => {
-      if (b === 1) return
+    context.on('portQueued', ({ entity, message, origin, index }) => {
+      if (origin === 'migrated') return
       verdict.exercised()
       const name = context.nameOf(entity).replace(/#.*/, '')
       const isFirstSite = programOf(context, entity)?.args.sites === name
       if (mode === (isFirstSite ? 'exclusive' : 'associative'))
-        verdict.broken(`Message ${a} reaches ${name}, which ${mode} mode rules out.`, index)
-      const key = mode === 'broadcast' ? `${a} ${name}` : `${a}`
+        verdict.broken(`Message ${message} reaches ${name}, which ${mode} mode rules out.`, index)
+      const key = mode === 'broadcast' ? `${message} ${name}` : `${message}`
       const earlier = receivers.get(key)
       receivers.set(key, entity)
       if (earlier === undefined) return
-      const says = `Message ${a} is delivered twice.`
+      const says = `Message ${message} is delivered twice.`
       if (faults.wasKilled(earlier))
         verdict.assumptionFailed({
           limit: 'filter-lost',
@@ -66,11 +65,11 @@ const queueMigrates: Checker = {
   label: 'migration loses no message',
   says: 'Messages queued at a port move with it.',
   start(context, verdict) {
-    context.observe([Kind.portDetached], () => verdict.exercised())
-    context.observe([Kind.portDropped], ({ a, b, index }) => {
-      if (context.stringOf(b) === 'discarded')
-        verdict.broken(`Message ${a} is discarded when its port migrates.`, index)
-      if (context.stringOf(b) === 'move failed')
+    context.on('portDetached', () => verdict.exercised())
+    context.on('portDropped', ({ message, reason, index }) => {
+      if (reason === 'discarded')
+        verdict.broken(`Message ${message} is discarded when its port migrates.`, index)
+      if (reason === 'move failed')
         verdict.assumptionFailed({
           limit: 'target-unreachable',
           says: 'The target did not acknowledge the migration, so the port and its queue may be lost.',
@@ -99,13 +98,15 @@ const portMessagesHandled = livenessCheck({
         ? { limit: 'queue-lost', says: `It was queued at ${name}, whose actor crashed.` }
         : null
     }
-    context.observe([Kind.portSent], (at) => {
-      const id = at.a
+    context.on('portSent', (at) => {
+      const id = at.message
       client = at.entity
       operations.begin([client, id], at, { what: `message ${id}`, limit: () => lostWithHolder(id) })
     })
-    context.observe([Kind.portQueued], ({ entity, a }) => holders.set(a, entity))
-    context.observe([Kind.portHandled, Kind.portDropped], ({ a }) => operations.finish([client, a]))
+    context.on('portQueued', ({ entity, message }) => holders.set(message, entity))
+    context.on(['portHandled', 'portDropped'], ({ message }) =>
+      operations.finish([client, message]),
+    )
   },
 })
 

@@ -1,6 +1,5 @@
 import { countOf, lastOf } from '../../../metrics/reducers.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import { byArgumentWithThreads } from '../../../trace/thread-instances.ts'
 
@@ -12,8 +11,8 @@ const requestsLost: Metric = {
   programs,
   start(context) {
     const open = new Set<number>()
-    context.observe([Kind.portSent], ({ a }) => open.add(a))
-    context.observe([Kind.portHandled], ({ a }) => open.delete(a))
+    context.on('portSent', ({ message }) => open.add(message))
+    context.on('portHandled', ({ message }) => open.delete(message))
     return () => open.size
   },
 }
@@ -23,8 +22,8 @@ const deliveriesPerMessage: Metric = {
   name: 'deliveriesPerMessage',
   programs,
   start(context) {
-    const sent = countOf(Kind.portSent)(context)
-    const received = countOf(Kind.portReceived)(context)
+    const sent = countOf('portSent')(context)
+    const received = countOf('portReceived')(context)
     return (end) => (sent(end) ? Number(received(end)) / Number(sent(end)) : null)
   },
 }
@@ -36,9 +35,9 @@ const migrationMs: Metric = {
   start(context) {
     let detached = 0
     let ms: number | null = null
-    context.observe([Kind.portDetached, Kind.portAttached], ({ kind, time, b }) => {
-      if (context.stringOf(b) !== 'P') return
-      if (kind === Kind.portDetached) detached = time
+    context.on(['portDetached', 'portAttached'], ({ type, time, port }) => {
+      if (port !== 'P') return
+      if (type === 'portDetached') detached = time
       else if (detached > 0) ms ??= (time - detached) / 1e6
     })
     return () => ms
@@ -49,7 +48,7 @@ const migrationMs: Metric = {
 const queueAtMove: Metric = {
   name: 'queueAtMove',
   programs,
-  start: lastOf(Kind.portDetached, ({ a }) => a),
+  start: lastOf('portDetached', ({ queued }) => queued),
 }
 
 export const metrics: readonly Metric[] = [

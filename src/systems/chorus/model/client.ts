@@ -13,7 +13,6 @@ import {
   Send,
   V,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { CLIENT_ARGS } from './arguments.ts'
 import { Code, MESSAGES_MAX } from './protocol.ts'
 
@@ -43,7 +42,7 @@ export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
         const found = yield* Send(group, message(Code.locatePort, 0, mode))
         if (!found.message) return false
         hint = found.from
-        yield* Emit(Kind.portLocated, null, { process: hint })
+        yield* Emit('portLocated', { nucleus: hint })
       }
       const answer: Answer = yield* Send(hint, request)
       if (answer.message?.code === Result.ok) return true
@@ -63,10 +62,10 @@ export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
   })
   for (let id = 1; id <= total; id++) {
     yield* P(outbox)
-    yield* Emit(Kind.portSent, null, id)
-    if (!(yield* deliver(id))) yield* Emit(Kind.portDropped, null, id, 'unreachable')
+    yield* Emit('portSent', { message: id })
+    if (!(yield* deliver(id))) yield* Emit('portDropped', { message: id, reason: 'unreachable' })
     else if (isRpc && !(yield* awaitResult(id)))
-      yield* Emit(Kind.portDropped, null, id, 'no result')
+      yield* Emit('portDropped', { message: id, reason: 'no result' })
     if (isRpc) yield* V(returned)
   }
 }

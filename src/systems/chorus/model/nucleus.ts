@@ -20,7 +20,6 @@ import {
   Transmit,
   V,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { NUCLEUS_ARGS, OPERATOR_ARGS } from './arguments.ts'
 import { Code, MESSAGES_MAX } from './protocol.ts'
 
@@ -39,9 +38,9 @@ function* openPort(args: Arguments<typeof NUCLEUS_ARGS>, name: string): Step<Por
       yield* P(port.arrivals)
       const id = port.queue.shift()
       if (id === undefined) continue
-      yield* Emit(Kind.portReceived, null, id)
+      yield* Emit('portReceived', { message: id })
       yield* Compute(fromMs(args.serviceMs))
-      yield* Emit(Kind.portHandled, null, id)
+      yield* Emit('portHandled', { message: id })
       if (args.call === 'rpc')
         yield* Transmit(args.client, {
           type: 'PORT_RESULT',
@@ -57,20 +56,20 @@ function* openPort(args: Arguments<typeof NUCLEUS_ARGS>, name: string): Step<Por
 
 function* enqueue(port: Port, id: number, migrated: boolean): Program {
   port.queue.push(id)
-  yield* Emit(Kind.portQueued, null, id, Number(migrated))
+  yield* Emit('portQueued', { message: id, origin: migrated ? 'migrated' : 'sent' })
   yield* V(port.arrivals)
 }
 
 function* attach(port: Port, ids: readonly number[] = []): Program {
   if (port.attached) return
   port.attached = true
-  yield* Emit(Kind.portAttached, null, ids.length, port.name)
+  yield* Emit('portAttached', { queued: ids.length, port: port.name })
   for (const id of ids) yield* enqueue(port, id, true)
 }
 
 function* detach(port: Port): Program {
   port.attached = false
-  yield* Emit(Kind.portDetached, null, port.queue.length, port.name)
+  yield* Emit('portDetached', { queued: port.queue.length, port: port.name })
 }
 
 /** After a timeout the target may have the port, so the source never takes it back. */
@@ -83,14 +82,15 @@ function* migrate(
   if (args.omit !== 'detach') yield* detach(port)
   const ids = port.queue.splice(0)
   if (args.migration === 'left')
-    for (const id of ids.splice(0)) yield* Emit(Kind.portDropped, null, id, 'discarded')
+    for (const id of ids.splice(0)) yield* Emit('portDropped', { message: id, reason: 'discarded' })
   buffer.bytes.set(ids)
   const length = args.omit === 'queue' ? 0 : ids.length
   const answer = yield* Send(
     target,
     message(Code.installPort, length, '', { rights: 'read', start: buffer.start, length }),
   )
-  if (!answer.message) for (const id of ids) yield* Emit(Kind.portDropped, null, id, 'move failed')
+  if (!answer.message)
+    for (const id of ids) yield* Emit('portDropped', { message: id, reason: 'move failed' })
 }
 
 export function* nucleus(args: Arguments<typeof NUCLEUS_ARGS>, self: Pid): Program {

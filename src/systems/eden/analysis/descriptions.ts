@@ -3,23 +3,23 @@ import type { Descriptions } from '../../../analysis/told.ts'
 
 export const descriptions = {
   ejectInvoked: ({ trace, entity }) => `${processName(trace, entity)} invokes the mailbox.`,
-  ejectReturned: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} gets a reply: the message count is ${b}.`,
+  ejectReturned: ({ trace, entity, messages }) =>
+    `${processName(trace, entity)} gets a reply: the message count is ${messages}.`,
   ejectUnavailable: ({ trace, entity }) => `${processName(trace, entity)} gives up its invocation.`,
-  ejectActivated: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} **activates** the mailbox with [${trace.string(b)}].`,
-  ejectChanged: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} now holds messages [${trace.string(b)}].`,
-  ejectDeactivated: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} deactivates the mailbox: ${trace.string(b)}.`,
+  ejectActivated: ({ trace, entity, contents }) =>
+    `${processName(trace, entity)} **activates** the mailbox with [${contents}].`,
+  ejectChanged: ({ trace, entity, contents }) =>
+    `${processName(trace, entity)} now holds messages [${contents}].`,
+  ejectDeactivated: ({ trace, entity, reason }) =>
+    `${processName(trace, entity)} deactivates the mailbox: ${reason}.`,
   ejectSuspected: ({ trace, entity }) =>
     `${processName(trace, entity)} suspects that the holder has crashed.`,
-  ejectStoring: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} starts writing [${trace.string(b)}] to disk.`,
-  ejectStored: ({ trace, entity, b }) =>
-    `${processName(trace, entity)} has [${trace.string(b)}] on disk.`,
-  ejectAssigned: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} assigns epoch ${b} to ${processName(trace, a)}.`,
+  ejectStoring: ({ trace, entity, contents }) =>
+    `${processName(trace, entity)} starts writing [${contents}] to disk.`,
+  ejectStored: ({ trace, entity, contents }) =>
+    `${processName(trace, entity)} has [${contents}] on disk.`,
+  ejectAssigned: ({ trace, entity, holder, epoch }) =>
+    `${processName(trace, entity)} assigns epoch ${epoch} to ${processName(trace, holder)}.`,
   ejectCheckpointed: ({ trace, entity }) =>
     `${processName(trace, entity)} completes a **checkpoint**.`,
 } satisfies Descriptions

@@ -40,17 +40,17 @@ export function describeLesson(lesson: Lesson): void {
   for (const process of lesson.processes('eden-checksite'))
     lesson.row(0, process, 'Disk', [], { durable: true })
   for (const record of lesson.records('ejectActivated', 'ejectChanged')) {
-    lesson.row(record, record.host, 'Mail', chips(record.text))
+    lesson.row(record, record.host, 'Mail', chips(record.contents))
     if (record.type === 'ejectActivated') lesson.status(record, record.host, 'active', 'strong')
   }
   for (const record of lesson.records('ejectDeactivated')) {
-    lesson.status(record, record.host, record.text, 'muted')
+    lesson.status(record, record.host, record.reason, 'muted')
     lesson.row(record, record.host, 'Mail', [])
   }
   for (const record of lesson.records('ejectStored'))
-    lesson.row(record, record.host, 'Disk', chips(record.text), { durable: true })
+    lesson.row(record, record.host, 'Disk', chips(record.contents), { durable: true })
   for (const record of lesson.records('ejectAssigned'))
-    lesson.row(record, record.host, 'Holder', [hostName(record.a)], { durable: true })
+    lesson.row(record, record.host, 'Holder', [hostName(record.holder)], { durable: true })
   for (const record of lesson.records('ejectSuspected'))
     lesson.mark(record, record.host, 'timeout', 'timer')
   for (const record of lesson.records('ejectUnavailable'))

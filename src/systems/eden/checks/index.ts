@@ -1,20 +1,16 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Action, Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** The checksite reads its disk only at boot, so damage matters only after a restart. */
 function damagedStore(context: FoldContext): () => KnownLimit | null {
   let [isDamaged, wasRead] = [false, false]
-  context.observe(
-    [Kind.blockDecayed, Kind.diskLost, Kind.diskReplaced, Kind.intervention],
-    ({ kind, a }) => {
-      isDamaged ||= kind !== Kind.intervention || a === Action.tear
-    },
-  )
-  context.observe([Kind.diskOpen], ({ b }) => {
-    wasRead ||= isDamaged && b === 0
+  context.on(['blockDecayed', 'diskLost', 'diskReplaced', 'intervention'], (record) => {
+    isDamaged ||= record.type !== 'intervention' || record.action === 'tear'
+  })
+  context.on('diskOpen', ({ access }) => {
+    wasRead ||= isDamaged && access === 'read'
   })
   return () =>
     wasRead
@@ -29,25 +25,25 @@ const lastCheckpoint: Checker = {
   start(context, verdict) {
     const damaged = damagedStore(context)
     // A write that a crash interrupts may or may not have reached the disk.
-    let possible = [context.stringId('')]
+    let possible = ['']
     let before = possible
-    const allowed = new Map<number, number[]>()
-    context.observe([Kind.ejectStoring], ({ b }) => {
+    const allowed = new Map<number, string[]>()
+    context.on('ejectStoring', ({ contents }) => {
       before = possible
-      possible = [...possible, b]
+      possible = [...possible, contents]
     })
-    context.observe([Kind.ejectStored], ({ b }) => {
-      possible = [b]
+    context.on('ejectStored', ({ contents }) => {
+      possible = [contents]
     })
-    context.observe([Kind.ejectAssigned], ({ b }) => allowed.set(b, before))
-    context.observe([Kind.ejectActivated], ({ entity, a, b, index }) => {
+    context.on('ejectAssigned', ({ epoch }) => allowed.set(epoch, before))
+    context.on('ejectActivated', ({ entity, epoch, contents, index }) => {
       verdict.exercised()
-      if (allowed.get(a)?.includes(b)) return
+      if (allowed.get(epoch)?.includes(contents)) return
       const limit = damaged()
       if (limit) verdict.assumptionFailed(limit)
       else
         verdict.broken(
-          `${context.nameOf(entity)} restores [${context.stringOf(b)}], which is not the last checkpoint.`,
+          `${context.nameOf(entity)} restores [${contents}], which is not the last checkpoint.`,
           index,
         )
     })
@@ -64,16 +60,14 @@ const oneIncarnation: Checker = {
     const active = new Map<EntityId, number>()
     const holders = new Map<number, EntityId>()
     const suspected = new Set<EntityId | undefined>()
-    context.observe([Kind.ejectAssigned], ({ a, b }) => holders.set(b, a))
-    context.observe([Kind.ejectSuspected], ({ a }) => suspected.add(holders.get(a)))
-    context.observe([Kind.ejectDeactivated, Kind.processDestroyed], ({ entity }) =>
-      active.delete(entity),
-    )
-    context.observe([Kind.ejectActivated], ({ entity, a, index }) => {
+    context.on('ejectAssigned', ({ holder, epoch }) => holders.set(epoch, holder))
+    context.on('ejectSuspected', ({ epoch }) => suspected.add(holders.get(epoch)))
+    context.on(['ejectDeactivated', 'processDestroyed'], ({ entity }) => active.delete(entity))
+    context.on('ejectActivated', ({ entity, epoch, index }) => {
       verdict.exercised()
-      for (const [other, epoch] of active) {
+      for (const [other, otherEpoch] of active) {
         const says = `The object is active on both ${context.nameOf(other)} and ${context.nameOf(entity)}.`
-        const limit = suspected.has(epoch < a ? other : entity)
+        const limit = suspected.has(otherEpoch < epoch ? other : entity)
           ? {
               limit: 'false-suspicion',
               says: `${says} A live node was taken for crashed; only the newer copy can checkpoint.`,
@@ -82,7 +76,7 @@ const oneIncarnation: Checker = {
         if (limit) verdict.assumptionFailed(limit)
         else verdict.broken(says, index)
       }
-      active.set(entity, a)
+      active.set(entity, epoch)
     })
     return {}
   },
@@ -95,7 +89,7 @@ const capabilityWorks = livenessCheck({
   deadlineMs: 60_000,
   track(context, operations) {
     const latest = new Map<EntityId, { number: number; failures: number }>()
-    context.observe([Kind.ejectInvoked], (at) => {
+    context.on('ejectInvoked', (at) => {
       const call = { number: (latest.get(at.entity)?.number ?? 0) + 1, failures: 0 }
       latest.set(at.entity, call)
       operations.begin([at.entity, call.number], at, {
@@ -109,11 +103,11 @@ const capabilityWorks = livenessCheck({
             : null,
       })
     })
-    context.observe([Kind.ejectUnavailable], ({ entity, a }) => {
+    context.on('ejectUnavailable', ({ entity, attempts }) => {
       const call = latest.get(entity)
-      if (call) call.failures = a
+      if (call) call.failures = attempts
     })
-    context.observe([Kind.ejectReturned], ({ entity }) =>
+    context.on('ejectReturned', ({ entity }) =>
       operations.finish([entity, latest.get(entity)?.number ?? 0]),
     )
   },

@@ -1,18 +1,16 @@
 import { countOf, lastOf, maxOf } from '../../../metrics/reducers.ts'
-import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { Metric } from '../../../trace/fold.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const programs = ['eden-node']
-const contents = (context: FoldContext, id: number): number[] =>
-  context.stringOf(id).split(',').filter(Boolean).map(Number)
+const messagesIn = (contents: string): number[] => contents.split(',').filter(Boolean).map(Number)
 
 /** Messages in the mailbox at its latest activation. */
 const lettersRecovered: Metric = {
   name: 'lettersRecovered',
   programs,
-  start: lastOf(Kind.ejectActivated, ({ b }, context) => contents(context, b).length),
+  start: lastOf('ejectActivated', ({ contents }) => messagesIn(contents).length),
 }
 
 /** Acknowledged messages that were missing at the latest activation. */
@@ -21,11 +19,11 @@ const lettersLost: Metric = {
   programs,
   start(context) {
     const acknowledged: number[] = []
-    context.observe([Kind.ejectReturned], ({ a }) => {
-      if (a > 0) acknowledged.push(a)
+    context.on('ejectReturned', ({ message }) => {
+      if (message > 0) acknowledged.push(message)
     })
-    return lastOf(Kind.ejectActivated, ({ b }) => {
-      const restored = new Set(contents(context, b))
+    return lastOf('ejectActivated', ({ contents }) => {
+      const restored = new Set(messagesIn(contents))
       return acknowledged.filter((id) => !restored.has(id)).length
     })(context)
   },
@@ -37,10 +35,8 @@ const incarnations: Metric = {
   programs,
   start(context) {
     const active = new Set<EntityId>()
-    context.observe([Kind.ejectDeactivated, Kind.processDestroyed], ({ entity }) =>
-      active.delete(entity),
-    )
-    return maxOf(Kind.ejectActivated, ({ entity }) => active.add(entity).size)(context)
+    context.on(['ejectDeactivated', 'processDestroyed'], ({ entity }) => active.delete(entity))
+    return maxOf('ejectActivated', ({ entity }) => active.add(entity).size)(context)
   },
 }
 
@@ -50,13 +46,12 @@ const reactivationMs: Metric = {
   programs,
   start(context) {
     const waiting = new Map<EntityId, number>()
-    context.observe([Kind.ejectInvoked], ({ entity, time }) => waiting.set(entity, time))
-    context.observe(
-      [Kind.ejectReturned, Kind.ejectUnavailable, Kind.processDestroyed],
-      ({ entity }) => waiting.delete(entity),
+    context.on('ejectInvoked', ({ entity, time }) => waiting.set(entity, time))
+    context.on(['ejectReturned', 'ejectUnavailable', 'processDestroyed'], ({ entity }) =>
+      waiting.delete(entity),
     )
-    const last = lastOf(Kind.ejectActivated, ({ a, time }) =>
-      a > 1 ? (time - Math.min(time, ...waiting.values())) / 1e6 : 0,
+    const last = lastOf('ejectActivated', ({ epoch, time }) =>
+      epoch > 1 ? (time - Math.min(time, ...waiting.values())) / 1e6 : 0,
     )(context)
     return (endNs) => last(endNs) || null
   },
@@ -66,7 +61,7 @@ const reactivationMs: Metric = {
 const checkpoints: Metric = {
   name: 'checkpoints',
   programs,
-  start: countOf(Kind.ejectCheckpointed),
+  start: countOf('ejectCheckpointed'),
 }
 
 export const metrics: readonly Metric[] = [

@@ -12,7 +12,6 @@ import {
   ReplyWithSegment,
   Result,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { CHECKSITE_ARGS } from './arguments.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 
@@ -62,12 +61,12 @@ export function* checksite(args: Arguments<typeof CHECKSITE_ARGS>): Program {
   /** Alternates between two blocks, so that a torn write leaves the previous checkpoint. */
   function* store(holder: number, epoch: number, mail: readonly number[]): Step<boolean> {
     const next = { version: state.version + 1, holder, epoch, mail }
-    yield* Emit(Kind.ejectStoring, null, epoch, mail.join())
+    yield* Emit('ejectStoring', { epoch, contents: mail.join() })
     const block = args.omit === 'second-block' ? 0 : next.version % 2
     if ((yield* DiskWrite(block, encode(next))).status !== 'good') return false
-    yield* Emit(Kind.ejectStored, null, epoch, mail.join())
+    yield* Emit('ejectStored', { epoch, contents: mail.join() })
     if (epoch !== state.epoch)
-      yield* Emit(Kind.ejectAssigned, null, { process: nodes[holder - 1] as Pid }, epoch)
+      yield* Emit('ejectAssigned', { holder: nodes[holder - 1] as Pid, epoch })
     state = next
     return true
   }

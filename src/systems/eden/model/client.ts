@@ -2,7 +2,6 @@
 
 import type { Arguments, Pid, Program } from '../../../kernel/api.ts'
 import { Delay, Emit, GetTime, message, Result, Send } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { CLIENT_ARGS } from './arguments.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 
@@ -14,17 +13,18 @@ export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
   function* invoke(code: number, value = 0): Program {
     const id = code === Code.deliverMail ? value : 0
     let failures = 0
-    yield* Emit(Kind.ejectInvoked, null, id)
+    yield* Emit('ejectInvoked', { message: id })
     for (let attempt = 0; attempt < 2 * nodes.length + 2; attempt++) {
       const { message: reply } = yield* Send(
         nodes[hint] as Pid,
         message(code, value, args.capability),
       )
-      if (reply?.code === Result.ok) return yield* Emit(Kind.ejectReturned, null, id, reply.value)
+      if (reply?.code === Result.ok)
+        return yield* Emit('ejectReturned', { message: id, messages: reply.value })
       if (reply?.code !== Code.objectElsewhere) hint = (args.fallback + failures++) % nodes.length
       else if (args.redirects === 'followed') hint = Math.max(0, Number(reply.text) - 1)
     }
-    yield* Emit(Kind.ejectUnavailable, null, failures)
+    yield* Emit('ejectUnavailable', { attempts: failures })
   }
 
   for (let id = 1; id <= args.deliveries; id++) {

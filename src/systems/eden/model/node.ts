@@ -12,7 +12,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { NODE_ARGS } from './arguments.ts'
 import { Code, MAIL_MAX } from './protocol.ts'
 
@@ -46,7 +45,7 @@ class EdenNode {
     if (code === Code.moveObject && value !== this.number && this.nodes[value - 1])
       return yield* this.checkpoint(value)
     if (code === Code.deliverMail) {
-      yield* Emit(Kind.ejectChanged, null, this.epoch, [...this.mail.add(value)].join())
+      yield* Emit('ejectChanged', { epoch: this.epoch, contents: [...this.mail.add(value)].join() })
       const policy = this.args.checkpoint
       const interval = policy === 'each' ? 1 : this.args.k
       if (policy !== 'never' && this.mail.size - this.saved >= interval)
@@ -67,14 +66,14 @@ class EdenNode {
     let reply = yield* this.claim(0)
     const holder = reply.code === Code.objectElsewhere && this.nodes[Number(reply.text) - 1]
     if (holder && (yield* QueryProcess(holder)).result !== 'replied') {
-      yield* Emit(Kind.ejectSuspected, null, reply.value)
+      yield* Emit('ejectSuspected', { epoch: reply.value })
       reply = yield* this.claim(reply.value)
     }
     if (reply.code !== Result.ok) return reply
     this.epoch = reply.value
     this.mail = new Set(this.buffer.bytes.subarray(0, Number(reply.text)))
     this.saved = this.mail.size
-    yield* Emit(Kind.ejectActivated, null, this.epoch, [...this.mail].join())
+    yield* Emit('ejectActivated', { epoch: this.epoch, contents: [...this.mail].join() })
     return reply
   }
 
@@ -91,13 +90,13 @@ class EdenNode {
     if (reply.code === Code.objectElsewhere) yield* this.deactivate('superseded')
     if (reply.code !== Result.ok) return reply
     this.saved = this.mail.size
-    yield* Emit(Kind.ejectCheckpointed, null, this.saved)
+    yield* Emit('ejectCheckpointed', { messages: this.saved })
     return message(Result.ok, this.saved)
   }
 
   private *deactivate(why: string): Program {
     this.epoch = 0
-    yield* Emit(Kind.ejectDeactivated, null, 0, why)
+    yield* Emit('ejectDeactivated', { reason: why })
   }
 }
 

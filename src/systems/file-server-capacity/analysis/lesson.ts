@@ -1,7 +1,6 @@
 /** Server load in the Lesson view: utilization, and throughput against mean-value analysis. */
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import {
   demandsOf,
@@ -21,13 +20,13 @@ const RESOURCES = [
 ] as const
 
 function describeFigures(lesson: Lesson): void {
-  const { trace, setup } = lesson
+  const { setup } = lesson
   const load = new ServerLoad(setup, WARM_UP_NS)
   const samples: (Totals & { index: number })[] = []
-  for (let index = 0; index < trace.length; index++) {
-    if (LOAD_KINDS.includes(trace.kind(index))) load.add(trace.at(index))
-    if (trace.kind(index) === Kind.loadAnswered && load.totals.requests > 0)
-      samples.push({ ...load.totals, index })
+  for (const record of lesson.records(...LOAD_KINDS)) {
+    load.add(record)
+    if (record.type === 'loadAnswered' && load.totals.requests > 0)
+      samples.push({ ...load.totals, index: record.index })
   }
   // The totals of processors and disks are means over the servers.
   const demandMs = (totals: Totals, key: (typeof RESOURCES)[number][1]): number =>
@@ -68,13 +67,13 @@ function describeFigures(lesson: Lesson): void {
 }
 
 function describeRequests(lesson: Lesson): void {
-  const sent = new Map<EntityId, LessonRecord>()
+  const sent = new Map<EntityId, LessonRecord<'loadRequested'>>()
   const queues = new Map<EntityId, number>()
   for (const record of lesson.records('loadRequested', 'loadAnswered', 'processDestroyed')) {
     const isRequest = record.type === 'loadRequested'
     const request = isRequest ? record : sent.get(record.entity)
-    if (!request || request.a < 0) continue
-    const server = lesson.trace.parentOf(request.a)
+    if (!request || request.server < 0) continue
+    const server = lesson.trace.parentOf(request.server)
     queues.set(server, (queues.get(server) ?? 0) + (isRequest ? 1 : -1))
     lesson.row(record, server, 'Requests', [`${queues.get(server)} outstanding`])
     if (isRequest) sent.set(record.entity, record)
@@ -86,7 +85,7 @@ function describeRequests(lesson: Lesson): void {
       isRequest ? 'waiting' : 'thinking',
       isRequest ? 'strong' : 'muted',
     )
-    if (!isRequest && record.b === 1)
+    if (!isRequest && record.isSuccess)
       lesson.row(record, server, 'Last response', [
         `${Math.round((record.time - request.time) / 1e6)} ms`,
       ])
@@ -97,8 +96,9 @@ function describeRequests(lesson: Lesson): void {
 function describeProcessing(lesson: Lesson): void {
   const received = new Map<EntityId, number>()
   const busyUntil = new Map<string, number>()
-  for (const { type, entity, host, a, index } of lesson.records('received', 'cacheMiss')) {
-    if (type === 'received') received.set(a, index)
+  for (const record of lesson.records('received', 'cacheMiss')) {
+    const { entity, host, index } = record
+    if (record.type === 'received') received.set(record.receiver, index)
     else {
       lesson.span(
         Math.max(received.get(entity) ?? index, busyUntil.get(host) ?? 0),

@@ -1,7 +1,6 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import { pauses } from '../../../checks/pauses.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { report } from '../../files/checks/limits.ts'
@@ -20,13 +19,13 @@ const responseTimeLaw: Checker = {
     const wasPaused = pauses(context)
     const cycles = new Map<EntityId, { begun: number; think: number; sent: number }>()
     let [elapsed, explained, anyPaused] = [0, 0, false]
-    context.observe([Kind.thinkBegun], ({ entity, time, a }) =>
-      cycles.set(entity, { begun: time, think: a * 1000, sent: time }),
+    context.on('thinkBegun', ({ entity, time, durationUs }) =>
+      cycles.set(entity, { begun: time, think: durationUs * 1000, sent: time }),
     )
-    context.observe([Kind.loadRequested, Kind.loadAnswered], ({ kind, entity, time }) => {
+    context.on(['loadRequested', 'loadAnswered'], ({ type, entity, time }) => {
       const cycle = cycles.get(entity)
       if (!cycle) return
-      if (kind === Kind.loadRequested) cycle.sent = time
+      if (type === 'loadRequested') cycle.sent = time
       else {
         verdict.exercised()
         elapsed += time - cycle.begun
@@ -54,8 +53,8 @@ const bottleneckLaw: Checker = {
   start(context, verdict) {
     const demanded = new Map<EntityId, number>()
     const speedup = Number(context.parameters.serverSpeedup ?? 1)
-    context.observe([Kind.loadAnswered], ({ a: server, b, time, index }) => {
-      if (b === 0 || server < 0) return
+    context.on('loadAnswered', ({ server, isSuccess, time, index }) => {
+      if (!isSuccess || server < 0) return
       const args = programOf(context, server)?.args
       const total =
         (demanded.get(server) ?? 0) +
@@ -78,14 +77,14 @@ const loadIsServed = livenessCheck({
   says: 'Every request of a surviving workstation completes or reports an error.',
   deadlineMs: 40_000,
   track(context, operations) {
-    context.observe([Kind.loadRequested], (at) => {
-      const server = at.a
+    context.on('loadRequested', (at) => {
+      const server = at.server
       operations.begin([at.entity], at, {
         what: 'a request',
         needs: () => (server < 0 ? [] : [server]),
       })
     })
-    context.observe([Kind.loadAnswered], ({ entity }) => operations.finish([entity]))
+    context.on('loadAnswered', ({ entity }) => operations.finish([entity]))
   },
 })
 

@@ -18,7 +18,7 @@ function ofLoad(
     programs: ['thinking-client'],
     start(context) {
       const load = new ServerLoad(context.setup, context.warmUpNs)
-      context.observe(LOAD_KINDS, (emission) => load.add(emission))
+      context.on(LOAD_KINDS, (record) => load.add(record))
       return (endNs) => {
         const { clients, thinkNs } = populationOf(context.setup)
         const predicted = meanValueAnalysis(

@@ -16,7 +16,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { whyNot } from '../../ipc/model/page-requests.ts'
 
 const PROGRAM_BYTES = 64 * 1024
@@ -28,11 +27,11 @@ function* client(args: Arguments<typeof CLIENT_ARGS>, server: Pid, place: number
   const { start } = yield* Allocate(isMixed ? PROGRAM_BYTES : pageBytes)
   for (let n = place; ; n++) {
     const micros = 1 + Math.round(exponential(yield* Random(0x100000000), args.thinkMs * 1000))
-    yield* Emit(Kind.thinkBegun, null, micros)
+    yield* Emit('thinkBegun', { durationUs: micros })
     if (args.omit !== 'thinking') yield* Delay(micros * 1000)
     const isLoad = isMixed && n % LOAD_EVERY === 0
     const length = isLoad ? PROGRAM_BYTES : pageBytes
-    yield* Emit(Kind.loadRequested, null, { process: server }, length)
+    yield* Emit('loadRequested', { server, bytes: length })
     const page = n % args.filePages
     const answer = yield* Send(
       server,
@@ -44,7 +43,7 @@ function* client(args: Arguments<typeof CLIENT_ARGS>, server: Pid, place: number
     )
     const isDone = answer.message?.code === Result.ok
     if (!isDone) yield* Note(`Request failed: ${whyNot(answer)}`)
-    yield* Emit(Kind.loadAnswered, null, { process: server }, isDone ? 1 : 0)
+    yield* Emit('loadAnswered', { server, isSuccess: isDone })
   }
 }
 

@@ -1,7 +1,6 @@
 /** Figures of the first file server's block cache: what it holds, and its hit ratio over time. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip, Tone } from '../../../analysis/lesson/figure.ts'
-import { DiskEnd } from '../../../trace/kinds.ts'
 import type { RecordIndex } from '../../../trace/record.ts'
 
 const SLOTS_SHOWN = 512
@@ -71,7 +70,7 @@ function slotsOf(lesson: Lesson, host: string, capacity: number): Slots {
   const slots = new Slots(capacity)
   const servers = lesson.processes('file-server')
   // Inodes bypass the cache; a written page is recognised by its hash.
-  const pages = new Set(lesson.records('writeBegun', 'writeDone').map(({ b }) => b))
+  const pages = new Set(lesson.records('writeBegun', 'writeDone').map(({ digest }) => digest))
   let wanted: number | null = null
   for (const record of lesson.records(
     'cacheHit',
@@ -83,21 +82,23 @@ function slotsOf(lesson: Lesson, host: string, capacity: number): Slots {
     'diskClose',
     'processDestroyed',
   )) {
-    const { type, index, entity, span, a, b } = record
+    const { type, index, entity, span } = record
     if (record.host !== host) continue
-    if (type === 'cacheMiss' || type === 'fetchedAhead') wanted = a
-    else if (type === 'cacheHit') slots.change(index, a, { wasHit: true })
-    else if (type === 'blockEvicted') slots.evict(index, a)
+    if (type === 'cacheMiss' || type === 'fetchedAhead') wanted = record.block
+    else if (type === 'cacheHit') slots.change(index, record.block, { wasHit: true })
+    else if (type === 'blockEvicted') slots.evict(index, record.block)
     else if (type === 'processDestroyed') {
       if (servers.includes(entity)) slots.clear(index)
     } else if (type === 'diskClose') {
-      const block = lesson.trace.a(span)
-      const isWrite = lesson.trace.b(span) === 1
-      if (a === DiskEnd.done && (isWrite ? pages.has(b) : block === wanted))
+      const { block, access } = lesson.trace.read(span, 'diskOpen')
+      if (
+        record.outcome === 'done' &&
+        (access === 'write' ? pages.has(record.hash) : block === wanted)
+      )
         slots.admit(index, block)
     } else {
-      slots.admit(index, a)
-      slots.change(index, a, { isDirty: type === 'blockDirty' })
+      slots.admit(index, record.block)
+      slots.change(index, record.block, { isDirty: type === 'blockDirty' })
     }
   }
   return slots

@@ -25,11 +25,11 @@ function nameOf(packet: Packet): string | null | undefined {
 function describeTables(lesson: Lesson): void {
   const tables = new Map<EntityId, Set<string>>()
   for (const record of lesson.records('promiseGiven', 'promiseBroken')) {
-    if (record.b !== 0) continue
+    if (record.file !== 0) continue
     const table = tables.get(record.entity) ?? new Set()
     tables.set(record.entity, table)
     table[record.type === 'promiseGiven' ? 'add' : 'delete'](
-      lesson.trace.nameOf(lesson.trace.parentOf(record.a)),
+      lesson.trace.nameOf(lesson.trace.parentOf(record.holder)),
     )
     lesson.row(record, record.host, 'Callbacks', [...table])
   }
@@ -47,31 +47,35 @@ function describeCopies(lesson: Lesson): void {
     'believes',
     'packetOut',
   )) {
-    const { type, entity, host, a, b } = record
+    const { type, entity, host } = record
     if (type === 'packetOut') {
       const open = opens.get(lesson.trace.parentOf(lesson.trace.parentOf(entity)))
       if (open) open.isLocal = false
       continue
     }
-    if (a !== 0) continue
+    if (record.file !== 0) continue
     const server = lesson.setup.programs?.[`${host}.${record.name.split('#')[0]}`]?.args.server
     if (type === 'fileOpening') opens.set(entity, { newest: saved.get(server) ?? 0, isLocal: true })
     else if (type === 'believes') {
-      lesson.status(record, host, b ? 'holds callback' : 'no callback', b ? 'strong' : 'muted')
-      if (!b && cached.has(host))
+      if (record.hasCallback) lesson.status(record, host, 'holds callback', 'strong')
+      else lesson.status(record, host, 'no callback', 'muted')
+      if (!record.hasCallback && cached.has(host))
         lesson.row(record, host, 'Cache', [
           { text: `v${cached.get(host)} untrusted`, tone: 'muted' },
         ])
     } else if (type === 'fileCommitted')
-      lesson.row(record, host, 'File', [`v${b}`], { durable: true })
+      lesson.row(record, host, 'File', [`v${record.version}`], { durable: true })
     else {
       const open = type === 'fileOpened' ? opens.get(entity) : undefined
-      const isStale = b < (open?.newest ?? 0)
-      if (!open) saved.set(server, b)
-      cached.set(host, b)
-      lesson.row(record, host, 'Cache', [isStale ? { text: `v${b} stale`, tone: 'loss' } : `v${b}`])
-      if (isStale) lesson.mark(record, host, `stale read v${b}`, 'loss')
-      else if (open?.isLocal) lesson.mark(record, host, `cache hit v${b}`)
+      const { version } = record
+      const isStale = version < (open?.newest ?? 0)
+      if (!open) saved.set(server, version)
+      cached.set(host, version)
+      lesson.row(record, host, 'Cache', [
+        isStale ? { text: `v${version} stale`, tone: 'loss' } : `v${version}`,
+      ])
+      if (isStale) lesson.mark(record, host, `stale read v${version}`, 'loss')
+      else if (open?.isLocal) lesson.mark(record, host, `cache hit v${version}`)
     }
   }
 }

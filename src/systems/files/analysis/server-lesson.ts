@@ -20,7 +20,7 @@ function describeCache(lesson: Lesson): void {
       'mapRead',
       'processDestroyed',
     )) {
-      const { type, entity, a } = record
+      const { type, entity } = record
       if (entity !== server) continue
       if (type === 'processDestroyed') {
         if (dirty.size > 0) lesson.mark(record, host, `${dirty.size} dirty blocks lost`, 'loss')
@@ -28,8 +28,8 @@ function describeCache(lesson: Lesson): void {
       }
       if (type === 'cacheHit') hits++
       if (type === 'cacheMiss') misses++
-      if (type === 'blockDirty') dirty.add(a)
-      if (type === 'blockClean') dirty.delete(a)
+      if (type === 'blockDirty') dirty.add(record.block)
+      if (type === 'blockClean') dirty.delete(record.block)
       if (type.startsWith('cache')) lesson.mark(record, host, type === 'cacheHit' ? 'hit' : 'miss')
       if (type === 'processCreated') lesson.status(record, host, 'mounting disk', 'pending')
       if (type === 'mapRead') lesson.status(record, host, 'ready')
@@ -48,13 +48,13 @@ function describeClients(lesson: Lesson): void {
   const savers = lesson.processes('file-saver')
   const written = new Map<EntityId, number>()
   for (const record of lesson.records('readBegun', 'writeBegun', 'readDone', 'writeDone', 'note')) {
-    const { type, host, entity, index, time, b } = record
+    const { type, host, entity, index, time } = record
     if (type === 'note') lesson.status(record, host, 'request failed', 'loss')
-    else if (type.endsWith('Begun'))
+    else if (type === 'readBegun' || type === 'writeBegun')
       lesson.status(record, host, type === 'readBegun' ? 'reading' : 'writing', 'pending')
     else if (savers.includes(entity)) {
-      if (type === 'writeDone') written.set(entity, b)
-      const isNew = written.get(entity) === b
+      if (type === 'writeDone') written.set(entity, record.digest)
+      const isNew = written.get(entity) === record.digest
       lesson.status(
         record,
         host,

@@ -24,22 +24,22 @@ export function describeDisks(lesson: Lesson, from: number): void {
   const prefetched = new Map<string, number>()
   const rebooted = new Map<string, number>()
   for (const record of lesson.records('diskOpen', 'fetchedAhead', 'reboot', 'mapRead')) {
-    const { entity, host, index, a, b } = record
-    if (record.type === 'fetchedAhead') prefetched.set(host, a)
+    const { entity, host, index } = record
+    if (record.type === 'fetchedAhead') prefetched.set(host, record.block)
     else if (record.type === 'reboot') rebooted.set(host, index)
     else if (record.type === 'mapRead') {
       const since = rebooted.get(host)
       if (since !== undefined) lesson.span(since + 1, record, `${host}/disk`, 'recovery')
       rebooted.delete(host)
     } else if (index >= from && !rebooted.has(host)) {
-      const isAhead = prefetched.get(host) === a && prefetched.delete(host)
+      const isAhead = prefetched.get(host) === record.block && prefetched.delete(host)
       const write = flushes.has(index) ? 'flush older block' : 'disk write'
       disks.add(entity)
       lesson.span(
         record,
         lesson.trace.closeOf(index),
         entity,
-        b ? write : isAhead ? 'read-ahead' : 'disk read',
+        record.access === 'write' ? write : isAhead ? 'read-ahead' : 'disk read',
         { tone: isAhead ? 'group' : 'strong' },
       )
     }

@@ -1,12 +1,11 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { pageName, pageRequests } from './file-servers.ts'
+import { pageRequests } from './file-servers.ts'
 import { diskDamage, report } from './limits.ts'
 import { platters } from './platters.ts'
 
 interface Answered {
   readonly host: string
-  readonly page: number
+  readonly page: string
   readonly bytes: number
 }
 
@@ -22,18 +21,18 @@ export const answeredSurvives: Checker = {
       // During an overwrite the disk may hold either value.
       if (bytes !== null) last.delete(`${server} ${page}`)
     })
-    context.observe([Kind.writeDone], ({ entity, b }) => {
+    context.on('writeDone', ({ entity, digest }) => {
       const begun = requests.get(entity)
       if (!begun) return
       const { server, page } = begun
-      last.set(`${server} ${page}`, { host: server.split('.')[0] as string, page, bytes: b })
+      last.set(`${server} ${page}`, { host: server.split('.')[0] as string, page, bytes: digest })
     })
-    context.observe([Kind.diskLost, Kind.diskReplaced], ({ entity }) => {
+    context.on(['diskLost', 'diskReplaced'], ({ entity }) => {
       const server = context.nameOf(context.parentOf(entity))
       if ([...last.values()].some(({ host }) => host === server))
         report(verdict, damage(server), 'Acknowledged writes are no longer on disk.')
     })
-    context.observe([Kind.crash], ({ entity, index }) => {
+    context.on('crash', ({ entity, index }) => {
       for (const [key, { host, page, bytes }] of last) {
         if (host !== context.nameOf(entity)) continue
         verdict.exercised()
@@ -42,7 +41,7 @@ export const answeredSurvives: Checker = {
         report(
           verdict,
           damage(host),
-          `The acknowledged write of ${pageName(page)} is not on ${host}’s disk.`,
+          `The acknowledged write of ${page} is not on ${host}’s disk.`,
           index,
         )
       }

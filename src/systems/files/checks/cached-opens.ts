@@ -1,7 +1,6 @@
 /** Pairs each open with the newest version that was acknowledged before it began. */
 
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { diskDamage, serverOf } from './limits.ts'
 
@@ -21,34 +20,34 @@ export function cachedOpens(context: FoldContext, opened: (open: Opened) => void
   /** For each file and version, when a later version was first acknowledged. */
   const superseded = new Map<number, number[]>()
   const begun = new Map<EntityId, { time: number; newest: number }>()
-  const damage = diskDamage(context, [Kind.blockDecayed, Kind.blockTorn])
-  const replaced = diskDamage(context, [Kind.diskReplaced])
+  const damage = diskDamage(context, ['blockDecayed', 'blockTorn'])
+  const replaced = diskDamage(context, ['diskReplaced'])
   // A store over an unreadable file restarts its version numbers.
   const restarted = new Set<number>()
-  context.observe([Kind.fileCommitted], ({ a, b }) => {
-    if (b === 1 && superseded.has(a)) restarted.add(a)
+  context.on('fileCommitted', ({ file, version }) => {
+    if (version === 1 && superseded.has(file)) restarted.add(file)
   })
-  context.observe([Kind.fileSaved], ({ a, b, time }) => {
-    const times = superseded.get(a) ?? []
-    while (times.length < b) times.push(time)
-    superseded.set(a, times)
+  context.on('fileSaved', ({ file, version, time }) => {
+    const times = superseded.get(file) ?? []
+    while (times.length < version) times.push(time)
+    superseded.set(file, times)
   })
-  context.observe([Kind.fileOpening], ({ entity, a, time }) =>
-    begun.set(entity, { time, newest: superseded.get(a)?.length ?? 0 }),
+  context.on('fileOpening', ({ entity, file, time }) =>
+    begun.set(entity, { time, newest: superseded.get(file)?.length ?? 0 }),
   )
-  context.observe([Kind.fileOpened], ({ entity, a, b, index }) => {
+  context.on('fileOpened', ({ entity, file, version, index }) => {
     const start = begun.get(entity)
     if (!start) return
     const server = serverOf(context, entity)
-    const newestSince = superseded.get(a)?.[b] ?? Number.POSITIVE_INFINITY
+    const newestSince = superseded.get(file)?.[version] ?? Number.POSITIVE_INFINITY
     opened({
       ...start,
       process: entity,
-      file: a,
-      version: b,
+      file,
+      version,
       newestSince,
       index,
-      limit: replaced(server) ?? (restarted.has(a) ? damage(server) : null),
+      limit: replaced(server) ?? (restarted.has(file) ? damage(server) : null),
     })
   })
 }

@@ -1,7 +1,6 @@
 /** Reconstructs the servers' callback tables, and why an entry vanished without its client's knowledge. */
 
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { hostOf } from './limits.ts'
 
@@ -23,17 +22,17 @@ export class CallbackTable {
   constructor(context: FoldContext) {
     const { entries, lost } = this
     this.key = (client, file) => `${hostOf(context, client)} ${file}`
-    const lastSend = new Map<EntityId, number>()
-    context.observe([Kind.sendClose], ({ entity, a }) => lastSend.set(context.parentOf(entity), a))
-    context.observe([Kind.promiseGiven], ({ entity, a, b }) => {
-      entries.set(this.key(a, b), entity)
-      lost.delete(this.key(a, b))
+    const lastSend = new Map<EntityId, string>()
+    context.on('sendClose', ({ entity, result }) => lastSend.set(context.parentOf(entity), result))
+    context.on('promiseGiven', ({ entity, holder, file }) => {
+      entries.set(this.key(holder, file), entity)
+      lost.delete(this.key(holder, file))
     })
-    context.observe([Kind.promiseBroken], ({ entity, a, b }) => {
-      entries.delete(this.key(a, b))
-      if (lastSend.get(entity) !== SendResult.replied) lost.set(this.key(a, b), UNDELIVERED)
+    context.on('promiseBroken', ({ entity, holder, file }) => {
+      entries.delete(this.key(holder, file))
+      if (lastSend.get(entity) !== 'replied') lost.set(this.key(holder, file), UNDELIVERED)
     })
-    context.observe([Kind.processDestroyed], ({ entity }) => {
+    context.on('processDestroyed', ({ entity }) => {
       for (const [key, server] of entries) {
         if (server !== entity) continue
         entries.delete(key)

@@ -1,6 +1,5 @@
 import { pauses } from '../../../checks/pauses.ts'
 import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_SECOND } from '../../../trace/time-units.ts'
 import { diskDamage, report } from './limits.ts'
@@ -10,15 +9,15 @@ function flushLimits(
   context: FoldContext,
 ): (server: EntityId, sinceNs: number, deadlineNs: number) => KnownLimit | null {
   const ended = new Map<EntityId | undefined, number>()
-  context.observe([Kind.processDestroyed], ({ entity, time }) => ended.set(entity, time))
+  context.on('processDestroyed', ({ entity, time }) => ended.set(entity, time))
   const wasPaused = pauses(context)
-  const damage = diskDamage(context, [Kind.diskLost, Kind.diskReplaced])
+  const damage = diskDamage(context, ['diskLost', 'diskReplaced'])
   const flushes = new Map<EntityId, { daemon: EntityId; from: number; to: number }>()
   const daemons = new Map<EntityId, EntityId>()
-  context.observe([Kind.processCreated], ({ entity, b }) => {
-    if (context.stringOf(b) === 'update') daemons.set(context.parentOf(entity), entity)
+  context.on('processCreated', ({ entity, program }) => {
+    if (program === 'update') daemons.set(context.parentOf(entity), entity)
   })
-  context.observe([Kind.sendOpen, Kind.sendClose], ({ entity, time }) => {
+  context.on(['sendOpen', 'sendClose'], ({ entity, time }) => {
     const [flush, daemon] = [flushes.get(entity), context.parentOf(entity)]
     if (flush) flush.to = time
     else if (daemons.get(context.parentOf(daemon)) === daemon)
@@ -63,17 +62,17 @@ export const dirtyWithinDelay: Checker = {
         index,
       )
     }
-    context.observe([Kind.blockDirty], ({ entity, time, a }) => {
+    context.on('blockDirty', ({ entity, time, block }) => {
       const its = dirty.get(entity) ?? new Map<number, number>()
       dirty.set(entity, its)
-      if (!its.has(a)) its.set(a, time)
+      if (!its.has(block)) its.set(block, time)
     })
-    context.observe([Kind.blockClean], ({ entity, time, a, index }) => {
-      const since = dirty.get(entity)?.get(a)
-      dirty.get(entity)?.delete(a)
-      if (since !== undefined) late(entity, a, since, time, index)
+    context.on('blockClean', ({ entity, time, block, index }) => {
+      const since = dirty.get(entity)?.get(block)
+      dirty.get(entity)?.delete(block)
+      if (since !== undefined) late(entity, block, since, time, index)
     })
-    context.observe([Kind.processDestroyed], ({ entity, time, index }) => {
+    context.on('processDestroyed', ({ entity, time, index }) => {
       for (const [block, since] of dirty.get(entity) ?? []) late(entity, block, since, time, index)
       dirty.delete(entity)
     })

@@ -1,6 +1,4 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export const fileRequestsFinish = livenessCheck({
@@ -16,20 +14,18 @@ export const fileRequestsFinish = livenessCheck({
       fileSaving: 'a store',
     }
     const showsError = new Set<EntityId>()
-    for (const [kind, what] of Object.entries(names))
-      context.observe([Kind[kind as keyof typeof names]], (at) =>
-        operations.begin([at.entity], at, { what }),
-      )
-    context.observe(
-      [Kind.readDone, Kind.writeDone, Kind.fileOpened, Kind.fileSaved, Kind.note],
-      ({ entity }) => operations.finish([entity]),
+    context.on(['readBegun', 'writeBegun', 'fileOpening', 'fileSaving'], (at) =>
+      operations.begin([at.entity], at, { what: names[at.type] }),
+    )
+    context.on(['readDone', 'writeDone', 'fileOpened', 'fileSaved', 'note'], ({ entity }) =>
+      operations.finish([entity]),
     )
     // file-saver shows errors in a variable, where a repeated error leaves no record.
-    context.observe([CHANGE + Field.text], ({ entity }) => {
+    context.on('change:text', ({ entity }) => {
       showsError.add(context.parentOf(entity))
       operations.finish([context.parentOf(entity)])
     })
-    context.observe([Kind.sendClose], ({ entity }) => {
+    context.on('sendClose', ({ entity }) => {
       if (showsError.has(context.parentOf(entity))) operations.finish([context.parentOf(entity)])
     })
   },

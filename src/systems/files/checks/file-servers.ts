@@ -1,18 +1,17 @@
 /** Matches page reads and writes with the servers they were sent to. */
+
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { FieldsOf } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
-const FILE = 0x10000
-export function pageName(page: number): string {
-  return `page ${page % FILE} of file ${Math.floor(page / FILE)}`
-}
+const pageName = ({ file, page }: FieldsOf<'readBegun'>): string => `page ${page} of file ${file}`
 
 export interface Begun {
   readonly process: EntityId
   /** Without its incarnation. */
   readonly server: string
-  readonly page: number
+  /** As given by `pageName`. */
+  readonly page: string
   /** Hash of the data; null for a read. */
   readonly bytes: number | null
 }
@@ -22,18 +21,20 @@ export function pageRequests(
   context: FoldContext,
   sent: (begun: Begun) => void = () => {},
 ): ReadonlyMap<EntityId, Begun> {
-  const wanted = new Map<EntityId, { readonly page: number; readonly bytes: number | null }>()
+  const wanted = new Map<EntityId, Pick<Begun, 'page' | 'bytes'>>()
   const last = new Map<EntityId, Begun>()
-  context.observe([Kind.readBegun], ({ entity, a }) => wanted.set(entity, { page: a, bytes: null }))
-  context.observe([Kind.writeBegun], ({ entity, a, b }) =>
-    wanted.set(entity, { page: a, bytes: b }),
+  context.on(['readBegun', 'writeBegun'], (at) =>
+    wanted.set(at.entity, {
+      page: pageName(at),
+      bytes: at.type === 'writeBegun' ? at.digest : null,
+    }),
   )
-  context.observe([Kind.sendOpen], ({ entity, a }) => {
+  context.on('sendOpen', ({ entity, destination }) => {
     const process = context.parentOf(entity)
     const its = wanted.get(process)
-    if (!its || a < 0) return
+    if (!its || destination < 0) return
     wanted.delete(process)
-    const begun = { process, server: context.nameOf(a).replace(/#\d+$/, ''), ...its }
+    const begun = { process, server: context.nameOf(destination).replace(/#\d+$/, ''), ...its }
     last.set(process, begun)
     sent(begun)
   })

@@ -1,7 +1,6 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { type Begun, pageName, pageRequests } from './file-servers.ts'
+import { type Begun, pageRequests } from './file-servers.ts'
 import { diskDamage, report } from './limits.ts'
 
 interface Writing {
@@ -56,11 +55,11 @@ export const lastWriteRead: Checker = {
   label: 'reads return the latest write',
   says: 'A read returns the last acknowledged write of its page, or a concurrent one.',
   start(context, verdict) {
-    const damage = diskDamage(context, [Kind.diskReplaced])
+    const damage = diskDamage(context, ['diskReplaced'])
     const pages = new Map<string, Page>()
     /** The page that first had these bytes. */
-    const owners = new Map<string, number>()
-    const ownerOf = ({ server, page }: Begun, bytes: number): number => {
+    const owners = new Map<string, string>()
+    const ownerOf = ({ server, page }: Begun, bytes: number): string => {
       const key = `${server} ${bytes}`
       const owner = owners.get(key) ?? page
       owners.set(key, owner)
@@ -76,23 +75,23 @@ export const lastWriteRead: Checker = {
       pageOf(begun).begins(begun)
       if (begun.bytes !== null) ownerOf(begun, begun.bytes)
     })
-    context.observe([Kind.writeDone], ({ entity }) => {
+    context.on('writeDone', ({ entity }) => {
       const begun = requests.get(entity)
       if (begun) pageOf(begun).written(entity)
     })
-    context.observe([Kind.readDone], ({ entity, b, index }) => {
+    context.on('readDone', ({ entity, digest, index }) => {
       const begun = requests.get(entity)
       if (!begun) return
       const page = pageOf(begun)
-      const allowed = page.allows(entity, b)
+      const allowed = page.allows(entity, digest)
       const who = context.nameOf(entity)
-      const name = pageName(begun.page)
+      const name = begun.page
       verdict.exercised()
-      if (ownerOf(begun, b) !== begun.page)
+      if (ownerOf(begun, digest) !== begun.page)
         report(
           verdict,
           damage(begun.server),
-          `${who} asked for ${name} and got ${pageName(ownerOf(begun, b))}.`,
+          `${who} asked for ${name} and got ${ownerOf(begun, digest)}.`,
           index,
         )
       else if (!allowed)

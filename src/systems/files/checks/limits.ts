@@ -1,7 +1,7 @@
 /** Known limits that the file systems share. */
 
 import type { FoldContext, KnownLimit, Verdict } from '../../../trace/fold.ts'
-import { Action, Kind } from '../../../trace/kinds.ts'
+import type { RecordName } from '../../../trace/named-record.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
@@ -25,22 +25,22 @@ export function report(
 /** A torn write that the disk reports as successful counts as decay. One torn by a crash does not. */
 export function observeDamage(
   context: FoldContext,
-  kinds: readonly number[],
+  kinds: readonly RecordName[],
   damaged: (disk: EntityId) => void,
 ): void {
-  context.observe(kinds, ({ entity }) => damaged(entity))
-  if (!kinds.includes(Kind.blockDecayed)) return
+  context.on(kinds, ({ entity }) => damaged(entity))
+  if (!kinds.includes('blockDecayed')) return
   let isInjected = false
-  context.observe([Kind.intervention], ({ a }) => {
-    isInjected ||= a === Action.tear
+  context.on('intervention', ({ action }) => {
+    isInjected ||= action === 'tear'
   })
-  context.observe([Kind.blockTorn], ({ entity }) => isInjected && damaged(entity))
+  context.on('blockTorn', ({ entity }) => isInjected && damaged(entity))
 }
 
 /** Whether the disk of a host, or of a process's host, has lost data. */
 export function diskDamage(
   context: FoldContext,
-  kinds: readonly number[] = [Kind.blockDecayed, Kind.diskLost, Kind.diskReplaced],
+  kinds: readonly RecordName[] = ['blockDecayed', 'diskLost', 'diskReplaced'],
 ): (name: string) => KnownLimit | null {
   const damaged = new Set<string>()
   observeDamage(context, kinds, (disk) => damaged.add(hostOf(context, disk)))

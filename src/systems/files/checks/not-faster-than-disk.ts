@@ -1,11 +1,10 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { pageRequests } from './file-servers.ts'
 
 interface Pass {
   readonly since: number
-  readonly pages: Set<number>
+  readonly pages: Set<string>
 }
 
 /** Covers only the first pass: later ones may hit the cache. */
@@ -20,17 +19,17 @@ export const notFasterThanDisk: Checker = {
     const opened = new Map<EntityId, number>()
     const hosts = new Map(context.setup.hosts.map(({ name, entity }) => [name, entity]))
     const requests = pageRequests(context)
-    context.observe([Kind.diskOpen], ({ entity, time }) => void opened.set(entity, time))
-    context.observe([Kind.diskClose], ({ entity, time, a }) => {
+    context.on('diskOpen', ({ entity, time }) => void opened.set(entity, time))
+    context.on('diskClose', ({ entity, time, outcome }) => {
       const took = time - (opened.get(entity) ?? time)
       const host = context.parentOf(entity)
-      if (a === 0) shortest.set(host, Math.min(took, shortest.get(host) ?? took))
+      if (outcome === 'done') shortest.set(host, Math.min(took, shortest.get(host) ?? took))
     })
-    context.observe([Kind.passBegun], ({ entity, time, a }) => {
-      if (a === 1) passes.set(entity, { since: time, pages: new Set() })
+    context.on('passBegun', ({ entity, time, pass }) => {
+      if (pass === 1) passes.set(entity, { since: time, pages: new Set() })
       else passes.delete(entity)
     })
-    context.observe([Kind.readDone], ({ entity, time, index }) => {
+    context.on('readDone', ({ entity, time, index }) => {
       const pass = passes.get(entity)
       const begun = requests.get(entity)
       if (!pass || !begun) return

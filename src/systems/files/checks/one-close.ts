@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { diskDamage, report, serverOf } from './limits.ts'
 
 /** A file’s initial contents are those that its first reader found. */
@@ -9,21 +8,21 @@ export const oneClose: Checker = {
   says: 'A file’s contents come from a single close, never from a mixture.',
   start(context, verdict) {
     const contents = new Map<number, Set<number>>()
-    const damage = diskDamage(context, [Kind.diskReplaced])
+    const damage = diskDamage(context, ['diskReplaced'])
     const original = new Map<number, number>()
-    context.observe([Kind.fileSaving], ({ a, b }) => {
-      const closes = contents.get(a) ?? new Set<number>()
-      contents.set(a, closes.add(b))
+    context.on('fileSaving', ({ file, digest }) => {
+      const closes = contents.get(file) ?? new Set<number>()
+      contents.set(file, closes.add(digest))
     })
-    context.observe([Kind.fileBytes], ({ entity, a, b, index }) => {
-      if (contents.get(a)?.has(b)) return verdict.exercised()
-      const first = original.get(a) ?? b
-      original.set(a, first)
-      if (first !== b)
+    context.on('fileBytes', ({ entity, file, digest, index }) => {
+      if (contents.get(file)?.has(digest)) return verdict.exercised()
+      const first = original.get(file) ?? digest
+      original.set(file, first)
+      if (first !== digest)
         report(
           verdict,
           damage(serverOf(context, entity)),
-          `${context.nameOf(entity)} read contents of file ${a} that no close wrote.`,
+          `${context.nameOf(entity)} read contents of file ${file} that no close wrote.`,
           index,
         )
     })

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { pageRequests } from './file-servers.ts'
 
@@ -13,23 +12,23 @@ export const oneLookupARead: Checker = {
     const current = new Map<EntityId, { readonly exchange: EntityId; lookups: number }>()
     const answered = new Map<EntityId, number>()
     const requests = pageRequests(context)
-    context.observe([Kind.received], ({ entity, a }) =>
-      current.set(a, { exchange: entity, lookups: 0 }),
+    context.on('received', ({ entity, receiver }) =>
+      current.set(receiver, { exchange: entity, lookups: 0 }),
     )
-    context.observe([Kind.cacheHit, Kind.cacheMiss], ({ entity }) => {
+    context.on(['cacheHit', 'cacheMiss'], ({ entity }) => {
       const its = current.get(entity)
       if (its) its.lookups++
     })
-    context.observe([Kind.pageRefused], ({ entity }) => current.delete(entity))
-    context.observe([Kind.replied], ({ entity, a }) => {
-      const its = current.get(a)
+    context.on('pageRefused', ({ entity }) => current.delete(entity))
+    context.on('replied', ({ entity, replier }) => {
+      const its = current.get(replier)
       if (its?.exchange === entity) answered.set(entity, its.lookups)
     })
-    context.observe([Kind.sendClose], ({ entity, a, index }) => {
+    context.on('sendClose', ({ entity, result, index }) => {
       const lookups = answered.get(entity)
       answered.delete(entity)
       const begun = requests.get(context.parentOf(entity))
-      if (lookups === undefined || !begun || a !== SendResult.replied) return
+      if (lookups === undefined || !begun || result !== 'replied') return
       verdict.exercised()
       const expected = begun.bytes === null ? 1 : 0
       if (lookups !== expected)

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { CallbackTable } from './callback-table.ts'
@@ -15,28 +14,29 @@ export const tableCoversBelief: Checker = checkPerInstance(
     start(context, verdict) {
       const table = new CallbackTable(context)
       const held = new Map<string, EntityId>()
-      context.observe([Kind.processDestroyed], ({ entity }) => {
+      context.on('processDestroyed', ({ entity }) => {
         for (const [key, holder] of held) if (holder === entity) held.delete(key)
       })
-      context.observe(
-        [Kind.believes, Kind.promiseBroken, Kind.fileCommitted],
-        ({ kind, entity, a, b, index }) => {
-          if (kind === Kind.believes && b === 0) return void held.delete(table.key(entity, a))
-          if (kind === Kind.believes) held.set(table.key(entity, a), entity)
-          for (const key of held.keys()) {
-            verdict.exercised()
-            if (table.entries.has(key)) continue
-            held.delete(key)
-            const [host, file] = key.split(' ')
-            report(
-              verdict,
-              table.lost.get(key),
-              `${host} holds a callback on file ${file} that is not in the server’s table.`,
-              index,
-            )
-          }
-        },
-      )
+      context.on(['believes', 'promiseBroken', 'fileCommitted'], (record) => {
+        const { entity, index } = record
+        if (record.type === 'believes') {
+          const key = table.key(entity, record.file)
+          if (!record.hasCallback) return void held.delete(key)
+          held.set(key, entity)
+        }
+        for (const key of held.keys()) {
+          verdict.exercised()
+          if (table.entries.has(key)) continue
+          held.delete(key)
+          const [host, file] = key.split(' ')
+          report(
+            verdict,
+            table.lost.get(key),
+            `${host} holds a callback on file ${file} that is not in the server’s table.`,
+            index,
+          )
+        }
+      })
       return {}
     },
   },

@@ -1,6 +1,6 @@
 /** The cost of keeping client caches consistent. */
-import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import { countOf } from '../../../metrics/reducers.ts'
+import type { Metric } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** Frames of validation requests and their replies. */
@@ -10,31 +10,21 @@ export const validationFrames: Metric = {
     const asking = new Set<EntityId>()
     const exchanges = new Set<EntityId>()
     let frames = 0
-    context.observe([Kind.fileChecking], ({ entity }) => void asking.add(entity))
-    context.observe([Kind.sendOpen], ({ entity }) => {
+    context.on('fileChecking', ({ entity }) => void asking.add(entity))
+    context.on('sendOpen', ({ entity }) => {
       if (asking.delete(context.parentOf(entity))) exchanges.add(entity)
     })
-    context.observe([Kind.packetOut], ({ entity }) => {
+    context.on('packetOut', ({ entity }) => {
       if (exchanges.has(context.parentOf(entity))) frames++
     })
     return () => frames
   },
 }
 
-function counting(name: string, kind: number): Metric {
-  return {
-    name,
-    start(context: FoldContext) {
-      let count = 0
-      context.observe([kind], () => void count++)
-      return () => count
-    },
-  }
-}
 /** Invalidations that were acknowledged or timed out. */
-export const callbacksBroken = counting('callbacksBroken', Kind.promiseBroken)
+export const callbacksBroken: Metric = { name: 'callbacksBroken', start: countOf('promiseBroken') }
 /** Successful opens. */
-export const filesOpened = counting('filesOpened', Kind.fileOpened)
+export const filesOpened: Metric = { name: 'filesOpened', start: countOf('fileOpened') }
 
 export const CLIENT_CACHE_METRICS: readonly Metric[] = [
   validationFrames,

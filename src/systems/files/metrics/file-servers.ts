@@ -2,7 +2,6 @@
 
 import { Bursts } from '../../../metrics/busy.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { FileSpan, fileServerHosts } from './file-span.ts'
@@ -38,10 +37,10 @@ function gathered(
 const disks: Gather = (context, add) => {
   const hosts = fileServerHosts(context)
   const opened = new Map<EntityId, number>()
-  context.observe([Kind.diskOpen], ({ entity, time }) => {
+  context.on('diskOpen', ({ entity, time }) => {
     if (hosts.has(context.parentOf(entity))) opened.set(entity, time)
   })
-  context.observe([Kind.diskClose], ({ entity, time }) => {
+  context.on('diskClose', ({ entity, time }) => {
     const since = opened.get(entity)
     if (since !== undefined) add(since, time)
   })
@@ -59,8 +58,8 @@ const processors: Gather = (context, add) => {
 }
 const wire: Gather = (context, add) => {
   const opened = new Map<EntityId, number>()
-  context.observe([Kind.transmitOpen], ({ entity, time }) => void opened.set(entity, time))
-  context.observe([Kind.transmitClose], ({ entity, time }) => add(opened.get(entity) ?? time, time))
+  context.on('transmitOpen', ({ entity, time }) => void opened.set(entity, time))
+  context.on('transmitClose', ({ entity, time }) => add(opened.get(entity) ?? time, time))
   return () => {}
 }
 
@@ -82,12 +81,12 @@ export const requestWireMs = gathered('requestWireMs', wire, eachRequest)
 function surfaces(context: FoldContext): (host: EntityId) => ReadonlySet<number> {
   const opened = new Map<EntityId, number>()
   const blocks = new Map<EntityId, Map<string, number>>()
-  context.observe([Kind.diskOpen], ({ entity, a }) => void opened.set(entity, a))
-  context.observe([Kind.diskClose], ({ entity, b }) => {
+  context.on('diskOpen', ({ entity, block }) => void opened.set(entity, block))
+  context.on('diskClose', ({ entity, hash }) => {
     const host = context.parentOf(entity)
     const its = blocks.get(host) ?? new Map<string, number>()
     blocks.set(host, its)
-    its.set(`${entity} ${opened.get(entity)}`, b)
+    its.set(`${entity} ${opened.get(entity)}`, hash)
   })
   return (host) => new Set(blocks.get(host)?.values())
 }
@@ -100,18 +99,18 @@ export const bytesLost: Metric = {
     const hosts = fileServerHosts(context)
     const serving = new Map<EntityId, EntityId>()
     /** The last acknowledged hash of each page, by host. */
-    const answered = new Map<EntityId, Map<number, number>>()
+    const answered = new Map<EntityId, Map<string, number>>()
     let bytes = 0
-    context.observe([Kind.sendOpen], ({ entity, a }) => {
-      if (a >= 0) serving.set(context.parentOf(entity), context.parentOf(a))
+    context.on('sendOpen', ({ entity, destination }) => {
+      if (destination >= 0) serving.set(context.parentOf(entity), context.parentOf(destination))
     })
-    context.observe([Kind.writeDone], ({ entity, a, b }) => {
+    context.on('writeDone', ({ entity, file, page, digest }) => {
       const host = serving.get(entity)
       if (host === undefined) return
-      const pages = answered.get(host) ?? new Map<number, number>()
-      answered.set(host, pages.set(a, b))
+      const pages = answered.get(host) ?? new Map<string, number>()
+      answered.set(host, pages.set(`${file} ${page}`, digest))
     })
-    context.observe([Kind.crash], ({ entity }) => {
+    context.on('crash', ({ entity }) => {
       if (!hosts.has(entity)) return
       const disk = context.setup.hosts.find((host) => host.entity === entity)?.disks?.[0]
       const there = onDisk(entity)

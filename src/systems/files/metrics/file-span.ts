@@ -1,6 +1,5 @@
 /** The measurement interval of file server metrics. */
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const SERVER_ROLE = 'file-server'
@@ -21,16 +20,21 @@ export class FileSpan {
   constructor(context: FoldContext) {
     const hosts = fileServerHosts(context)
     const asking = new Set<EntityId>()
-    context.observe([Kind.passBegun], ({ entity }) => void this.measured.add(entity))
-    context.observe([Kind.sendOpen], ({ entity, time, a }) => {
+    context.on('passBegun', ({ entity }) => void this.measured.add(entity))
+    context.on('sendOpen', ({ entity, time, destination }) => {
       const process = context.parentOf(entity)
-      if (a < 0 || !this.measured.has(process) || !hosts.has(context.parentOf(a))) return
+      if (
+        destination < 0 ||
+        !this.measured.has(process) ||
+        !hosts.has(context.parentOf(destination))
+      )
+        return
       if (time < context.warmUpNs) return
       asking.add(process)
       if (this.from < 0) this.from = time
     })
     let since = 0
-    context.observe([Kind.readDone, Kind.writeDone], ({ entity, time }) => {
+    context.on(['readDone', 'writeDone'], ({ entity, time }) => {
       if (this.from >= 0) since++
       if (!asking.has(entity)) return
       this.to = time

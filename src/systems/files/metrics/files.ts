@@ -1,6 +1,5 @@
 /** Page read times and cache effectiveness. */
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { fileServerHosts } from './file-span.ts'
@@ -17,15 +16,15 @@ interface Pass {
 /** Each reader’s last pass. */
 function passes(context: FoldContext): ReadonlyMap<EntityId, Pass> {
   const found = new Map<EntityId, Pass>()
-  context.observe([Kind.passBegun], ({ entity }) => {
+  context.on('passBegun', ({ entity }) => {
     found.set(entity, { pages: 0, nanos: 0, since: -1, local: false })
   })
-  context.observe([Kind.sendOpen], ({ entity, a }) => {
+  context.on('sendOpen', ({ entity, destination }) => {
     const pass = found.get(context.parentOf(entity))
-    if (pass && a >= 0)
-      pass.local = context.parentOf(a) === context.parentOf(context.parentOf(entity))
+    if (pass && destination >= 0)
+      pass.local = context.parentOf(destination) === context.parentOf(context.parentOf(entity))
   })
-  context.observe([Kind.readDone], ({ entity, time }) => {
+  context.on('readDone', ({ entity, time }) => {
     const pass = found.get(entity)
     if (!pass) return
     if (pass.since >= 0) {
@@ -87,12 +86,12 @@ class Lookups {
 
   constructor(context: FoldContext) {
     const hosts = fileServerHosts(context)
-    context.observe([Kind.cacheHit], ({ entity, time, b }) => {
+    context.on('cacheHit', ({ entity, time, wasPrefetched }) => {
       if (time < context.warmUpNs || !hosts.has(context.parentOf(entity))) return
       this.hits++
-      this.ahead += b
+      if (wasPrefetched) this.ahead++
     })
-    context.observe([Kind.cacheMiss], ({ entity, time }) => {
+    context.on('cacheMiss', ({ entity, time }) => {
       if (time >= context.warmUpNs && hosts.has(context.parentOf(entity))) this.misses++
     })
   }

@@ -1,21 +1,18 @@
-/** What a read and a write of a file take, whether one server has it or several have a copy each. */
+/** The latency of reads and writes, at one server or at several replicas. */
 
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { RecordName } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { wholeReadMs } from '../../bullet/metrics/versions.ts'
 import { FileSpan } from './file-span.ts'
 
 interface Kinds {
-  readonly begun: number
-  readonly done: number
+  readonly begun: RecordName
+  readonly done: RecordName
 }
 
-/**
- * The mean, ms. Of one server: from asking to having it, of those who are measured. Of copies: from the first that is
- * asked until enough have answered, of those that were carried out.
- */
+/** The mean latency of completed operations, ms. At one server, only the measured clients count. */
 function meanTime(name: string, ofServer: Kinds, ofCopies: Kinds): Metric {
   return {
     name,
@@ -24,12 +21,11 @@ function meanTime(name: string, ofServer: Kinds, ofCopies: Kinds): Metric {
       const since = new Map<EntityId, number>()
       let count = 0
       let nanos = 0
-      const counts = (entity: EntityId, time: number, kind: number) =>
-        (kind === ofCopies.begun || measured.has(entity)) && time >= context.warmUpNs
-      context.observe([ofServer.begun, ofCopies.begun], ({ entity, time, kind }) => {
-        if (counts(entity, time, kind)) since.set(entity, time)
+      context.on([ofServer.begun, ofCopies.begun], ({ entity, time, type }) => {
+        if ((type === ofCopies.begun || measured.has(entity)) && time >= context.warmUpNs)
+          since.set(entity, time)
       })
-      context.observe([ofServer.done, ofCopies.done], ({ entity, time }) => {
+      context.on([ofServer.done, ofCopies.done], ({ entity, time }) => {
         const from = since.get(entity)
         since.delete(entity)
         if (from === undefined) return
@@ -43,8 +39,8 @@ function meanTime(name: string, ofServer: Kinds, ofCopies: Kinds): Metric {
 
 const ofPages = meanTime(
   'readMs',
-  { begun: Kind.readBegun, done: Kind.readDone },
-  { begun: Kind.copyReadBegun, done: Kind.copyReadEnded },
+  { begun: 'readBegun', done: 'readDone' },
+  { begun: 'copyReadBegun', done: 'copyReadEnded' },
 )
 /**
  * From asking a server for a page to having it: the mean, ms. Of copies, until enough have answered; of versions of
@@ -64,6 +60,6 @@ export const readMs: Metric = {
  */
 export const writeMs = meanTime(
   'writeMs',
-  { begun: Kind.writeBegun, done: Kind.writeDone },
-  { begun: Kind.copyWriteBegun, done: Kind.copyWriteCommitted },
+  { begun: 'writeBegun', done: 'writeDone' },
+  { begun: 'copyWriteBegun', done: 'copyWriteCommitted' },
 )

@@ -12,7 +12,6 @@ import {
   Random,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { pageNumber, readPage } from '../../ipc/model/page-requests.ts'
 
 interface Reading extends Arguments<typeof READER_ARGS> {
@@ -30,7 +29,7 @@ export function* fileReader(reading: Reading): Program {
   const until = (yield* GetTime()) + forNs
   let done = 0
   for (let pass = 1; pass <= reading.passes; pass++) {
-    if (pauseNs === 0) yield* Emit(Kind.passBegun, null, pass)
+    if (pauseNs === 0) yield* Emit('passBegun', { pass })
     for (let n = 0; n < pages && (yield* GetTime()) < until; n++) {
       if (pauseNs > 0) yield* Delay(yield* Random(2 * pauseNs))
       const page = random ? yield* Random(reading.filePages) : n

@@ -11,7 +11,6 @@ import {
   Random,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { fillOwn, pageNumber, readPage, writePage } from '../../ipc/model/page-requests.ts'
 
 interface Work extends Arguments<typeof WORKER_ARGS> {
@@ -25,7 +24,7 @@ interface Work extends Arguments<typeof WORKER_ARGS> {
 
 export function* fileWorker(work: Work): Program {
   const page = yield* Allocate(work.pageBytes)
-  yield* Emit(Kind.passBegun, null, 1)
+  yield* Emit('passBegun', { pass: 1 })
   let done = 0
   for (let n = 1; n <= work.requests; n++) {
     if (work.thinkNs > 0) yield* Delay(yield* Random(2 * work.thinkNs))

@@ -2,7 +2,6 @@
 
 import { exchangeName, groupName, processName } from '../../../analysis/names.ts'
 import { count, moment } from '../../../analysis/numbers.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import type { Trace } from '../../../trace/trace.ts'
 import { Delivery, type DeliveryAt } from './delivery-history.ts'
@@ -71,8 +70,8 @@ export function columnName(
   column: number,
 ): string {
   const open = messages[column]?.open ?? NONE
-  const isOrdered = open !== NONE && trace.kind(open) === Kind.broadcast
-  return isOrdered ? trace.string(trace.b(open)) : String(earlier + column + 1)
+  const record = open === NONE ? undefined : trace.read(open)
+  return record?.type === 'broadcast' ? record.message : String(earlier + column + 1)
 }
 
 const SAYS: Readonly<Record<CellState, string>> = {

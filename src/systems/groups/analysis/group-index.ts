@@ -1,13 +1,12 @@
-/**
- * What the views of groups ask of a trace, kept as it grows: who was in which group when, what became of each
- * message to a group at each member, and what each member wrote into its log.
- */
+/** An incremental index of memberships, the fate of each group message at each member, and the delivery logs. */
 
+import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { isAnswer } from '../../../analysis/names.ts'
 import { perTrace } from '../../../analysis/per-trace.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
-import { IgnoreReason, Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
+import { PACKET_NAMES } from '../../../trace/kinds.ts'
+import type { RecordOf } from '../../../trace/named-record.ts'
+import { recordName } from '../../../trace/named-record.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
 import type { Trace } from '../../../trace/trace.ts'
 import { Delivery, DeliveryHistory } from './delivery-history.ts'
@@ -29,7 +28,7 @@ export interface GroupMessage {
 
 export class GroupIndex {
   readonly messages: GroupMessage[] = []
-  /** By group, everybody who was ever in it, in the order of joining, with the record of the first joining. */
+  /** By group, every process that was ever a member, in order, with the record of its first join. */
   readonly members = new Map<EntityId, Map<EntityId, RecordIndex>>()
   /** By process, the records of its log. */
   readonly logs = new Map<EntityId, RecordIndex[]>()
@@ -37,12 +36,12 @@ export class GroupIndex {
   seen = 0
   private readonly trace: Trace
   private readonly byExchange = new Map<EntityId, GroupMessage>()
-  /** Who is in a group, as far as the index has looked. */
+  /** The members of each group at the end of the indexed records. */
   private readonly now = new Map<EntityId, Set<EntityId>>()
   /** Machines that answers to a group's message were sent from. */
   private readonly answersFrom = new Map<EntityId, EntityId>()
-  /** Messages by what they say: a log names them so. */
-  private readonly messagesByText = new Map<number, EntityId>()
+  /** Logs identify messages by their text. */
+  private readonly messagesByText = new Map<string, EntityId>()
 
   constructor(trace: Trace) {
     this.trace = trace
@@ -60,27 +59,28 @@ export class GroupIndex {
 
   private take(i: RecordIndex): void {
     const { trace } = this
-    const kind = trace.kind(i)
-    if (kind === CHANGE + Field.memberOf) return this.takeMember(i)
-    if (kind === Kind.logged) this.takeLog(i)
-    if (kind === Kind.sendOpen) return this.takeSend(i)
-    if (kind === Kind.broadcast) return this.takeBroadcast(i)
+    const type = recordName(trace.kind(i))
+    if (type === 'change:memberOf') return this.takeMember(i)
+    if (type === 'logged') pushTo(this.logs, trace.entity(i), i)
+    if (type === 'sendOpen') return this.takeSend(i)
+    if (type === 'broadcast') return this.takeBroadcast(i)
     if (this.messages.length === 0) return
-    const told = AT_MEMBER.get(kind)
-    if (told !== undefined) this.tell(trace.entity(i), trace.a(i), i, told)
-    else if (kind === Kind.packetIn) this.receiveOrdered(i)
-    else if (kind === Kind.held) this.recordOrdered(i, Delivery.kept)
-    else if (kind === Kind.logged) this.recordOrdered(i, Delivery.delivered)
-    else if (kind === Kind.sendClose) this.takeFirst(i)
-    else if (kind === Kind.repliesFlushed) this.takeFlush(i)
-    else if (kind === Kind.transmitOpen) this.takeAnswer(i)
-    else if (FAILURES.has(kind)) this.takeFailure(i)
+    if (type === 'queued' || type === 'received')
+      this.advance(trace.entity(i), trace.field(i, type, 'receiver'), i, Delivery[type])
+    else if (type === 'replied' || type === 'replyQueued' || type === 'gotReply')
+      this.advance(trace.entity(i), trace.read(i, type).replier, i, REPLY_STATES[type])
+    else if (type === 'packetIn') this.receiveOrdered(i)
+    else if (type === 'held') this.recordOrdered(trace.read(i, type), Delivery.kept)
+    else if (type === 'logged') this.recordOrdered(trace.read(i, type), Delivery.delivered)
+    else if (type === 'sendClose') this.takeFirst(i)
+    else if (type === 'repliesFlushed') this.takeFlush(i)
+    else if (type === 'transmitOpen') this.takeAnswer(i)
+    else if (FAILURES.some((each) => each === type)) this.takeFailure(trace.read(i, FAILURES))
   }
 
   private takeMember(i: RecordIndex): void {
-    const { trace } = this
-    const process = trace.parentOf(trace.entity(i))
-    const [left, joined] = [trace.a(i), trace.b(i)]
+    const { entity, before: left, after: joined } = this.trace.read(i, 'change:memberOf')
+    const process = this.trace.parentOf(entity)
     if (left >= 0) this.now.get(left)?.delete(process)
     if (joined < 0) return
     const members = this.now.get(joined)
@@ -91,17 +91,10 @@ export class GroupIndex {
     else if (!ever.has(process)) ever.set(process, i)
   }
 
-  private takeLog(i: RecordIndex): void {
-    const process = this.trace.entity(i)
-    const log = this.logs.get(process)
-    if (log) log.push(i)
-    else this.logs.set(process, [i])
-  }
-
   private takeSend(i: RecordIndex): void {
     const { trace } = this
     const exchange = trace.entity(i)
-    const group = trace.a(i)
+    const group = trace.field(i, 'sendOpen', 'destination')
     if (group < 0 || trace.typeOf(group) !== EntityType.group) return
     // A kernel that asks whether a group exists sends nothing to its members.
     if (!trace.localName(exchange).startsWith('send')) return
@@ -115,7 +108,7 @@ export class GroupIndex {
     for (const [group, members] of this.now) {
       if (!members.has(sender) || this.byExchange.has(exchange)) continue
       this.add(exchange, group, i)
-      this.messagesByText.set(this.trace.b(i), exchange)
+      this.messagesByText.set(this.trace.field(i, 'broadcast', 'message'), exchange)
     }
   }
 
@@ -141,31 +134,34 @@ export class GroupIndex {
     if (!message || !this.isOrdered(message) || !UNNUMBERED.has(packetTypeAt(trace, frame))) return
     for (const member of this.now.get(message.group) ?? []) {
       const before = message.histories.get(member)?.last ?? Delivery.none
-      const isThere = trace.within(member, EntityType.host) === trace.a(i)
+      const isThere =
+        trace.within(member, EntityType.host) === trace.field(i, 'packetIn', 'receiver')
       if (isThere && member !== message.sender && before <= Delivery.missed)
-        this.tell(message.exchange, member, i, Delivery.received)
+        this.advance(message.exchange, member, i, Delivery.received)
     }
   }
 
-  private recordOrdered(i: RecordIndex, heard: Delivery): void {
-    const { trace } = this
-    const exchange = this.messagesByText.get(trace.b(i))
-    if (exchange !== undefined) this.tell(exchange, trace.entity(i), i, heard)
+  private recordOrdered(
+    { index, entity, message }: RecordOf<'held' | 'logged'>,
+    state: Delivery,
+  ): void {
+    const exchange = this.messagesByText.get(message)
+    if (exchange !== undefined) this.advance(exchange, entity, index, state)
   }
 
-  private tell(exchange: EntityId, process: EntityId, i: RecordIndex, heard: Delivery): void {
+  private advance(exchange: EntityId, process: EntityId, i: RecordIndex, state: Delivery): void {
     const message = this.byExchange.get(exchange)
     if (!message || process < 0) return
     const history = message.histories.get(process) ?? new DeliveryHistory()
     message.histories.set(process, history)
-    if (heard === Delivery.arrived && message.first === NONE) message.first = process
-    history.add(i, heard)
+    if (state === Delivery.arrived && message.first === NONE) message.first = process
+    history.add(i, state)
   }
 
   /** The first reply is handed over with the end of the Send; the others wait for GetReply. */
   private takeFirst(i: RecordIndex): void {
     const message = this.byExchange.get(this.trace.entity(i))
-    if (!message || this.trace.a(i) !== SendResult.replied) return
+    if (!message || this.trace.field(i, 'sendClose', 'result') !== 'replied') return
     if (message.first !== NONE) message.histories.get(message.first)?.add(i, Delivery.taken)
   }
 
@@ -178,36 +174,37 @@ export class GroupIndex {
   private takeAnswer(i: RecordIndex): void {
     const { trace } = this
     const frame = trace.parentOf(trace.entity(i))
-    if (this.byExchange.has(trace.parentOf(frame))) this.answersFrom.set(frame, trace.b(i))
+    if (this.byExchange.has(trace.parentOf(frame)))
+      this.answersFrom.set(frame, trace.field(i, 'transmitOpen', 'sender'))
   }
 
-  /** A frame that came to nothing: the question at a member's machine, or a member's answer. */
-  private takeFailure(i: RecordIndex): void {
+  /** A frame that was not delivered: the request at a member's machine, or a member's reply. */
+  private takeFailure(failure: Failure): void {
     const { trace } = this
-    const frame = trace.entity(i)
+    const { entity: frame, receiver: host, index: i } = failure
     const message = this.byExchange.get(trace.parentOf(frame))
     if (!message) return
     const type = packetTypeAt(trace, frame)
-    if (type < 0 || (this.isOrdered(message) && !ORDERED_PACKETS.has(type))) return
-    if (isAnswer(type)) return this.answerFailed(message, frame, i)
-    if (trace.kind(i) === Kind.ignored) return
-    const host = trace.a(i)
+    if (!type || (this.isOrdered(message) && !ORDERED_PACKETS.has(type))) return
+    if (isAnswer(PACKET_NAMES.indexOf(type))) return this.answerFailed(message, failure)
+    if (failure.type === 'ignored') return
     for (const member of this.now.get(message.group) ?? []) {
       if (host >= 0 && trace.within(member, EntityType.host) !== host) continue
       const before = message.histories.get(member)?.last ?? Delivery.none
       if (member !== message.sender && before <= Delivery.missed)
-        this.tell(message.exchange, member, i, Delivery.missed)
+        this.advance(message.exchange, member, i, Delivery.missed)
     }
   }
 
   private isOrdered({ open }: GroupMessage): boolean {
-    return this.trace.kind(open) === Kind.broadcast
+    return this.trace.read(open).type === 'broadcast'
   }
 
-  private answerFailed(message: GroupMessage, frame: EntityId, i: RecordIndex): void {
+  private answerFailed(message: GroupMessage, failure: Failure): void {
     const { trace } = this
-    const late = trace.kind(i) === Kind.ignored
-    if (late && trace.b(i) !== IgnoreReason.oldSequence) return
+    const { entity: frame, index: i } = failure
+    const late = failure.type === 'ignored'
+    if (late && failure.reason !== 'oldSequence') return
     const host = this.answersFrom.get(frame) ?? NONE
     for (const [process, history] of message.histories) {
       const waiting = history.last === Delivery.replied || history.last === Delivery.replyLost
@@ -217,37 +214,26 @@ export class GroupIndex {
   }
 }
 
-const AT_MEMBER: ReadonlyMap<number, Delivery> = new Map<number, Delivery>([
-  [Kind.queued, Delivery.queued],
-  [Kind.received, Delivery.received],
-  [Kind.replied, Delivery.replied],
-  [Kind.replyQueued, Delivery.arrived],
-  [Kind.gotReply, Delivery.taken],
-])
+const REPLY_STATES = {
+  replied: Delivery.replied,
+  replyQueued: Delivery.arrived,
+  gotReply: Delivery.taken,
+}
 
 /** Packets with a message that has no number yet. */
-const UNNUMBERED: ReadonlySet<number> = new Set([PacketType.UNORDERED, PacketType.BROADCAST])
-
+const UNNUMBERED = new Set(['UNORDERED', 'BROADCAST'])
 /** Packets with a message for all, or with its number. */
-const ORDERED_PACKETS: ReadonlySet<number> = new Set([
-  PacketType.UNORDERED,
-  PacketType.ORDERED,
-  PacketType.BROADCAST,
-  PacketType.TENTATIVE,
-  PacketType.TOKEN_ACK,
-])
+const ORDERED_PACKETS = new Set([...UNNUMBERED, 'ORDERED', 'TENTATIVE', 'TOKEN-ACK'])
 
-const FAILURES: ReadonlySet<number> = new Set([
-  Kind.lost,
-  Kind.overrun,
-  Kind.damaged,
-  Kind.aliensFull,
-  Kind.ignored,
-])
+const FAILURES = ['lost', 'overrun', 'damaged', 'aliensFull', 'ignored'] as const
+type Failure = RecordOf<(typeof FAILURES)[number]>
 
-function packetTypeAt(trace: Trace, frame: EntityId): number {
-  for (const i of trace.recordsOf(frame)) if (trace.kind(i) === Kind.packetOut) return trace.a(i)
-  return -1
+function packetTypeAt(trace: Trace, frame: EntityId): string {
+  for (const i of trace.recordsOf(frame)) {
+    const record = trace.read(i)
+    if (record.type === 'packetOut') return record.packetType
+  }
+  return ''
 }
 
 const known = perTrace((trace) => new GroupIndex(trace))

@@ -248,7 +248,7 @@ function withLogs(
   entries: readonly { member: number; text: string; place: number }[],
 ): Trial {
   const first = trace.length
-  const texts = entries.map(({ text }) => text)
+
   const members = entries.map(({ member }) => trace.find(`S${member + 1}.member`))
   const overlay: Trial['trace'] = Object.create(trace)
   const ours = (i: number) => i - first
@@ -257,9 +257,12 @@ function withLogs(
     kind: { value: (i: number) => (i < first ? trace.kind(i) : Kind.logged) },
     entity: { value: (i: number) => (i < first ? trace.entity(i) : members[ours(i)]) },
     time: { value: (i: number) => (i < first ? trace.time(i) : trace.simulatedNs) },
-    a: { value: (i: number) => (i < first ? trace.a(i) : entries[ours(i)]?.place) },
-    b: { value: (i: number) => (i < first ? trace.b(i) : -1 - ours(i)) },
-    string: { value: (id: number) => (id < 0 ? texts[-1 - id] : trace.string(id)) },
+    read: {
+      value: (i: number) =>
+        i < first
+          ? trace.read(i)
+          : { position: entries[ours(i)].place, message: entries[ours(i)].text },
+    },
   })
   return { trace: overlay, ...rest }
 }

@@ -11,27 +11,36 @@ import { capital, entityTitle, exchangeName, hostName } from '../../../analysis/
 import { count, moment } from '../../../analysis/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Field } from '../../../trace/fields.ts'
-import { IgnoreReason, Kind } from '../../../trace/kinds.ts'
+import type { RecordName, RecordOf } from '../../../trace/named-record.ts'
+import { kindNumber } from '../../../trace/named-record.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { deliveryGrid, tallyOf } from './delivery-grid.ts'
 import { groupIndexOf } from './group-index.ts'
 
-/** Machines that are listed by name; of more, how many. */
+/** With more machines than this, only their number is shown. */
 const LISTED_MAX = 16
 
+const recordsAbout = <K extends RecordName>(
+  { trace, prefix }: Looked,
+  entity: EntityId,
+  type: K,
+): RecordOf<K>[] =>
+  trace
+    .recordsOf(entity, 0, prefix)
+    .filter((i) => trace.kind(i) === kindNumber(type))
+    .map((i) => trace.read(i, type))
+
 export const lookGroup: Look = (at, group) => {
-  const { trace, prefix, setup } = at
+  const { trace, setup } = at
   const facts = membersByMachine(at, group)
   const address = setup.groups.find(({ entity }) => entity === group)?.address
   if (address) facts.push({ term: 'address', value: address, mono: true })
-  const made = trace.recordsOf(group, 0, prefix).find((i) => trace.kind(i) === Kind.groupCreated)
-  const user = made === undefined ? 0 : trace.b(made)
+  const [made] = recordsAbout(at, group, 'groupCreated')
   facts.push({
     term: 'who may join',
-    value: user === 0 ? 'anybody' : 'processes of its creator’s user',
+    value: made?.user ? 'processes of its creator’s user' : 'anybody',
   })
-  if (made !== undefined)
-    facts.push({ term: 'created by', value: trace.nameOf(trace.a(made)), since: made })
+  if (made) facts.push({ term: 'created by', value: trace.nameOf(made.creator), since: made.index })
   return {
     ...nothing,
     title: capital(entityTitle(trace, group)),
@@ -97,7 +106,7 @@ export const lookMembership: Look = (at, membership) => {
   const process = trace.parentOf(membership)
   const now = trace.value(membership, Field.memberOf, prefix) ?? -1
   const since = trace.lastChange(membership, Field.memberOf, prefix)
-  const group = now >= 0 || since === NONE ? now : trace.a(since)
+  const group = now >= 0 || since === NONE ? now : trace.field(since, 'change:memberOf', 'before')
   const facts: Fact[] = []
   if (since !== NONE)
     facts.push({
@@ -141,7 +150,7 @@ export function groupSendFacts({ trace, prefix }: Looked, exchange: EntityId): F
   if (!message || message.open >= prefix) return []
   const tally = tallyOf(message, prefix)
   const replies = (n: number): string => count(n, 'reply', 'replies')
-  if (trace.kind(message.open) === Kind.broadcast)
+  if (trace.read(message.open).type === 'broadcast')
     return [
       { term: 'held or delivered', value: `by ${count(tally.heard, 'member')}` },
       { term: 'delivered', value: `by ${count(tally.delivered, 'member')}` },
@@ -168,23 +177,20 @@ export function filterFact(at: Looked, nic: EntityId): Fact {
 }
 
 /** Of a multicast frame: the machines whose interface kept it out, and those whose kernel did. */
-export function filteredFacts({ trace, prefix }: Looked, frame: EntityId): Fact[] {
+export function filteredFacts(at: Looked, frame: EntityId): Fact[] {
+  const { trace } = at
   const facts: Fact[] = []
   for (const attempt of trace.childrenOf(frame))
-    for (const i of trace.recordsOf(attempt, 0, prefix)) {
-      if (trace.kind(i) !== Kind.tally) continue
-      const filtered = (trace.b(i) >> 10) & 1023
+    for (const { filtered, index } of recordsAbout(at, attempt, 'tally'))
       if (filtered > 0)
-        facts.push({ term: 'filtered', value: `by ${count(filtered, 'interface')}`, since: i })
-    }
-  const unwanted = trace
-    .recordsOf(frame, 0, prefix)
-    .filter((i) => trace.kind(i) === Kind.ignored && trace.b(i) === IgnoreReason.noMember)
-  if (unwanted.length > 0)
+        facts.push({ term: 'filtered', value: `by ${count(filtered, 'interface')}`, since: index })
+  const unwanted = recordsAbout(at, frame, 'ignored').filter(({ reason }) => reason === 'noMember')
+  const last = unwanted.at(-1)
+  if (last)
     facts.push({
       term: 'filtered in software',
-      value: unwanted.map((i) => hostName(trace, trace.a(i))).join(', '),
-      since: unwanted[unwanted.length - 1] as number,
+      value: unwanted.map(({ receiver }) => hostName(trace, receiver)).join(', '),
+      since: last.index,
     })
   return facts.slice(-2)
 }

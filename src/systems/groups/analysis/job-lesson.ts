@@ -1,6 +1,5 @@
 /** Job control in the Lesson view: a master, its workers, and operations on the whole group. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import { ControlOp, DestroyReason } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 function nameMessages(lesson: Lesson): void {
@@ -21,16 +20,16 @@ function nameMessages(lesson: Lesson): void {
 function describeWorkers(lesson: Lesson, workers: ReadonlySet<EntityId>): void {
   const suspendedAt = new Map<EntityId, number>()
   for (const record of lesson.records('processCreated', 'controlled', 'processDestroyed')) {
-    const worker = record.type === 'controlled' ? record.a : record.entity
+    const worker = record.type === 'controlled' ? record.target : record.entity
     if (
       !workers.has(worker) ||
       (record.type === 'controlled' &&
-        record.b !== ControlOp.suspend &&
-        record.b !== ControlOp.resume)
+        record.operation !== 'suspend' &&
+        record.operation !== 'resume')
     )
       continue
     const since = suspendedAt.get(worker)
-    if (record.type === 'controlled' && record.b === ControlOp.suspend) {
+    if (record.type === 'controlled' && record.operation === 'suspend') {
       suspendedAt.set(worker, since ?? record.index)
       lesson.status(record, worker, 'suspended', 'pending')
       continue
@@ -38,13 +37,7 @@ function describeWorkers(lesson: Lesson, workers: ReadonlySet<EntityId>): void {
     if (since !== undefined) lesson.span(since, record, worker, 'suspended', { tone: 'pending' })
     suspendedAt.delete(worker)
     if (record.type !== 'processDestroyed') lesson.status(record, worker, 'running', 'strong')
-    else
-      lesson.status(
-        record,
-        worker,
-        record.a === DestroyReason.exit ? 'exited' : 'destroyed',
-        'muted',
-      )
+    else lesson.status(record, worker, record.reason === 'exit' ? 'exited' : 'destroyed', 'muted')
   }
   for (const [worker, since] of suspendedAt)
     lesson.span(since, undefined, worker, 'suspended', { tone: 'pending' })
@@ -65,14 +58,14 @@ export function describeLesson(lesson: Lesson): void {
   for (const process of masters) lesson.role(process, 'master')
   for (const process of lesson.processes('job-operator')) lesson.role(process, 'operator')
   for (const record of lesson.records('boundKnown'))
-    lesson.row(record, record.host, 'Best', [String(record.a)])
+    lesson.row(record, record.host, 'Best', [String(record.length)])
   for (const record of lesson.records('jobEnded'))
     lesson.status(record, record.host, 'job ended', 'muted')
   const acknowledged = new Map<EntityId, number>()
   for (const record of lesson.records('controlAsked', 'replyQueued')) {
     if (
       record.type === 'controlAsked' &&
-      lesson.setup.groups.every(({ entity }) => entity !== record.a)
+      lesson.setup.groups.every(({ entity }) => entity !== record.target)
     )
       continue
     const count = (acknowledged.get(record.entity) ?? -1) + 1

@@ -27,16 +27,16 @@ export function logsAt(trace: Trace, prefix: number, most = PLACES_MAX): Logs {
   const index = groupIndexOf(trace, prefix)
   const members: EntityId[] = []
   const byPlace = new Map<number, (LogEntry | undefined)[]>()
-  // In the order of the machines, whoever was the first to deliver.
+  // Columns follow the order of the machines, not of their first deliveries.
   for (const [process, records] of [...index.logs].sort(([one], [other]) => one - other)) {
     if ((records[0] ?? NONE) >= prefix) continue
     const column = members.push(process) - 1
     for (const record of records) {
       if (record >= prefix) break
-      const place = trace.a(record)
-      const row = byPlace.get(place) ?? []
-      row[column] = { text: trace.string(trace.b(record)), record }
-      byPlace.set(place, row)
+      const { position, message } = trace.read(record, 'logged')
+      const row = byPlace.get(position) ?? []
+      row[column] = { text: message, record }
+      byPlace.set(position, row)
     }
   }
   const all = [...byPlace.keys()].sort((one, other) => one - other)
@@ -50,7 +50,7 @@ export function logsAt(trace: Trace, prefix: number, most = PLACES_MAX): Logs {
   }
 }
 
-/** Whether two logs hold different things at one place. */
+/** Whether two logs hold different messages at one position. */
 function isSplit(row: readonly (LogEntry | undefined)[]): boolean {
   const texts = row.filter((entry) => entry !== undefined).map(({ text }) => text)
   return new Set(texts).size > 1

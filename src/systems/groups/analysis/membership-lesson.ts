@@ -1,7 +1,6 @@
 /** Group membership in the Lesson view: each kernel's table, against the list that a creator keeps. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
-import { JoinRefusal, LeaveReason } from '../../../trace/kinds.ts'
 
 const NAMES: Readonly<Record<string, string>> = { 'GROUP-QUERY': 'PROBE', 'GROUP-HERE': 'EXISTS' }
 
@@ -16,11 +15,11 @@ function nameMessages(lesson: Lesson): void {
 
 function describeTables(lesson: Lesson): void {
   const { trace } = lesson
-  const tables = new Map<string, LessonRecord[]>()
+  const tables = new Map<string, LessonRecord<'joined'>[]>()
   for (const record of lesson.records('joined', 'left')) {
-    const host = hostName(trace, record.a)
+    const host = hostName(trace, record.member)
     const table = (tables.get(host) ?? []).filter(
-      ({ entity, a }) => entity !== record.entity || a !== record.a,
+      ({ entity, member }) => entity !== record.entity || member !== record.member,
     )
     if (record.type === 'joined') table.push(record)
     tables.set(host, table)
@@ -31,10 +30,10 @@ function describeTables(lesson: Lesson): void {
       record,
       host,
       'Table',
-      table.map(({ a }) => trace.localName(a)),
+      table.map(({ member }) => trace.localName(member)),
     )
     if (record.type === 'joined') lesson.mark(record, host, 'join', 'group')
-    else if (record.b !== LeaveReason.crash) lesson.mark(record, host, 'leave', 'muted')
+    else if (record.reason !== 'crash') lesson.mark(record, host, 'leave', 'muted')
   }
 }
 
@@ -51,10 +50,10 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('joinRefused'))
     lesson.mark(
       record,
-      record.a,
-      `${trace.localName(record.a)} ${record.b === JoinRefusal.alreadyMember ? 'already in' : 'refused'}`,
+      record.member,
+      `${trace.localName(record.member)} ${record.reason === 'alreadyMember' ? 'already in' : 'refused'}`,
       'loss',
     )
   for (const record of lesson.records('change:value'))
-    if (record.name === 'list') lesson.row(record, record.host, 'List', [`${record.text} joined`])
+    if (record.name === 'list') lesson.row(record, record.host, 'List', [`${record.after} joined`])
 }

@@ -1,6 +1,5 @@
 /** A query to a group in the Lesson view: members, bystanders, and what became of each reply. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import { IgnoreReason } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { describeBuffers } from './receive-buffers.ts'
 
@@ -10,8 +9,8 @@ function describeMembers(
   warmUps: ReadonlySet<EntityId>,
 ): void {
   for (const member of members) lesson.status(0, member, 'idle', 'muted')
-  for (const { index, entity, a } of lesson.records('received'))
-    if (!warmUps.has(entity)) lesson.status(index, a, 'queried', 'request')
+  for (const { index, entity, receiver } of lesson.records('received'))
+    if (!warmUps.has(entity)) lesson.status(index, receiver, 'queried', 'request')
   for (const { type, exchange, from, sent, arrivals } of lesson.packets) {
     if (type !== 'REPLY' || warmUps.has(exchange)) continue
     lesson.status(sent, from, 'replying', 'pending')
@@ -31,9 +30,9 @@ function describeBystanders(
     lesson.role(process, 'bystander')
     lesson.status(0, process, 'idle', 'muted')
   }
-  for (const { index, entity, a, b } of lesson.records('ignored'))
-    if (b === IgnoreReason.noMember && !warmUps.has(trace.parentOf(entity)))
-      lesson.status(index, a, 'discard', 'timer')
+  for (const { index, entity, receiver, reason } of lesson.records('ignored'))
+    if (reason === 'noMember' && !warmUps.has(trace.parentOf(entity)))
+      lesson.status(index, receiver, 'discard', 'timer')
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -58,13 +57,13 @@ export function describeLesson(lesson: Lesson): void {
       .map(({ args }) => trace.find(String(args.group))),
   )
   const joins = lesson.records('joined')
-  const members = joins.filter(({ entity }) => addressed.has(entity)).map(({ a }) => a)
+  const members = joins.filter(({ entity }) => addressed.has(entity)).map(({ member }) => member)
   lesson.group('Process group', members, { pool: true })
   for (const member of members) lesson.role(member, 'member')
   describeMembers(lesson, members, warmUps)
   describeBystanders(
     lesson,
-    joins.map(({ a }) => a).filter((each) => !members.includes(each)),
+    joins.map(({ member }) => member).filter((each) => !members.includes(each)),
     warmUps,
   )
   for (const client of lesson.processes('asker', 'questioner')) {
@@ -74,7 +73,7 @@ export function describeLesson(lesson: Lesson): void {
   for (const client of lesson.processes('asker')) describeBuffers(lesson, client)
   for (const record of lesson.records('change:value'))
     if (record.name === 'replies')
-      lesson.row(record, trace.parentOf(record.entity), 'Replies', [record.text])
+      lesson.row(record, trace.parentOf(record.entity), 'Replies', [String(record.after)])
   for (const record of lesson.records('gotReply'))
-    if (record.a < 0) lesson.mark(record, record.entity, 'timeout', 'timer')
+    if (record.replier < 0) lesson.mark(record, record.entity, 'timeout', 'timer')
 }

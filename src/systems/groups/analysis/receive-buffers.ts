@@ -13,16 +13,18 @@ type Bar = GanttBar & { readonly index: number }
 function addOccupancyChart(
   lesson: Lesson,
   host: HostSetup,
-  changes: readonly LessonRecord[],
+  changes: readonly LessonRecord<'change:buffersUsed'>[],
 ): void {
   const senders = new Map(
     lesson.packets.map(({ entity, from }) => [entity, hostName(lesson.trace, from)]),
   )
   // Buffers are emptied in the order in which they were filled.
-  const releases = changes.flatMap(({ time, a, b }) =>
-    new Array<number>(Math.max(0, a - b)).fill(time),
+  const releases = changes.flatMap(({ time, before, after }) =>
+    new Array<number>(Math.max(0, before - after)).fill(time),
   )
-  const arrivals = lesson.records('accepted', 'overrun').filter(({ a }) => a === host.entity)
+  const arrivals = lesson
+    .records('accepted', 'overrun')
+    .filter(({ receiver }) => receiver === host.entity)
   const buffers: Bar[][] = []
   const overruns: Bar[] = []
   let accepted = 0
@@ -57,7 +59,7 @@ export function describeBuffers(lesson: Lesson, client: EntityId): void {
     .records('change:buffersUsed')
     .filter(({ entity }) => entity === host.interface)
   addOccupancyChart(lesson, host, changes)
-  for (const { index, b: used } of [{ index: 0, b: 0 }, ...changes]) {
+  for (const { index, after: used } of [{ index: 0, after: 0 }, ...changes]) {
     const slots = Array.from({ length: host.buffers }, (_, i) =>
       i < used
         ? ({ text: 'full', tone: 'reply' } as const)

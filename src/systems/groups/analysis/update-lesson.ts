@@ -1,5 +1,5 @@
 /** Updates to a group of replicas in the Lesson view: what the client knows, and what each replica applied. */
-import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import type { EntityId } from '../../../trace/record.ts'
@@ -10,7 +10,7 @@ const RESULTS: Readonly<Record<string, string>> = {
   enough: 'OK',
   'all-heard': 'OK',
 }
-const resultOf = ({ text }: LessonRecord): string => RESULTS[text] ?? 'failed'
+const resultOf = (outcome: string): string => RESULTS[outcome] ?? 'failed'
 const REQUESTS: Readonly<Record<string, string>> = {
   'get time': 'GET TIME',
   'set clock': 'SET CLOCK',
@@ -35,18 +35,23 @@ function describeState(lesson: Lesson): void {
   const hasClocks = values.some(({ name }) => name === 'micros-fast')
   const counting = new Set(values.filter(({ name }) => name === 'replies').map(({ host }) => host))
   for (const record of values) {
-    const { name, host, text, b } = record
+    const { name, host } = record
+    const [text, value] = [String(record.after), Number(record.after)]
     if (name === 'query') {
       lesson.status(record, host, 'waiting', 'pending')
       if (counting.has(host)) lesson.row(record, host, 'Replies', ['0'])
     } else if (name === 'replies') lesson.row(record, host, 'Replies', [text])
     else if (name === 'counter' && !hasClocks) lesson.status(record, host, `x = ${text}`)
     else if (name === 'micros-fast' || name === 'micros-off')
-      lesson.status(record, host, `${b < 0 ? '−' : '+'}${Math.round(Math.abs(b) / 1000)} ms`)
+      lesson.status(
+        record,
+        host,
+        `${value < 0 ? '−' : '+'}${Math.round(Math.abs(value) / 1000)} ms`,
+      )
     else if (name === 'outcome' && text !== 'waiting') {
-      const tone = resultOf(record) === 'failed' ? 'loss' : 'strong'
-      lesson.status(record, host, resultOf(record), tone)
-      lesson.mark(record, host, resultOf(record), tone)
+      const tone = resultOf(text) === 'failed' ? 'loss' : 'strong'
+      lesson.status(record, host, resultOf(text), tone)
+      lesson.mark(record, host, resultOf(text), tone)
     }
   }
   if (!hasClocks)
@@ -66,23 +71,24 @@ function addUpdateTable(lesson: Lesson): void {
   const current = new Map<string, number>()
   const applied = new Map<string, number>()
   for (const record of lesson.records('change:value', 'change:text', 'updateApplied')) {
-    const { index, type, entity, name, host, a, b } = record
+    const { index, type, entity, name, host } = record
     if (type === 'updateApplied') {
-      const times = (applied.get(`${entity} ${a} ${b}`) ?? 0) + 1
-      applied.set(`${entity} ${a} ${b}`, times)
+      const key = `${entity} ${record.update} ${record.client}`
+      const times = (applied.get(key) ?? 0) + 1
+      applied.set(key, times)
       cells.push({
         index,
         host,
-        update: a,
+        update: record.update,
         chip: times === 1 ? { text: '+1', tone: 'reply' } : { text: `+${times}`, tone: 'loss' },
       })
-    } else if (name === 'query') current.set(host, b)
-    else if (name === 'outcome' && record.text !== 'waiting')
+    } else if (name === 'query') current.set(host, Number(record.after))
+    else if (name === 'outcome' && record.after !== 'waiting')
       cells.push({
         index,
         host,
         update: current.get(host) ?? 0,
-        chip: { text: resultOf(record), tone: 'strong' },
+        chip: { text: resultOf(String(record.after)), tone: 'strong' },
       })
   }
   // A loss never replaces an entry: it may be that of a retransmission.
@@ -127,7 +133,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.status(0, process, 'idle', 'muted')
   }
   for (const record of lesson.records('gotReply'))
-    if (record.a < 0) lesson.mark(record, record.entity, 'timeout', 'timer')
+    if (record.replier < 0) lesson.mark(record, record.entity, 'timeout', 'timer')
   nameMessages(lesson)
   describeState(lesson)
   addUpdateTable(lesson)

@@ -1,6 +1,4 @@
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 export const bufferBound: Checker = {
   id: 'buffer-bound',
@@ -8,14 +6,14 @@ export const bufferBound: Checker = {
   says: 'An interface never holds more frames than it has receive buffers.',
   start(context, verdict) {
     const size = new Map(context.setup.hosts.map((host) => [host.interface, host.buffers]))
-    context.observe([Kind.overrun], () => verdict.exercised())
-    context.observe([CHANGE + Field.buffersUsed], ({ entity, b, index }) => {
+    context.on('overrun', () => verdict.exercised())
+    context.on('change:buffersUsed', ({ entity, after, index }) => {
       const buffers = size.get(entity)
       if (buffers === undefined) return
-      if (b === buffers) verdict.exercised()
-      if (b <= buffers) return
+      if (after === buffers) verdict.exercised()
+      if (after <= buffers) return
       verdict.broken(
-        `${context.nameOf(entity)} holds ${b} frames, and has ${buffers} buffers.`,
+        `${context.nameOf(entity)} holds ${after} frames, and has ${buffers} buffers.`,
         index,
       )
     })

@@ -1,5 +1,5 @@
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind, SendResult } from '../../../trace/kinds.ts'
+import type { FieldsOf } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export interface ControlAttempt {
@@ -10,19 +10,19 @@ export interface ControlAttempt {
 /** The latest attempt at one control operation, by target process or group. */
 export function controlAttempts(
   context: FoldContext,
-  op: number,
+  wanted: FieldsOf<'controlAsked'>['operation'],
 ): ReadonlyMap<EntityId, ControlAttempt> {
   const byTarget = new Map<EntityId, ControlAttempt>()
   const byExchange = new Map<EntityId, ControlAttempt>()
-  context.observe([Kind.controlAsked], ({ entity, time, a, b }) => {
-    if (b !== op) return
+  context.on('controlAsked', ({ entity, time, target, operation }) => {
+    if (operation !== wanted) return
     const attempt = { time, timedOut: false }
-    byTarget.set(a, attempt)
+    byTarget.set(target, attempt)
     byExchange.set(entity, attempt)
   })
-  context.observe([Kind.sendClose], ({ entity, a }) => {
+  context.on('sendClose', ({ entity, result }) => {
     const attempt = byExchange.get(entity)
-    if (attempt) attempt.timedOut = a === SendResult.noAnswer
+    if (attempt) attempt.timedOut = result === 'noAnswer'
   })
   return byTarget
 }

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 export const countsEachOnce: Checker = {
   id: 'counts-each-once',
@@ -7,11 +6,11 @@ export const countsEachOnce: Checker = {
   says: 'A replica applies each update at most once, however often the client resends it.',
   start(context, verdict) {
     const applied = new Set<string>()
-    context.observe([Kind.updateApplied], ({ entity, a, b, index }) => {
+    context.on('updateApplied', ({ entity, update, client, index }) => {
       verdict.exercised()
-      const key = `${entity} ${a} ${b}`
+      const key = `${entity} ${update} ${client}`
       if (applied.has(key))
-        verdict.broken(`${context.nameOf(entity)} applied update ${a} again.`, index)
+        verdict.broken(`${context.nameOf(entity)} applied update ${update} again.`, index)
       applied.add(key)
     })
     return {}

@@ -1,18 +1,17 @@
 import { memberships } from '../../../checks/group-sends.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { ControlOp, Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance, programOf } from '../../../trace/per-instance.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { controlAttempts } from './control-attempts.ts'
 
 /** Members that stay suspended because RESUME timed out, or was overtaken by a delayed SUSPEND. */
 function leftSuspended(context: FoldContext): (member: EntityId, job: EntityId) => boolean {
-  const resumes = controlAttempts(context, ControlOp.resume)
+  const resumes = controlAttempts(context, 'resume')
   const suspendedAt = new Map<EntityId, number>()
-  context.observe([Kind.controlled], ({ time, a, b }) => {
-    if (b === ControlOp.suspend) suspendedAt.set(a, time)
-    if (b === ControlOp.resume) suspendedAt.delete(a)
+  context.on('controlled', ({ time, target, operation }) => {
+    if (operation === 'suspend') suspendedAt.set(target, time)
+    if (operation === 'resume') suspendedAt.delete(target)
   })
   return (member, job) => {
     const since = suspendedAt.get(member)
@@ -47,19 +46,17 @@ export const jobFinishes: Checker = checkPerInstance(
           return null
         return { limit: 'no-workers', says: 'The master has no worker left.' }
       }
-      context.observe([Kind.joined], ({ entity, a }) => {
-        if (runs(a, 'search-master')) job = entity
+      context.on('joined', ({ entity, member }) => {
+        if (runs(member, 'search-master')) job = entity
       })
-      context.observe([Kind.processCreated], (at) => {
+      context.on('processCreated', (at) => {
         if (!runs(at.entity, 'job-operator')) return
         operator = at.entity
         operations.begin([operator], at, { what: 'the job', limit, needs: members })
       })
-      context.observe([Kind.expanded], (at) => operations.progress([operator], at))
-      context.observe([Kind.controlAsked], (at) =>
-        operations.progress([context.parentOf(at.entity)], at),
-      )
-      context.observe([Kind.jobEnded], ({ entity }) => operations.finish([entity]))
+      context.on('expanded', (at) => operations.progress([operator], at))
+      context.on('controlAsked', (at) => operations.progress([context.parentOf(at.entity)], at))
+      context.on('jobEnded', ({ entity }) => operations.finish([entity]))
     },
   }),
 )

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { ControlOp, Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { controlAttempts } from './control-attempts.ts'
 
@@ -8,25 +7,25 @@ export const jobGone: Checker = {
   label: 'no process outlives its job',
   says: 'When the operator considers a job destroyed, none of its processes is alive.',
   start(context, verdict) {
-    const destroys = controlAttempts(context, ControlOp.destroy)
+    const destroys = controlAttempts(context, 'destroy')
     const joinTimes = new Map<EntityId, Map<EntityId, number>>()
-    context.observe([Kind.joined], ({ entity, time, a }) =>
-      joinTimes.set(entity, (joinTimes.get(entity) ?? new Map()).set(a, time)),
+    context.on('joined', ({ entity, time, member }) =>
+      joinTimes.set(entity, (joinTimes.get(entity) ?? new Map()).set(member, time)),
     )
-    context.observe([Kind.left], ({ entity, a }) => joinTimes.get(entity)?.delete(a))
-    context.observe([Kind.processDestroyed], ({ entity }) => {
+    context.on('left', ({ entity, member }) => joinTimes.get(entity)?.delete(member))
+    context.on('processDestroyed', ({ entity }) => {
       for (const members of joinTimes.values()) members.delete(entity)
     })
-    context.observe([Kind.jobEnded], ({ entity, time, a, index }) => {
+    context.on('jobEnded', ({ entity, time, group, index }) => {
       verdict.exercised()
-      for (const [member, joinedAt] of joinTimes.get(a) ?? []) {
-        const says = `${context.nameOf(entity)} considers ${context.nameOf(a)} destroyed, but ${context.nameOf(member)} is alive.`
+      for (const [member, joinedAt] of joinTimes.get(group) ?? []) {
+        const says = `${context.nameOf(entity)} considers ${context.nameOf(group)} destroyed, but ${context.nameOf(member)} is alive.`
         if (destroys.get(member)?.timedOut)
           verdict.assumptionFailed({
             limit: 'presumed-dead',
             says: `${says} Every DESTROY sent to it timed out.`,
           })
-        else if (joinedAt > (destroys.get(a)?.time ?? time))
+        else if (joinedAt > (destroys.get(group)?.time ?? time))
           verdict.assumptionFailed({
             limit: 'joined-after-destroy',
             says: `${says} It joined after DESTROY was multicast.`,

@@ -1,6 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 
 export const joinsFinish: Checker = livenessCheck({
@@ -10,8 +9,8 @@ export const joinsFinish: Checker = livenessCheck({
   deadlineMs: 5000,
   track(context, operations) {
     // A joiner that leaves always joins again.
-    context.observe([Kind.processCreated, Kind.left], (at) => {
-      const client = at.kind === Kind.left ? at.a : at.entity
+    context.on(['processCreated', 'left'], (at) => {
+      const client = at.type === 'left' ? at.member : at.entity
       const program = programOf(context, client)?.program
       if (program === 'founder' || program === 'joiner')
         operations.begin([client], at, {
@@ -19,7 +18,7 @@ export const joinsFinish: Checker = livenessCheck({
           what: program === 'founder' ? 'CreateGroup' : 'JoinGroup',
         })
     })
-    context.observe([Kind.joined, Kind.joinRefused], ({ a }) => operations.finish([a]))
-    context.observe([Kind.note], ({ entity }) => operations.finish([entity]))
+    context.on(['joined', 'joinRefused'], ({ member }) => operations.finish([member]))
+    context.on('note', ({ entity }) => operations.finish([entity]))
   },
 })

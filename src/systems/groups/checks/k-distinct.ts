@@ -1,7 +1,5 @@
 import { groupSends } from '../../../checks/group-sends.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
@@ -11,22 +9,21 @@ export const kDistinct: Checker = {
   label: 'the k replies come from k members',
   says: 'A client reports success only after replies from k different members.',
   start(context, verdict) {
-    const enough = context.stringId('enough')
     const sends = groupSends(context)
     const repliers = new Map<EntityId, Set<EntityId>>()
     const took = (exchange: EntityId, replier: EntityId) =>
       repliers.get(context.parentOf(exchange))?.add(replier)
-    context.observe([Kind.replyQueued], ({ entity, a, b }) => {
-      if (b === 1 && sends.has(entity)) took(entity, a)
+    context.on('replyQueued', ({ entity, replier, rank }) => {
+      if (rank === 1 && sends.has(entity)) took(entity, replier)
     })
-    context.observe([Kind.gotReply], ({ entity, a }) => {
-      if (a >= 0) took(entity, a)
+    context.on('gotReply', ({ entity, replier }) => {
+      if (replier >= 0) took(entity, replier)
     })
-    context.observe([CHANGE + Field.value], ({ entity }) => {
+    context.on('change:value', ({ entity }) => {
       if (context.localName(entity) === 'query') repliers.set(context.parentOf(entity), new Set())
     })
-    context.observe([CHANGE + Field.text], ({ entity, b, index }) => {
-      if (context.localName(entity) !== 'outcome' || b !== enough) return
+    context.on('change:text', ({ entity, after, index }) => {
+      if (context.localName(entity) !== 'outcome' || after !== 'enough') return
       verdict.exercised()
       const k = Number(
         programOf(context, context.parentOf(entity))?.args.k ?? context.parameters.k ?? 1,

@@ -1,7 +1,6 @@
 import { groupSends } from '../../../checks/group-sends.ts'
 import { isSend } from '../../../checks/sends.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** A reply counts for the Send that it answers: the next Send of the same process closes the last. */
@@ -12,16 +11,16 @@ export const lateReplyDiscarded: Checker = {
   start(context, verdict) {
     const sends = groupSends(context)
     const latest = new Map<EntityId, EntityId>()
-    context.observe([Kind.sendOpen], ({ entity }) => {
+    context.on('sendOpen', ({ entity }) => {
       if (isSend(context, entity)) latest.set(context.parentOf(entity), entity)
     })
-    context.observe([Kind.replyQueued], ({ entity, a, index }) => {
+    context.on('replyQueued', ({ entity, replier, index }) => {
       if (!sends.has(entity)) return
       verdict.exercised()
       const now = latest.get(context.parentOf(entity))
       if (now === undefined || now === entity) return
       verdict.broken(
-        `The reply of ${a < 0 ? 'a member' : context.nameOf(a)} to ${context.nameOf(entity)} was accepted as a reply to ${context.nameOf(now)}.`,
+        `The reply of ${replier < 0 ? 'a member' : context.nameOf(replier)} to ${context.nameOf(entity)} was accepted as a reply to ${context.nameOf(now)}.`,
         index,
       )
     })

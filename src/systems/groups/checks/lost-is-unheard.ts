@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 /** Counts copies, because an injected duplicate may find a buffer when the original does not. */
 export const lostIsUnheard: Checker = {
@@ -10,22 +9,22 @@ export const lostIsUnheard: Checker = {
     const lost = new Set<string>()
     /** Copies in the machine's buffers that its kernel has not taken up. */
     const buffered = new Map<string, number>()
-    context.observe([Kind.overrun], ({ entity, a }) => {
+    context.on('overrun', ({ entity, receiver }) => {
       verdict.exercised()
-      lost.add(`${entity} ${a}`)
+      lost.add(`${entity} ${receiver}`)
     })
-    context.observe([Kind.accepted], ({ entity, a }) => {
-      const here = `${entity} ${a}`
+    context.on('accepted', ({ entity, receiver }) => {
+      const here = `${entity} ${receiver}`
       buffered.set(here, (buffered.get(here) ?? 0) + 1)
     })
-    context.observe([Kind.packetIn], ({ entity, a, index }) => {
-      const here = `${entity} ${a}`
+    context.on('packetIn', ({ entity, receiver, index }) => {
+      const here = `${entity} ${receiver}`
       const copies = buffered.get(here) ?? 0
       if (copies > 1) buffered.set(here, copies - 1)
       else buffered.delete(here)
       if (copies > 0 || !lost.has(here)) return
       verdict.broken(
-        `${context.nameOf(a)} processed ${context.nameOf(entity)}, which it had lost.`,
+        `${context.nameOf(receiver)} processed ${context.nameOf(entity)}, which it had lost.`,
         index,
       )
     })

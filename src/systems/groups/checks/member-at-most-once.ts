@@ -1,7 +1,5 @@
 import { groupSends } from '../../../checks/group-sends.ts'
-import { ALIEN_STATES, CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** When the duplicate filter on a member's host last forgot the sender of an exchange, ns; -1 if never. */
@@ -10,13 +8,13 @@ function filterExpiries(context: FoldContext): (member: EntityId, exchange: Enti
   const expiredAt = new Map<string, number>()
   const key = (onHost: EntityId, exchange: EntityId): string =>
     `${context.parentOf(onHost)} ${context.parentOf(exchange)}`
-  context.observe([CHANGE + Field.alienState], ({ entity, time, b }) => {
-    if (ALIEN_STATES[b] === 'replied') repliedAt.set(entity, time)
+  context.on('change:alienState', ({ entity, time, after }) => {
+    if (after === 'replied') repliedAt.set(entity, time)
     else repliedAt.delete(entity)
   })
-  context.observe([CHANGE + Field.alienFor], ({ entity, time, a, b }) => {
-    if (b < 0 && time > (repliedAt.get(entity) ?? time))
-      expiredAt.set(key(context.parentOf(entity), a), time)
+  context.on('change:alienFor', ({ entity, time, before, after }) => {
+    if (after < 0 && time > (repliedAt.get(entity) ?? time))
+      expiredAt.set(key(context.parentOf(entity), before), time)
   })
   return (member, exchange) => expiredAt.get(key(member, exchange)) ?? -1
 }
@@ -29,15 +27,15 @@ export const memberAtMostOnce: Checker = {
     const sends = groupSends(context)
     const expiredAt = filterExpiries(context)
     const receivedAt = new Map<string, number>()
-    context.observe([Kind.received], ({ entity, time, a, index }) => {
+    context.on('received', ({ entity, time, receiver, index }) => {
       if (!sends.has(entity)) return
       verdict.exercised()
-      const key = `${entity} ${a}`
+      const key = `${entity} ${receiver}`
       const earlier = receivedAt.get(key)
       receivedAt.set(key, time)
       if (earlier === undefined) return
-      const says = `${context.nameOf(a)} received ${context.nameOf(entity)} again.`
-      if (expiredAt(a, entity) < earlier) return verdict.broken(says, index)
+      const says = `${context.nameOf(receiver)} received ${context.nameOf(entity)} again.`
+      if (expiredAt(receiver, entity) < earlier) return verdict.broken(says, index)
       verdict.assumptionFailed({
         limit: 'filter-entry-expired',
         says: `${says} The duplicate arrived after its filter entry had expired.`,

@@ -1,8 +1,7 @@
 import { groupSends, memberships } from '../../../checks/group-sends.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
-/** The address is not enough: groups that share one are told apart by the kernel. */
+/** The address is not enough: the kernel must distinguish groups that share one. */
 export const membersOnly: Checker = {
   id: 'members-only',
   label: 'only members receive a multicast',
@@ -10,13 +9,13 @@ export const membersOnly: Checker = {
   start(context, verdict) {
     const sends = groupSends(context)
     const members = memberships(context)
-    context.observe([Kind.queued], ({ entity, a, index }) => {
+    context.on('queued', ({ entity, receiver, index }) => {
       const group = sends.get(entity)
       if (group === undefined) return
       verdict.exercised()
-      if (members.get(group)?.has(a)) return
+      if (members.get(group)?.has(receiver)) return
       verdict.broken(
-        `${context.nameOf(a)} received ${context.nameOf(entity)} but is not a member of ${context.nameOf(group)}.`,
+        `${context.nameOf(receiver)} received ${context.nameOf(entity)} but is not a member of ${context.nameOf(group)}.`,
         index,
       )
     })

@@ -1,6 +1,5 @@
 import { groupSends } from '../../../checks/group-sends.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind, PacketType } from '../../../trace/kinds.ts'
 
 export const noNackToGroup: Checker = {
   id: 'no-nack-to-group',
@@ -8,11 +7,11 @@ export const noNackToGroup: Checker = {
   says: 'No kernel answers a message to a group with a NACK: a kernel without members stays silent.',
   start(context, verdict) {
     const sends = groupSends(context)
-    context.observe([Kind.packetIn], ({ entity }) => {
+    context.on('packetIn', ({ entity }) => {
       if (sends.has(context.parentOf(entity))) verdict.exercised()
     })
-    context.observe([Kind.packetOut], ({ entity, a, index }) => {
-      if (a !== PacketType.NACK || !sends.has(context.parentOf(entity))) return
+    context.on('packetOut', ({ entity, packetType, index }) => {
+      if (packetType !== 'NACK' || !sends.has(context.parentOf(entity))) return
       verdict.broken(`${context.nameOf(entity)} answers a message to a group.`, index)
     })
     return {}

@@ -1,7 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { DestroyReason, Kind } from '../../../trace/kinds.ts'
 
 /** Clients number their requests in the variable `query`; one ends when the next begins or the client exits. */
 export const queriesFinish: Checker = livenessCheck({
@@ -10,14 +8,14 @@ export const queriesFinish: Checker = livenessCheck({
   says: 'A surviving client gets the replies that it waits for, or stops waiting after a timeout.',
   deadlineMs: 5000,
   track(context, operations) {
-    context.observe([CHANGE + Field.value], (at) => {
+    context.on('change:value', (at) => {
       if (context.localName(at.entity) !== 'query') return
       const client = context.parentOf(at.entity)
       operations.finish([client])
-      operations.begin([client], at, { client, what: `request ${at.b}` })
+      operations.begin([client], at, { client, what: `request ${at.after}` })
     })
-    context.observe([Kind.processDestroyed], ({ entity, a }) => {
-      if (a === DestroyReason.exit) operations.finish([entity])
+    context.on('processDestroyed', ({ entity, reason }) => {
+      if (reason === 'exit') operations.finish([entity])
     })
   },
 })

@@ -1,6 +1,5 @@
 import { groupSends } from '../../../checks/group-sends.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export const quietAfterFirstReply: Checker = {
@@ -11,18 +10,18 @@ export const quietAfterFirstReply: Checker = {
     const sends = groupSends(context)
     const replied = new Set<EntityId>()
     const ended = new Set<EntityId>()
-    context.observe([Kind.sendClose], ({ entity, a, index }) => {
+    context.on('sendClose', ({ entity, result, index }) => {
       if (!sends.has(entity)) return
-      if (a === SendResult.replied) {
+      if (result === 'replied') {
         verdict.exercised()
         replied.add(entity)
       }
       if (ended.has(entity)) verdict.broken(`${context.nameOf(entity)} ended twice.`, index)
       ended.add(entity)
     })
-    context.observe([Kind.packetOut], ({ entity, a, index }) => {
+    context.on('packetOut', ({ entity, packetType, index }) => {
       const exchange = context.parentOf(entity)
-      if (a !== PacketType.SEND || !replied.has(exchange)) return
+      if (packetType !== 'SEND' || !replied.has(exchange)) return
       verdict.broken(
         `${context.nameOf(entity)} was sent although ${context.nameOf(exchange)} had its reply.`,
         index,

@@ -3,7 +3,7 @@ import { trialDoubled } from '../../../testing/doubled.ts'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { firstReply } from '../scenarios/first-reply/document.ts'
-import * as scenarios from '../scenarios/index.ts'
+
 import { jobAsAGroup } from '../scenarios/job-as-a-group/document.ts'
 import { kOfNReplies } from '../scenarios/k-of-n-replies/document.ts'
 
@@ -18,7 +18,9 @@ const restarting = (document) => ({
   processes: document.processes.map((each) => ({ ...each, restarts: true })),
 })
 
-test.each(Object.values(scenarios).flatMap(({ document }) => document ?? []))(
+const entries = import.meta.glob('../scenarios/*/entry.ts', { eager: true, import: 'entry' })
+
+test.each(Object.values(entries).map(({ document }) => document))(
   'two instances of $id are independent',
   (document) => {
     expect(trialDoubled(document, {}, { offsetMs: 1 }).summary.violations).toEqual([])

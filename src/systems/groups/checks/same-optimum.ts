@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** The map as its record has it: x and y of each city, a hex digit each; distances along the streets of a grid. */
@@ -51,18 +50,18 @@ export const sameOptimum: Checker = {
   says: 'The search returns the same tour length as exhaustive enumeration.',
   start(context, verdict) {
     const maps = new Map<EntityId, string>()
-    context.observe([Kind.searchBegun], ({ entity, b }) => maps.set(entity, context.stringOf(b)))
-    context.observe([Kind.searchEnded], ({ entity, a, b, index }) => {
+    context.on('searchBegun', ({ entity, map }) => maps.set(entity, map))
+    context.on('searchEnded', ({ entity, length, tour, index }) => {
       const map = maps.get(entity) ?? ''
       verdict.exercised()
       const shortest = shortestOfAll(map)
-      if (a !== shortest)
+      if (length !== shortest)
         verdict.broken(
-          `The search ended with a tour of ${a}, and there is one of ${shortest}.`,
+          `The search ended with a tour of ${length}, and there is one of ${shortest}.`,
           index,
         )
-      else if (lengthOf(map, context.stringOf(b)) !== a)
-        verdict.broken(`The tour that was found is not ${a} long.`, index)
+      else if (lengthOf(map, tour) !== length)
+        verdict.broken(`The tour that was found is not ${length} long.`, index)
     })
     return {}
   },

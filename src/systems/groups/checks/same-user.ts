@@ -1,6 +1,5 @@
 import { memberships } from '../../../checks/group-sends.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export const sameUser: Checker = {
@@ -10,10 +9,10 @@ export const sameUser: Checker = {
   start(context, verdict) {
     const users = new Map<EntityId, number>()
     const owners = new Map<EntityId, number>()
-    context.observe([Kind.processCreated], ({ entity, a }) => users.set(entity, a))
+    context.on('processCreated', ({ entity, user }) => users.set(entity, user))
     const reused = new Set<EntityId>()
     const members = memberships(context)
-    context.observe([Kind.groupCreated], ({ entity, b }) => {
+    context.on('groupCreated', ({ entity, user }) => {
       if (members.get(entity)?.size) {
         reused.add(entity)
         verdict.assumptionFailed({
@@ -21,15 +20,15 @@ export const sameUser: Checker = {
           says: `Two groups share the identifier of ${context.nameOf(entity)}: the second creator’s probes went unanswered.`,
         })
       }
-      owners.set(entity, b)
+      owners.set(entity, user)
     })
-    context.observe([Kind.joined, Kind.joinRefused], ({ kind, entity, a, index }) => {
+    context.on(['joined', 'joinRefused'], ({ type, entity, member, index }) => {
       const owner = owners.get(entity) ?? 0
       if (owner === 0 || reused.has(entity)) return
       verdict.exercised()
-      if (kind !== Kind.joined || users.get(a) === owner) return
+      if (type !== 'joined' || users.get(member) === owner) return
       verdict.broken(
-        `${context.nameOf(a)} joined ${context.nameOf(entity)}, which belongs to another user.`,
+        `${context.nameOf(member)} joined ${context.nameOf(entity)}, which belongs to another user.`,
         index,
       )
     })

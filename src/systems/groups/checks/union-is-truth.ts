@@ -1,6 +1,4 @@
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export const unionIsTruth: Checker = {
@@ -10,11 +8,11 @@ export const unionIsTruth: Checker = {
   start(context, verdict) {
     const members = new Map<EntityId, EntityId>()
     const gone = new Set<EntityId>()
-    context.observe([Kind.processDestroyed], ({ entity }) => gone.add(entity))
-    context.observe([CHANGE + Field.memberOf], ({ entity, b, index }) => {
+    context.on('processDestroyed', ({ entity }) => gone.add(entity))
+    context.on('change:memberOf', ({ entity, after, index }) => {
       verdict.exercised()
       const process = context.parentOf(entity)
-      if (b < 0) return void members.delete(entity)
+      if (after < 0) return void members.delete(entity)
       members.set(entity, process)
       if (gone.has(process))
         verdict.broken(`${context.nameOf(process)} has ended, and joins a group.`, index)

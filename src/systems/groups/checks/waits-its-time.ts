@@ -1,9 +1,5 @@
-import { CHANGE, Field, PROCESS_STATES } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const GET_REPLY = PROCESS_STATES.indexOf('get-reply')
 
 export const waitsItsTime: Checker = {
   id: 'waits-its-time',
@@ -12,18 +8,18 @@ export const waitsItsTime: Checker = {
   start(context, verdict) {
     const since = new Map<EntityId, number>()
     const waiting = new Map<EntityId, number>()
-    context.observe([CHANGE + Field.state], ({ entity, time, b }) => {
-      if (b === GET_REPLY) since.set(entity, time)
+    context.on('change:state', ({ entity, time, after }) => {
+      if (after === 'get-reply') since.set(entity, time)
     })
-    context.observe([Kind.sendOpen], ({ entity }) => waiting.set(entity, 0))
-    context.observe([Kind.replyQueued], ({ entity, b }) => {
+    context.on('sendOpen', ({ entity }) => waiting.set(entity, 0))
+    context.on('replyQueued', ({ entity, rank }) => {
       // The first ends the Send, and waits for no GetReply.
-      if (b > 1) waiting.set(entity, (waiting.get(entity) ?? 0) + 1)
+      if (rank > 1) waiting.set(entity, (waiting.get(entity) ?? 0) + 1)
     })
-    context.observe([Kind.gotReply], ({ entity, time, a, index }) => {
+    context.on('gotReply', ({ entity, time, replier, index }) => {
       verdict.exercised()
       const left = waiting.get(entity) ?? 0
-      if (a >= 0) return void waiting.set(entity, left - 1)
+      if (replier >= 0) return void waiting.set(entity, left - 1)
       const asker = context.parentOf(entity)
       const waited = time - (since.get(asker) ?? time)
       if (left <= 0 && waited > 0) return

@@ -1,10 +1,9 @@
 /** Cost, latency and coverage of group queries. */
 
 import { Bursts } from '../../../metrics/busy.ts'
+import { countOf } from '../../../metrics/reducers.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { DestroyReason, IgnoreReason, Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { memberships, shownBy } from './members.ts'
@@ -37,10 +36,10 @@ export const bystanderCpuMs: Metric = {
     const queries = queriesOf(context)
     const involved = new Set<EntityId>()
     const nanos = new Map<EntityId, number>()
-    context.observe([Kind.sendOpen], ({ entity }) => {
+    context.on('sendOpen', ({ entity }) => {
       involved.add(context.parentOf(context.parentOf(entity)))
     })
-    context.observe([Kind.queued], ({ a }) => involved.add(context.parentOf(a)))
+    context.on('queued', ({ receiver }) => involved.add(context.parentOf(receiver)))
     const bursts = new Bursts(context, (processor, from, until) => {
       const begun = queries.all[0]?.begun
       if (begun === undefined || until <= begun) return
@@ -62,8 +61,8 @@ export const softwareFiltered: Metric = {
   start(context) {
     const queries = queriesOf(context)
     let count = 0
-    context.observe([Kind.ignored], ({ entity, b }) => {
-      const filtered = b === IgnoreReason.noMember || b === IgnoreReason.notMine
+    context.on('ignored', ({ entity, reason }) => {
+      const filtered = reason === 'noMember' || reason === 'notMine'
       if (filtered && queries.has(context.parentOf(entity))) count++
     })
     return () => count
@@ -79,16 +78,16 @@ export const membersMissedPercent: Metric = {
     const sends = new Map<EntityId, ReadonlySet<EntityId>>()
     let meant = 0
     let reached = 0
-    context.observe([Kind.sendOpen], ({ entity, a }) => {
-      if (a < 0 || context.typeOf(a) !== EntityType.group) return
-      const now = new Set(members.get(a))
+    context.on('sendOpen', ({ entity, destination }) => {
+      if (destination < 0 || context.typeOf(destination) !== EntityType.group) return
+      const now = new Set(members.get(destination))
       sends.set(entity, now)
       meant += now.size
     })
     const handed = new Set<string>()
-    context.observe([Kind.queued], ({ entity, a }) => {
-      const copy = `${entity} ${a}`
-      if (!sends.get(entity)?.has(a) || handed.has(copy)) return
+    context.on('queued', ({ entity, receiver }) => {
+      const copy = `${entity} ${receiver}`
+      if (!sends.get(entity)?.has(receiver) || handed.has(copy)) return
       handed.add(copy)
       reached++
     })
@@ -104,10 +103,10 @@ export const repliesDiscarded: Metric = {
   name: 'repliesDiscarded',
   start(context) {
     let count = 0
-    context.observe([Kind.repliesFlushed], ({ a }) => {
-      count += a
+    context.on('repliesFlushed', ({ replies }) => {
+      count += replies
     })
-    context.observe([Kind.ignored], ({ entity }) => {
+    context.on('ignored', ({ entity }) => {
       if (isReply(context, entity)) count++
     })
     return () => count
@@ -116,8 +115,8 @@ export const repliesDiscarded: Metric = {
 
 function living(context: FoldContext): (process: EntityId) => boolean {
   const ended = new Set<EntityId>()
-  context.observe([Kind.processDestroyed], ({ entity, a }) => {
-    if (a !== DestroyReason.exit) ended.add(entity)
+  context.on('processDestroyed', ({ entity, reason }) => {
+    if (reason !== 'exit') ended.add(entity)
   })
   return (process) => !ended.has(process)
 }
@@ -138,13 +137,7 @@ export const memberState: Metric = {
 /** GetReply calls that timed out. */
 export const timeouts: Metric = {
   name: 'timeouts',
-  start(context) {
-    let count = 0
-    context.observe([Kind.gotReply], ({ a }) => {
-      if (a < 0) count++
-    })
-    return () => count
-  },
+  start: countOf('gotReply', ({ replier }) => replier < 0),
 }
 
 /** Repeated applications of an update, over all replicas. */
@@ -153,9 +146,9 @@ export const duplicateUpdates: Metric = {
   start(context) {
     const distinct = new Set<string>()
     let applied = 0
-    context.observe([Kind.updateApplied], ({ entity, a, b }) => {
+    context.on('updateApplied', ({ entity, update, client }) => {
       applied++
-      distinct.add(`${entity} ${a} ${b}`)
+      distinct.add(`${entity} ${update} ${client}`)
     })
     return () => applied - distinct.size
   },
@@ -175,9 +168,11 @@ const OUTCOMES = [
 export const updateOutcome: Metric = {
   name: 'outcomeState',
   start(context) {
-    const words = new Map(OUTCOMES.map((word) => [context.stringId(word), word]))
-    const shown = shownBy(context, 'outcome')
-    return () => words.get([...shown.values()].at(-1) ?? -1) ?? 'waiting'
+    const outcomes = new Map<EntityId, string>()
+    context.on('change:text', ({ entity, after }) => {
+      if (context.localName(entity) === 'outcome') outcomes.set(entity, after)
+    })
+    return () => OUTCOMES.find((each) => each === [...outcomes.values()].at(-1)) ?? 'waiting'
   },
 }
 
@@ -186,12 +181,13 @@ export const clockErrorMs: Metric = {
   name: 'clockErrorMs',
   start(context) {
     const asked: number[] = []
-    context.observe([CHANGE + Field.value], ({ entity, b }) => {
-      if (context.localName(entity) === 'micros-off') asked.push(size(b))
+    context.on('change:value', ({ entity, after }) => {
+      if (context.localName(entity) === 'micros-off') asked.push(size(after))
     })
-    const told = shownBy(context, 'micros-fast')
+    const announced = shownBy(context, 'micros-fast')
     return () => {
-      const [micros] = asked.length > 0 ? [mean(asked)] : [...told.values()].map(size).sort(falling)
+      const [micros] =
+        asked.length > 0 ? [mean(asked)] : [...announced.values()].map(size).sort(falling)
       return micros === undefined ? null : micros / 1000
     }
   },
@@ -208,8 +204,8 @@ export const kReachedMs: Metric = {
     const queries = queriesOf(context)
     const k = Number(context.parameters.k ?? 1)
     let reached: number | null = null
-    context.observe([CHANGE + Field.value], ({ entity, time, b }) => {
-      if (context.localName(entity) !== 'replies' || b < k) return
+    context.on('change:value', ({ entity, time, after }) => {
+      if (context.localName(entity) !== 'replies' || after < k) return
       const begun = queries.all[0]?.begun
       if (begun !== undefined) reached ??= (time - begun) / NS_PER_MS
     })
@@ -231,13 +227,7 @@ export const kthReplyMs: Metric = {
 /** Replies that found no free buffer. */
 export const repliesLost: Metric = {
   name: 'repliesLost',
-  start(context) {
-    let count = 0
-    context.observe([Kind.overrun], ({ entity }) => {
-      if (isReply(context, entity)) count++
-    })
-    return () => count
-  },
+  start: countOf('overrun', ({ entity }, context) => isReply(context, entity)),
 }
 
 /** Of the replies that were sent, those that found no free buffer. */
@@ -246,7 +236,7 @@ export const repliesLostPercent: Metric = {
   start(context) {
     const lost = repliesLost.start(context)
     let sent = 0
-    context.observe([Kind.packetOut], ({ entity }) => {
+    context.on('packetOut', ({ entity }) => {
       if (isReply(context, entity)) sent++
     })
     return (endNs) => (sent === 0 ? null : (100 * Number(lost(endNs))) / sent)
@@ -260,11 +250,11 @@ export const wireDrainMs: Metric = {
     let first = -1
     let last = -1
     const ofReply = (attempt: EntityId) => isReply(context, context.parentOf(attempt))
-    context.observe([Kind.transmitOpen], ({ entity, time }) => {
+    context.on('transmitOpen', ({ entity, time }) => {
       if (first < 0 && ofReply(entity)) first = time
     })
-    context.observe([Kind.transmitClose], ({ entity, time, b }) => {
-      if (b === 0 && ofReply(entity)) last = time
+    context.on('transmitClose', ({ entity, time, outcome }) => {
+      if (outcome === 'whole' && ofReply(entity)) last = time
     })
     return () => (last < 0 ? null : (last - first) / NS_PER_MS)
   },

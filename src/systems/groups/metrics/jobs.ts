@@ -1,7 +1,7 @@
 /** Search cost and termination of a job. */
 
+import { countOf } from '../../../metrics/reducers.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { ControlOp, Kind, PacketType } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS, NS_PER_SECOND } from '../../../trace/time-units.ts'
@@ -12,24 +12,18 @@ const JOB = { 'job-operator': 'job', 'search-master': 'group', 'search-worker': 
 export const nodesExpanded: Metric = {
   name: 'nodesExpanded',
   start(context) {
-    let nodes = 0
-    context.observe([Kind.expanded], ({ b }) => {
-      nodes += b
+    let total = 0
+    context.on('expanded', ({ nodes }) => {
+      total += nodes
     })
-    return () => nodes
+    return () => total
   },
 }
 
 /** BOUND multicasts. */
 export const boundFrames: Metric = {
   name: 'boundFrames',
-  start(context) {
-    let frames = 0
-    context.observe([Kind.packetOut], ({ a }) => {
-      if (a === PacketType.BOUND) frames++
-    })
-    return () => frames
-  },
+  start: countOf('packetOut', ({ packetType }) => packetType === 'BOUND'),
 }
 
 /** Search time excluding suspension, ns; null if unfinished. */
@@ -39,20 +33,20 @@ function searchTime(context: FoldContext): () => number | null {
   let stopped: number | null = null
   let suspended = 0
   let took: number | null = null
-  context.observe([Kind.searchBegun], ({ entity, time }) => {
+  context.on('searchBegun', ({ entity, time }) => {
     master = entity
     begun = time
     stopped = null
     suspended = 0
   })
-  context.observe([Kind.controlled], ({ a, b, time }) => {
-    if (a !== master || took !== null) return
-    if (b === ControlOp.suspend) stopped ??= time
-    if (b !== ControlOp.resume || stopped === null) return
+  context.on('controlled', ({ target, operation, time }) => {
+    if (target !== master || took !== null) return
+    if (operation === 'suspend') stopped ??= time
+    if (operation !== 'resume' || stopped === null) return
     suspended += time - stopped
     stopped = null
   })
-  context.observe([Kind.searchEnded], ({ time }) => {
+  context.on('searchEnded', ({ time }) => {
     took ??= time - begun - suspended
   })
   return () => took
@@ -87,8 +81,8 @@ export const processesAlive: Metric = {
   name: 'processesAlive',
   start(context) {
     const members = new Set<EntityId>()
-    context.observe([Kind.joined], ({ a }) => void members.add(a))
-    context.observe([Kind.processDestroyed], ({ entity }) => void members.delete(entity))
+    context.on('joined', ({ member }) => void members.add(member))
+    context.on('processDestroyed', ({ entity }) => void members.delete(entity))
     return () => members.size
   },
 }
@@ -100,11 +94,11 @@ export const stopMs: Metric = {
     const members = new Set<EntityId>()
     let asked: number | null = null
     let last: number | null = null
-    context.observe([Kind.joined], ({ a }) => void members.add(a))
-    context.observe([Kind.controlAsked], ({ b, time }) => {
-      if (b === ControlOp.destroy) asked ??= time
+    context.on('joined', ({ member }) => void members.add(member))
+    context.on('controlAsked', ({ operation, time }) => {
+      if (operation === 'destroy') asked ??= time
     })
-    context.observe([Kind.processDestroyed], ({ entity, time }) => {
+    context.on('processDestroyed', ({ entity, time }) => {
       if (asked !== null && members.has(entity)) last = time
     })
     return () => (asked === null || last === null ? null : (last - asked) / NS_PER_MS)

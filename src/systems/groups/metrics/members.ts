@@ -1,27 +1,25 @@
-/** Tracks group membership and program variables. */
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** Members of each group, by group. */
 export function memberships(context: FoldContext): ReadonlyMap<EntityId, ReadonlySet<EntityId>> {
   const members = new Map<EntityId, Set<EntityId>>()
-  context.observe([CHANGE + Field.memberOf], ({ entity, a, b }) => {
+  context.on('change:memberOf', ({ entity, before, after }) => {
     const process = context.parentOf(entity)
-    if (a >= 0) members.get(a)?.delete(process)
-    if (b < 0) return
-    const now = members.get(b) ?? new Set()
+    if (before >= 0) members.get(before)?.delete(process)
+    if (after < 0) return
+    const now = members.get(after) ?? new Set()
     now.add(process)
-    members.set(b, now)
+    members.set(after, now)
   })
   return members
 }
 
-/** What each process shows as `name` now: a number, or the id of a string. */
+/** The current value of the numeric variable `name`, by process. */
 export function shownBy(context: FoldContext, name: string): ReadonlyMap<EntityId, number> {
   const values = new Map<EntityId, number>()
-  context.observe([CHANGE + Field.value, CHANGE + Field.text], ({ entity, b }) => {
-    if (context.localName(entity) === name) values.set(context.parentOf(entity), b)
+  context.on('change:value', ({ entity, after }) => {
+    if (context.localName(entity) === name) values.set(context.parentOf(entity), after)
   })
   return values
 }

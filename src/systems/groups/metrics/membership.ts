@@ -1,6 +1,6 @@
 /** Membership traffic and staleness. */
+import { countOf } from '../../../metrics/reducers.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind, PacketType } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { memberships, shownBy } from './members.ts'
 
@@ -10,12 +10,12 @@ export const membershipFrames: Metric = {
   start(context) {
     let count = 0
     let crashed = false
-    context.observe([Kind.crash], () => {
+    context.on('crash', () => {
       if (!crashed) count = 0
       crashed = true
     })
-    context.observe([Kind.packetOut], ({ a }) => {
-      if (a === PacketType.GROUP_QUERY || a === PacketType.GROUP_HERE) count++
+    context.on('packetOut', ({ packetType }) => {
+      if (packetType === 'GROUP-QUERY' || packetType === 'GROUP-HERE') count++
     })
     return () => count
   },
@@ -26,7 +26,7 @@ export const groupsPerId: Metric = {
   name: 'groupsPerId',
   start(context) {
     const founded = new Map<EntityId, number>()
-    context.observe([Kind.groupCreated], ({ entity }) => {
+    context.on('groupCreated', ({ entity }) => {
       founded.set(entity, (founded.get(entity) ?? 0) + 1)
     })
     return () => Math.max(0, ...founded.values())
@@ -36,13 +36,7 @@ export const groupsPerId: Metric = {
 /** Processes that were not let into a group. */
 export const deniedJoins: Metric = {
   name: 'deniedJoins',
-  start(context) {
-    let count = 0
-    context.observe([Kind.joinRefused], () => {
-      count++
-    })
-    return () => count
-  },
+  start: countOf('joinRefused'),
 }
 
 /** Entries of the founders’ own lists for which there is no member any more. */
@@ -52,7 +46,7 @@ export const staleListEntries: Metric = {
     const lists = shownBy(context, 'list')
     const members = memberships(context)
     const groups = new Map<EntityId, EntityId>()
-    context.observe([Kind.groupCreated], ({ entity, a }) => groups.set(a, entity))
+    context.on('groupCreated', ({ entity, creator }) => groups.set(creator, entity))
     return () => {
       let stale = 0
       for (const [founder, entries] of lists) {

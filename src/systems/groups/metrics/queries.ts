@@ -1,73 +1,66 @@
 /**
- * Queries of a run: a program that asks a group shows their number in a variable `query`, and what it Sends from
- * then on belongs to that query, in however many Sends. A teacher's script need not know that: until it shows one,
- * each of its Sends to a group is a query.
+ * The queries of a run. A client numbers them in its variable `query`, and all its Sends belong to the current one.
+ * In a script without that variable, each Send to a group is a query.
  */
 import { EntityType } from '../../../trace/entities.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
-import { Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export interface Query {
   readonly begun: number
   /** Packets of its Sends, copies and replies included. */
   frames: number
-  /** When the first reply, and the last, was in the program’s hands, ns; -1 before. */
+  /** When the program got the first reply and the last, ns; -1 before. */
   firstReply: number
   lastReply: number
   /** Members whose reply the program has, in their order. */
   readonly repliers: Set<EntityId>
-  /** When each of these was in the program’s hands, ns. */
+  /** When it got each of these, ns. */
   readonly taken: number[]
 }
 
-const OF_A_SEND: readonly number[] = [
-  PacketType.SEND,
-  PacketType.REPLY,
-  PacketType.REPLY_PENDING,
-  PacketType.NACK,
-]
+const EXCHANGE_PACKETS = ['SEND', 'REPLY', 'REPLY-PENDING', 'NACK']
 
 export class Queries {
   readonly all: Query[] = []
   private readonly latest = new Map<EntityId, Query>()
   private readonly byExchange = new Map<EntityId, Query>()
-  /** Who has answered a Send first, until it ends with that. */
+  /** The first replier to each Send. */
   private readonly first = new Map<EntityId, EntityId>()
 
   constructor(context: FoldContext) {
     const asked = new Map<EntityId, EntityId>()
-    context.observe([CHANGE + Field.value], ({ entity, time }) => {
+    context.on('change:value', ({ entity, time }) => {
       if (context.localName(entity) !== 'query') return
       this.latest.set(context.parentOf(entity), this.begin(time))
     })
     const scripts = new Set<EntityId>()
-    const script = context.stringId('script')
-    context.observe([Kind.processCreated], ({ entity, b }) => {
-      if (b === script) scripts.add(entity)
+
+    context.on('processCreated', ({ entity, program }) => {
+      if (program === 'script') scripts.add(entity)
     })
-    context.observe([Kind.sendOpen], ({ entity, time, a }) => {
+    context.on('sendOpen', ({ entity, time, destination }) => {
       const process = context.parentOf(entity)
-      const isOwn = scripts.has(process) && a >= 0 && context.typeOf(a) === EntityType.group
+      const isOwn =
+        scripts.has(process) && destination >= 0 && context.typeOf(destination) === EntityType.group
       const query = this.latest.get(process) ?? (isOwn ? this.begin(time) : undefined)
       if (!query) return
       this.byExchange.set(entity, query)
-      asked.set(entity, a)
+      asked.set(entity, destination)
     })
-    context.observe([Kind.packetOut], ({ entity, a }) => {
+    context.on('packetOut', ({ entity, packetType }) => {
       const query = this.byExchange.get(context.parentOf(entity))
-      if (query && OF_A_SEND.includes(a)) query.frames++
+      if (query && EXCHANGE_PACKETS.includes(packetType)) query.frames++
     })
-    context.observe([Kind.replyQueued], ({ entity, a, b }) => {
-      if (b === 1) this.first.set(entity, a)
+    context.on('replyQueued', ({ entity, replier, rank }) => {
+      if (rank === 1) this.first.set(entity, replier)
     })
-    context.observe([Kind.sendClose], ({ entity, time, a }) => {
-      if (a === SendResult.replied)
+    context.on('sendClose', ({ entity, time, result }) => {
+      if (result === 'replied')
         this.took(entity, time, this.first.get(entity) ?? (asked.get(entity) as EntityId))
     })
-    context.observe([Kind.gotReply], ({ entity, time, a }) => {
-      if (a >= 0) this.took(entity, time, a)
+    context.on('gotReply', ({ entity, time, replier }) => {
+      if (replier >= 0) this.took(entity, time, replier)
     })
   }
 
@@ -98,7 +91,7 @@ export class Queries {
     return this.byExchange.has(exchange)
   }
 
-  /** Over those of which `of` knows a number; null where it knows none. */
+  /** The mean over the queries that have a value; null if none has. */
   mean(of: (query: Query) => number | null): number | null {
     const known = this.all.map(of).filter((value) => value !== null)
     return known.length === 0 ? null : known.reduce((sum, each) => sum + each, 0) / known.length

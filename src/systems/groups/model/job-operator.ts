@@ -17,7 +17,6 @@ import {
   Show,
   Suspend,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 export const RELIABILITY = ['1-reliable', 'all-reliable'] as const
 
@@ -53,7 +52,7 @@ export function* jobOperator(options: OperatorOptions): Program {
     yield* Show('shortest', result.message ? result.message.value : result.result)
   }
   const answers = yield* controlJob(options, options.sure, (to) => DestroyAll(to))
-  yield* Emit(Kind.jobEnded, null, { process: job }, answers)
+  yield* Emit('jobEnded', { group: job, answers })
   yield* Show('job', 'destroyed')
 }
 

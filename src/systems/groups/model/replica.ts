@@ -19,7 +19,6 @@ import {
   Result,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 
 /** Marks a soft-state message, which needs no reply. */
@@ -58,7 +57,7 @@ export function* replica(options: ReplicaOptions): Program {
     } else if (isUpdate && !(filtersResends && applied.has(id))) {
       counter = request.code === Request.write ? request.value : counter + 1
       applied.add(id)
-      yield* Emit(Kind.updateApplied, null, request.value, client)
+      yield* Emit('updateApplied', { update: request.value, client })
     }
     yield* Show('counter', counter)
     yield* Executed(from)

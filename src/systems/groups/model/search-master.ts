@@ -15,7 +15,6 @@ import {
   Result,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 import { BOUND_DIGITS, SHARE } from './search-worker.ts'
 import { cityMap, GRID, isTourOf, type Tour, taskCount } from './tour.ts'
@@ -61,7 +60,7 @@ export function* searchMaster(options: MasterOptions): Program {
     told: false,
     askers: [],
   }
-  yield* Emit(Kind.searchBegun, null, options.cities, map)
+  yield* Emit('searchBegun', { cities: options.cities, map })
   for (;;) {
     const { from, message: request } = yield* Receive()
     if (request.code === Request.work) yield* assignTask(options, state, from, request)
@@ -132,7 +131,7 @@ function* answer(state: SearchState): Step<void> {
   if (!state.ended || !best) return
   if (!state.told) {
     state.told = true
-    yield* Emit(Kind.searchEnded, null, best.length, best.order)
+    yield* Emit('searchEnded', { length: best.length, tour: best.order })
   }
   for (const asker of askers.splice(0)) yield* Reply(message(Result.ok, best.length), asker)
 }

@@ -17,7 +17,6 @@ import {
   Show,
   Transmit,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 import { type CityMap, cityMap, GRID, isTourOf, SearchTask, type Tour } from './tour.ts'
 
@@ -109,7 +108,7 @@ function* runTask(options: WorkerOptions, known: Known, map: CityMap, number: nu
     if (options.shares) task.best = yield* listen(known, map)
   }
   yield* Show('nodes', known.nodes)
-  yield* Emit(Kind.expanded, null, number, inTask)
+  yield* Emit('expanded', { part: number, nodes: inTask })
 }
 
 function* improved({ self, group, shares }: WorkerOptions, known: Known, tour: Tour): Step<void> {
@@ -117,7 +116,7 @@ function* improved({ self, group, shares }: WorkerOptions, known: Known, tour: T
   known.best = tour.length
   known.tour = tour
   yield* Show('best', tour.length)
-  yield* Emit(Kind.boundKnown, null, tour.length, 1)
+  yield* Emit('boundKnown', { length: tour.length, origin: 'found' })
   if (!shares) return
   const about = { of: self, what: 'bound', number: ++known.told }
   yield* Transmit(group, {
@@ -145,7 +144,7 @@ function* acceptBound(known: Known, length: number, tour: Tour | null): Step<voi
   known.best = length
   known.tour = tour ?? known.tour
   yield* Show('best', length)
-  yield* Emit(Kind.boundKnown, null, length, 0)
+  yield* Emit('boundKnown', { length, origin: 'heard' })
 }
 
 export const searchWorkerProgram = defineProgram({

@@ -3,17 +3,21 @@
 import { processName } from '../../../analysis/names.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 
-const OPENED = ['**cannot open** name', '**has opened** name', '**finds a stale hint** for name']
+const OPENED = {
+  failed: '**cannot open** name',
+  opened: '**has opened** name',
+  hintFailed: '**finds a stale hint** for name',
+}
 
 export const descriptions = {
-  nameHeld: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} ${b === 1 ? '**manages**' : '**releases**'} name ${a}.`,
-  nameAnswered: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} ${b === 1 ? '**opens**' : '**reports that it owns**'} name ${a}.`,
-  nameSought: ({ trace, entity, a, b }) =>
-    b === 1
-      ? `${processName(trace, entity)} **looks up** name ${a}.`
-      : `${processName(trace, entity)} **requests an open** of name ${a}.`,
-  nameOpened: ({ trace, entity, a, b }) =>
-    `${processName(trace, entity)} ${OPENED[b] ?? 'is done with name'} ${a}.`,
+  nameHeld: ({ trace, entity, entry, isManager }) =>
+    `${processName(trace, entity)} ${isManager ? '**manages**' : '**releases**'} name ${entry}.`,
+  nameAnswered: ({ trace, entity, entry, answer }) =>
+    `${processName(trace, entity)} ${answer === 'opened' ? '**opens**' : '**reports that it owns**'} name ${entry}.`,
+  nameSought: ({ trace, entity, entry, method }) =>
+    method === 'multicast'
+      ? `${processName(trace, entity)} **looks up** name ${entry}.`
+      : `${processName(trace, entity)} **requests an open** of name ${entry}.`,
+  nameOpened: ({ trace, entity, entry, outcome }) =>
+    `${processName(trace, entity)} ${OPENED[outcome]} ${entry}.`,
 } satisfies Descriptions

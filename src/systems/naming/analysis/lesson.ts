@@ -4,7 +4,6 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { OpenResult } from '../records.ts'
 
 function nameMessages(lesson: Lesson, hidden: readonly EntityId[]): void {
   lesson.nameMessages(({ type, program, request, code, value, exchange }) => {
@@ -22,13 +21,13 @@ function nameMessages(lesson: Lesson, hidden: readonly EntityId[]): void {
 
 /** Only the names that some client opens are listed, lowest last, where a full row keeps them. */
 function describeOwners(lesson: Lesson): void {
-  const used = new Set(lesson.records('nameSought').map(({ a }) => a))
+  const used = new Set(lesson.records('nameSought').map(({ entry }) => entry))
   const tables = new Map<EntityId, Set<number>>()
-  for (const { index, entity, a, b } of lesson.records('nameHeld')) {
-    if (!used.has(a)) continue
+  for (const { index, entity, entry, isManager } of lesson.records('nameHeld')) {
+    if (!used.has(entry)) continue
     const names = tables.get(entity) ?? new Set()
     tables.set(entity, names)
-    names[b === 1 ? 'add' : 'delete'](a)
+    names[isManager ? 'add' : 'delete'](entry)
     lesson.row(
       index,
       entity,
@@ -42,19 +41,20 @@ function describeCaches(lesson: Lesson): void {
   const { trace, setup } = lesson
   const caches = new Map<EntityId, Map<number, string>>()
   const lastServer = new Map<EntityId, EntityId>()
-  for (const { index, type, entity, a, b } of lesson.records('replied', 'nameOpened')) {
-    if (type === 'replied') {
-      lastServer.set(trace.parentOf(entity), a)
+  for (const record of lesson.records('replied', 'nameOpened')) {
+    if (record.type === 'replied') {
+      lastServer.set(trace.parentOf(record.entity), record.replier)
       continue
     }
-    if (b !== OpenResult.opened)
-      lesson.mark(index, entity, b === OpenResult.failed ? 'open fails' : 'stale hint', 'loss')
+    const { index, entity, entry, outcome } = record
+    if (outcome !== 'opened')
+      lesson.mark(index, entity, outcome === 'failed' ? 'open fails' : 'stale hint', 'loss')
     if (setup.programs?.[trace.nameOf(entity).replace(/#.*/, '')]?.args.hints === 'off') continue
     const cache = caches.get(entity) ?? new Map<number, string>()
     caches.set(entity, cache)
-    cache.delete(a)
-    if (b === OpenResult.opened)
-      cache.set(a, `n${a}→${hostName(trace, lastServer.get(entity) ?? entity)}`)
+    cache.delete(entry)
+    if (outcome === 'opened')
+      cache.set(entry, `n${entry}→${hostName(trace, lastServer.get(entity) ?? entity)}`)
     lesson.row(index, entity, 'Cache', [...cache.values()])
   }
 }

@@ -1,9 +1,7 @@
 import { Faults } from '../../../checks/faults.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
-import { Action, Kind, LossReason, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { OpenResult } from '../records.ts'
 import { namesHeld } from './names-held.ts'
 
 /** Whether a client's latest Send timed out on a running server, through repeated loss or a stalled host. */
@@ -13,21 +11,21 @@ function falseTimeouts(
 ): (client: EntityId, server: EntityId) => boolean {
   const sends = new Map<EntityId, { time: number; losses: number; timedOut: boolean }>()
   let pausedUntil = -1
-  context.observe([Kind.sendOpen], ({ entity, time }) =>
+  context.on('sendOpen', ({ entity, time }) =>
     sends.set(context.parentOf(entity), { time, losses: 0, timedOut: false }),
   )
-  context.observe([Kind.lost, Kind.overrun], ({ kind, entity, b }) => {
-    const exchange = context.parentOf(entity)
+  context.on(['lost', 'overrun'], (loss) => {
+    const exchange = context.parentOf(loss.entity)
     if (context.typeOf(exchange) !== EntityType.exchange) return
     const send = sends.get(context.parentOf(exchange))
-    if (send && (kind === Kind.overrun || b !== LossReason.powerOff)) send.losses++
+    if (send && (loss.type === 'overrun' || loss.reason !== 'powerOff')) send.losses++
   })
-  context.observe([Kind.sendClose], ({ entity, a }) => {
+  context.on('sendClose', ({ entity, result }) => {
     const send = sends.get(context.parentOf(entity))
-    if (send) send.timedOut = a === SendResult.noAnswer
+    if (send) send.timedOut = result === 'noAnswer'
   })
-  context.observe([Kind.intervention], ({ time, a, b }) => {
-    if (a === Action.pause) pausedUntil = Math.max(pausedUntil, time + b * 1000)
+  context.on('intervention', ({ time, action, amount }) => {
+    if (action === 'pause') pausedUntil = Math.max(pausedUntil, time + amount * 1000)
   })
   return (client, server) => {
     const send = sends.get(client)
@@ -48,23 +46,23 @@ export const foundWhileUp: Checker = {
     const since = new Map<EntityId, number>()
     const lastAttempt = new Map<EntityId, number>()
     const inTransit = new Map<number, boolean>()
-    context.observe([Kind.nameHeld], ({ a, b }) => inTransit.set(a, b === 0))
-    context.observe([Kind.nameSought], ({ entity, time }) => {
+    context.on('nameHeld', ({ entry, isManager }) => inTransit.set(entry, !isManager))
+    context.on('nameSought', ({ entity, time }) => {
       lastAttempt.set(entity, time)
       if (!since.has(entity)) since.set(entity, time)
     })
-    context.observe([Kind.nameOpened], ({ entity, a, b, index }) => {
-      if (b === OpenResult.hintFailed) return
+    context.on('nameOpened', ({ entity, entry, outcome, index }) => {
+      if (outcome === 'hintFailed') return
       const begun = since.get(entity) ?? 0
       since.delete(entity)
       verdict.exercised()
-      if (b === OpenResult.opened) return
-      const failed = `${context.nameOf(entity)} could not open name ${a}`
+      if (outcome === 'opened') return
+      const failed = `${context.nameOf(entity)} could not open name ${entry}`
       const known = (limit: string, why: string): void =>
         verdict.assumptionFailed({ limit, says: `${failed}: ${why}.`, because: index })
-      if (inTransit.get(a))
+      if (inTransit.get(entry))
         known('move-incomplete', 'its old server released it, and the new one has not received it')
-      for (const [server, from] of held.get(a) ?? []) {
+      for (const [server, from] of held.get(entry) ?? []) {
         const name = context.nameOf(server)
         if (faults.arePartitioned(entity, server, begun))
           known('partitioned', `a partition separated it from ${name}`)

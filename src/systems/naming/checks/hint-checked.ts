@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { namesHeld } from './names-held.ts'
 
 export const hintChecked: Checker = {
@@ -8,12 +7,12 @@ export const hintChecked: Checker = {
   says: 'Only a name’s current owner opens it, wherever the client’s hint points.',
   start(context, verdict) {
     const held = namesHeld(context)
-    context.observe([Kind.nameAnswered], ({ entity, a, b, index }) => {
-      if (b !== 1) return
+    context.on('nameAnswered', ({ entity, entry, answer, index }) => {
+      if (answer !== 'opened') return
       verdict.exercised()
-      if (held.get(a)?.has(entity)) return
+      if (held.get(entry)?.has(entity)) return
       verdict.broken(
-        `${context.nameOf(entity)} opened name ${a}, which it does not own: the hint was stale.`,
+        `${context.nameOf(entity)} opened name ${entry}, which it does not own: the hint was stale.`,
         index,
       )
     })

@@ -1,7 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { OpenResult } from '../records.ts'
 
 export const lookupsFinish: Checker = livenessCheck({
   id: 'lookups-finish',
@@ -9,11 +7,11 @@ export const lookupsFinish: Checker = livenessCheck({
   says: 'Every open by a surviving client succeeds or reports an error.',
   deadlineMs: 5000,
   track(context, operations) {
-    context.observe([Kind.nameSought], (at) =>
-      operations.begin([at.entity, at.a], at, { what: `the open of name ${at.a}` }),
+    context.on('nameSought', (at) =>
+      operations.begin([at.entity, at.entry], at, { what: `the open of name ${at.entry}` }),
     )
-    context.observe([Kind.nameOpened], ({ entity, a, b }) => {
-      if (b !== OpenResult.hintFailed) operations.finish([entity, a])
+    context.on('nameOpened', ({ entity, entry, outcome }) => {
+      if (outcome !== 'hintFailed') operations.finish([entity, entry])
     })
   },
 })

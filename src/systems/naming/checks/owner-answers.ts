@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { namesHeld } from './names-held.ts'
 
 export const ownerAnswers: Checker = {
@@ -8,20 +7,20 @@ export const ownerAnswers: Checker = {
   says: 'Only a name’s current owner replies to a lookup.',
   start(context, verdict) {
     const held = namesHeld(context)
-    context.observe([Kind.nameHeld], ({ entity, a, b, index }) => {
-      if (b === 0 || (held.get(a)?.size ?? 0) < 2) return
+    context.on('nameHeld', ({ entity, entry, isManager, index }) => {
+      if (!isManager || (held.get(entry)?.size ?? 0) < 2) return
       verdict.assumptionFailed({
         limit: 'two-owners',
-        says: `${context.nameOf(entity)} claims name ${a}, which another server owns: moves are not logged, so a restart or a replayed move duplicates a name.`,
+        says: `${context.nameOf(entity)} claims name ${entry}, which another server owns: moves are not logged, so a restart or a replayed move duplicates a name.`,
         because: index,
       })
     })
-    context.observe([Kind.nameAnswered], ({ entity, a, b, index }) => {
-      if (b !== 0) return
+    context.on('nameAnswered', ({ entity, entry, answer, index }) => {
+      if (answer !== 'claimed') return
       verdict.exercised()
-      if (held.get(a)?.has(entity)) return
+      if (held.get(entry)?.has(entity)) return
       verdict.broken(
-        `${context.nameOf(entity)} answered for name ${a}, which it no longer owns.`,
+        `${context.nameOf(entity)} answered for name ${entry}, which it no longer owns.`,
         index,
       )
     })

@@ -2,16 +2,15 @@
 
 import { EntityType } from '../../../trace/entities.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { FieldsOf } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
-import { OpenResult } from '../records.ts'
 
 interface Opening {
   readonly begun: number
-  /** Whether the client asks who has the name at this moment. */
+  /** Whether the client is multicasting a lookup. */
   asking: boolean
-  /** It went by a hint first. */
+  /** Whether it tried a hint first. */
   readonly hinted: boolean
   stale: boolean
   frames: number
@@ -21,27 +20,27 @@ interface Opening {
 /** Calls back for each open that ended, after the warm-up. */
 function opens(
   context: FoldContext,
-  ended: (opening: Opening, result: number, time: number) => void,
+  ended: (opening: Opening, result: FieldsOf<'nameOpened'>['outcome'], time: number) => void,
 ): void {
   const open = new Map<EntityId, Opening>()
   const asked = new Set<EntityId>()
-  context.observe([Kind.nameSought], ({ entity, time, b }) => {
+  context.on('nameSought', ({ entity, time, method }) => {
     const known = open.get(entity)
-    if (known) known.asking = b === 1
+    if (known) known.asking = method === 'multicast'
     else
       open.set(entity, {
         begun: time,
-        asking: b === 1,
-        hinted: b === 0,
+        asking: method === 'multicast',
+        hinted: method === 'hint',
         stale: false,
         frames: 0,
         lookupFrames: 0,
       })
   })
-  context.observe([Kind.sendOpen], ({ entity }) => {
+  context.on('sendOpen', ({ entity }) => {
     if (open.get(context.parentOf(entity))?.asking) asked.add(entity)
   })
-  context.observe([Kind.packetOut], ({ entity }) => {
+  context.on('packetOut', ({ entity }) => {
     const exchange = context.parentOf(entity)
     if (context.typeOf(exchange) !== EntityType.exchange) return
     const opening = open.get(context.parentOf(exchange))
@@ -49,15 +48,15 @@ function opens(
     opening.frames++
     if (asked.has(exchange)) opening.lookupFrames++
   })
-  context.observe([Kind.nameOpened], ({ entity, time, b }) => {
+  context.on('nameOpened', ({ entity, time, outcome }) => {
     const opening = open.get(entity)
     if (!opening) return
-    if (b === OpenResult.hintFailed) {
+    if (outcome === 'hintFailed') {
       opening.stale = true
       return
     }
     open.delete(entity)
-    if (opening.begun >= context.warmUpNs) ended(opening, b, time)
+    if (opening.begun >= context.warmUpNs) ended(opening, outcome, time)
   })
 }
 
@@ -79,7 +78,7 @@ export const hintHits: Metric = {
   start(context) {
     let hits = 0
     opens(context, ({ hinted, stale }, result) => {
-      if (hinted && !stale && result === OpenResult.opened) hits++
+      if (hinted && !stale && result === 'opened') hits++
     })
     return () => hits
   },
@@ -91,7 +90,7 @@ export const staleHintExtraFrames: Metric = {
   start(context) {
     let most = 0
     opens(context, ({ stale, frames }, result) => {
-      if (stale && result === OpenResult.opened) most = Math.max(most, frames - 2)
+      if (stale && result === 'opened') most = Math.max(most, frames - 2)
     })
     return () => most
   },
@@ -103,7 +102,7 @@ export const opensFailed: Metric = {
   start(context) {
     let failed = 0
     opens(context, (_, result) => {
-      if (result === OpenResult.failed) failed++
+      if (result === 'failed') failed++
     })
     return () => failed
   },
@@ -120,11 +119,11 @@ export const openMs: Metric = {
       nanos += time - begun
     }
     opens(context, ({ begun }, result, time) => {
-      if (result === OpenResult.opened) add(begun, time)
+      if (result === 'opened') add(begun, time)
     })
     const files = new Map<EntityId, number>()
-    context.observe([Kind.fileOpening], ({ entity, time }) => files.set(entity, time))
-    context.observe([Kind.fileOpened], ({ entity, time }) => add(files.get(entity) ?? time, time))
+    context.on('fileOpening', ({ entity, time }) => files.set(entity, time))
+    context.on('fileOpened', ({ entity, time }) => add(files.get(entity) ?? time, time))
     return () => (count === 0 ? null : nanos / count / NS_PER_MS)
   },
 }

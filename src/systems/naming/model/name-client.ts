@@ -16,8 +16,6 @@ import {
   SetPid,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
-import { OpenResult } from '../records.ts'
 import { NAME_SERVER, NAMES, namesIn } from './name-manager.ts'
 import { Request } from './protocol.ts'
 
@@ -62,23 +60,23 @@ function* open(options: ClientOptions, name: number, known: Known): Step<boolean
     // Every server declines a name that is in transit and then filters the retransmissions, so send a new lookup.
     if (manager === NO_PROCESS && options.scheme === 'multicast') continue
     if (manager === NO_PROCESS) break
-    yield* Emit(Kind.nameSought, null, name, 0)
+    yield* Emit('nameSought', { entry: name, method: 'hint' })
     const answer = yield* Send(manager, message(Request.open, name))
     if (answer.message?.code === Result.ok) {
       known.managers.set(name, manager)
-      yield* Emit(Kind.nameOpened, null, name, OpenResult.opened)
+      yield* Emit('nameOpened', { entry: name, outcome: 'opened' })
       return true
     }
     known.managers.delete(name)
-    if (hint !== undefined) yield* Emit(Kind.nameOpened, null, name, OpenResult.hintFailed)
+    if (hint !== undefined) yield* Emit('nameOpened', { entry: name, outcome: 'hintFailed' })
   }
-  yield* Emit(Kind.nameOpened, null, name, OpenResult.failed)
+  yield* Emit('nameOpened', { entry: name, outcome: 'failed' })
   return false
 }
 
 /** Resolves a name by multicast or through the name server. */
 function* find({ scheme, group }: ClientOptions, name: number, known: Known): Step<Pid> {
-  yield* Emit(Kind.nameSought, null, name, 1)
+  yield* Emit('nameSought', { entry: name, method: 'multicast' })
   if (scheme === 'multicast') {
     const answer = yield* Send(group, message(Request.whoHas, name))
     return answer.message ? answer.from : NO_PROCESS

@@ -15,7 +15,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 
 /** Names are numbers from 0 up; a set of them is a word with a bit for each. */
@@ -46,13 +45,13 @@ export function* nameManager(options: ManagerOptions): Program {
     const name = request.value
     if (request.code === Request.whoHas) {
       if (!held.has(name)) continue
-      yield* Emit(Kind.nameAnswered, null, name, 0)
+      yield* Emit('nameAnswered', { entry: name, answer: 'claimed' })
       yield* Reply(message(Result.ok, name), from)
     } else if (request.code === Request.open) {
       const has = held.has(name) || hintCheck === 'trusted'
       if (has) {
         yield* Compute(openNs)
-        yield* Emit(Kind.nameAnswered, null, name, 1)
+        yield* Emit('nameAnswered', { entry: name, answer: 'opened' })
       }
       yield* Reply(message(has ? Result.ok : Result.refused, name), from)
     } else if (request.code === Request.take) {
@@ -61,7 +60,7 @@ export function* nameManager(options: ManagerOptions): Program {
     } else if (request.code === Request.giveUp) {
       const given = setOf(held)
       for (const each of namesIn(given)) {
-        yield* Emit(Kind.nameHeld, null, each, 0)
+        yield* Emit('nameHeld', { entry: each, isManager: false })
         if (handOver === 'struck') held.delete(each)
       }
       yield* Reply(message(Result.ok, given), from)
@@ -73,7 +72,7 @@ export function* nameManager(options: ManagerOptions): Program {
 function* take(names: readonly number[], held: Set<number>, server: Pid): Program {
   for (const name of names) {
     held.add(name)
-    yield* Emit(Kind.nameHeld, null, name, 1)
+    yield* Emit('nameHeld', { entry: name, isManager: true })
   }
   if (server !== NO_PROCESS) yield* Send(server, message(Request.register, setOf(names)))
 }

@@ -1,16 +1,13 @@
 import { type Access, serialize, type Transaction } from '../../../checks/history/serializable.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { checkPerInstance } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { hostOf, observeDamage, report, serverOf } from '../../files/checks/limits.ts'
 
 function mirrorLoss(context: FoldContext): (host: string) => KnownLimit | null {
   const damaged = new Set<EntityId>()
-  observeDamage(context, [Kind.blockDecayed, Kind.diskLost, Kind.diskReplaced], (disk) =>
-    damaged.add(disk),
-  )
+  observeDamage(context, ['blockDecayed', 'diskLost', 'diskReplaced'], (disk) => damaged.add(disk))
   return (host) =>
     [...damaged].filter((disk) => hostOf(context, disk) === host).length > 1
       ? { limit: 'both-disks-damaged', says: `Both disks of ${host} lost data.` }

@@ -3,13 +3,14 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { messageName } from '../../andrew/analysis/messages.ts'
-import { FOUND_STATES, SERVICES } from '../records.ts'
+import { SERVICES } from '../records.ts'
 
 const TITLES = ['Pages', 'Whole file', 'Immutable file']
-const serviceOf = ({ text }: LessonRecord): number =>
-  SERVICES.findIndex((service) => text.startsWith(service))
+type AboutPath = LessonRecord & { readonly path: string }
+const serviceOf = ({ path }: AboutPath): number =>
+  SERVICES.findIndex((service) => path.startsWith(service))
 
-function serverOf(lesson: Lesson, record: LessonRecord): string {
+function serverOf(lesson: Lesson, record: AboutPath): string {
   const key = ['pages', 'wholeFile', 'immutable'][serviceOf(record)] ?? ''
   return String(lesson.setup.programs?.[`${record.host}.${record.name}`]?.args[key])
 }
@@ -17,15 +18,18 @@ function serverOf(lesson: Lesson, record: LessonRecord): string {
 function describeReads(lesson: Lesson): void {
   const reads: { index: number; label: string; ms: number }[] = []
   const sent = new Map<string, number>()
-  const open = new Map<EntityId, { start: LessonRecord; bytes: number }>()
+  const open = new Map<EntityId, { start: LessonRecord<'sampleOpening'>; bytes: number }>()
   for (const record of lesson.records('sampleOpening', 'fileServerCalled', 'sampleRead')) {
     const session = open.get(record.entity)
+    if (record.type === 'fileServerCalled') {
+      if (session) session.bytes += record.bytes
+      continue
+    }
     const title = TITLES[serviceOf(record)] ?? ''
     if (record.type === 'sampleOpening') {
       open.set(record.entity, { start: record, bytes: 0 })
       lesson.phase(record, title)
-    } else if (session && record.type === 'fileServerCalled') session.bytes += record.b
-    else if (session) {
+    } else if (session) {
       const server = serverOf(lesson, record)
       const total = (sent.get(server) ?? 0) + session.bytes
       sent.set(server, total)
@@ -34,7 +38,7 @@ function describeReads(lesson: Lesson): void {
       if (session.bytes === 0) lesson.mark(record, record.host, 'cache hit')
       reads.push({
         index: record.index,
-        label: session.start.a === 1 ? title : `${title}, again`,
+        label: session.start.round === 1 ? title : `${title}, again`,
         ms: (record.time - session.start.time) / 1e6,
       })
     }
@@ -72,11 +76,11 @@ export function describeLesson(lesson: Lesson): void {
     lesson.status(
       record,
       record.host,
-      record.a ? 'closed' : 'half written',
-      record.a ? 'plain' : 'pending',
+      record.isClosed ? 'closed' : 'half written',
+      record.isClosed ? 'plain' : 'pending',
     )
   for (const record of lesson.records('sampleFound')) {
-    const state = FOUND_STATES[record.a]
+    const { state } = record
     lesson.status(
       record,
       serverOf(lesson, record),
@@ -84,11 +88,11 @@ export function describeLesson(lesson: Lesson): void {
       state === 'mixed' ? 'loss' : 'strong',
     )
   }
-  const calls = new Map<EntityId, LessonRecord>()
+  const calls = new Map<EntityId, AboutPath>()
   for (const record of lesson.records('fileCallBegun', 'fileCallEnded')) {
     const call = calls.get(record.entity)
     if (record.type === 'fileCallBegun') calls.set(record.entity, record)
-    else if (call && record.a === 0)
-      lesson.mark(record, serverOf(lesson, call), record.text.replace(/.*: /, ''), 'loss')
+    else if (call && !record.isSuccess)
+      lesson.mark(record, serverOf(lesson, call), record.detail.replace(/.*: /, ''), 'loss')
   }
 }

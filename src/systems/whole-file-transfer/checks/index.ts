@@ -1,18 +1,19 @@
-import type { Checker, Emission, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
+import type { RecordOf } from '../../../trace/named-record.ts'
 import { checkPerInstance, programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { diskDamage, report } from '../../files/checks/limits.ts'
-import { FOUND_STATES } from '../records.ts'
 
 /** Whether the disk of the service that a record names has lost data. */
-function serviceDamage(context: FoldContext): (at: Emission) => KnownLimit | null {
-  const damage = diskDamage(context, [Kind.blockDecayed, Kind.diskReplaced])
-  return ({ entity, b }) =>
+function serviceDamage(
+  context: FoldContext,
+): (at: RecordOf<'sampleRead' | 'sampleFound'>) => KnownLimit | null {
+  const damage = diskDamage(context, ['blockDecayed', 'diskReplaced'])
+  return ({ entity, path }) =>
     damage(
       String(
         programOf(context, entity)?.args[
-          context.stringOf(b).replace(/:.*/, '').replace('whole-file', 'wholeFile')
+          path.replace(/:.*/, '').replace('whole-file', 'wholeFile')
         ],
       ),
     )
@@ -23,14 +24,14 @@ const sameContents: Checker = {
   label: 'all services return the same bytes',
   says: 'Every service returns the bytes that were installed.',
   start(context, verdict) {
-    const installed = new Map<number, number>()
+    const installed = new Map<string, number>()
     const damage = serviceDamage(context)
-    context.observe([Kind.sampleInstalled], ({ a, b }) => installed.set(b, a))
-    context.observe([Kind.sampleRead], (at) => {
-      if (!installed.has(at.b)) return
+    context.on('sampleInstalled', ({ digest, path }) => installed.set(path, digest))
+    context.on('sampleRead', (at) => {
+      if (!installed.has(at.path)) return
       verdict.exercised()
-      if (installed.get(at.b) !== at.a)
-        report(verdict, damage(at), `${context.stringOf(at.b)} returned the wrong bytes.`, at.index)
+      if (installed.get(at.path) !== at.digest)
+        report(verdict, damage(at), `${at.path} returned the wrong bytes.`, at.index)
     })
     return {}
   },
@@ -42,11 +43,11 @@ const atomicClose: Checker = {
   says: 'A service that transfers whole files never holds a half-written one.',
   start(context, verdict) {
     const damage = serviceDamage(context)
-    context.observe([Kind.sampleFound], (at) => {
-      const path = context.stringOf(at.b)
+    context.on('sampleFound', (at) => {
+      const path = at.path
       if (path.startsWith('pages')) return
       verdict.exercised()
-      if (FOUND_STATES[at.a] === 'mixed')
+      if (at.state === 'mixed')
         report(verdict, damage(at), `${path} is neither the old file nor the new one.`, at.index)
     })
     return {}
@@ -58,18 +59,18 @@ const cachedOpen: Checker = {
   label: 'a cached file moves no data',
   says: 'Reading an unchanged file again from the whole-file service transfers no data.',
   start(context, verdict) {
-    const reads = new Map<number, number>()
+    const reads = new Map<string, number>()
     const moved = new Map<EntityId, number>()
     const damage = serviceDamage(context)
-    context.observe([Kind.sampleInstalled], ({ b }) => reads.set(b, 0))
-    context.observe([Kind.sampleOpening], ({ entity }) => moved.set(entity, 0))
-    context.observe([Kind.fileServerCalled], ({ entity, b }) =>
-      moved.set(entity, (moved.get(entity) ?? 0) + b),
+    context.on('sampleInstalled', ({ path }) => reads.set(path, 0))
+    context.on('sampleOpening', ({ entity }) => moved.set(entity, 0))
+    context.on('fileServerCalled', ({ entity, bytes }) =>
+      moved.set(entity, (moved.get(entity) ?? 0) + bytes),
     )
-    context.observe([Kind.sampleRead], (at) => {
-      const [earlier, path] = [reads.get(at.b), context.stringOf(at.b)]
+    context.on('sampleRead', (at) => {
+      const [earlier, path] = [reads.get(at.path), at.path]
       if (earlier === undefined || !path.startsWith('whole-file')) return
-      reads.set(at.b, earlier + 1)
+      reads.set(at.path, earlier + 1)
       if (earlier === 0) return
       verdict.exercised()
       if (moved.get(at.entity))

@@ -1,7 +1,5 @@
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { FOUND_STATES } from '../records.ts'
 
 const programs = ['sample-client']
 
@@ -21,9 +19,9 @@ function ofSessions(name: string, read: (sessions: Sessions) => number): Metric 
       const servers = context.setup.hosts
         .filter(({ role }) => role === 'file-server')
         .map(({ entity }) => entity)
-      context.observe([Kind.sampleOpening], ({ entity, time, b }) =>
+      context.on('sampleOpening', ({ entity, time, path }) =>
         open.set(entity, {
-          path: context.stringOf(b),
+          path,
           begun: time,
           openMs: 0,
           totalMs: 0,
@@ -31,21 +29,19 @@ function ofSessions(name: string, read: (sessions: Sessions) => number): Metric 
           diskOps: 0,
         }),
       )
-      context.observe([Kind.diskOpen], ({ entity }) => {
+      context.on('diskOpen', ({ entity }) => {
         if (servers.includes(context.parentOf(entity)))
           for (const session of open.values()) session.diskOps++
       })
-      context.observe(
-        [Kind.sampleOpened, Kind.fileServerCalled, Kind.sampleRead],
-        ({ kind, entity, time, b }) => {
-          const session = open.get(entity)
-          if (!session) return
-          const ms = (time - session.begun) / 1e6
-          if (kind === Kind.sampleOpened) session.openMs = ms
-          else if (kind === Kind.fileServerCalled) session.bytes += b
-          else done.push({ ...session, totalMs: ms })
-        },
-      )
+      context.on(['sampleOpened', 'fileServerCalled', 'sampleRead'], (record) => {
+        const { type, entity, time } = record
+        const session = open.get(entity)
+        if (!session) return
+        const ms = (time - session.begun) / 1e6
+        if (type === 'sampleOpened') session.openMs = ms
+        else if (type === 'fileServerCalled') session.bytes += record.bytes
+        else done.push({ ...session, totalMs: ms })
+      })
       return () => (Number.isFinite(read(done)) ? read(done) : null)
     },
   }
@@ -83,8 +79,8 @@ const recoveredState: Metric = {
   name: 'recoveredState',
   programs,
   start(context) {
-    const states: unknown[] = []
-    context.observe([Kind.sampleFound], ({ a }) => states.push(FOUND_STATES[a]))
+    const states: string[] = []
+    context.on('sampleFound', ({ state }) => states.push(state))
     return () => states.join('-') || null
   },
 }

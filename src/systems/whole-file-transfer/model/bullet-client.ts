@@ -1,9 +1,8 @@
 /** The file interface on a Bullet server, whose names are numbers: `/f1`, `/f2`, … */
 import { Emit, message, type Pid, type Segment, type Step } from '../../../kernel/api.ts'
-import { Kind, SendResult } from '../../../trace/kinds.ts'
+import { SendResult } from '../../../trace/kinds.ts'
 import { openWhole } from '../../andrew/model/afs1-client.ts'
 import { unlessMissing } from '../../andrew/model/connection.ts'
-import { CALL_TYPES } from '../../andrew/records.ts'
 import { ask, readVersion, saveVersion } from '../../bullet/model/immutable-store/client.ts'
 import { PART_BYTES, PARTS_MAX } from '../../bullet/model/immutable-store/identifiers.ts'
 import { Refused } from '../../bullet/model/immutable-store/server.ts'
@@ -27,7 +26,7 @@ export function bulletClient(server: Pid, buffer: Segment): FileClient {
     const size = yield* orThrow(
       readVersion(version, { servers: [server], into: buffer, pauseNs: 0 }),
     )
-    yield* Emit(Kind.fileServerCalled, null, CALL_TYPES.indexOf('read'), size)
+    yield* Emit('fileServerCalled', { call: 'read', bytes: size })
     return buffer.bytes.slice(0, size)
   }
   return {

@@ -12,7 +12,6 @@ import {
   GetTime,
   Note,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Afs2Client } from '../../andrew/model/afs2-client.ts'
 import { recorded, sleepUntil } from '../../andrew/model/application.ts'
 import { Connection } from '../../andrew/model/connection.ts'
@@ -26,7 +25,7 @@ import {
   readWhole,
   writeWhole,
 } from '../../files/model/file-client.ts'
-import { FOUND_STATES, SERVICES } from '../records.ts'
+import { SERVICES } from '../records.ts'
 import { BULLET_KB_MAX, bulletClient } from './bullet-client.ts'
 
 /** Seconds; far enough apart for the largest file. */
@@ -69,18 +68,18 @@ function* samplesOf(args: Arguments<typeof ARGS>, caches: boolean): Step<Sample[
 const rewritten = ({ bytes }: Sample): Uint8Array => generated(-1, bytes.length)
 
 function* read({ files, path, label, readBytes }: Sample, round: number): Step {
-  yield* Emit(Kind.sampleOpening, null, round, label)
+  yield* Emit('sampleOpening', { round, path: label })
   const file = yield* files.open(path, 'read')
-  yield* Emit(Kind.sampleOpened, null, file.size, label)
+  yield* Emit('sampleOpened', { bytes: file.size, path: label })
   const bytes = yield* file.read(0, readBytes)
   yield* file.close()
-  yield* Emit(Kind.sampleRead, null, contentHash(bytes), label)
+  yield* Emit('sampleRead', { digest: contentHash(bytes), path: label })
 }
 
 function* beginEdit(sample: Sample): Step<OpenFile> {
   const file = yield* sample.files.open(sample.path, 'update')
   yield* file.write(0, rewritten(sample).subarray(0, sample.bytes.length >> 1))
-  yield* Emit(Kind.sampleEdited, null, 0, sample.label)
+  yield* Emit('sampleEdited', { isClosed: false, path: sample.label })
   return file
 }
 
@@ -88,7 +87,7 @@ function* finishEdit(sample: Sample, file: OpenFile): Step {
   const half = sample.bytes.length >> 1
   yield* file.write(half, rewritten(sample).subarray(half))
   yield* file.close()
-  yield* Emit(Kind.sampleEdited, null, 1, sample.label)
+  yield* Emit('sampleEdited', { isClosed: true, path: sample.label })
 }
 
 function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
@@ -117,7 +116,10 @@ function* owner(args: Arguments<typeof ARGS>): Program {
     else if ((yield* GetTime()) > SCHEDULE.read * 1e9)
       return yield* Note('The files were not installed in time.')
     else {
-      yield* Emit(Kind.sampleInstalled, null, contentHash(bytes.subarray(0, readBytes)), label)
+      yield* Emit('sampleInstalled', {
+        digest: contentHash(bytes.subarray(0, readBytes)),
+        path: label,
+      })
       if (path === EDITED) installed.push(sample)
     }
   }
@@ -132,7 +134,7 @@ function* owner(args: Arguments<typeof ARGS>): Program {
         : hash === contentHash(rewritten(sample))
           ? 'new'
           : 'mixed'
-    yield* Emit(Kind.sampleFound, null, FOUND_STATES.indexOf(state), sample.label)
+    yield* Emit('sampleFound', { state, path: sample.label })
   }
 }
 

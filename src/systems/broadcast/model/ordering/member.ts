@@ -1,7 +1,7 @@
 /** The state of one member of a sequencer group. */
 import type { About, Datagram, Pid, Step } from '../../../../kernel/api.ts'
 import { Emit, Log } from '../../../../kernel/api.ts'
-import { type DatagramType, Kind } from '../../../../trace/kinds.ts'
+import type { DatagramType } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from './history.ts'
 import { Peer } from './peer.ts'
 
@@ -136,7 +136,7 @@ export class Member extends Peer<TimerName> {
   *keep(number: number, message: GroupMessage): Step {
     if (this.history.put(number, message)) {
       this.unnumbered.delete(messageKey(message))
-      yield* Emit(Kind.held, null, number, message.text)
+      yield* Emit('held', { sequence: number, message: message.text })
     }
   }
   /** Delivers what may be delivered, in order; true where a message of its own was among it. */

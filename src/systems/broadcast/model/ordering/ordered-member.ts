@@ -1,7 +1,7 @@
 /** The main loop of a member in Amoeba's sequencer protocol. */
 import type { Delivered, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Emit, JoinGroup, NEVER, ReceiveDatagram } from '../../../../kernel/api.ts'
-import { type DatagramType, Kind } from '../../../../trace/kinds.ts'
+import type { DatagramType } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from './history.ts'
 import { type Fields, Member, messageOf, type Ordering, parse } from './member.ts'
 import { conclude, onInvite, onResult, onVote, resetOverdue, suspect } from './reset.ts'
@@ -39,7 +39,11 @@ export function* orderedMember(
       else {
         const text = schedule.texts[sent] as string
         m.pending = { sender: me, number: ++sent, text, bytes: schedule.bytes }
-        yield* Emit(Kind.broadcast, m.aboutMessage(m.pending), schedule.bytes, text)
+        yield* Emit(
+          'broadcast',
+          { bytes: schedule.bytes, message: text },
+          m.aboutMessage(m.pending),
+        )
         if (sent < schedule.texts.length) m.set('letter', schedule.everyNs)
         yield* submit(m)
       }
@@ -154,7 +158,7 @@ function* settle(m: Member): Step {
   }
   if (sequencer === me || m.promised !== m.view || history.have >= history.heard) return
   if (m.isSet('gap') && m.now - m.askedAt < m.options.gapNs) return
-  yield* Emit(Kind.gapSeen, null, history.have + 1, history.heard)
+  yield* Emit('gapSeen', { first: history.have + 1, last: history.heard })
   yield* m.ask()
 }
 

@@ -1,8 +1,8 @@
 /** What both protocols share: addressing, the history, and catching up after a missed view. */
 
 import { type About, Emit, type Pid, type Step, Timers, Transmit } from '../../../../kernel/api.ts'
-import { type DatagramType, Kind } from '../../../../trace/kinds.ts'
-import { LeaveReason } from '../../records.ts'
+import type { DatagramType } from '../../../../trace/kinds.ts'
+import type { LeaveReason } from '../../records.ts'
 import { type GroupMessage, History, messageKey } from './history.ts'
 
 export class Peer<Timer extends string> extends Timers<Timer> {
@@ -34,9 +34,9 @@ export class Peer<Timer extends string> extends Timers<Timer> {
     this.group = group
   }
 
-  *stop(reason: keyof typeof LeaveReason): Step {
+  *stop(reason: LeaveReason): Step {
     this.gone = true
-    yield* Emit(Kind.memberStopped, null, LeaveReason[reason])
+    yield* Emit('memberStopped', { reason })
   }
 
   /**

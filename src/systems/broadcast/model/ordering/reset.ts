@@ -5,7 +5,6 @@
 
 import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
 
-import { Kind } from '../../../../trace/kinds.ts'
 import type { Fields, Member } from './member.ts'
 
 /** A view number includes its sequencer's index, so two candidates never share one. */
@@ -16,7 +15,7 @@ const RESETS_MAX = 8
 const ROUNDS_MAX = 60
 
 export function* suspect(m: Member, who: number): Step {
-  yield* Emit(Kind.suspected, null, { process: m.peers[who] as Pid })
+  yield* Emit('suspected', { suspect: m.peers[who] as Pid })
   yield* call(m, who)
 }
 
@@ -110,7 +109,7 @@ function* begin(m: Member, votes: ReadonlyMap<number, number>): Step {
   m.accepted = Math.max(m.delivered, Math.min(base, ...m.ackers.map((i) => votes.get(i) ?? 0)))
   if (m.accepted < base) m.set('ack', m.options.retryNs)
   m.set('sync', m.options.syncNs)
-  yield* Emit(Kind.installed, null, m.view, m.members.length)
+  yield* Emit('installed', { view: m.view, members: m.members.length })
   yield* result(m, 'all')
 }
 
@@ -126,7 +125,7 @@ export function* onResult(m: Member, { view, number, members, historyOf, accepte
   yield* enter(m, view, indexes, number)
   m.accepted = accepted
   m.set('alive', m.options.aliveNs)
-  yield* Emit(Kind.installed, null, view, indexes.length)
+  yield* Emit('installed', { view, members: indexes.length })
 }
 
 function* enter(m: Member, view: number, members: readonly number[], base: number): Step {
@@ -152,5 +151,5 @@ function* truncate({ history }: Member, last: number): Step {
   let discarded = 0
   for (let number = last + 1; number <= history.heard; number++) if (history.at(number)) discarded++
   history.endAt(last)
-  if (discarded > 0) yield* Emit(Kind.historyCut, null, last, discarded)
+  if (discarded > 0) yield* Emit('historyCut', { timestamp: last, discarded })
 }

@@ -1,6 +1,5 @@
 /** What the sequencer does: gives numbers, waits for as many to hold a message as must, and sends again. */
 import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import type { GroupMessage } from './history.ts'
 import type { Member } from './member.ts'
 import { suspect } from './reset.ts'
@@ -15,7 +14,11 @@ export function* number(m: Member, message: GroupMessage): Step {
   if (history.have - slowest(m) >= options.historySize) return yield* sync(m)
   const position = history.have + 1
   yield* m.keep(position, message)
-  yield* Emit(Kind.numbered, m.aboutMessage(message), { process: m.peers[m.me] as Pid }, position)
+  yield* Emit(
+    'numbered',
+    { sequencer: m.peers[m.me] as Pid, sequence: position },
+    m.aboutMessage(message),
+  )
   const byName = message.bytes >= options.bbFromBytes && message.sender !== m.me
   m.syncs = 0
   m.set('sync', options.syncNs)

@@ -1,7 +1,6 @@
 /** A member of a V group that multicasts without an order: everybody delivers as it comes, its own at once. */
 import type { Pid, Program } from '../../../../kernel/api.ts'
 import { Emit, JoinGroup, Log, ReceiveDatagram, Transmit } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import type { Schedule } from './ordered-member.ts'
 
 export function* unorderedMember(self: Pid, group: Pid, schedule: Schedule): Program {
@@ -19,7 +18,7 @@ export function* unorderedMember(self: Pid, group: Pid, schedule: Schedule): Pro
     else if (text !== undefined) {
       const about = { of: self, what: 'letter', number: ++sent }
       const filler = Math.max(0, schedule.bytes - text.length)
-      yield* Emit(Kind.broadcast, about, schedule.bytes, text)
+      yield* Emit('broadcast', { bytes: schedule.bytes, message: text }, about)
       yield* Transmit(group, {
         type: 'UNORDERED',
         words: [0, 0, 0, 0, 0, 0, sent],

@@ -1,6 +1,5 @@
 /** Gap detection, retransmission and probing. */
 import { Emit, NEVER, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { messageKey } from '../ordering/history.ts'
 import type { Fields } from './fields.ts'
 import { messageOf } from './fields.ts'
@@ -32,7 +31,7 @@ export function* seeGap(m: Site): Step {
   const { history } = m
   if (history.have >= history.heard && m.asked === 0) m.set('gap', NEVER)
   if (history.have >= history.heard || m.isSet('gap')) return
-  yield* Emit(Kind.gapSeen, null, history.have + 1, history.heard)
+  yield* Emit('gapSeen', { first: history.have + 1, last: history.heard })
   yield* m.ask(serverOf(m), 'gap')
 }
 

@@ -1,6 +1,5 @@
 /** Installs a new token list with the history of its first site. */
 import { Emit, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { messageKey } from '../ordering/history.ts'
 import type { Site } from './site.ts'
 
@@ -16,7 +15,7 @@ export interface NewList {
 export function* enter(m: Site, { list, sites, first, base, historyOf }: NewList): Step {
   m.allOffBut('letter')
   yield* m.setToken(false)
-  yield* Emit(Kind.listBegins, null, list, base)
+  yield* Emit('listBegins', { list, timestamp: base })
   yield* cut(m, m.adopt(historyOf, base))
   m.stable = Math.min(m.stable, m.history.have)
   m.list = list
@@ -35,7 +34,7 @@ export function* enter(m: Site, { list, sites, first, base, historyOf }: NewList
   m.calls = 0
   m.asked = 0
   m.attempts = 0
-  yield* Emit(Kind.installed, null, list, sites.length)
+  yield* Emit('installed', { view: list, members: sites.length })
 }
 
 /** Messages that were acknowledged beyond it are without a timestamp again. */
@@ -49,7 +48,7 @@ function* cut(m: Site, stays: number): Step {
     discarded++
   }
   m.awaitingData.clear()
-  if (history.heard > stays) yield* Emit(Kind.historyCut, null, stays, discarded)
+  if (history.heard > stays) yield* Emit('historyCut', { timestamp: stays, discarded })
   history.endAt(stays)
   m.lastMessage = 0
   for (let stamp = stays; stamp > 0 && m.lastMessage === 0; stamp--)

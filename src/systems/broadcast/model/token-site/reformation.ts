@@ -1,7 +1,6 @@
 /** Reformation: a site that suspects another collects a majority. The site with the longest history gets the token. */
 import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
 
-import { Kind } from '../../../../trace/kinds.ts'
 import { type Fields, indexesIn } from './fields.ts'
 import { enter } from './new-list.ts'
 import type { Joined, Site } from './site.ts'
@@ -13,7 +12,7 @@ const ATTEMPTS_MAX = 8
 const LISTS_MAX = 60
 
 export function* suspect(m: Site, who: number): Step {
-  yield* Emit(Kind.suspected, null, { process: m.peers[who] as Pid })
+  yield* Emit('suspected', { suspect: m.peers[who] as Pid })
   yield* call(m, who)
 }
 

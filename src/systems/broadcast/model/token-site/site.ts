@@ -1,7 +1,6 @@
 /** The state of one site of a token list. */
 import { type About, Emit, Log, type Pid, type Step } from '../../../../kernel/api.ts'
-import { CHANGE, Field } from '../../../../trace/fields.ts'
-import { type DatagramType, Kind } from '../../../../trace/kinds.ts'
+import type { DatagramType } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from '../ordering/history.ts'
 import { Peer } from '../ordering/peer.ts'
 import type { TokenOptions } from './options.ts'
@@ -139,13 +138,13 @@ export class Site extends Peer<SiteTimer> {
     if (message.number === 0) return
     this.unnumbered.delete(messageKey(message))
     this.lastMessage = Math.max(this.lastMessage, stamp)
-    yield* Emit(Kind.held, null, stamp, message.text)
+    yield* Emit('held', { sequence: stamp, message: message.text })
   }
   /** Acquires or releases the token. */
   *setToken(holds: boolean): Step {
     if (this.holds === holds) return
     this.holds = holds
-    yield* Emit(CHANGE + Field.tokenHeld, null, holds ? 0 : 1, holds ? 1 : 0)
+    yield* Emit('change:tokenHeld', { before: holds ? 'no' : 'yes', after: holds ? 'yes' : 'no' })
   }
   /** Delivers, in order, what enough sites hold. */
   *deliver(): Step {

@@ -4,7 +4,6 @@
  */
 import type { Delivered, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Emit, JoinGroup, NEVER, ReceiveDatagram } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import type { Schedule } from '../ordering/ordered-member.ts'
 import { messageOf, parse } from './fields.ts'
 import { questionOverdue, repair, seeGap, setAlive, takeStamp } from './gaps.ts'
@@ -36,7 +35,7 @@ export function* tokenSite(
         const text = schedule.texts[sent] as string
         const message = { sender: me, number: ++sent, text, bytes: schedule.bytes }
         m.mine.push(message)
-        yield* Emit(Kind.broadcast, m.aboutMessage(message), schedule.bytes, text)
+        yield* Emit('broadcast', { bytes: schedule.bytes, message: text }, m.aboutMessage(message))
         if (sent < schedule.texts.length)
           m.set('letter', Math.max(0, schedule.startNs + sent * schedule.everyNs - m.now))
       }

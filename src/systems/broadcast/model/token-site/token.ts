@@ -1,6 +1,5 @@
 /** What the token site does: takes the token, acknowledges one message, and passes it on with the same packet. */
 import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from '../ordering/history.ts'
 import { suspect } from './reformation.ts'
 import { isRoundDone } from './resilience.ts'
@@ -15,7 +14,7 @@ export function* takeToken(m: Site): Step {
   m.acceptedAt = stamp
   m.confirmed = Math.max(m.confirmed, stamp)
   yield* m.setToken(true)
-  yield* Emit(Kind.tokenAccepted, null, stamp, m.list)
+  yield* Emit('tokenAccepted', { timestamp: stamp, list: m.list })
   // Nobody waits to hear that the first token of all has been taken; that of a new list is awaited.
   if (stamp > m.base) m.set('confirm', options.confirmNs)
   else if (m.list > 0) m.set('confirm', 0)
@@ -35,8 +34,8 @@ function* passToken(m: Site, message: GroupMessage): Step {
   const about = message.number > 0 || isLate ? null : m.aboutStamp(m.lastMessage)
   yield* m.keep(stamp, message)
   if (message.number > 0) {
-    const by = { process: m.peers[m.me] as Pid }
-    yield* Emit(Kind.numbered, m.aboutMessage(message), by, stamp)
+    const by = m.peers[m.me] as Pid
+    yield* Emit('numbered', { sequencer: by, sequence: stamp }, m.aboutMessage(message))
   }
   m.set('confirm', NEVER)
   m.set('tour', NEVER)
@@ -44,7 +43,7 @@ function* passToken(m: Site, message: GroupMessage): Step {
   m.passedAt = stamp
   m.passes = 0
   yield* m.setToken(false)
-  yield* Emit(Kind.tokenPassed, null, { process: m.peers[next] as Pid }, stamp)
+  yield* Emit('tokenPassed', { successor: m.peers[next] as Pid, timestamp: stamp })
   yield* m.sendStamped('all', 'TOKEN_ACK', stamp, about ?? m.aboutStamp(stamp))
 }
 

@@ -1,7 +1,6 @@
 /** A client’s whole-file cache: fetch on open, store on close. The policy decides when a copy is validated. */
 import type { Pid, Segment, Step } from '../../../../kernel/api.ts'
 import { contentHash, Emit, GetTime, message, Result, Send } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { fileAndVersion, HEADER_BYTES, versionIn, versionOf } from './versions.ts'
 
@@ -36,12 +35,12 @@ export class ClientCache {
 
   /** Null if the fetch fails. */
   *open(file: number): Step<Copy | null> {
-    yield* Emit(Kind.fileOpening, null, file)
+    yield* Emit('fileOpening', { file })
     const copy = this.copies.get(file)
     const found = copy && (yield* this.mayUse(file, copy)) ? copy : yield* this.fetch(file)
     if (!found) return null
-    yield* Emit(Kind.fileOpened, null, file, found.version)
-    yield* Emit(Kind.fileBytes, null, file, contentHash(found.bytes.subarray(HEADER_BYTES)))
+    yield* Emit('fileOpened', { file, version: found.version })
+    yield* Emit('fileBytes', { file, digest: contentHash(found.bytes.subarray(HEADER_BYTES)) })
     return found
   }
 
@@ -60,7 +59,7 @@ export class ClientCache {
   }
 
   private *isCurrent(file: number, copy: Copy): Step<boolean> {
-    yield* Emit(Kind.fileChecking, null, file, copy.version)
+    yield* Emit('fileChecking', { file, version: copy.version })
     const asOf = yield* GetTime()
     const request = message(
       Request.checkFile,
@@ -92,7 +91,7 @@ export class ClientCache {
   *save(file: number, bytes: Uint8Array): Step<boolean> {
     const { buffer } = this
     buffer.bytes.set(bytes)
-    yield* Emit(Kind.fileSaving, null, file, contentHash(bytes.subarray(HEADER_BYTES)))
+    yield* Emit('fileSaving', { file, digest: contentHash(bytes.subarray(HEADER_BYTES)) })
     const asOf = yield* GetTime()
     const grant = { rights: 'read', start: buffer.start, length: buffer.length } as const
     const request = message(Request.storeFile, fileAndVersion(file, 0), this.callbackAddress, grant)
@@ -104,7 +103,7 @@ export class ClientCache {
     const version = versionOf(answer.message.value)
     this.copies.set(file, { bytes: bytes.slice(), version, asOf })
     yield* this.noteCallback(file, version)
-    yield* Emit(Kind.fileSaved, null, file, version)
+    yield* Emit('fileSaved', { file, version })
     return true
   }
 

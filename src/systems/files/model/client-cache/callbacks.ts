@@ -1,7 +1,6 @@
 /** A workstation’s callbacks. This is a separate process, because invalidations arrive while the user is blocked. */
 import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Emit, JoinGroup, message, Receive, Reply, Result, Show } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Request } from '../protocol.ts'
 import { fileOf, versionOf } from './versions.ts'
 
@@ -35,13 +34,13 @@ class Callbacks {
     if (code !== Request.noteCallback || this.isOld(value)) return false
     const had = this.held.has(file)
     this.held.set(file, version)
-    if (!had) yield* Emit(Kind.believes, null, file, 1)
+    if (!had) yield* Emit('believes', { file, hasCallback: true })
     return true
   }
 
   private *giveUp(file: number): Step<void> {
     if (!this.held.delete(file)) return
-    yield* Emit(Kind.believes, null, file, 0)
+    yield* Emit('believes', { file, hasCallback: false })
   }
 }
 

@@ -16,7 +16,6 @@ import {
   Show,
   tellRefusal,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { Files, type Refusal } from '../file-server/files.ts'
 import { Request } from '../protocol.ts'
 import { fileAndVersion, fileOf, stampVersion, versionIn, versionOf } from './versions.ts'
@@ -90,7 +89,7 @@ class CacheServer {
     stampVersion(this.buffer.bytes, version)
     const failed = yield* this.files.write(file, 0, this.buffer.bytes)
     if (failed !== null) return yield* this.refuse(from, file, failed)
-    yield* Emit(Kind.fileCommitted, null, file, version)
+    yield* Emit('fileCommitted', { file, version })
     yield* this.breakCallbacks(file, version, text)
     yield* this.addCallback(text, file)
     yield* Executed(from)
@@ -103,7 +102,7 @@ class CacheServer {
       if (String(client) === saver) continue
       yield* Send(client, message(Request.breakCallback, fileAndVersion(file, version)))
       this.holders.get(file)?.delete(client)
-      yield* Emit(Kind.promiseBroken, null, { process: client }, file)
+      yield* Emit('promiseBroken', { holder: client, file })
       yield* this.showCount()
     }
   }
@@ -115,7 +114,7 @@ class CacheServer {
     this.holders.set(file, known)
     if (known.has(pid)) return
     known.add(pid)
-    yield* Emit(Kind.promiseGiven, null, { process: pid }, file)
+    yield* Emit('promiseGiven', { holder: pid, file })
     yield* this.showCount()
   }
 

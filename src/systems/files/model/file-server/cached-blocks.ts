@@ -1,7 +1,6 @@
 /** Disk blocks behind a write-through or delayed-write cache. */
 import type { Step } from '../../../../kernel/api.ts'
 import { DiskRead, DiskWrite, Emit, GetTime, Note, Show } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { BlockCache, type CachedBlock } from './block-cache.ts'
 
 export interface Caching {
@@ -42,14 +41,14 @@ export class CachedBlocks {
       yield* this.hit(known)
       return known.bytes
     }
-    yield* Emit(Kind.cacheMiss, null, block)
+    yield* Emit('cacheMiss', { block })
     const { bytes } = yield* DiskRead(block)
     if (bytes && this.keeps) yield* this.keep(block, bytes, false)
     return bytes
   }
 
   private *hit(known: CachedBlock): Step<void> {
-    yield* Emit(Kind.cacheHit, null, known.block, known.ahead ? 1 : 0)
+    yield* Emit('cacheHit', { block: known.block, wasPrefetched: known.ahead })
     if (this.keeps) yield* Show('in memory', ++this.hits)
     if (known.ahead) yield* Show('fetched ahead', ++this.ahead)
     known.ahead = false
@@ -58,7 +57,7 @@ export class CachedBlocks {
 
   *fetchAhead(block: number): Step<void> {
     if (this.cache.has(block)) return
-    yield* Emit(Kind.fetchedAhead, null, block)
+    yield* Emit('fetchedAhead', { block })
     const { bytes } = yield* DiskRead(block)
     if (bytes) yield* this.keep(block, bytes, true)
   }
@@ -72,7 +71,7 @@ export class CachedBlocks {
     const kept = known ?? (yield* this.keep(block, bytes, false))
     kept.ahead = false
     kept.dirtySince = since
-    yield* Emit(Kind.blockDirty, null, block)
+    yield* Emit('blockDirty', { block })
     yield* this.showDirty()
     return true
   }
@@ -90,7 +89,7 @@ export class CachedBlocks {
     for (let old = this.cache.oldest(); old; old = this.cache.oldest()) {
       if (old.dirtySince !== null) yield* this.writeBack(old)
       this.cache.drop(old.block)
-      yield* Emit(Kind.blockEvicted, null, old.block)
+      yield* Emit('blockEvicted', { block: old.block })
     }
     const kept: CachedBlock = { block, bytes: bytes.slice(), ahead, dirtySince: null }
     this.cache.put(kept)
@@ -100,7 +99,7 @@ export class CachedBlocks {
   private *writeBack(kept: CachedBlock): Step<void> {
     const { status } = yield* DiskWrite(kept.block, kept.bytes)
     kept.dirtySince = null
-    if (status === 'good') yield* Emit(Kind.blockClean, null, kept.block)
+    if (status === 'good') yield* Emit('blockClean', { block: kept.block })
     else yield* Note(`Block ${kept.block} could not be written back: the disk is ${status}`)
     yield* this.showDirty()
   }

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
-import { PageRefusal } from '../../records.ts'
 
 type Args = Record<string, string | number>
 interface Setting {
@@ -68,7 +67,7 @@ function serve(setting: Setting): Trial {
 
 const reboot = (ms: number): Intervention[] => [{ time: ms * 1e6, action: 'reboot', target: 'F' }]
 const refusals = ({ trace }: Trial) =>
-  records(trace, Kind.pageRefused).map((i) => [trace.a(i), trace.b(i)])
+  records(trace, Kind.pageRefused).map((i) => [trace.a(i), trace.field(i, 'pageRefused', 'reason')])
 const broken = ({ summary }: Trial) => summary.violations.map(({ says }) => says)
 
 const said = ({ trace }: Trial) =>
@@ -110,22 +109,22 @@ describe('a power cut at any instant of adding pages', () => {
 describe('what there is nothing to do about has an answer', () => {
   test('a file and a page that are not there', () => {
     const noFile = serve({ client: { firstPage: 7 * FILE } })
-    expect(refusals(noFile)).toEqual([[7 * FILE, PageRefusal.noSuchFile]])
+    expect(refusals(noFile)).toEqual([[7 * FILE, 'noSuchFile']])
     expect(said(noFile)).toContain('there is no such file')
     const noPage = serve({ disk: { filePages: 2 }, client: { firstPage: FILE, pages: 4 } })
     expect(refusals(noPage)).toEqual([
-      [FILE + 2, PageRefusal.noSuchPage],
-      [FILE + 3, PageRefusal.noSuchPage],
+      [FILE + 2, 'noSuchPage'],
+      [FILE + 3, 'noSuchPage'],
     ])
     const gap = serve({ client: { firstPage: FILE + 5, direction: 'write' } })
-    expect(refusals(gap)).toEqual([[FILE + 5, PageRefusal.noSuchPage]])
+    expect(refusals(gap)).toEqual([[FILE + 5, 'noSuchPage']])
   })
   test('a full disk: what was there is there still, and a page that is there can be written', () => {
     // 12,800 sectors of 512 bytes are 400 blocks, and 397 of them are taken; one more is the map’s own.
     const disk = { preset: 'fixed-heads', files: 3, filePages: 131, blockBytes: 16_384 }
     const adds = { firstPage: 131, direction: 'write', pageBytes: 16_384 }
     const full = serve({ disk, client: { ...adds, pages: 3 } })
-    expect(refusals(full)).toEqual([[133, PageRefusal.diskFull]])
+    expect(refusals(full)).toEqual([[133, 'diskFull']])
     expect(said(full)).toContain('the disk is full')
     expect(refusals(serve({ disk, client: { ...adds, firstPage: 0 } }))).toEqual([])
   })
@@ -134,7 +133,7 @@ describe('what there is nothing to do about has an answer', () => {
       const decay = { time: 990e6, action: 'decay', target: 'F/disk', amount: 2 }
       const its = { recovery, disk: { filePages: 1 }, interventions: [decay, ...reboot(1000)] }
       const lost = serve({ ...its, client: { firstPage: FILE } })
-      expect(refusals(lost)).toEqual([[FILE, PageRefusal.unreadable]])
+      expect(refusals(lost)).toEqual([[FILE, 'unreadable']])
       expect(said(lost)).toContain('The inode of file 1 is unreadable')
       expect(refusals(serve({ ...its, client: { firstPage: 2 * FILE } }))).toEqual([])
     }

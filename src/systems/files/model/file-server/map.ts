@@ -1,7 +1,5 @@
 /** The inode table. Each update is journalled first, so that a torn inode can be redone. */
 import { DiskRead, DiskWrite, Emit, Note, type Step } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
-import { FilesRecovery } from '../../records.ts'
 import {
   FILES_USUAL,
   firstDataBlock,
@@ -83,7 +81,7 @@ export class FileMap {
     }
     const used = this.inodes.flatMap((pages) => pages ?? [])
     this.nextFree = used.reduce((next, block) => Math.max(next, block + 1), this.redoAt + 1)
-    yield* Emit(Kind.mapRead, null, blocks, FilesRecovery.scan)
+    yield* Emit('mapRead', { blocks, recovery: 'scan' })
   }
 
   /** False if the journal is unreadable. */
@@ -95,14 +93,14 @@ export class FileMap {
       yield* this.redo(redo)
       this.nextFree = redo.nextFree
     }
-    yield* Emit(Kind.mapRead, null, 2, FilesRecovery.replay)
+    yield* Emit('mapRead', { blocks: 2, recovery: 'replay' })
     return true
   }
 
   private *redo({ file, pages }: Redo): Step<void> {
     yield* DiskWrite(FIRST_INODE + file, inodeBlock(pages))
     this.inodes[file] = [...pages]
-    yield* Emit(Kind.inodeRedone, null, file, pages.length)
+    yield* Emit('inodeRedone', { file, pages: pages.length })
   }
 
   private *lose(file: number): Step<void> {

@@ -18,9 +18,7 @@ import {
   Result,
   SetPid,
 } from '../../../../kernel/api.ts'
-import { Kind } from '../../../../trace/kinds.ts'
 import { sendPage } from '../../../ipc/model/send-page.ts'
-import { PageRefusal } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import type { Caching } from './cached-blocks.ts'
 import { Files, type Refusal } from './files.ts'
@@ -127,16 +125,20 @@ interface PageRequest {
   readonly segments: boolean
 }
 
-const REASONS: Readonly<Record<Refusal, number>> = {
-  [Result.noSuchFile]: PageRefusal.noSuchFile,
-  [Result.noSuchPage]: PageRefusal.noSuchPage,
-  [Result.diskFull]: PageRefusal.diskFull,
-  [Result.unreadable]: PageRefusal.unreadable,
-  [Result.refused]: PageRefusal.refused,
-}
+const REASONS = {
+  [Result.noSuchFile]: 'noSuchFile',
+  [Result.noSuchPage]: 'noSuchPage',
+  [Result.diskFull]: 'diskFull',
+  [Result.unreadable]: 'unreadable',
+  [Result.refused]: 'refused',
+} as const
 
 function* refuse({ from, request }: PageRequest, why: Refusal = Result.refused): Step<void> {
-  yield* Emit(Kind.pageRefused, null, request.value, REASONS[why])
+  yield* Emit('pageRefused', {
+    file: request.value >> 16,
+    page: request.value & 0xffff,
+    reason: REASONS[why],
+  })
   yield* Reply(message(why), from)
 }
 
