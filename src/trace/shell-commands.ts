@@ -29,7 +29,7 @@ export const USAGE: ReadonlyMap<string, string> = new Map([
   ['ps', ': list the programs on all hosts'],
   ['jobs', ': list background jobs'],
   ['wait', '[%JOB...]: wait for background jobs'],
-  ['kill', '%JOB|PID: destroy a job as a group'],
+  ['kill', '%JOB|PID: destroy a job as a group, or one program'],
   ['migrate', '%JOB|PID|HOST [HOST]: move a running program'],
   ['begin', ': start a transaction; they nest'],
   ['commit', ': commit the innermost transaction'],

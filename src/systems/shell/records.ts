@@ -98,4 +98,6 @@ export const records = {
     depth: number(),
     wasCommitted: flag(),
   }),
+  replicaDamaged: point(1032, 'transaction', 'process, a file server: its log has lost records'),
+  replicaRejoined: point(1033, 'transaction', 'process, a file server: it has made up for them'),
 }

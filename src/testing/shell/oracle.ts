@@ -1,4 +1,4 @@
-/** Random commands from two workstations under crashes, loss and partitions, judged by what the terminals showed. */
+/** Random commands from two workstations under crashes, loss, partitions and disk faults, judged by what the terminals showed. */
 import { RandomStream } from '../../engine/random.ts'
 import { isStrictlySerializable, type Operation } from './plain-files.ts'
 import { at, session, typed } from './session.ts'
@@ -46,6 +46,36 @@ function drawCommands(below, paths, host) {
       return typed(time, line, host)
     })
 }
+
+/**
+ * Any disk may tear a write. One file server and one workstation may also lose data, which is as much as three replicas
+ * tolerate. A wrecked disk is replaced later. Pauses make programs seem lost.
+ */
+function drawDiskFaults(below, hasSecondSite) {
+  const victims = [`F${1 + below(3)}`, `W${1 + below(2)}`]
+  const disks = ['F1', 'F2', 'F3', 'W1', 'W2', ...(hasSecondSite ? ['R1'] : [])]
+  return Array.from({ length: below(5) }, () => {
+    const start = below(4000) / 1000
+    const end = start + below([150, 1500, 12_000][below(3)]) / 1000
+    const action = ['tear', 'decay', 'wreck', 'replace', 'pause'][below(5)]
+    if (action === 'pause')
+      return at(start, action, ['P1', 'P2', ...disks][below(7)], { amount: 1 + below(4e6) })
+    const host = action === 'tear' ? disks[below(disks.length)] : victims[below(2)]
+    return [
+      at(start, action, `${host}/disk`, action === 'decay' ? { amount: below(12) } : {}),
+      ...(action === 'wreck' ? [at(end + below(2), 'replace', `${host}/disk`)] : []),
+      ...(below(4) ? [at(end, 'reboot', host)] : []),
+    ]
+  }).flat()
+}
+
+/** The files must survive a reboot of all servers, and then be readable without any one of them. */
+const finalAudit = (below, paths) => [
+  ...['F1', 'F2', 'F3'].map((host) => at(HEALED_S + 30, 'reboot', host)),
+  typed(HEALED_S + 40, `echo again >> ${paths[0]}`, 'W2'),
+  at(HEALED_S + 60, 'crash', `F${1 + below(3)}`),
+  ...paths.map((path) => typed(HEALED_S + 61, `cat ${path}`, 'W2')),
+]
 
 export function drawSession(seed: number) {
   const random = new RandomStream(seed, 'shell')
@@ -95,7 +125,9 @@ export function drawSession(seed: number) {
       ...drawCommands(below, paths, 'W1'),
       ...drawCommands(below, paths, 'W2'),
       ...faults.flat(),
+      ...drawDiskFaults(below, parameters.remoteServers > 0),
       ...audit.map((line) => typed(HEALED_S, line)),
+      ...finalAudit(below, paths),
     ],
   }
 }
@@ -104,7 +136,9 @@ const isFileCommand = ({ line }) => !/make|calc|migrate/.test(line)
 const isMissing = ({ output }) =>
   output.includes('No such file') && !output.includes('lost contact')
 const isRefused = ({ output }) =>
-  /No quorum|Locked|Conflict|aborted|not respond/.test(output) && !/lost contact/i.test(output)
+  output.includes('changed no files') ||
+  (/No quorum|Locked|Conflict|aborted|not respond|output error/.test(output) &&
+    !/lost contact/i.test(output))
 
 function operationsOf(commands): Operation[] {
   const operations = []
@@ -144,14 +178,15 @@ let program: string | undefined
 
 export function judge(seed: number, mutate?) {
   const { interventions, parameters } = drawSession(seed)
-  const { commands, problems } = session(interventions, parameters, { seed, mutate })
+  const { commands, problems, summary } = session(interventions, parameters, { seed, mutate })
   program ??= session([typed(0, 'make -j1'), typed(0, 'cat calc')]).commands[1].output
+  for (const { limit, says } of summary.limits ?? []) if (limit === 'log-lost') problems.push(says)
   if (!isStrictlySerializable(operationsOf(commands)))
     problems.push('No serial order explains the terminals.')
   if (commitsInPart(commands.filter(isFileCommand)))
     problems.push('A transaction committed without one of its commands.')
   const audit = commands.filter(({ start }) => start >= HEALED_S * 1e9)
-  if (audit.length < 4) problems.push('The shell does not respond after healing.')
+  if (audit.length < 8) problems.push('The shell does not respond after healing.')
   for (const command of audit) {
     if (command.status !== 0 && !isMissing(command))
       problems.push(`After healing: ${command.output}`)

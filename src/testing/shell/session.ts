@@ -14,6 +14,7 @@ export const typed = (seconds, text, host = 'W1') => at(seconds, 'type', host, {
 export function session(interventions, parameters = {}, { seed = 1, mutate = undefined } = {}) {
   const commands = new Map()
   const notes = []
+  const notices = []
   const inputs = {
     ...defaultInputs(wholeSystem),
     seed,
@@ -29,6 +30,7 @@ export function session(interventions, parameters = {}, { seed = 1, mutate = und
     )
     observe([Kind.textShown], ({ a, b }) => {
       if (commands.has(a)) commands.get(a).output += stringOf(b)
+      else notices.push(stringOf(b))
     })
     let note = ''
     observe([Kind.note], ({ b }) => {
@@ -51,5 +53,5 @@ export function session(interventions, parameters = {}, { seed = 1, mutate = und
     ...summary.violations.map(({ says }) => says),
     ...(summary.endReason === 'quiescent' ? [] : [summary.endReason]),
   ]
-  return { commands: [...commands.values()], summary, problems }
+  return { commands: [...commands.values()], notices, summary, problems }
 }

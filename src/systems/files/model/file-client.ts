@@ -52,15 +52,19 @@ const REASONS = {
   conflict: 'Conflict with another transaction',
   aborted: 'Transaction aborted',
   transactionTooLarge: 'Too many files changed in one transaction',
+  recovering: 'No quorum: a file server with a damaged disk has yet to catch up from the others',
+  fenced: 'Refused, because the program was given up for lost',
   unknown: 'Lost contact during commit: the outcome is unknown',
 } as const
 export type FileErrorCode = keyof typeof REASONS
 
 export class FileError extends Error {
   readonly code: FileErrorCode
+  readonly detail: string
 
-  constructor(code: FileErrorCode, path = '') {
-    super(path ? `${path}: ${REASONS[code]}` : REASONS[code])
+  constructor(code: FileErrorCode, path = '', detail = '') {
+    super(`${path && `${path}: `}${REASONS[code]}${detail && ` (${detail})`}`)
+    this.detail = detail
     this.code = code
   }
 }

@@ -23,6 +23,8 @@ interface Write {
 
 const NETWORK = 'Network'
 const MARGIN_NS = 1e8
+/** Every commit has a shorter wait, which is not drawn. */
+const LONG_WAIT_NS = 3e8
 const WRITES_SHOWN = 300
 /** About how many characters fit across the chart. */
 const CHART_CHARACTERS = 90
@@ -71,6 +73,28 @@ function outagesOf(lesson: Lesson): Activity[] {
       tone: 'loss',
     }
   })
+}
+
+/** When a file server waits for a decision, or catches up after finding its log damaged. */
+function waitsOf(lesson: Lesson): Activity[] {
+  const all: Activity[] = []
+  const open = new Map<string, Activity>()
+  for (const record of lesson.records('voted', 'decided', 'replicaDamaged', 'replicaRejoined')) {
+    const { type, host, name, index } = record
+    const isBranch = type === 'voted' || type === 'decided'
+    const key = isBranch ? `${host} ${name}` : host
+    const waiting = open.get(key)
+    if (type === 'decided' || type === 'replicaRejoined') {
+      if (waiting) waiting.to = index
+      open.delete(key)
+    } else if (!waiting && (type === 'replicaDamaged' || record.vote === 'yes')) {
+      const label = isBranch ? 'in doubt' : 'catching up'
+      const activity: Activity = { host, label, from: index, to: NONE, tone: 'pending' }
+      open.set(key, activity)
+      all.push(activity)
+    }
+  }
+  return all
 }
 
 /** The files of one commit reach a server's disk together, and share a mark. */
@@ -122,12 +146,16 @@ export function activityFigure(
   const starts = lesson
     .records('commandBegun')
     .filter(({ index }) => !work.some(({ from, to }) => from < index && index < to))
+  const waits = waitsOf(lesson).filter(({ from, to }) => timeOf(to) - timeOf(from) > LONG_WAIT_NS)
   const layers = [transactions, [...programs, ...outagesOf(lesson)]]
   const writes = writesOf(stored)
   return (now) => {
     const from = now.past(starts, 1)[0]?.time ?? 0
     const isVisible = (each: Activity): boolean => each.from < now.prefix && timeOf(each.to) > from
-    const visible = layers.map((layer) => layer.filter(isVisible))
+    const visible = [
+      ...layers,
+      waits.filter((each) => timeOf(each.from) + LONG_WAIT_NS < now.time),
+    ].map((layer) => layer.filter(isVisible))
     const recent = now.past(writes, WRITES_SHOWN).filter(({ time }) => time >= from)
     const lastEnd = Math.max(
       from,

@@ -53,6 +53,10 @@ export const descriptions = {
     `The file server has **caught up** by copying ${count(files, 'file')}.`,
   replicaAssigned: ({ replica, machine }) =>
     `The file server named ${machine} holds ${replica > 0 ? `replica ${replica}` : 'no replica'}.`,
+  replicaDamaged: ({ trace, entity }) =>
+    `${processName(trace, entity)} finds its **log damaged**, and will not vote until it has caught up.`,
+  replicaRejoined: ({ trace, entity }) =>
+    `${processName(trace, entity)} has repaired its log and **rejoins**.`,
   serversSought: ({ trace, entity }) =>
     `${processName(trace, entity)} queries the file-server group.`,
   hintFailed: ({ trace, server }) =>

@@ -97,7 +97,9 @@ function describeServers(lesson: Lesson, servers: readonly string[]): void {
           : 'no files',
       record.replica > 0 ? 'plain' : 'muted',
     )
-  for (const record of lesson.records('replicaCaughtUp'))
+  for (const record of lesson.records('replicaDamaged'))
+    lesson.status(record, record.host, 'damaged', 'loss')
+  for (const record of lesson.records('replicaCaughtUp', 'replicaRejoined'))
     lesson.status(record, record.host, 'caught up', 'strong')
   for (const record of lesson.records('voted'))
     if (record.vote === 'yes') lesson.status(record, record.host, 'prepared', 'pending')

@@ -26,6 +26,7 @@ const NAMES: Readonly<Record<number, readonly [string, string?]>> = {
   1014: ['VALIDATE', 'OK'],
   1016: ['FETCH', 'DATA'],
   1017: ['INSTALL', 'OK'],
+  1025: ['STATE?'],
   1030: ['FIND', 'HERE'],
   1031: ['PRINT', 'DONE'],
 }
@@ -76,6 +77,6 @@ export function messageNamer(
         packet.arrivals.every(({ lost }) => !lost))
     )
       return null
-    return /^\d*$/.test(text) ? names[0] : `${names[0]} ${text}`
+    return /^[\d ]*$/.test(text) ? names[0] : `${names[0]} ${text}`
   }
 }

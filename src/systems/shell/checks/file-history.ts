@@ -1,9 +1,9 @@
 /** The committed versions of each file, as the coordinators' decisions establish them. */
 
 import { Faults } from '../../../checks/faults.ts'
-import type { FoldContext, Verdict } from '../../../trace/fold.ts'
+import type { FoldContext, KnownLimit, Verdict } from '../../../trace/fold.ts'
 import { programOf } from '../../../trace/per-instance.ts'
-import type { EntityId, RecordHead, RecordIndex } from '../../../trace/record.ts'
+import { type EntityId, NONE, type RecordHead, type RecordIndex } from '../../../trace/record.ts'
 
 type Versions = [path: string, version: number][]
 
@@ -20,11 +20,14 @@ export class FileHistory {
   private readonly systems = new Map<number, string>()
   private readonly commands = new Map<EntityId, number>()
   private readonly latest = new Map<string, { version: number; hosts: Set<EntityId> }>()
-  private readonly damaged = new Set<EntityId>()
+  private readonly damaged: ReadonlySet<EntityId>
+  /** After a replica has moved, the servers that voted are no longer the ones that hold the files. */
+  private hasMoved = false
 
   constructor(context: FoldContext, onCommit?: (proposal: Proposal, at: RecordHead) => void) {
     this.context = context
     this.faults = new Faults(context)
+    this.damaged = damagedHosts(context)
     this.followProcesses()
     const proposals = new Map<string, Proposal>()
     let current: Proposal | undefined
@@ -46,16 +49,18 @@ export class FileHistory {
       const host = this.faults.hostOf(at.entity)
       const name = context.localName(at.entity)
       const proposal = proposals.get(`${host} ${name}`)
-      proposals.delete(`${host} ${name}`)
       if (!proposal || at.decision !== 'commit') return
+      proposals.delete(`${host} ${name}`)
       onCommit?.(proposal, at)
       const hosts = new Set([host, ...(voters.get(name) ?? [])])
       for (const [path, version] of proposal.writes)
         this.latest.set(this.key(proposal.client, path), { version, hosts })
     })
-    context.on(['diskReplaced', 'blockDecayed'], ({ entity }) =>
-      this.damaged.add(this.faults.hostOf(entity)),
-    )
+    const replicas = new Map<EntityId, number>()
+    context.on('replicaAssigned', ({ entity, replica }) => {
+      this.hasMoved ||= (replicas.get(this.faults.hostOf(entity)) ?? replica) !== replica
+      replicas.set(this.faults.hostOf(entity), replica)
+    })
   }
 
   private followProcesses(): void {
@@ -86,7 +91,7 @@ export class FileHistory {
     return this.latest.get(this.key(client, path))?.version
   }
 
-  /** A violation, unless a disk that recorded the file's last commit has lost data. */
+  /** A violation, unless every server that logged the file's last commit has lost data, or one has and so has its coordinator. */
   report(
     verdict: Verdict,
     client: EntityId,
@@ -94,15 +99,33 @@ export class FileHistory {
     says: string,
     because: RecordIndex,
   ): void {
-    const lost = [...(this.latest.get(this.key(client, path))?.hosts ?? [])].find((host) =>
-      this.damaged.has(host),
-    )
-    if (lost === undefined) verdict.broken(says, because)
-    else
-      verdict.assumptionFailed({
-        limit: 'log-lost',
-        because,
-        says: `${says} The disk of ${this.context.nameOf(lost)}, which logged that commit, has lost data; the protocol assumes stable storage.`,
-      })
+    const hosts = [...(this.latest.get(this.key(client, path))?.hosts ?? [])]
+    const lost = hosts.filter((host) => this.damaged.has(host))
+    const isCoordinatorLost = lost.length > 0 && lost[0] === hosts[0]
+    if (lost.length >= (isCoordinatorLost ? 2 : Math.max(1, hosts.length - 1)))
+      verdict.assumptionFailed(logLost(this.context, says, lost, because))
+    else if (this.hasMoved && this.damaged.size > 0)
+      verdict.assumptionFailed(logLost(this.context, says, [...this.damaged], because))
+    else verdict.broken(says, because)
   }
 }
+
+/** Hosts whose disks have lost data that was written successfully, which a power failure never causes. */
+export function damagedHosts(context: FoldContext): ReadonlySet<EntityId> {
+  const hosts = new Set<EntityId>()
+  context.on(['diskLost', 'blockDecayed', 'blockTorn'], ({ type, entity, because }) => {
+    if (type !== 'blockTorn' || because !== NONE) hosts.add(context.parentOf(entity))
+  })
+  return hosts
+}
+
+export const logLost = (
+  context: FoldContext,
+  says: string,
+  hosts: readonly EntityId[],
+  because: RecordIndex,
+): KnownLimit => ({
+  limit: 'log-lost',
+  because,
+  says: `${says} Data was lost on the disk of ${hosts.map((host) => context.nameOf(host)).join(' and of ')}; recovery needs one intact copy.`,
+})

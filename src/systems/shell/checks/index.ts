@@ -2,9 +2,13 @@ import type { Checker } from '../../../trace/fold.ts'
 import { commandsEnd, noAddressInProgram, printedOnce } from './commands.ts'
 import { commitsAreSerial, readsSeeCommits } from './files.ts'
 import { inputOutlivesReader, linesAreRead, oneReader } from './input.ts'
+import { serversAgree, votersAreCurrent } from './recovery.ts'
+
 export const checkers: readonly Checker[] = [
   readsSeeCommits,
   commitsAreSerial,
+  serversAgree,
+  votersAreCurrent,
   commandsEnd,
   noAddressInProgram,
   printedOnce,

@@ -46,10 +46,14 @@ const commandsRun: Metric = {
   start: (context) => total(context, 'commandBegun'),
 }
 
-/** Lines that ended with a nonzero exit status. */
+/** Lines that ended with a nonzero exit status, or never ended. */
 const commandsFailed: Metric = {
   name: 'commandsFailed',
-  start: (context) => total(context, 'commandEnded', ({ status }) => Number(status !== 0)),
+  start(context) {
+    const begun = total(context, 'commandBegun')
+    const succeeded = total(context, 'commandEnded', ({ status }) => Number(status === 0))
+    return () => begun() - succeeded()
+  },
 }
 
 /** Recipes that make started again after losing contact. */
@@ -72,17 +76,19 @@ const lookupFrames: Metric = {
   start: countLookups,
 }
 
-/** Total time from the start to the end of each command, ms. */
+/** Total time from the start to the end of each command, ms. It has a value only if all of them succeeded. */
 const scriptMs: Metric = {
   name: 'scriptMs',
   start(context) {
     const begun = new Map<number, number>()
     context.on('commandBegun', ({ command, time }) => begun.set(command, time))
-    return total(
+    const failed = commandsFailed.start(context)
+    const ms = total(
       context,
       'commandEnded',
       ({ command, time }) => (time - (begun.get(command) ?? time)) / 1e6,
     )
+    return (endNs) => (begun.size > 0 && failed(endNs) === 0 ? ms() : null)
   },
 }
 

@@ -9,10 +9,21 @@ import { atomically } from './files/file-system.ts'
 import { QuorumStore } from './files/quorum-store.ts'
 import { callTransaction, storeFor } from './files/transaction-server.ts'
 import { INTERRUPTED } from './jobs/job.ts'
+import { destroyJob, killAt, killPrograms, survivalText } from './jobs/kill.ts'
 import { Request } from './protocol.ts'
 import type { Shell } from './shell.ts'
 import { CommandError, errorText } from './syntax.ts'
 import { RunsHere } from './system-calls.ts'
+
+/** Returns its command line. Its parent notices and fences it, and make takes its recipes with it. */
+function* killProgram({ rpc, session }: Shell, number: string): Step<string> {
+  const task = (yield* listTasks(rpc, session)).find(({ pid }) => processNumber(pid) === number)
+  if (!task) throw new CommandError(`${number}: no such job or process`)
+  if (!(yield* killAt(task.manager, task.pid)))
+    throw new CommandError(`${task.host} did not answer`)
+  if (/^make\b/.test(task.text)) yield* killPrograms(rpc, session.managers, task.job)
+  return task.text
+}
 
 function* endTransaction(shell: Shell, code: number): Step {
   const { rpc, session } = shell
@@ -86,12 +97,9 @@ const builtins: Readonly<Record<string, (shell: Shell, args: readonly string[]) 
   *kill(shell, args) {
     for (const word of requireOperands(args.filter((each) => !each.startsWith('-')))) {
       const own = shell.jobNamed(word)
-      const tasks = own ? [] : yield* listTasks(shell.rpc, shell.session)
-      const group = own?.group ?? tasks.find(({ pid }) => processNumber(pid) === word)?.job
-      if (!group) throw new CommandError(`${word}: no such job or process`)
-      yield* shell.destroyGroup(group)
-      for (const { text } of own ? [own] : tasks.filter(({ job }) => job === group))
-        yield* shell.print(`Killed  ${text}`)
+      const silent = own ? yield* destroyJob(shell.rpc, own.session) : []
+      if (silent.length > 0) throw new CommandError(survivalText(silent))
+      yield* shell.print(`Killed  ${own?.text ?? (yield* killProgram(shell, word))}`)
     }
   },
 }

@@ -14,6 +14,9 @@ const FAULT_CODES: readonly FileErrorCode[] = [
   'conflict',
   'aborted',
   'unknown',
+  'recovering',
+  'fenced',
+  'io',
 ]
 
 export const exitStatusOf = (error: unknown): number =>

@@ -25,6 +25,18 @@ export const protocol = {
   failTransaction: [1019, 'fail transaction'],
   listTasks: [1020, 'list programs'],
   expectTask: [1021, 'expect program'],
+  /** The text names a program. */
+  fence: [1022, 'fence'],
+  announceEffect: [1023, 'announce effect'],
+  /** Asks whether a server has logged the abort, which makes it final. */
+  confirmAbort: [1024, 'confirm abort'],
+  /** From a coordinator whose log is damaged. */
+  branchState: [1025, 'transaction state'],
+  /** A server with a damaged log has caught up. */
+  rejoin: [1026, 'rejoin'],
+  /** To the local manager: a job's program runs on another host, or has ended there. */
+  notePlacement: [1027, 'note placement'],
+  listPlacements: [1028, 'list placements'],
   openPrintJob: [1030, 'open print job'],
   printFile: [1031, 'print'],
 } as const satisfies Protocol

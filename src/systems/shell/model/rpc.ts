@@ -15,7 +15,7 @@ import {
   SEGMENT_BYTES_MAX,
   Send,
 } from '../../../kernel/api.ts'
-import type { FileErrorCode } from '../../files/model/file-client.ts'
+import type { FileError, FileErrorCode } from '../../files/model/file-client.ts'
 import { marshal, unmarshal } from './encoding.ts'
 import { Request } from './protocol.ts'
 import { LoadText, StoreText } from './system-calls.ts'
@@ -36,7 +36,7 @@ export interface CallOptions {
 /** Why a call failed: `unreachable`, or the reason that the server gave. */
 export type CallResult<T> =
   | { readonly ok: true; readonly body: T }
-  | { readonly ok: false; readonly error: FileErrorCode }
+  | { readonly ok: false; readonly error: FileErrorCode; readonly detail?: string }
 
 export class Rpc {
   readonly buffer: Segment
@@ -65,11 +65,11 @@ export class Rpc {
       )
       if (reply?.code === Result.ok)
         return { ok: true, body: unmarshal(yield* LoadText(start, reply.value)) as T }
-      if (reply?.code !== Request.moreSpace)
-        return {
-          ok: false,
-          error: reply?.code === Result.failed ? (reply.text as FileErrorCode) : 'unreachable',
-        }
+      if (reply?.code === Result.failed) {
+        const detail = unmarshal<string>(yield* LoadText(start, reply.value)) ?? ''
+        return { ok: false, error: reply.text as FileErrorCode, detail }
+      }
+      if (reply?.code !== Request.moreSpace) return { ok: false, error: 'unreachable' }
       length = reply.value
     }
     return { ok: false, error: 'tooLarge' }
@@ -90,6 +90,17 @@ export class Rpc {
       if (body !== null) return { from, message: request, body }
       yield* Reply(message(Result.refused), from)
     }
+  }
+
+  /** Replies with the error, and with its detail if there is room. */
+  *fail(request: Received, { code, detail }: FileError): Step {
+    const { grant } = request.message
+    const text = marshal(detail)
+    if (!detail || !grant || text.length > grant.length) return yield* replyError(request, code)
+    const { start } = this.buffer
+    yield* StoreText(start, text)
+    const reply = message(Result.failed, text.length, code)
+    yield* ReplyWithSegment(reply, request.from, grant.start, start, text.length)
   }
 
   *reply({ from, message: { grant } }: Received, body: unknown, label = ''): Step {

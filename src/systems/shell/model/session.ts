@@ -4,16 +4,24 @@ import { arg, Emit, JoinGroup, NO_PROCESS } from '../../../kernel/api.ts'
 import type { Volume } from './files/quorum-store.ts'
 import { Request } from './protocol.ts'
 import type { Rpc } from './rpc.ts'
+import { HostName } from './system-calls.ts'
 
 export interface Session {
   directory: string
   command: number
   /** The process group of the job. */
   job: Pid
+  /** Names the program to the fences: the time its job began, ms, and then a number for each generation. */
+  program: string
+  /** How many programs it has started. */
+  children: number
+  /** The exit status that it will report if its commit succeeds. */
+  status: number
   /** Open transactions, outermost first. */
   transactions: readonly number[]
   volumes: readonly Volume[]
   runServer: Pid
+  readonly workstation: string
   readonly terminal: Pid
   readonly coordinator: Pid
   readonly transactionServer: Pid
@@ -44,7 +52,7 @@ export const copiesOf = (
   args: Pick<Arguments<typeof SESSION_ARGUMENTS>, 'naming' | 'copies'>,
 ): number => (args.naming === 'network' ? 1 : args.copies)
 
-export function sessionOf(args: Arguments<typeof SESSION_ARGUMENTS>): Session {
+export function* sessionOf(args: Arguments<typeof SESSION_ARGUMENTS>): Step<Session> {
   const volume = (prefix: string, group: Pid, copies: number): Volume => ({
     prefix,
     group,
@@ -57,12 +65,16 @@ export function sessionOf(args: Arguments<typeof SESSION_ARGUMENTS>): Session {
     directory: args.directory,
     command: 0,
     job: NO_PROCESS,
+    program: '',
+    children: 0,
+    status: 0,
     transactions: [],
     volumes: [
       volume('/', args.files, copiesOf(args)),
       ...(remote > 0 ? [volume('/remote/', args.remoteFiles, remote)] : []),
     ],
     runServer: args.runServers[0] ?? NO_PROCESS,
+    workstation: yield* HostName(),
     terminal: args.terminal,
     coordinator: args.coordinator,
     transactionServer: args.transactions,
@@ -71,6 +83,12 @@ export function sessionOf(args: Arguments<typeof SESSION_ARGUMENTS>): Session {
     namesHosts: args.naming === 'network',
   }
 }
+
+export const childSession = (parent: Session): Session => ({
+  ...parent,
+  program: `${parent.program}.${++parent.children}`,
+  children: 0,
+})
 
 export function* joinJob({ job, command }: Session): Step {
   yield* Emit('commandJoined', { command })

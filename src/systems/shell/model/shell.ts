@@ -5,7 +5,6 @@ import {
   arg,
   ClearEnvironment,
   Delay,
-  DestroyAll,
   defineProgram,
   Emit,
   GetTime,
@@ -23,9 +22,10 @@ import { marshal } from './encoding.ts'
 import { exitStatusOf, FAULT } from './faults.ts'
 import { failTransaction } from './files/transaction-server.ts'
 import { elapsedSince, INTERRUPTED, jobProcesses, jobText, waiterProcess } from './jobs/job.ts'
+import { destroyJob, survivalText } from './jobs/kill.ts'
 import type { TaskResult } from './jobs/launch.ts'
 import { Request } from './protocol.ts'
-import { gather, Rpc } from './rpc.ts'
+import { Rpc } from './rpc.ts'
 import { display, SESSION_ARGUMENTS, type Session, sessionOf } from './session.ts'
 import {
   CommandError,
@@ -40,7 +40,7 @@ import { RunsHere } from './system-calls.ts'
 
 export interface ShellJob {
   readonly leader: Pid
-  readonly group: Pid
+  readonly session: Session
   readonly text: string
   /** How many transactions were open when it started. */
   readonly depth: number
@@ -64,6 +64,7 @@ export class Shell {
   readonly rpc: Rpc
   readonly session: Session
   readonly home: string
+  private lastJobMs = 0
   previousDirectory: string
 
   constructor(rpc: Rpc, session: Session) {
@@ -139,7 +140,7 @@ export class Shell {
   /** `*` and `@ HOST` name the destination here, and only this shell knows its job numbers. */
   private resolveMigration(stage: SimpleCommand): void {
     const job = this.jobNamed(stage.words[1] ?? '')
-    if (job) stage.namedJob = job.group
+    if (job) stage.namedJob = job.session.job
     if (stage.host) stage.words.push(stage.host)
     stage.host = ''
     stage.patterns.length = 0
@@ -152,17 +153,17 @@ export class Shell {
     if (parsed.isBackground && jobs.size === BACKGROUND_JOBS_MAX)
       throw new CommandError(`at most ${BACKGROUND_JOBS_MAX} background jobs`)
     const number = Math.max(0, ...jobs.keys()) + 1
-    const leader = yield* MakeEnvironment(
-      jobProcesses(parsed, JSON.parse(marshal(session)), number),
-    )
+    this.lastJobMs = Math.max(this.lastJobMs + 1, Math.floor((yield* GetTime()) / NS_PER_MS))
+    const own: Session = { ...JSON.parse(marshal(session)), program: String(this.lastJobMs) }
+    const leader = yield* MakeEnvironment(jobProcesses(parsed, own, number))
     if (leader === NO_PROCESS) throw new CommandError('cannot start: too many processes')
     const job = {
       leader,
-      group: session.job,
+      session: own,
       text: jobText(parsed),
       depth: session.transactions.length,
     }
-    if (!parsed.isBackground) return yield* this.waitFor(leader, job.group)
+    if (!parsed.isBackground) return yield* this.waitFor(leader, own)
     jobs.set(number, job)
     yield* this.print(`[${number}] ${job.text}`)
     // Lets the job get under way, so that a ps or kill typed ahead finds it.
@@ -176,7 +177,7 @@ export class Shell {
     return yield* this.waitFor(leader)
   }
 
-  private *waitFor(leader: Pid, group?: Pid): Step<number> {
+  private *waitFor(leader: Pid, job?: Session): Step<number> {
     yield* Send(this.session.terminal, message(Request.foreground, leader))
     const result = yield* this.rpc.call<TaskResult>(leader, Request.waitForEnd, '', {
       replyBytes: 320,
@@ -185,15 +186,12 @@ export class Shell {
       if (!this.session.namesHosts) this.session.volumes = result.body.volumes
       return result.body.status
     }
-    if (group) yield* this.destroyGroup(group)
+    if (job) {
+      const silent = yield* destroyJob(this.rpc, job)
+      if (silent.length > 0) yield* this.print(`sh: ${survivalText(silent)}`)
+    }
     yield* ClearEnvironment(leader)
     return INTERRUPTED
-  }
-
-  /** The kernels destroy the members; the managers then reclaim them, and any that the first multicast missed. */
-  *destroyGroup(group: Pid): Step {
-    yield* DestroyAll(group)
-    yield* gather(this.session.managers, message(Request.kill, group))
   }
 }
 
@@ -230,6 +228,8 @@ export const shellProgram = defineProgram({
       'report',
     ),
   },
-  create: (args) =>
-    runShell(sessionOf(args), args.hints && args.naming !== 'network', args.onError === 'report'),
+  *create(args) {
+    const keepsHints = args.hints && args.naming !== 'network'
+    yield* runShell(yield* sessionOf(args), keepsHints, args.onError === 'report')
+  },
 })

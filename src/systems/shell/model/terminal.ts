@@ -25,6 +25,7 @@ class Terminal {
   /** NO_PROCESS: any reader. */
   private focus = NO_PROCESS
   private foreground = NO_PROCESS
+  private lastReader = NO_PROCESS
   private isInterrupted = false
   private readonly rpc: Rpc
   private readonly options: TerminalOptions
@@ -39,6 +40,7 @@ class Terminal {
     const body = request.body as TypedLine
     if (code === Request.getLine) {
       this.readers.set(request.from, request)
+      this.lastReader = request.from
       this.foreground = NO_PROCESS
       return yield* Emit('inputAwaited', { reader: request.from })
     }
@@ -63,6 +65,12 @@ class Terminal {
     if (!text.endsWith('\n')) return
     this.lines.push({ command, text: this.partial.slice(0, -1) })
     this.partial = ''
+    // Only a shell's lines are numbered, and a shell runs on this host.
+    if (command > 0 && this.lastReader !== NO_PROCESS && !(yield* RunsHere(this.lastReader)))
+      yield* Emit('textShown', {
+        command,
+        output: '[the shell has exited; reboot to restart it]\n',
+      })
   }
 
   *deliver(): Step {

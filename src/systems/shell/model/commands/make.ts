@@ -12,7 +12,7 @@ import { HostLost, runTask, type TaskResult } from '../jobs/launch.ts'
 import { guestProcess } from '../jobs/migration.ts'
 import { Request } from '../protocol.ts'
 import { Rpc, replyOk } from '../rpc.ts'
-import { display, joinJob, type Session } from '../session.ts'
+import { childSession, display, joinJob, type Session } from '../session.ts'
 import { CommandError, errorText, isSkipped, parseLine, parseOptions } from '../syntax.ts'
 import type { Command, Io } from './io.ts'
 
@@ -21,7 +21,14 @@ const JOBS_MAX = 64
 const ATTEMPTS = 4
 const LOST = -1
 
+/** The command at which a recipe line goes on, and the status of the one before. A retry skips what has run. */
+interface Progress {
+  next: number
+  status: number
+}
+
 interface Recipe {
+  readonly progress: Progress
   readonly session: Session
   readonly line: string
   readonly isRetry: boolean
@@ -37,17 +44,17 @@ function optionsOf(args: readonly string[]): { jobs: number; file: string; goals
   return { jobs: Math.min(jobs, JOBS_MAX), file: flags.get('f') ?? 'Makefile', goals: operands }
 }
 
-function* runRecipe(rpc: Rpc, { session, line, isRetry }: Recipe): Step<number> {
-  let status = 0
+function* runRecipe(rpc: Rpc, { session, line, isRetry, progress }: Recipe): Step<number> {
   try {
-    for (const job of parseLine(line)) {
+    for (const job of parseLine(line).slice(progress.next)) {
       const [stage, piped] = job.stages
       if (!stage || piped || job.isBackground || stage.words[0] === 'make')
         throw new CommandError('a recipe cannot use |, & or make')
-      if (!isSkipped(job, status))
-        status = yield* runTask(rpc, { host: '*', ...stage, session, isRetry })
+      if (!isSkipped(job, progress.status))
+        progress.status = yield* runTask(rpc, { host: '*', ...stage, session, isRetry })
+      progress.next++
     }
-    return status
+    return progress.status
   } catch (error) {
     if (error instanceof HostLost) return LOST
     yield* display(rpc, session, `make: ${errorText(error)}\n`)
@@ -63,7 +70,11 @@ function* worker(): Program {
     yield* replyOk(request)
     if (isFirst) yield* joinJob(recipe.session)
     const status = yield* runRecipe(rpc, recipe)
-    yield* rpc.call(request.from, Request.exited, { status, volumes: recipe.session.volumes })
+    yield* rpc.call(request.from, Request.exited, {
+      status,
+      volumes: recipe.session.volumes,
+      progress: recipe.progress,
+    })
   }
 }
 
@@ -96,13 +107,15 @@ interface Running {
   readonly file: number
   readonly lines: string[]
   attempt: number
+  progress?: Progress
 }
 
-function* dispatch(io: Io, to: Pid, { lines: [text = ''], attempt }: Running): Step {
+function* dispatch(io: Io, to: Pid, { lines: [text = ''], attempt, progress }: Running): Step {
   const line = text.replace(/^[@\s-]+/, '')
   if (!/^-?@/.test(text)) yield* io.progress(attempt > 1 ? `${line}  (retry)` : line)
   const sent = yield* io.rpc.call(to, Request.run, {
-    session: io.session,
+    session: childSession(io.session),
+    progress: (attempt > 1 && progress) || { next: 0, status: 0 },
     line,
     isRetry: attempt > 1,
   })
@@ -127,7 +140,8 @@ function* build(io: Io, board: Board<Pid>, idle: Pid[]): Step {
     const { from } = request
     const job = running.get(from)
     if (!job) continue
-    const { status, volumes } = request.body as TaskResult
+    const { status, volumes, progress } = request.body as TaskResult & Pick<Recipe, 'progress'>
+    job.progress = progress
     io.session.volumes = volumes
     if (status === LOST && job.attempt < ATTEMPTS) job.attempt++
     else if (status === 0 || /^@?-/.test(job.lines[0] ?? '')) {

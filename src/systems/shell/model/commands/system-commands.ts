@@ -15,6 +15,7 @@ import { CLEAR_SCREEN } from '../../../../trace/terminal.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { MigrationEnd } from '../../../migration/records.ts'
 import { toUtf8 } from '../encoding.ts'
+import { announceEffect } from '../files/fences.ts'
 import { atomically } from '../files/file-system.ts'
 import type { ReplicaReply } from '../files/quorum-store.ts'
 import { baseName, type Entry } from '../files/store.ts'
@@ -71,6 +72,7 @@ function* migrate(io: Io, [what, destination = '*']: readonly string[]): Step {
   const sender = yield* rpc.call<{ pid: Pid }>(task.manager, Request.moveAway, {
     ...request,
     receiver: receiver.body.pid,
+    destination: { job: task.job, host: receiver.body.host, manager },
   })
   const end = sender.ok
     ? (yield* Send(sender.body.pid, message(Request.moveAway))).message?.value
@@ -93,6 +95,7 @@ function* replicaState(rpc: Rpc, server: Pid, path: string): Step<string | null>
       replyBytes: 480,
     })
     if (read.ok) return read.body.value.type === 'absent' ? NO_COPY : `v${read.body.value.version}`
+    if (read.error === 'recovering') return 'catching up'
     if (read.error !== 'locked') return read.error === 'missing' ? NO_COPY : null
     yield* Delay(30 * NS_PER_MS)
   }
@@ -126,6 +129,7 @@ function* lpr(io: Io, args: readonly string[]): Step {
     throw new CommandError('name the device with its host: -P HOST:DEVICE')
   const text = yield* atomically(io.store, (files) => io.read(files, operands))
   const name = operands.join(' ') || 'standard input'
+  yield* announceEffect(io.session)
   const { from, message: opened } = yield* Send(
     io.session.devices,
     message(Request.openPrintJob, 0, device),

@@ -2,6 +2,7 @@
 import type { Step } from '../../../../kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
+import type { RepairableLog } from '../../../storage/model/log/repairable-log.ts'
 import { recordInWords } from '../../../transactions/model/commitment/transaction.ts'
 import { marshal, unmarshal } from '../encoding.ts'
 
@@ -25,14 +26,17 @@ export function* writeValue(
   return true
 }
 
-/** Skips a value that a crash cut short. */
-export function readValues<T>(log: Log): { tid: number; value: T }[] {
-  const found: { tid: number; text: string }[] = []
-  for (const { type, transaction, text } of log.found) {
-    const last = found.at(-1)
-    if (type === FIRST) found.push({ tid: transaction, text })
-    else if (type === CONTINUED && last) last.text += text
-  }
+/** Skips a value that a crash or a damaged block cut short. */
+export function readValues<T>({ runs }: RepairableLog): { tid: number; value: T }[] {
+  const found = runs.flatMap((run) => {
+    const values: { tid: number; text: string }[] = []
+    for (const { type, transaction, text } of run) {
+      const last = values.at(-1)
+      if (type === FIRST) values.push({ tid: transaction, text })
+      else if (type === CONTINUED && last) last.text += text
+    }
+    return values
+  })
   return found.flatMap(({ tid, text }) => {
     const value = unmarshal<T>(text)
     return value === null ? [] : [{ tid, value }]

@@ -8,18 +8,20 @@ import {
   Fork,
   GetTime,
   NO_PROCESS,
+  Note,
   NS_PER_MS,
 } from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
 import { byteString } from '../../../files/model/byte-string.ts'
-import { coordinator } from '../../../transactions/model/commitment/coordinator.ts'
-import { participant } from '../../../transactions/model/commitment/participant.ts'
+import { RepairableLog } from '../../../storage/model/log/repairable-log.ts'
+import { runSite } from '../../../transactions/model/commitment/participant.ts'
 import { watcher } from '../../../transactions/model/commitment/watcher.ts'
 import { joinLines, toUtf8 } from '../encoding.ts'
 import { Rpc } from '../rpc.ts'
 import { copiesOf, SESSION_ARGUMENTS, sessionOf } from '../session.ts'
 import { HostName } from '../system-calls.ts'
-import { catchUpReplica, moveFirstReplica, renameServer } from './catch-up.ts'
+import { catchUpReplica, moveFirstReplica, renameServer, startRejoining } from './catch-up.ts'
+import { fileCoordinator } from './file-coordinator.ts'
 import { describeLogRecord } from './log-values.ts'
 import { type ReplicaOptions, ReplicaSite } from './replica-site.ts'
 import type { Entry } from './store.ts'
@@ -45,32 +47,31 @@ function imageOf(args: Arguments<typeof REPLICA_ARGS>): Entry[] {
     })
 }
 
-function* replicaServer(
-  self: Pid,
-  options: Omit<ReplicaOptions, 'name'>,
-  copies: number,
-  watcher: Pid,
-): Program {
+function* replicaServer(self: Pid, options: Omit<ReplicaOptions, 'name'>, watcher: Pid): Program {
   const rpc = yield* Rpc.open()
   const name = yield* HostName()
   const isReboot = (yield* GetTime()) > 50 * NS_PER_MS
-  if (isReboot) yield* Fork('catch-up', () => catchUpReplica(self, options.group, copies))
-  yield* participant(
-    {
-      place: options.place,
-      watcher,
-      group: NO_PROCESS,
-      logBlocks: LOG_BLOCKS,
-      votesNo: false,
-      vote: 'after-force',
-      locks: 'until-decided',
-    },
-    {
-      create: (log) => new ReplicaSite(log, rpc, { ...options, name }),
-      describe: describeLogRecord,
-    },
-  )
+  const log = yield* RepairableLog.salvage(describeLogRecord, LOG_BLOCKS)
+  if (!log) return yield* Note('There is no disk for the log.')
+  const site = new ReplicaSite(log, rpc, { ...options, name })
+  if (site.isRecovering) site.onNeeded = yield* startRejoining(self, options, log.lostBeforeMs)
+  else if (isReboot)
+    yield* Fork('catch-up', () => catchUpReplica(self, options.group, options.copies))
+  yield* runSite(site, {
+    place: options.place,
+    watcher,
+    group: NO_PROCESS,
+    logBlocks: LOG_BLOCKS,
+    votesNo: false,
+    vote: 'after-force',
+    locks: 'until-decided',
+  })
 }
+
+const DAMAGE_CHECK = arg.flag(
+  'whether recovery allows for the records that a damaged log has lost',
+  'on',
+)
 
 const REPLICA_ARGS = {
   servers: PARTICIPANTS.servers,
@@ -82,6 +83,7 @@ const REPLICA_ARGS = {
   files: arg.list('initial files: path and lines', ''),
   capacityKB: arg.number('space for file contents, KB', 256),
   validation: arg.flag('whether a commit checks the versions that were read', 'on'),
+  damageCheck: DAMAGE_CHECK,
 }
 
 export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
@@ -100,8 +102,10 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
         image: imageOf(args),
         capacityBytes: args.capacityKB * 1024,
         validates: args.validation,
+        heedsDamage: args.damageCheck,
+        copies,
       }
-      return replicaServer(self, options, copies, args.watcher)
+      return replicaServer(self, options, args.watcher)
     },
   }),
   defineProgram({
@@ -124,25 +128,28 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
   }),
   defineProgram({
     name: 'file-coordinator',
-    args: PARTICIPANTS,
+    args: { ...PARTICIPANTS, damageCheck: DAMAGE_CHECK },
     create(args, self) {
       const all = args.coordinators
       if (!all.includes(self))
         throw new BadInput('A file-coordinator must be among its “coordinators”.')
-      return coordinator({
+      return fileCoordinator({
         participants: args.servers,
         among: { index: all.indexOf(self), count: all.length },
         group: NO_PROCESS,
         repliesNs: 0,
         logBlocks: LOG_BLOCKS,
         tell: 'after-force',
+        heedsDamage: args.damageCheck,
       })
     },
   }),
   defineProgram({
     name: 'shell-transactions',
     args: SESSION_ARGUMENTS,
-    create: (args) => transactionServer(sessionOf(args)),
+    *create(args) {
+      yield* transactionServer(yield* sessionOf(args))
+    },
   }),
   defineProgram({
     name: 'file-administrator',

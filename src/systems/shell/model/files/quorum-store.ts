@@ -23,6 +23,8 @@ export interface ReplicaReply<T> {
   /** Votes are counted by replica, so one that moves to another server cannot vote twice. */
   readonly replica: number
   readonly value: T
+  /** Only from a server whose log is damaged. */
+  readonly isRecovering?: true
 }
 
 interface Query {
@@ -35,7 +37,10 @@ interface Query {
 interface Votes<T> {
   readonly replies: Map<number, { readonly server: Pid; readonly value: T }>
   error: FileErrorCode
+  detail?: string
 }
+
+type Failure = Omit<Votes<unknown>, 'replies'>
 
 /** With the backoff, about six seconds: long enough for an abandoned transaction to time out. */
 const LOCKED_ATTEMPTS = 24
@@ -45,12 +50,12 @@ export class QuorumStore implements Store {
   host = ''
   private readonly rpc: Rpc
   private readonly volumes: readonly Volume[]
-  private readonly coordinator: Pid
+  private readonly session: Session
 
-  constructor(rpc: Rpc, { volumes, coordinator }: Pick<Session, 'volumes' | 'coordinator'>) {
+  constructor(rpc: Rpc, session: Session) {
     this.rpc = rpc
-    this.volumes = volumes
-    this.coordinator = coordinator
+    this.volumes = session.volumes
+    this.session = session
   }
 
   volumeOf(path: string): Volume {
@@ -105,9 +110,9 @@ export class QuorumStore implements Store {
       return
     }
     for (let attempt = 1; ; attempt++) {
-      const error = yield* this.tryCommit(change)
-      if (error === null) return
-      yield* backOffOrThrow(error, attempt, '')
+      const failure = yield* this.tryCommit(change)
+      if (failure === null) return
+      yield* backOffOrThrow(failure, attempt, '')
     }
   }
 
@@ -124,48 +129,51 @@ export class QuorumStore implements Store {
   }
 
   /** The participants are the replicas that accepted the change, so a crashed server blocks nothing. */
-  private *tryCommit(change: Change): Step<FileErrorCode | null> {
-    const { message: begun } = yield* Send(this.coordinator, message(Request.begin))
+  private *tryCommit(change: Change): Step<Failure | null> {
+    const { coordinator, program, status, workstation } = this.session
+    const { message: begun } = yield* Send(coordinator, message(Request.begin, status, program))
+    if (begun?.text === 'fenced') return { error: 'fenced' }
+    if (begun?.text === 'io') return { error: 'io', detail: `${workstation} cannot write its log` }
     if (begun?.code !== Result.ok) throw new FileError('unreachable', 'transaction coordinator')
     const tid = begun.value
-    yield* Emit('changeProposed', { coordinator: this.coordinator, transaction: tid })
+    yield* Emit('changeProposed', { coordinator, transaction: tid })
     for (const [path, version] of change.reads) yield* Emit('changeReads', { version, path })
     for (const { path, version } of change.writes) yield* Emit('changeWrites', { version, path })
     let sites = 0
     for (const [volume, part] of this.byVolume(change)) {
       const query = {
         code: Request.stageChange,
-        body: { tid, ...part },
+        body: { tid, workstation, ...part },
         path: part.writes[0]?.path ?? '',
       }
-      const { replies, error } = yield* this.poll<number>(volume, query, volume.copies)
+      const { replies, ...failure } = yield* this.poll<number>(volume, query, volume.copies)
       for (const { value: place } of replies.values()) sites = withSite(sites, place)
-      if (replies.size >= volume.quorum && error !== 'conflict') continue
-      yield* Send(this.coordinator, message(Request.abortNow, tid, String(sites)))
-      return error
+      if (replies.size >= volume.quorum && failure.error !== 'conflict') continue
+      yield* Send(coordinator, message(Request.abortNow, tid, String(sites)))
+      return failure
     }
     const { message: outcome } = yield* Send(
-      this.coordinator,
+      coordinator,
       message(Request.commit, tid, String(sites)),
     )
     if (outcome?.code === Request.committed) return null
-    return outcome?.code === Request.aborted ? 'aborted' : 'unknown'
+    if (outcome?.code !== Request.aborted) return { error: 'unknown' }
+    const { message: confirmed } = yield* Send(coordinator, message(Request.confirmAbort, tid))
+    return { error: confirmed?.code === Request.aborted ? 'aborted' : 'unknown' }
   }
 
   private *fromQuorum<T>(volume: Volume, query: Query): Step<{ server: Pid; value: T }[]> {
     for (let attempt = 1; ; attempt++) {
-      const { replies, error } = yield* this.poll<T>(volume, query, volume.quorum)
+      const { replies, ...failure } = yield* this.poll<T>(volume, query, volume.quorum)
       if (replies.size >= volume.quorum) return [...replies.values()]
-      yield* backOffOrThrow(error, attempt, this.host ? `${this.host}:${query.path}` : query.path)
+      yield* backOffOrThrow(failure, attempt, this.host ? `${this.host}:${query.path}` : query.path)
     }
   }
 
   /** Asks the hinted servers, then any others that answer a group query. */
   private *poll<T>(volume: Volume, query: Query, wanted: number): Step<Votes<T>> {
-    const votes: Votes<T> = {
-      replies: new Map(),
-      error: volume.copies > 1 ? 'noQuorum' : 'unreachable',
-    }
+    const silence = volume.copies > 1 ? 'noQuorum' : 'unreachable'
+    const votes: Votes<T> = { replies: new Map(), error: silence }
     const answered = new Set<Pid>()
     const options = { label: baseName(query.path), replyBytes: query.replyBytes ?? 0 }
     for (let round = 0; round < 2 && answered.size < volume.copies; round++) {
@@ -187,7 +195,8 @@ export class QuorumStore implements Store {
         }
         answered.add(server)
         if (result.ok) votes.replies.set(result.body.replica, { server, value: result.body.value })
-        else votes.error = result.error
+        else if (result.error !== 'recovering' || votes.error === silence)
+          Object.assign(votes, { error: result.error, detail: result.detail })
         if (votes.replies.size >= wanted || votes.error === 'conflict') return votes
       }
     }
@@ -195,12 +204,13 @@ export class QuorumStore implements Store {
   }
 }
 
-function* backOffOrThrow(error: FileErrorCode, attempt: number, path: string): Step {
+function* backOffOrThrow({ error, detail }: Failure, attempt: number, path: string): Step {
   const limits: Partial<Record<FileErrorCode, number>> = {
     locked: LOCKED_ATTEMPTS,
+    recovering: LOCKED_ATTEMPTS,
     aborted: 5,
     noQuorum: 4,
   }
-  if (attempt >= (limits[error] ?? 1)) throw new FileError(error, path)
+  if (attempt >= (limits[error] ?? 1)) throw new FileError(error, path, detail)
   yield* Delay((15 * attempt + (yield* Random(15 * attempt))) * NS_PER_MS)
 }

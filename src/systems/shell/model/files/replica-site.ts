@@ -1,20 +1,22 @@
 /** A file server is a two-phase-commit participant whose items are files. Their bytes are in its write-ahead log. */
 
-import { Emit, JoinGroup, type Pid, type Received, type Step } from '../../../../kernel/api.ts'
+import type { Pid, Received, Step } from '../../../../kernel/api.ts'
+import { Emit, JoinGroup, message, Reply } from '../../../../kernel/api.ts'
 import { FileError } from '../../../files/model/file-client.ts'
-import type { Log } from '../../../storage/model/log/log.ts'
+import type { RepairableLog } from '../../../storage/model/log/repairable-log.ts'
 import { type Branch, Site } from '../../../transactions/model/commitment/site.ts'
 import type { Tid } from '../../../transactions/model/commitment/transaction.ts'
 import { Request } from '../protocol.ts'
-import { type Rpc, replyError, replyOk } from '../rpc.ts'
+import { type Incoming, type Rpc, replyOk } from '../rpc.ts'
 import { readValues, writeValue } from './log-values.ts'
 import {
   absentEntry,
   type Change,
+  dated,
   directoryOf,
   type Entry,
   entryVersion,
-  invalidates,
+  invalidating,
 } from './store.ts'
 
 export interface Assignment {
@@ -29,123 +31,199 @@ export interface ReplicaOptions extends Assignment {
   readonly group: Pid
   readonly image: readonly Entry[]
   readonly capacityBytes: number
+  readonly copies: number
+  /** Mutants: without these it commits stale reads, and serves from a damaged log. */
   readonly validates: boolean
+  readonly heedsDamage: boolean
+}
+
+interface Staged extends Change {
+  readonly workstation: string
 }
 
 /** Names ever used, since a deleted file keeps its entry. */
 const ENTRIES_MAX = 500
 
 export class ReplicaSite extends Site {
+  /** Called when a request finds the server still recovering. */
+  onNeeded: (() => Step) | undefined
+  declare protected readonly log: RepairableLog
   private readonly entries = new Map<string, Entry>()
-  private readonly staged = new Map<Tid, Change>()
+  private readonly staged = new Map<Tid, Staged>()
   private readonly rpc: Rpc
   private readonly options: ReplicaOptions
   private assignment: Assignment
-  private isBroken = false
+  /** From the latest PREPARE. */
+  private commitMs = 0
 
-  constructor(log: Log, rpc: Rpc, options: ReplicaOptions) {
+  constructor(log: RepairableLog, rpc: Rpc, options: ReplicaOptions) {
     super(log)
     this.rpc = rpc
     this.options = options
     this.assignment = { replica: options.replica, name: options.name }
   }
 
+  /** It may have lost commits and promises, so it neither votes nor counts towards a read quorum. */
+  get isRecovering(): boolean {
+    return this.log.isDamaged && this.options.heedsDamage
+  }
+
   override *recover(): Step {
     yield* super.recover()
-    for (const { tid, value } of readValues<Change | Assignment>(this.log)) {
+    for (const { tid, value } of readValues<Staged | Assignment>(this.log)) {
       if ('replica' in value) this.assignment = value
       else if (this.branches.has(tid)) this.staged.set(tid, value)
       else if (tid === 0 || this.outcomes.get(tid) === 'committed') yield* this.apply(value.writes)
     }
-    if (this.entries.size === 0 && this.assignment.replica > 0)
-      yield* this.install(this.options.image)
+    if (this.assignment.replica > 0) yield* this.install(this.options.image)
     yield* Emit('replicaAssigned', {
       replica: this.assignment.replica,
       machine: this.assignment.name,
     })
+    if (this.isRecovering) yield* Emit('replicaDamaged', {})
     yield* JoinGroup(this.options.group)
+  }
+
+  /** A coordinator that has lost its log relies on the servers' ABORT records. */
+  protected override outcomeWrite(): 'force' {
+    return 'force'
   }
 
   override *commit(branch: Branch, by: Parameters<Site['commit']>[1]): Step<boolean> {
     const writes = this.staged.get(branch.tid)?.writes ?? []
     const isDone = yield* super.commit(branch, by)
     if (isDone) yield* this.apply(writes)
-    else this.isBroken = true
     return isDone
   }
 
   override *prepare(branch: Branch, sites: number): Step<boolean> {
-    yield* writeValue(this.log, branch.tid, this.staged.get(branch.tid), 'append')
+    const { workstation, ...change } = this.staged.get(branch.tid) as Staged
+    const writes = change.writes.map((entry) => ({ ...dated(entry, this.commitMs), workstation }))
+    this.staged.set(branch.tid, { ...change, workstation, writes })
+    if (!(yield* writeValue(this.log, branch.tid, this.staged.get(branch.tid), 'append')))
+      return false
     const isPrepared = yield* super.prepare(branch, sites)
-    this.isBroken ||= !isPrepared
+    // No other server could make up for a torn write, so this one checks before it votes.
+    if (this.options.copies === 1) yield* this.log.verify()
     return isPrepared
   }
 
   override *receive(): Step<Received | null> {
+    yield* this.log.verify()
     const request = yield* this.rpc.receive()
-    const { code, text } = request.message
-    if (code !== Request.locateServer && request.body === null) return request
+    const { from } = request
+    const { code, value, text } = request.message
     const { replica, name } = this.assignment
-    if (code === Request.locateServer) {
-      if (!this.isBroken && (text ? text === name : replica > 0))
-        yield* replyOk(request, replica, name)
-      return null
+    if (code === Request.prepare) {
+      const [sites, commitMs] = text.split(' ')
+      this.commitMs = Number(commitMs)
+      return { from, message: message(code, value, sites) }
     }
+    if (code === Request.branchState)
+      yield* Reply(message(this.stateOf(value), this.branches.get(value)?.sites), from)
+    else if (code === Request.locateServer) {
+      if ((text ? text === name : replica > 0) && (yield* this.log.isWritable()))
+        yield* replyOk(request, replica, name)
+    } else if (request.body === null) return request
+    else yield* this.answer(request)
+    return null
+  }
+
+  private stateOf(tid: Tid): number {
+    const outcome = this.outcomes.get(tid)
+    if (outcome) return Request[outcome]
+    if (this.branches.get(tid)?.prepared) return Request.yes
+    return tid > this.log.lostBeforeMs ? Request.no : Request.undecided
+  }
+
+  private *answer(request: Incoming): Step {
+    const { code } = request.message
+    const { replica } = this.assignment
     try {
-      if (this.isBroken) throw new FileError('unreachable')
+      if (!(yield* this.log.isWritable())) throw new FileError('unreachable')
       const value = yield* this.serveFiles(code, request.body)
       yield* this.rpc.reply(
         request,
-        { replica, value },
+        { replica, value, isRecovering: this.isRecovering || undefined },
         code === Request.readEntry ? `v${(value as Entry).version}` : '',
       )
     } catch (error) {
       if (!(error instanceof FileError)) throw error
-      yield* replyError(request, error.code)
+      yield* this.rpc.fail(request, error)
     }
-    return null
   }
 
   private *serveFiles(code: number, body: unknown): Step<unknown> {
     const path = body as string
-    if (code === Request.listVersions) return [...this.entries.values()].map(entryVersion)
+    if (code === Request.listVersions) {
+      // A recovering server gives a time, and needs the outcome of all transactions up to it.
+      if (typeof body === 'number') this.requireEnded((tid) => tid <= body)
+      else if (this.isRecovering && this.onNeeded) yield* this.onNeeded()
+      return [...this.entries.values()].map(entryVersion)
+    }
     if (code === Request.fetchEntry) return this.entries.get(path) ?? absentEntry(path)
-    if (code === Request.installEntry) return yield* this.install([body as Entry])
+    if (code === Request.installEntry) {
+      yield* this.install([body as Entry])
+      if (this.isNewer(body as Entry)) throw new FileError('unreachable')
+      return
+    }
+    if (code === Request.rejoin) return yield* this.rejoin(body as boolean)
+    if (this.isRecovering) {
+      if (this.onNeeded) yield* this.onNeeded()
+      throw new FileError('recovering', '', this.assignment.name)
+    }
     if (code === Request.assignReplica) return yield* this.assign(body as Partial<Assignment>)
     if (this.assignment.replica === 0) throw new FileError('missing')
-    if (code === Request.stageChange) return yield* this.stage(body as Change & { tid: Tid })
+    if (code === Request.stageChange) return yield* this.stage(body as Staged & { tid: Tid })
     if (code === Request.validateReads) return this.validate(body as Change)
     if (code === Request.readEntry) {
-      this.requireUnlocked(({ writes }) => writes.some((entry) => entry.path === path))
+      this.requireUnlocked(({ writes }) => writes.find((entry) => entry.path === path))
       return this.entries.get(path) ?? absentEntry(path)
     }
     const isChild = (entry: Entry): boolean => directoryOf(entry.path) === path
-    this.requireUnlocked(({ writes }) => writes.some(isChild))
+    this.requireUnlocked(({ writes }) => writes.find(isChild))
     return [...this.entries.values()].filter(isChild).map(entryVersion)
   }
 
   /** Nobody waits for a lock here, so there is no deadlock: the client backs off. */
-  private requireUnlocked(conflicts: (other: Change) => boolean): void {
+  private requireEnded(matters: (tid: Tid) => boolean, detail = ''): void {
+    const open = [...this.branches.values()].filter(({ tid }) => matters(tid))
+    // Somebody needs the outcome, so ask the coordinator again.
+    for (const branch of open) branch.isLeft = false
+    if (open.length > 0) throw new FileError('locked', '', detail)
+  }
+
+  private requireUnlocked(contested: (other: Change) => Entry | undefined): void {
     for (const [tid, other] of this.staged) {
-      const branch = this.branches.get(tid)
-      if (!branch) this.staged.delete(tid)
-      else if (conflicts(other)) {
-        // Somebody needs the outcome, so ask the coordinator again.
-        branch.isLeft = false
-        throw new FileError('locked')
-      }
+      if (!this.branches.has(tid)) this.staged.delete(tid)
+      const entry = contested(other)
+      if (entry)
+        this.requireEnded(
+          (each) => each === tid,
+          `${entry.path} awaits a decision from ${other.workstation}`,
+        )
     }
   }
 
   private validate(change: Change): void {
-    if (this.options.validates && invalidates(this.entries.values(), change))
-      throw new FileError('conflict')
+    const newer = this.options.validates && invalidating(this.entries.values(), change)
+    if (newer)
+      throw new FileError('conflict', '', `${newer.workstation ?? 'it'} changed ${newer.path}`)
     this.requireUnlocked(
-      (other) => invalidates(other.writes, change) || invalidates(change.writes, other),
+      (other) => invalidating(other.writes, change) ?? invalidating(change.writes, other),
     )
   }
 
-  private *stage({ tid, ...change }: Change & { tid: Tid }): Step<number> {
+  private *rejoin(keepsReplica: boolean): Step {
+    // A prepared transaction whose data was lost holds no locks.
+    this.requireEnded((tid) => !this.staged.has(tid))
+    if (!keepsReplica) yield* this.assign({ replica: 0 })
+    if (this.assignment.replica > 0) yield* this.install(this.options.image)
+    if (!(yield* this.log.repair())) throw new FileError('unreachable')
+    yield* Emit('replicaRejoined', {})
+  }
+
+  private *stage({ tid, ...change }: Staged & { tid: Tid }): Step<number> {
     if (this.outcomes.has(tid)) throw new FileError('aborted')
     if (this.branches.has(tid)) return this.options.place
     this.validate(change)
@@ -176,7 +254,7 @@ export class ReplicaSite extends Site {
   }
 
   private *assign(changed: Partial<Assignment>): Step {
-    this.requireUnlocked(() => true)
+    this.requireEnded(() => true)
     const assignment = { ...this.assignment, ...changed }
     if (!(yield* writeValue(this.log, 0, assignment, 'force'))) throw new FileError('unreachable')
     this.assignment = assignment
@@ -184,15 +262,20 @@ export class ReplicaSite extends Site {
   }
 
   /** Stores versions that were committed elsewhere. */
-  private *install(writes: readonly Entry[]): Step {
-    if (yield* writeValue(this.log, 0, { writes }, 'force')) yield* this.apply(writes)
-    else this.isBroken = true
+  private *install(entries: readonly Entry[]): Step {
+    const writes = entries.filter((entry) => this.isNewer(entry))
+    if (writes.length > 0 && (yield* writeValue(this.log, 0, { writes }, 'force')))
+      yield* this.apply(writes)
+  }
+
+  private isNewer({ path, version }: Entry): boolean {
+    return version > (this.entries.get(path)?.version ?? 0)
   }
 
   private *apply(writes: readonly Entry[]): Step {
     for (const entry of writes) {
       const { path, version, type } = entry
-      if (version <= (this.entries.get(path)?.version ?? 0)) continue
+      if (!this.isNewer(entry)) continue
       this.entries.set(path, entry)
       yield* Emit('replicaStored', {
         version: type === 'absent' ? -version : version,

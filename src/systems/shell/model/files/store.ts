@@ -11,7 +11,10 @@ export interface EntryVersion {
 export interface Entry extends EntryVersion {
   /** One character per byte. */
   readonly data: string
+  /** When it was committed; at least UNCOMMITTED_MS until then. */
   readonly modifiedMs: number
+  /** Whose command committed it. */
+  readonly workstation?: string
 }
 
 /** A transaction: it may commit only if nothing that it read or listed has changed. Every written path was read. */
@@ -32,6 +35,15 @@ export const PATH_BYTES_MAX = 64
 /** The prepare record names them all, and must fit in one block. */
 export const WRITES_MAX = 48
 
+/** A transaction's own writes are newer than every committed file. What they add to this gives their order. */
+export const UNCOMMITTED_MS = 1e9
+
+/** The order of the writes becomes a fraction of a millisecond. */
+export const dated = (entry: Entry, commitMs: number): Entry => ({
+  ...entry,
+  modifiedMs: commitMs + (entry.modifiedMs - UNCOMMITTED_MS) / 65_536,
+})
+
 export const absentEntry = (path: string): Entry => ({
   path,
   version: 0,
@@ -47,12 +59,12 @@ export const entryVersion = ({ path, version, type }: EntryVersion): EntryVersio
 export const directoryOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/'
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
-/** Whether any of the entries is newer than what the transaction saw of it. */
-export function invalidates(entries: Iterable<EntryVersion>, change: Change): boolean {
+/** The first of the entries that is newer than what the transaction saw of it. */
+export function invalidating(entries: Iterable<Entry>, change: Change): Entry | undefined {
   const seen = new Map(change.reads)
-  for (const { path, version } of entries) {
-    const wasRead = seen.has(path) || change.listed.includes(directoryOf(path))
-    if (wasRead && version > (seen.get(path) ?? 0)) return true
-  }
-  return false
+  return [...entries].find(
+    ({ path, version }) =>
+      (seen.has(path) || change.listed.includes(directoryOf(path))) &&
+      version > (seen.get(path) ?? 0),
+  )
 }

@@ -1,12 +1,15 @@
 /** Holds the workspaces that a shell's `begin` opens, so that its programs see them from any host. */
-import { Emit, type Program, type Step } from '../../../../kernel/api.ts'
+import { Emit, GetTime, NS_PER_MS, type Program, type Step } from '../../../../kernel/api.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import { Request } from '../protocol.ts'
-import { Rpc, replyError } from '../rpc.ts'
+import { Rpc } from '../rpc.ts'
 import type { Session } from '../session.ts'
+import { Fences } from './fences.ts'
 import { QuorumStore } from './quorum-store.ts'
-import { baseName, type Change, type Store } from './store.ts'
+import { baseName, type Change, type Store, UNCOMMITTED_MS } from './store.ts'
 import { Workspace } from './workspace.ts'
+
+type Staged = Change & Pick<Session, 'program' | 'status'>
 
 interface OpenTransaction {
   readonly id: number
@@ -25,7 +28,6 @@ function* end(
     return false
   }
   try {
-    if (depth === 1) yield* workspace.redate()
     yield* workspace.finish()
   } catch (error) {
     yield* Emit('workspaceClosed', { depth, wasCommitted: false })
@@ -39,10 +41,22 @@ export function* transactionServer(session: Session): Program {
   const rpc = yield* Rpc.open()
   const replicas = new QuorumStore(rpc, session)
   const open: OpenTransaction[] = []
+  const fences = new Fences(Math.floor((yield* GetTime()) / NS_PER_MS))
+  let changes = 0
+
+  /** Numbers the commands' changes as they arrive, which orders the times of their files. */
+  function* stage(workspace: Workspace, { program, status, ...change }: Staged): Step {
+    if (fences.excludes(program)) throw new FileError('fenced')
+    const modifiedMs = UNCOMMITTED_MS + ++changes
+    const writes = change.writes.map((entry) => ({ ...entry, modifiedMs }))
+    yield* workspace.commit({ ...change, writes })
+    if (writes.length > 0) fences.record(program, status)
+  }
 
   function* serve(code: number, id: number, value: unknown): Step<unknown> {
     const top = open.at(-1)
     if (code === Request.begin) {
+      if (!top) changes = 0
       open.push({ id, workspace: new Workspace(top?.workspace ?? replicas), hasFailed: false })
       return yield* Emit('workspaceOpened', { depth: open.length })
     }
@@ -50,7 +64,7 @@ export function* transactionServer(session: Session): Program {
     if (top?.id !== id) throw new FileError('aborted')
     if (code === Request.readEntry) return yield* top.workspace.get(value as string)
     if (code === Request.listEntries) return yield* top.workspace.children(value as string)
-    if (code === Request.stageChange) return yield* top.workspace.commit(value as Change)
+    if (code === Request.stageChange) return yield* stage(top.workspace, value as Staged)
     if (code === Request.failTransaction) {
       top.hasFailed = true
       return null
@@ -61,12 +75,13 @@ export function* transactionServer(session: Session): Program {
 
   for (;;) {
     const request = yield* rpc.receive()
+    if (yield* fences.serve(request)) continue
     const [id, value] = (request.body ?? []) as [number, unknown]
     try {
       yield* rpc.reply(request, (yield* serve(request.message.code, id, value)) ?? null)
     } catch (error) {
       if (!(error instanceof FileError)) throw error
-      yield* replyError(request, error.code)
+      yield* rpc.fail(request, error)
     }
   }
 }
@@ -86,7 +101,11 @@ export function* callTransaction<T>(
   )
   if (result.ok) return result.body
   const writes = code === Request.stageChange || code === Request.commit
-  throw new FileError(writes && result.error === 'unreachable' ? 'unknown' : result.error, path)
+  throw new FileError(
+    writes && result.error === 'unreachable' ? 'unknown' : result.error,
+    path,
+    result.detail,
+  )
 }
 
 /** Without this, `commit` would publish the other commands' changes alone. An enclosing transaction can go on. */
@@ -101,6 +120,11 @@ export function storeFor(rpc: Rpc, session: Session, replicas: Store): Store {
   return {
     get: (path) => callTransaction(rpc, session, Request.readEntry, path),
     children: (path) => callTransaction(rpc, session, Request.listEntries, path),
-    commit: (change) => callTransaction(rpc, session, Request.stageChange, change),
+    commit: (change) =>
+      callTransaction(rpc, session, Request.stageChange, {
+        ...change,
+        program: session.program,
+        status: session.status,
+      }),
   }
 }

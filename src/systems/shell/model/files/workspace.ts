@@ -1,6 +1,6 @@
 /** A transaction's private workspace: reads are remembered and writes are held back until it commits to its parent. */
 
-import { GetTime, NS_PER_MS, type Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../kernel/api.ts'
 import { FileError } from '../../../files/model/file-client.ts'
 import {
   type Change,
@@ -8,8 +8,9 @@ import {
   type Entry,
   type EntryVersion,
   entryVersion,
-  invalidates,
+  invalidating,
   type Store,
+  UNCOMMITTED_MS,
   WRITES_MAX,
 } from './store.ts'
 
@@ -49,26 +50,16 @@ export class Workspace implements Store {
 
   *put(path: string, type: Entry['type'], data = ''): Step {
     const { version } = yield* this.get(path)
-    const modifiedMs = Math.floor((yield* GetTime()) / NS_PER_MS)
-    this.writes.set(path, { path, version: version + 1, type, data, modifiedMs })
+    this.writes.set(path, { path, version: version + 1, type, data, modifiedMs: UNCOMMITTED_MS })
   }
 
   /** Takes over the writes of a nested transaction. */
   *commit(change: Change): Step {
-    if (invalidates(this.writes.values(), change)) throw new FileError('conflict')
+    const newer = invalidating(this.writes.values(), change)
+    if (newer) throw new FileError('conflict', '', `another command changed ${newer.path}`)
     const paths = new Set([...this.writes.keys(), ...change.writes.map(({ path }) => path)])
     if (paths.size > WRITES_MAX) throw new FileError('transactionTooLarge')
     for (const entry of change.writes) this.writes.set(entry.path, entry)
-  }
-
-  /** Dates the writes from now, in their order. Otherwise make would miss an edit that is committed after a build. */
-  *redate(): Step {
-    const nowMs = Math.floor((yield* GetTime()) / NS_PER_MS)
-    const times = [...new Set([...this.writes.values()].map(({ modifiedMs }) => modifiedMs))].sort(
-      (a, b) => a - b,
-    )
-    for (const [path, entry] of this.writes)
-      this.writes.set(path, { ...entry, modifiedMs: nowMs + times.indexOf(entry.modifiedMs) })
   }
 
   /** With `discard`, only checks that the reads were consistent. */

@@ -3,10 +3,11 @@
 import type { Pid, Step } from '../../../../kernel/api.ts'
 import { Emit, GetPid, message, NO_PROCESS, Send } from '../../../../kernel/api.ts'
 import { SystemFault } from '../faults.ts'
+import { fence, NO_EFFECT } from '../files/fences.ts'
 import type { Volume } from '../files/quorum-store.ts'
 import { Request } from '../protocol.ts'
 import type { CallResult, Rpc } from '../rpc.ts'
-import type { Session } from '../session.ts'
+import { childSession, type Session } from '../session.ts'
 import type { SimpleCommand } from '../syntax.ts'
 
 export interface Task extends SimpleCommand {
@@ -22,6 +23,14 @@ export interface TaskResult {
   readonly volumes: readonly Volume[]
 }
 
+/** Where a program of a job was started or moved, so that `kill` knows which hosts must answer. */
+export interface Placement {
+  readonly job: Pid
+  readonly host: string
+  readonly manager: Pid
+  readonly hasEnded?: boolean
+}
+
 interface Created {
   readonly pid: Pid
   readonly host: string
@@ -32,7 +41,10 @@ interface Created {
 export const LOCAL_MANAGER = 1000
 const PLACEMENT_ATTEMPTS = 6
 
-/** The host stopped answering: the program may or may not have had its effect. */
+/** A manager's reply to a question about a program that it has killed. */
+export const KILLED = 'killed'
+
+/** The program stopped answering. It has had no effect and is fenced, so it can be repeated. */
 export class HostLost extends SystemFault {}
 
 export function* reportLoad(runServer: Pid, manager: Pid, load: number): Step {
@@ -89,17 +101,35 @@ function* createTask(rpc: Rpc, task: Task): Step<Created> {
  * it follows a migration and cannot start the program again after a reboot.
  */
 export function* runTask(rpc: Rpc, task: Task): Step<number> {
-  const { pid, host, manager } = yield* createTask(rpc, task)
+  const session = childSession(task.session)
+  const { pid, host, manager } = yield* createTask(rpc, { ...task, session })
+  task.session.runServer = session.runServer
+  const local = yield* GetPid(LOCAL_MANAGER, 'local')
+  function* note(hasEnded: boolean): Step {
+    const placement: Placement = { job: session.job, host, manager, hasEnded }
+    if (manager !== local) yield* rpc.call(local, Request.notePlacement, placement)
+  }
+  yield* note(false)
   const result = yield* rpc.call<TaskResult>(pid, Request.run, '', {
     label: task.words[0] ?? '',
     replyBytes: 320,
   })
-  if (!result.ok && task.host === '*' && task.session.runServer !== NO_PROCESS) {
-    // A crashed host cannot correct the run server's table itself.
-    const { message: alive } = yield* Send(manager, message(Request.status))
-    if (!alive) yield* reportLoad(task.session.runServer, manager, -1)
+  yield* note(true)
+  if (result.ok) {
+    task.session.volumes = result.body.volumes
+    return result.body.status
   }
-  if (!result.ok) throw new HostLost(`lost contact with the program started on ${host}`)
-  task.session.volumes = result.body.volumes
-  return result.body.status
+  const effect = yield* fence(session)
+  const { message: alive } = yield* Send(manager, message(Request.status, pid))
+  // A crashed host cannot correct the run server's table itself.
+  if (!alive && task.host === '*' && session.runServer !== NO_PROCESS)
+    yield* reportLoad(session.runServer, manager, -1)
+  if (effect >= 0) return effect
+  const what =
+    alive?.text === KILLED
+      ? `killed on ${host}`
+      : `lost contact with the program started on ${host}`
+  throw effect === NO_EFFECT
+    ? new HostLost(`${what}; it changed no files`)
+    : new SystemFault(`${what}; the outcome is unknown`)
 }

@@ -20,7 +20,7 @@ import {
 import { Request } from '../protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from '../rpc.ts'
 import { HostName, RunsHere } from '../system-calls.ts'
-import { LOCAL_MANAGER, reportLoad, type Task } from './launch.ts'
+import { KILLED, LOCAL_MANAGER, type Placement, reportLoad, type Task } from './launch.ts'
 import { type MoveRequest, receiverProcesses, senderProcesses } from './migration.ts'
 import { taskProcesses } from './task.ts'
 
@@ -52,6 +52,8 @@ const ABANDONED_NS = 30_000 * NS_PER_MS
 
 class Manager {
   private readonly residents = new Map<Pid, Resident>()
+  private readonly killed = new Set<number>()
+  private readonly placements: Placement[] = []
   private readonly rpc: Rpc
   private readonly host: string
   private readonly options: ManagerOptions
@@ -82,16 +84,44 @@ class Manager {
       )
     if (code === Request.expectTask || code === Request.moveAway)
       return yield* this.startHelper(request)
+    if (code === Request.kill) return yield* this.kill(request)
+    if (code === Request.notePlacement || code === Request.listPlacements)
+      return yield* this.track(request)
+    if (code === Request.status && this.killed.has(value >>> 0))
+      return yield* replyOk(request, this.load, KILLED)
     const sender = this.residents.get(request.from)
     if (sender && code === Request.start) sender.state = 'running'
     if (sender && code === Request.exited) yield* this.set(sender, 'ended', LINGER_NS)
-    if (code === Request.kill)
-      for (const { pid, job } of [...this.residents.values()])
-        if (job === value >>> 0 || pid === value >>> 0) yield* this.clear(pid)
     yield* replyOk(request, this.load, code === Request.list ? this.host : '')
   }
 
+  /** The value is a job or a process. The reply counts the job's programs that this host has sent elsewhere. */
+  private *kill(request: Incoming): Step {
+    const target = request.message.value >>> 0
+    for (const { pid, job } of [...this.residents.values()]) {
+      if (job !== target && pid !== target) continue
+      this.killed.add(pid)
+      yield* this.clear(pid)
+    }
+    yield* replyOk(request, this.placements.filter(({ job }) => job === target).length)
+  }
+
+  private *track(request: Incoming): Step {
+    const { placements } = this
+    if (request.message.code === Request.listPlacements)
+      return yield* this.rpc.reply(
+        request,
+        placements.filter(({ job }) => job === request.body),
+      )
+    const noted = request.body as Placement
+    const at = placements.findIndex(({ job, host }) => job === noted.job && host === noted.host)
+    if (!noted.hasEnded) placements.push(noted)
+    else if (at >= 0) placements.splice(at, 1)
+    yield* replyOk(request)
+  }
+
   private *set(info: TaskInfo, state: Resident['state'], forNs: number = ABANDONED_NS): Step {
+    this.killed.delete(info.pid)
     this.residents.set(info.pid, { ...info, state, expiresNs: (yield* GetTime()) + forNs })
   }
 
@@ -133,7 +163,7 @@ class Manager {
   }
 
   private *startHelper(request: Incoming): Step {
-    const { task, receiver, command } = request.body as MoveRequest
+    const { task, receiver, command, destination } = request.body as MoveRequest
     const isMoving = this.inState('helper').some(({ job }) => job === task.pid)
     const mayLeave = this.residents.get(task.pid)?.state === 'running' && !isMoving
     if (receiver && !mayLeave) return yield* replyError(request, 'missing')
@@ -142,7 +172,8 @@ class Manager {
     )
     if (pid === NO_PROCESS) return yield* replyError(request, 'full')
     yield* this.set({ pid, job: receiver ? task.pid : NO_PROCESS, text: '' }, 'helper')
-    if (!receiver) yield* this.set(task, 'expected')
+    if (destination) this.placements.push(destination)
+    else yield* this.set(task, 'expected')
     yield* this.rpc.reply(request, { pid, host: this.host })
   }
 }

@@ -14,7 +14,7 @@ import { taker } from '../../../migration/model/hand-over.ts'
 import { type Moving, moveTo, room } from '../../../migration/model/mover.ts'
 import { Request } from '../protocol.ts'
 import { BUFFER_BYTES, replyOk } from '../rpc.ts'
-import { LOCAL_MANAGER } from './launch.ts'
+import { LOCAL_MANAGER, type Placement } from './launch.ts'
 import type { TaskInfo } from './manager.ts'
 
 export interface MoveRequest {
@@ -22,6 +22,7 @@ export interface MoveRequest {
   readonly command: number
   /** The first helper on the destination, once it exists. */
   readonly receiver?: Pid
+  readonly destination?: Placement
 }
 
 /** A program's address space is its message buffer. */

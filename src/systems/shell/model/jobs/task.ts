@@ -34,6 +34,7 @@ function* execute(io: Io): Step<number> {
       status = (yield* command.transact(io, yield* io.args(files), files)) ?? 0
     }
     if (path !== null) yield* writeWhole(files, path, toUtf8(io.output), append)
+    io.session.status = status
   })
   const text = output === undefined ? io.output : ''
   if (pipeOut) yield* writePipe(rpc, pipeOut, text)
@@ -57,7 +58,9 @@ function* main(self: Pid, task: Task): Program {
     status = yield* execute(new Io(self, rpc, task))
   } catch (error) {
     status = exitStatusOf(error)
-    yield* display(rpc, session, `${words[0]}: ${errorText(error)}\n`)
+    // Its loss has been reported already.
+    if (!(error instanceof FileError && error.code === 'fenced'))
+      yield* display(rpc, session, `${words[0]}: ${errorText(error)}\n`)
   }
   yield* Emit('taskEnded', { command: session.command, status })
   yield* Send(yield* GetPid(LOCAL_MANAGER, 'local'), message(Request.exited))

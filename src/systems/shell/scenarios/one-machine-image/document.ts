@@ -39,7 +39,7 @@ const servers = { processes: 'files' }
 export const oneMachineImage: ScenarioDocument = {
   format: 1,
   id: 'one-machine-image',
-  revision: 1,
+  revision: 2,
   title: 'Single-system image',
   subtitle: 'Whose machine is this?',
   section: 'Structure',

@@ -6,5 +6,33 @@ export const settings: TestSettings = {
     { prediction: 'move', parameters: { regime: 'distributed' }, answer: /^All five/ },
     { prediction: 'dead-hint', parameters: { change: 'none' }, answer: /^Nothing/ },
   ],
+  outage: [
+    {
+      faults: ['100ms:crash:F1', '100ms:crash:F2'],
+      expected: {
+        commandsRun: 10,
+        commandsFailed: 8,
+        hostNamesTyped: { notHealth: 'It depends only on what is typed.' },
+        lookupFrames: 'higher',
+        scriptMs: null,
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'commands fail after the move because their names contain the host',
+      metric: 'commandsFailed',
+      effect: 'raises',
+      with: { parameters: { regime: 'network', change: 'move' } },
+      without: { parameters: { regime: 'distributed' } },
+    },
+    {
+      claim: 'a hint that names a crashed server costs retransmissions',
+      metric: 'lookupFrames',
+      effect: 'raises',
+      with: { parameters: { regime: 'distributed', change: 'crash', fileServers: 3, copies: 3 } },
+      without: { parameters: { change: 'none' } },
+    },
+  ],
   scale: { fileServers: 4, copies: 3 },
 }

@@ -26,7 +26,7 @@ const capacityKB = parameter('diskKB')
 export const wholeSystem: ScenarioDocument = {
   format: 1,
   id: 'whole-system',
-  revision: 1,
+  revision: 2,
   title: 'The whole system',
   subtitle: 'A distributed OS you can type into',
   section: 'Structure',
@@ -132,7 +132,14 @@ export const wholeSystem: ScenarioDocument = {
     { timeMs: 9000, action: 'reboot', target: 'F1', when: REPLICATED },
   ],
   until: { quiescent: true },
-  checks: ['reads-see-commits', 'commits-are-serial', 'commands-end', 'printed-once'],
+  checks: [
+    'reads-see-commits',
+    'commits-are-serial',
+    'commands-end',
+    'printed-once',
+    'servers-agree',
+    'voters-are-current',
+  ],
   tolerates: SHELL_TOLERATES,
   phases: [
     { name: 'writing', begins: { kind: 'commandBegun' } },

@@ -38,6 +38,25 @@ export const entry: LibraryEntry = {
       faults: ['1s:type:W1:begin; echo one >> a', '2s:type:W2:echo two >> a', '3s:type:W1:commit'],
     },
     {
+      fix: 'asking the servers after log damage',
+      check: 'servers-agree',
+      parameters: { tour: 'off' },
+      args: { 'file-coordinator': { damageCheck: 'off' } },
+      faults: ['500ms:tear:W1/disk', '1s:type:W1:echo one > a', '1.12s:reboot:W1'],
+    },
+    {
+      fix: 'catching up after log damage',
+      check: 'voters-are-current',
+      parameters: { tour: 'off' },
+      args: { 'file-replica': { damageCheck: 'off' } },
+      faults: [
+        '1s:type:W1:echo one > a',
+        '2s:replace:F1/disk',
+        '2s:reboot:F1',
+        '2.2s:type:W1:touch b',
+      ],
+    },
+    {
       fix: 'reporting errors',
       check: 'commands-end',
       parameters: { tour: 'off' },

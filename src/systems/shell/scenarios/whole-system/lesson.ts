@@ -102,7 +102,7 @@ export const lesson: Lesson = {
   outcomes: [
     outcome('make retries the lost recipe', {
       when: [metricIs('recipesRetried', '>', 0), metricIs('commandsFailed', '=', 0)],
-      text: 'A compiler stopped answering, so make started it again. Its output is written atomically, so a retry is safe.',
+      text: 'A recipe stopped answering. make fenced it, learned that it had committed nothing, and started it again.',
       lesson: 'parallel-make',
     }),
     ...COMMAND_OUTCOMES,

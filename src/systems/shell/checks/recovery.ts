@@ -1,0 +1,89 @@
+/** Invariants of recovery from crashes and from damaged logs. */
+
+import type { Checker, FoldContext } from '../../../trace/fold.ts'
+import { programOf } from '../../../trace/per-instance.ts'
+import type { EntityId, RecordHead } from '../../../trace/record.ts'
+import { damagedHosts, logLost } from './file-history.ts'
+
+/** The value of an argument for each host that runs the program. */
+function argumentByHost(context: FoldContext, name: string, key: string): Map<EntityId, unknown> {
+  const values = new Map<EntityId, unknown>()
+  context.on('processCreated', ({ entity, program }) => {
+    const value = programOf(context, entity)?.args[key]
+    if (program === name && value !== undefined) values.set(context.parentOf(entity), value)
+  })
+  return values
+}
+
+export const serversAgree: Checker = {
+  id: 'servers-agree',
+  label: 'all servers reach one outcome',
+  says: 'No file server aborts a transaction that its coordinator or another server commits.',
+  start(context, verdict) {
+    const servers = argumentByHost(context, 'file-replica', 'servers')
+    const coordinators = argumentByHost(context, 'file-coordinator', 'servers')
+    const damaged = damagedHosts(context)
+    const outcomes = new Map<string, { decision: string; host: EntityId }>()
+    context.on('decided', ({ entity, decision, index }) => {
+      const host = context.parentOf(entity)
+      // A coordinator's abort is final only once a server has it.
+      const system = servers.get(host) ?? (decision === 'commit' && coordinators.get(host))
+      if (!system) return
+      const name = context.localName(entity)
+      const first = outcomes.get(`${system} ${name}`) ?? { decision, host }
+      outcomes.set(`${system} ${name}`, first)
+      if (first.host !== host) verdict.exercised()
+      if (first.decision === decision) return
+      const says = `${context.nameOf(host)} ${decision}s ${name}, but ${context.nameOf(first.host)} decided to ${first.decision} it.`
+      const lost = [coordinators, servers].flatMap(
+        (hosts) => [...damaged].find((each) => hosts.get(each) === system) ?? [],
+      )
+      if (lost.length < 2) verdict.broken(says, index)
+      else verdict.assumptionFailed(logLost(context, says, lost, index))
+    })
+    return {}
+  },
+}
+
+export const votersAreCurrent: Checker = {
+  id: 'voters-are-current',
+  label: 'a server catches up before it votes',
+  says: 'A file server votes, or rejoins, only when it again has every version that it stored before a crash.',
+  start(context, verdict) {
+    const groups = argumentByHost(context, 'file-replica', 'group')
+    const damaged = damagedHosts(context)
+    /** By host, the newest version of each file that it has ever stored, and those that it lacks now. */
+    const stored = new Map<EntityId, Map<string, number>>()
+    const missing = new Map<EntityId, Map<string, number>>()
+    context.on('crash', ({ entity }) => missing.set(entity, new Map(stored.get(entity))))
+    context.on('replicaStored', (record) => {
+      const host = context.parentOf(record.entity)
+      const [path, version] = [record.path.replace(/\/$/, ''), Math.abs(record.version)]
+      const own = stored.get(host) ?? new Map<string, number>()
+      if (version < (own.get(path) ?? 0)) return
+      stored.set(host, own.set(path, version))
+      missing.get(host)?.delete(path)
+    })
+    context.on('replicaAssigned', ({ entity, replica }) => {
+      if (replica === 0) for (const each of [stored, missing]) each.delete(context.parentOf(entity))
+    })
+    const judge = ({ entity, index }: RecordHead): void => {
+      const host = context.parentOf(entity)
+      verdict.exercised()
+      for (const [path, version] of missing.get(host) ?? []) {
+        const says = `${context.nameOf(host)} is back in service without version ${version} of ${path}, which it had stored.`
+        const holders = [...stored.keys()].filter(
+          (each) =>
+            groups.get(each) === groups.get(host) && (stored.get(each)?.get(path) ?? 0) >= version,
+        )
+        if (holders.every((each) => damaged.has(each)))
+          verdict.assumptionFailed(logLost(context, says, holders, index))
+        else verdict.broken(says, index)
+      }
+      missing.delete(host)
+    }
+    context.on('replicaRejoined', judge)
+    context.on('voted', (record) => record.vote === 'yes' && judge(record))
+    return {}
+  },
+}
