@@ -106,17 +106,10 @@ test('a command’s effects, and completion', () => {
   ])
 })
 
-test('the chart shows transactions, writes and faults, and nothing of the future', () => {
-  const shown = trial(wholeSystem, {
-    interventions: [
-      typed(0.1, 'begin; touch a b; begin; rm a'),
-      at(1, 'cut', 'cable', { amount: 370 }),
-      typed(2, 'abort; commit'),
-      typed(10, 'rm b'),
-    ],
-  })
+function chartOf(interventions) {
+  const shown = trial(wholeSystem, { interventions })
   const figure = buildLessonModel(shown, [describeLesson]).figures.get('activity')
-  const barsAt = (time) => {
+  return (time) => {
     const prefix = shown.trace.prefix({ time, ordinal: -1 })
     const past = (records, last = records.length) =>
       records.filter(({ index }) => index < prefix).slice(-last)
@@ -124,6 +117,24 @@ test('the chart shows transactions, writes and faults, and nothing of the future
       bars.map((bar) => `${label} ${bar.label}`),
     )
   }
+}
+
+test('the chart shows servers that are in doubt', () => {
+  const barsAt = chartOf([typed(0.1, 'echo 1 > a'), at(0.2, 'crash', 'W1'), typed(5, 'ls', 'W2')])
+  expect(barsAt(9e9).filter((bar) => bar.startsWith('F'))).toEqual([
+    'F1 in doubt',
+    'F2 in doubt',
+    'F3 in doubt',
+  ])
+})
+
+test('the chart shows transactions, writes and faults, and nothing of the future', () => {
+  const barsAt = chartOf([
+    typed(0.1, 'begin; touch a b; begin; rm a'),
+    at(1, 'cut', 'cable', { amount: 370 }),
+    typed(2, 'abort; commit'),
+    typed(10, 'rm b'),
+  ])
   expect(barsAt(0.9e9)).toEqual(['W1 transaction', 'W1 nested transaction', 'W1 touch', 'W1 rm'])
   expect(barsAt(9e9)).toEqual([
     'W1 transaction: committed',
