@@ -1,14 +1,14 @@
-import { existsSync } from 'node:fs'
 import { defineConfig } from '@playwright/test'
+import { installedBrowser } from './scripts/browser.mjs'
 import { BROWSER_FLAGS, SANDBOX } from './scripts/browser-flags.mjs'
 import { generateRegistry } from './scripts/registry.mjs'
 
 generateRegistry()
 
 const port = Number(process.env.ONE_MACHINE_PORT ?? 4791)
-const executablePath = [process.env.CHROMIUM_PATH, '/usr/bin/chromium'].find(
-  (path) => path !== undefined && existsSync(path),
-)
+const executablePath = installedBrowser()
+/** Most pages live for a second or two, so only very hot code is worth optimising. */
+const JS_FLAGS = '--invocation-count-for-maglev=8000 --invocation-count-for-turbofan=40000'
 
 export default defineConfig({
   testDir: 'e2e',
@@ -40,7 +40,7 @@ export default defineConfig({
         browserName: 'chromium',
         launchOptions: {
           ...(executablePath === undefined ? {} : { executablePath }),
-          args: BROWSER_FLAGS,
+          args: [...BROWSER_FLAGS, `--js-flags=${JS_FLAGS}`],
           chromiumSandbox: SANDBOX,
         },
       },

@@ -48,8 +48,7 @@ test('a teacher makes a three-step lesson with a question, and its link opens el
   browser,
   baseURL,
 }) => {
-  await app.open()
-  await app.lesson('two-phase-commit')
+  await app.openLesson('two-phase-commit')
   await button(page, 'Annotate').click()
   await page.getByLabel('Title of your lesson').fill('Blocking <b>now</b>')
   await addStep(page, 4, 'The work begins. <img src=x onerror=alert(1)>')
@@ -96,8 +95,7 @@ test('a teacher makes a three-step lesson with a question, and its link opens el
 })
 
 test('an incomplete draft is not shared, and a removed step comes back', async ({ app, page }) => {
-  await app.open()
-  await app.lesson('lost-reply')
+  await app.openLesson('lost-reply')
   await button(page, 'Annotate').click()
   await button(page, 'Add a step here').click()
   await button(page, 'Share').click()
@@ -114,8 +112,7 @@ test('links make a lecture that a remote leads through', async ({
   browser,
   baseURL,
 }) => {
-  await app.open()
-  await app.lesson('lost-reply')
+  await app.openLesson('lost-reply')
   const library = await sharedLink(page)
   await button(page, 'Write your own steps').click()
   await addStep(page, 2, 'Only this.')
@@ -170,8 +167,7 @@ test('a teacher writes a challenge; Show me solves it, and can be cancelled', as
   app,
   page,
 }) => {
-  await app.open()
-  await app.lesson('two-phase-commit')
+  await app.openLesson('two-phase-commit')
   await button(page, 'Annotate').click()
   await button(page, 'Make it a challenge').click()
   await page.getByLabel('Goal, as students read it').fill('Leave a participant in doubt.')

@@ -3,8 +3,7 @@ import { expect, test } from './page.ts'
 
 test.beforeEach(async ({ app, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await app.open()
-  await app.lesson('two-phase-commit')
+  await app.openLesson('two-phase-commit')
 })
 
 /** Imitates Chrome's translator. */

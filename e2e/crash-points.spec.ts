@@ -4,8 +4,7 @@ test('crash points can be run, browsed and opened by keyboard, and results are k
   app,
 }) => {
   const { page } = app
-  await app.open()
-  await app.lesson('lost-reply')
+  await app.openLesson('lost-reply')
   await app.details()
   await expect(page.getByRole('region', { name: 'Inspector' })).toBeVisible()
   await page.keyboard.press('k')
@@ -33,8 +32,7 @@ test('a state names the violated invariant and links to a run that violates it',
   app,
 }) => {
   const { page } = app
-  await app.open()
-  await app.lesson('lost-reply')
+  await app.openLesson('lost-reply')
   await app.details()
   await expect(page.getByText(/^Parameters/)).toBeVisible()
   const table = page.getByLabel(/Duplicate filter/)

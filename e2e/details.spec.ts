@@ -27,21 +27,25 @@ const OTHERS = [
   'host-selection',
 ]
 
-for (const id of [...AUDITED, ...WITH_PANEL, ...OTHERS])
-  test(`${id}: by keyboard to the end, with no invariant violated`, async ({ app, page }) => {
-    await app.open()
-    await app.lesson(id)
-    await app.details()
-    expect(await app.playTo()).toBe(libraryDocument(id).predictions.length)
-    await page.keyboard.press('End')
-    if (AUDITED.includes(id)) expect(await app.findings()).toEqual([])
-    else await expect(page.getByRole('button', { name: /\(holds\)/ }).first()).toBeVisible()
-    await expect(page.getByRole('button', { name: /\(violated\)/ })).toHaveCount(0)
-    if (WITH_PANEL.includes(id))
-      await expect(
-        page.getByRole('region', { name: 'Inspector' }).locator('summary').first(),
-      ).toBeVisible()
-  })
+test.describe(() => {
+  test.use({ keepsApp: true })
+  for (const id of [...AUDITED, ...WITH_PANEL, ...OTHERS])
+    test(`${id}: by keyboard to the end, with no invariant violated`, async ({ app, page }) => {
+      await app.openLesson(id)
+      await expect(page).toHaveTitle(`${libraryDocument(id).title} · One Machine`)
+      await app.settled()
+      await app.details()
+      expect(await app.playTo()).toBe(libraryDocument(id).predictions.length)
+      await page.keyboard.press('End')
+      if (AUDITED.includes(id)) expect(await app.findings()).toEqual([])
+      else await expect(page.getByRole('button', { name: /\(holds\)/ }).first()).toBeVisible()
+      await expect(page.getByRole('button', { name: /\(violated\)/ })).toHaveCount(0)
+      if (WITH_PANEL.includes(id))
+        await expect(
+          page.getByRole('region', { name: 'Inspector' }).locator('summary').first(),
+        ).toBeVisible()
+    })
+})
 
 test('a faulty variant violates an invariant in both views', async ({ app, page }) => {
   await app.open()

@@ -49,8 +49,7 @@ test('a chosen backoff changes the run and appears as the root cause', async ({ 
 })
 
 test('reference values do not give away an open question', async ({ app }) => {
-  await app.open()
-  await app.lesson('ethernet-collision')
+  await app.openLesson('ethernet-collision')
   await app.details()
   for (let i = 0; i < 3; i++) await app.page.keyboard.press('PageDown')
   await expect(app.story).toContainText('Above what cable length')
@@ -79,8 +78,7 @@ test.describe('many stations', () => {
     test(`are boxes with a state, none on another, at ${viewport.width} px`, async ({ app }) => {
       const { page } = app
       await page.setViewportSize(viewport)
-      await app.open()
-      await app.lesson('ethernet-under-load')
+      await app.openLesson('ethernet-under-load')
       await app.details()
       await page.keyboard.press('ArrowRight')
       await expect(app.stage.getByText('S24', { exact: true })).toBeVisible()

@@ -179,8 +179,7 @@ test('a scenario’s own plot: by keyboard, beside the story, and each point ope
   app,
 }) => {
   const { page } = app
-  await app.open()
-  await app.lesson('reply-implosion')
+  await app.openLesson('reply-implosion')
   await app.details()
   await askForPlot(page).focus()
   await page.keyboard.press('Enter')

@@ -18,8 +18,7 @@ async function next(app) {
 }
 
 async function openAt(app, id) {
-  await app.open()
-  await app.lesson(lesson.id)
+  await app.openLesson(lesson.id)
   for (let i = 0; steps[i].id !== id; i++) await next(app)
 }
 
@@ -153,4 +152,18 @@ test('a remote runs on to the next lesson of a lecture', async ({ app, page }) =
   await next(app)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(libraryDocument(path[1]).title)
   await expect(page.getByRole('main')).toHaveAttribute('data-mode', 'presentation')
+})
+
+test('a link names its step among several at one instant', async ({ app }) => {
+  const { page, story } = app
+  await app.openLesson('computer-room')
+  const heading = story.getByRole('heading', { level: 2 })
+  while ((await heading.textContent()) !== 'False sharing') {
+    await expect(story).toHaveAttribute('data-last', 'false')
+    await page.keyboard.press('PageDown')
+    await app.settled()
+  }
+  await expect(page).toHaveURL(/!step=false-sharing/)
+  await app.reload()
+  await expect(heading).toHaveText('False sharing')
 })

@@ -22,8 +22,7 @@ async function settledLink(page: Page): Promise<string> {
 test('a scenario from the gallery: every region, and the fingerprint of the headless run', async ({
   app,
 }) => {
-  await app.open()
-  await app.lesson('message-exchange')
+  await app.openLesson('message-exchange')
   await app.details()
   for (const name of REGIONS) await expect(app.page.getByRole('region', { name })).toBeVisible()
   const document = libraryDocument('message-exchange')

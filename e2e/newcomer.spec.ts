@@ -77,8 +77,7 @@ test('what if asks how much, by keyboard alone, and the link keeps it', async ({
   browser,
 }) => {
   const { page } = app
-  await app.open()
-  await app.lesson('message-exchange')
+  await app.openLesson('message-exchange')
   await app.details()
   await page.keyboard.press('ArrowDown')
   const dialog = await app.whatIf()

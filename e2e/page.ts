@@ -1,9 +1,14 @@
 // The one place where browser tests learn how to open the app and what may never happen in it.
 
+import { readFileSync } from 'node:fs'
 import { AxeBuilder } from '@axe-core/playwright'
-import { test as base, expect, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { fixturePath } from '../src/testing/fixtures/scenarios.ts'
+import { test as base } from './tab.ts'
 
+const AXE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8')
+/** The links of the gallery's cards, read once in each worker. */
+let cardLinks: string[] | undefined
 const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
 
 export class AppPage {
@@ -76,6 +81,23 @@ export class AppPage {
     await this.file(fixturePath(id))
   }
 
+  /** What follows the # in the link of a scenario's card. */
+  async linkTo(id: string): Promise<string> {
+    if (!cardLinks) {
+      await this.open()
+      const cards = this.page.locator('.scn')
+      await cards.first().waitFor()
+      cardLinks = await cards.evaluateAll((links) => links.map(({ hash }) => hash.slice(1)))
+    }
+    return cardLinks.find((link) => link.includes(`.${id}@`))!
+  }
+
+  /** Opens the Lesson view of a library scenario by its link, without drawing the gallery. */
+  async openLesson(id: string): Promise<void> {
+    await this.open(await this.linkTo(id))
+    await this.settled()
+  }
+
   /** Opens the Lesson view of a library scenario from the gallery. */
   async lesson(id: string): Promise<void> {
     await this.page.locator(`a[href*=".${id}@"]`).first().press('Enter')
@@ -135,7 +157,7 @@ export class AppPage {
 
   /** Every violation of WCAG 2.2 AA that can be told from the page. */
   async findings(): Promise<string[]> {
-    const { violations } = await this.axe().withTags(WCAG).analyze()
+    const { violations } = await (await this.axe()).withTags(WCAG).analyze()
     return violations.flatMap(({ id, nodes }) =>
       nodes.map((node) => `${id}: ${node.target.join(' ')}`),
     )
@@ -154,15 +176,17 @@ export class AppPage {
   }
 
   /** The page has no frames, so axe needs no second window to bring their results together: five times as fast. */
-  private axe(): AxeBuilder {
-    return new AxeBuilder({ page: this.page })
+  private async axe(): Promise<AxeBuilder> {
+    // The builder would load its unminified source twice for every analysis.
+    if (await this.page.evaluate('!window.axe')) await this.page.evaluate(`${AXE};0`)
+    return new AxeBuilder({ page: this.page, axeSource: '0' })
       .options({ resultTypes: ['violations'] })
       .setLegacyMode(true)
   }
 
   /** Accessibility violations that keep someone from using the page. */
   async barriers(): Promise<string[]> {
-    const { violations } = await this.axe().analyze()
+    const { violations } = await (await this.axe()).analyze()
     return violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}`))

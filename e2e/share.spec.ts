@@ -12,8 +12,7 @@ const click = (page, name) => page.getByRole('button', { name }).click()
 
 test.beforeEach(async ({ app, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await app.open()
-  await app.lesson(lesson.id)
+  await app.openLesson(lesson.id)
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown')
   await page.keyboard.press('s')
 })

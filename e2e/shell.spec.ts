@@ -22,8 +22,7 @@ test.beforeEach(async ({ app, page }) => {
       }
     }
   })
-  await app.open()
-  await app.lesson('whole-system')
+  await app.openLesson('whole-system')
 })
 
 test('make survives two crashes, and its link replays the session', async ({

@@ -21,8 +21,7 @@ test('a scenario may open with the wire, which tells what happens in it', async 
 
 test('opened and closed by a key, and the link remembers', async ({ app }) => {
   const { page } = app
-  await app.open()
-  await app.lesson('message-exchange')
+  await app.openLesson('message-exchange')
   await app.details()
   await expect(wire(page)).toHaveCount(0)
   await page.keyboard.press('v')

@@ -3,6 +3,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { run, runTool } from './project.mjs'
 
 const known = [
+  // Without a user interface of its own it needs a quarter less processor time.
+  '/usr/bin/chromium-headless-shell',
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
   '/usr/bin/google-chrome',
@@ -11,7 +13,7 @@ const known = [
 ]
 
 /** @returns {string | undefined} */
-function installedBrowser() {
+export function installedBrowser() {
   return [process.env.CHROMIUM_PATH, ...known].find((path) => path && existsSync(path))
 }
 
@@ -31,7 +33,7 @@ function installFromDebian() {
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
   const wait = ['-o', 'DPkg::Lock::Timeout=300']
   run('apt-get', [...wait, 'update', '-q'], { env })
-  const packages = ['chromium', 'fonts-liberation', 'fonts-dejavu-core']
+  const packages = ['chromium-headless-shell', 'fonts-liberation', 'fonts-dejavu-core']
   const flags = ['install', '-y', '-q', '--no-install-recommends']
   return run('apt-get', [...wait, ...flags, ...packages], { env }) === 0
 }

@@ -31,20 +31,23 @@ export function run(command, args, options = {}) {
 }
 
 /**
- * Runs a program of an installed package without npx, which may ask questions.
+ * The program and arguments that start an installed package's tool without npx, which may ask questions.
  * @param {string} name
  * @param {string[]} args
- * @param {import('node:child_process').SpawnSyncOptions} [options]
+ * @returns {[string, string[]]}
  */
-export function runTool(name, args, options) {
+export function toolCommand(name, args) {
   generateRegistry()
   /** @type {Record<string, string>} */
   const packages = { biome: '@biomejs/biome', playwright: '@playwright/test', tsc: 'typescript' }
   const folder = join(root, 'node_modules', packages[name] ?? name)
   const { bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
   const file = typeof bin === 'string' ? bin : bin[name]
-  return run(process.execPath, [join(folder, file), ...args], options)
+  return [process.execPath, [join(folder, file), ...args]]
 }
+
+/** @type {(name: string, args: string[], options?: import('node:child_process').SpawnSyncOptions) => number} */
+export const runTool = (name, args, options) => run(...toolCommand(name, args), options)
 
 /**
  * The program and arguments that start npm. On Windows `npm` is a batch file, which would need a shell.

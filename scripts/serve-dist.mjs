@@ -1,6 +1,7 @@
 // Serves dist/ as a static host would, for the browser tests:
 //   /one-machine/   as most hosts send it
 //   /shared/        with Access-Control-Allow-Origin: *, which a sandboxed frame needs
+//   /blank          an empty page of the same origin
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { createServer } from 'node:http'
@@ -37,6 +38,10 @@ async function find(rest) {
 
 const server = createServer(async (request, response) => {
   const { pathname } = new URL(request.url ?? '/', 'http://localhost')
+  if (pathname === '/blank') {
+    response.writeHead(200, { 'content-type': 'text/html' }).end('<link rel="icon" href="data:,">')
+    return
+  }
   const mount = ['/one-machine/', '/shared/'].find((prefix) => pathname.startsWith(prefix))
   const found = mount && (await find(pathname.slice(mount.length)).catch(() => undefined))
   if (!found) {
@@ -46,7 +51,8 @@ const server = createServer(async (request, response) => {
   response.writeHead(200, {
     'content-type': types[extname(found.file)] ?? 'application/octet-stream',
     'content-length': found.size,
-    'cache-control': 'no-store',
+    // An asset's name changes with its content. The browser keeps compiled code only for what it may cache.
+    'cache-control': pathname.includes('/assets/') ? 'max-age=3600, immutable' : 'no-store',
     ...(mount === '/shared/' ? { 'access-control-allow-origin': '*' } : {}),
   })
   if (request.method === 'HEAD') response.end()

@@ -1,7 +1,7 @@
 import { expect, test } from '../page.ts'
 import { openLesson, walkLesson } from './walk.ts'
 
-test.use({ viewport: { width: 960, height: 540 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ viewport: { width: 960, height: 540 }, reducedMotion: 'reduce' })
 
 // The fullest panels: five buttons, and a terminal.
 for (const id of ['parallel-make', 'one-machine-image'])

@@ -1,8 +1,7 @@
-import { AxeBuilder } from '@axe-core/playwright'
 import { expect, test } from '../page.ts'
 import { LAPTOP, openLesson, PICTURE, pictureProblems, settled } from './walk.ts'
 
-test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ viewport: LAPTOP, reducedMotion: 'reduce' })
 
 test.beforeEach(async ({ app: { page } }) => {
   await openLesson(page, 'two-phase-commit')
@@ -10,11 +9,10 @@ test.beforeEach(async ({ app: { page } }) => {
   await settled(page)
 })
 
-test('the picture can be explored, panned and zoomed', async ({ page }) => {
+test('the picture can be explored, panned and zoomed', async ({ app, page }) => {
   const picture = page.locator(PICTURE)
   const reset = page.getByRole('button', { name: 'Reset view' })
-  const axe = new AxeBuilder({ page }).include(PICTURE).withTags(['wcag2a', 'wcag2aa', 'wcag22aa'])
-  expect((await axe.analyze()).violations).toEqual([])
+  expect(await app.findings()).toEqual([])
 
   const box = (await picture.boundingBox())!
   await page.mouse.move(box.x + 5, box.y + box.height - 30)

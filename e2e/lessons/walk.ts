@@ -44,25 +44,30 @@ export function pictureProblems(svg: Element): string[] {
   return [...new Set(problems)]
 }
 
-/** Waits until nothing is loading or playing and the picture has the size of its box. */
-export async function settled(page: Page): Promise<{ title: string; isLast: boolean }> {
-  await page.evaluate(() => new Promise(requestAnimationFrame))
-  const state = await page.waitForFunction((picture) => {
+/** Runs in the page. Waits until nothing is loading or playing and the picture has the size of its box. */
+async function whenSettled(picture: string) {
+  for (const end = performance.now() + 60_000; performance.now() < end; ) {
+    await new Promise(requestAnimationFrame)
     const story = document.querySelector('[data-settled="true"]')
     const svg = document.querySelector(picture)
-    if (!story || !svg) return null
+    if (!story || !svg) continue
     const { clientWidth, clientHeight } = svg.parentElement!
     if (
-      svg.getAttribute('width') !== `${clientWidth}` ||
-      svg.getAttribute('height') !== `${clientHeight}`
+      svg.getAttribute('width') === `${clientWidth}` &&
+      svg.getAttribute('height') === `${clientHeight}`
     )
-      return null
-    return {
-      title: story.querySelector('h2')?.textContent ?? '',
-      isLast: story.getAttribute('data-last') === 'true',
-    }
-  }, PICTURE)
-  return state.jsonValue()
+      return {
+        title: story.querySelector('h2')?.textContent ?? '',
+        isLast: story.getAttribute('data-last') === 'true',
+        problems: pictureProblems(svg),
+      }
+  }
+  throw new Error('The lesson has not settled.')
+}
+
+export async function settled(page: Page): ReturnType<typeof whenSettled> {
+  // One call for each stop: a library of lessons has well over a thousand.
+  return page.evaluate(`{ ${pictureProblems}; (${whenSettled})(${JSON.stringify(PICTURE)}) }`)
 }
 
 /** Opens a scenario from the gallery, or a link, in a freshly loaded page. */
@@ -78,8 +83,8 @@ export async function openLesson(page: Page, idOrLink: string, presenting = fals
 /** Presses PageDown through every step, question and reveal. Needs reduced motion, which skips playback. */
 export async function* walkLesson(page: Page) {
   for (let stop = 1; stop <= MOST_STOPS; stop++) {
-    const { title, isLast } = await settled(page)
-    yield { stop, title, problems: await page.$eval(PICTURE, pictureProblems) }
+    const { title, isLast, problems } = await settled(page)
+    yield { stop, title, problems }
     if (isLast) return
     await page.keyboard.press('PageDown')
   }
