@@ -7,6 +7,7 @@ import { existsSync, mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { type Browser, chromium } from '@playwright/test'
 import { preview } from 'vite'
+import { installedBrowser } from '../scripts/browser.mjs'
 import { BROWSER_FLAGS, SANDBOX } from '../scripts/browser-flags.mjs'
 import { FIRST_LOAD_LIMIT, firstLoadBytes } from './first-load.ts'
 import { median, row } from './statistics.ts'
@@ -26,7 +27,7 @@ export default async function bench(): Promise<void> {
       preview({ configFile: false, build: { outDir }, preview: { host: '127.0.0.1', port: 0 } }),
     ),
   )
-  const executablePath = [process.env.CHROMIUM_PATH, '/usr/bin/chromium'].find(
+  const executablePath = [process.env.CHROMIUM_PATH, '/usr/bin/chromium', installedBrowser()].find(
     (path) => path && existsSync(path),
   )
   const browser = await chromium.launch({

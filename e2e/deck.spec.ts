@@ -2,8 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
 import { preview } from 'vite'
-import { toldStory } from '../src/document/told.ts'
-import { libraryDocument } from '../src/registry/catalogue.ts'
+import { libraryDocument, toldStory } from './product.ts'
 
 const steps = toldStory(libraryDocument('two-phase-commit'))
 const SCRIPT = /```js\n(.*?)```/s.exec(readFileSync('docs/sharing.md', 'utf8'))[1]

@@ -1,6 +1,7 @@
 // Library scenarios in the Details view. Titles, labels and counts are read from the documents.
-import { libraryDocument } from '../src/registry/catalogue.ts'
+
 import { expect, test } from './page.ts'
+import { libraryDocument } from './product.ts'
 
 const AUDITED = [
   'ethernet-collision',

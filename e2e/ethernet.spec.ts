@@ -1,5 +1,5 @@
-import { decodeLink } from '../src/share/link.ts'
 import { expect, test } from './page.ts'
+import { decodeLink } from './product.ts'
 
 test('a station says what it tries, and has no processor', async ({ app }) => {
   const { page } = app

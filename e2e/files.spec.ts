@@ -1,6 +1,7 @@
 // Details of files and transactions.
-import { twoPhaseCommit } from '../src/systems/transactions/scenarios/two-phase-commit/document.ts'
+
 import { expect, test } from './page.ts'
+import { libraryDocument } from './product.ts'
 
 test('a crash point of a transaction opens its run', async ({ app }) => {
   const { page } = app
@@ -48,7 +49,7 @@ test('a deadlock is named in the inspector', async ({ app }) => {
   // Until the new run is there, the old one's question would be answered.
   await expect(app.fingerprint).not.toHaveText(before)
   await app.whole()
-  await app.playTo(twoPhaseCommit.story.find(({ id }) => id === 'cycle').title)
+  await app.playTo(libraryDocument('two-phase-commit').story.find(({ id }) => id === 'cycle').title)
   const inspector = page.getByRole('region', { name: 'Inspector' })
   await expect(inspector.getByText(/Deadlock: T5\d waits for T5\d/)).toBeVisible()
   expect(await app.barriers()).toEqual([])

@@ -1,10 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { resultOf, rowRequests } from '../src/lab/row.ts'
-import { labRows } from '../src/lab/rows.ts'
-import { library, libraryDocument } from '../src/registry/catalogue.ts'
-import { runRequests } from '../src/runner/run-requests.ts'
 import { type AppPage, expect, test } from './page.ts'
+import { labRows, library, libraryDocument, resultOf, rowRequests, runRequests } from './product.ts'
 
 const done = (page: Page) => page.getByText('All runs are done.')
 /** Hundreds of runs, on a machine that may have much else to do. */

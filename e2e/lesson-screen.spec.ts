@@ -1,7 +1,7 @@
 // The Lesson view around its picture. The wording is read from the document.
-import { toldStory } from '../src/document/told.ts'
-import { lectures, libraryDocument } from '../src/registry/catalogue.ts'
+
 import { expect, test } from './page.ts'
+import { lectures, libraryDocument, toldStory } from './product.ts'
 
 const lesson = libraryDocument('two-phase-commit')
 const steps = toldStory(lesson)

@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test'
-import { libraryDocument } from '../src/registry/catalogue.ts'
-import { defaultInputs, runScenario } from '../src/runner/run.ts'
 import { expect, test } from './page.ts'
+import { defaultInputs, libraryDocument, runScenario } from './product.ts'
 
 const REGIONS = ['Stage', 'Timeline', 'Story', 'Inspector', 'Transport']
 

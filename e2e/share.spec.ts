@@ -1,10 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { toldStory } from '../src/document/told.ts'
-import { pcapng } from '../src/export/pcapng.ts'
-import { traceEvents } from '../src/export/trace-events.ts'
-import { libraryDocument } from '../src/registry/catalogue.ts'
-import { trial } from '../src/testing/trial.ts'
 import { expect, test } from './page.ts'
+import { libraryDocument, pcapng, toldStory, traceEvents, trial } from './product.ts'
 
 const lesson = libraryDocument('two-phase-commit')
 const steps = toldStory(lesson)

@@ -1,7 +1,5 @@
-import { libraryDocument } from '../src/registry/catalogue.ts'
-import { encodeLink } from '../src/share/link.ts'
-import { USUAL_VIEW } from '../src/share/state.ts'
 import { expect, test } from './page.ts'
+import { encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
 const revision = libraryDocument('message-exchange')?.revision ?? 1
 const LINK = encodeLink({

@@ -1,41 +1,74 @@
-// npm test [-- stage … [arguments]]: everything that must hold, cheapest first. The last
-// line is always `N passed, N failed`, unit and browser tests together.
+// npm test [-- stage … [arguments]], npm run test:full and npm run test:changed [-- branch]: see docs/development.md.
+// The last line is always `N passed, N failed`, unit and browser tests together.
+import { spawn } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { findBrowser } from './browser.mjs'
-import { cache, ensureInstalled, runTool } from './project.mjs'
+import { changedFiles, testsFor } from './changed.mjs'
+import { cache, ensureInstalled, root, toolCommand } from './project.mjs'
 
 const reports = { unit: join(cache, 'unit.json'), browser: join(cache, 'browser.json') }
 const total = { passed: 0, failed: 0 }
 
-/** @type {Record<string, (args: string[]) => number | Promise<number>>} */
+/** The stages of a group run side by side, because each alone leaves a core idle at times. */
+const GROUPS = [
+  ['types', 'lint', 'build'],
+  ['unit', 'browser'],
+]
+
+/** @typedef {(name: string, args: string[], env?: object) => Promise<boolean>} Tool */
+/** @type {Record<string, (tool: Tool, args: string[]) => Promise<boolean>>} */
 const stages = {
-  types: (args) => runTool('tsc', ['-b', ...args]),
-  lint: (args) => runTool('biome', ['check', ...args]),
-  unit(args) {
+  types: (tool, args) => tool('tsc', ['-b', ...args]),
+  lint: (tool, args) => tool('biome', ['check', ...args]),
+  build: (tool, args) => tool('vite', ['build', '--mode', 'site', ...args]),
+  async unit(tool, args) {
+    rmSync(reports.unit, { force: true })
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reports.unit}`]
-    const status = runTool('vitest', ['run', ...reporters, ...args])
+    const passed = await tool('vitest', ['run', ...reporters, ...args])
     const report = readReport(reports.unit)
     total.passed += report?.numPassedTests ?? 0
     total.failed += report?.numFailedTests ?? 0
-    return status
+    return passed
   },
-  build: (args) => runTool('vite', ['build', '--mode', 'site', ...args]),
-  async browser(args) {
+  async browser(tool, args) {
+    rmSync(reports.browser, { force: true })
     const path = await findBrowser()
-    const env = {
-      ...process.env,
+    const passed = await tool('playwright', ['test', ...args], {
       ...(path ? { CHROMIUM_PATH: path } : {}),
       ONE_MACHINE_PORT: process.env.ONE_MACHINE_PORT ?? String(await freePort()),
       ONE_MACHINE_REPORT: reports.browser,
-    }
-    const status = runTool('playwright', ['test', ...args], { env })
+    })
     const stats = readReport(reports.browser)?.stats
     total.passed += stats?.expected ?? 0
     total.failed += (stats?.unexpected ?? 0) + (stats?.flaky ?? 0)
-    return status
+    return passed
   },
+}
+
+/**
+ * Runs a stage once for each list of arguments. Unless it is live, its output is returned for printing later.
+ * @type {(name: string, runs: string[][], isLive: boolean) => Promise<{ passed: boolean, output: Buffer[] }>}
+ */
+async function runStage(name, runs, isLive) {
+  /** @type {Buffer[]} */
+  const output = []
+  /** @type {Tool} */
+  const tool = (program, args, env) =>
+    new Promise((resolve, reject) => {
+      const child = spawn(...toolCommand(program, args), {
+        cwd: root,
+        env: { ...process.env, ...env },
+        stdio: isLive ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+      })
+      for (const stream of [child.stdout, child.stderr])
+        stream?.on('data', (data) => output.push(data))
+      child.on('error', reject).on('close', (status) => resolve(status === 0))
+    })
+  let passed = true
+  for (const args of runs) if (!(await stages[name]?.(tool, args))) passed = false
+  return { passed, output }
 }
 
 /** @param {string} path */
@@ -55,30 +88,64 @@ function freePort() {
   })
 }
 
-const args = process.argv.slice(2)
-const firstOther = args.findIndex((arg) => !(arg in stages))
-const named = firstOther === -1 ? args : args.slice(0, firstOther)
-const rest = args.slice(named.length)
-if (rest.length > 0 && named.length !== 1) {
-  console.error(
-    `usage: npm test [-- ${Object.keys(stages).join(' | ')} …]; arguments after one stage`,
-  )
+/** @type {(message: string) => never} */
+function refuse(message) {
+  console.error(message)
   process.exit(2)
 }
+
+/** @type {(args: string[]) => Record<string, string[][]>} */
+function planNamed(args) {
+  const firstOther = args.findIndex((arg) => !Object.hasOwn(stages, arg))
+  const named = firstOther === -1 ? args : args.slice(0, firstOther)
+  const rest = args.slice(named.length)
+  if (rest.length > 0 && named.length !== 1)
+    refuse(`usage: npm test [-- ${Object.keys(stages).join(' | ')} …]; arguments after one stage`)
+  return Object.fromEntries(
+    (named.length > 0 ? named : GROUPS.flat()).map((name) => [name, [rest]]),
+  )
+}
+
+/** @type {(args: string[]) => Record<string, string[][]>} */
+function planChanged([base = 'main', ...rest]) {
+  if (rest.length > 0 || base.startsWith('-')) refuse('usage: npm run test:changed [-- branch]')
+  let files
+  try {
+    files = changedFiles(base)
+  } catch (error) {
+    refuse(`Git cannot compare this folder with “${base}”. ${/** @type {Error} */ (error).message}`)
+  }
+  console.log(`Files changed since ${base}: ${files.length}`)
+  if (files.length === 0) return {}
+  const { unit, browser } = testsFor(files)
+  return { types: [[]], lint: [[]], build: browser.length > 0 ? [[]] : [], unit, browser }
+}
+
+const args = process.argv.slice(2)
+const mode = ['--full', '--changed'].includes(args[0] ?? '') ? args.shift() : undefined
+if (mode === '--full') process.env.ONE_MACHINE_FULL = '1'
+const plan = mode === '--changed' ? planChanged(args) : planNamed(args)
 
 if (!ensureInstalled()) {
   console.log('0 passed, 1 failed')
   process.exit(1)
 }
-for (const report of Object.values(reports)) rmSync(report, { force: true })
-for (const name of named.length > 0 ? named : Object.keys(stages)) {
-  console.log(`\n— ${name}`)
-  const status = await stages[name]?.(rest)
-  if (status === 0) continue
+/** @type {string[]} */
+const failed = []
+for (const group of GROUPS) {
+  const names = group.filter((name) => failed.length === 0 && plan[name]?.length)
+  const results = names.map((name, i) => runStage(name, plan[name] ?? [], i === 0))
+  for (const [i, result] of results.entries()) {
+    console.log(`\n— ${names[i]}`)
+    const { passed, output } = await result
+    process.stdout.write(Buffer.concat(output))
+    if (!passed) failed.push(String(names[i]))
+  }
+}
+if (failed.length > 0) {
   // A stage that fails without a failed test of its own still is a failure.
-  if (total.failed === 0) total.failed = 1
+  total.failed ||= 1
   process.exitCode = 1
-  console.log(`\n${name} failed`)
-  break
+  console.log(`\n${failed.join(' and ')} failed`)
 }
 console.log(`${total.passed} passed, ${total.failed} failed`)

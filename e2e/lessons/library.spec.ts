@@ -1,9 +1,7 @@
 // Every lesson: its key moment, opened by the link in its system's reference, then every step at two sizes.
 import { readdirSync, readFileSync } from 'node:fs'
-import { clock } from '../../src/analysis/numbers.ts'
-import { library } from '../../src/registry/catalogue.ts'
-import { decodeLink } from '../../src/share/link.ts'
 import { expect, test } from '../page.ts'
+import { clock, decodeLink, library } from '../product.ts'
 import { LAPTOP, PROJECTOR, walkLesson } from './walk.ts'
 
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce', keepsApp: true })

@@ -1,0 +1,13 @@
+// What the browser tests use of the product. They import it from product.ts.
+export { clock } from '../src/analysis/numbers.ts'
+export { toldStory } from '../src/document/told.ts'
+export { pcapng } from '../src/export/pcapng.ts'
+export { traceEvents } from '../src/export/trace-events.ts'
+export { resultOf, rowRequests } from '../src/lab/row.ts'
+export { labRows } from '../src/lab/rows.ts'
+export { lectures, library, libraryDocument } from '../src/registry/catalogue.ts'
+export { defaultInputs, runScenario } from '../src/runner/run.ts'
+export { runRequests } from '../src/runner/run-requests.ts'
+export { decodeLink, encodeLink } from '../src/share/link.ts'
+export { USUAL_VIEW } from '../src/share/state.ts'
+export { trial } from '../src/testing/trial.ts'
