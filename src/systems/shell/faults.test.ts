@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { judge } from '../../testing/shell/oracle.ts'
 import { at, session, typed } from '../../testing/shell/session.ts'
 
 /** What each line printed. The run must report no violation, and no limit but the one given. */
@@ -142,6 +143,9 @@ describe('a damaged log on a file server', () => {
   })
 })
 
+test('a server that staged a change without being asked to vote may abort it alone', () =>
+  expect([416, 486].flatMap((seed) => judge(seed).problems)).toEqual([]))
+
 describe('file times', () => {
   test.each([
     ['a partition', cut(2.04, 3.05, 15)],
@@ -216,6 +220,13 @@ describe('a program that is given up for lost', () => {
     expect(shown.map((each) => each[2])).toEqual(shown.map(() => 'x\nlo*'))
     expect(shown.filter(([, text]) => !text.includes('done'))).toEqual([])
     expect(shown.some(([, text]) => text.includes('(retry)'))).toBe(true)
+  })
+  test('says nothing later, once its commit has been reported', () => {
+    const shown = instants(1.06, 0.02, 8).map((time) =>
+      outputs([typed(1, 'echo x > a @ P1'), cut(time, 4, 50), typed(9, 'cat a')]),
+    )
+    expect(shown).toContainEqual(['', 'x'])
+    for (const [first, second] of shown) expect(first === '').toBe(second === 'x')
   })
   test('a recipe that may have printed is not repeated', () =>
     expect(

@@ -2,7 +2,7 @@
 
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
 import { programOf } from '../../../trace/per-instance.ts'
-import type { EntityId, RecordHead } from '../../../trace/record.ts'
+import { type EntityId, NONE, type RecordHead } from '../../../trace/record.ts'
 import { damagedHosts, logLost } from './file-history.ts'
 
 /** The value of an argument for each host that runs the program. */
@@ -15,31 +15,47 @@ function argumentByHost(context: FoldContext, name: string, key: string): Map<En
   return values
 }
 
+interface Transaction {
+  coordinator: EntityId
+  readonly voters: EntityId[]
+  first?: { readonly decision: string; readonly host: EntityId }
+}
+
 export const serversAgree: Checker = {
   id: 'servers-agree',
   label: 'all servers reach one outcome',
-  says: 'No file server aborts a transaction that its coordinator or another server commits.',
+  says: 'No file server that voted on a transaction aborts it while its coordinator or another server commits it.',
   start(context, verdict) {
     const servers = argumentByHost(context, 'file-replica', 'servers')
     const coordinators = argumentByHost(context, 'file-coordinator', 'servers')
     const damaged = damagedHosts(context)
-    const outcomes = new Map<string, { decision: string; host: EntityId }>()
+    const transactions = new Map<string, Transaction>()
+    const transactionOf = (branch: EntityId): Transaction => {
+      const host = context.parentOf(branch)
+      const key = `${servers.get(host) ?? coordinators.get(host)} ${context.localName(branch)}`
+      const transaction = transactions.get(key) ?? { coordinator: NONE, voters: [] }
+      transactions.set(key, transaction)
+      return transaction
+    }
+    context.on('commitBegun', ({ entity }) => {
+      transactionOf(entity).coordinator = context.parentOf(entity)
+    })
+    context.on('voted', ({ entity }) => transactionOf(entity).voters.push(context.parentOf(entity)))
     context.on('decided', ({ entity, decision, index }) => {
       const host = context.parentOf(entity)
-      // A coordinator's abort is final only once a server has it.
-      const system = servers.get(host) ?? (decision === 'commit' && coordinators.get(host))
-      if (!system) return
-      const name = context.localName(entity)
-      const first = outcomes.get(`${system} ${name}`) ?? { decision, host }
-      outcomes.set(`${system} ${name}`, first)
+      const transaction = transactionOf(entity)
+      const { coordinator, voters } = transaction
+      // A coordinator's abort is final only once a server has it, and a server that was never asked to vote takes no part.
+      if (decision === 'abort' && !voters.includes(host)) return
+      transaction.first ??= { decision, host }
+      const { first } = transaction
       if (first.host !== host) verdict.exercised()
       if (first.decision === decision) return
-      const says = `${context.nameOf(host)} ${decision}s ${name}, but ${context.nameOf(first.host)} decided to ${first.decision} it.`
-      const lost = [coordinators, servers].flatMap(
-        (hosts) => [...damaged].find((each) => hosts.get(each) === system) ?? [],
-      )
-      if (lost.length < 2) verdict.broken(says, index)
-      else verdict.assumptionFailed(logLost(context, says, lost, index))
+      const says = `${context.nameOf(host)} ${decision}s ${context.localName(entity)}, but ${context.nameOf(first.host)} decided to ${first.decision} it.`
+      const lost = voters.filter((each) => damaged.has(each))
+      if (damaged.has(coordinator) && lost.length > 0)
+        verdict.assumptionFailed(logLost(context, says, [coordinator, ...lost], index))
+      else verdict.broken(says, index)
     })
     return {}
   },

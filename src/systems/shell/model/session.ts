@@ -96,6 +96,10 @@ export function* joinJob({ job, command }: Session): Step {
 }
 
 /** False if the terminal did not answer. */
-export function* display(rpc: Rpc, { terminal, command }: Session, text: string): Step<boolean> {
-  return text === '' || (yield* rpc.call(terminal, Request.putText, { command, text })).ok
+export function* display(
+  rpc: Rpc,
+  { terminal, command, program }: Session,
+  text: string,
+): Step<boolean> {
+  return text === '' || (yield* rpc.call(terminal, Request.putText, { command, text, program })).ok
 }

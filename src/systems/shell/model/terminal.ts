@@ -12,6 +12,7 @@ import {
   ReadKeyboard,
 } from '../../../kernel/api.ts'
 import { INTERRUPT } from '../../../trace/terminal.ts'
+import { Fences } from './files/fences.ts'
 import { Request } from './protocol.ts'
 import { type Incoming, Rpc, replyError, replyOk } from './rpc.ts'
 import { RunsHere } from './system-calls.ts'
@@ -21,6 +22,7 @@ type TerminalOptions = Arguments<typeof SERVER_ARGS>
 class Terminal {
   private readonly lines: TypedLine[] = []
   private readonly readers = new Map<Pid, Received>()
+  private readonly fences = new Fences(0)
   private partial = ''
   /** NO_PROCESS: any reader. */
   private focus = NO_PROCESS
@@ -37,7 +39,8 @@ class Terminal {
 
   *serve(request: Incoming): Step {
     const { code, value } = request.message
-    const body = request.body as TypedLine
+    const body = request.body as TypedLine & { program?: string }
+    if (yield* this.fences.serve(request)) return
     if (code === Request.getLine) {
       this.readers.set(request.from, request)
       this.lastReader = request.from
@@ -45,7 +48,7 @@ class Terminal {
       return yield* Emit('inputAwaited', { reader: request.from })
     }
     if (code === Request.keyInput) yield* this.input(body)
-    else if (code === Request.putText)
+    else if (code === Request.putText && !this.fences.excludes(body.program ?? ''))
       yield* Emit('textShown', { command: body.command, output: body.text })
     else if (code === Request.setFocus) {
       this.focus = (value >>> 0) as Pid

@@ -1,6 +1,7 @@
 /**
  * Keeps a program that was given up for lost from changing files later. The process that commits its changes holds
- * the fences: the workstation's coordinator, or the transaction server while a transaction is open.
+ * the fences: the workstation's coordinator, or the transaction server while a transaction is open. The terminal server
+ * has a copy, because a late message would contradict what the user has been told.
  */
 import type { Message, Pid, Received, Step } from '../../../../kernel/api.ts'
 import { message, Result, Send } from '../../../../kernel/api.ts'
@@ -66,6 +67,7 @@ function* ask(session: Session, code: number): Step<Message | null> {
 /** Fences the session's program, and returns what it had done. */
 export function* fence(session: Session): Step<number> {
   const reply = yield* ask(session, Request.fence)
+  yield* Send(session.terminal, message(Request.fence, 0, session.program))
   return reply?.code === Result.ok ? reply.value : UNKNOWN_EFFECT
 }
 

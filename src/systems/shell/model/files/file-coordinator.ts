@@ -100,9 +100,10 @@ class FileCoordinator extends Coordinator {
     let unprepared: Sites = 0
     for (const [place, server] of this.options.participants.entries()) {
       const { message: state } = yield* Send(server, message(Request.branchState, tid))
-      if (state?.code === Request.aborted) return yield* super.presume(tid)
       if (state?.code === Request.committed) return yield* this.recommit(tid)
-      if (state?.code === Request.no) unprepared = withSite(unprepared, place)
+      // An abort counts only among the participants: another server may have staged the change without being one.
+      if (state?.code === Request.no || state?.code === Request.aborted)
+        unprepared = withSite(unprepared, place)
       // A server whose own log may have lost the PREPARED record answers `undecided`, and does not object.
       else if (state) prepared = withSite(prepared, place)
       sites |= state?.value ?? 0

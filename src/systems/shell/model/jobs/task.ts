@@ -58,7 +58,7 @@ function* main(self: Pid, task: Task): Program {
     status = yield* execute(new Io(self, rpc, task))
   } catch (error) {
     status = exitStatusOf(error)
-    // Its loss has been reported already.
+    // After a reboot, the terminal server no longer knows that it was lost.
     if (!(error instanceof FileError && error.code === 'fenced'))
       yield* display(rpc, session, `${words[0]}: ${errorText(error)}\n`)
   }
