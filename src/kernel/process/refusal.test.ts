@@ -93,7 +93,6 @@ test('a coordinator and a participant: unknown, out-of-range and finished reques
     group: NO_PROCESS,
     repliesNs: 1e8,
     logBlocks: 8,
-    tell: 'after-force',
   })
   expect(told(coordinating, [message(TransactionsRequest.commit, 12, '1')])).toEqual([
     'to end T12: there is no such transaction',
@@ -104,8 +103,6 @@ test('a coordinator and a participant: unknown, out-of-range and finished reques
     group: NO_PROCESS,
     logBlocks: 8,
     votesNo: false,
-    vote: 'after-force',
-    locks: 'until-decided',
   })
   const operation = (tid: number, text: string) => message(TransactionsRequest.update, tid, text)
   const asked = [

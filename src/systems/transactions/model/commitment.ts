@@ -2,8 +2,10 @@
 
 import type { Arguments, Pid, ProcessLookup } from '../../../kernel/api.ts'
 import { arg, defineProgram, fromMs, NO_PROCESS } from '../../../kernel/api.ts'
-import { type CoordinatorOptions, coordinator } from './commitment/coordinator.ts'
+import { Coordinator, coordinator } from './commitment/coordinator.ts'
+import { EarlyCoordinator, faultyVote } from './commitment/mutants.ts'
 import { participant } from './commitment/participant.ts'
+import type { IdSpace } from './commitment/transaction.ts'
 import { watcher } from './commitment/watcher.ts'
 
 const PARTICIPANTS = arg.processes('all participants, in order')
@@ -26,7 +28,7 @@ const issuers = (args: ProcessLookup): Pid[] =>
   ['commit-coordinator', 'variant-coordinator', 'recovery-manager'].flatMap(args.running)
 
 /** Gives each of several coordinators its own transaction ids. */
-export function idSpace(args: ProcessLookup, self: Pid): Pick<CoordinatorOptions, 'among'> {
+export function idSpace(args: ProcessLookup, self: Pid): IdSpace {
   const all = issuers(args)
   return all.length > 1 ? { among: { index: all.indexOf(self), count: all.length } } : {}
 }
@@ -45,14 +47,16 @@ export const coordinatorProgram = defineProgram({
     ),
   },
   create: (args, self) =>
-    coordinator({
-      ...idSpace(args, self),
-      participants: args.participants,
-      group: groupOf(args),
-      repliesNs: fromMs(args.repliesMs),
-      logBlocks: args.logBlocks,
-      tell: args.tell,
-    }),
+    coordinator(
+      {
+        ...idSpace(args, self),
+        participants: args.participants,
+        group: groupOf(args),
+        repliesNs: fromMs(args.repliesMs),
+        logBlocks: args.logBlocks,
+      },
+      args.tell === 'before-force' ? EarlyCoordinator : Coordinator,
+    ),
 })
 
 export const participantProgram = defineProgram({
@@ -82,8 +86,7 @@ export const participantProgram = defineProgram({
       group: groupOf(args),
       logBlocks: args.logBlocks,
       votesNo: place < args.noVotes,
-      vote: args.vote,
-      locks: args.locks,
+      ...faultyVote(args.vote === 'before-force', args.locks === 'until-voted'),
     })
   },
 })
@@ -121,9 +124,9 @@ export const watcherProgram = defineProgram({
       participants,
       silent: !args.inquires,
       policy: args.policy,
-      patienceNs: fromMs(args.patienceMs) * (participants.length + 1),
-      impatienceNs: fromMs(args.impatienceMs),
-      againNs: fromMs(args.againMs),
+      inquiryTimeoutNs: fromMs(args.patienceMs) * (participants.length + 1),
+      abortTimeoutNs: fromMs(args.impatienceMs),
+      retryNs: fromMs(args.againMs),
       roundsMax: args.rounds,
     })
   },

@@ -33,8 +33,8 @@ interface Client {
 const NO_CLIENT: Client = { program: '', status: 0 }
 
 class FileCoordinator extends Coordinator {
-  declare protected readonly options: Options
-  declare protected readonly log: RepairableLog
+  declare readonly options: Options
+  declare readonly log: RepairableLog
   private readonly fences: Fences
   private readonly clients = new Map<Pid, Client>()
   /** Of the request being served. */
@@ -72,7 +72,7 @@ class FileCoordinator extends Coordinator {
   }
 
   /** All locks are held by now, so this time orders the transaction among the others. Its files are dated with it. */
-  protected override *collectVotes(tid: Tid, sites: Sites): Step<Answers> {
+  override *collectVotes(tid: Tid, sites: Sites): Step<Answers> {
     const nowMs = Math.floor((yield* GetTime()) / NS_PER_MS)
     const prepare = message(Request.prepare, tid, `${sites} ${nowMs}`)
     const votes = yield* askAll(this.options, prepare, sites, [Request.yes])
@@ -80,7 +80,7 @@ class FileCoordinator extends Coordinator {
     return votes
   }
 
-  protected override *announce(tid: Tid, isCommit: boolean, sites: Sites): Step {
+  override *announce(tid: Tid, isCommit: boolean, sites: Sites): Step {
     const { program, status } = this.client
     yield* super.announce(tid, isCommit, sites)
     if (isCommit) this.fences.record(program, status)
@@ -93,7 +93,7 @@ class FileCoordinator extends Coordinator {
   }
 
   /** If the COMMIT record may have been lost, the servers' logs decide: it commits if all of them had prepared. */
-  protected override *presume(tid: Tid): Step<number> {
+  override *presume(tid: Tid): Step<number> {
     if (tid > this.log.lostBeforeMs || !this.options.heedsDamage) return yield* super.presume(tid)
     let sites: Sites = 0
     let prepared: Sites = 0

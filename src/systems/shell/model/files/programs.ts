@@ -63,8 +63,6 @@ function* replicaServer(self: Pid, options: Omit<ReplicaOptions, 'name'>, watche
     group: NO_PROCESS,
     logBlocks: LOG_BLOCKS,
     votesNo: false,
-    vote: 'after-force',
-    locks: 'until-decided',
   })
 }
 
@@ -119,9 +117,9 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
         coordinator: NO_PROCESS,
         coordinatorOf: (tid) => coordinators[tid % coordinators.length] ?? NO_PROCESS,
         policy: 'cooperative',
-        patienceNs: 1500 * NS_PER_MS,
-        impatienceNs: 0,
-        againNs: 400 * NS_PER_MS,
+        inquiryTimeoutNs: 1500 * NS_PER_MS,
+        abortTimeoutNs: 0,
+        retryNs: 400 * NS_PER_MS,
         roundsMax: 3,
       })
     },
@@ -139,7 +137,6 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
         group: NO_PROCESS,
         repliesNs: 0,
         logBlocks: LOG_BLOCKS,
-        tell: 'after-force',
         heedsDamage: args.damageCheck,
       })
     },

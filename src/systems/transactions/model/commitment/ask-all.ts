@@ -1,7 +1,7 @@
 /** Sends a request to several participants, by unicast or multicast. Those that miss a multicast get a unicast. */
 import type { Message, Pid, Step } from '../../../../kernel/api.ts'
 import { GetReply, GetTime, NO_PROCESS, Send } from '../../../../kernel/api.ts'
-import { hasSite, type Sites, withoutSite, withSite } from './transaction.ts'
+import { except, hasSite, NO_SITES, type Sites, withSite } from './transaction.ts'
 
 export interface Recipients {
   readonly participants: readonly Pid[]
@@ -20,12 +20,15 @@ export class Answers {
   constructor(sites: Sites) {
     this.missing = sites
   }
+  get areAllAccepted(): boolean {
+    return this.missing === NO_SITES && this.refused === NO_SITES
+  }
   of(code: number): Sites {
     return this.byCode.get(code) ?? 0
   }
   add(place: number, code: number, accepted: readonly number[] | null): void {
     if (!hasSite(this.missing, place)) return
-    this.missing = withoutSite(this.missing, place)
+    this.missing = except(this.missing, withSite(NO_SITES, place))
     this.byCode.set(code, withSite(this.of(code), place))
     if (accepted && !accepted.includes(code)) this.refused = withSite(this.refused, place)
   }

@@ -48,7 +48,6 @@ const asked = (requests: readonly Message[]) =>
       group: NO_PROCESS,
       repliesNs: 1e8,
       logBlocks: 8,
-      tell: 'after-force',
     }),
     requests,
   )
@@ -60,8 +59,6 @@ const serve = (requests: readonly Message[]) =>
       group: NO_PROCESS,
       logBlocks: 8,
       votesNo: false,
-      vote: 'after-force',
-      locks: 'until-decided',
     }),
     requests,
   )

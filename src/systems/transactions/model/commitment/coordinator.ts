@@ -1,71 +1,139 @@
 /**
- * The coordinator of two-phase commit with presumed abort. Its forced COMMIT record is the commit point. A transaction
- * with no record has aborted, so aborts are not logged.
+ * The coordinator of two-phase commit with presumed abort.
+ *
+ *     coordinator                          each participant
+ *     VOTE-REQUEST        ------------->   force PREPARED
+ *                         <-------------   VOTE-COMMIT
+ *     force COMMIT: the commit point
+ *     GLOBAL-COMMIT       ------------->   force COMMIT, release the locks
+ *                         <-------------   ACK
+ *     append END
+ *
+ * One VOTE-ABORT or one missing vote leads to GLOBAL-ABORT. A transaction without a COMMIT record has aborted, so an
+ * abort is never logged. A participant that misses the decision sends a DECISION-REQUEST.
  */
-
 import type { Message, Pid, Program, Received, Step } from '../../../../kernel/api.ts'
-import {
-  Delay,
-  Emit,
-  GetTime,
-  message,
-  Note,
-  Receive,
-  Reply,
-  Result,
-  tellRefusal,
-} from '../../../../kernel/api.ts'
+import { Emit, message, Note, Receive, Reply, Result, tellRefusal } from '../../../../kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { type Answers, askAll, type Recipients } from './ask-all.ts'
 import {
+  ACK,
+  DECISION_REQUEST,
+  GLOBAL_ABORT,
+  GLOBAL_COMMIT,
+  VOTE_COMMIT,
+  VOTE_READ_ONLY,
+  VOTE_REQUEST,
+} from './messages.ts'
+import {
   branchOf,
   countSites,
+  type DecidedHow,
   decided,
+  except,
+  type IdSpace,
+  NO_SITES,
   recordInWords,
   type Sites,
   type Tid,
+  TidSource,
+  traceRecovered,
   traceState,
   withSite,
   write,
 } from './transaction.ts'
 
-export interface CoordinatorOptions extends Recipients {
-  /** Coordinators use disjoint transaction ids: `tid % count === index`. */
-  readonly among?: { readonly index: number; readonly count: number }
-  readonly logBlocks: number
-  /** Mutant: `before-force` announces a commit before it is on disk. */
-  readonly tell: 'after-force' | 'before-force'
+function* twoPhaseCommit(coordinator: Coordinator, client: Pid, tid: Tid, sites: Sites): Step {
+  const votes = yield* coordinator.collectVotes(tid, sites)
+  if (votes.areAllAccepted) yield* globalCommit(coordinator, client, tid, votes.of(VOTE_COMMIT))
+  else yield* globalAbort(coordinator, client, tid, stillWaiting(sites, votes))
 }
 
-export function* coordinator(options: CoordinatorOptions): Program {
+/** Phase 1. Each vote is the reply to a request. */
+function* sendVoteRequest(recipients: Recipients, tid: Tid, sites: Sites): Step<Answers> {
+  const request = message(VOTE_REQUEST, tid, String(sites))
+  return yield* askAll(recipients, request, sites, [VOTE_COMMIT, VOTE_READ_ONLY])
+}
+
+function* globalCommit(coordinator: Coordinator, client: Pid, tid: Tid, prepared: Sites): Step {
+  // If every participant only read, none will ask for the decision, and it needs no record.
+  if (prepared !== NO_SITES) {
+    const isOnDisk = yield* coordinator.logCommit(tid, prepared) // THE COMMIT POINT
+    if (!isOnDisk) return yield* globalAbort(coordinator, client, tid, prepared)
+  }
+  yield* coordinator.decideCommit(tid, prepared)
+  yield* Reply(message(Request.committed), client)
+  yield* coordinator.announce(tid, true, prepared)
+}
+
+function* globalAbort(coordinator: Coordinator, client: Pid, tid: Tid, sites: Sites): Step {
+  yield* coordinator.decideAbort(tid, sites)
+  yield* Reply(message(Request.aborted), client)
+  yield* coordinator.announce(tid, false, sites)
+}
+
+/** Phase 2. */
+function* sendDecision(coordinator: Coordinator, tid: Tid, isCommit: boolean, sites: Sites): Step {
+  const decision = message(isCommit ? GLOBAL_COMMIT : GLOBAL_ABORT, tid, String(sites))
+  const replies = yield* askAll(coordinator.options, decision, sites, null)
+  yield* coordinator.acknowledge(tid, replies.of(isCommit ? ACK.committed : ACK.aborted))
+}
+
+/** After the last ACK no participant will ask again, so the coordinator may forget the transaction. */
+function* onAck(coordinator: Coordinator, tid: Tid, sites: Sites): Step {
+  const outcome = coordinator.outcomes.get(tid)
+  if (!outcome || outcome.unacknowledged === NO_SITES) return
+  outcome.unacknowledged = except(outcome.unacknowledged, sites)
+  if (outcome.unacknowledged !== NO_SITES) return
+  yield* write(coordinator.log, 'append', CommitRecord.end, tid)
+  yield* coordinator.forget(tid)
+}
+
+function* onDecisionRequest(coordinator: Coordinator, participant: Pid, tid: Tid): Step {
+  const answer = coordinator.stateOf(tid) ?? (yield* coordinator.presume(tid))
+  yield* Reply(message(answer), participant)
+}
+
+/** After a crash, GLOBAL-COMMIT is resent for each COMMIT record that has no END record. */
+function* recoverFromLog(coordinator: Coordinator): Step {
+  for (const { type, transaction, text } of coordinator.log.found) {
+    const unacknowledged = type === CommitRecord.commit ? Number(text) : NO_SITES
+    coordinator.outcomes.set(transaction, { commit: true, unacknowledged })
+  }
+  for (const [tid, { unacknowledged }] of coordinator.outcomes) {
+    yield* traceRecovered(tid, 'committed')
+    if (unacknowledged === NO_SITES) continue
+    yield* decided(tid, true, DecidedBy.log)
+    yield* coordinator.announce(tid, true, unacknowledged)
+  }
+}
+
+// The protocol ends here. The rest is the coordinator's state and its server loop.
+
+/** A site that voted to abort, or only read, has finished already. */
+const stillWaiting = (sites: Sites, votes: Answers): Sites =>
+  except(sites, votes.refused, votes.of(VOTE_READ_ONLY))
+
+export interface CoordinatorOptions extends Recipients, IdSpace {
+  readonly logBlocks: number
+}
+
+export function* coordinator(options: CoordinatorOptions, Variant = Coordinator): Program {
   const log = yield* Log.open(recordInWords, { firstBlock: 0, blocks: options.logBlocks })
   if (!log) return yield* Note('There is no disk for the log.')
-  const server = new Coordinator(options, log)
+  const server = new Variant(options, log)
   yield* server.recover()
   yield* server.serve()
 }
 
-/** Issues transaction ids from the clock, so that none is reused after a reboot. */
-export class TidSource {
-  private latest = 0;
-
-  *next(among: CoordinatorOptions['among']): Step<Tid> {
-    const nowMs = Math.floor((yield* GetTime()) / 1e6)
-    let tid = Math.max(this.latest + 1, nowMs)
-    while (among && tid % among.count !== among.index) tid++
-    this.latest = tid
-    if (among && tid > nowMs) yield* Delay((tid - nowMs) * 1e6)
-    return tid
-  }
-}
-
+/** The protocol calls its steps through these methods, so that a variant can replace any of them. */
 export class Coordinator {
-  protected readonly options: CoordinatorOptions
-  protected readonly log: Log
+  readonly options: CoordinatorOptions
+  readonly log: Log
+  readonly outcomes = new Map<Tid, { readonly commit: boolean; unacknowledged: Sites }>()
   protected readonly undecided = new Map<Tid, 'active' | 'ending'>()
-  protected readonly outcomes = new Map<Tid, { readonly commit: boolean; unacknowledged: Sites }>()
   private readonly ids = new TidSource()
 
   constructor(options: CoordinatorOptions, log: Log) {
@@ -73,20 +141,49 @@ export class Coordinator {
     this.log = log
   }
 
-  /** Resends COMMIT for each transaction without an END record. */
-  *recover(): Step {
-    for (const { type, transaction, text } of this.log.found)
-      this.outcomes.set(transaction, {
-        commit: true,
-        unacknowledged: type === CommitRecord.commit ? Number(text) : 0,
-      })
-    for (const [tid, { unacknowledged }] of this.outcomes) {
-      yield* Emit('recovered', { state: 'committed' }, branchOf(tid))
-      yield* traceState(tid, 'committed', true)
-      if (unacknowledged === 0) continue
-      yield* decided(tid, true, DecidedBy.log)
-      yield* this.announce(tid, true, unacknowledged)
-    }
+  collectVotes(tid: Tid, sites: Sites): Step<Answers> {
+    return sendVoteRequest(this.options, tid, sites)
+  }
+  /** False if the record cannot be written. */
+  logCommit(tid: Tid, prepared: Sites): Step<boolean> {
+    return write(this.log, 'force', CommitRecord.commit, tid, String(prepared))
+  }
+  decideCommit(tid: Tid, prepared: Sites): Step {
+    return this.decide(tid, true, DecidedBy.votes, prepared)
+  }
+  decideAbort(tid: Tid, _sites: Sites): Step {
+    return this.decide(tid, false, DecidedBy.votes, NO_SITES)
+  }
+  *announce(tid: Tid, isCommit: boolean, sites: Sites): Step {
+    if (sites !== NO_SITES) yield* sendDecision(this, tid, isCommit, sites)
+  }
+  acknowledge(tid: Tid, sites: Sites): Step {
+    return onAck(this, tid, sites)
+  }
+  *forget(tid: Tid): Step {
+    yield* Emit('forgotten', {}, branchOf(tid))
+  }
+  /** The answer to a DECISION-REQUEST about an unknown transaction. */
+  *presume(tid: Tid): Step<number> {
+    yield* this.decide(tid, false, DecidedBy.presumption, NO_SITES)
+    return Request.aborted
+  }
+  recover(): Step {
+    return recoverFromLog(this)
+  }
+
+  protected *decide(tid: Tid, commit: boolean, by: DecidedHow, unacknowledged: Sites): Step {
+    this.undecided.delete(tid)
+    this.outcomes.set(tid, { commit, unacknowledged })
+    yield* decided(tid, commit, by)
+    yield* traceState(tid, commit ? 'committed' : 'aborted', commit && unacknowledged !== NO_SITES)
+  }
+
+  /** A reply code, or undefined for an unknown transaction. */
+  stateOf(tid: Tid): number | undefined {
+    if (this.undecided.has(tid)) return Request.undecided
+    const known = this.outcomes.get(tid)
+    return known && (known.commit ? Request.committed : Request.aborted)
   }
 
   /** Several threads may run this if the log is shared. */
@@ -96,10 +193,9 @@ export class Coordinator {
       const { code, value: tid, text } = request
       if (code === Request.begin) yield* this.begin(from)
       else if (code === Request.commit || code === Request.abortNow) yield* this.end(from, request)
-      else if (code === Request.inquire)
-        yield* Reply(message(this.stateOf(tid) ?? (yield* this.presume(tid))), from)
+      else if (code === DECISION_REQUEST) yield* onDecisionRequest(this, from, tid)
       else if (code === Request.acknowledge) {
-        yield* this.acknowledge(tid, withSite(0, Number(text)))
+        yield* this.acknowledge(tid, withSite(NO_SITES, Number(text)))
         yield* Reply(message(Result.ok), from)
       } else yield* Reply(message(Result.refused), from)
     }
@@ -110,105 +206,23 @@ export class Coordinator {
     return yield* Receive()
   }
 
-  private *begin(from: Pid): Step {
-    const tid = yield* this.ids.next(this.options.among)
+  private *begin(client: Pid): Step {
+    const tid = yield* this.ids.next(this.options)
     this.undecided.set(tid, 'active')
     yield* traceState(tid, 'active', false)
-    yield* Reply(message(Result.ok, tid), from)
+    yield* Reply(message(Result.ok, tid), client)
   }
 
-  private stateOf(tid: Tid): number | undefined {
-    if (this.undecided.has(tid)) return Request.undecided
-    const known = this.outcomes.get(tid)
-    return known && (known.commit ? Request.committed : Request.aborted)
-  }
-
-  private *end(from: Pid, { code, value: tid, text }: Message): Step {
+  private *end(client: Pid, { code, value: tid, text }: Message): Step {
     if (this.undecided.get(tid) !== 'active') {
       const state = this.stateOf(tid)
       if (!state) yield* tellRefusal(`to end T${tid}`, 'there is no such transaction', tid)
-      return void (yield* Reply(message(state ?? Result.refused), from))
+      return void (yield* Reply(message(state ?? Result.refused), client))
     }
     this.undecided.set(tid, 'ending')
-    let sites = Number(text)
-    if (code === Request.commit) {
-      yield* Emit('commitBegun', { participants: countSites(sites) }, branchOf(tid))
-      const votes = yield* this.collectVotes(tid, sites)
-      const prepared = votes.of(Request.yes)
-      if (votes.missing === 0 && votes.refused === 0 && (yield* this.decideCommit(tid, prepared))) {
-        yield* Reply(message(Request.committed), from)
-        if (this.options.tell === 'after-force') yield* this.announce(tid, true, prepared)
-        return
-      }
-      // Sites that voted NO or read-only have finished already.
-      sites &= ~votes.refused & ~votes.of(Request.readOnly)
-    }
-    yield* this.decideAbort(tid, sites)
-    yield* Reply(message(Request.aborted), from)
-    yield* this.announce(tid, false, sites)
-  }
-
-  /** Phase 1. */
-  protected *collectVotes(tid: Tid, sites: Sites): Step<Answers> {
-    return yield* askAll(this.options, message(Request.prepare, tid, String(sites)), sites, [
-      Request.yes,
-      Request.readOnly,
-    ])
-  }
-
-  /** The commit point. False if the record cannot be written. */
-  protected *decideCommit(tid: Tid, prepared: Sites): Step<boolean> {
-    const isEarly = this.options.tell === 'before-force' && prepared !== 0
-    if (isEarly) {
-      yield* decided(tid, true, DecidedBy.votes)
-      yield* this.announce(tid, true, prepared)
-    }
-    // Read-only participants never ask for the decision.
-    if (prepared !== 0 && !(yield* this.logCommit(tid, prepared))) return false
-    this.undecided.delete(tid)
-    this.outcomes.set(tid, { commit: true, unacknowledged: isEarly ? 0 : prepared })
-    if (!isEarly) yield* decided(tid, true, DecidedBy.votes)
-    yield* traceState(tid, 'committed', prepared !== 0)
-    return true
-  }
-
-  protected *logCommit(tid: Tid, prepared: Sites): Step<boolean> {
-    return yield* write(this.log, 'force', CommitRecord.commit, tid, String(prepared))
-  }
-
-  protected *decideAbort(tid: Tid, _sites: Sites): Step {
-    this.undecided.delete(tid)
-    this.outcomes.set(tid, { commit: false, unacknowledged: 0 })
-    yield* decided(tid, false, DecidedBy.votes)
-    yield* traceState(tid, 'aborted', false)
-  }
-
-  /** Phase 2. A participant that misses it asks later. */
-  protected *announce(tid: Tid, isCommit: boolean, sites: Sites): Step {
-    if (sites === 0) return
-    const decision = message(isCommit ? Request.commitNow : Request.abortNow, tid, String(sites))
-    const answers = yield* askAll(this.options, decision, sites, null)
-    yield* this.acknowledge(tid, answers.of(isCommit ? Request.committed : Request.aborted))
-  }
-
-  *acknowledge(tid: Tid, sites: Sites): Step {
-    const outcome = this.outcomes.get(tid)
-    if (!outcome || outcome.unacknowledged === 0) return
-    outcome.unacknowledged &= ~sites
-    if (outcome.unacknowledged !== 0) return
-    yield* write(this.log, 'append', CommitRecord.end, tid)
-    yield* this.forget(tid)
-  }
-
-  protected *forget(tid: Tid): Step {
-    yield* Emit('forgotten', {}, branchOf(tid))
-  }
-
-  /** The reply to an inquiry about an unknown transaction. */
-  protected *presume(tid: Tid): Step<number> {
-    this.outcomes.set(tid, { commit: false, unacknowledged: 0 })
-    yield* decided(tid, false, DecidedBy.presumption)
-    yield* traceState(tid, 'aborted', false)
-    return Request.aborted
+    const sites = Number(text)
+    if (code !== Request.commit) return yield* globalAbort(this, client, tid, sites)
+    yield* Emit('commitBegun', { participants: countSites(sites) }, branchOf(tid))
+    yield* twoPhaseCommit(this, client, tid, sites)
   }
 }

@@ -1,7 +1,12 @@
-/** A participant in two-phase commit. It forces PREPARED before voting YES, and from then on may not abort alone. */
+/**
+ * A participant in two-phase commit; coordinator.ts shows the whole exchange.
+ *
+ * Until it votes, a participant may abort alone. VOTE-COMMIT gives up that right: the participant first forces its
+ * writes to the log, and is then in doubt, holding its locks, until it learns the decision. Every message may arrive
+ * twice, and gets the same reply. Timeouts and DECISION-REQUESTs are in watcher.ts, the log and the locks in site.ts.
+ */
 import type { Message, Pid, Program, Step } from '../../../../kernel/api.ts'
 import {
-  Emit,
   JoinGroup,
   message,
   NO_PROCESS,
@@ -14,8 +19,92 @@ import { Log } from '../../../storage/model/log/log.ts'
 import { DecidedBy } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import type { Waiting } from './locks.ts'
-import { refuse, replyWith, Site } from './site.ts'
-import { branchOf, hasSite, recordInWords } from './transaction.ts'
+import {
+  GLOBAL_ABORT,
+  GLOBAL_COMMIT,
+  VOTE_ABORT,
+  VOTE_COMMIT,
+  VOTE_READ_ONLY,
+  VOTE_REQUEST,
+} from './messages.ts'
+import { type Branch, refuse, Site } from './site.ts'
+import { type DecidedHow, hasSite, recordInWords, traceVote } from './transaction.ts'
+
+/** Phase 1. */
+function* onVoteRequest(site: Site, request: Waiting, options: ParticipantOptions): Step {
+  const { from, tid } = request
+  const branch = site.branches.get(tid)
+  const hasVoted = branch?.prepared || site.outcomes.get(tid) === 'committed'
+  if (hasVoted) yield* Reply(message(VOTE_COMMIT), from)
+  // Without a branch, the transaction was aborted on a timeout or lost in a crash.
+  else if (!branch || options.votesNo) yield* voteAbort(site, request)
+  else if (branch.writes.size === 0 && !options.readersPrepare)
+    yield* voteReadOnly(site, branch, request)
+  else yield* (options.voteCommit ?? voteCommit)(site, branch, request)
+}
+
+function* voteCommit(site: Site, branch: Branch, request: Waiting): Step {
+  const isOnDisk = yield* site.prepare(branch, Number(request.text)) // IN DOUBT FROM HERE ON
+  if (!isOnDisk) return yield* voteAbort(site, request)
+  yield* traceVote(request.tid, 'yes')
+  yield* Reply(message(VOTE_COMMIT), request.from)
+}
+
+export function* voteAbort(site: Site, { from, tid }: Waiting): Step {
+  yield* traceVote(tid, 'no')
+  if (site.branches.has(tid)) yield* site.abort(tid, DecidedBy.itself)
+  yield* Reply(message(VOTE_ABORT), from)
+}
+
+/** A reader has nothing to commit, so it releases its locks and skips phase 2. */
+function* voteReadOnly(site: Site, branch: Branch, { from, tid }: Waiting): Step {
+  yield* traceVote(tid, 'readOnly')
+  yield* site.leave(branch)
+  yield* Reply(message(VOTE_READ_ONLY), from)
+}
+
+/** Phase 2. */
+function* onGlobalCommit(site: Site, request: Waiting): Step {
+  const branch = site.branches.get(request.tid)
+  if (branch?.prepared) yield* site.commit(branch, sourceOf(request))
+  yield* replyOutcome(site, request) // ACK
+}
+
+function* onGlobalAbort(site: Site, request: Waiting): Step {
+  yield* site.abort(request.tid, sourceOf(request))
+  yield* replyOutcome(site, request) // ACK
+}
+
+/** Before its vote a participant aborts on a timeout. In doubt it can only ask, which its watcher does. */
+function* onTimeout(site: Site, { from, tid }: Waiting): Step {
+  const branch = site.branches.get(tid)
+  if (branch?.prepared)
+    return void (yield* Reply(message(Request.undecided, 0, String(branch.sites)), from))
+  yield* site.abort(tid, DecidedBy.itself)
+  yield* Reply(message(Request[site.outcomes.get(tid) ?? 'no']), from)
+}
+
+/** Cooperative termination: another participant is in doubt. A site that has not voted aborts, which decides. */
+function* onDecisionRequest(site: Site, request: Waiting): Step {
+  const branch = site.branches.get(request.tid)
+  if (branch && !branch.prepared && branch.writes.size > 0)
+    yield* site.abort(request.tid, DecidedBy.itself)
+  yield* replyOutcome(site, request)
+}
+
+// The protocol ends here. The rest is the participant's server loop.
+
+function* replyOutcome(site: Site, { from, tid }: Waiting): Step {
+  yield* Reply(message(Request[site.outcomes.get(tid) ?? 'undecided']), from)
+}
+
+/** Makes the watcher skip its timeout for a recovered transaction. */
+export const ASK_AT_ONCE = 'now'
+/** The source of a decision that the watcher delivers. */
+export const LEARNED = { coordinator: 'coordinator', participant: 'participant' } as const
+
+const sourceOf = ({ text }: Waiting): DecidedHow =>
+  text === LEARNED.participant ? DecidedBy.participant : DecidedBy.coordinator
 
 export interface ParticipantOptions {
   /** Its index among the participants. */
@@ -28,15 +117,9 @@ export interface ParticipantOptions {
   readonly votesNo: boolean
   /** Turns the read-only optimisation off. */
   readonly readersPrepare?: boolean
-  /** Mutants: voting before the force, and unlocking at the vote. */
-  readonly vote: 'after-force' | 'before-force'
-  readonly locks: 'until-decided' | 'until-voted'
+  /** Replaces that step of the protocol. */
+  readonly voteCommit?: typeof voteCommit
 }
-
-/** Makes the watcher skip its timeout for a recovered transaction. */
-export const ASK_AT_ONCE = 'now'
-/** The source of a decision that the watcher delivers. */
-export const LEARNED = { coordinator: 'coordinator', participant: 'participant' } as const
 
 /** What a participant stores, and how its log records are shown. */
 export interface SiteKind {
@@ -76,95 +159,27 @@ export function* runSite(site: Site, options: ParticipantOptions): Program {
   }
 }
 
+const MULTICAST: readonly number[] = [VOTE_REQUEST, GLOBAL_COMMIT, GLOBAL_ABORT]
+
 export function* serveParticipant(
   site: Site,
   options: ParticipantOptions,
   from: Pid,
-  request: Message,
+  { code, value: tid, text }: Message,
 ): Step {
-  const { code, value: tid, text } = request
-  const asked = { from, tid, text }
-  // Only the sites named in a multicast reply to it.
-  const isMine = from === options.watcher || hasSite(Number(text), options.place)
-  if (code === Request.update) yield* site.operate(asked)
-  else if (code === Request.readItem) yield* site.readItem(asked)
-  else if (code === Request.doYouKnow) yield* answerPeer(site, asked)
-  else if (code === Request.stillOpen) yield* onTimeout(site, asked)
+  // Only the sites that a multicast names reply to it.
+  const isNamed = from === options.watcher || hasSite(Number(text), options.place)
+  if (MULTICAST.includes(code) && !isNamed) return
+  const request = { from, tid, text }
+  if (code === VOTE_REQUEST) yield* onVoteRequest(site, request, options)
+  else if (code === GLOBAL_COMMIT) yield* onGlobalCommit(site, request)
+  else if (code === GLOBAL_ABORT) yield* onGlobalAbort(site, request)
+  else if (code === Request.stillOpen) yield* onTimeout(site, request)
+  else if (code === Request.doYouKnow) yield* onDecisionRequest(site, request)
+  else if (code === Request.update) yield* site.operate(request)
+  else if (code === Request.readItem) yield* site.readItem(request)
   else if (code === Request.giveUpWaiting) {
     yield* site.abort(tid, DecidedBy.impatience)
     yield* Reply(message(Result.ok), from)
-  } else if (code === Request.prepare) {
-    if (isMine) yield* vote(site, options, asked)
-  } else if (code === Request.commitNow) {
-    if (isMine) yield* commit(site, asked)
-  } else if (code === Request.abortNow) {
-    if (isMine) yield* abort(site, asked)
   } else yield* refuse(from)
-}
-
-/** Phase 1. A repeated PREPARE gets the same vote. */
-function* vote(site: Site, options: ParticipantOptions, { from, tid, text }: Waiting): Step {
-  const branch = site.branches.get(tid)
-  const outcome = site.outcomes.get(tid)
-  if (branch?.prepared || outcome === 'committed') return yield* replyWith(from, 'yes')
-  const what = branchOf(tid)
-  if (!branch) {
-    // Aborted on a timeout, or lost in a crash.
-    yield* Emit('voted', { vote: 'no' }, what)
-    return yield* replyWith(from, 'no')
-  }
-  if (options.votesNo) return yield* voteNo(site, from, tid)
-  if (branch.writes.size === 0 && !options.readersPrepare) {
-    yield* Emit('voted', { vote: 'readOnly' }, what)
-    yield* site.leave(branch)
-    return yield* replyWith(from, 'readOnly')
-  }
-  if (options.vote === 'before-force') {
-    yield* Emit('voted', { vote: 'yes' }, what)
-    yield* replyWith(from, 'yes')
-  }
-  if (!(yield* site.prepare(branch, Number(text)))) return yield* voteNo(site, from, tid)
-  if (options.locks === 'until-voted') yield* site.free(tid)
-  if (options.vote === 'before-force') return
-  yield* Emit('voted', { vote: 'yes' }, what)
-  yield* replyWith(from, 'yes')
-}
-
-function* voteNo(site: Site, from: Pid, tid: number): Step {
-  yield* Emit('voted', { vote: 'no' }, branchOf(tid))
-  yield* site.abort(tid, DecidedBy.itself)
-  yield* replyWith(from, 'no')
-}
-
-/** Phase 2. The reply is the acknowledgement. */
-function* commit(site: Site, { from, tid, text }: Waiting): Step {
-  const branch = site.branches.get(tid)
-  const by = text === LEARNED.participant ? DecidedBy.participant : DecidedBy.coordinator
-  if (branch?.prepared) yield* site.commit(branch, by)
-  yield* replyOutcome(site, from, tid)
-}
-
-function* abort(site: Site, { from, tid, text }: Waiting): Step {
-  const by = text === LEARNED.participant ? DecidedBy.participant : DecidedBy.coordinator
-  yield* site.abort(tid, by)
-  yield* replyOutcome(site, from, tid)
-}
-
-function* replyOutcome(site: Site, from: Pid, tid: number): Step {
-  yield* replyWith(from, site.outcomes.get(tid) ?? 'undecided')
-}
-
-/** Cooperative termination. A site that has not voted aborts, which decides the transaction. */
-function* answerPeer(site: Site, { from, tid }: Waiting): Step {
-  const branch = site.branches.get(tid)
-  if (branch && !branch.prepared && branch.writes.size > 0) yield* site.abort(tid, DecidedBy.itself)
-  yield* replyOutcome(site, from, tid)
-}
-
-/** The timeout: aborts the transaction unless it is prepared. */
-function* onTimeout(site: Site, { from, tid }: Waiting): Step {
-  const branch = site.branches.get(tid)
-  if (branch?.prepared) return yield* replyWith(from, 'undecided', String(branch.sites))
-  yield* site.abort(tid, DecidedBy.itself)
-  yield* replyWith(from, site.outcomes.get(tid) ?? 'no')
 }

@@ -1,14 +1,20 @@
 /** A participant's items, locks and transactions. */
 import type { Received, Step } from '../../../../kernel/api.ts'
-import { Emit, message, Receive, Reply, Result, Show, tellRefusal } from '../../../../kernel/api.ts'
+import { message, Receive, Reply, Result, Show, tellRefusal } from '../../../../kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
-import { CommitRecord, type DecidedBy } from '../../records.ts'
-import { Request } from '../protocol.ts'
-import { Locks, type Waiting } from './locks.ts'
-import { branchOf, decided, type Sites, type Tid, traceState, write } from './transaction.ts'
+import { CommitRecord } from '../../records.ts'
 
-export type DecidedHow = (typeof DecidedBy)[keyof typeof DecidedBy]
+import { Locks, type Waiting } from './locks.ts'
+import {
+  type DecidedHow,
+  decided,
+  type Sites,
+  type Tid,
+  traceRecovered,
+  traceState,
+  write,
+} from './transaction.ts'
 
 /** A transaction's state at this site. */
 export interface Branch {
@@ -43,15 +49,10 @@ export class Site {
   /** Redoes committed transactions and locks the items of prepared ones. */
   *recover(): Step {
     for (const record of this.log.found) this.replay(record)
-    for (const [tid, outcome] of this.outcomes) {
-      yield* Emit('recovered', { state: outcome }, branchOf(tid))
-      yield* traceState(tid, outcome, true)
-    }
-    for (const branch of this.branches.values()) {
-      const { tid } = branch
-      yield* Emit('recovered', { state: 'prepared' }, branchOf(tid))
-      yield* traceState(tid, 'prepared', true)
-      for (const item of branch.writes.keys()) yield* this.locks.take(item, tid)
+    for (const [tid, outcome] of this.outcomes) yield* traceRecovered(tid, outcome)
+    for (const { tid, writes } of this.branches.values()) {
+      yield* traceRecovered(tid, 'prepared')
+      for (const item of writes.keys()) yield* this.locks.take(item, tid)
     }
     for (const [item, value] of this.items) yield* Show(item, value)
   }
@@ -210,7 +211,4 @@ export function* answer(from: Waiting['from'], value: number, code: number = Res
 }
 export function* refuse(from: Waiting['from']): Step {
   yield* Reply(message(Result.refused), from)
-}
-export function* replyWith(from: Waiting['from'], code: keyof typeof Request, text = ''): Step {
-  yield* Reply(message(Request[code], 0, text), from)
 }

@@ -11,6 +11,7 @@ import {
   Send,
 } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
+import { DECISION_REQUEST, GLOBAL_ABORT, GLOBAL_COMMIT } from './messages.ts'
 import { ASK_AT_ONCE, LEARNED } from './participant.ts'
 import { branchOf, hasSite, type Tid } from './transaction.ts'
 
@@ -22,11 +23,11 @@ export interface WatcherOptions {
   readonly participants: readonly Pid[]
   readonly policy: 'patient' | 'cooperative' | 'impatient'
   /** Timeout before the first inquiry. */
-  readonly patienceNs: number
+  readonly inquiryTimeoutNs: number
   /** Timeout for a unilateral abort. */
-  readonly impatienceNs: number
+  readonly abortTimeoutNs: number
   /** Initial interval between inquiries. */
-  readonly againNs: number
+  readonly retryNs: number
   readonly roundsMax: number
   /** Mutant: never asks for the decision. */
   readonly silent?: boolean
@@ -50,15 +51,15 @@ export function* watcher(options: WatcherOptions): Program {
 
 /** Returns when the transaction ends or the retry limit is reached. */
 function* follow(options: WatcherOptions, tid: Tid, atOnce: boolean): Step {
-  const { participant, policy, patienceNs, impatienceNs } = options
-  const isImpatient = policy === 'impatient'
-  if (isImpatient || !atOnce) yield* Delay(isImpatient ? impatienceNs : patienceNs)
+  const { participant, policy, inquiryTimeoutNs, abortTimeoutNs } = options
+  const abortsAlone = policy === 'impatient'
+  if (abortsAlone || !atOnce) yield* Delay(abortsAlone ? abortTimeoutNs : inquiryTimeoutNs)
   if (options.silent) return
   const sinceNs = yield* GetTime()
   for (let round = 1; round <= options.roundsMax; round++) {
     const open = yield* Send(participant, message(Request.stillOpen, tid))
     if (open.message?.code !== Request.undecided) return
-    if (isImpatient) {
+    if (abortsAlone) {
       yield* Send(participant, message(Request.giveUpWaiting, tid))
       return
     }
@@ -68,13 +69,13 @@ function* follow(options: WatcherOptions, tid: Tid, atOnce: boolean): Step {
     const waitedNs = (yield* GetTime()) - sinceNs
     if (waitedNs > WAIT_MAX_NS) break
     const backoffNs = round > STEADY_ROUNDS ? Math.round(waitedNs / BACKOFF_DIVISOR) : 0
-    yield* Delay(Math.max(options.againNs, backoffNs))
+    yield* Delay(Math.max(options.retryNs, backoffNs))
   }
   yield* Emit('inquiriesStopped', {}, branchOf(tid))
 }
 
 function* askCoordinator({ coordinator, participant, participants }: WatcherOptions, tid: Tid) {
-  const outcome = yield* ask(coordinator, Request.inquire, tid)
+  const outcome = yield* ask(coordinator, DECISION_REQUEST, tid)
   if (outcome === undefined) return false
   const done = yield* Send(participant, message(outcome, tid, LEARNED.coordinator))
   if (done.message?.code === Request.committed) {
@@ -97,9 +98,9 @@ function* askOthers({ participant, participants }: WatcherOptions, tid: Tid, sit
 }
 
 /** The decision as a request code; undefined if the other site is silent or in doubt. */
-function* ask(whom: Pid, code: number, tid: Tid): Step<number | undefined> {
-  yield* Emit('inquired', { recipient: whom }, branchOf(tid))
-  const { message: said } = yield* Send(whom, message(code, tid))
-  if (said?.code === Request.committed) return Request.commitNow
-  return said?.code === Request.aborted ? Request.abortNow : undefined
+function* ask(recipient: Pid, code: number, tid: Tid): Step<number | undefined> {
+  yield* Emit('inquired', { recipient }, branchOf(tid))
+  const { message: reply } = yield* Send(recipient, message(code, tid))
+  if (reply?.code === Request.committed) return GLOBAL_COMMIT
+  return reply?.code === Request.aborted ? GLOBAL_ABORT : undefined
 }

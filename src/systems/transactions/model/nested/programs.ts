@@ -36,8 +36,6 @@ export const NESTED_PROGRAMS: readonly ProgramDefinition[] = [
           group: NO_PROCESS,
           logBlocks: USUAL_PLACE.blocks,
           votesNo: false,
-          vote: 'after-force',
-          locks: 'until-decided',
         },
         { create: (log) => new NestedSite(log, nesting), describe: recordInWords },
       )

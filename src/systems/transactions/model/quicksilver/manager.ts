@@ -18,19 +18,23 @@ import {
 } from '../../../../kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { type ClientOutcome, CommitRecord, DecidedBy, Participation } from '../../records.ts'
-import { type CoordinatorOptions, TidSource } from '../commitment/coordinator.ts'
-import type { DecidedHow } from '../commitment/site.ts'
+
 import {
   branchOf,
+  type DecidedHow,
   decided,
+  type IdSpace,
   recordInWords,
   type Tid,
+  TidSource,
+  traceRecovered,
   traceState,
+  traceVote,
   write,
 } from '../commitment/transaction.ts'
 import { Request } from '../protocol.ts'
 
-export interface RecoveryOptions extends Pick<CoordinatorOptions, 'among'> {
+export interface RecoveryOptions extends IdSpace {
   readonly cleansUp: boolean
   readonly probeNs: number
   readonly migrates: boolean
@@ -42,7 +46,7 @@ type Ending = keyof typeof ClientOutcome
 
 class Membership {
   readonly tid: Tid
-  /** The superior manager, or at the root the owner. Nobody else may ask for a commit. */
+  /** The superior manager, or at the root the owner. Only it may ask for a commit. */
   readonly parent: Pid
   state: 'active' | 'busy' | 'prepared' = 'active'
   /** Each server's Participation. */
@@ -105,8 +109,7 @@ class Manager {
       const state = type === CommitRecord.commit ? 'committed' : 'prepared'
       if (state === 'committed') this.outcomes.set(tid, state)
       else this.open.set(tid, member)
-      yield* Emit('recovered', { state }, branchOf(tid))
-      yield* traceState(tid, state, true)
+      yield* traceRecovered(tid, state)
       yield* Fork('recovery', () => this.restore(member))
     }
   }
@@ -135,7 +138,7 @@ class Manager {
   }
 
   private *begin(owner: Pid): Step<Tid> {
-    const member = new Membership(yield* this.ids.next(this.options.among), owner)
+    const member = new Membership(yield* this.ids.next(this.options), owner)
     this.open.set(member.tid, member)
     yield* traceState(member.tid, 'active', false)
     if (this.options.cleansUp) yield* Fork('monitor', () => this.watchOwner(member))
@@ -247,7 +250,7 @@ class Manager {
     const agrees =
       (yield* this.collectVotes(member, requests)) &&
       (yield* this.force(member, CommitRecord.prepared))
-    yield* Emit('voted', { vote: agrees ? 'yes' : 'no' }, branchOf(member.tid))
+    yield* traceVote(member.tid, agrees ? 'yes' : 'no')
     if (!agrees) {
       yield* this.end(member, 'aborted', DecidedBy.itself)
       return Request.no

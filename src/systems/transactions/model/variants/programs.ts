@@ -100,7 +100,6 @@ export const VARIANT_PROGRAMS: readonly ProgramDefinition[] = [
       variantCoordinator({
         ...managerOptions(args, self),
         ...idSpace(args, self),
-        tell: 'after-force',
         skipsCollecting: !args.collecting,
       }),
   }),
@@ -132,8 +131,6 @@ export const VARIANT_PROGRAMS: readonly ProgramDefinition[] = [
         votesNo: args.outcome === 'abort' && self === participants.at(-1),
         readersPrepare: !variant.readOnlyVotes,
         watcher: NO_PROCESS,
-        vote: 'after-force',
-        locks: 'until-decided',
       })
     },
   }),

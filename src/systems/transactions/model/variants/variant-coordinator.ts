@@ -8,12 +8,10 @@ import { Answers } from '../commitment/ask-all.ts'
 import { Coordinator, type CoordinatorOptions } from '../commitment/coordinator.ts'
 import {
   branchOf,
-  decided,
   hasSite,
   recordInWords,
   type Sites,
   type Tid,
-  traceState,
   withSite,
   write,
 } from '../commitment/transaction.ts'
@@ -65,18 +63,14 @@ class VariantCoordinator extends Coordinator {
     let commit = lastRecord === CommitRecord.commit
     if (lastRecord === CommitRecord.precommit) {
       this.resumed.add(tid)
-      commit = yield* this.decideCommit(tid, sites)
-    } else if (commit) {
-      this.undecided.delete(tid)
-      this.outcomes.set(tid, { commit, unacknowledged: sites })
-      yield* decided(tid, true, DecidedBy.log)
-      yield* traceState(tid, 'committed', true)
-    }
+      commit = yield* this.logCommit(tid, sites)
+      if (commit) yield* this.decideCommit(tid, sites)
+    } else if (commit) yield* this.decide(tid, true, DecidedBy.log, sites)
     if (!commit) yield* this.decideAbort(tid, sites)
     yield* this.announce(tid, commit, sites)
   }
 
-  protected override *collectVotes(tid: Tid, sites: Sites): Step<Answers> {
+  override *collectVotes(tid: Tid, sites: Sites): Step<Answers> {
     const { variant, skipsCollecting } = this.settings
     // Without this record, a crash during the vote would later read as a commit.
     const mustLog = variant.presumes === 'commit' && !skipsCollecting
@@ -85,7 +79,7 @@ class VariantCoordinator extends Coordinator {
     return yield* super.collectVotes(tid, sites)
   }
 
-  protected override *logCommit(tid: Tid, sites: Sites): Step<boolean> {
+  override *logCommit(tid: Tid, sites: Sites): Step<boolean> {
     if (!this.settings.variant.threePhase) return yield* super.logCommit(tid, sites)
     if (
       !this.resumed.delete(tid) &&
@@ -102,14 +96,13 @@ class VariantCoordinator extends Coordinator {
     return commit
   }
 
-  protected override *decideAbort(tid: Tid, sites: Sites): Step {
+  override *decideAbort(tid: Tid, sites: Sites): Step {
     if (this.settings.variant.presumes === 'nothing')
       yield* write(this.log, 'force', CommitRecord.abort, tid, String(sites))
-    yield* super.decideAbort(tid, sites)
-    this.outcomes.set(tid, { commit: false, unacknowledged: sites })
+    yield* this.decide(tid, false, DecidedBy.votes, sites)
   }
 
-  protected override *announce(tid: Tid, isCommit: boolean, sites: Sites): Step {
+  override *announce(tid: Tid, isCommit: boolean, sites: Sites): Step {
     const { variant, participants, self } = this.settings
     const ack = ackFor(variant, isCommit)
     if (ack === 'immediate' && sites !== 0) return yield* super.announce(tid, isCommit, sites)
@@ -119,13 +112,13 @@ class VariantCoordinator extends Coordinator {
     if (ack === 'none' || sites === 0) yield* this.forget(tid)
   }
 
-  protected override *forget(tid: Tid): Step {
+  override *forget(tid: Tid): Step {
     this.outcomes.delete(tid)
     yield* super.forget(tid)
   }
 
   /** Presumed nothing also aborts what was undecided at a crash. */
-  protected override *presume(tid: Tid): Step<number> {
+  override *presume(tid: Tid): Step<number> {
     const commit = this.settings.variant.presumes === 'commit'
     yield* Emit('outcomePresumed', { decision: commit ? 'commit' : 'abort' }, branchOf(tid))
     return commit ? Request.committed : Request.aborted

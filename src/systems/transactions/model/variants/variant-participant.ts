@@ -16,8 +16,14 @@ import {
 import { Log } from '../../../storage/model/log/log.ts'
 import { DecidedBy } from '../../records.ts'
 import { type ParticipantOptions, serveParticipant } from '../commitment/participant.ts'
-import { type DecidedHow, refuse } from '../commitment/site.ts'
-import { branchOf, hasSite, recordInWords, type Tid } from '../commitment/transaction.ts'
+import { refuse } from '../commitment/site.ts'
+import {
+  branchOf,
+  type DecidedHow,
+  hasSite,
+  recordInWords,
+  type Tid,
+} from '../commitment/transaction.ts'
 import { Request } from '../protocol.ts'
 import { LoggingSite, type SiteOptions } from './logging-site.ts'
 import { terminateByQuorum } from './quorum.ts'
