@@ -59,6 +59,7 @@ export {
   Resume,
   Suspend,
 } from './process/control-calls.ts'
+export { FAN_OUT, type FanOut, inParallel } from './process/fan-out.ts'
 export { ReadKeyboard, type TypedLine } from './process/keyboard.ts'
 export { FIRST_ADDRESS, PAGE_BYTES, type Segment } from './process/memory.ts'
 export { BeginSpan, CloseSpan, Emit, Mark, OpenSpan, type Shown } from './process/observer-calls.ts'

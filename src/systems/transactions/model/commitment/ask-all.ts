@@ -1,6 +1,6 @@
 /** Sends a request to several participants, by unicast or multicast. Those that miss a multicast get a unicast. */
-import type { Message, Pid, Step } from '../../../../kernel/api.ts'
-import { GetReply, GetTime, NO_PROCESS, Send } from '../../../../kernel/api.ts'
+import type { FanOut, Message, Pid, Step } from '../../../../kernel/api.ts'
+import { GetReply, GetTime, inParallel, NO_PROCESS, Send } from '../../../../kernel/api.ts'
 import { except, hasSite, NO_SITES, type Sites, withSite } from './transaction.ts'
 
 export interface Recipients {
@@ -9,6 +9,8 @@ export interface Recipients {
   readonly group: Pid
   /** Time for the replies to one Send to the group, ns. */
   readonly repliesNs: number
+  /** How unicasts are sent; sequential by default. */
+  readonly fanOut?: FanOut
 }
 
 export class Answers {
@@ -34,7 +36,7 @@ export class Answers {
   }
 }
 
-/** Stops at a timeout or a reply outside `accepted`. With null it asks every site. */
+/** Sequential calls stop at a timeout or a reply outside `accepted`. With null, every site is asked. */
 export function* askAll(
   recipients: Recipients,
   question: Message,
@@ -43,13 +45,20 @@ export function* askAll(
 ): Step<Answers> {
   const answers = new Answers(sites)
   if (recipients.group !== NO_PROCESS) yield* askGroup(recipients, question, answers, accepted)
-  for (const [place, participant] of recipients.participants.entries()) {
-    if (accepted && answers.refused !== 0) break
-    if (!hasSite(answers.missing, place)) continue
+  const unanswered = [...recipients.participants.entries()].filter(([place]) =>
+    hasSite(answers.missing, place),
+  )
+  function* ask([place, participant]: [number, Pid]): Step {
     const { message } = yield* Send(participant, question)
     if (message) answers.add(place, message.code, accepted)
-    else if (accepted) break
   }
+  if (answers.refused !== NO_SITES) return answers
+  if (recipients.fanOut === 'parallel') yield* inParallel(unanswered, ask)
+  else
+    for (const site of unanswered) {
+      yield* ask(site)
+      if (accepted && hasSite(answers.missing | answers.refused, site[0])) break
+    }
   return answers
 }
 
