@@ -1,7 +1,7 @@
 /** Program definitions for two-phase commit. */
 
 import type { Arguments, Pid, ProcessLookup } from '../../../kernel/api.ts'
-import { arg, defineProgram, fromMs, NO_PROCESS } from '../../../kernel/api.ts'
+import { arg, defineProgram, FAN_OUT, fromMs, NO_PROCESS } from '../../../kernel/api.ts'
 import { Coordinator, coordinator } from './commitment/coordinator.ts'
 import { EarlyCoordinator, faultyVote } from './commitment/mutants.ts'
 import { participant } from './commitment/participant.ts'
@@ -39,6 +39,7 @@ export const coordinatorProgram = defineProgram({
     ...TRANSPORT,
     participants: PARTICIPANTS,
     logBlocks: LOG_BLOCKS,
+    fanOut: FAN_OUT,
     repliesMs: arg.number('time for the replies to one Send to the group, ms', 100),
     tell: arg.oneOf(
       ['after-force', 'before-force'],
@@ -52,6 +53,7 @@ export const coordinatorProgram = defineProgram({
         ...idSpace(args, self),
         participants: args.participants,
         group: groupOf(args),
+        fanOut: args.fanOut,
         repliesNs: fromMs(args.repliesMs),
         logBlocks: args.logBlocks,
       },
