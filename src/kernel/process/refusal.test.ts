@@ -17,6 +17,7 @@ import { Kind } from '../../trace/kinds.ts'
 import { type Message, message } from '../message.ts'
 import { TellCall } from '../v/datagram-calls.ts'
 import { Memory } from './memory.ts'
+import { EmitCall } from './observer-calls.ts'
 import { NO_PROCESS, type Pid } from './pid.ts'
 import {
   AllocateCall,
@@ -53,6 +54,7 @@ function told(program: Program, requests: readonly Message[], image: Image = new
     else if (call instanceof RandomCall) result = 1
     else if (call instanceof TellCall) {
       if (call.kind === Kind.requestRefused) words.push(String(call.b))
+    } else if (call instanceof EmitCall) {
       if (call.kind === Kind.versionMissing) words.push('no such version')
     } else if (call instanceof ReceiveCall) {
       const next = waiting.shift()
