@@ -177,3 +177,32 @@ test('the single file has a working editor', async ({ app, page }) => {
   await expect(app.story).toContainText('Ann sends.')
   await expect(page.locator('.cm-scroller')).toHaveCSS('display', 'flex')
 })
+
+test('likely mistakes are warnings with their lines, and right-to-left text keeps its order', async ({
+  app,
+  page,
+}) => {
+  await openWith(
+    app,
+    `{ "hosts": [{ "name": "A" }, { "name": "B" }],
+  "processes": [
+    { "name": "a", "host": "A", "args": { "do": [
+      { "post": { "to": "b", "message": "PREPARE", "with": "x = 'שלום'; y = 1; z = self" } }] } },
+    { "name": "b", "host": "B", "args": { "do": [
+      { "take": true, "on": { "PREPAER": [{ "let": "items = [1]" }] } }] } }],
+  "assertions": [{ "id": "positive", "eventually": "all(x > 0 for x in b.items)" }],
+  "story": [{ "id": "s", "at": { "kind": "runEnd" }, "title": "שלב 1", "text": "A שולח הודעה אל B.",
+    "highlight": ["PREPARE", "COMMIT"] }] }`,
+  )
+  await expect(problems(page).getByRole('button')).toHaveText([
+    /^Warning in line 6: No script posts “PREPAER”.*the nearest is PREPARE/,
+    /^Warning in line 7: The assertion cannot be evaluated/,
+    /^Warning in line 9: Nothing in this step’s picture is labelled “COMMIT”\./,
+  ])
+  await expect(preview(page).locator('p', { hasText: 'שולח' })).toHaveCSS('direction', 'rtl')
+  const label = preview(page).locator('svg text', { hasText: 'שלום' }).last()
+  const lefts = await label.evaluate((text: SVGTextElement) =>
+    ['ש', '1', 'A)'].map((part) => text.getExtentOfChar(text.textContent.indexOf(part)).x),
+  )
+  expect(lefts).toEqual(lefts.toSorted((a, b) => a - b))
+})

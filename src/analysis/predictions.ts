@@ -1,4 +1,5 @@
 /** The right answer of a prediction is never typed: it is what the run's metrics say. */
+import { isMetricError } from '../trace/script.ts'
 
 type Value = number | string | null | undefined
 export type Metrics = Readonly<Record<string, number | string | null>>
@@ -30,7 +31,7 @@ export function answerOf(question: Question, metrics: Metrics): RunAnswer {
 const NOTHING = 'none'
 
 export function passes(test: Test, value: Value, metrics: Metrics): boolean {
-  if (value === undefined) return false
+  if (value === undefined || isMetricError(value)) return false
   if (value === null) return 'value' in test && test.is === '=' && test.value === NOTHING
   if ('from' in test) return typeof value === 'number' && value >= test.from && value <= test.to
   if ('metric' in test) return compare(value, test.is, metrics[test.metric], 0)
@@ -58,7 +59,7 @@ function compare(left: Value, is: string, right: Value, within: number): boolean
         return false
     }
   }
-  if (right === null || right === undefined) return false
+  if (right === null || right === undefined || isMetricError(right)) return false
   if (is === '=') return String(left) === String(right)
   return is === '!=' && String(left) !== String(right)
 }

@@ -1,25 +1,38 @@
 /** Makes a checker of an invariant that a document states over the variables of its scripts. */
+
 import { isTrue } from '../trace/expression/evaluate.ts'
 import { parseExpression } from '../trace/expression/parse.ts'
-import { type Expression, ExpressionError, formatValue } from '../trace/expression/syntax.ts'
-import type { Checker } from '../trace/fold.ts'
+import { type Expression, ExpressionError } from '../trace/expression/syntax.ts'
+import type { Checker, FoldContext, Verdict } from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
-import type { Assertion, ScriptNames } from '../trace/script.ts'
+import { type Assertion, NOT_EVALUABLE, type ScriptNames } from '../trace/script.ts'
+import { ValueWriter } from '../trace/script-display.ts'
 import { ScriptObserver } from '../trace/script-observer.ts'
 import { Faults } from './faults.ts'
 
 const PROCESSES_NAMED = 8
 
-/** Null if the expression is true; otherwise the values that it read. */
-function counterexample(observer: ScriptObserver, expression: Expression): string | null {
+/** Null if it cannot be evaluated, which is reported here. */
+function holds(observer: ScriptObserver, expression: Expression, verdict: Verdict): boolean | null {
   try {
-    if (isTrue(observer.evaluate(expression))) return null
+    const result = isTrue(observer.evaluate(expression))
+    verdict.exercised()
+    return result
   } catch (error) {
-    if (error instanceof ExpressionError) return `it cannot be evaluated: ${error.message}`
-    throw error
+    if (!(error instanceof ExpressionError)) throw error
+    const says = `The assertion cannot be evaluated: ${error.message}. This is an error in the scenario; a variable is 0 until it is set.`
+    verdict.assumptionFailed({ limit: NOT_EVALUABLE, says })
+    return null
   }
-  const states = [...observer.read].map(([process, variables]) => {
-    const values = [...variables].map(([name, value]) => `${name} = ${formatValue(value)}`)
+}
+
+/** The values that the last evaluation read. */
+function counterexample({ read }: ScriptObserver, { setup }: FoldContext): string {
+  const writer = new ValueWriter(setup.scripts)
+  const states = [...read].map(([process, variables]) => {
+    const values = [...variables].map(
+      ([name, value]) => `${name} = ${writer.value(value, writer.shapeOf(process, name))}`,
+    )
     return `${process} has ${values.join(', ')}`
   })
   const more = states.length > PROCESSES_NAMED ? '; …' : ''
@@ -38,10 +51,10 @@ export function assertionChecker(assertion: Assertion, names: ScriptNames): Chec
       start(context, verdict) {
         let held = true
         const observer = new ScriptObserver(context, names, (record) => {
-          const found = counterexample(observer, expression)
-          verdict.exercised()
-          if (found !== null && held) verdict.broken(`Violated: ${found}.`, record)
-          held = found === null
+          const now = holds(observer, expression, verdict) ?? held
+          if (held && !now)
+            verdict.broken(`Violated: ${counterexample(observer, context)}.`, record)
+          held = now
         })
         return { end: (endNs) => observer.end(endNs) }
       },
@@ -57,10 +70,8 @@ export function assertionChecker(assertion: Assertion, names: ScriptNames): Chec
       const end = (endNs: number, reason: number): void => {
         if (reason !== EndReason.quiescent && reason !== EndReason.time) return
         observer.end(endNs)
-        verdict.exercised()
-        const found = counterexample(observer, expression)
-        if (found === null) return
-        const says = `Still false when the run ends: ${found}.`
+        if (holds(observer, expression, verdict) !== false) return
+        const says = `Still false when the run ends: ${counterexample(observer, context)}.`
         const stableMs = (endNs - faults.stableSinceNs) / 1e6
         if (reason === EndReason.time && stableMs < (assertion.withinMs ?? 0))
           verdict.assumptionFailed({

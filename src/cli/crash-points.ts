@@ -13,6 +13,7 @@ import {
 import { enumerate, tryCrashPoints } from '../runner/crash-points.ts'
 import { formatIntervention, formatTime } from '../share/interventions.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
+import { NOT_EVALUABLE } from '../trace/script.ts'
 import type { Printed } from './lab.ts'
 
 export const CRASH_POINTS_USAGE =
@@ -32,7 +33,10 @@ export function crashPoints(
   const found = enumerate(document, inputs, wanted.keep)
   const outcomes = tryCrashPoints(document, found)
   const text = wanted.json ? asJson(document, found, outcomes) : asTable(document, found, outcomes)
-  return { text, status: outcomes.some(({ broken }) => broken.length > 0) ? 1 : 0 }
+  const hasFailed = outcomes.some(
+    ({ broken, limits }) => broken.length > 0 || limits?.includes(NOT_EVALUABLE),
+  )
+  return { text, status: hasFailed ? 1 : 0 }
 }
 
 const written = (found: Enumeration, index: number): readonly string[] => {

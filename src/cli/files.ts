@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path'
 import type { ScenarioDocument } from '../document/document.ts'
-import { encodingOf, isMakefile, makefileAmong } from '../document/input-file.ts'
+import { encodingOf, formatProblem, isMakefile, makefileAmong } from '../document/input-file.ts'
 import { DOCUMENT_BYTES_MAX, HOST_LIMITS, type Load, loadDocument } from '../document/load.ts'
 import { BadInput } from '../engine/assert.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
@@ -107,6 +107,8 @@ export function loadFile(
     return loadFile(join(path, name), goal, variables)
   }
   const text = readText(path)
+  const problem = formatProblem(basename(path), text)
+  if (problem) throw new BadInput(problem, path)
   if (isMakefile(basename(path), text)) {
     const packed = packMakefile(text, diskFolder(dirname(path)), goal, overrides(variables))
     const load = withMakefile(libraryDocument('parallel-make') as ScenarioDocument, packed)

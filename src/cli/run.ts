@@ -3,6 +3,7 @@
 import { resolve } from 'node:path'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
+import { scriptWarnings } from '../document/script-warnings.ts'
 import { toldStory } from '../document/told.ts'
 import { BadInput } from '../engine/assert.ts'
 import { pcapng } from '../export/pcapng.ts'
@@ -14,6 +15,7 @@ import { runScenario } from '../runner/run.ts'
 import { watchTerminals } from '../runner/terminals.ts'
 import { formatIntervention, formatTime } from '../share/interventions.ts'
 import { makefileReport } from '../systems/make/intake/notes.ts'
+import { NOT_EVALUABLE } from '../trace/script.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { Trace } from '../trace/trace.ts'
 import { parseArguments } from './arguments.ts'
@@ -93,8 +95,13 @@ export function run(argv: readonly string[]): Printed {
       challenge && setup && challengeReport(document, challenge, { inputs, setup, summary, trace }),
     ...makefile,
     notes: [...(makefile?.notes ?? []), ...notes()],
+    warnings: [...scriptWarnings(document, inputs.interventions), ...(summary.warnings ?? [])].map(
+      ({ place, says }) => `${place}: ${says}`,
+    ),
   })
-  return { text: `${text}\n`, status: violations.length > 0 ? 1 : 0 }
+  const hasFailed =
+    violations.length > 0 || summary.limits?.some(({ limit }) => limit === NOT_EVALUABLE)
+  return { text: `${text}\n`, status: hasFailed ? 1 : 0 }
 }
 
 /** Pair and sweep metrics are no result of one run: null here, but with --derived. */

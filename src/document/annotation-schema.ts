@@ -79,8 +79,10 @@ export type AnnotatedStep = v.InferOutput<typeof step>
 export type AnnotatedQuestion = v.InferOutput<typeof question>
 export type AnnotatedChallenge = v.InferOutput<typeof challenge>
 
+/** A comma in brackets, as in `ACCEPT(11, X)`, is part of a label, unless that would be too long for one. */
 export const labelsOf = (highlight = ''): string[] =>
   highlight
-    .split(',')
+    .split(/,(?![^(]*\)|[^[]*\])/)
+    .flatMap((label) => (label.trim().length > TEXT_LIMITS.title ? label.split(',') : label))
     .map((label) => label.trim())
     .filter(Boolean)

@@ -3,6 +3,31 @@ export const MAKEFILE_BYTES_MAX = 1_000_000
 
 const NAMES = /^(?:gnu)?makefile(?:\.[\w.-]+)?$|\.ma?k$/i
 
+const FORMATS: readonly (readonly [ending: RegExp, format: string])[] = [
+  [/\.ya?ml$/i, 'YAML'],
+  [/\.toml$/i, 'TOML'],
+  [/\.(?:xml|html?|svg)$/i, 'XML or HTML'],
+  [/\.[ct]sv$/i, 'a table'],
+  [/\.(?:[cm]?js|ts|py)$/i, 'a program'],
+]
+
+/** Keys of a scenario at the start of a line, with items below them and no recipe. */
+export const looksLikeYaml = (text: string): boolean =>
+  /^(?:hosts|processes) *:/m.test(text) &&
+  /^(?: *- +[\w{"]|(?:hosts|processes) *: *\[)/m.test(text) &&
+  !/^\t/m.test(text)
+
+export const notJson = (format: string): string =>
+  `This looks like ${format}; a scenario must be JSON.`
+
+/** Why a file is neither a scenario nor a makefile; null if it may be one. JSON is welcome under any name. */
+export function formatProblem(name: string, text: string): string | null {
+  if (/^\s*\{/.test(withoutFence(text))) return null
+  const byName = FORMATS.find(([ending]) => ending.test(name))?.[1]
+  if (NAMES.test(name) && byName !== 'YAML') return null
+  return byName || looksLikeYaml(text) ? notJson(byName ?? 'YAML') : null
+}
+
 /** By its name; else whatever does not begin as a scenario's file does, and is not called one. */
 export function isMakefile(name: string, text: string): boolean {
   if (/\.json$/i.test(name)) return false

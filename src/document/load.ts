@@ -1,7 +1,7 @@
 /** Reads a scenario from outside, as the hostile input that it may be. */
 import { bindDocument } from './bind.ts'
 import type { ScenarioDocument } from './document.ts'
-import { withoutFence } from './input-file.ts'
+import { looksLikeYaml, notJson, withoutFence } from './input-file.ts'
 import { parseJson } from './json.ts'
 import { checkMeaning, type Known } from './meaning.ts'
 import { withOwnChecks, withOwnNames } from './own-checks.ts'
@@ -35,6 +35,7 @@ export function loadDocument(
   const load = orRefused(() => {
     if (typeof input === 'string' && input.length > DOCUMENT_BYTES_MAX)
       throw new Refusal('', `The document is longer than ${DOCUMENT_BYTES_MAX / 1024} KB.`)
+    if (typeof input === 'string' && looksLikeYaml(input)) throw new Refusal('', notJson('YAML'))
     // Some editors begin a file with a mark that nobody sees.
     const data =
       typeof input === 'string' ? parseJson(withoutFence(input.replace(/^\ufeff/, ''))) : input

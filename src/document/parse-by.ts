@@ -1,7 +1,9 @@
 /** Parsing by a schema; what is wrong is told in a sentence with its place. */
+
 import * as v from 'valibot'
 import { placeOf } from './plain.ts'
 import { Refusal } from './refusal.ts'
+import { type Path, repairHint } from './repair-hints.ts'
 import type { Schema } from './words.ts'
 
 /** Parses, or refuses with the first thing that is wrong and where. */
@@ -10,10 +12,16 @@ export function parseBy<T>(schema: Schema<T>, input: unknown): T {
   if (result.success) return result.output
   const issue = result.issues[0]
   const path = pathOf(issue)
-  throw tell(input, path, issue, () => strangeBeside(schema, input, path))
+  const { place, problem } = tell(input, path, issue, () => strangeBeside(schema, input, path))
+  const refusals = (other: unknown) =>
+    (v.safeParse(schema, other).issues ?? []).map((each) => ({
+      path: pathOf(each),
+      isUnknown: each.expected === 'never',
+    }))
+  // A value that is only out of range has the right form.
+  const hint = issue.kind === 'schema' ? repairHint(input, path, refusals) : ''
+  throw new Refusal(place, problem + hint)
 }
-
-type Path = readonly (string | number)[]
 
 function pathOf(issue: v.BaseIssue<unknown>): Path {
   return (issue.path ?? []).map((item) => item.key as string | number)

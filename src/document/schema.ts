@@ -46,6 +46,7 @@ import {
   part,
   processName,
   processPath,
+  refused,
   type Schema,
   sentence,
   table,
@@ -111,6 +112,7 @@ export const term: Schema<Term> = variant(
     [isType('number'), anyNumber],
     [hasKey('sum'), sum],
     [hasKey('product'), product],
+    [isType('string'), refused(() => 'must be a number')],
   ],
   part({ switch: camel }),
 )

@@ -3,12 +3,14 @@
  * operation is an object with one verb. Here any value may still be bound to a parameter, and a process is called by
  * its name; what the program is given in the end is a list of ScriptOps (trace/script.ts).
  */
+
 import * as v from 'valibot'
 import { parseAssignments } from '../trace/expression/parse.ts'
 import { GRANT_RIGHTS, MESSAGE_PARTS, SCOPES } from '../trace/script.ts'
 import { assignments, expression, line, messageFields, syntaxProblem } from './expression-schema.ts'
 import { nearest } from './nearest.ts'
 import { shown } from './refusal.ts'
+import { commentHint } from './repair-hints.ts'
 import {
   bound,
   camel,
@@ -211,6 +213,7 @@ export const VERBS = {
       rows: v.exactOptional(list(camel, 8)),
       status: v.exactOptional(camel),
       bars: v.exactOptional(list(text(40), 8)),
+      processes: v.exactOptional(list(camel, 16)),
     }),
   }),
   mark: part({ mark: line }),
@@ -221,9 +224,26 @@ export const VERBS = {
 } as const satisfies Record<string, Loose>
 
 const verbs = Object.keys(VERBS) as readonly (keyof typeof VERBS)[]
+/** Words of other languages, and fields that were taken for operations. */
+const INSTEAD: readonly (readonly [word: RegExp, advice: string])[] = [
+  [
+    /^(?:if|unless|then|elif|elseif|switch|case)$/i,
+    'write { "when": "…", "do": […], "else": […] }',
+  ],
+  [/^else$/, 'put else beside the when that it belongs to'],
+  [/^(?:on|timeout)$/, 'put it beside the take that it belongs to'],
+  [/^(?:loop|forever|until|foreach|each)$/i, 'use while, for or repeat'],
+  [/^(?:wait|delay|pause)$/i, 'use sleep'],
+  [/^(?:print|echo|say)$/i, 'use log'],
+  [/^(?:broadcast|multicast|emit)$/i, 'use post'],
+  [/^(?:return|stop|halt|break|end)$/i, 'use exit to end the script, or a condition to end a loop'],
+  [/^(?:assign|var|const)$/i, 'use let'],
+  [/^(?:assert|invariant)$/i, 'put it in the assertions of the document'],
+]
 const noVerb: Loose = refused((input) => {
   const [word = ''] = typeof input === 'object' && input !== null ? Object.keys(input) : []
-  const near = nearest(word, verbs)
+  const advice = commentHint(word) ?? INSTEAD.find(([pattern]) => pattern.test(word))?.[1]
+  const near = advice ? `; ${advice}` : nearest(word, verbs)
   return near === ''
     ? `must be an operation: one of ${verbs.join(', ')}`
     : `must be an operation, not ${shown(word)}${near}`
@@ -279,7 +299,7 @@ export function variablesOf(input: unknown, which: 'filled' | 'read'): readonly 
   return Object.entries(input).flatMap(([key, value]) => {
     if (key === 'as' || key === 'for') return which === 'filled' ? [value as string] : []
     if (key === 'let') return which === 'filled' ? assignedBy(value) : []
-    if (key === 'save' || key === 'rows' || key === 'status')
+    if (['save', 'rows', 'status', 'processes'].includes(key))
       return which === 'read' ? [value as string].flat() : []
     if (key === 'map') return []
     if (key === 'variable') return which === 'read' ? [value as string] : []

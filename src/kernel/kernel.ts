@@ -97,6 +97,8 @@ export class Kernel {
   readonly incarnations = new Map<number, number>()
   /** Datagrams being reassembled, by sender. */
   readonly reassemblies = new Map<Pid, Reassembly>()
+  /** For each process, the datagrams that found its queue full. No record shows them. */
+  readonly droppedDatagrams = new Map<EntityId, number>()
   /** The objects that services on this host show in the trace. */
   readonly tracedObjects: TracedObjects = new Map()
   /**

@@ -1,4 +1,5 @@
 /** Judges an attempt at a challenge. The page, the command line and the search for a solution share it. */
+
 import { isTrue } from '../analysis/facts.ts'
 import { count } from '../analysis/numbers.ts'
 import type { Challenge } from '../document/challenge-schema.ts'
@@ -8,6 +9,7 @@ import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { either } from '../document/refusal.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
+import { isMetricError, NOT_EVALUABLE } from '../trace/script.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
 
@@ -97,6 +99,27 @@ export function budgetWords({ budget: { faults, actions, at } }: Challenge): str
   return `${count(faults, 'fault')}. You may ${allowed}${at ? `; only ${either(at)} may fail` : ''}.`
 }
 
+/** Expressions that the goal depends on, but that had no value in this run. */
+function authorErrors({ metWhen = [], violates = [] }: Challenge, summary: RunSummary): string[] {
+  const { limits = [], violations, metrics } = summary
+  const countsViolations = metWhen.some((fact) => {
+    const predicate = 'occurs' in fact ? fact.occurs : 'never' in fact ? fact.never : null
+    if (predicate) return predicate.kind === 'violation' || predicate.kind === 'limit'
+    return 'metric' in fact && fact.metric === 'invariantViolations'
+  })
+  const assertions = limits
+    .filter(({ limit }) => limit === NOT_EVALUABLE)
+    .map(({ check }) => check)
+    .filter((id) => countsViolations || violates.includes(id))
+    .filter((id) => !violations.some(({ check }) => check === id))
+  const names = metWhen.flatMap((fact) =>
+    'metric' in fact && isMetricError(metrics[fact.metric]) ? fact.metric : [],
+  )
+  return [...new Set([...assertions, ...names])].map(
+    (name) => `The scenario has an error: “${name}” cannot be evaluated in this run.`,
+  )
+}
+
 export function judge(document: ScenarioDocument, challenge: Challenge, attempt: Attempt): Verdict {
   const { inputs, setup, summary, trace } = attempt
   const { metWhen = [], violates = [] } = challenge
@@ -114,8 +137,11 @@ export function judge(document: ScenarioDocument, challenge: Challenge, attempt:
   // What has not happened in a run that was broken off may only not have happened yet.
   const isFinished = ['quiescent', 'time'].includes(summary.endReason)
   if (!isFinished) problems.push('The run was broken off, so it has no outcome.')
+  const errors = authorErrors(challenge, summary)
+  problems.push(...errors)
   const goalReached =
     isFinished &&
+    errors.length === 0 &&
     violates.every((id) => summary.violations.some(({ check }) => check === id)) &&
     metWhen.every((fact) => isTrue(fact, { trace, metrics: summary.metrics, parameters }))
   return {

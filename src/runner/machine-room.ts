@@ -185,7 +185,11 @@ function buildHost(build: Building, host: BoundHost, number: number): Kernel {
     observer,
   })
   for (const each of kernel.machine.devices)
-    each.overrun = wordOr(given, 'overrun', 'lost', ['lost', 'kept', 'heard'])
+    each.overrun = wordOr(given, 'overrun', each.channel.isLossless ? 'kept' : 'lost', [
+      'lost',
+      'kept',
+      'heard',
+    ])
   kernel.machine.disks.push(...buildDisks(sim, kernel.host, host, diskImage))
   return kernel
 }

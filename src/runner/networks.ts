@@ -33,6 +33,7 @@ const OPTIONS = [
   'ttrtMs',
   'synchronousMs',
   'tokenHolding',
+  'lossless',
 ]
 const SHORT_ADDRESSES = 254
 
@@ -54,7 +55,9 @@ export function buildNetworks(sim: Simulation, run: EntityId, bound: BoundScenar
     const unknown = Object.keys(options).find((key) => !OPTIONS.includes(key))
     if (unknown !== undefined)
       throw new BadInput(`The network has no option “${unknown}”: ${OPTIONS.join(', ')}.`, place)
-    const { bitErrorRate = 0 } = options
+    const { bitErrorRate = 0, lossless = false } = options
+    if (typeof lossless !== 'boolean')
+      throw new BadInput('The option “lossless” must be true or false.', place)
     if (typeof bitErrorRate !== 'number' || !(bitErrorRate >= 0 && bitErrorRate <= 1))
       throw new BadInput(`The bit error rate must be from 0 to 1, not ${bitErrorRate}.`, place)
     const plan = {
@@ -62,7 +65,7 @@ export function buildNetworks(sim: Simulation, run: EntityId, bound: BoundScenar
       run,
       network,
       given: { of: options, place },
-      common: { name, lossPercent, bitErrorRate },
+      common: { name, lossPercent, bitErrorRate, lossless },
     }
     const link = LINK_PRESETS[network.preset]
     networks.set(name, link ? buildLink(plan, link) : buildBus(plan, bound.hosts.length))

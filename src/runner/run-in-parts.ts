@@ -9,6 +9,7 @@ import { bindDocument } from '../document/bind.ts'
 import type { BoundScenario } from '../document/bound.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { latestEnd } from '../document/latest-end.ts'
+import { scriptDisplay } from '../document/script-shapes.ts'
 import { BadInput } from '../engine/assert.ts'
 import { DEFAULT_LIMITS, type Limits, Simulation } from '../engine/simulation.ts'
 import { scriptMetric } from '../metrics/script-metric.ts'
@@ -31,6 +32,7 @@ import { checkEntities, contextOf, type Watching, watch } from './folding.ts'
 import { Interventions } from './interventions.ts'
 import { buildRoom, type MachineRoom, powerOf } from './machine-room.ts'
 import type { Registry } from './registry.ts'
+import { watchWarnings } from './run-warnings.ts'
 import { describe } from './setup.ts'
 import { watchTouches } from './touches.ts'
 
@@ -96,7 +98,10 @@ export function* runInParts(
   sim.fingerprintFromHere()
   const room = buildRoom(sim, run, bound, registry)
   const said = declared.map(({ id, label, says, kind = 'safety' }) => ({ id, label, says, kind }))
-  const setup = describe(bound, inputs.seed, room, said, registry.codeLabels)
+  const setup = {
+    ...describe(bound, inputs.seed, room, said, registry.codeLabels),
+    ...(hasScript(bound) ? { scripts: scriptDisplay(document, bound.processes) } : {}),
+  }
   sink.setup?.(setup)
   const context = contextOf(sim, setup, bound.parameters, bound.warmUpNs)
   const watching = watch(sim, context, metricsOf(registry, bound), checkers, entities)
@@ -124,6 +129,7 @@ export function* runInParts(
       context,
       watching,
       touches,
+      warnings: setup.scripts ? watchWarnings(context, room) : null,
       interventions,
       limits,
       pairs,
@@ -142,6 +148,7 @@ interface Running {
   readonly context: FoldContext
   readonly watching: Watching
   readonly touches: RunSummary['touches'] | null
+  readonly warnings: ReturnType<typeof watchWarnings> | null
   readonly interventions: Interventions
   readonly limits: Limits
   readonly pairs: (
@@ -202,6 +209,7 @@ function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummar
     },
     violations: watching.violations,
     ...(watching.limits.length > 0 ? { limits: watching.limits } : {}),
+    ...(running.warnings && { warnings: running.warnings({ limits: watching.limits, metrics }) }),
     exercised: watching.exercised,
     didNotApply: [...missing].map((i) => written(all[i] as Intervention)),
     ...(reason === EndReason.time && limits.untilNs === null
@@ -333,10 +341,12 @@ function* ran(
   }
 }
 
+const hasScript = ({ processes }: BoundScenario): boolean =>
+  processes.some(({ program }) => program === 'script')
+
 function checkersOf({ checkers, common }: Registry, bound: BoundScenario): Checker[] {
-  const { observed, processes } = bound
-  const hasScript = processes.some(({ program }) => program === 'script')
-  const standard = hasScript ? [...common.checkers, scriptsRun] : common.checkers
+  const { observed } = bound
+  const standard = hasScript(bound) ? [...common.checkers, scriptsRun] : common.checkers
   const own = observed?.assertions.map((each) => assertionChecker(each, observed.names)) ?? []
   const clash = own.find(({ id }) => standard.some((each) => each.id === id))
   if (clash) throw new BadInput(`“${clash.id}” is the id of a standard check.`, 'assertions')

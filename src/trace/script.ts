@@ -229,6 +229,7 @@ export type StateOp =
   | { readonly mark: string }
   | {
       readonly show: {
+        readonly processes?: readonly string[]
         readonly rows?: readonly string[]
         readonly status?: string
         readonly bars?: readonly string[]
@@ -303,3 +304,9 @@ export type ScriptOp =
   | CommitOp
   | AbortOp
   | ExitOp
+
+/** The limit that an assertion reports if it has no value. That is its author's error, and no violation. */
+export const NOT_EVALUABLE = 'not-evaluable'
+/** Whether a metric's value is the error of its expression. */
+export const isMetricError = (value: unknown): boolean =>
+  typeof value === 'string' && /^error: .*\(character \d+\)$/s.test(value)

@@ -5,6 +5,7 @@
 
 import type { NetworkSetup } from './networks.ts'
 import type { EntityId } from './record.ts'
+import type { ScriptDisplay } from './script-display.ts'
 import type { Touch } from './touch.ts'
 
 export interface RunSetup {
@@ -24,6 +25,8 @@ export interface RunSetup {
   readonly checks: readonly CheckSetup[]
   /** The document's processes, by identity. */
   readonly programs?: Readonly<Record<string, ProgramSetup>>
+  /** Present if the run has scripts. */
+  readonly scripts?: ScriptDisplay
   /** Bound by the document: `time` ns or null for a run that ends when nothing is left to happen. */
   readonly until: number | null
 }
@@ -161,6 +164,8 @@ export interface RunSummary {
   }[]
   /** Absent when no assumption failed. */
   readonly limits?: readonly LimitReached[]
+  /** Present if the run has scripts. */
+  readonly warnings?: readonly Warning[]
   /** Checks whose situation has arisen; the others had nothing to watch. */
   readonly exercised: readonly string[]
   /** Interventions that matched nothing in this run, as written. */
@@ -172,4 +177,10 @@ export interface RunSummary {
   readonly unanswered?: readonly string[]
   /** Present where they were asked for. */
   readonly touches?: readonly Touch[]
+}
+
+/** A likely mistake of a scenario's author. `place` is written as in a refusal. */
+export interface Warning {
+  readonly place: string
+  readonly says: string
 }

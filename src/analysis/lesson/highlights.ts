@@ -1,6 +1,7 @@
 /** A story step names what it highlights by the labels on screen: `PREPARE`, `P*: in doubt`. */
 
 import { countWhile } from '../../trace/search.ts'
+import { withoutIsolates } from '../../trace/text-direction.ts'
 import { identityMatcher } from '../matching.ts'
 import type { Item, LessonModel } from './model.ts'
 
@@ -14,13 +15,22 @@ interface Matcher {
   test(text: string): boolean
 }
 
+/** Authors need not copy invisible marks, or the spaces between fields. */
+const plain = (text: string): string => withoutIsolates(text).replaceAll(', ', ',')
+
 export class Highlights {
   private readonly all: readonly Matcher[]
   /** Those that name no machine: `P*` means P1 and P2, not PREPARE. */
   private readonly ofLabels: readonly Matcher[]
+  /** Stored lessons may name a script by its number. */
+  private readonly numbers: ReadonlyMap<string, string>
 
-  constructor(patterns: readonly string[], { cards, lanes }: LessonModel) {
-    this.all = patterns.map((pattern) => ({ pattern, test: identityMatcher(pattern) }))
+  constructor(patterns: readonly string[], { cards, lanes, setup }: LessonModel) {
+    this.all = patterns.map((pattern) => {
+      const matches = identityMatcher(plain(pattern))
+      return { pattern, test: (text) => matches(plain(text)) }
+    })
+    this.numbers = new Map(setup.scripts?.scripts.map(({ name }, i) => [name, `${i + 1}`]))
     this.ofLabels = this.all.filter(
       ({ test }) => ![...cards, ...lanes].some(({ name }) => test(name)),
     )
@@ -31,14 +41,21 @@ export class Highlights {
     return this.all.filter(({ test }) => test(name)).map(({ pattern }) => pattern)
   }
 
-  /** The patterns that match a label, alone or after its owner's name. */
+  /** The patterns that match a label, with or without its fields, alone or after its owner's name. */
   of(label: string, owner?: string): string[] {
-    if (label === '') return []
+    if (label === '' || this.ofLabels.length === 0) return []
+    const forms = [
+      label,
+      label.replace(/^([\w-]+)\(.*\)/s, '$1'),
+      label.replace(/[\w-]+(?:\.[\w-]+)?/g, (word) => this.numbers.get(word) ?? word),
+    ]
     return this.ofLabels
-      .filter(
-        ({ pattern, test }) =>
-          test(label) ||
-          (owner !== undefined && pattern.includes(': ') && test(`${owner}: ${label}`)),
+      .filter(({ pattern, test }) =>
+        forms.some(
+          (form) =>
+            test(form) ||
+            (owner !== undefined && pattern.includes(': ') && test(`${owner}: ${form}`)),
+        ),
       )
       .map(({ pattern }) => pattern)
   }

@@ -134,7 +134,8 @@ export class NetworkInterface extends NetDevice {
     this.sim.emit(Kind.jamClose, own.attempt, 0, 0, NONE, this.jamRecord)
     this.wave = null
     this.cable.end(own, false, 1)
-    if (own.frame.attempts >= preset.attemptsMax) return this.finish(FrameOutcome.abandoned)
+    if (own.frame.attempts >= preset.attemptsMax && !this.channel.isLossless)
+      return this.finish(FrameOutcome.abandoned)
     if (this.cable.oracle) return this.waitForOracle()
     this.backOff(own.frame)
   }

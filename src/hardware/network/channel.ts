@@ -17,6 +17,8 @@ export interface ChannelOptions {
   readonly lossPercent?: number
   /** Probability that a bit is flipped on its way to one receiver. */
   readonly bitErrorRate?: number
+  /** Buffers, queues and attempts have no limit, so only faults and the rates above lose a frame. */
+  readonly lossless?: boolean
   readonly payloadMaxBytes?: number
 }
 
@@ -60,6 +62,7 @@ export abstract class Channel {
   readonly entity: EntityId
   readonly stations: NetDevice[] = []
   readonly recipients = new Recipients(this.stations)
+  readonly isLossless: boolean
   private readonly lossPercent: number
   private readonly bitErrorRate: number
   private readonly traps: FrameTrap[] = []
@@ -76,6 +79,7 @@ export abstract class Channel {
     this.preset = preset
     this.metres = metres
     this.payloadMaxBytes = options.payloadMaxBytes ?? ETHERNET_PAYLOAD_MAX
+    this.isLossless = options.lossless ?? false
     this.lossPercent = options.lossPercent ?? 0
     this.bitErrorRate = options.bitErrorRate ?? 0
     this.entity = sim.entity(EntityType.cable, parent, this.name)

@@ -179,7 +179,8 @@ export abstract class NetDevice {
   /** Stores a received frame in a buffer. Returns false on an overrun. */
   take(frame: Frame, front: number, tail: number, because: RecordIndex = NONE): boolean {
     const full = this.used >= this.buffers && this.overrun !== 'kept'
-    if (full || front < this.deafUntil || this.isBufferBusy()) {
+    const isDeaf = !this.channel.isLossless && (front < this.deafUntil || this.isBufferBusy())
+    if (full || isDeaf) {
       this.sim.emit(Kind.overrun, frame.entity, this.hostEntity, this.used, this.lastTaken)
       if (this.overrun === 'heard') this.handToHost({ frame, epoch: this.epoch })
       return false

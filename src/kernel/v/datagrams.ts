@@ -114,7 +114,10 @@ const WAITING_MAX = 64
 function arrived(kernel: Kernel, process: Process, delivered: Delivered): void {
   if (process.dead) return
   if (!process.takesDatagram) {
-    if (process.datagrams.length < WAITING_MAX) process.datagrams.push(delivered)
+    const { network, droppedDatagrams: dropped } = kernel
+    if (network.isLossless || process.datagrams.length < WAITING_MAX)
+      process.datagrams.push(delivered)
+    else dropped.set(process.entity, (dropped.get(process.entity) ?? 0) + 1)
     return
   }
   kernel.sim.cancel(process.wakeUp)

@@ -83,8 +83,8 @@ describe('messages', () => {
     }))
     const model = buildLessonModel(run([], [], { processes }), [describeLesson])
     expect([...model.sentences.values()].filter((each) => each.includes('sends'))).toEqual([
-      'A.pa sends HI(2) to A.pb.',
-      'A.pa sends HI(3) to B.',
+      'A.pa sends HI(A.pb) to A.pb.',
+      'A.pa sends HI(B) to B.',
     ])
   })
 })

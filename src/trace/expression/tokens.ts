@@ -16,6 +16,9 @@ const HINTS: Readonly<Record<string, string>> = {
   '!': 'write "not" in place of "!"',
   '"': "write text in single quotes, as in 'idle'",
   "'": 'the text has no closing quote',
+  ':': 'there are no slices; write “[list[i] for i in range(len(list)) if i >= first]”',
+  '{': 'there are no maps or sets; use a list',
+  '#': 'an expression cannot have a comment; use the operation note',
   '?': 'write a choice as "a if condition else b"',
 }
 

@@ -1,14 +1,17 @@
 /** The fields of one step. */
+
 import { type ReactElement, type Ref, useRef } from 'react'
 import { capital } from '../../analysis/names.ts'
 import { moment } from '../../analysis/numbers.ts'
 import {
   type AnnotatedQuestion,
   type AnnotatedStep,
+  labelsOf,
   TEXT_LIMITS,
 } from '../../document/annotation-schema.ts'
 import { Button } from '../button.tsx'
 import { SelectField, TextField } from '../fields.tsx'
+import { highlightProblem } from '../lesson/unmatched-highlights.ts'
 import { useLessonModel } from '../lesson/use-lesson-model.ts'
 import { useApp } from '../store/context.ts'
 import { useMetrics } from './metrics.ts'
@@ -55,7 +58,7 @@ export function StepForm({ step, onChange, captionRef }: Props): ReactElement {
       <div className="form-row">
         <TextField
           label="Highlight (optional)"
-          placeholder="labels, such as A, B"
+          placeholder="labels, such as A, REPLY, P*"
           value={step.highlight ?? ''}
           maxLength={TEXT_LIMITS.sentence}
           onChange={(highlight) => onChange({ ...step, highlight })}
@@ -69,6 +72,7 @@ export function StepForm({ step, onChange, captionRef }: Props): ReactElement {
           />
         ) : null}
       </div>
+      <HighlightNote step={step} figure={step.figure ?? usual} />
       {end !== undefined && step.time > end ? (
         <p role="alert">The run now ends at {moment(end)}, so this step would not be shown.</p>
       ) : null}
@@ -92,5 +96,21 @@ export function StepForm({ step, onChange, captionRef }: Props): ReactElement {
         />
       ) : null}
     </>
+  )
+}
+
+function HighlightNote({
+  step,
+  figure,
+}: {
+  readonly step: AnnotatedStep
+  readonly figure: string
+}): ReactElement {
+  const model = useLessonModel(useApp((s) => s.run))
+  const to = { time: step.time, ordinal: -1 }
+  return (
+    <p className="form-note" aria-live="polite">
+      {model && highlightProblem(model, { to, figure, highlight: labelsOf(step.highlight) })}
+    </p>
   )
 }

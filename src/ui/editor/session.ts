@@ -5,7 +5,7 @@ import { checkDraft, type Verdict } from './check.ts'
 import { useDrafts } from './drafts.ts'
 import { PreviewStore } from './preview-store.ts'
 import type { Problem } from './problem.ts'
-import { warningsOf } from './warnings.ts'
+import { highlightWarnings, warningsOf } from './warnings.ts'
 
 /** The pause in typing after which the draft is checked. */
 const PAUSE_MS = 400
@@ -31,9 +31,12 @@ function take(text: string, verdict: Verdict): void {
   useChecked.setState({ text, problems: verdict.ok ? [] : [verdict.problem], isStale: !verdict.ok })
   if (!verdict.ok) return
   const { document } = verdict
-  preview.show(document, (state) => {
+  preview.show(document, async (state) => {
+    const shown = { ...state, document }
+    // The preview reports a picture that fails to load.
+    const highlights = await highlightWarnings(text, shown).catch(() => [])
     if (useChecked.getState().text === text && state.refused === null)
-      useChecked.setState({ problems: warningsOf(text, { ...state, document }) })
+      useChecked.setState({ problems: [...warningsOf(text, shown), ...highlights] })
   })
 }
 

@@ -1,15 +1,20 @@
-/** What a valid scenario's run shows to be a likely mistake. */
+/** The likely mistakes in a valid scenario and its run. */
+
 import type { ScenarioDocument } from '../../document/document.ts'
+import { scriptWarnings } from '../../document/script-warnings.ts'
 import { written } from '../../trace/run-inputs.ts'
+import { loadLessonModel } from '../lesson/load-model.ts'
+import { highlightProblem } from '../lesson/unmatched-highlights.ts'
 import type { AppState } from '../store/app-state.ts'
 import { storyOf } from '../store/asking.ts'
 import { endedWords } from '../transport/end-reason.ts'
 import { type Problem, problemAt, scriptFailures } from './problem.ts'
 
-export function warningsOf(
-  text: string,
-  state: Pick<AppState, 'run' | 'inputs' | 'storySteps'> & { readonly document: ScenarioDocument },
-): readonly Problem[] {
+type Shown = Pick<AppState, 'run' | 'inputs' | 'storySteps'> & {
+  readonly document: ScenarioDocument
+}
+
+export function warningsOf(text: string, state: Shown): readonly Problem[] {
   const { run, storySteps } = state
   if (!run?.summary) return []
   const { summary, interventions = [], given } = run
@@ -23,5 +28,26 @@ export function warningsOf(
     .filter((fault) => summary.didNotApply.includes(written(fault)))
     .map(({ target }) => warn('interventions', `The fault on “${target}” has no effect.`))
   const unanswered = summary.unanswered?.length ? [warn('until', `${endedWords(summary)}.`)] : []
-  return [...scriptFailures(text, summary, 'warning'), ...steps, ...faults, ...unanswered]
+  const mistakes = [...scriptWarnings(state.document), ...(summary.warnings ?? [])].map(
+    ({ place, says }) => warn(place, says),
+  )
+  return [
+    ...scriptFailures(text, summary, 'warning'),
+    ...mistakes,
+    ...steps,
+    ...faults,
+    ...unanswered,
+  ]
+}
+
+export async function highlightWarnings(text: string, state: Shown): Promise<readonly Problem[]> {
+  const { run, storySteps, document } = state
+  const story = storyOf(state)
+  if (!run?.summary || !story.some(({ highlight }) => highlight)) return []
+  const model = await loadLessonModel(run)
+  return story.flatMap(({ id, highlight, figure = document.view?.figure }, i) => {
+    const to = storySteps[i]
+    const problem = to && highlightProblem(model, { to, highlight, figure })
+    return problem ? problemAt(text, `story "${id}": highlight`, problem, 'warning') : []
+  })
 }

@@ -1,5 +1,7 @@
 /** A sketch as SVG. All styling is in attributes, so an export needs only the theme's colour tokens. */
+
 import type { ReactElement } from 'react'
+import { isolated } from '../../trace/text-direction.ts'
 import type { Shape, Sketch } from './sketch.ts'
 import { FONT } from './text.ts'
 
@@ -19,7 +21,7 @@ function element(shape: Shape, key: number): ReactElement {
         fill={colour(ink)}
         data-truncated={text === full ? undefined : full}
       >
-        {text}
+        {isolated(text)}
       </text>
     )
   }

@@ -19,6 +19,9 @@ const OTHERS: Readonly<Record<string, number>> = {
   '–': 56,
   '−': 58,
   µ: 58,
+  '\u2066': 0,
+  '\u2067': 0,
+  '\u2069': 0,
 }
 
 const SMALLEST = 11

@@ -1,4 +1,5 @@
 /** A lesson on paper: each step with its picture and question, the takeaway, and optionally the answers. */
+
 import type { ReactElement } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
@@ -6,6 +7,7 @@ import { valueWords } from '../../analysis/numbers.ts'
 import { filled } from '../../analysis/placeholders.ts'
 import { changedParameters } from '../../document/parameters.ts'
 import { panelText } from '../../registry/handout.ts'
+import { directionOf } from '../../trace/text-direction.ts'
 import { Bold } from '../bold.tsx'
 import { LessonSvg } from '../lesson/lesson-svg.tsx'
 import { lessonModelOf } from '../lesson/load-model.ts'
@@ -114,7 +116,7 @@ function Text({
     turned: run?.inputs.parameters ?? {},
   }
   return (lead ? `**${lead}.** ${text}` : text).split(/\n\s*\n/).map((paragraph) => (
-    <p key={paragraph}>
+    <p key={paragraph} dir={directionOf(paragraph)}>
       <Bold text={filled(paragraph, values)} />
     </p>
   ))

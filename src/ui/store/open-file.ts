@@ -2,7 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { defaultInputs } from '../../document/default-inputs.ts'
-import { isMakefile } from '../../document/input-file.ts'
+import { formatProblem, isMakefile } from '../../document/input-file.ts'
 import { isSavedSession } from '../../document/with-session.ts'
 import { loadFailure, notLoaded } from '../load-failure.ts'
 import { loadOwnDocument } from '../parts.ts'
@@ -24,7 +24,10 @@ export async function openFile(
     store.getState().say({ sentence: error.message }),
   )
   if (!input) return
-  if (isMakefile(input.name, input.text)) await openMakefile(store, find, input.name, input.text)
+  const problem = formatProblem(input.name, input.text)
+  if (problem) store.getState().say({ sentence: `${input.name} cannot be opened. ${problem}` })
+  else if (isMakefile(input.name, input.text))
+    await openMakefile(store, find, input.name, input.text)
   else await openScenario(store, input.name, input.text)
 }
 

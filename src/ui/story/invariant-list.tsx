@@ -1,4 +1,5 @@
 /** The invariants that the lesson is about, and any other that has failed by now. */
+
 import type { ReactElement } from 'react'
 import {
   compareInvariants,
@@ -6,6 +7,7 @@ import {
   type InvariantStatus,
 } from '../../analysis/invariants.ts'
 import { capital } from '../../analysis/names.ts'
+import { NOT_EVALUABLE } from '../../trace/script.ts'
 import { useApp, useSettledCursor } from '../store/context.ts'
 import { runsOnScreen } from '../store/on-screen.ts'
 
@@ -17,6 +19,9 @@ const SIGNS: Partial<Record<InvariantState, string>> = {
 
 export const hasFailed = (status: InvariantStatus | null): boolean =>
   status?.state === 'violated' || status?.state === 'assumption failed'
+
+const stateWords = (status: InvariantStatus | null): string =>
+  status?.limit === NOT_EVALUABLE ? 'cannot be evaluated' : (status?.state ?? 'not checked')
 
 export function InvariantList({
   failedOnly,
@@ -42,7 +47,7 @@ export function InvariantList({
       {listed.map(({ id, label, says, statuses }) => {
         const status = statuses.find(hasFailed) ?? statuses[0]
         const states = statuses
-          .map((each, i) => `${each?.state ?? 'not checked'}${other ? ` in run ${i + 1}` : ''}`)
+          .map((each, i) => `${stateWords(each)}${other ? ` in run ${i + 1}` : ''}`)
           .join(', ')
         return (
           <details key={id} data-state={status?.state}>

@@ -1,6 +1,8 @@
 /** Story text, with this run's values and links to the glossary. */
+
 import type { ReactElement } from 'react'
 import { filled } from '../../analysis/placeholders.ts'
+import { directionOf } from '../../trace/text-direction.ts'
 import { GlossaryText } from '../glossary/glossary-text.tsx'
 import { useApp } from '../store/context.ts'
 
@@ -18,7 +20,7 @@ export function Prose({ text }: { readonly text: string }): ReactElement | null 
   return (
     <>
       {[...new Set(paragraphs)].filter(Boolean).map((paragraph) => (
-        <p className="told" key={paragraph}>
+        <p className="told" key={paragraph} dir={directionOf(paragraph)}>
           <GlossaryText text={paragraph} scenario={document.id} />
         </p>
       ))}

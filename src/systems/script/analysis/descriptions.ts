@@ -1,14 +1,18 @@
 import { processName } from '../../../analysis/names.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 import { EntityType } from '../../../trace/entities.ts'
+import { ValueWriter } from '../../../trace/script-display.ts'
+
+/** Without the run's setup it only keeps right-to-left fields in order. */
+const writer = new ValueWriter()
 
 export const descriptions = {
   messagePosted: ({ trace, entity, recipient, message }) => {
     const sender = processName(trace, trace.within(entity, EntityType.process))
-    return `${sender} sends ${message}${recipient < 0 ? '' : ` to ${trace.nameOf(recipient)}`}.`
+    return `${sender} sends ${writer.message(message)}${recipient < 0 ? '' : ` to ${trace.nameOf(recipient)}`}.`
   },
   messageTaken: ({ trace, recipient, message }) =>
-    `${processName(trace, recipient)} receives ${message}.`,
+    `${processName(trace, recipient)} receives ${writer.message(message)}.`,
   waitTimedOut: ({ trace, entity }) => `${processName(trace, entity)} times out.`,
   variableSaved: ({ trace, entity, assignment }) =>
     `${processName(trace, entity)} writes ${assignment} to stable storage.`,

@@ -1,24 +1,34 @@
 /** Draws what scripts post, mark, save and show. */
+
 import { splitLocalLanes } from '../../../analysis/lesson/defaults.ts'
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { formatValue, readValue } from '../../../trace/expression/syntax.ts'
+import { readValue } from '../../../trace/expression/syntax.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { itemShape, ValueWriter } from '../../../trace/script-display.ts'
 
 export function describeLesson(lesson: Lesson): void {
   splitLocalLanes(lesson)
-  describeMessages(lesson)
-  describeVariables(lesson)
-  describeSaved(lesson)
+  const writer = new ValueWriter(lesson.setup.scripts)
+  describeMessages(lesson, writer)
+  describeVariables(lesson, writer)
+  describeSaved(lesson, writer)
   for (const record of lesson.records('scriptMarked'))
-    lesson.mark(record, record.entity, record.label)
+    lesson.mark(
+      record,
+      record.entity,
+      writer.mark(lesson.trace.nameOf(record.entity), record.label),
+    )
   for (const record of lesson.records('scriptFailed'))
     lesson.mark(record, record.entity, 'script error', 'loss')
 }
 
-function describeMessages(lesson: Lesson): void {
+function describeMessages(lesson: Lesson, writer: ValueWriter): void {
   const posted = new Map(lesson.records('messagePosted').map((record) => [record.entity, record]))
-  lesson.nameMessages(({ exchange }) => posted.get(exchange)?.message)
+  lesson.nameMessages(({ exchange }) => {
+    const label = posted.get(exchange)?.message
+    return label && writer.message(label)
+  })
   // A message within one machine has no frame.
   for (const { entity, index, recipient: to, message } of lesson.records('messageTaken')) {
     const sent = posted.get(entity)
@@ -26,7 +36,7 @@ function describeMessages(lesson: Lesson): void {
     if (!sent || lesson.trace.parentOf(from) !== lesson.trace.parentOf(to)) continue
     lesson.node(from)
     lesson.node(to)
-    lesson.message(sent, from, [{ to, at: index }], message)
+    lesson.message(sent, from, [{ to, at: index }], writer.message(message))
   }
 }
 
@@ -37,7 +47,7 @@ function rowLabel({ trace, setup }: Lesson, process: EntityId, label: string): s
   return isShared ? `${trace.localName(process).replace(/#\d+$/, '')}.${label}` : label
 }
 
-function describeVariables(lesson: Lesson): void {
+function describeVariables(lesson: Lesson, writer: ValueWriter): void {
   lesson.omit('variables')
   const chosen = new Map<EntityId, Set<string>>()
   for (const { entity, display, label } of lesson.records('scriptShows'))
@@ -48,14 +58,19 @@ function describeVariables(lesson: Lesson): void {
     const text = String(record.after)
     const process = lesson.trace.parentOf(record.entity)
     const shown = chosen.get(process)
+    const shape = writer.shapeOf(lesson.trace.nameOf(process), name)
+    const written = writer.recorded(text, shape)
     if (!shown || shown.has(`row ${name}`)) {
       const value = readValue(text)
-      const chips = typeof value === 'object' ? value.map(formatValue) : [text]
+      const chips =
+        typeof value === 'object'
+          ? value.map((item, i) => writer.value(item, itemShape(shape, i)))
+          : [written]
       lesson.row(record, process, rowLabel(lesson, process, name), chips)
     }
     if (!shown?.has(`status ${name}`)) continue
     const isBar = shown.has(`bar ${text}`)
-    lesson.status(record, process, text, isBar ? 'strong' : 'plain')
+    lesson.status(record, process, written, isBar ? 'strong' : 'plain')
     const open = bars.get(process)
     if (open) lesson.span(open, record, process, String(open.after))
     if (isBar) bars.set(process, record)
@@ -64,13 +79,16 @@ function describeVariables(lesson: Lesson): void {
   for (const [process, open] of bars) lesson.span(open, undefined, process, String(open.after))
 }
 
-function describeSaved(lesson: Lesson): void {
+function describeSaved(lesson: Lesson, writer: ValueWriter): void {
   const rows = new Map<string, Map<string, string>>()
   for (const record of lesson.records('variableSaved')) {
     const label = rowLabel(lesson, record.entity, 'saved')
     const key = `${record.host} ${label}`
     const row = rows.get(key) ?? new Map<string, string>()
-    rows.set(key, row.set(record.assignment.split(' ')[0] as string, record.assignment))
+    const [name = ''] = record.assignment.split(' ')
+    const shape = writer.shapeOf(lesson.trace.nameOf(record.entity), name)
+    const value = writer.recorded(record.assignment.slice(`${name} = `.length), shape)
+    rows.set(key, row.set(name, `${name} = ${value}`))
     lesson.row(record, record.entity, label, [...row.values()], { durable: true })
   }
 }

@@ -1,0 +1,20 @@
+/** Keeps right-to-left text in order where it is mixed with names and numbers. */
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/
+const ISOLATED = /[\u2066-\u2068][^\u2069]*\u2069?/g
+
+/** By most of its words: a Hebrew sentence may begin with a machine's name. */
+export function directionOf(text: string): 'ltr' | 'rtl' {
+  const words = text.replace(ISOLATED, '').match(/\p{L}[\p{L}\p{M}]*/gu) ?? []
+  const rightToLeft = words.filter((word) => RIGHT_TO_LEFT.test(word))
+  // Names such as P1 and PREPARE are used in every language.
+  const others = words.filter((word) => /\p{Ll}|\p{Lo}/u.test(word) && !RIGHT_TO_LEFT.test(word))
+  return rightToLeft.length > 0 && rightToLeft.length >= others.length ? 'rtl' : 'ltr'
+}
+
+/** Adds invisible marks, so that the text has its own direction and does not move its neighbours. */
+export function isolated(text: string): string {
+  if (!RIGHT_TO_LEFT.test(text.replace(ISOLATED, ''))) return text
+  return `${directionOf(text) === 'rtl' ? '\u2067' : '\u2066'}${text}\u2069`
+}
+
+export const withoutIsolates = (text: string): string => text.replace(/[\u2066-\u2069]/g, '')

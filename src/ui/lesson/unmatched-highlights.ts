@@ -1,0 +1,19 @@
+/** Tells an author which of a step's highlights match nothing in its picture. */
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import type { PictureStep } from './moment.ts'
+import { sceneOf } from './scene.ts'
+
+/** Large, so that a label is not reported because a small window leaves it out. */
+const SIZE = { width: 1200, height: 900 }
+
+/** Null if all match. */
+export function highlightProblem(model: LessonModel, step: PictureStep): string | null {
+  if (!step.highlight?.length) return null
+  const matched = sceneOf([{ model, cursor: step.to }], step, SIZE).flatMap(({ sketch }) =>
+    sketch.highlights.flatMap(({ matches }) => matches),
+  )
+  const unmatched = step.highlight.filter((label) => !matched.includes(label))
+  if (unmatched.length === 0) return null
+  const labels = unmatched.map((label) => `“${label}”`).join(' or ')
+  return `Nothing in this step’s picture is labelled ${labels}. Use a label as it is drawn, or a message’s name; * stands for any text.`
+}
