@@ -26,6 +26,8 @@ const GUEST_BOOT = 1
 
 export interface KernelConfig {
   readonly name: string
+  /** The site's host table. It does not say which hosts are up. */
+  readonly hosts: readonly { readonly name: string }[]
   readonly logicalHost: number
   readonly hardware: HostHardware
   readonly promiscuous: boolean

@@ -164,6 +164,7 @@ function buildHost(build: Building, host: BoundHost, number: number): Kernel {
   const device = { ...hardwareOf(host), latencyNs: costs.interface.nanos }
   const kernel = new Kernel(sim, run, {
     name: host.name,
+    hosts: bound.hosts,
     logicalHost: preset.addressBytes === 1 ? number * 256 : number,
     hardware: {
       interfaces: taps.map((tap) => ({ ...tap, ...device })),

@@ -26,7 +26,7 @@ describe('commands', () => {
       ['mkdir d; cd d; pwd', '/src/d'],
       ['echo pear > a; echo "a  <b> é😀 100%" >> a; echo fig >> a'],
       ['sort < a', 'a  <b> é😀 100%\nfig\npear'],
-      ['wc a', '3 6 28 a'],
+      ['wc a', ' 3  5 28 a'],
       ["grep -n '^[e-g].*g$' a", '3:fig'],
       ['grep x a || echo none && echo then', 'none\nthen'],
       ['cp a b; mv a ü; ls', 'b  ü'],
@@ -43,22 +43,22 @@ describe('commands', () => {
     ]))
   test('everyday Unix habits', () =>
     transcript([
-      ['echo -e "b\\na\\nb" > f; sort f | uniq -c', '1 a\n2 b'],
+      ['echo -e "b\\na\\nb" > f; sort f | uniq -c', '      1 a\n      2 b'],
       ['head -2 f | tail -n 1; tail -0 f', 'a'],
       ['ls > /dev/null; false || echo failed', 'failed'],
       ['echo [mp]*.c /*/*.h "ma"* none/* /t*/', 'main.c parse.c /src/calc.h main.c none/* /tmp/'],
       ["grep -rl 'puts\\|printf' .", './main.c\n./util.c'],
-      ['cd /tmp; echo ~/f "~"; cd /; cd -; pwd; cd ~', '/src/f ~\n/tmp'],
+      ['cd /tmp; echo ~/f "~"; cd /; cd -; pwd; cd ~', '/src/f ~\n/tmp\n/tmp'],
       ['mkdir d; cp f d; cp -r d /tmp; cp -r d /tmp; touch d; ls /tmp/d', 'f'],
-      ['mv d /tmp', /File exists/],
+      ['mv d /tmp', /Directory not empty/],
       ['cp --help', 'cp [-r] FROM TO: copy'],
       ['begin; touch new; where new; abort', /no committed copy/],
     ]))
   test('unsupported syntax is refused, not misread', () =>
     transcript([
-      ['rm main.c 2> log', /2> is not supported/],
+      ['rm main.c 3> log', /3>log is not supported/],
       ['echo $HOME', /no variables/],
-      ["echo '$HOME' $5 2 > a; cat a", '$HOME $5 2'],
+      ["echo '$HOME' \\$5 2 > a; cat a", '$HOME $5 2'],
       ['sleep 1 && ls &', /cannot run in the background/],
       ["grep '[[:digit:]]' main.c", /a pattern can use only/],
       ['echo a > new/', /Is a directory/],
@@ -71,7 +71,10 @@ describe('commands', () => {
         ['ls |', /syntax error/],
         ['ls &&', /syntax error/],
         [''],
-        ['echo kept > a; cat none > a', 'cat: /src/none: No such file or directory'],
+        [
+          'echo kept > a; cat none > a',
+          /^cat: none: No such file or directory\ncat: a is left unchanged/,
+        ],
         ['cat *.c *.c > a', 'cat: No space left on device'],
         ['mv a a', /itself/],
         ['rm -r /', /not permitted/],
@@ -82,7 +85,7 @@ describe('commands', () => {
         ['kill %1', /no such job/],
         ['make -j0', /positive/],
         ['make nothing', /no rule/i],
-        ['cat none | sort > a', /Broken pipe/],
+        ['cat -z | sort > a', /Broken pipe/],
         ['cat a', 'kept'],
         ['rm parse.c scan.c; cat *.c *.c > a'],
       ],
@@ -100,7 +103,7 @@ describe('commands', () => {
   test('a second site is reached by the same commands', () =>
     transcript(
       [
-        ['ls / /remote', /\/remote\/hello/],
+        ['ls / /remote', /\/remote:\nhello/],
         ['mv main.c /remote; where /remote/main.c', '/remote/main.c: R1 v1, R2 v1, R3 v1'],
         ['cat /remote/main.c | wc -l', '6'],
       ],

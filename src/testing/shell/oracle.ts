@@ -148,7 +148,7 @@ function operationsOf(commands): Operation[] {
     const isKnown = status === 0 || (end !== undefined && isMissing(command))
     const transaction = open.get(shell) ?? { start, depth: 0, steps: [] }
     transaction.depth += { begin: 1, commit: -1, abort: -1 }[line] ?? 0
-    if (isKnown) transaction.steps.push({ line, output: status === 0 ? output : null })
+    if (isKnown) transaction.steps.push({ line, output: isMissing(command) ? null : output })
     else if (line === 'commit' && transaction.depth > 0) transaction.steps.push({ line: 'abort' })
     else if (transaction.depth === 0) transaction.steps.push({ line })
     open.set(shell, transaction.depth > 0 ? transaction : undefined)

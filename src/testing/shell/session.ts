@@ -15,6 +15,7 @@ export function session(interventions, parameters = {}, { seed = 1, mutate = und
   const commands = new Map()
   const notes = []
   const notices = []
+  const stored = []
   const inputs = {
     ...defaultInputs(wholeSystem),
     seed,
@@ -32,6 +33,9 @@ export function session(interventions, parameters = {}, { seed = 1, mutate = und
       if (commands.has(a)) commands.get(a).output += stringOf(b)
       else notices.push(stringOf(b))
     })
+    observe([Kind.replicaStored], ({ time, a, b }) =>
+      stored.push({ time, path: stringOf(b), exists: a > 0 }),
+    )
     let note = ''
     observe([Kind.note], ({ b }) => {
       note = stringOf(b)
@@ -53,5 +57,5 @@ export function session(interventions, parameters = {}, { seed = 1, mutate = und
     ...summary.violations.map(({ says }) => says),
     ...(summary.endReason === 'quiescent' ? [] : [summary.endReason]),
   ]
-  return { commands: [...commands.values()], notices, summary, problems }
+  return { commands: [...commands.values()], notices, summary, problems, stored }
 }

@@ -15,6 +15,10 @@ export interface Invocation {
   readonly goal: string
   /** Variables that override the makefile's, as on make's command line. */
   readonly given: ReadonlyMap<string, string>
+  /** The makefile's own name. */
+  readonly name?: string
+  /** The recipes will be run, so nothing may be guessed or ignored. */
+  readonly isRun?: boolean
 }
 
 export function withAppendix({ text, files, goal, given }: Invocation): string {

@@ -4,7 +4,7 @@ import { FUNCTIONS, wordsIn } from './functions.ts'
 import { Budget, overgrown, TEXT_MAX } from './limits.ts'
 import { closing, splitArguments } from './lines.ts'
 import { MakefileError, type Place, quoted } from './makefile-error.ts'
-import { Unknowns, unknownIn } from './unknowns.ts'
+import { type Unknowns, unknownIn } from './unknowns.ts'
 
 export interface Variable {
   readonly value: string
@@ -48,13 +48,16 @@ const ARITY: ReadonlyMap<string, number> = new Map([
 
 export class Expander {
   readonly budget = new Budget()
-  readonly unknowns = new Unknowns()
+  readonly unknowns: Unknowns
+  /** The texts of `$(info)`, if the recipes are run. */
+  readonly printed: string[] = []
   readonly files: Files | null
   private readonly effects: Effects
   private depth = 0
   private references = 0
 
-  constructor(files: Files | null, effects: Effects) {
+  constructor(files: Files | null, unknowns: Unknowns, effects: Effects) {
+    this.unknowns = unknowns
     this.files = files
     this.effects = effects
   }
@@ -168,6 +171,9 @@ export class Expander {
         )
       case 'info':
       case 'warning':
+        if (!this.unknowns.isRun) return ''
+        if (name === 'warning') this.unknowns.note(context.source, '$(warning …) cannot be shown')
+        this.printed.push(expand(first))
         return ''
       case 'if': {
         const test = this.unknowns.map([expand(first.trim())], ([text]) => (text ? 'true' : ''))

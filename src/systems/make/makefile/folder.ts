@@ -100,7 +100,7 @@ export class Files {
 
   read(name: string): string | null {
     const path = this.inside(name)
-    if (!path || !this.has(path)) return null
+    if (!path || !this.has(name)) return null
     const text = this.included.get(path) ?? this.folder.read(path)
     if (text !== null) this.included.set(path, text)
     return text

@@ -23,8 +23,6 @@ export interface MakeFile {
   readonly reads: readonly number[]
   /** How long the recipe takes, ms: its variable MS; null where it has none. */
   readonly ms: number | null
-  /** A job's command lines, expanded. */
-  readonly recipe?: readonly string[]
 }
 
 export interface MakeGraph {
@@ -63,11 +61,11 @@ interface Node extends Target {
   readonly firstBelow: number
 }
 
-class GraphBuilder {
+export class GraphBuilder {
   private readonly makefile: Makefile
-  private readonly targets: Targets
+  readonly targets: Targets
   private readonly numbers = new Map<string, number>()
-  private readonly nodes: Node[] = []
+  readonly nodes: Node[] = []
   private readonly budget = new Budget()
 
   constructor(makefile: Makefile) {
@@ -78,7 +76,7 @@ class GraphBuilder {
   build(): MakeGraph {
     const { goal, rules, expander } = this.makefile
     this.walk(MAKEFILE_NAME)
-    if (goal !== MAKEFILE_NAME) this.walk(goal)
+    this.walk(goal)
     const files = this.nodes.map((node, number) => this.fileOf(node, number))
     const order = files.flatMap(({ kind }, i) => (kind === 'job' ? [i] : []))
     if (order.length === 0)
@@ -104,8 +102,8 @@ class GraphBuilder {
     }
   }
 
-  /** Depth first and without recursion: a chain may have as many links as there are files. */
-  private walk(goal: string): void {
+  /** Depth first and without recursion: a chain may have as many links as there are files. Returns the goal's number. */
+  walk(goal: string): number {
     const open = new Map<string, number>()
     const path: { key: string; node: Node; pending: string[] }[] = []
     const enter = (key: string, parent: Node | null): void => {
@@ -121,7 +119,7 @@ class GraphBuilder {
       open.set(key, path.length)
       path.push({ key, node, pending })
     }
-    enter(goal, null)
+    if (!this.numbers.has(goal)) enter(goal, null)
     for (let top = path.at(-1); top; top = path.at(-1)) {
       const next = top.pending.pop()
       if (next === undefined) {
@@ -133,21 +131,20 @@ class GraphBuilder {
         throw new MakefileError(top.node.place, describeCycle([...cycle, next]))
       } else if (!this.numbers.has(next)) enter(next, top.node)
     }
+    return this.numbers.get(goal) as number
   }
 
-  private fileOf(node: Node, number: number): MakeFile {
+  linksOf(node: Target): Pick<MakeFile, 'name' | 'line' | 'needs' | 'normalNeeds'> {
     const needs = [...node.needs, ...node.orderOnly, ...previousOf(node)].map(
       (key) => this.numbers.get(key) as number,
     )
-    const file = {
-      name: node.name,
-      line: node.place.line,
-      kind: kindOf(node),
-      needs,
-      normalNeeds: node.needs.length,
-    }
+    return { name: node.name, line: node.place.line, needs, normalNeeds: node.needs.length }
+  }
+
+  private fileOf(node: Node, number: number): MakeFile {
+    const file = { ...this.linksOf(node), kind: kindOf(node) }
     if (file.kind !== 'job') return { ...file, reads: [], ms: null }
-    const { inputs, ms, recipe } = readRecipe(this.makefile, node)
+    const { inputs, ms } = readRecipe(this.makefile, node)
     const named = inputs.filter((word) => !this.makefile.rules.phony.has(word))
     const reads = new Set<number>()
     for (const name of [...node.needs, ...named]) {
@@ -158,7 +155,7 @@ class GraphBuilder {
         reads.add(input)
     }
     this.budget.charge('reads', reads.size)
-    return { ...file, reads: [...reads], ms, recipe }
+    return { ...file, reads: [...reads], ms }
   }
 }
 

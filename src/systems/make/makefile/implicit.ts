@@ -6,8 +6,15 @@ import type { Rule } from './rules.ts'
 
 /** Target suffix, source suffixes, recipe. */
 const BUILT_IN = [
-  ['', '.o .c .cc .C .cpp .p .f .F .m .s .S .sh', '$(CC) $^ $(LDLIBS) -o $@'],
-  ['.o', '.c .cc .C .cpp .p .f .F .m .s .S', '$(CC) $(CFLAGS) -c -o $@ $<'],
+  ['', '.o', '$(CC) $(LDFLAGS) $(TARGET_ARCH) $^ $(LOADLIBES) $(LDLIBS) -o $@'],
+  [
+    '',
+    '.c',
+    '$(CC) $(CFLAGS) $(CPPFLAGS) $(LDFLAGS) $(TARGET_ARCH) $^ $(LOADLIBES) $(LDLIBS) -o $@',
+  ],
+  ['', '.cc .C .cpp .p .f .F .m .s .S .sh', '$(CC) $^ $(LDLIBS) -o $@'],
+  ['.o', '.c', '$(CC) $(CFLAGS) $(CPPFLAGS) $(TARGET_ARCH) -c -o $@ $<'],
+  ['.o', '.cc .C .cpp .p .f .F .m .s .S', '$(CC) $(CFLAGS) -c -o $@ $<'],
   ['.c', '.y', '$(YACC) $< -o $@'],
   ['.c', '.l', '$(LEX) -t $< > $@'],
   ['.dvi', '.tex', 'tex $<'],

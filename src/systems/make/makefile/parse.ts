@@ -7,7 +7,7 @@ import { namesIn, wordsIn } from './functions.ts'
 import { firstWord, type Line, linesOf, requireText, splitAt, withoutComment } from './lines.ts'
 import { MakefileError, NOWHERE, type Place, quoted } from './makefile-error.ts'
 import { type Rule, Rules } from './rules.ts'
-import { unknownIn } from './unknowns.ts'
+import { Unknowns, unknownIn } from './unknowns.ts'
 import { type Assignment, assignmentIn, MODIFIERS, Variables } from './variables.ts'
 
 const NESTING_MAX = 40
@@ -18,6 +18,7 @@ export class Makefile {
   readonly variables: Variables
   readonly rules: Rules
   readonly goal: string
+  readonly isRun: boolean
   /** From `vpath` and `VPATH`, in search order. */
   searchPaths: { readonly pattern: string; readonly directories: readonly string[] }[] = []
   private readonly conditions: Conditions
@@ -26,15 +27,19 @@ export class Makefile {
   private nesting = 0
   private readonly absentIncludes = new Map<string, Place>()
 
-  constructor({ text, files, given, goal }: Invocation) {
-    this.expander = new Expander(files, {
+  constructor({ text, files, given, goal, name = 'Makefile', isRun = false }: Invocation) {
+    this.isRun = isRun
+    this.expander = new Expander(files, new Unknowns(isRun), {
       evaluate: (code, place, scope) => this.evaluate(code, place, scope),
       fail: (message, place) => {
         if (!this.conditions.unknown)
           throw new MakefileError(place, `$(error …) stops make with ${quoted(message)}`)
       },
     })
-    this.variables = new Variables(this.expander, given, goal)
+    this.variables = new Variables(this.expander, given, {
+      MAKECMDGOALS: goal,
+      MAKEFILE_LIST: name,
+    })
     this.rules = new Rules(this.expander)
     this.conditions = new Conditions(this.variables)
     this.readFile(text, (line) => ({ line }))

@@ -11,7 +11,7 @@ const KEYWORDS = new Set(wordsIn('if then else elif do while ! {'))
 export function readRecipe(
   { expander, variables }: Makefile,
   target: Target,
-): { inputs: string[]; ms: number | null; recipe: string[] } {
+): { inputs: string[]; ms: number | null } {
   const scope = variables.scopeOf(target, target)
   const recipe = target.recipe.map(({ text, place }) => {
     if (/\$[({]MAKE[)}]|(?:^|[@;&] ?)make\s/.test(text))
@@ -24,7 +24,7 @@ export function readRecipe(
   const inputs = recipe.flatMap((line) => line.split(/[;|&\n`()]/)).flatMap(inputsOf)
   const place = target.place === NOWHERE ? (scope('MS')?.place ?? NOWHERE) : target.place
   const text = expander.unknowns.requireKnown(expander.expand('$(MS)', scope, place)).trim()
-  if (text === '') return { inputs, ms: null, recipe }
+  if (text === '') return { inputs, ms: null }
   const factors = /^\d{1,9}(?:\s*\*\s*\d{1,9})*$/.test(text) ? text.split('*').map(Number) : []
   const ms = factors.reduce((product, each) => product * each, 1)
   if (factors.length === 0 || !(ms <= MS_MAX))
@@ -32,7 +32,7 @@ export function readRecipe(
       place,
       `MS is ${quoted(text)}; it must be a number of milliseconds up to ${MS_MAX}`,
     )
-  return { inputs, ms, recipe }
+  return { inputs, ms }
 }
 
 /** Words of one shell command that may name input files; `-lz` names libz.a. */

@@ -34,7 +34,7 @@ export class Targets {
   /** `key` is a name, or `name\nN` for one of its earlier double-colon rules. */
   resolve(key: string, parent: Target | null): Target {
     const [name = '', part] = key.split('\n')
-    if (name === MAKEFILE_NAME) return this.merge(name, [])
+    if (name === MAKEFILE_NAME && !this.makefile.isRun) return this.merge(name, [])
     this.requireKnown(name)
     const rules = this.makefile.rules.explicit.get(name) ?? []
     if (rules[0]?.separator !== '::') return this.fromRules(name, rules, parent)
@@ -68,14 +68,20 @@ export class Targets {
     const path = this.implicit.locate(name)
     const fallback = special.get('.DEFAULT')
     const isDefault = fallback?.recipe.length && rules.length === 0 && !this.implicit.isSource(name)
+    const { isRun } = this.makefile
     const mayGuess =
-      !path && (parent || rules.length > 0) && !(isDefault && this.makefile.expander.files)
+      !path &&
+      !isRun &&
+      (parent || rules.length > 0) &&
+      !(isDefault && this.makefile.expander.files)
     const implicit = this.implicit.find(name) ?? (mayGuess ? this.implicit.guess(name) : undefined)
     if (implicit) this.group(name, implicit)
     if (implicit || rules.length > 0) return this.merge(name, rules, implicit)
     if (path) return this.merge(path, [])
     if (isDefault)
       return { ...this.merge(name, [], { ...fallback, needs: [], orderOnly: [] }), first: name }
+    // An earlier recipe may still create it.
+    if (isRun) return this.merge(name, [])
     if (parent && (looksLikeSource(name) || /^\.{0,2}\//.test(name))) {
       this.assumed.push(name)
       return this.merge(name, [])

@@ -35,7 +35,16 @@ export class Unknowns {
   private readonly markers = new Map<string, string>()
   private readonly unknowns = new Map<string, Unknown>()
 
+  /** Where the recipes are run, whatever would be noted is refused. */
+  readonly isRun: boolean
+
+  constructor(isRun: boolean) {
+    this.isRun = isRun
+  }
+
   note(place: Place, text: string): void {
+    if (this.isRun)
+      throw new MakefileError(place, `${text.replace(/, so .*|; .*/, '')}; this is not supported`)
     if (this.notes.size < NOTES_MAX) this.notes.add(sentenceAt(place, text))
   }
 

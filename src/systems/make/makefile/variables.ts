@@ -48,7 +48,6 @@ const DEFAULTS = {
   MAKE: 'make',
   MAKE_VERSION: '4.3',
   MAKELEVEL: '0',
-  MAKEFILE_LIST: 'Makefile',
   SHELL: '/bin/sh',
   CURDIR: '$(abspath .)',
   PWD: '$(abspath .)',
@@ -89,10 +88,14 @@ export class Variables {
   private readonly expander: Expander
   readonly unknowns: Unknowns
 
-  constructor(expander: Expander, given: ReadonlyMap<string, string>, goal: string) {
+  constructor(
+    expander: Expander,
+    given: ReadonlyMap<string, string>,
+    defaults: Record<string, string>,
+  ) {
     this.expander = expander
     this.unknowns = expander.unknowns
-    for (const [name, value] of Object.entries({ ...DEFAULTS, MAKECMDGOALS: goal }))
+    for (const [name, value] of Object.entries({ ...DEFAULTS, ...defaults }))
       this.global.set(name, { value, isSimple: false, origin: 'default' })
     for (const [name, value] of given)
       this.global.set(name, { value, isSimple: false, origin: 'command line' })

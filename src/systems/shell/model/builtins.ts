@@ -4,6 +4,7 @@ import type { Step } from '../../../kernel/api.ts'
 import { resolvePath } from '../../../trace/terminal.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import { type Ending, requireOperands } from './commands/io.ts'
+import { expandArguments, resolve } from './commands/names.ts'
 import { listTasks, processNumber } from './commands/system-commands.ts'
 import { atomically } from './files/file-system.ts'
 import { QuorumStore } from './files/quorum-store.ts'
@@ -12,7 +13,7 @@ import { INTERRUPTED } from './jobs/job.ts'
 import { destroyJob, killAt, killPrograms, survivalText } from './jobs/kill.ts'
 import { Request } from './protocol.ts'
 import type { Shell } from './shell.ts'
-import { CommandError, errorText } from './syntax.ts'
+import { CommandError, errorText, parseOptions, type SimpleCommand, unsupported } from './syntax.ts'
 import { RunsHere } from './system-calls.ts'
 
 /** Returns its command line. Its parent notices and fences it, and make takes its recipes with it. */
@@ -49,18 +50,26 @@ function* endTransaction(shell: Shell, code: number): Step {
   )
 }
 
-const builtins: Readonly<Record<string, (shell: Shell, args: readonly string[]) => Ending>> = {
-  *cd(shell, [name = shell.home, extra]) {
+type Builtin = (shell: Shell, args: readonly string[], command: SimpleCommand) => Ending
+
+const builtins: Readonly<Record<string, Builtin>> = {
+  *cd(shell, _args, command) {
     const { rpc, session } = shell
-    if (extra !== undefined) throw new CommandError('too many arguments')
-    const path = name === '-' ? shell.previousDirectory : resolvePath(session.directory, name)
-    const status = yield* atomically(
-      storeFor(rpc, session, new QuorumStore(rpc, session)),
-      (files) => files.stat(path),
-    )
-    if (!status?.isDirectory) throw new FileError(status ? 'notDirectory' : 'missing', name)
+    const pathOf = (name: string): string => resolvePath(session.directory, name)
+    const store = storeFor(rpc, session, new QuorumStore(rpc, session))
+    const [path, isShown] = yield* atomically(store, function* (files) {
+      const { operands } = parseOptions(yield* expandArguments(files, pathOf, command), 'LP')
+      if (operands.length > 1) throw new CommandError('too many arguments')
+      const name = operands[0] === '-' ? shell.previousDirectory : (operands[0] ?? shell.home)
+      if (name === undefined) throw new CommandError('OLDPWD not set')
+      const found = yield* resolve(files, pathOf, name || '.')
+      const status = yield* files.stat(found)
+      if (!status?.isDirectory) throw new FileError(status ? 'notDirectory' : 'missing', name)
+      return [found, operands[0] === '-'] as const
+    })
     shell.previousDirectory = session.directory
     session.directory = path
+    if (isShown) yield* shell.print(path)
   },
   *begin({ rpc, session, jobs }) {
     if (session.namesHosts)
@@ -75,10 +84,12 @@ const builtins: Readonly<Record<string, (shell: Shell, args: readonly string[]) 
   },
   commit: (shell) => endTransaction(shell, Request.commit),
   abort: (shell) => endTransaction(shell, Request.abort),
-  *history(shell) {
+  *history(shell, args) {
+    if (args.length > 0) throw unsupported('an argument')
     for (const [i, line] of shell.history.entries()) yield* shell.print(`${i + 1}  ${line}`)
   },
-  *jobs(shell) {
+  *jobs(shell, args) {
+    if (args.length > 0) throw unsupported('an argument')
     for (const [number, { text }] of shell.jobs) yield* shell.print(`[${number}] Running  ${text}`)
   },
   *wait(shell, args) {
@@ -95,6 +106,8 @@ const builtins: Readonly<Record<string, (shell: Shell, args: readonly string[]) 
     return args.length > 0 ? status : 0
   },
   *kill(shell, args) {
+    const signal = args.find((each) => /^-(?!(?:9|15|(?:SIG)?(?:KILL|TERM)|-)$)/i.test(each))
+    if (signal) throw unsupported(signal, 'a job can only be destroyed')
     for (const word of requireOperands(args.filter((each) => !each.startsWith('-')))) {
       const own = shell.jobNamed(word)
       const silent = own ? yield* destroyJob(shell.rpc, own.session) : []

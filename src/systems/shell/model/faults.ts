@@ -1,6 +1,6 @@
 /** Tells failures of the system from mistakes in a command. Only the former stop an open transaction from committing. */
 import { FileError, type FileErrorCode } from '../../files/model/file-client.ts'
-import { CommandError } from './syntax.ts'
+import { CommandError, Refusal } from './syntax.ts'
 
 /** The exit status after a failure of the system: Unix's EX_TEMPFAIL. */
 export const FAULT = 75
@@ -19,7 +19,23 @@ const FAULT_CODES: readonly FileErrorCode[] = [
   'io',
 ]
 
-export const exitStatusOf = (error: unknown): number =>
-  error instanceof SystemFault || (error instanceof FileError && FAULT_CODES.includes(error.code))
-    ? FAULT
-    : 1
+const MISTAKE_CODES: readonly FileErrorCode[] = [
+  'missing',
+  'exists',
+  'isDirectory',
+  'notDirectory',
+  'notEmpty',
+]
+
+export function exitStatusOf(error: unknown): number {
+  if (error instanceof Refusal) return 2
+  const isFault =
+    error instanceof SystemFault || (error instanceof FileError && FAULT_CODES.includes(error.code))
+  return isFault ? FAULT : 1
+}
+
+/** An error that the Unix command would report too. */
+export const isMistake = (error: unknown): boolean =>
+  error instanceof FileError
+    ? MISTAKE_CODES.includes(error.code)
+    : error instanceof CommandError && exitStatusOf(error) === 1

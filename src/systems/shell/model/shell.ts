@@ -30,11 +30,13 @@ import { display, SESSION_ARGUMENTS, type Session, sessionOf } from './session.t
 import {
   CommandError,
   errorText,
+  isRedirected,
   isSkipped,
   JOBS_PER_LINE_MAX,
   type ParsedJob,
   parseLine,
   type SimpleCommand,
+  unsupported,
 } from './syntax.ts'
 import { RunsHere } from './system-calls.ts'
 
@@ -65,12 +67,13 @@ export class Shell {
   readonly session: Session
   readonly home: string
   private lastJobMs = 0
-  previousDirectory: string
+  previousDirectory: string | undefined
+  /** `$?` */
+  private status = 0
 
   constructor(rpc: Rpc, session: Session) {
     this.rpc = rpc
     this.session = session
-    this.previousDirectory = session.directory
     this.home = session.directory
   }
 
@@ -84,15 +87,19 @@ export class Shell {
 
   *runLine(line: string): Step<number> {
     if (line.trim() !== '') this.history.push(line)
-    let jobs: ParsedJob[]
+    const parse = (): ParsedJob[] => parseLine(line, { home: this.home, status: this.status })
+    let count: number
     try {
-      jobs = parseLine(line, this.home)
+      count = parse().length
     } catch (error) {
       yield* this.print(`sh: ${errorText(error)}`)
+      this.status = 2
       return 2
     }
     let status = 0
-    for (const [i, job] of jobs.entries()) {
+    for (let i = 0; i < count; i++) {
+      // Parsed again, because the job before it has changed `$?`.
+      const job = parse()[i] as ParsedJob
       if (status === INTERRUPTED || isSkipped(job, status)) continue
       this.session.job = groupOf(this.session.command * JOBS_PER_LINE_MAX + i, JOB_GROUP)
       yield* this.forgetFinishedJobs()
@@ -103,6 +110,7 @@ export class Shell {
         status = exitStatusOf(error)
         if (status === FAULT) yield* failTransaction(this.rpc, this.session)
       }
+      this.status = status
     }
     return status
   }
@@ -121,10 +129,10 @@ export class Shell {
       const [name = '', ...args] = stage.words
       const builtin = BUILTINS.get(name)
       if (builtin) {
-        if (job.stages.length > 1 || job.isBackground || stage.host || stage.output)
-          throw new CommandError(`cannot use |, >, & or @ with the built-in command ${name}`)
+        if (job.stages.length > 1 || job.isBackground || stage.host || isRedirected(stage))
+          throw unsupported('|, &, @ or a redirection with a built-in command')
         const startNs = yield* GetTime()
-        const status = yield* builtin(this, args)
+        const status = yield* builtin(this, args, stage)
         if (job.isTimed) yield* display(this.rpc, this.session, yield* elapsedSince(startNs))
         return status ?? 0
       }
@@ -143,7 +151,7 @@ export class Shell {
     if (job) stage.namedJob = job.session.job
     if (stage.host) stage.words.push(stage.host)
     stage.host = ''
-    stage.patterns.length = 0
+    stage.patterns = {}
   }
 
   private *start(parsed: ParsedJob): Step<number> {

@@ -1,22 +1,39 @@
-/** The shell's grammar. */
+/** The shell's grammar: a subset of bash's. Whatever else bash would interpret is refused, so that it is never misread. */
 import { FileError } from '../../files/model/file-client.ts'
-import { hasWildcard } from './commands/patterns.ts'
+import { escapeGlob, hasWildcard } from './commands/patterns.ts'
 
 /** An error that is shown to the user after the command's name. */
 export class CommandError extends Error {}
+/** Unix would do something else here. The reason always reaches the terminal, and the command changes no file. */
+export class Refusal extends CommandError {}
+
+export const unsupported = (what: string, advice = ''): Refusal =>
+  new Refusal(`${what} is not supported${advice && `; ${advice}`}`)
 
 export function errorText(error: unknown): string {
   if (error instanceof CommandError || error instanceof FileError) return error.message
   throw error
 }
 
-export interface SimpleCommand {
-  readonly words: string[]
-  /** Indexes of the words with unquoted wildcards. */
-  readonly patterns: number[]
-  input?: string
+/** The streams that a command inherits. */
+export const STDOUT = '&1'
+export const STDERR = '&2'
+export const NULL_DEVICE = '/dev/null'
+
+export interface Destination {
+  /** A file's name, STDOUT or STDERR. */
   output?: string
   append?: boolean
+}
+
+export interface SimpleCommand extends Destination {
+  readonly words: string[]
+  /** By index, the words with unquoted wildcards. Their quoted characters are escaped. */
+  patterns: Record<number, string>
+  input?: string
+  errors?: Destination
+  /** Files that a later redirection replaced. They are still created. */
+  replaced?: Destination[]
   /** A host's name, or `*` for any pool processor. */
   host?: string
   /** The group of the job that `migrate %1` names. */
@@ -31,67 +48,114 @@ export interface ParsedJob {
   isTimed: boolean
 }
 
+/** The values of `$?` and `~`. A recipe has no home directory. */
+interface Values {
+  readonly status: number
+  readonly home?: string
+}
+
 export const JOBS_PER_LINE_MAX = 32
 const STAGES_MAX = 8
 const TOKEN =
-  /#.*|[2&]>|>>|&&|\|\||[|&;<>@]|(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s|&;<>"'\\])+|\S/gsu
-const QUOTED = /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)/gsu
-const isOperator = (token: string): boolean => /^[|&;<>@]/.test(token)
+  /#.*|&>>?|\d*[<>]+[&|]?|&&|\|[|&]?|;+|[&@]|(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^ \t|&;<>"'\\])+|[^ \t]/gsu
+const PIECE = /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)|([^"'\\]+)/gsu
+const SEPARATOR = /^(?:[|;]|&(?!>))/
+const OPERATOR = /^(?:[|&;@]|\d*[<>])/
+const SUBSTITUTION = /\$[\w!$({[@*#"-]|`/
+const NO_VARIABLES = 'there are no variables but $?; put it in single quotes to use it as text'
+/** Tested on the unquoted characters of each word. */
+const REFUSED: readonly (readonly [RegExp, string])[] = [
+  [SUBSTITUTION, NO_VARIABLES],
+  [/[()]/, 'there are no subshells; quote parentheses to use them as text'],
+  [/\{.*(?:,|\.\.).*\}/, 'there is no brace expansion; write the names out'],
+  [/^~[^/]|^\w+=(?:.*:)?~/, 'only ~ and ~/ are expanded'],
+  [/\[.*\[[:.=]/, 'write a range such as [0-9]'],
+]
+const COMPOUND =
+  /^(?:if|then|el(?:se|if)|fi|for|while|until|do|done|case|esac|function|[{}!]|\[\[)$/
+
 const unexpected = (token = 'newline'): CommandError =>
   new CommandError(`syntax error near unexpected token '${token}'`)
 
-function unquote(token: string): string {
+/** The word without its quotes, and as a pattern if it has wildcards. */
+function expand(token: string, { status, home }: Values): { text: string; pattern?: string } {
   if (/^["'\\]$/.test(token)) throw new CommandError(`syntax error: unmatched ${token}`)
-  return token.replace(
-    QUOTED,
-    (_, double?: string, single?: string, escaped?: string) =>
-      double?.replace(/\\(["\\$])/g, '$1') ?? single ?? escaped ?? '',
-  )
+  const bare = token.replace(PIECE, (all, ...groups) => groups[3] ?? (all[0] === '\\' ? ' ' : '"'))
+  for (const [form, advice] of REFUSED) if (form.test(bare)) throw unsupported(token, advice)
+  const hasHome = bare.startsWith('~')
+  if (hasHome && !home) throw unsupported('~ in a recipe')
+  let text = hasHome ? (home as string) : ''
+  let pattern = escapeGlob(text)
+  for (const [, double, single, escaped, plain] of token.slice(Number(hasHome)).matchAll(PIECE)) {
+    const piece =
+      (plain ?? double)?.replace(/\\(["\\$`])|\$[^\\]|`/g, (found, literal?: string) => {
+        if (SUBSTITUTION.test(literal ? '' : found)) throw unsupported(token, NO_VARIABLES)
+        return literal ?? (found === '$?' ? String(status) : found)
+      }) ?? `${single ?? escaped}`
+    text += piece
+    pattern += plain ? piece : escapeGlob(piece)
+  }
+  return hasWildcard(pattern) ? { text, pattern } : { text }
 }
 
-const unquotedPart = (token: string): string => token.replace(QUOTED, ' ')
-
-/** Unix syntax that would otherwise silently mean something else here. */
-function requireSupported(token: string): void {
-  if (/^[2&]>$/.test(token))
-    throw new CommandError(`${token} is not supported: use > for output; errors go to the terminal`)
-  if (/\$[A-Za-z_?!$({]|`/.test(unquotedPart(token)))
-    throw new CommandError(
-      `${token}: there are no variables or substitutions; quote it to use it as text`,
-    )
+function redirect(command: SimpleCommand, operator: string, name: string): void {
+  const [, stream, arrow] = /^([12&]?)(>>?|>&)$/.exec(operator) ?? []
+  if (!arrow || (arrow === '>&' && !/^[12]$/.test(name)))
+    throw unsupported(`${operator}${name}`, 'use one <, and >, >>, 2>, &>, 2>&1 or >&2')
+  const { output = STDOUT, append = false, errors = { output: STDERR } } = command
+  const current: Destination[] = [{ output, append }, errors]
+  const file = { output: name.replace(/^&/, './&'), append: arrow === '>>' }
+  const to = arrow === '>&' ? (current[Number(name) - 1] as Destination) : file
+  const isOpen = current.some((each) => each.output === name && !(each.append && file.append))
+  if (to === file && isOpen && name !== NULL_DEVICE)
+    throw unsupported(`opening ${name} twice`, 'use 2>&1')
+  const changed = stream === '&' ? current : [current[stream === '2' ? 1 : 0] as Destination]
+  const replaced = changed.filter((each) => !each.output?.startsWith('&'))
+  if (replaced.length > 0) command.replaced = [...(command.replaced ?? []), ...replaced]
+  if (stream !== '2') Object.assign(command, to)
+  if (stream === '2' || stream === '&') command.errors = to
 }
 
-function parseCommand(tokens: string[]): SimpleCommand {
-  const command: SimpleCommand = { words: [], patterns: [] }
-  while (tokens[0] !== undefined && !/^[|&;]/.test(tokens[0])) {
+function parseCommand(tokens: string[], values: Values): SimpleCommand {
+  const command: SimpleCommand = { words: [], patterns: {} }
+  const { words } = command
+  while (tokens[0] !== undefined && !SEPARATOR.test(tokens[0])) {
     const token = tokens.shift() as string
-    if (!isOperator(token)) {
-      if (hasWildcard(unquotedPart(token))) command.patterns.push(command.words.length)
-      command.words.push(unquote(token))
+    if (!OPERATOR.test(token)) {
+      if (words.length === 0 && COMPOUND.test(token))
+        throw unsupported(token, 'join commands with ;, && or ||')
+      if (words.length === 0 && /^\w+\+?=/.test(token))
+        throw unsupported(token, 'there are no variables')
+      const { text, pattern } = expand(token, values)
+      if (pattern) command.patterns[words.length] = pattern
+      words.push(text)
       continue
     }
     const operand = tokens.shift()
-    if (operand === undefined || isOperator(operand)) throw unexpected(operand)
-    if (token === '@') command.host = unquote(operand)
-    else if (token === '<') command.input = unquote(operand)
-    else Object.assign(command, { output: unquote(operand), append: token === '>>' })
+    if (operand === undefined || OPERATOR.test(operand)) throw unexpected(operand)
+    const { text, pattern } = expand(operand, values)
+    if (token === '@') command.host = text
+    else if (pattern) throw unsupported(`a wildcard after ${token}`, 'write the name out')
+    else if (/^0?<$/.test(token) && command.input === undefined) command.input = text
+    else redirect(command, token, text)
   }
-  if (command.words.length > 0) return command
-  if (command.output === undefined) throw unexpected(tokens[0])
-  return { ...command, words: ['true'] }
+  if (words.length === 0 && !isRedirected(command)) throw unexpected(tokens[0])
+  return words.length > 0 ? command : { ...command, words: ['true'] }
 }
 
-export function parseLine(line: string, home = '~'): ParsedJob[] {
-  const tokens = (line.match(TOKEN) ?? [])
-    .filter((token) => !token.startsWith('#'))
-    .map((token) => token.replace(/^~(?=\/|$)/, () => home))
-  tokens.forEach(requireSupported)
+export const isRedirected = ({ input, output, errors }: SimpleCommand): boolean =>
+  (input ?? output ?? errors) !== undefined
+
+export function parseLine(line: string, values: Values): ParsedJob[] {
+  const tokens = (line.match(TOKEN) ?? []).filter((token) => !token.startsWith('#'))
+  if (tokens.includes('|&')) throw unsupported('|&', 'use 2>&1 |')
   const accept = (token: string): boolean => tokens[0] === token && tokens.shift() !== undefined
   const jobs: ParsedJob[] = []
   for (let after = ';'; tokens.length > 0 || after.length > 1; after = tokens.shift() ?? '') {
+    if (after.startsWith(';;')) throw unexpected(after)
     const isTimed = accept('time')
-    const stages = [parseCommand(tokens)]
-    while (accept('|')) stages.push(parseCommand(tokens))
+    const stages = [parseCommand(tokens, values)]
+    while (accept('|')) stages.push(parseCommand(tokens, values))
     if (stages.length > STAGES_MAX)
       throw new CommandError(`a pipeline has at most ${STAGES_MAX} stages`)
     if (tokens[0] === '&' && after.length > 1)
@@ -123,11 +187,12 @@ export function parseOptions(
     const letters = [...word.slice(1)]
     for (let letter = letters.shift(); letter; letter = letters.shift()) {
       if (letter === ':' || !allowed.includes(letter))
-        throw new CommandError(`invalid option '${word}'`)
-      flags.set(
-        letter,
-        allowed.includes(`${letter}:`) ? letters.splice(0).join('') || (rest.shift() ?? '') : '',
-      )
+        throw new Refusal(`invalid option '${word}': it is not supported here`)
+      const takesValue = allowed.includes(`${letter}:`)
+      const value = takesValue ? letters.splice(0).join('') || rest.shift() : ''
+      if (value === undefined) throw new CommandError(`option requires an argument -- '${letter}'`)
+      if (takesValue && flags.has(letter)) throw unsupported(`a second -${letter}`)
+      flags.set(letter, value)
     }
   }
   return { flags, operands: [...operands, ...rest] }

@@ -39,6 +39,12 @@ export function HostName(): SystemCall<string> {
   return new LocalCall((kernel) => kernel.name)
 }
 
+export function IsHost(name: string): SystemCall<boolean> {
+  return new LocalCall(({ config }) =>
+    config.hosts.some((host) => host.name.toUpperCase() === name.toUpperCase()),
+  )
+}
+
 export function RunsHere(pid: Pid): SystemCall<boolean> {
   return new LocalCall((kernel) => kernel.process(pid) !== undefined)
 }

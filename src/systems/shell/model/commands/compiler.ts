@@ -1,6 +1,12 @@
 /** A stand-in for the C compiler: it takes time in proportion to its input, and writes a checksum of every byte that it read. */
 
-import { computeInTurns, contentHash, LONG_TURN_NS, NS_PER_MS } from '../../../../kernel/api.ts'
+import {
+  computeInTurns,
+  contentHash,
+  LONG_TURN_NS,
+  NS_PER_MS,
+  type Step,
+} from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
 import { writeWhole } from '../../../files/model/file-client.ts'
 import { toUtf8 } from '../encoding.ts'
@@ -18,11 +24,15 @@ export const compiler: Command = {
       'co:',
     )
     requireOperands(operands)
-    for (const unit of flags.has('c') ? operands.map((name) => [name]) : [operands]) {
+    if (flags.has('c') && flags.has('o') && operands.length > 1)
+      throw new CommandError("cannot specify '-o' with '-c' and several files")
+    if (operands.includes(flags.get('o') ?? ''))
+      throw new CommandError(`input file '${flags.get('o')}' is the same as output file`)
+    function* compile(unit: readonly string[]): Step {
       const inputs = new Set(unit)
       let source = ''
       for (const name of inputs) {
-        const text = yield* io.read(files, [name])
+        const text = yield* io.read(files, name)
         const [error] = /^#error.*/m.exec(text) ?? []
         if (error) throw new CommandError(`${name}: ${error}`)
         for (const [, header = ''] of text.matchAll(/^#include "(.+)"/gm))
@@ -36,9 +46,11 @@ export const compiler: Command = {
         (flags.has('c') ? `${baseName(unit[0] ?? '').replace(/\.c$/, '')}.o` : 'a.out')
       yield* writeWhole(
         files,
-        io.path(output),
+        yield* io.operand(files, output),
         toUtf8(`${flags.has('c') ? 'object' : 'program'} ${checksum}\n`),
       )
     }
+    const units = flags.has('c') ? operands : ['']
+    yield* io.forAll(units, '', (name) => compile(name ? [name] : operands))
   },
 }

@@ -1,16 +1,29 @@
 /** Commands that list, copy and remove files. */
 import type { Step } from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
-import type { FileSystem } from '../../../files/model/file-client.ts'
-import {
-  FileError,
-  type FileStatus,
-  readWhole,
-  writeWhole,
-} from '../../../files/model/file-client.ts'
+import type { FileStatus, FileSystem } from '../../../files/model/file-client.ts'
+import { FileError, readWhole, writeWhole } from '../../../files/model/file-client.ts'
+import { isMistake } from '../faults.ts'
 import { baseName, directoryOf } from '../files/store.ts'
-import { CommandError, parseOptions } from '../syntax.ts'
-import { type Command, requireOperands } from './io.ts'
+import { CommandError, errorText, parseOptions, unsupported } from '../syntax.ts'
+import { type Command, type Ending, type Io, requireOperands } from './io.ts'
+import { resolve } from './names.ts'
+
+type Body = (io: Io, files: FileSystem, flags: Map<string, string>, names: string[]) => Ending
+
+const fileCommand = (options: string, body: Body, failure = 1): Command => ({
+  failure,
+  *transact(io, args, files) {
+    const { flags, operands } = parseOptions(args, options)
+    if (flags.has('R')) flags.set('r', '')
+    yield* io.openOutputs(files, 'create')
+    return yield* body(io, files, flags, operands)
+  },
+})
+
+const endsInDots = (name: string): boolean => /(?:^|\/)\.\.?\/*$/.test(name)
+const isWithin = (path: string, directory: string): boolean =>
+  directory === '/' || `${path}/`.startsWith(`${directory}/`)
 
 function* statusOf(files: FileSystem, path: string): Step<FileStatus> {
   const status = yield* files.stat(path)
@@ -32,88 +45,131 @@ function* removeTree(files: FileSystem, path: string): Step {
   yield* files.remove(path)
 }
 
-const transfer = (moves: boolean): Command => ({
-  *transact(io, args, files) {
-    const { flags, operands } = parseOptions(args, 'rf')
-    const sources = requireOperands(operands, 2).map((name) => io.path(name))
-    const target = sources.pop() as string
+function requireRemovable(io: Io, name: string, path: string): void {
+  if (endsInDots(name))
+    throw new CommandError(`refusing to remove '.' or '..' directory: skipping '${name}'`)
+  if (path === '/') throw new FileError('readOnly', path)
+  // The shell knows its directory by name, where Unix follows it.
+  if (isWithin(io.session.directory, path))
+    throw unsupported('removing or moving the working directory', 'leave it first')
+}
+
+const transfer = (moves: boolean): Body =>
+  function* (io, files, flags, names) {
+    const last = requireOperands(names, 2).at(-1) as string
+    const target = yield* io.operand(files, last)
     const isInto = (yield* files.stat(target))?.isDirectory
-    if (!isInto && (sources.length > 1 || operands.at(-1)?.endsWith('/')))
-      throw new FileError('notDirectory', target)
-    for (const from of sources) {
-      const to = isInto ? resolvePath(target, baseName(from)) : target
-      if ((yield* statusOf(files, from)).isDirectory && !moves && !flags.has('r'))
-        throw new FileError('isDirectory', from)
-      if (from === '/' || `${to}/`.startsWith(`${from}/`))
-        throw new CommandError(`${from}: cannot ${moves ? 'move' : 'copy'} onto itself`)
-      if (moves && (yield* files.stat(to))?.isDirectory) throw new FileError('exists', to)
-      yield* copyTree(files, from, to)
-      if (moves) yield* removeTree(files, from)
+    if (!isInto && names.length > 2) throw new FileError('notDirectory', `target '${last}'`)
+    const written = new Set<string>()
+    yield* io.forAll(
+      names.slice(0, -1),
+      `cannot ${moves ? 'move' : 'copy'} '%' to '${last}'`,
+      function* (name) {
+        const from = yield* io.operand(files, name)
+        const { isDirectory } = yield* statusOf(files, from)
+        const to = isInto && !endsInDots(name) ? resolvePath(target, baseName(from)) : target
+        const existing = yield* files.stat(to)
+        if (isDirectory && !moves && !flags.has('r'))
+          throw new CommandError(`-r not specified; omitting directory '${name}'`)
+        if (to === from || (moves && isWithin(to, from)))
+          throw new CommandError(`cannot ${moves ? 'move' : 'copy'} '${name}' onto itself`)
+        if (
+          existing
+            ? existing.isDirectory !== isDirectory
+            : !isDirectory && !isInto && last.endsWith('/')
+        )
+          throw new FileError(existing?.isDirectory ? 'isDirectory' : 'notDirectory')
+        if (isWithin(to, from)) throw unsupported(`copying '${name}' into itself`)
+        if (written.has(to)) throw unsupported(`writing ${to} twice`)
+        if (moves) requireRemovable(io, name, from)
+        if (moves && existing?.isDirectory) yield* files.remove(to)
+        try {
+          yield* copyTree(files, from, to)
+        } catch (error) {
+          if (!existing || !isMistake(error)) throw error
+          throw io.refusal(`${errorText(error)}; nothing was changed`)
+        }
+        written.add(to)
+        if (moves) yield* removeTree(files, from)
+      },
+    )
+  }
+
+const ls: Body = function* (io, files, flags, operands) {
+  const plain: string[] = []
+  const directories: string[] = []
+  function* classify(name: string): Step {
+    const { isDirectory } = yield* statusOf(files, yield* resolve(files, io.path, name))
+    ;(isDirectory && !flags.has('d') ? directories : plain).push(name)
+  }
+  function* show(names: readonly string[], prefix: string): Step {
+    const lines: string[] = []
+    let kilobytes = 0
+    for (const name of flags.has('l') ? names : []) {
+      const { isDirectory, size } = yield* statusOf(files, io.path(prefix + name))
+      lines.push(`${isDirectory ? 'd' : '-'} ${String(size).padStart(5)} ${name}`)
+      kilobytes += Math.ceil(size / 1024)
     }
-  },
-})
+    if (flags.has('l')) io.print(...(prefix ? [`total ${kilobytes}`] : []), ...lines)
+    else if (names.length > 0) io.print(names.join(io.isTerminal && !flags.has('1') ? '  ' : '\n'))
+  }
+  for (const name of operands.length > 0 ? operands : ['.'])
+    yield* io.attempt(classify(name), name, "cannot access '%'")
+  yield* show(plain.sort(), '')
+  const hidden = [...flags.keys()].findLast((flag) => /a/i.test(flag))
+  for (const [i, name] of directories.sort().entries()) {
+    if (operands.length > 1) io.print(`${i + plain.length > 0 ? '\n' : ''}${name}:`)
+    const names = [...(hidden === 'a' ? ['.', '..'] : []), ...(yield* files.list(io.path(name)))]
+    yield* show(names.filter((each) => hidden || !each.startsWith('.')).sort(), `${name}/`)
+  }
+}
 
 export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
-  cp: transfer(false),
-  mv: transfer(true),
-  ls: {
-    *transact(io, args, files) {
-      const { flags, operands } = parseOptions(args, 'la1')
-      const lines: string[] = []
-      for (const operand of operands.length > 0 ? operands : ['.']) {
-        const path = io.path(operand)
-        const { isDirectory } = yield* statusOf(files, path)
-        for (const name of isDirectory ? yield* files.list(path) : [operand]) {
-          const shown = isDirectory && operands.length > 1 ? resolvePath(path, name) : name
-          const status = flags.has('l')
-            ? yield* statusOf(files, isDirectory ? resolvePath(path, name) : path)
-            : null
-          lines.push(
-            status
-              ? `${status.isDirectory ? 'd' : '-'} ${String(status.size).padStart(5)} ${shown}`
-              : shown,
-          )
-        }
+  cp: fileCommand('frR', transfer(false)),
+  mv: fileCommand('f', transfer(true)),
+  ls: fileCommand('1aAdl', ls, 2),
+  rm: fileCommand('frR', function* (io, files, flags, names) {
+    if (!flags.has('f')) requireOperands(names)
+    yield* io.forAll(names, "cannot remove '%'", function* (name) {
+      try {
+        const path = yield* io.operand(files, name)
+        if ((yield* statusOf(files, path)).isDirectory && !flags.has('r'))
+          throw new FileError('isDirectory', path)
+        requireRemovable(io, name, path)
+        yield* removeTree(files, path)
+      } catch (error) {
+        const isAbsent = error instanceof FileError && /^(?:missing|notDirectory)$/.test(error.code)
+        if (!(isAbsent && flags.has('f'))) throw error
       }
-      const isColumn = flags.has('l') || flags.has('1') || io.task.pipeOut || io.task.output
-      if (lines.length > 0) io.print(lines.join(isColumn ? '\n' : '  '))
-    },
-  },
-  rm: {
-    *transact(io, args, files) {
-      const { flags, operands } = parseOptions(args, 'rf')
-      for (const path of requireOperands(operands).map((name) => io.path(name))) {
-        const status = yield* files.stat(path)
-        if (status?.isDirectory && !flags.has('r')) throw new FileError('isDirectory', path)
-        if (status || !flags.has('f')) yield* removeTree(files, path)
-      }
-    },
-  },
-  mkdir: {
-    *transact(io, args, files) {
-      const { flags, operands } = parseOptions(args, 'p')
-      function* ensure(path: string): Step {
-        if ((yield* files.stat(path))?.isDirectory) return
-        yield* ensure(directoryOf(path))
-        yield* files.makeDirectory(path)
-      }
-      for (const name of requireOperands(operands))
-        yield* flags.has('p') ? ensure(io.path(name)) : files.makeDirectory(io.path(name))
-    },
-  },
-  rmdir: {
-    *transact(io, args, files) {
-      for (const path of requireOperands(args).map((name) => io.path(name))) {
-        if (!(yield* statusOf(files, path)).isDirectory) throw new FileError('notDirectory', path)
-        yield* files.remove(path)
-      }
-    },
-  },
-  touch: {
-    *transact(io, args, files) {
-      for (const name of requireOperands(parseOptions(args, '').operands))
-        if (!(yield* files.stat(io.path(name)))?.isDirectory)
-          yield* writeWhole(files, io.path(name), new Uint8Array(0), true)
-    },
-  },
+    })
+  }),
+  mkdir: fileCommand('p', function* (io, files, flags, names) {
+    function* ensure(path: string): Step {
+      if ((yield* files.stat(path))?.isDirectory) return
+      yield* ensure(directoryOf(path))
+      yield* files.makeDirectory(path)
+    }
+    yield* io.forAll(requireOperands(names), "cannot create directory '%'", function* (name) {
+      if (!flags.has('p')) return yield* files.makeDirectory(yield* io.operand(files, name))
+      if (/[^./]\/+\.\.(?:\/|$)/.test(name)) throw unsupported('-p with .. inside a name')
+      yield* ensure(io.path(name))
+    })
+  }),
+  rmdir: fileCommand('', function* (io, files, _flags, names) {
+    yield* io.forAll(requireOperands(names), "failed to remove '%'", function* (name) {
+      const path = yield* io.operand(files, name)
+      if (!(yield* statusOf(files, path)).isDirectory) throw new FileError('notDirectory', path)
+      requireRemovable(io, name, path)
+      yield* files.remove(path)
+    })
+  }),
+  touch: fileCommand('', function* (io, files, _flags, names) {
+    yield* io.forAll(requireOperands(names), "cannot touch '%'", function* (name) {
+      if (name === '-') throw unsupported('touching standard output')
+      const path = yield* io.operand(files, name)
+      if ((yield* files.stat(path))?.isDirectory) return
+      if (name.endsWith('/')) throw new FileError('missing', path)
+      yield* writeWhole(files, path, new Uint8Array(0), true)
+    })
+  }),
 }

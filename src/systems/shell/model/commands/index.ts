@@ -13,6 +13,7 @@ const help: Command = {
       return io.print(
         [...USAGE.keys()].join(' '),
         'A > F, A >> F  write, append',
+        'A 2> F, 2>&1   redirect errors',
         'A | B          pipeline',
         'A &            background job',
         'A @ P3, A @ *  run on P3, or anywhere',

@@ -1,41 +1,64 @@
-/** What a command can use: its arguments, standard input and output, and the files. */
+/** What a command can use: its arguments, its three standard streams, and the files. */
 
 import type { Pid, Step } from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
-import { FileError, readWhole } from '../../../files/model/file-client.ts'
-import { fromUtf8, joinLines } from '../encoding.ts'
+import { FileError, readWhole, writeWhole } from '../../../files/model/file-client.ts'
+import { fromUtf8, joinLines, toUtf8 } from '../encoding.ts'
+import { isMistake, SystemFault } from '../faults.ts'
 import { QuorumStore } from '../files/quorum-store.ts'
-import { baseName, type Store } from '../files/store.ts'
+import type { Store } from '../files/store.ts'
 import { storeFor } from '../files/transaction-server.ts'
 import type { Task } from '../jobs/launch.ts'
-import { readPipe } from '../jobs/pipes.ts'
+import { readPipe, writePipe } from '../jobs/pipes.ts'
+import { Request } from '../protocol.ts'
 import type { Rpc } from '../rpc.ts'
 import { display, type Session } from '../session.ts'
-import { CommandError } from '../syntax.ts'
-import { hasWildcard, matchesGlob } from './patterns.ts'
+import {
+  CommandError,
+  errorText,
+  NULL_DEVICE,
+  Refusal,
+  STDERR,
+  STDOUT,
+  unsupported,
+} from '../syntax.ts'
+import { expandArguments, resolve } from './names.ts'
 
-/** The exit status; none means success. */
+/** The exit status; none means success, unless the command reported an error. */
 // biome-ignore lint/suspicious/noConfusingVoidType: most commands return nothing
 export type Ending = Step<number | void>
 
-export type Command =
-  /** Runs as one transaction, and is repeated after a conflict. */
-  | { transact(io: Io, args: readonly string[], files: FileSystem): Ending }
+export type Command = {
+  /** The exit status after an error, if it is not 1. */
+  readonly failure?: number
+} & (
+  | /** Runs as one transaction, and is repeated after a conflict. */
+  { transact(io: Io, args: readonly string[], files: FileSystem): Ending }
   /** Has effects that cannot be undone. */
   | { run(io: Io, args: readonly string[]): Ending }
+)
 
 const OUTPUT_BYTES_MAX = 32_768
 
 export class Io {
-  output = ''
+  /** The error messages so far. */
+  errors: string[] = []
   readonly self: Pid
   readonly rpc: Rpc
   readonly task: Task
   readonly session: Session
   readonly replicas: QuorumStore
   readonly store: Store
+  /** Where standard output and standard error go. The terminal is STDERR. */
+  private readonly out: string
+  private readonly err: string
+  /** The text that waits for each destination. */
+  private readonly pending = new Map<string, string>()
+  /** The files of the output redirections, and whether each is appended to. */
+  private readonly outputs = new Map<string, boolean>()
   private piped: string | null = null
+  private isInputRead = false
 
   constructor(self: Pid, rpc: Rpc, task: Task) {
     this.self = self
@@ -44,10 +67,28 @@ export class Io {
     this.session = task.session
     this.replicas = new QuorumStore(rpc, task.session)
     this.store = storeFor(rpc, task.session, this.replicas)
+    const { output = STDOUT, errors = {}, replaced = [], pipeOut, parent } = task
+    const actual = (to: string): string => (to === STDOUT && !pipeOut && !parent ? STDERR : to)
+    this.out = actual(output)
+    this.err = actual(errors.output ?? STDERR)
+    for (const { output: name = STDOUT, append = false } of [...replaced, task, errors])
+      if (!name.startsWith('&') && name !== NULL_DEVICE) this.outputs.set(name, append)
   }
 
-  path(name: string): string {
+  get isTerminal(): boolean {
+    return this.out === STDERR && !this.task.parent
+  }
+
+  /** Forgets an attempt whose transaction is repeated. */
+  reset(): void {
+    this.pending.clear()
+    this.errors = []
+    this.isInputRead = false
+  }
+
+  readonly path = (name: string): string => {
     if (name === '') throw new FileError('missing', "''")
+    if (/^\/dev\/(?:null|std|tty|zero)/.test(name)) throw unsupported(`this use of ${name}`)
     if (!this.session.namesHosts) return resolvePath(this.session.directory, name)
     const [, host, path = ''] = /^(\w+):(.*)/.exec(name) ?? []
     if (!host) throw new CommandError(`${name}: name the host too, as in F1:${name}`)
@@ -55,62 +96,137 @@ export class Io {
       throw new CommandError('a command can use only one file server')
     this.replicas.host = host
     return resolvePath(this.session.directory, path)
+  };
+
+  /** The path of a file to read or change. Unix would have emptied it first if it were also the output. */
+  *operand(files: FileSystem, name: string): Step<string> {
+    const path = yield* resolve(files, this.path, name)
+    if ([...this.outputs.keys()].some((output) => output && this.path(output) === path))
+      throw unsupported(`using ${name} as both input and output`, 'write to another file')
+    return path
   }
 
-  /** A pattern without matches stays as it is. */
+  /** Also fails if the file after `<` is missing. */
   *args(files: FileSystem): Step<string[]> {
-    const args: string[] = []
-    for (const [i, word] of this.task.words.entries()) {
-      const found = this.task.patterns.includes(i) ? yield* this.expand(files, word) : []
-      args.push(...(found.length > 0 ? found : [word]))
-    }
-    return args.slice(1)
+    const { input = NULL_DEVICE } = this.task
+    if (input !== NULL_DEVICE && !(yield* files.stat(yield* this.operand(files, input))))
+      throw this.redirectionError(new FileError('missing', input))
+    return yield* expandArguments(files, this.path, this.task)
   }
 
-  private *expand(files: FileSystem, pattern: string): Step<string[]> {
-    const last = baseName(pattern)
-    const prefix = pattern.slice(0, pattern.length - last.length)
-    const folders = hasWildcard(prefix)
-      ? (yield* this.expand(files, prefix.slice(0, -1))).map((name) => `${name}/`)
-      : [prefix]
-    const found: string[] = []
-    for (const folder of folders) {
-      const path = this.path(folder || '.')
-      if (!(yield* files.stat(path))?.isDirectory) continue
-      for (const name of last === '' ? [''] : yield* files.list(path))
-        if (matchesGlob(last, name)) found.push(folder + name)
-    }
-    return found
-  }
-
-  /** The named files one after the other, or else standard input. */
-  *read(files: FileSystem, names: readonly string[]): Step<string> {
+  /** A file, or standard input for `-`. */
+  *read(files: FileSystem, name: string): Step<string> {
     const { input, pipeIn } = this.task
-    let text = ''
-    for (const name of names) text += fromUtf8(yield* readWhole(files, this.path(name)))
-    if (names.length > 0) return text
-    if (input !== undefined) return yield* this.read(files, [input])
-    if (!pipeIn) throw new CommandError('missing file operand')
+    if (name === NULL_DEVICE || (name === '-' && this.isInputRead)) return ''
+    if (name !== '-') return fromUtf8(yield* readWhole(files, yield* this.operand(files, name)))
+    this.isInputRead = true
+    if (input !== undefined) return yield* this.read(files, input.replace(/^-$/, './-'))
+    if (!pipeIn) throw new Refusal('missing file operand: reading the terminal is not supported')
     this.piped ??= yield* readPipe(this.rpc, pipeIn)
     return this.piped
   }
 
-  write(text: string): void {
-    this.output += text
-    if (this.output.length > OUTPUT_BYTES_MAX)
-      throw new CommandError(`output exceeds ${OUTPUT_BYTES_MAX / 1024} KB`)
+  /** The named files one after the other, or else standard input. */
+  *readAll(files: FileSystem, names: readonly string[]): Step<string> {
+    let text = ''
+    for (const name of orInput(names)) text += yield* this.read(files, name)
+    return text
+  }
+
+  /** Reports a mistake and returns false. In `subject`, which precedes a file error's reason, `%` is the name. */
+  *attempt(step: Step, name = '', subject = '%'): Step<boolean> {
+    try {
+      yield* step
+      return true
+    } catch (error) {
+      // A network operating system's commands stop at the first error, and show the path on the server.
+      if (!isMistake(error) || this.session.namesHosts) throw error
+      const isReworded = name && subject && error instanceof FileError
+      this.warn(
+        isReworded
+          ? new FileError(error.code, subject.split('%').join(name)).message
+          : errorText(error),
+      )
+      return false
+    }
+  }
+
+  /** Changes the files for all of the operands, or for none. */
+  *forAll(names: readonly string[], subject: string, change: (name: string) => Step): Step {
+    let isPartial = false
+    for (const name of names) if (yield* this.attempt(change(name), name, subject)) isPartial = true
+    if (isPartial && this.errors.length > 0)
+      throw this.refusal('nothing was changed, because a command is one transaction')
+  }
+
+  refusal(reason: string): Refusal {
+    return new Refusal([...this.errors, reason].join(`\n${this.task.words[0]}: `))
+  }
+
+  write(text: string, isError = false): void {
+    const to = isError ? this.err : this.out
+    const all = (this.pending.get(to) ?? '') + text
+    if (all.length > OUTPUT_BYTES_MAX)
+      throw new Refusal(`output exceeds ${OUTPUT_BYTES_MAX / 1024} KB`)
+    this.pending.set(to, all)
   }
 
   print(...lines: readonly string[]): void {
     this.write(joinLines(lines))
   }
 
-  /** Shows a line at once, unless output is redirected. */
-  *progress(line: string): Step {
-    if (this.task.pipeOut || this.task.output !== undefined) this.print(line)
-    else yield* display(this.rpc, this.session, `${line}\n`)
+  warn(message: string): void {
+    this.errors.push(message)
+    this.write(`${this.task.words[0]}: ${message}\n`, true)
+  }
+
+  private redirectionError(error: unknown): unknown {
+    const { input, errors } = this.task
+    const count = this.outputs.size + Number(input !== undefined) + Number(errors !== undefined)
+    return count > 1 && isMistake(error)
+      ? new Refusal(`${errorText(error)}; nothing was changed`)
+      : error
+  }
+
+  /** `check` only tests that the output files can be written; `create` lets a command see them in a directory. */
+  *openOutputs(files: FileSystem, purpose: 'check' | 'create' | 'write'): Step {
+    if (purpose === 'write' && this.errors.length > 0 && !this.task.errors)
+      if (this.outputs.get(this.out) === false && !this.pending.get(this.out))
+        throw this.refusal(`${this.out} is left unchanged after an error`)
+    try {
+      for (const [name, append] of this.outputs) {
+        if (name.endsWith('/')) throw new FileError('isDirectory', name)
+        const path = yield* resolve(files, this.path, name)
+        const text = purpose === 'write' ? (this.pending.get(name) ?? '') : ''
+        const keeps = append || purpose === 'create'
+        if (purpose === 'check' || (keeps && !text && (yield* files.stat(path))))
+          yield* files.open(path, 'update')
+        else yield* writeWhole(files, path, toUtf8(text), keeps)
+      }
+    } catch (error) {
+      throw this.redirectionError(error)
+    }
+  }
+
+  /** Shows what waits for the terminal. With `isLast`, also writes the pipe. */
+  *flush(isLast = false): Step {
+    const { pipeOut, parent } = this.task
+    for (const stream of [STDERR, STDOUT]) {
+      const text = this.pending.get(stream) ?? ''
+      if (stream === STDOUT && pipeOut)
+        return isLast ? yield* writePipe(this.rpc, pipeOut, text) : undefined
+      this.pending.delete(stream)
+      const isShown =
+        parent && text
+          ? (yield* this.rpc.call(parent, Request.putText, { text, isError: stream === STDERR })).ok
+          : yield* display(this.rpc, this.session, text)
+      if (!isShown) throw new SystemFault('cannot write to the terminal')
+    }
   }
 }
+
+export const orInput = (names: readonly string[]): readonly string[] =>
+  names.length > 0 ? names : ['-']
 
 export function requireOperands(operands: readonly string[], count = 1): readonly string[] {
   if (operands.length < count) throw new CommandError('missing operand')

@@ -1,4 +1,9 @@
-/** Wildcards and basic regular expressions, matched without backtracking so that no pattern can stall the simulator. */
+/**
+ * Wildcards and basic regular expressions on bytes, as in the C locale. They are matched without backtracking, so that no
+ * pattern can stall the simulator.
+ */
+import { byteString } from '../../../files/model/byte-string.ts'
+import { toUtf8 } from '../encoding.ts'
 
 interface Atom {
   readonly accepts: (character: string) => boolean
@@ -6,6 +11,9 @@ interface Atom {
 }
 
 const ANYTHING: Atom = { accepts: () => true, repeats: true }
+const GLOB_SYMBOL = /\\.|\[(?:[!^]|(?![!^]))(?:\\.|[^\\])(?:\\.|[^\]\\])*\]|./gs
+const REGEX_SYMBOL = /\\.|\[(?:\^|(?!\^)).[^\]]*\]|./gs
+const inBytes = (text: string): string => byteString(toUtf8(text))
 
 function matchesAll(atoms: readonly Atom[], text: string): boolean {
   const close = (states: Set<number>): Set<number> => {
@@ -13,7 +21,7 @@ function matchesAll(atoms: readonly Atom[], text: string): boolean {
     return states
   }
   let states = close(new Set([0]))
-  for (const character of text) {
+  for (const character of inBytes(text)) {
     const next = new Set<number>()
     for (const state of states)
       if (atoms[state]?.accepts(character)) next.add(atoms[state].repeats ? state : state + 1)
@@ -22,46 +30,60 @@ function matchesAll(atoms: readonly Atom[], text: string): boolean {
   return states.has(atoms.length)
 }
 
-export const hasWildcard = (word: string): boolean => /[*?]|\[.+\]/.test(word)
+/** A character, an escaped one, or a set in brackets. `spellings` gives the forms of a character that count. */
+function testFor(symbol: string, isGlob: boolean, spellings = (c: string) => [c]): Atom['accepts'] {
+  if (symbol === (isGlob ? '?' : '.')) return ANYTHING.accepts
+  const [, negated, set] = (isGlob ? /^\[([!^]?)(.+)\]$/s : /^\[(\^?)(.+)\]$/s).exec(symbol) ?? []
+  if (!set) return (c) => spellings(c).includes(symbol.slice(-1))
+  const ranges = [...set.matchAll(isGlob ? /\\?(.)(?:-\\?(.))?/gs : /(.)(?:-(.))?/gs)]
+  const isInSet = (c: string): boolean =>
+    ranges.some(([, from = '', to = from]) => from <= c && c <= to)
+  return (c) => spellings(c).some(isInSet) === (negated === '')
+}
 
+export const escapeGlob = (text: string): string => text.replace(/[*?[\]\\!^-]/g, '\\$&')
+export const unescapeGlob = (pattern: string): string => pattern.replace(/\\(.)/gs, '$1')
+export const hasWildcard = (pattern: string): boolean =>
+  (pattern.match(GLOB_SYMBOL) ?? []).some((symbol) => /^(?:[*?]|\[.)/.test(symbol))
+
+/** Only a dot matches the dot that begins a hidden name. */
 export function matchesGlob(pattern: string, name: string): boolean {
-  const atoms = (pattern.match(/\[[^\]]+\]|./gu) ?? []).map((symbol) => {
-    if (symbol === '*') return ANYTHING
-    const expression = symbol === '?' ? '.' : symbol === '.' ? '\\.' : symbol.replace('[!', '[^')
-    return { accepts: testFor(expression), repeats: false }
-  })
-  return matchesAll(atoms, name)
+  const atoms = (inBytes(pattern).match(GLOB_SYMBOL) ?? []).map((symbol) =>
+    symbol === '*' ? ANYTHING : { accepts: testFor(symbol, true), repeats: false },
+  )
+  return (name[0] !== '.' || pattern[0] === '.') && matchesAll(atoms, name)
 }
 
-function testFor(symbol: string): Atom['accepts'] {
-  if (symbol === '.') return ANYTHING.accepts
-  const [, negated, set] = /^\[(\^?)(.+)\]$/u.exec(symbol) ?? []
-  const literal = symbol.replace(/^\\(?=.)/, '')
-  if (!set) return (c) => c === literal
-  const ranges = [...set.matchAll(/(.)(?:-(.))?/gu)]
-  return (c) =>
-    ranges.some(([, from = '', to = from]) => from <= c && c <= to) !== (negated === '^')
+function isUnderstood(symbol: string): boolean {
+  if (/^(?:\\[\w+?(){}<>'`]|[[\\]$|\[.*\[[:.=]|\[\^?:.+:\]$|\[.+-.-[^\]])/.test(symbol))
+    return false
+  const ranges = symbol.replace(/^\[\^?|\]$/g, '').matchAll(/(.)(?:-(.))?/gs)
+  return [...ranges].every(([, from = '', to = from]) => from <= to)
 }
 
-/** Supports `^ $ . * [a-z] \|` and escaped punctuation. Null for other operators, which would match the wrong lines. */
-export function lineMatcher(pattern: string): ((line: string) => boolean) | null {
-  const branches = ['']
-  for (const symbol of pattern.match(/\\.|\[[^\]]+\]|./gu) ?? []) {
-    if (/^\\[\w+?(){}<>]|.\[:/.test(symbol)) return null
-    branches.push(symbol === '\\|' ? '' : branches.pop() + symbol)
+/** Supports `^ $ . * [a-z] \|` and escaped punctuation. Null for a malformed pattern, and for other operators. */
+export function lineMatcher(
+  pattern: string,
+  ignoresCase: boolean,
+): ((line: string) => boolean) | null {
+  const branches: string[][] = [[]]
+  for (const symbol of inBytes(pattern).match(REGEX_SYMBOL) ?? []) {
+    if (!isUnderstood(symbol)) return null
+    if (symbol === '\\|') branches.push([])
+    else branches.at(-1)?.push(symbol)
   }
-  const matchers = branches.map(branchMatcher)
-  return (line) => matchers.some((matches) => matches(line))
-}
-
-function branchMatcher(pattern: string): (line: string) => boolean {
-  const tokens = [...pattern.replace(/^\^/, '').matchAll(/(\\.|\[[^\]]+\]|.)(\**)/gu)]
-  const atEnd = tokens.at(-1)?.[0] === '$' && tokens.pop()
-  const atoms = tokens.map(([, symbol = '', star]) => ({
-    accepts: testFor(symbol),
-    repeats: star !== '',
-  }))
-  if (!pattern.startsWith('^')) atoms.unshift(ANYTHING)
-  if (!atEnd) atoms.push(ANYTHING)
-  return (line) => matchesAll(atoms, line)
+  const spellings = (c: string): string[] =>
+    ignoresCase && /[a-z]/i.test(c) ? [c.toLowerCase(), c.toUpperCase()] : [c]
+  const alternatives = branches.map((symbols) => {
+    const before = symbols[0] === '^' && symbols.shift() ? [] : [ANYTHING]
+    const after = symbols.at(-1) === '$' && symbols.pop() ? [] : [ANYTHING]
+    // A star with nothing before it is literal.
+    const atoms = symbols.flatMap((symbol, i) =>
+      symbol === '*' && i > 0
+        ? []
+        : { accepts: testFor(symbol, false, spellings), repeats: symbols[i + 1] === '*' },
+    )
+    return [...before, ...atoms, ...after]
+  })
+  return (line) => alternatives.some((atoms) => matchesAll(atoms, line))
 }

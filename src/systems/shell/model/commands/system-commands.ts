@@ -24,7 +24,7 @@ import type { TaskInfo } from '../jobs/manager.ts'
 import { Request } from '../protocol.ts'
 import { gather, type Rpc } from '../rpc.ts'
 import type { Session } from '../session.ts'
-import { CommandError, parseOptions } from '../syntax.ts'
+import { CommandError, parseOptions, Refusal, unsupported } from '../syntax.ts'
 import { HostName } from '../system-calls.ts'
 import { type Command, type Io, requireOperands } from './io.ts'
 
@@ -127,7 +127,7 @@ function* lpr(io: Io, args: readonly string[]): Step {
   const device = flags.get('P') ?? 'laser'
   if (io.session.namesHosts && !device.includes(':'))
     throw new CommandError('name the device with its host: -P HOST:DEVICE')
-  const text = yield* atomically(io.store, (files) => io.read(files, operands))
+  const text = yield* atomically(io.store, (files) => io.readAll(files, operands))
   const name = operands.join(' ') || 'standard input'
   yield* announceEffect(io.session)
   const { from, message: opened } = yield* Send(
@@ -146,9 +146,10 @@ function* lpr(io: Io, args: readonly string[]): Step {
 }
 
 function numberUpTo(args: readonly string[], most: number): number {
-  const [word = ''] = requireOperands(args)
+  const [word = '', extra] = requireOperands(args)
+  if (extra !== undefined) throw unsupported('a second operand')
   const number = /^\d*\.?\d+s?$/.test(word) ? Number.parseFloat(word) : Number.NaN
-  if (!(number <= most)) throw new CommandError(`'${word}' is not a number from 0 to ${most}`)
+  if (!(number <= most)) throw new Refusal(`'${word}' is not a number from 0 to ${most}`)
   return number
 }
 
@@ -168,12 +169,14 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
     },
   },
   pwd: {
-    *run(io) {
+    *run(io, args) {
+      parseOptions(args, 'LP')
       io.print(io.session.directory)
     },
   },
   hostname: {
-    *run(io) {
+    *run(io, args) {
+      if (args.length > 0) throw unsupported('an argument')
       io.print(yield* HostName())
     },
   },

@@ -8,12 +8,15 @@ import type { Volume } from '../files/quorum-store.ts'
 import { Request } from '../protocol.ts'
 import type { CallResult, Rpc } from '../rpc.ts'
 import { childSession, type Session } from '../session.ts'
-import type { SimpleCommand } from '../syntax.ts'
+import { Refusal, type SimpleCommand } from '../syntax.ts'
+import { IsHost } from '../system-calls.ts'
 
 export interface Task extends SimpleCommand {
   readonly session: Session
   readonly pipeIn?: Pid
   readonly pipeOut?: Pid
+  /** A make that is redirected, and so collects the output of its recipes. */
+  readonly parent?: Pid | undefined
   readonly isRetry?: boolean
 }
 
@@ -58,6 +61,8 @@ export function* findManager(session: Session, host: string): Step<Pid> {
     session.managers,
     message(Request.whoIsWilling, 0, host),
   )
+  if (!reply && host !== '*' && !(yield* IsHost(host)))
+    throw new Refusal(`${host}: unknown host; @ names a host unless it is quoted`)
   if (!reply && host !== '*') throw new SystemFault(`${host}: unknown host, or not responding`)
   return reply ? from : NO_PROCESS
 }

@@ -5,7 +5,7 @@ import { marshal, unmarshal } from '../encoding.ts'
 import { SystemFault } from '../faults.ts'
 import { Request } from '../protocol.ts'
 import type { Rpc } from '../rpc.ts'
-import { CommandError } from '../syntax.ts'
+import { Refusal } from '../syntax.ts'
 import { LoadText, StoreText } from '../system-calls.ts'
 
 const RECORD_BYTES = 32
@@ -53,7 +53,7 @@ export function* readPipe({ buffer: { start } }: Rpc, from: Pid): Step<string> {
     }
     if (!reply) throw new SystemFault('Broken pipe')
     const text = unmarshal<string>(data)
-    if (text === null) throw new CommandError('Broken pipe')
+    if (text === null) throw new Refusal('Broken pipe')
     return text
   }
 }

@@ -2,45 +2,47 @@
 
 import type { GuestProcess, Pid, Program, Step } from '../../../../kernel/api.ts'
 import { Emit, GetPid, message, Send } from '../../../../kernel/api.ts'
-import { FileError, writeWhole } from '../../../files/model/file-client.ts'
+import { FileError } from '../../../files/model/file-client.ts'
 import { COMMANDS } from '../commands/index.ts'
-import { Io } from '../commands/io.ts'
+import { type Ending, Io } from '../commands/io.ts'
 import { makeWorkers } from '../commands/make.ts'
-import { marshal, toUtf8 } from '../encoding.ts'
-import { exitStatusOf, SystemFault } from '../faults.ts'
+import { marshal } from '../encoding.ts'
+import { exitStatusOf } from '../faults.ts'
 import { atomically } from '../files/file-system.ts'
 import { Request } from '../protocol.ts'
 import { Rpc } from '../rpc.ts'
 import { display, joinJob } from '../session.ts'
-import { CommandError, errorText } from '../syntax.ts'
+import { errorText, Refusal } from '../syntax.ts'
 import { LOCAL_MANAGER, type Task } from './launch.ts'
 import { guestProcess } from './migration.ts'
-import { writePipe } from './pipes.ts'
 
 function* execute(io: Io): Step<number> {
-  const { task, rpc } = io
-  const [name = ''] = task.words
-  const command = COMMANDS.get(name)
-  if (!command) throw new CommandError('command not found')
-  const { output, append, pipeOut } = task
-  if (output?.endsWith('/')) throw new FileError('isDirectory', output)
-  const path = output === undefined || output === '/dev/null' ? null : io.path(output)
-  let status = 0
-  if ('run' in command)
-    status = (yield* command.run(io, yield* atomically(io.store, (files) => io.args(files)))) ?? 0
+  const command = COMMANDS.get(io.task.words[0] ?? '')
+  if (!command) throw new Refusal('command not found')
+  let status: number | undefined
+  const exitStatus = (): number => status ?? (io.errors.length > 0 ? (command.failure ?? 1) : 0)
+  function* keepStatus(ending: Ending): Step {
+    status = (yield* ending) ?? undefined
+  }
+  if ('run' in command) {
+    const args = yield* atomically(io.store, function* (files) {
+      const found = yield* io.args(files)
+      yield* io.openOutputs(files, 'check')
+      return found
+    })
+    yield* io.attempt(keepStatus(command.run(io, args)))
+  }
   yield* atomically(io.store, function* (files) {
     if ('transact' in command) {
-      io.output = ''
-      status = (yield* command.transact(io, yield* io.args(files), files)) ?? 0
+      io.reset()
+      status = undefined
+      yield* io.attempt(keepStatus(command.transact(io, yield* io.args(files), files)))
     }
-    if (path !== null) yield* writeWhole(files, path, toUtf8(io.output), append)
-    io.session.status = status
+    yield* io.openOutputs(files, 'write')
+    io.session.status = exitStatus()
   })
-  const text = output === undefined ? io.output : ''
-  if (pipeOut) yield* writePipe(rpc, pipeOut, text)
-  else if (!(yield* display(rpc, task.session, text)))
-    throw new SystemFault('cannot write to the terminal')
-  return status
+  yield* io.flush(true)
+  return exitStatus()
 }
 
 function* main(self: Pid, task: Task): Program {
