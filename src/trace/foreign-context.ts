@@ -3,7 +3,6 @@
  * counts is who answered, not what the program was given.
  */
 import type { FoldContext } from './fold.ts'
-import { Kind } from './kinds.ts'
 import type { EntityId, RecordIndex } from './record.ts'
 
 export interface Used {
@@ -18,26 +17,28 @@ export interface Used {
 
 export function foreignContext(
   context: FoldContext,
-  told: { readonly used: (used: Used) => void },
+  listener: { readonly used: (used: Used) => void },
 ): void {
   const homes = new Map<EntityId, EntityId>()
   const users = new Map<EntityId, number>()
-  context.observe([Kind.programBegun], ({ entity, a, b }) => {
-    homes.set(entity, context.parentOf(a))
-    users.set(entity, b)
+  context.on('programBegun', ({ entity, client, user }) => {
+    homes.set(entity, context.parentOf(client))
+    users.set(entity, user)
   })
-  context.observe([Kind.nameResolved, Kind.lineShown], ({ entity, kind, a, index }) => {
-    const home = homes.get(a)
+  context.on(['nameResolved', 'lineShown'], (record) => {
+    const { entity, type, index } = record
+    const program = type === 'nameResolved' ? record.client : record.writer
+    const home = homes.get(program)
     if (home === undefined) return
     const foreign = context.parentOf(entity) !== home
-    const what = kind === Kind.nameResolved ? 'had a name resolved' : 'showed a line'
-    told.used({ program: a, by: entity, foreign, what, index })
+    const what = type === 'nameResolved' ? 'had a name resolved' : 'showed a line'
+    listener.used({ program, by: entity, foreign, what, index })
   })
-  context.observe([Kind.openedFor, Kind.lineRead], ({ entity, kind, a, b, index }) => {
-    const user = users.get(a)
+  context.on(['openedFor', 'lineRead'], ({ entity, type, client, user: actual, index }) => {
+    const user = users.get(client)
     if (user === undefined) return
-    const whose = `user ${Math.abs(b)}`
-    const what = kind === Kind.openedFor ? `asked as ${whose}` : `read what ${whose} had opened`
-    told.used({ program: a, by: entity, foreign: Math.abs(b) !== user, what, index })
+    const whose = `user ${Math.abs(actual)}`
+    const what = type === 'openedFor' ? `asked as ${whose}` : `read what ${whose} had opened`
+    listener.used({ program: client, by: entity, foreign: Math.abs(actual) !== user, what, index })
   })
 }

@@ -1,19 +1,19 @@
-/** Processors that have nothing to do, and jobs that wait for one: both at the same time is waste. */
-import type { Emission, FoldContext } from './fold.ts'
-import { Kind } from './kinds.ts'
+/** Tracks idle processors and waiting jobs. Having both at once is waste. */
+import type { FoldContext } from './fold.ts'
+import type { RecordOf } from './named-record.ts'
 import { type EntityId, NONE } from './record.ts'
 
-export const IDLE_KINDS: readonly number[] = [
-  Kind.processorFree,
-  Kind.jobQueued,
-  Kind.jobStarted,
-  Kind.crash,
-  Kind.jobDispatched,
-  Kind.processDestroyed,
-]
+export const IDLE_KINDS = [
+  'processorFree',
+  'jobQueued',
+  'jobStarted',
+  'crash',
+  'jobDispatched',
+  'processDestroyed',
+] as const
 
 export class IdleProcessors {
-  /** Since when a processor has been idle while a job waits, ns; null: it is not so. */
+  /** Since when a processor has been idle while a job waits, ns; null if none is. */
   wastedSinceNs: number | null = null
   private readonly context: FoldContext
   readonly free = new Set<EntityId>()
@@ -24,20 +24,18 @@ export class IdleProcessors {
     this.context = context
   }
 
-  take({ kind, entity, a, b, time }: Emission): void {
-    if (kind === Kind.processorFree) this.free.add(entity)
-    if (kind === Kind.jobQueued) this.waiting.set(a, entity)
-    if (kind === Kind.jobStarted) {
-      this.free.delete(entity)
-      this.waiting.delete(a)
-    }
-    if (kind === Kind.jobDispatched) this.waiting.delete(b)
-    if (kind === Kind.crash || kind === Kind.processDestroyed) this.forget(entity)
+  take(record: RecordOf<(typeof IDLE_KINDS)[number]>): void {
+    const { type, entity, time } = record
+    if (type === 'processorFree') this.free.add(entity)
+    else if (type === 'jobQueued') this.waiting.set(record.job, entity)
+    else if (type === 'jobStarted' || type === 'jobDispatched') this.waiting.delete(record.job)
+    else this.forget(entity)
+    if (type === 'jobStarted') this.free.delete(entity)
     const wasted = this.free.size > 0 && this.waiting.size > 0
     this.wastedSinceNs = wasted ? (this.wastedSinceNs ?? time) : null
   }
 
-  /** With its power a machine loses its queue, and is idle no more. */
+  /** A crashed machine loses its queue and no longer counts as idle. */
   private forget(host: EntityId): void {
     for (const worker of this.free) if (this.isOn(worker, host)) this.free.delete(worker)
     for (const [job, queue] of this.waiting) if (this.isOn(queue, host)) this.waiting.delete(job)

@@ -1,8 +1,8 @@
 /** Blocked channel operations, as a wait-for graph. */
-import { Kind } from './kinds.ts'
+import type { RecordOf } from './named-record.ts'
 import type { EntityId } from './record.ts'
 
-export const CHANNEL_KINDS = [Kind.occamWaits, Kind.occamInput, Kind.occamOutput]
+export const CHANNEL_KINDS = ['occamWaits', 'occamInput', 'occamOutput'] as const
 
 export interface ChannelWait {
   readonly from: EntityId
@@ -13,10 +13,11 @@ export interface ChannelWait {
 export class WaitForGraph {
   private readonly open = new Map<string, ChannelWait>()
 
-  apply({ kind, entity, a, b }: Record<'kind' | 'entity' | 'a' | 'b', number>): void {
-    const output = kind === Kind.occamWaits ? b === 1 : kind === Kind.occamOutput
-    const key = `${entity} ${a} ${output}`
-    if (kind === Kind.occamWaits) this.open.set(key, { from: entity, to: a, output })
+  apply(record: RecordOf<(typeof CHANNEL_KINDS)[number]>): void {
+    const { type, entity, partner } = record
+    const output = type === 'occamWaits' ? record.direction === 'output' : type === 'occamOutput'
+    const key = `${entity} ${partner} ${output}`
+    if (type === 'occamWaits') this.open.set(key, { from: entity, to: partner, output })
     else this.open.delete(key)
   }
 

@@ -9,8 +9,10 @@ export const JobRefusal = {
   processorSilent: 3,
   queueSilent: 4,
 } as const
+export type JobRefusal = (typeof JobRefusal)[keyof typeof JobRefusal]
 /** How a program ended: normally, access denied, load failed, or a server failed. */
 export const Exit = { well: 0, notAllowed: 1, notLoaded: 2, lostTouch: 3 } as const
+export type Exit = (typeof Exit)[keyof typeof Exit]
 
 export const records = {
   // Machines that are asked for

@@ -3,6 +3,7 @@ import { entity, flag, hash, number, oneOf, point } from '../../trace/declaratio
 
 /** The outcome of a migration: completed, resumed at the source, or abandoned in doubt. */
 export const MigrationEnd = { moved: 0, stayed: 1, lost: 2 } as const
+export type MigrationEnd = (typeof MigrationEnd)[keyof typeof MigrationEnd]
 
 export const records = {
   // Programs that move

@@ -5,7 +5,7 @@ export const records = {
     partner: entity(),
     direction: oneOf(['input', 'output']),
   }),
-  occamInput: point(3351, 'message', 'process', { sender: entity(), value: number() }),
-  occamOutput: point(3352, 'message', 'process', { recipient: entity(), value: number() }),
+  occamInput: point(3351, 'message', 'process', { partner: entity(), value: number() }),
+  occamOutput: point(3352, 'message', 'process', { partner: entity(), value: number() }),
   occamFinished: point(3353, 'transaction', 'process', { result: number() }),
 }

@@ -24,7 +24,7 @@ export const records = {
   }),
   itemCount: point(2358, 'packet', 'thread', {
     items: number('in the buffer, -1 on underflow'),
-    slots: number(),
+    capacity: number(),
   }),
   threadSignalled: point(2359, 'message', 'thread', {
     recipient: entity('the thread that it signals, calls or answers'),

@@ -13,7 +13,7 @@ interface Sample {
 
 /** Jobs are labelled by their user's workstation, which is what shows sharing. */
 function describeJobs(lesson: Lesson, loads: Loads, schedule: Schedule): Sample[] {
-  const owners = new Map(lesson.records('jobSubmitted').map(({ a, host }) => [a, host]))
+  const owners = new Map(lesson.records('jobSubmitted').map(({ job, host }) => [job, host]))
   const queued = new Map<string, number>()
   const running = new Map<string, string>()
   const down = new Set<string>()
@@ -42,13 +42,13 @@ function describeJobs(lesson: Lesson, loads: Loads, schedule: Schedule): Sample[
     'reboot',
     'processDestroyed',
   )) {
-    const { type, host, a, entity } = record
+    const { type, host, entity } = record
     if (type === 'processDestroyed' && !lesson.processes('job-worker').includes(entity)) continue
     if (type === 'jobQueued' || type === 'jobDispatched')
       queued.set(host, (queued.get(host) ?? 0) + (type === 'jobQueued' ? 1 : -1))
     else if (type === 'jobStarted') {
-      running.set(host, owners.get(a) ?? 'job')
-      schedule.begin(record, host, owners.get(a) ?? 'job')
+      running.set(host, owners.get(record.job) ?? 'job')
+      schedule.begin(record, host, owners.get(record.job) ?? 'job')
     } else {
       const isDown = type === 'crash' || type === 'processDestroyed'
       running.delete(host)
@@ -68,11 +68,11 @@ function describeUsers(lesson: Lesson): void {
   const open = new Map<string, number>()
   for (const user of lesson.processes('pool-user')) lesson.status(0, user, '0 jobs')
   for (const record of lesson.records('jobSubmitted', 'jobFinished', 'jobRefused')) {
-    const { type, a, host } = record
-    if (type === 'jobSubmitted') owners.set(a, host)
-    const owner = owners.get(a)
+    const { type, job, host } = record
+    if (type === 'jobSubmitted') owners.set(job, host)
+    const owner = owners.get(job)
     if (!owner) continue
-    if (type !== 'jobSubmitted') owners.delete(a)
+    if (type !== 'jobSubmitted') owners.delete(job)
     const jobs = (open.get(owner) ?? 0) + (type === 'jobSubmitted' ? 1 : -1)
     open.set(owner, jobs)
     if (type === 'jobRefused') lesson.status(record, owner, 'rejected', 'loss')

@@ -2,7 +2,6 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
-import { loadOf } from './load-report.ts'
 
 /** The true load of each host over time. */
 export type Loads = Map<string, { readonly index: number; readonly load: number }[]>
@@ -22,19 +21,17 @@ export function describeRunServer(lesson: Lesson, loads: Loads): void {
   const table = new Map([...loads.keys()].map((host) => [host, [] as Entry[]]))
   const servers = hostsOf(lesson, 'run-server')
   for (const server of servers) lesson.role(server, 'run server')
-  for (const { type, index, host, a, b } of lesson.records(
-    'hostNews',
-    'placementCounted',
-    'crash',
-  )) {
+  for (const record of lesson.records('hostNews', 'placementCounted', 'crash')) {
+    const { type, index, host } = record
     if (type === 'crash') {
       if (servers.includes(host))
         for (const entries of table.values()) entries.push({ index, polled: null, placed: 0 })
       continue
     }
-    const entries = table.get(hostName(trace, a))
-    const polled = type === 'hostNews' ? (b < 0 ? null : loadOf(b)) : (entries?.at(-1)?.polled ?? 0)
-    entries?.push({ index, polled, placed: type === 'hostNews' ? 0 : b - (polled ?? 0) })
+    const { manager, load } = record
+    const entries = table.get(hostName(trace, manager))
+    const polled = type === 'hostNews' ? (load < 0 ? null : load) : (entries?.at(-1)?.polled ?? 0)
+    entries?.push({ index, polled, placed: type === 'hostNews' ? 0 : load - (polled ?? 0) })
   }
   lesson.figure('load-table', (now) => {
     const hosts = [...table].map(([host, entries]) => ({
@@ -69,7 +66,7 @@ export function describeRunServer(lesson: Lesson, loads: Loads): void {
   })
   const choices = lesson.records('hostNamed')
   for (const choice of choices)
-    lesson.status(choice, choice.host, `chose ${hostName(trace, choice.a)}`)
+    lesson.status(choice, choice.host, `chose ${hostName(trace, choice.manager)}`)
   const hostOfPid = new Map<number, string>()
   for (const { program, type, field, from } of lesson.packets)
     if (program === 'run-poller' && type === 'REPLY')

@@ -3,11 +3,9 @@
 import { grouped } from '../../../analysis/numbers.ts'
 import { perTrace } from '../../../analysis/per-trace.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import { kindNumber, type RecordOf } from '../../../trace/named-record.ts'
 import type { EntityId, RecordIndex } from '../../../trace/record.ts'
 import type { Trace } from '../../../trace/trace.ts'
-import { loadOf } from './load-report.ts'
 
 /** An entry of the load table. */
 export interface LoadEstimate {
@@ -31,19 +29,21 @@ export interface QueueNow {
   readonly programs: readonly number[]
 }
 
-const KINDS: ReadonlySet<number> = new Set([
-  Kind.processorFree,
-  Kind.jobQueued,
-  Kind.jobStarted,
-  Kind.jobFinished,
-  Kind.textLoaded,
-  Kind.textDropped,
-  Kind.hostNews,
-  Kind.placementCounted,
-  Kind.jobDispatched,
-  CHANGE + Field.freeKB,
-  Kind.crash,
-])
+const JOB_RECORDS = [
+  'processorFree',
+  'jobQueued',
+  'jobStarted',
+  'jobFinished',
+  'textLoaded',
+  'textDropped',
+  'hostNews',
+  'placementCounted',
+  'jobDispatched',
+  'change:freeKB',
+  'crash',
+] as const
+type JobRecord = RecordOf<(typeof JOB_RECORDS)[number]>
+const KINDS: ReadonlySet<number> = new Set(JOB_RECORDS.map((name) => kindNumber(name)))
 
 /** Indexes job records incrementally. */
 class JobRecords {
@@ -114,14 +114,12 @@ class Pool {
   }
 
   take(i: RecordIndex): void {
-    const { trace } = this
-    const kind = trace.kind(i)
-    const entity = trace.entity(i)
-    if (kind === Kind.crash) this.lose(entity)
-    else if (kind === Kind.hostNews) this.believe(i)
-    else if (kind === Kind.placementCounted) this.countPlacement(i)
-    else if (kind === Kind.jobDispatched) this.dequeue(trace.b(i))
-    else this.change(kind, entity, this.machineOf(entity), trace.a(i), trace.b(i))
+    const record = this.trace.read(i, JOB_RECORDS)
+    if (record.type === 'crash') this.lose(record.entity)
+    else if (record.type === 'hostNews') this.believe(record)
+    else if (record.type === 'placementCounted') this.countPlacement(record)
+    else if (record.type === 'jobDispatched') this.dequeue(record.job)
+    else this.change(this.machineOf(record.entity), record)
   }
 
   private machineOf(process: EntityId): Machine {
@@ -134,32 +132,19 @@ class Pool {
     return machine
   }
 
-  private change(kind: number, process: EntityId, machine: Machine, a: number, b: number): void {
-    switch (kind) {
-      case Kind.processorFree:
-        machine.process = process
-        machine.idle = true
-        break
-      case Kind.jobFinished:
-        machine.running = null
-        break
-      case Kind.jobQueued:
-        machine.waiting.push(a)
-        this.where.set(a, machine)
-        break
-      case Kind.jobStarted: {
-        Object.assign(machine, { process, running: a, idle: false })
-
-        break
-      }
-      case Kind.textLoaded:
-        machine.programs.push(a)
-        break
-      case Kind.textDropped:
-        machine.programs = machine.programs.filter((program) => program !== a)
-        break
-      default:
-        machine.freeKB = b
+  private change(machine: Machine, record: JobRecord): void {
+    const { type, entity: process } = record
+    if (type === 'processorFree') Object.assign(machine, { process, idle: true })
+    else if (type === 'jobStarted')
+      Object.assign(machine, { process, running: record.job, idle: false })
+    else if (type === 'jobFinished') machine.running = null
+    else if (type === 'textLoaded') machine.programs.push(record.program)
+    else if (type === 'textDropped')
+      machine.programs = machine.programs.filter((program) => program !== record.program)
+    else if (type === 'change:freeKB') machine.freeKB = record.after
+    else if (type === 'jobQueued') {
+      machine.waiting.push(record.job)
+      this.where.set(record.job, machine)
     }
   }
 
@@ -168,19 +153,13 @@ class Pool {
     if (queue) queue.waiting = queue.waiting.filter((each) => each !== job)
   }
 
-  private countPlacement(i: RecordIndex): void {
-    const machine = this.machineOf(this.trace.a(i))
-    if (machine.estimate) machine.estimate = { ...machine.estimate, load: this.trace.b(i) }
+  private countPlacement({ manager, load }: RecordOf<'placementCounted'>): void {
+    const machine = this.machineOf(manager)
+    if (machine.estimate) machine.estimate = { ...machine.estimate, load }
   }
 
-  private believe(i: RecordIndex): void {
-    const { trace } = this
-    const packed = trace.b(i)
-    this.machineOf(trace.a(i)).estimate = {
-      load: packed < 0 ? null : loadOf(packed),
-      since: trace.time(i),
-      server: trace.entity(i),
-    }
+  private believe({ manager, load, time, entity }: RecordOf<'hostNews'>): void {
+    this.machineOf(manager).estimate = { load: load < 0 ? null : load, since: time, server: entity }
   }
 
   /** A crash erases jobs, memory and the load table. */

@@ -67,8 +67,8 @@ function describeProgram(lesson: Lesson): void {
   for (const record of lesson.records('environmentCleared'))
     lesson.mark(record, record.host, 'free memory')
   for (const record of lesson.records('programBegun')) {
-    const omitted = lesson.setup.programs?.[lesson.trace.nameOf(record.a)]?.args.leftBehind
-    const home = hostName(lesson.trace, record.a)
+    const omitted = lesson.setup.programs?.[lesson.trace.nameOf(record.client)]?.args.leftBehind
+    const home = hostName(lesson.trace, record.client)
     const cleared = lesson
       .records('environmentCleared')
       .find(({ index, host }) => index > record.index && host === record.host)
@@ -98,27 +98,27 @@ export function describeLesson(lesson: Lesson): void {
   }
   for (const host of shells) lesson.row(0, host, 'Screen', [])
   for (const record of lesson.records('change:text')) {
-    const { name, host, text } = record
-    if (name === 'command') lesson.status(record, host, `$ ${text}`, 'pending')
+    const { name, host, after } = record
+    if (name === 'command') lesson.status(record, host, `$ ${after}`, 'pending')
     else if (name === 'outcome')
       lesson.status(
         record,
         host,
-        text === 'lost touch' ? 'I/O error' : text,
-        text === 'done' ? 'strong' : 'loss',
+        after === 'lost touch' ? 'I/O error' : after,
+        after === 'done' ? 'strong' : 'loss',
       )
-    else if (name === 'screen') lesson.row(record, host, 'Screen', [text.replaceAll(' ', '')])
+    else if (name === 'screen') lesson.row(record, host, 'Screen', [after.replaceAll(' ', '')])
     else if (name.endsWith('report'))
       lesson.row(record, host, name === 'report' ? 'Output' : 'Wrong file', [
-        count(text.split(' ').length, 'line'),
+        count(after.split(' ').length, 'line'),
       ])
   }
   for (const record of lesson.records('nameResolved'))
-    if (hostName(lesson.trace, record.a) === record.host)
-      lesson.mark(record, record.host, `${ownerOf(record.b)}’s ${FILES[record.b % 10]}`)
+    if (hostName(lesson.trace, record.client) === record.host)
+      lesson.mark(record, record.host, `${ownerOf(record.file)}’s ${FILES[record.file % 10]}`)
   for (const owner of lesson.processes('home-owner')) {
     const states = lesson.records('change:state').filter(({ entity }) => entity === owner)
-    const woken = states[states.findIndex(({ text }) => text === 'delaying') + 1]
+    const woken = states[states.findIndex(({ after }) => after === 'delaying') + 1]
     if (woken) lesson.span(woken, states.at(-1), owner, 'owner computes')
   }
   describeProgram(lesson)

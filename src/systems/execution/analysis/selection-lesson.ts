@@ -12,11 +12,12 @@ function describeLoads(lesson: Lesson, hosts: readonly string[]): Loads {
   const history = new Map(hosts.map((host) => [host, [{ index: -1, load: 0, guests: 0 }]]))
   for (const host of hosts) lesson.status(0, host, 'idle')
   for (const record of lesson.records('change:value', 'programStarted', 'programEnded', 'crash')) {
-    const { type, host, name, index, b } = record
+    const { type, host, name, index } = record
     const entries = history.get(host)
     if (!entries || (type === 'change:value' && name !== 'load')) continue
     const change = type === 'programStarted' ? 1 : type === 'programEnded' ? -1 : 0
-    const load = b + Math.max(0, change)
+    const before = type === 'crash' ? 0 : type === 'change:value' ? record.after : record.load
+    const load = before + Math.max(0, change)
     entries.push(
       type === 'crash'
         ? { index, load: 0, guests: 0 }
@@ -54,14 +55,14 @@ export function describeLesson(lesson: Lesson): void {
     lesson.status(0, user, 'needs a host', 'pending')
   }
   for (const record of lesson.records('hostChosen'))
-    lesson.status(record, record.host, `chose ${hostName(lesson.trace, record.a)}`, 'pending')
+    lesson.status(record, record.host, `chose ${hostName(lesson.trace, record.manager)}`, 'pending')
   for (const record of lesson.records('change:text'))
     if (record.name === 'outcome')
       lesson.status(
         record,
         record.host,
-        OUTCOMES[record.text] ?? record.text,
-        record.text in OUTCOMES ? 'loss' : 'strong',
+        OUTCOMES[record.after] ?? record.after,
+        record.after in OUTCOMES ? 'loss' : 'strong',
       )
   for (const record of lesson.records('programStarted'))
     lesson.mark(record, record.host, 'accept', 'strong')

@@ -1,5 +1,4 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
 
 export const commandsFinish = livenessCheck({
   id: 'commands-finish',
@@ -7,7 +6,7 @@ export const commandsFinish = livenessCheck({
   says: 'Every request to run a program succeeds or reports an error to its user.',
   deadlineMs: 30_000,
   track(context, operations) {
-    context.observe([CHANGE + Field.text, CHANGE + Field.value], (at) => {
+    context.on(['change:text', 'change:value'], (at) => {
       const client = context.parentOf(at.entity)
       const variable = context.localName(at.entity)
       if (variable === 'outcome') operations.finish([client])

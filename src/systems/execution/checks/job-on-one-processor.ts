@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { watchLateStarts } from './late-starts.ts'
 
@@ -10,16 +9,16 @@ export const jobOnOneProcessor: Checker = {
   start(context, verdict) {
     const lateStart = watchLateStarts(context)
     const begun = new Map<number, EntityId>()
-    context.observe([Kind.jobStarted], ({ entity, a, index }) => {
+    context.on('jobStarted', ({ entity, job, index }) => {
       verdict.exercised()
-      const before = begun.get(a)
-      begun.set(a, entity)
+      const before = begun.get(job)
+      begun.set(job, entity)
       if (before === undefined) return
-      const known = lateStart(a)
+      const known = lateStart(job)
       if (known) return verdict.assumptionFailed({ ...known, because: index })
       const name = context.nameOf(entity)
       verdict.broken(
-        `${name} began job ${a}, which had already started on ${context.nameOf(before)}.`,
+        `${name} began job ${job}, which had already started on ${context.nameOf(before)}.`,
         index,
       )
     })

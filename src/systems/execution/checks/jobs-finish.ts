@@ -1,10 +1,8 @@
 import type { Faults } from '../../../checks/faults.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
-import { SendResult } from '../../../trace/send-results.ts'
 
 interface Job {
   readonly user: EntityId
@@ -21,28 +19,26 @@ function trackJobs(context: FoldContext): Map<number, Job> {
   const askedNs = new Map<EntityId, number>()
   const update = (id: number, change: Partial<Job>): void =>
     void Object.assign(jobs.get(id) ?? {}, change)
-  context.observe([Kind.jobSubmitted], ({ entity, a, time }) =>
-    jobs.set(a, { user: entity, holder: entity, sinceNs: time }),
+  context.on('jobSubmitted', ({ entity, job, time }) =>
+    jobs.set(job, { user: entity, holder: entity, sinceNs: time }),
   )
-  context.observe([Kind.jobQueued, Kind.jobStarted], ({ entity, a, time }) =>
-    update(a, { holder: entity, sinceNs: time, transit: undefined }),
+  context.on(['jobQueued', 'jobStarted'], ({ entity, job, time }) =>
+    update(job, { holder: entity, sinceNs: time, transit: undefined }),
   )
-  context.observe([Kind.received], ({ entity, time }) =>
-    askedNs.set(context.parentOf(entity), time),
-  )
+  context.on('received', ({ entity, time }) => askedNs.set(context.parentOf(entity), time))
   const failed = new Set<EntityId>()
-  context.observe([Kind.jobDispatched], ({ entity, a, b, time }) => {
-    const isLocal = context.parentOf(entity) === context.parentOf(a)
-    const isFresh = isLocal || (askedNs.get(a) ?? 0) >= (jobs.get(b)?.sinceNs ?? 0)
-    update(b, {
-      holder: a,
+  context.on('jobDispatched', ({ entity, worker, job, time }) => {
+    const isLocal = context.parentOf(entity) === context.parentOf(worker)
+    const isFresh = isLocal || (askedNs.get(worker) ?? 0) >= (jobs.get(job)?.sinceNs ?? 0)
+    update(job, {
+      holder: worker,
       sinceNs: time,
-      transit: !isFresh ? 'blind' : failed.has(a) ? 'lost' : 'requested',
+      transit: !isFresh ? 'blind' : failed.has(worker) ? 'lost' : 'requested',
     })
   })
-  context.observe([Kind.sendClose], ({ entity, a }) => {
+  context.on('sendClose', ({ entity, result }) => {
     const worker = context.parentOf(entity)
-    if (a === SendResult.replied) return void failed.delete(worker)
+    if (result === 'replied') return void failed.delete(worker)
     failed.add(worker)
     for (const job of jobs.values())
       if (job.holder === worker && job.transit === 'requested') job.transit = 'lost'
@@ -81,18 +77,18 @@ export const jobsFinish = livenessCheck({
       )
     }
     const running = new Set<EntityId>()
-    context.observe([Kind.processorFree], ({ entity }) => {
+    context.on('processorFree', ({ entity }) => {
       running.delete(entity)
       busyNs.set(entity, busyNs.get(entity) ?? 0)
     })
-    context.observe([Kind.jobStarted], ({ entity }) => running.add(entity))
-    context.observe([Kind.burstOpen], ({ a, time }) => {
-      if (running.has(a)) busyNs.set(a, time)
+    context.on('jobStarted', ({ entity }) => running.add(entity))
+    context.on('burstOpen', ({ owner, time }) => {
+      if (running.has(owner)) busyNs.set(owner, time)
     })
-    context.observe([Kind.jobSubmitted], (at) => {
-      const job = jobs.get(at.a) as Job
-      operations.begin([at.entity, at.a], at, {
-        what: `job ${at.a}`,
+    context.on('jobSubmitted', (at) => {
+      const job = jobs.get(at.job) as Job
+      operations.begin([at.entity, at.job], at, {
+        what: `job ${at.job}`,
         limit: () => {
           if (job.transit) return lossOf(context, faults, job)
           const obstacles = workersOf(job).map((worker) => faults.obstacle(job.holder, worker))
@@ -103,11 +99,11 @@ export const jobsFinish = livenessCheck({
         },
       })
     })
-    context.observe([Kind.jobFinished, Kind.jobRefused], ({ a }) => {
-      operations.finish([jobs.get(a)?.user ?? NONE, a])
-      jobs.delete(a)
+    context.on(['jobFinished', 'jobRefused'], ({ job }) => {
+      operations.finish([jobs.get(job)?.user ?? NONE, job])
+      jobs.delete(job)
     })
-    context.observe([Kind.runEnd], (at) => {
+    context.on('runEnd', (at) => {
       for (const [id, job] of jobs) {
         const activity = job.transit ? [] : workersOf(job).map((worker) => busyNs.get(worker) ?? 0)
         // A lost job is overdue however recently it was lost.

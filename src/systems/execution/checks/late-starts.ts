@@ -1,5 +1,4 @@
 import type { FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { watchLateDuplicates } from '../../ipc/checks/late-duplicates.ts'
 
@@ -8,9 +7,10 @@ export function watchLateStarts(context: FoldContext): (job: number) => KnownLim
   const late = watchLateDuplicates(context)
   const serving = new Map<EntityId, EntityId>()
   const jobs = new Set<number>()
-  context.observe([Kind.received], ({ entity, a }) => serving.set(a, entity))
-  context.observe([Kind.programStarted, Kind.jobQueued], ({ entity, a }) => {
-    if (late.has(serving.get(entity) ?? NONE)) jobs.add(a)
+  context.on('received', ({ entity, receiver }) => serving.set(receiver, entity))
+  context.on(['programStarted', 'jobQueued'], (record) => {
+    if (late.has(serving.get(record.entity) ?? NONE))
+      jobs.add(record.type === 'jobQueued' ? record.job : record.program)
   })
   return (job) =>
     jobs.has(job)

@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export const memoryNotOvercommitted: Checker = {
@@ -16,16 +15,16 @@ export const memoryNotOvercommitted: Checker = {
       used.set(host, now)
       return now
     }
-    context.observe([Kind.jobInMemory], ({ entity, a, b, index }) => {
+    context.on('jobInMemory', ({ entity, job, sizeKB, index }) => {
       verdict.exercised()
-      const now = change(entity, b)
+      const now = change(entity, sizeKB)
       if (now <= memoryKB) return
       const name = context.nameOf(entity)
-      verdict.broken(`${name} admitted job ${a}: ${now} KB are needed, of ${memoryKB}.`, index)
+      verdict.broken(`${name} admitted job ${job}: ${now} KB are needed, of ${memoryKB}.`, index)
     })
-    context.observe([Kind.jobFinished], ({ entity }) => void change(entity, -jobKB))
-    context.observe([Kind.textDropped], ({ entity, b }) => void change(entity, -b))
-    context.observe([Kind.crash], ({ entity }) => void used.delete(entity))
+    context.on('jobFinished', ({ entity }) => void change(entity, -jobKB))
+    context.on('textDropped', ({ entity, sizeKB }) => void change(entity, -sizeKB))
+    context.on('crash', ({ entity }) => void used.delete(entity))
     return {}
   },
 }

@@ -1,9 +1,7 @@
 import { Faults } from '../../../checks/faults.ts'
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
 import { IDLE_KINDS, IdleProcessors } from '../../../trace/idle-processors.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
-import { SendResult } from '../../../trace/send-results.ts'
 
 /** Allows for a few retransmissions. */
 const GRACE_NS = 2_000_000_000
@@ -15,8 +13,8 @@ function trackContact(
   const faults = new Faults(context)
   const retryNs = new Map<EntityId, number>()
   const backoffNs = Number(context.parameters.pollSeconds ?? 0) * 1e9
-  context.observe([Kind.sendClose], ({ entity, a, time }) => {
-    if (a !== SendResult.replied) retryNs.set(context.parentOf(entity), time + backoffNs)
+  context.on('sendClose', ({ entity, result, time }) => {
+    if (result !== 'replied') retryNs.set(context.parentOf(entity), time + backoffNs)
   })
 
   return (worker, queue, sinceNs) =>
@@ -49,7 +47,7 @@ export const noIdleWhileQueued: Checker = {
         })
       else verdict.broken(says, record)
     }
-    context.observe(IDLE_KINDS, (record) => {
+    context.on(IDLE_KINDS, (record) => {
       verdict.exercised()
       last = record.index
       judge(record.time, last)

@@ -1,6 +1,5 @@
 import { Faults } from '../../../checks/faults.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../../trace/record.ts'
 
 interface Made {
@@ -17,17 +16,17 @@ export const nothingLeft: Checker = {
     const faults = new Faults(context)
     const made = new Map<number, Made>()
     const of = new Map<EntityId, number>()
-    context.observe([Kind.environmentMade], ({ entity, a, b }) => {
-      made.set(b, { host: context.parentOf(entity), manager: a, ended: null })
-      of.set(entity, b)
+    context.on('environmentMade', ({ entity, creator, logicalHost }) => {
+      made.set(logicalHost, { host: context.parentOf(entity), manager: creator, ended: null })
+      of.set(entity, logicalHost)
     })
-    context.observe([Kind.programExited], ({ entity, index }) => {
+    context.on('programExited', ({ entity, index }) => {
       verdict.exercised()
       const its = made.get(of.get(entity) ?? -1)
       if (its) its.ended = index
     })
-    context.observe([Kind.environmentCleared], ({ a }) => void made.delete(a))
-    context.observe([Kind.crash], ({ entity }) => {
+    context.on('environmentCleared', ({ logicalHost }) => void made.delete(logicalHost))
+    context.on('crash', ({ entity }) => {
       for (const [number, { host }] of made) if (host === entity) made.delete(number)
     })
     return {

@@ -1,9 +1,6 @@
-import { CHANGE, Field, PROCESS_STATES } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
-const READY = PROCESS_STATES.indexOf('ready')
 /** Allowance for a context switch. */
 const SWITCHING_NS = 2_000_000
 
@@ -14,22 +11,22 @@ export const ownerFirst: Checker = {
   start(context, verdict) {
     const guests = new Set<EntityId>()
     const ready = new Map<EntityId, Map<EntityId, number>>()
-    context.observe([Kind.environmentMade], ({ entity }) => void guests.add(entity))
-    context.observe([CHANGE + Field.state], ({ entity, b, time }) => {
+    context.on('environmentMade', ({ entity }) => void guests.add(entity))
+    context.on('change:state', ({ entity, after, time }) => {
       if (guests.has(entity)) return
       const host = context.parentOf(entity)
       const its = ready.get(host) ?? new Map<EntityId, number>()
       ready.set(host, its)
-      if (b === READY) its.set(entity, time)
+      if (after === 'ready') its.set(entity, time)
       else its.delete(entity)
     })
     const since = new Map<EntityId, number>()
-    context.observe([Kind.burstOpen], ({ entity, a, time }) => {
-      if (!guests.has(a)) return
+    context.on('burstOpen', ({ entity, owner, time }) => {
+      if (!guests.has(owner)) return
       verdict.exercised()
       since.set(entity, time)
     })
-    context.observe([Kind.burstClose], ({ entity, time, index }) => {
+    context.on('burstClose', ({ entity, time, index }) => {
       const begun = since.get(entity)
       if (begun === undefined) return
       since.delete(entity)

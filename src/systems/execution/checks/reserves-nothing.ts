@@ -1,6 +1,4 @@
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export const reservesNothing: Checker = {
@@ -16,21 +14,21 @@ export const reservesNothing: Checker = {
         index,
       )
     const nameOf = (program: number) => context.nameOf(chosen.get(program) as EntityId)
-    context.observe([Kind.hostChosen], ({ a, b, index }) => {
+    context.on('hostChosen', ({ manager, program, index }) => {
       verdict.exercised()
-      if (a < 0) return
-      chosen.set(b, context.parentOf(a))
-      for (const place of kept.get(b) ?? [])
-        if (context.parentOf(place) !== chosen.get(b)) keeps(place, b, index)
+      if (manager < 0) return
+      chosen.set(program, context.parentOf(manager))
+      for (const place of kept.get(program) ?? [])
+        if (context.parentOf(place) !== chosen.get(program)) keeps(place, program, index)
     })
-    context.observe([CHANGE + Field.placeFor], ({ entity, a, b, index }) => {
-      if (a > 0) kept.get(a)?.delete(entity)
-      if (b === 0) return
-      kept.set(b, (kept.get(b) ?? new Set()).add(entity))
-      const host = chosen.get(b)
-      if (host !== undefined && context.parentOf(entity) !== host) keeps(entity, b, index)
+    context.on('change:placeFor', ({ entity, before, after, index }) => {
+      if (before > 0) kept.get(before)?.delete(entity)
+      if (after === 0) return
+      kept.set(after, (kept.get(after) ?? new Set()).add(entity))
+      const host = chosen.get(after)
+      if (host !== undefined && context.parentOf(entity) !== host) keeps(entity, after, index)
     })
-    context.observe([Kind.processDestroyed], ({ entity }) => {
+    context.on('processDestroyed', ({ entity }) => {
       for (const places of kept.values()) places.delete(entity)
     })
     return {}

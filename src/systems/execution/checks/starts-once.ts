@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { watchLateStarts } from './late-starts.ts'
 
@@ -10,16 +9,16 @@ export const startsOnce: Checker = {
   start(context, verdict) {
     const lateStart = watchLateStarts(context)
     const started = new Map<number, EntityId>()
-    context.observe([Kind.programStarted], ({ entity, a, index }) => {
+    context.on('programStarted', ({ entity, program, index }) => {
       verdict.exercised()
-      const before = started.get(a)
-      started.set(a, entity)
+      const before = started.get(program)
+      started.set(program, entity)
       if (before === undefined) return
-      const known = lateStart(a)
+      const known = lateStart(program)
       if (known) return verdict.assumptionFailed({ ...known, because: index })
       const name = context.nameOf(entity)
       verdict.broken(
-        `${name} started program ${a}, which ${context.nameOf(before)} had started.`,
+        `${name} started program ${program}, which ${context.nameOf(before)} had started.`,
         index,
       )
     })

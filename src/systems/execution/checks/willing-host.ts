@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
@@ -10,18 +9,18 @@ export const willingHost: Checker = {
   start(context, verdict) {
     /** Each manager's last answer, by program. */
     const said = new Map<EntityId, Map<number, boolean>>()
-    context.observe([Kind.hostOffered], ({ entity, b }) => {
+    context.on('hostOffered', ({ entity, program }) => {
       const answers = said.get(entity) ?? new Map<number, boolean>()
       said.set(entity, answers)
-      answers.set(b < 0 ? -b : b, b > 0)
+      answers.set(program < 0 ? -program : program, program > 0)
     })
-    context.observe([Kind.programStarted], ({ entity, a, index }) => {
+    context.on('programStarted', ({ entity, program, index }) => {
       // Polled hosts make no offers.
       if (programOf(context, entity)?.args.policy === 'polled') return
       verdict.exercised()
-      if (said.get(entity)?.get(a)) return
+      if (said.get(entity)?.get(program)) return
       verdict.broken(
-        `${context.nameOf(entity)} started program ${a}, without having offered to.`,
+        `${context.nameOf(entity)} started program ${program}, without having offered to.`,
         index,
       )
     })

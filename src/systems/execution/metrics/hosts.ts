@@ -1,7 +1,4 @@
-/** Metrics of host selection. */
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 
@@ -12,11 +9,11 @@ const selectionMs: Metric = {
     const since = new Map<EntityId, number>()
     const chose = new Set<EntityId>()
     let nanos = 0
-    context.observe([Kind.sendOpen], ({ entity, time }) => {
+    context.on('sendOpen', ({ entity, time }) => {
       const process = context.parentOf(entity)
       if (!since.has(process)) since.set(process, time)
     })
-    context.observe([Kind.hostChosen], ({ entity, time }) => {
+    context.on('hostChosen', ({ entity, time }) => {
       if (chose.has(entity)) return
       chose.add(entity)
       nanos += time - (since.get(entity) ?? time)
@@ -31,8 +28,8 @@ const jobsOnBusiestHost: Metric = {
   start(context) {
     const running = new Map<EntityId, number>()
     let most = 0
-    context.observe([Kind.programStarted, Kind.programEnded], ({ entity, kind }) => {
-      const now = (running.get(entity) ?? 0) + (kind === Kind.programStarted ? 1 : -1)
+    context.on(['programStarted', 'programEnded'], ({ entity, type }) => {
+      const now = (running.get(entity) ?? 0) + (type === 'programStarted' ? 1 : -1)
       running.set(entity, now)
       most = Math.max(most, now)
     })
@@ -46,9 +43,9 @@ const loadAtStart: Metric = {
   start(context) {
     let started = 0
     let before = 0
-    context.observe([Kind.programStarted], ({ b }) => {
+    context.on('programStarted', ({ load }) => {
       started++
-      before += b
+      before += load
     })
     return () => (started === 0 ? null : before / started)
   },
@@ -62,13 +59,13 @@ const environmentMs: Metric = {
     const made = new Map<number, number>()
     let nanos = 0
     let programs = 0
-    context.observe([Kind.programStarted, Kind.programEnded], ({ time, a }) => since.set(a, time))
-    context.observe([CHANGE + Field.placeFor], ({ time, a, b }) => {
-      const program = b === 0 ? a : b
+    context.on(['programStarted', 'programEnded'], ({ time, program }) => since.set(program, time))
+    context.on('change:placeFor', ({ time, before, after }) => {
+      const program = after === 0 ? before : after
       const begun = since.get(program)
       if (begun === undefined) return
       since.delete(program)
-      if (b !== 0) made.set(program, time - begun)
+      if (after !== 0) made.set(program, time - begun)
       else if (made.has(program)) {
         nanos += (made.get(program) as number) + time - begun
         programs++
@@ -84,12 +81,11 @@ const STARTED = 'started'
 const usersTold: Metric = {
   name: 'usersTold',
   start(context: FoldContext) {
-    const started = context.stringId(STARTED)
-    let told = 0
-    context.observe([CHANGE + Field.text], ({ entity, b }) => {
-      if (context.localName(entity) === 'outcome' && b !== started) told++
+    let count = 0
+    context.on('change:text', ({ entity, after }) => {
+      if (context.localName(entity) === 'outcome' && after !== STARTED) count++
     })
-    return () => told
+    return () => count
   },
 }
 

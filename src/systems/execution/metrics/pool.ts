@@ -3,7 +3,6 @@
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { IDLE_KINDS, IdleProcessors } from '../../../trace/idle-processors.ts'
 import { byPool } from '../../../trace/job-instances.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
 
 /** Nearest-rank percentile. */
@@ -23,15 +22,15 @@ interface Responses {
 function responses(context: FoldContext): (endNs: number) => Responses {
   const since = new Map<number, number>()
   const seconds: number[] = []
-  context.observe([Kind.jobSubmitted], ({ a, time }) => {
-    if (time >= context.warmUpNs) since.set(a, time)
+  context.on('jobSubmitted', ({ job, time }) => {
+    if (time >= context.warmUpNs) since.set(job, time)
   })
-  context.observe([Kind.jobRefused], ({ a }) => void since.delete(a))
-  context.observe([Kind.jobFinished], ({ a, time }) => {
-    const submitted = since.get(a)
+  context.on('jobRefused', ({ job }) => void since.delete(job))
+  context.on('jobFinished', ({ job, time }) => {
+    const submitted = since.get(job)
     if (submitted === undefined) return
     seconds.push((time - submitted) / 1e9)
-    since.delete(a)
+    since.delete(job)
   })
   return (endNs) => ({
     ended: seconds,
@@ -85,7 +84,7 @@ const keystrokeP95Ms: Metric = {
   name: 'keystrokeP95Ms',
   start(context) {
     const millis: number[] = []
-    context.observe([Kind.keystrokeEchoed], ({ a }) => void millis.push(a / 1e3))
+    context.on('keystrokeEchoed', ({ latencyUs }) => void millis.push(latencyUs / 1e3))
     return () => quantile(millis, 95)
   },
 }
@@ -96,7 +95,7 @@ const idleWhileQueuedPercent: Metric = {
   start(context) {
     const state = new IdleProcessors(context)
     let wasted = 0
-    context.observe(IDLE_KINDS, (record) => {
+    context.on(IDLE_KINDS, (record) => {
       const before = state.wastedSinceNs
       state.take(record)
       if (before !== null && state.wastedSinceNs === null) wasted += record.time - before
@@ -113,7 +112,7 @@ const jobsRefused: Metric = {
   name: 'jobsRefused',
   start(context) {
     let refused = 0
-    context.observe([Kind.jobRefused], () => void refused++)
+    context.on('jobRefused', () => void refused++)
     return () => refused
   },
 }

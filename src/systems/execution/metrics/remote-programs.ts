@@ -1,9 +1,7 @@
 /** Metrics of remote execution. */
 
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Metric } from '../../../trace/fold.ts'
 import { foreignContext } from '../../../trace/foreign-context.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { updateOutcome } from '../../groups/metrics/groups.ts'
@@ -16,12 +14,12 @@ const setupMs: Metric = {
     const making = new Map<number, number>()
     let nanos = 0
     let environments = 0
-    context.observe([Kind.received], ({ a, time }) => void asked.set(a, time))
-    context.observe([Kind.environmentMade], ({ a, b, time }) => {
-      making.set(b, time - (asked.get(a) ?? time))
+    context.on('received', ({ receiver, time }) => void asked.set(receiver, time))
+    context.on('environmentMade', ({ creator, logicalHost, time }) => {
+      making.set(logicalHost, time - (asked.get(creator) ?? time))
     })
-    context.observe([Kind.environmentCleared], ({ entity, a, time }) => {
-      const made = making.get(a)
+    context.on('environmentCleared', ({ entity, logicalHost, time }) => {
+      const made = making.get(logicalHost)
       if (made === undefined) return
       nanos += made + time - (asked.get(entity) ?? time)
       environments++
@@ -37,12 +35,12 @@ const startMs: Metric = {
     const since = new Map<EntityId, number>()
     let nanos = 0
     let begun = 0
-    context.observe([Kind.sendOpen], ({ entity, time }) => {
+    context.on('sendOpen', ({ entity, time }) => {
       const process = context.parentOf(entity)
       if (!since.has(process)) since.set(process, time)
     })
-    context.observe([Kind.programBegun], ({ a, time }) => {
-      nanos += time - (since.get(a) ?? time)
+    context.on('programBegun', ({ client, time }) => {
+      nanos += time - (since.get(client) ?? time)
       begun++
     })
     return () => (begun === 0 ? null : nanos / begun / NS_PER_MS)
@@ -72,14 +70,14 @@ const outcomeState: Metric = {
     let outcome = 'waiting'
     let lines = 0
     let foreign = false
-    context.observe([Kind.openedFor, Kind.processCreated], ({ kind, b }) => {
-      files ||= kind === Kind.openedFor || context.stringOf(b) === 'command'
+    context.on(['openedFor', 'processCreated'], (record) => {
+      files ||= record.type === 'openedFor' || record.program === 'command'
     })
-    context.observe([CHANGE + Field.text], ({ entity, b }) => {
-      if (context.localName(entity) === 'outcome') outcome = context.stringOf(b)
+    context.on('change:text', ({ entity, after }) => {
+      if (context.localName(entity) === 'outcome') outcome = after
     })
-    context.observe([Kind.lineWritten], ({ b }) => {
-      lines = b
+    context.on('lineWritten', (record) => {
+      lines = record.lines
     })
     foreignContext(context, {
       used: (what) => {

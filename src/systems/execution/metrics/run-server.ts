@@ -1,7 +1,4 @@
-/** Metrics of the run server's choices. */
-import { CHANGE, Field } from '../../../trace/fields.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** The highest score of a chosen host, KIPS · KB. */
@@ -9,8 +6,8 @@ const bestSuitability: Metric = {
   name: 'bestSuitability',
   start(context) {
     let best: number | null = null
-    context.observe([CHANGE + Field.suitability], ({ b }) => {
-      best = Math.max(best ?? 0, b)
+    context.on('change:suitability', ({ after }) => {
+      best = Math.max(best ?? 0, after)
     })
     return () => best
   },
@@ -21,8 +18,8 @@ const memoryCountedKB: Metric = {
   name: 'memoryCountedKB',
   start(context) {
     let most: number | null = null
-    context.observe([Kind.hostNamed], ({ b }) => {
-      most = Math.max(most ?? 0, b)
+    context.on('hostNamed', ({ countedKB }) => {
+      most = Math.max(most ?? 0, countedKB)
     })
     return () => most
   },
@@ -33,8 +30,8 @@ const fewestAsGood: Metric = {
   name: 'fewestAsGood',
   start(context) {
     let fewest: number | null = null
-    context.observe([CHANGE + Field.hostsAsGood], ({ b }) => {
-      fewest = fewest === null ? b : Math.min(fewest, b)
+    context.on('change:hostsAsGood', ({ after }) => {
+      fewest = fewest === null ? after : Math.min(fewest, after)
     })
     return () => fewest
   },
@@ -46,7 +43,7 @@ const busiestSharePercent: Metric = {
   start(context) {
     const begun = new Map<EntityId, number>()
     let jobs = 0
-    context.observe([Kind.jobStarted], ({ entity }) => {
+    context.on('jobStarted', ({ entity }) => {
       begun.set(entity, (begun.get(entity) ?? 0) + 1)
       jobs++
     })
@@ -60,8 +57,8 @@ const programCachedPercent: Metric = {
   start(context) {
     let jobs = 0
     let loads = 0
-    context.observe([Kind.jobStarted], () => void jobs++)
-    context.observe([Kind.textLoaded], () => void loads++)
+    context.on('jobStarted', () => void jobs++)
+    context.on('textLoaded', () => void loads++)
     // The last ones may still be loading.
     return () => (jobs === 0 ? null : (Math.max(0, jobs - loads) * 100) / jobs)
   },

@@ -14,7 +14,6 @@ import {
   Send,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Exit } from '../records.ts'
 import { CONTEXT_BYTES, type Context, fileOf, Name, userOf, writeContext } from './context.ts'
 import { beside } from './machine-owner.ts'
@@ -51,7 +50,7 @@ export function* command(options: CommandOptions): Program {
   yield* Show('command', COMMAND[place])
   const manager = yield* choose(options)
   if (manager === NO_PROCESS) return yield* Show('outcome', 'no machine')
-  yield* Emit(Kind.hostChosen, null, { process: manager }, logicalHostOf(self))
+  yield* Emit('hostChosen', { manager, program: logicalHostOf(self) })
   const context = yield* contextOf(options)
   if (context === null) return yield* Show('outcome', 'no input')
   const block = yield* Allocate(CONTEXT_BYTES)

@@ -1,7 +1,6 @@
 /** The guest program: loads itself, receives its environment, and runs unaware of its host. */
 import type { Pid, Program, Step } from '../../../kernel/api.ts'
 import { Allocate, Compute, Emit, message, Result, Send } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Exit } from '../records.ts'
 import { CONTEXT_BYTES, type Context, Name, readContext } from './context.ts'
 import { Request } from './protocol.ts'
@@ -22,7 +21,7 @@ export function* guestProgram(guest: GuestOf): Program {
   const whole = { rights: 'write', start: room.start, length: room.length } as const
   const loaded = yield* Send(server, message(Request.loadProgram, bytes, '', whole))
   if (loaded.message?.code !== Result.ok) return yield* exit(manager, Exit.notLoaded, 0)
-  yield* Emit(Kind.programLoaded, null, bytes)
+  yield* Emit('programLoaded', { bytes })
   const block = yield* Allocate(CONTEXT_BYTES)
   // Read and write access keeps this transfer out of the load-time metric.
   const grant = { rights: 'both', start: block.start, length: block.length } as const
@@ -30,18 +29,18 @@ export function* guestProgram(guest: GuestOf): Program {
   if (started.message?.code !== Result.ok) return
   const context = readContext(block.bytes, hostDefaults)
   const creator = (started.message.value >>> 0) as Pid
-  yield* Emit(Kind.programBegun, null, { process: creator }, Number(started.message.text))
+  yield* Emit('programBegun', { client: creator, user: Number(started.message.text) })
   const { why, lines } = yield* report(guest, context)
   yield* exit(manager, why, lines)
 }
 
-function* exit(manager: Pid, why: number, lines: number): Program {
-  yield* Emit(Kind.programExited, null, why, lines)
+function* exit(manager: Pid, why: Exit, lines: number): Program {
+  yield* Emit('programExited', { status: why, lines })
   yield* Send(manager, message(Request.exited, why))
 }
 
 interface Done {
-  readonly why: number
+  readonly why: Exit
   readonly lines: number
 }
 

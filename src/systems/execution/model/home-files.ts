@@ -11,7 +11,6 @@ import {
   Result,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { moveImage } from '../../ipc/model/move-image.ts'
 import { fillPages } from '../../ipc/model/page-content.ts'
 import { fileOf, Name } from './context.ts'
@@ -74,7 +73,7 @@ export function* homeFiles(programBytes: number, unit: number, lines: number): P
 function* open(files: Files, { from, message: { value, text } }: Received): Program {
   const user = Number(text)
   const may = mayOpen(value, user)
-  yield* Emit(Kind.openedFor, null, { process: from }, may ? user : -user)
+  yield* Emit('openedFor', { client: from, user: may ? user : -user })
   if (may) files.open.push({ file: value, user, position: 0 })
   yield* Reply(message(may ? Result.ok : Result.refused, files.open.length), from)
 }
@@ -88,7 +87,7 @@ function* read(files: Files, { from, message: { value } }: Received): Program {
     return
   }
   what.position++
-  yield* Emit(Kind.lineRead, null, { process: from }, what.user)
+  yield* Emit('lineRead', { client: from, user: what.user })
   yield* Reply(message(Result.ok, line), from)
 }
 
@@ -100,7 +99,7 @@ function* write(files: Files, { from, message: { value, text } }: Received): Pro
   }
   const lines = files.of(what.file)
   lines.push(Number(text))
-  yield* Emit(Kind.lineWritten, null, { process: from }, lines.length)
+  yield* Emit('lineWritten', { client: from, lines: lines.length })
   yield* Show(ownerOf(what.file) === 1 ? 'report' : 'a stranger’s report', lines.join(' '))
   yield* Reply(message(Result.ok, lines.length), from)
 }

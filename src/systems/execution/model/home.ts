@@ -17,7 +17,6 @@ import {
   Show,
   TURN_NS,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { fileOf, userOf } from './context.ts'
 import { beside } from './machine-owner.ts'
 import { Request } from './protocol.ts'
@@ -26,7 +25,7 @@ export function* homeNames(user: number): Program {
   for (;;) {
     const { from, message: request } = yield* Receive()
     const file = fileOf(user, request.value)
-    yield* Emit(Kind.nameResolved, null, { process: from }, file)
+    yield* Emit('nameResolved', { client: from, file })
     yield* Reply(message(Result.ok, file), from)
   }
 }
@@ -42,7 +41,7 @@ export function* terminal(): Program {
       program = (value >>> 0) as Pid
       manager = Number(text) as Pid
     } else if (code === Request.showLine) {
-      yield* Emit(Kind.lineShown, null, { process: from }, text)
+      yield* Emit('lineShown', { writer: from, line: text })
       yield* Show('screen', text)
     } else if (code === Request.interrupt && program !== NO_PROCESS) {
       yield* Send(manager, message(Request.kill, program))

@@ -12,7 +12,6 @@ import {
   Send,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 
 const TRIES = 5
@@ -39,7 +38,7 @@ export function* hostUser(using: Using): Program {
     const code = policy === 'polled' ? Request.whichHost : Request.whoIsWilling
     const chosen = named(policy, yield* Send(ask, message(code, programMs)))
     if (chosen !== NO_PROCESS) {
-      yield* Emit(Kind.hostChosen, null, { process: chosen }, logicalHostOf(self))
+      yield* Emit('hostChosen', { manager: chosen, program: logicalHostOf(self) })
       const started = yield* Send(chosen, message(Request.start, programMs))
       if (started.message?.code === Result.ok) return yield* Show('outcome', 'started')
       if (started.result !== 'replied' && unsure === 'told')

@@ -18,7 +18,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { JobRefusal } from '../records.ts'
 import { jobNumber, programOf } from './job-number.ts'
 import { beside } from './machine-owner.ts'
@@ -45,9 +44,9 @@ export function* jobQueue(
   for (;;) {
     const { from, message: request } = yield* Receive()
     if (request.code === Request.start) {
-      if (memory) yield* Emit(Kind.programStarted, null, Number(request.text), load())
+      if (memory) yield* Emit('programStarted', { program: Number(request.text), load: load() })
       waiting.push(request)
-      yield* Emit(Kind.jobQueued, null, Number(request.text), waiting.length)
+      yield* Emit('jobQueued', { job: Number(request.text), queued: waiting.length })
       yield* Reply(message(Result.ok), from)
       // A waiting worker may have crashed since it asked, so only a fresh request gets the job.
       if (wakesWorkers)
@@ -59,7 +58,7 @@ export function* jobQueue(
         // After a restart, a worker may report a job that this queue never dispatched.
         const isOurs = running > 0
         running = Math.max(0, running - 1)
-        if (memory) yield* Emit(Kind.programEnded, null, request.value, load())
+        if (memory) yield* Emit('programEnded', { program: request.value, load: load() })
         if (memory && isOurs) yield* releaseJob(memory, request.value)
       }
       if (holds || waiting.length > 0) free.push(from)
@@ -71,7 +70,7 @@ export function* jobQueue(
       if (memory) inMemory--
       const job = waiting.shift() as Message
       const worker = free.shift() as Pid
-      yield* Emit(Kind.jobDispatched, null, { process: worker }, Number(job.text))
+      yield* Emit('jobDispatched', { worker, job: Number(job.text) })
       yield* Reply(handedOut(job, memory), worker)
     }
   }
@@ -103,7 +102,7 @@ function handedOut(job: Message, memory: ProcessorMemory | null): Message {
 export function* jobWorker(queue: Pid, againNs: number, memory: ProcessorMemory | null): Program {
   let done = NO_JOB
   for (;;) {
-    yield* Emit(Kind.processorFree, null)
+    yield* Emit('processorFree', {})
     const { result, message: job } = yield* Send(queue, message(Request.finished, done))
     done = NO_JOB
     if (job?.code === Request.jobAvailable) continue
@@ -114,15 +113,15 @@ export function* jobWorker(queue: Pid, againNs: number, memory: ProcessorMemory 
     }
     const [number = NO_JOB, missing = 0] = job.text.split(' ').map(Number)
     if (memory) {
-      yield* Emit(Kind.programStarted, null, number)
+      yield* Emit('programStarted', { program: number, load: 0 })
       yield* takeIn(memory, number)
     }
-    yield* Emit(Kind.jobStarted, null, number)
+    yield* Emit('jobStarted', { job: number })
     yield* load(programOf(number), memory?.missingKB(programOf(number)) ?? missing)
     yield* computeInTurns(job.value * 1e6, LONG_TURN_NS)
-    yield* Emit(Kind.jobFinished, null, number)
+    yield* Emit('jobFinished', { job: number })
     if (memory) {
-      yield* Emit(Kind.programEnded, null, number)
+      yield* Emit('programEnded', { program: number, load: 0 })
       yield* releaseJob(memory, number)
     }
     done = number
@@ -133,7 +132,7 @@ export function* jobWorker(queue: Pid, againNs: number, memory: ProcessorMemory 
 function* load(program: number, missingKB: number): Program {
   if (missingKB === 0) return
   yield* Delay(missingKB * LOAD_NS_PER_KB)
-  yield* Emit(Kind.textLoaded, null, program, missingKB)
+  yield* Emit('textLoaded', { program, sizeKB: missingKB })
 }
 
 interface PoolUser {
@@ -168,16 +167,16 @@ export function* poolUser(user: PoolUser): Program {
     if (extra) togetherNs = 0
     else dueNs += yield* drawn(user.gapNs)
     const job = jobNumber(user.place + 1, n)
-    const micros = Math.max(1, Math.round((yield* drawn(user.jobNs)) / 1e6))
-    yield* Emit(Kind.jobSubmitted, null, job, micros)
-    const why = yield* refusal(user, job, micros)
-    if (why !== null) yield* Emit(Kind.jobRefused, null, job, why)
+    const durationMs = Math.max(1, Math.round((yield* drawn(user.jobNs)) / 1e6))
+    yield* Emit('jobSubmitted', { job, durationMs })
+    const why = yield* refusal(user, job, durationMs)
+    if (why !== null) yield* Emit('jobRefused', { job, reason: why })
   }
 }
 
 /** Null if the job was accepted. */
-function* refusal(user: PoolUser, job: number, millis: number): Step<number | null> {
-  let why: number = JobRefusal.processorSilent
+function* refusal(user: PoolUser, job: number, millis: number): Step<JobRefusal | null> {
+  let why: JobRefusal = JobRefusal.processorSilent
   for (let n = 0; n < TRIES; n++) {
     const queue = yield* whichQueue(user, programOf(job))
     if (typeof queue === 'object') return queue.why
@@ -192,7 +191,7 @@ function* refusal(user: PoolUser, job: number, millis: number): Step<number | nu
 function* whichQueue(
   { queue, asked, neededKB }: PoolUser,
   program: number,
-): Step<Pid | { readonly why: number }> {
+): Step<Pid | { readonly why: JobRefusal }> {
   if (!asked) return queue
   const needs = needsText({ neededKB, program })
   const answer = yield* Send(queue, message(Request.whichHost, 0, needs))
@@ -211,8 +210,8 @@ export function* typist(editor: Pid): Program {
     yield* Delay(BETWEEN_KEYS_NS / 2 + (yield* Random(BETWEEN_KEYS_NS / 2)))
     const typed = yield* GetTime()
     yield* Send(editor, message(Request.other))
-    const micros = Math.round(((yield* GetTime()) - typed) / 1e3)
-    yield* Emit(Kind.keystrokeEchoed, null, micros)
+    const durationMs = Math.round(((yield* GetTime()) - typed) / 1e3)
+    yield* Emit('keystrokeEchoed', { latencyUs: durationMs })
   }
 }
 

@@ -1,7 +1,5 @@
 /** A processor's memory. Jobs share program text, which stays cached until evicted. */
 import { type Arguments, arg, Emit, type Step } from '../../../kernel/api.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { LruCache } from '../../../trace/lru-cache.ts'
 import { programOf } from './job-number.ts'
 import { memoryText } from './run-server/load-report.ts'
@@ -87,15 +85,15 @@ export class ProcessorMemory {
 export function* takeIn(memory: ProcessorMemory, job: number): Step {
   const before = memory.freeKB()
   const { tookKB, dropped } = memory.take(programOf(job))
-  for (const program of dropped) yield* Emit(Kind.textDropped, null, program, memory.size.textKB)
-  yield* Emit(Kind.jobInMemory, null, job, tookKB)
-  yield* Emit(CHANGE + Field.freeKB, null, before, memory.freeKB())
+  for (const program of dropped) yield* Emit('textDropped', { program, sizeKB: memory.size.textKB })
+  yield* Emit('jobInMemory', { job, sizeKB: tookKB })
+  yield* Emit('change:freeKB', { before, after: memory.freeKB() })
 }
 
 export function* releaseJob(memory: ProcessorMemory, job: number): Step {
   const before = memory.freeKB()
   memory.release(programOf(job))
-  yield* Emit(CHANGE + Field.freeKB, null, before, memory.freeKB())
+  yield* Emit('change:freeKB', { before, after: memory.freeKB() })
 }
 
 export const MEMORY_ARGS = {

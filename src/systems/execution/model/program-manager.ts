@@ -17,8 +17,6 @@ import {
   Send,
   Show,
 } from '../../../kernel/api.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { beside } from './machine-owner.ts'
 import { Request } from './protocol.ts'
 
@@ -91,7 +89,7 @@ function* offer(options: ManagerOptions, places: Places, from: Pid): Program {
   const program = logicalHostOf(from)
   if (options.testNs > 0) yield* Compute(options.testNs)
   const willing = places.willing() || places.held.has(program)
-  yield* Emit(Kind.hostOffered, null, places.load(), willing ? program : -program)
+  yield* Emit('hostOffered', { load: places.load(), program: willing ? program : -program })
   if (!willing) return
   if (options.holds && !places.held.has(program)) {
     const environment = places.free.pop() as Pid
@@ -127,7 +125,7 @@ function* begin(
     return
   }
   places.held.delete(program)
-  yield* Emit(Kind.programStarted, null, program, before)
+  yield* Emit('programStarted', { program, load: before })
   yield* computeInTurns(options.createNs)
   yield* Send(environment, message(Request.run, value, String(program)))
   yield* Reply(message(Result.ok), from)
@@ -138,7 +136,7 @@ function* end(
   places: Places,
   { from, message: { value } }: Received,
 ): Program {
-  yield* Emit(Kind.programEnded, null, value, places.load() - 1)
+  yield* Emit('programEnded', { program: value, load: places.load() - 1 })
   yield* computeInTurns(options.destroyNs)
   places.free.push(from)
   yield* Reply(message(Result.ok), from)
@@ -151,13 +149,13 @@ export function* environment(manager: Pid): Program {
     const { from, message: request } = yield* Receive()
     const runs = request.code === Request.run
     const program = runs ? Number(request.text) : request.value
-    if (program !== place) yield* Emit(CHANGE + Field.placeFor, null, place, program)
+    if (program !== place) yield* Emit('change:placeFor', { before: place, after: program })
     place = program
     yield* Reply(message(Result.ok), from)
     if (!runs) continue
     yield* computeInTurns(request.value * 1e6)
     yield* Send(manager, message(Request.finished, program))
-    yield* Emit(CHANGE + Field.placeFor, null, place, 0)
+    yield* Emit('change:placeFor', { before: place, after: 0 })
     place = 0
   }
 }

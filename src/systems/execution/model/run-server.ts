@@ -15,8 +15,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 import {
   encodeReport,
@@ -35,8 +33,6 @@ import {
 } from './run-server/suitability.ts'
 
 const NO_ANSWER = -1
-/** A record holds the load and the free KB in one number. */
-const LOAD_UNIT = 65_536
 
 /** Sleeps after `restsNs` without a request, so that a run can end; 0 never sleeps. */
 export function* runPoller(
@@ -121,7 +117,7 @@ class Table {
       load: load + 1,
       memory: memory && { ...memory, freeKB: Math.max(0, memory.freeKB - 2 * neededKB) },
     })
-    yield* Emit(Kind.placementCounted, null, { process: manager }, load + 1)
+    yield* Emit('placementCounted', { manager, load: load + 1 })
   }
 
   /** Undefined where no machine has answered. */
@@ -174,16 +170,16 @@ interface Chosen extends Choice {
 
 function* emitChoice(before: Choice, chosen: Chosen, neededKB: number): Step<Choice> {
   const { manager, host, asGood, suitability } = chosen
-  if (before.asGood !== asGood) yield* Emit(CHANGE + Field.hostsAsGood, null, before.asGood, asGood)
+  if (before.asGood !== asGood)
+    yield* Emit('change:hostsAsGood', { before: before.asGood, after: asGood })
   if (before.suitability !== suitability)
-    yield* Emit(CHANGE + Field.suitability, null, before.suitability, suitability)
-  yield* Emit(Kind.hostNamed, null, { process: manager }, countedKB(host, neededKB))
+    yield* Emit('change:suitability', { before: before.suitability, after: suitability })
+  yield* Emit('hostNamed', { manager, countedKB: countedKB(host, neededKB) })
   return chosen
 }
 
 function* emitReport(process: Pid, { load, memory }: LoadReport): Program {
-  const packed = load === NO_ANSWER ? NO_ANSWER : load * LOAD_UNIT + (memory?.freeKB ?? 0)
-  yield* Emit(Kind.hostNews, null, { process }, packed)
+  yield* Emit('hostNews', { manager: process, load, freeKB: memory?.freeKB ?? 0 })
 }
 
 export const runServerProgram = defineProgram({

@@ -1,6 +1,5 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip, Figure } from '../../../analysis/lesson/figure.ts'
-import { DestroyReason } from '../../../trace/kinds.ts'
 
 const USER = 'user level'
 const KERNEL: Chip = { text: 'in the kernel', tone: 'strong' }
@@ -33,27 +32,28 @@ export function describeLesson(lesson: Lesson): void {
   for (const client of lesson.processes('layered-client')) lesson.node(client, { order: -1 })
   for (const daemon of lesson.processes('relay-daemon')) lesson.role(daemon, 'daemon')
   for (const record of lesson.records('processDestroyed'))
-    if (record.a === DestroyReason.destroyed)
-      lesson.mark(record, record.entity, 'process crashes', 'loss')
+    if (record.reason === 'destroyed') lesson.mark(record, record.entity, 'process crashes', 'loss')
   drawProcesses(lesson)
   for (const record of lesson.records('kernelPanic'))
     lesson.mark(record, record.entity, 'kernel panic', 'loss')
   const reads = lesson.records('lookupEnded')
   for (const read of reads)
-    if (read.b >= 0) lesson.mark(read, read.entity, `took ${(read.a / 1000).toFixed(1)} ms`)
+    if (read.word >= 0)
+      lesson.mark(read, read.entity, `took ${(read.durationUs / 1000).toFixed(1)} ms`)
   const costs = lesson
     .records('layerCrossed')
     .filter(({ index }) => index < (reads[0]?.index ?? Number.POSITIVE_INFINITY))
   lesson.figure('costs', (now) => {
     const micros = new Map<string, number>()
-    for (const { text, a } of now.past(costs)) micros.set(text, (micros.get(text) ?? 0) + a)
+    for (const { activity, durationUs } of now.past(costs))
+      micros.set(activity, (micros.get(activity) ?? 0) + durationUs)
     const [read] = now.past(reads.slice(0, 1))
     if (read)
       micros.set(
         'message passing',
-        [...micros.values()].reduce((rest, each) => rest - each, read.a),
+        [...micros.values()].reduce((rest, each) => rest - each, read.durationUs),
       )
-    const parts = [...micros, ...(read ? [['total', read.a] as const] : [])]
+    const parts = [...micros, ...(read ? [['total', read.durationUs] as const] : [])]
     return {
       type: 'bars',
       title: 'Where the time of the first read goes',
@@ -72,7 +72,7 @@ function drawProcesses(lesson: Lesson): void {
   const rows = new Map<string, Set<string>>()
   // The other services matter only when a failure may take them along.
   const destroyed = lesson.records('processDestroyed')
-  const hasFailure = destroyed.some(({ a }) => a === DestroyReason.destroyed)
+  const hasFailure = destroyed.some(({ reason }) => reason === 'destroyed')
   for (const record of lesson.records('processCreated', 'processDestroyed')) {
     const name = record.name.replace(/#.*/, '')
     const { program = '', args } = lesson.setup.programs?.[`${record.host}.${name}`] ?? {}

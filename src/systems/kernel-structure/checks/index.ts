@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
@@ -10,14 +9,14 @@ const sameAnswer: Checker = {
   start(context, verdict) {
     const served = new Map<number, number>()
     const asked = new Map<EntityId, number>()
-    context.observe([Kind.lookupBegun], ({ entity, a }) => asked.set(entity, a))
-    context.observe([Kind.lookupServed], ({ a, b }) => served.set(a, b))
-    context.observe([Kind.lookupEnded], ({ entity, b, index }) => {
-      if (b < 0) return
+    context.on('lookupBegun', ({ entity, page }) => asked.set(entity, page))
+    context.on('lookupServed', ({ page, word }) => served.set(page, word))
+    context.on('lookupEnded', ({ entity, word, index }) => {
+      if (word < 0) return
       verdict.exercised()
-      if (b !== served.get(asked.get(entity) ?? 0))
+      if (word !== served.get(asked.get(entity) ?? 0))
         verdict.broken(
-          `${context.nameOf(entity)} gets ${b}, which the service did not read.`,
+          `${context.nameOf(entity)} gets ${word}, which the service did not read.`,
           index,
         )
     })
@@ -30,10 +29,10 @@ const faultIsolation: Checker = {
   label: 'a service fails alone',
   says: 'The crash of a service does not bring down its machine.',
   start(context, verdict) {
-    context.observe([Kind.processDestroyed], ({ entity }) => {
+    context.on('processDestroyed', ({ entity }) => {
       if (programOf(context, entity)?.program === 'layered-service') verdict.exercised()
     })
-    context.observe([Kind.kernelPanic], ({ entity, index }) =>
+    context.on('kernelPanic', ({ entity, index }) =>
       verdict.broken(`A failed service halts ${context.nameOf(entity)}.`, index),
     )
     return {}

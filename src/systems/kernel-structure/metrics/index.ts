@@ -1,6 +1,5 @@
 import { countOf, lastOf, meanOf } from '../../../metrics/reducers.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const programs = ['layered-client']
@@ -9,7 +8,7 @@ const programs = ['layered-client']
 const invocationMs: Metric = {
   name: 'invocationMs',
   programs,
-  start: meanOf(Kind.lookupEnded, ({ a }) => a / 1000),
+  start: meanOf('lookupEnded', ({ durationUs }) => durationUs / 1000),
 }
 
 /** Times a process is scheduled, from the first read on. */
@@ -17,10 +16,10 @@ const contextSwitches: Metric = {
   name: 'contextSwitches',
   programs,
   start(context) {
-    const reads = countOf(Kind.lookupBegun)(context)
+    const reads = countOf('lookupBegun')(context)
     return countOf(
-      Kind.burstOpen,
-      ({ b, time }) => reads(time) !== 0 && context.stringOf(b) === 'switch',
+      'burstOpen',
+      ({ stage, time }) => reads(time) !== 0 && stage === 'switch',
     )(context)
   },
 }
@@ -31,11 +30,11 @@ const hostSharePercent: Metric = {
   programs,
   start(context) {
     let [host, total] = [0, 0]
-    context.observe([Kind.layerCrossed], ({ a, b }) => {
-      if (!['file service', 'slow daemon'].includes(context.stringOf(b))) host += a
+    context.on('layerCrossed', ({ durationUs, activity }) => {
+      if (!['file service', 'slow daemon'].includes(activity)) host += durationUs
     })
-    return lastOf(Kind.lookupEnded, ({ a }) => {
-      total += a
+    return lastOf('lookupEnded', ({ durationUs }) => {
+      total += durationUs
       return (100 * host) / total
     })(context)
   },
@@ -47,10 +46,10 @@ const processesAlive: Metric = {
   programs,
   start(context) {
     const alive = new Set<EntityId>()
-    context.observe([Kind.processCreated], ({ entity, b }) => {
-      if (context.stringOf(b).endsWith('-service')) alive.add(entity)
+    context.on('processCreated', ({ entity, program }) => {
+      if (program.endsWith('-service')) alive.add(entity)
     })
-    context.observe([Kind.processDestroyed], ({ entity }) => alive.delete(entity))
+    context.on('processDestroyed', ({ entity }) => alive.delete(entity))
     return () => alive.size
   },
 }

@@ -1,6 +1,5 @@
 import { SystemCall } from '../../../engine/program.ts'
 import { handle, type KernelExtension } from '../../../kernel/extension.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 class LinkIntoKernelCall extends SystemCall<void> {}
 
@@ -12,7 +11,7 @@ export const extension: KernelExtension = {
     handle(LinkIntoKernelCall, (kernel, process) => {
       process.onExit.push(() => {
         if (!kernel.on) return
-        kernel.sim.emit(Kind.kernelPanic, kernel.host)
+        kernel.sim.record('kernelPanic', kernel.host, {})
         kernel.after(0, () => kernel.machine.halt())
       })
       return { result: undefined }

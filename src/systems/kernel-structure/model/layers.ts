@@ -12,7 +12,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { LinkIntoKernel } from './extension.ts'
 
 export const BUILD = {
@@ -46,7 +45,10 @@ function* spend(what: string, micros: number): Program {
   if (micros === 0) return
   const start = yield* GetTime()
   yield* Compute(Math.round(micros * 1000))
-  yield* Emit(Kind.layerCrossed, null, Math.round(((yield* GetTime()) - start) / 1000), what)
+  yield* Emit('layerCrossed', {
+    durationUs: Math.round(((yield* GetTime()) - start) / 1000),
+    activity: what,
+  })
 }
 
 /** A 1 KB buffer is written to a host pipe and read from it, and the host switches processes. */
@@ -70,11 +72,14 @@ export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
   const first = routeOf(args)[0] as Pid
   for (let page = 1; page <= args.requests; page++) {
     const start = yield* GetTime()
-    yield* Emit(Kind.lookupBegun, null, page)
+    yield* Emit('lookupBegun', { page })
     yield* crossHost(args)
     const { message: reply } = yield* Send(first, message(Request.read, page))
     const micros = Math.round(((yield* GetTime()) - start) / 1000)
-    yield* Emit(Kind.lookupEnded, null, micros, reply?.code === Result.ok ? reply.value : -1)
+    yield* Emit('lookupEnded', {
+      durationUs: micros,
+      word: reply?.code === Result.ok ? reply.value : -1,
+    })
   }
 }
 
@@ -101,7 +106,7 @@ export function* service(args: Arguments<typeof BUILD>): Program {
     } = yield* Receive()
     yield* spend('file service', SERVICE_MICROS)
     const word = 1000 + page
-    yield* Emit(Kind.lookupServed, null, page, word)
+    yield* Emit('lookupServed', { page, word })
     yield* crossHost(args)
     yield* Reply(message(Result.ok, word), from)
   }

@@ -5,11 +5,10 @@ import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { DestroyReason, MoveResult } from '../../../trace/kinds.ts'
 import { hostsOf } from '../../execution/analysis/load-table.ts'
-import { MigrationEnd } from '../records.ts'
 
-const roundName = ({ a }: LessonRecord): string => (a === 0 ? 'final copy' : `round ${a}`)
+const roundName = ({ round }: LessonRecord<'roundBegun'>): string =>
+  round === 0 ? 'final copy' : `round ${round}`
 const HANDOVER_REPLIES: Readonly<Record<string, string>> = { ok: 'RUNNING', refused: 'NOT TAKEN' }
 
 function describeProgram(lesson: Lesson): void {
@@ -35,13 +34,13 @@ function describeProgram(lesson: Lesson): void {
     'reboot',
     'processDestroyed',
   )) {
-    const { type, host, a, b } = record
+    const { type, host } = record
     if (!hosts.includes(host)) continue
     // An aborted migration thaws the program even if it was never frozen.
-    if (type === 'guestThawed' && a === 0 && !frozen.has(host)) continue
+    if (type === 'guestThawed' && !record.hasMoved && !frozen.has(host)) continue
     if (type === 'processDestroyed') {
       if (
-        a === DestroyReason.destroyed &&
+        record.reason === 'destroyed' &&
         !frozen.has(host) &&
         lesson.processes('counting').includes(record.entity)
       )
@@ -49,13 +48,13 @@ function describeProgram(lesson: Lesson): void {
     } else if (type === 'environmentMade' || type === 'guestThawed')
       set(record, 'running', 'strong')
     else if (type === 'guestFrozen') set(record, 'frozen', 'timer')
-    else if (type === 'moveInDoubt' && b === 0) set(record, 'in doubt', 'timer')
+    else if (type === 'moveInDoubt' && record.attempts === 0) set(record, 'in doubt', 'timer')
     else if (type === 'reboot') set(record, 'no program', 'muted')
     else if (type === 'roundBegun') schedule.begin(record, 'Copying', roundName(record), 'request')
     else schedule.end(record, 'Copying')
     if (type === 'crash') schedule.begin(record, host, 'down', 'loss')
     if (type === 'migrationEnded' && frozen.has(host))
-      set(record, a === MigrationEnd.moved ? 'copy deleted' : 'copy discarded', 'muted')
+      set(record, record.outcome === 'moved' ? 'copy deleted' : 'copy discarded', 'muted')
     if (type === 'guestFrozen' || type === 'guestThawed')
       lesson.mark(record, host, type === 'guestFrozen' ? 'freeze' : 'resume', 'strong')
   }
@@ -67,23 +66,23 @@ function describeCopying(lesson: Lesson): void {
   const allocators = lesson.processes('room')
   const inRound = new Set<string>()
   for (const record of lesson.records('migrationBegun', 'roundBegun', 'roundEnded', 'moveClose')) {
-    const { type, host, a, index } = record
+    const { type, host, index } = record
     const source = sources.get(host)
     if (type === 'migrationBegun') {
-      sources.set(hostName(lesson.trace, a), host)
-      lesson.status(record, a, 'memory reserved', 'pending')
+      sources.set(hostName(lesson.trace, record.destination), host)
+      lesson.status(record, record.destination, 'memory reserved', 'pending')
     } else if (type !== 'moveClose') inRound[type === 'roundBegun' ? 'add' : 'delete'](host)
     else if (source && allocators.includes(lesson.trace.within(record.entity, EntityType.process)))
       lesson.message(
         record.span,
         source,
-        [{ to: host, at: index, lost: a === MoveResult.done ? undefined : 'lost' }],
+        [{ to: host, at: index, lost: record.result === 'done' ? undefined : 'lost' }],
         { label: inRound.has(source) ? 'PAGES' : 'KERNEL STATE', tone: 'group' },
       )
   }
   const rounds = lesson.records('roundBegun')
   for (const round of rounds)
-    lesson.phase(round, round.a === 0 ? 'Frozen' : `Pre-copy round ${round.a}`)
+    lesson.phase(round, round.round === 0 ? 'Frozen' : `Pre-copy round ${round.round}`)
   for (const record of lesson.records('guestThawed', 'migrationEnded')) lesson.phase(record, '')
   lesson.figure('rounds', (now) => ({
     type: 'bars',
@@ -91,11 +90,11 @@ function describeCopying(lesson: Lesson): void {
     unit: 'KB',
     rows: now.past(rounds).map((round) => ({
       label: roundName(round),
-      parts: [{ value: round.b, tone: round.a === 0 ? 'timer' : 'request' }],
+      parts: [{ value: round.pages, tone: round.round === 0 ? 'timer' : 'request' }],
     })),
   }))
   for (const record of lesson.records('change:pagesWritten'))
-    lesson.row(record, record.host, 'Dirty', [`${record.b} KB`])
+    lesson.row(record, record.host, 'Dirty', [`${record.after} KB`])
 }
 
 export function describeLesson(lesson: Lesson): void {

@@ -2,16 +2,13 @@
 
 import { count, grouped, length } from '../../../analysis/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
-import { Kind, MoveResult } from '../../../trace/kinds.ts'
+import { kindNumber, type RecordOf } from '../../../trace/named-record.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
 import type { RunSetup } from '../../../trace/setup.ts'
 import type { Trace } from '../../../trace/trace.ts'
-import { MigrationEnd } from '../records.ts'
+import type { MigrationEnd } from '../records.ts'
 
 const PAGE_BYTES = 1024
-/** The source crashed, so no MigrationEnd was recorded. */
-const DIED = -1
 
 export interface Round {
   /** From 1; 0 while it is frozen. */
@@ -35,8 +32,8 @@ export interface Moving {
   readonly thawed: number | null
   /** The source is in doubt. */
   readonly doubtful: boolean
-  /** A MigrationEnd or DIED; null while it is under way. */
-  readonly end: number | null
+  /** `died` if the source crashed; null while the migration is under way. */
+  readonly end: keyof typeof MigrationEnd | 'died' | null
 }
 
 /** Decided from the setup, before any migration starts. */
@@ -55,28 +52,30 @@ interface Making {
   written: number
 }
 
-const KINDS: ReadonlySet<number> = new Set([
-  Kind.migrationBegun,
-  Kind.roundBegun,
-  Kind.roundEnded,
-  Kind.moveClose,
-  Kind.guestFrozen,
-  Kind.guestThawed,
-  Kind.moveInDoubt,
-  Kind.migrationEnded,
-  Kind.crash,
-  CHANGE + Field.pagesWritten,
-])
+const MIGRATION_RECORDS = [
+  'migrationBegun',
+  'roundBegun',
+  'roundEnded',
+  'moveClose',
+  'guestFrozen',
+  'guestThawed',
+  'moveInDoubt',
+  'migrationEnded',
+  'crash',
+  'change:pagesWritten',
+] as const
+type MigrationRecord = RecordOf<(typeof MIGRATION_RECORDS)[number]>
+const KINDS: ReadonlySet<number> = new Set(MIGRATION_RECORDS.map((name) => kindNumber(name)))
 
 /** The last move that has begun before the cursor; null before any has. */
 export function movingAt(trace: Trace, prefix: number): Moving | null {
   let making: Making | null = null
   for (let i = 0; i < prefix; i++) {
-    const kind = trace.kind(i)
-    if (!KINDS.has(kind)) continue
-    if (kind === Kind.migrationBegun) making = begun(trace, i)
+    if (!KINDS.has(trace.kind(i))) continue
+    const record = trace.read(i, MIGRATION_RECORDS)
+    if (record.type === 'migrationBegun') making = begun(record)
     else if (making && making.moving.end === null && concerns(trace, i, making))
-      take(trace, i, kind, making)
+      take(trace, record, making)
   }
   return making?.moving ?? null
 }
@@ -87,45 +86,42 @@ function concerns(trace: Trace, record: RecordIndex, { mover, taker }: Making): 
   return host === trace.parentOf(mover) || host === trace.parentOf(taker)
 }
 
-function begun(trace: Trace, record: RecordIndex): Making {
-  const from = trace.time(record)
-  const pages = trace.b(record)
+function begun({ time: from, entity, destination, pages }: RecordOf<'migrationBegun'>): Making {
   const nothing = { frozen: null, thawed: null, doubtful: false, end: null }
   return {
     moving: { from, pages, rounds: [], curve: [[from, pages]], ...nothing },
-    mover: trace.entity(record),
-    taker: trace.a(record),
+    mover: entity,
+    taker: destination,
     toCopy: 0,
     written: pages,
   }
 }
 
-function take(trace: Trace, record: RecordIndex, kind: number, making: Making): void {
+function take(trace: Trace, record: MigrationRecord, making: Making): void {
   const { moving, mover } = making
-  const time = trace.time(record)
-  const a = trace.a(record)
-  const b = trace.b(record)
-  if (kind === Kind.guestFrozen) moving.frozen = time
-  else if (kind === Kind.guestThawed) moving.thawed = time
-  else if (kind === Kind.moveInDoubt) moving.doubtful = true
-  else if (kind === Kind.migrationEnded) moving.end = a
-  else if (kind === Kind.crash) {
-    if (trace.entity(record) === trace.parentOf(mover)) moving.end = DIED
+  const { type, time, index } = record
+  if (type === 'guestFrozen') moving.frozen = time
+  else if (type === 'guestThawed') moving.thawed = time
+  else if (type === 'moveInDoubt') moving.doubtful = true
+  else if (type === 'migrationEnded') moving.end = record.outcome
+  else if (type === 'crash') {
+    if (record.entity === trace.parentOf(mover)) moving.end = 'died'
     return
-  } else if (kind === Kind.roundBegun) {
-    making.toCopy = b
-    moving.rounds.push({ number: a, pages: b, record, from: time, until: null, written: 0 })
-  } else if (kind === Kind.roundEnded) {
+  } else if (type === 'roundBegun') {
+    const { round, pages } = record
+    making.toCopy = pages
+    moving.rounds.push({ number: round, pages, record: index, from: time, until: null, written: 0 })
+  } else if (type === 'roundEnded') {
     const last = moving.rounds.at(-1)
-    if (last) Object.assign(last, { until: time, written: b })
+    if (last) Object.assign(last, { until: time, written: record.pages })
     making.toCopy = 0
-  } else if (kind === Kind.moveClose) {
-    if (a !== MoveResult.done || asks(trace, record) !== mover) return
-    making.toCopy = Math.max(0, making.toCopy - Math.round(b / PAGE_BYTES))
-  } else {
+  } else if (type === 'moveClose') {
+    if (record.result !== 'done' || asks(trace, index) !== mover) return
+    making.toCopy = Math.max(0, making.toCopy - Math.round(record.bytes / PAGE_BYTES))
+  } else if (type === 'change:pagesWritten') {
     // The dirty pages become the next round.
-    if (b === 0) making.toCopy += a
-    making.written = b
+    if (record.after === 0) making.toCopy += record.before
+    making.written = record.after
   }
   // A page dirtied before it is copied counts twice, hence the cap.
   moving.curve.push([time, Math.min(moving.pages, making.toCopy + making.written)])
@@ -135,31 +131,32 @@ function take(trace: Trace, record: RecordIndex, kind: number, making: Making): 
 function asks(trace: Trace, record: RecordIndex): EntityId {
   const exchange = trace.parentOf(trace.entity(record))
   for (const each of trace.recordsOf(exchange, 0, record))
-    if (trace.kind(each) === Kind.received) return trace.a(each)
+    if (trace.kind(each) === kindNumber('received'))
+      return trace.field(each, 'received', 'receiver')
   return NONE
 }
 
-const ENDS: Readonly<Record<number, string>> = {
-  [MigrationEnd.moved]: 'It has moved.',
-  [MigrationEnd.stayed]: 'It stays where it was.',
-  [MigrationEnd.lost]: 'It was discarded: it may have run at the destination.',
+const ENDS = {
+  moved: 'It has moved.',
+  stayed: 'It stays where it was.',
+  lost: 'It was discarded: it may have run at the destination.',
 }
 
 export function migrationText(moving: Moving): string {
   const { frozen, thawed, end } = moving
   if (end === null) return `${leftWords(moving)} ${whereWords(moving)}`
-  if (end === DIED)
+  if (end === 'died')
     return thawed === null
       ? 'The source crashed, and the program is lost.'
       : 'The program runs at the destination. The source has crashed.'
   const still =
     frozen !== null && thawed !== null ? ` It was frozen for ${length(thawed - frozen)}.` : ''
-  return `${ENDS[end] ?? ''}${still}`
+  return `${ENDS[end]}${still}`
 }
 
 export function progressText(moving: Moving): string {
   const { end, pages } = moving
-  const goesOver = end === null || end === MigrationEnd.moved
+  const goesOver = end === null || end === 'moved'
   return goesOver ? `${grouped(pagesLeft(moving))} of ${grouped(pages)} left` : 'aborted'
 }
 

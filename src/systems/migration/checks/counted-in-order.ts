@@ -1,9 +1,7 @@
 import { Faults } from '../../../checks/faults.ts'
 import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { DestroyReason, Kind } from '../../../trace/kinds.ts'
 import { Migrants } from '../../../trace/migrants.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
-import { MigrationEnd } from '../records.ts'
 
 const LATE_DUPLICATE: KnownLimit = {
   limit: 'duplicate-after-expiry',
@@ -14,8 +12,8 @@ const LATE_DUPLICATE: KnownLimit = {
 function countLateDuplicates(context: FoldContext): ReadonlyMap<EntityId, number> {
   const closed = new Set<EntityId>()
   const counts = new Map<EntityId, number>()
-  context.observe([Kind.sendClose], ({ entity }) => closed.add(entity))
-  context.observe([Kind.executed], ({ entity }) => {
+  context.on('sendClose', ({ entity }) => closed.add(entity))
+  context.on('executed', ({ entity }) => {
     const client = context.parentOf(entity)
     if (closed.has(entity)) counts.set(client, (counts.get(client) ?? 0) + 1)
   })
@@ -35,19 +33,19 @@ export const countedInOrder: Checker = {
     const answeredNs = new Map<EntityId, number>()
     const lateDuplicates = countLateDuplicates(context)
     const killed = new Set<EntityId>()
-    context.observe([Kind.sendOpen], ({ entity, a }) => {
+    context.on('sendOpen', ({ entity, destination }) => {
       const client = context.parentOf(entity)
-      if (!homes.has(client)) homes.set(client, a)
+      if (!homes.has(client)) homes.set(client, destination)
       if (!copiesOf.get(client))
         copiesOf.set(client, migrants.of(homes.get(client) ?? NONE)?.copies)
     })
 
-    context.observe([Kind.processDestroyed], ({ entity, a }) => {
-      if (a === DestroyReason.crash || faults.terminated.has(entity)) killed.add(entity)
+    context.on('processDestroyed', ({ entity, reason }) => {
+      if (reason === 'crash' || faults.terminated.has(entity)) killed.add(entity)
     })
-    context.observe([Kind.migrationEnded], ({ entity, a }) => {
+    context.on('migrationEnded', ({ entity, outcome }) => {
       const program = migrants.of(entity)
-      if (a === MigrationEnd.lost && program && faults.isDown(program.taker, program.frozenNs))
+      if (outcome === 'lost' && program && faults.isDown(program.taker, program.frozenNs))
         killed.add(program.copies.at(-1) ?? NONE)
     })
     const limitOf = (client: EntityId): KnownLimit | null => {
@@ -65,12 +63,16 @@ export const countedInOrder: Checker = {
         return { limit: 'host-paused', says: 'The request timed out during a pause or delay.' }
       return null
     }
-    context.observe([Kind.countHeard], ({ entity, a, b, index, time }) => {
+    context.on('countHeard', ({ entity, sent, count, index, time }) => {
       verdict.exercised()
-      if (a === b) return void answeredNs.set(entity, time)
-      const says = `${context.nameOf(entity)} got ${b < 0 ? 'no reply' : `the reply ${b}`} to request ${a}.`
+      if (sent === count) return void answeredNs.set(entity, time)
+      const says = `${context.nameOf(entity)} got ${count < 0 ? 'no reply' : `the reply ${count}`} to request ${sent}.`
       const known =
-        b < 0 ? limitOf(entity) : b - a === lateDuplicates.get(entity) ? LATE_DUPLICATE : null
+        count < 0
+          ? limitOf(entity)
+          : count - sent === lateDuplicates.get(entity)
+            ? LATE_DUPLICATE
+            : null
       if (known)
         verdict.assumptionFailed({ ...known, says: `${says} ${known.says}`, because: index })
       else verdict.broken(says, index)

@@ -1,8 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { CHANGE, Field } from '../../../trace/fields.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { SendResult } from '../../../trace/send-results.ts'
 
 export const migrationFinishes = livenessCheck({
   id: 'migration-finishes',
@@ -12,11 +9,11 @@ export const migrationFinishes = livenessCheck({
   track(context, operations, faults) {
     const what = 'the migration'
     const failedNs = new Map<EntityId, number>()
-    context.observe([Kind.sendClose], ({ entity, a, time }) => {
-      if (a !== SendResult.replied) failedNs.set(context.parentOf(entity), time)
+    context.on('sendClose', ({ entity, result, time }) => {
+      if (result !== 'replied') failedNs.set(context.parentOf(entity), time)
     })
-    context.observe([Kind.migrationRequested], (at) => {
-      const { entity, a: allocator, time } = at
+    context.on('migrationRequested', (at) => {
+      const { entity, allocator, time } = at
       operations.begin([entity], at, {
         what,
         limit: () =>
@@ -28,15 +25,13 @@ export const migrationFinishes = livenessCheck({
             : null,
       })
     })
-    context.observe([Kind.migrationBegun], (at) => operations.begin([at.entity], at, { what }))
-    context.observe([Kind.moveInDoubt], (at) => {
-      const needed = [at.a]
+    context.on('migrationBegun', (at) => operations.begin([at.entity], at, { what }))
+    context.on('moveInDoubt', (at) => {
+      const needed = [at.destination]
       operations.begin([at.entity], at, { what, needs: () => needed })
     })
     // The mover's only changing variable counts the pages left to copy.
-    context.observe([CHANGE + Field.value], (at) =>
-      operations.progress([context.parentOf(at.entity)], at),
-    )
-    context.observe([Kind.migrationEnded], ({ entity }) => operations.finish([entity]))
+    context.on('change:value', (at) => operations.progress([context.parentOf(at.entity)], at))
+    context.on('migrationEnded', ({ entity }) => operations.finish([entity]))
   },
 })

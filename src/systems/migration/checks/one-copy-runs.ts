@@ -1,12 +1,9 @@
-import { CHANGE, Field, PROCESS_STATES } from '../../../trace/fields.ts'
 import type { Checker } from '../../../trace/fold.ts'
 import { Migrants } from '../../../trace/migrants.ts'
 
 import type { EntityId } from '../../../trace/record.ts'
 
-const STILL = ['none', 'frozen', 'dead'].map((state) =>
-  PROCESS_STATES.indexOf(state as (typeof PROCESS_STATES)[number]),
-)
+const STILL: readonly string[] = ['none', 'frozen', 'dead']
 
 export const oneCopyRuns: Checker = {
   id: 'one-copy-runs',
@@ -15,8 +12,8 @@ export const oneCopyRuns: Checker = {
   start(context, verdict) {
     const migrants = new Migrants(context)
     const running = new Set<EntityId>()
-    context.observe([CHANGE + Field.state], ({ entity, b, index }) => {
-      if (STILL.includes(b)) running.delete(entity)
+    context.on('change:state', ({ entity, after, index }) => {
+      if (STILL.includes(after)) running.delete(entity)
       else running.add(entity)
       const program = migrants.of(entity)
       if (!program?.copies.includes(entity) || program.hash === null) return

@@ -1,6 +1,5 @@
 import { Faults } from '../../../checks/faults.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { DestroyReason, Kind } from '../../../trace/kinds.ts'
 import { Migrants } from '../../../trace/migrants.ts'
 
 export const programKept: Checker = {
@@ -15,14 +14,14 @@ export const programKept: Checker = {
         limit,
         says: `${context.nameOf(faults.hostOf(copy))} crashed with the only usable copy of the program. Migration is not replication.`,
       })
-    context.observe([Kind.processDestroyed], ({ entity, a }) => {
+    context.on('processDestroyed', ({ entity, reason }) => {
       const program = migrants.of(entity)
       // A frozen program may still resume from a handover that is in transit.
-      if (a !== DestroyReason.crash || program?.copies.at(-1) !== entity || program.frozen) return
+      if (reason !== 'crash' || program?.copies.at(-1) !== entity || program.frozen) return
       lostWith(entity, program.copies.length > 1 ? 'destination-crashed' : 'source-crashed')
     })
     const judged = new Set<number>()
-    context.observe([Kind.migrationEnded], ({ entity, index }) => {
+    context.on('migrationEnded', ({ entity, index }) => {
       verdict.exercised()
       const program = migrants.of(entity)
       if (!program?.frozen) return

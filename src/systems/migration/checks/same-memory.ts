@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Migrants } from '../../../trace/migrants.ts'
 
 export const sameMemory: Checker = {
@@ -8,11 +7,11 @@ export const sameMemory: Checker = {
   says: 'A program resumes with the memory it had when it was frozen.',
   start(context, verdict) {
     const migrants = new Migrants(context)
-    context.observe([Kind.guestThawed], ({ entity, b, index }) => {
+    context.on('guestThawed', ({ entity, digest, index }) => {
       const frozen = migrants.of(entity)?.hash ?? null
       if (frozen === null) return
       verdict.exercised()
-      if (frozen !== b)
+      if (frozen !== digest)
         verdict.broken(`${context.nameOf(entity)} resumed with different memory contents.`, index)
     })
     return {}

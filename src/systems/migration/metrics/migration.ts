@@ -1,12 +1,9 @@
 /** Metrics of process migration. */
 
-import { CHANGE, Field, PROCESS_STATES } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Migrants } from '../../../trace/migrants.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS, NS_PER_SECOND } from '../../../trace/time-units.ts'
-import { MigrationEnd } from '../records.ts'
 
 /** Rounds are numbered from 1; this one is the copying while the program is frozen. */
 const LAST = 0
@@ -18,8 +15,8 @@ const freezeMs: Metric = {
     const migrants = new Migrants(context)
     const frozen = new Set<unknown>()
     let nanos: number | null = null
-    context.observe([Kind.guestFrozen], ({ entity }) => frozen.add(migrants.of(entity)))
-    context.observe([Kind.guestThawed], ({ entity, time }) => {
+    context.on('guestFrozen', ({ entity }) => frozen.add(migrants.of(entity)))
+    context.on('guestThawed', ({ entity, time }) => {
       const program = migrants.of(entity)
       if (program && frozen.delete(program)) nanos = (nanos ?? 0) + time - program.frozenNs
     })
@@ -32,12 +29,12 @@ function round(number: number, unitNs: number) {
   return (context: FoldContext) => {
     const since = new Map<EntityId, number>()
     let nanos: number | null = null
-    context.observe([Kind.roundBegun], ({ entity, a, time }) => {
-      if (a === number) since.set(entity, time)
+    context.on('roundBegun', ({ entity, round, time }) => {
+      if (round === number) since.set(entity, time)
     })
-    context.observe([Kind.roundEnded], ({ entity, a, time }) => {
+    context.on('roundEnded', ({ entity, round, time }) => {
       const begun = since.get(entity)
-      if (a === number && begun !== undefined) nanos = (nanos ?? 0) + time - begun
+      if (round === number && begun !== undefined) nanos = (nanos ?? 0) + time - begun
       since.delete(entity)
     })
     return () => (nanos === null ? null : nanos / unitNs)
@@ -61,8 +58,8 @@ const precopyRounds: Metric = {
   name: 'precopyRounds',
   start(context) {
     let rounds = 0
-    context.observe([Kind.roundEnded], ({ a }) => {
-      if (a !== LAST) rounds++
+    context.on('roundEnded', ({ round }) => {
+      if (round !== LAST) rounds++
     })
     return () => rounds
   },
@@ -76,11 +73,13 @@ const copiedKB: Metric = {
     // Excludes the kernel state.
     const inRound = new Set<EntityId | undefined>()
     const receivers = new Map<EntityId, EntityId>()
-    context.observe([Kind.roundBegun], ({ entity }) => inRound.add(entity))
-    context.observe([Kind.roundEnded, Kind.migrationEnded], ({ entity }) => inRound.delete(entity))
-    context.observe([Kind.received], ({ entity, a }) => receivers.set(context.parentOf(entity), a))
-    context.observe([Kind.moveClose], ({ entity, b }) => {
-      if (inRound.has(receivers.get(context.parentOf(context.parentOf(entity))))) bytes += b
+    context.on('roundBegun', ({ entity }) => inRound.add(entity))
+    context.on(['roundEnded', 'migrationEnded'], ({ entity }) => inRound.delete(entity))
+    context.on('received', ({ entity, receiver }) =>
+      receivers.set(context.parentOf(entity), receiver),
+    )
+    context.on('moveClose', ({ entity, bytes: moved }) => {
+      if (inRound.has(receivers.get(context.parentOf(context.parentOf(entity))))) bytes += moved
     })
     return () => bytes / 1024
   },
@@ -92,10 +91,10 @@ const sendDelayMs: Metric = {
   start(context) {
     const opened = new Map<EntityId, number>()
     let longest: number | null = null
-    context.observe([Kind.sendOpen], ({ entity, time }) => {
+    context.on('sendOpen', ({ entity, time }) => {
       opened.set(context.parentOf(entity), time)
     })
-    context.observe([Kind.countHeard], ({ entity, time }) => {
+    context.on('countHeard', ({ entity, time }) => {
       longest = Math.max(longest ?? 0, time - (opened.get(entity) ?? time))
     })
     return () => (longest === null ? null : longest / NS_PER_MS)
@@ -108,9 +107,9 @@ const rebindFrames: Metric = {
   start(context) {
     let frames = 0
     const announced = new Set<number>()
-    context.observe([Kind.rebound], ({ a, b }) => {
-      if (b === 1) frames++
-      else announced.add(a)
+    context.on('rebound', ({ logicalHost, binding }) => {
+      if (binding === 'stale') frames++
+      else announced.add(logicalHost)
     })
     return () => frames + announced.size
   },
@@ -126,16 +125,16 @@ const runningCopyState: Metric = {
     const guests = new Set<EntityId>()
     let lost = false
     let doubtful = false
-    context.observe([Kind.environmentMade], ({ entity }) => void guests.add(entity))
-    context.observe([Kind.guestThawed], ({ entity }) => void guests.add(entity))
-    context.observe([CHANGE + Field.state], ({ entity, b }) => {
-      states.set(entity, PROCESS_STATES[b] ?? '')
+    context.on('environmentMade', ({ entity }) => void guests.add(entity))
+    context.on('guestThawed', ({ entity }) => void guests.add(entity))
+    context.on('change:state', ({ entity, after }) => {
+      states.set(entity, after)
     })
-    context.observe([Kind.migrationEnded], ({ a }) => {
-      lost ||= a === MigrationEnd.lost
+    context.on('migrationEnded', ({ outcome }) => {
+      lost ||= outcome === 'lost'
       doubtful = false
     })
-    context.observe([Kind.moveInDoubt], () => {
+    context.on('moveInDoubt', () => {
       doubtful = true
     })
     return () => {

@@ -17,7 +17,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { MigrationEnd } from '../records.ts'
 import { Request } from './protocol.ts'
 
@@ -41,19 +40,19 @@ export interface Given {
   readonly state: number
 }
 
-/** From here on the program may be running at the destination. Returns a MigrationEnd. */
+/** From here on the program may be running at the destination. */
 export function* handOver(
   taker: Pid,
   inDoubt: string,
   { guest, ticket, state }: Given,
-): Step<number> {
+): Step<MigrationEnd> {
   const taken = yield* Send(taker, message(Request.takeOver, ticket, `${guest} ${state}`))
   const end = endOf(taken)
   if (end !== null) return end
   if (inDoubt === 'goes-on') return MigrationEnd.stayed
   if (inDoubt === 'gives-up') return MigrationEnd.lost
   for (let asked = 0, pause = FIRST_PAUSE_NS; ; asked++) {
-    yield* Emit(Kind.moveInDoubt, null, { process: taker }, asked)
+    yield* Emit('moveInDoubt', { destination: taker, attempts: asked })
     const known = endOf(yield* Send(taker, message(Request.isItThere, ticket)))
     if (known !== null) return known
     yield* Delay(pause)
@@ -62,7 +61,7 @@ export function* handOver(
 }
 
 /** Null if unknown. "No such process" proves that the request was not executed. */
-function endOf({ message: told, result }: Answer): number | null {
+function endOf({ message: told, result }: Answer): MigrationEnd | null {
   if (result === 'noSuchProcess') return MigrationEnd.stayed
   if (told?.code === Result.ok) return MigrationEnd.moved
   if (told?.code === Result.refused) return MigrationEnd.stayed

@@ -26,7 +26,6 @@ import {
   Show,
   TakeState,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { MigrationEnd } from '../records.ts'
 import { handOver, ticketOf } from './hand-over.ts'
 import { counting, SERVER_READ_BYTES, type Working, working } from './moving-guest.ts'
@@ -93,18 +92,18 @@ interface Into {
   readonly start: number
 }
 
-export function* moveTo(moving: Moving, guest: Pid, state: number): Step<number> {
-  yield* Emit(Kind.migrationRequested, null, { process: moving.room })
+export function* moveTo(moving: Moving, guest: Pid, state: number): Step<MigrationEnd> {
+  yield* Emit('migrationRequested', { allocator: moving.room })
   const ticket = yield* ticketOf(moving.taker)
   const made =
     ticket === 0 ? null : yield* Send(moving.room, message(Request.makeRoom, moving.kilobytes))
   if (made?.message?.code !== Result.ok) {
-    yield* Emit(Kind.migrationEnded, null, MigrationEnd.stayed)
+    yield* Emit('migrationEnded', { outcome: 'stayed' })
     return MigrationEnd.stayed
   }
   const into = yield* placeGranted(guest)
   const pages = yield* Guest('watch', guest)
-  yield* Emit(Kind.migrationBegun, null, { process: moving.taker }, pages)
+  yield* Emit('migrationBegun', { destination: moving.taker, pages })
   // A destination that rebooted after issuing the ticket would disown it, and the program would be discarded.
   const isTicketValid = made.message.value * 1000 < ticket
   const copied = isTicketValid && (yield* copyAll(moving, guest, into))
@@ -116,7 +115,7 @@ export function* moveTo(moving: Moving, guest: Pid, state: number): Step<number>
   if (end === MigrationEnd.stayed || moving.oldCopy === 'kept') yield* Guest('thaw', guest)
   else if (end === MigrationEnd.moved) yield* Guest('remove', guest)
   else yield* ClearEnvironment(guest)
-  yield* Emit(Kind.migrationEnded, null, end)
+  yield* Emit('migrationEnded', { outcome: end })
   yield* Reply(message(end === MigrationEnd.moved ? Result.ok : Result.refused), into.room)
   return end
 }
@@ -138,7 +137,7 @@ function* copyAll(moving: Moving, guest: Pid, into: Into): Step<boolean> {
     if (!(yield* copyRound(guest, into, round, moving.pauseNs))) return false
     const left = yield* Guest('countDirty', guest)
     yield* Show(TO_COPY, left)
-    yield* Emit(Kind.roundEnded, null, round, left)
+    yield* Emit('roundEnded', { round, pages: left })
     if (left <= FEW_PAGES || left > last * SMALLER) break
     last = left
   }
@@ -147,7 +146,7 @@ function* copyAll(moving: Moving, guest: Pid, into: Into): Step<boolean> {
     yield* Delay(NS_PER_MS)
   }
   if (moving.rest && !(yield* copyRound(guest, into, 0, 0))) return false
-  yield* Emit(Kind.roundEnded, null, 0, 0)
+  yield* Emit('roundEnded', { round: 0, pages: 0 })
   return true
 }
 
@@ -160,7 +159,7 @@ function* copyRound(
   let sincePause = 0
   const runs = yield* Guest('takeDirty', guest)
   let left = pagesOf(runs)
-  yield* Emit(Kind.roundBegun, null, round, left)
+  yield* Emit('roundBegun', { round, pages: left })
   yield* Show(TO_COPY, left)
   for (const { start: from, count } of runs)
     for (let moved = 0; moved < count; moved += UNIT) {
@@ -218,7 +217,7 @@ export function* steadyClient(home: Pid, untilNs: number, everyNs: number): Prog
   for (let n = 1; (yield* GetTime()) < untilNs; n++) {
     yield* Delay(everyNs)
     const answer = yield* Send(program, message(Request.add, 1))
-    yield* Emit(Kind.countHeard, null, n, answer.message?.value ?? -1)
+    yield* Emit('countHeard', { sent: n, count: answer.message?.value ?? -1 })
     yield* Show('heard', answer.message?.value ?? 'no answer')
     if (!answer.message) return
   }

@@ -2,22 +2,24 @@ import { hostName } from '../../../analysis/names.ts'
 import type { Descriptions } from '../../../analysis/told.ts'
 
 export const descriptions = {
-  videoCaptured: ({ a, b }) => `The camera captures ${b ? 'key' : 'difference'} frame ${a}.`,
-  videoResent: ({ a }) => `The camera **retransmits** a packet of frame ${a}.`,
-  videoDelivered: ({ a }) => `Frame ${a} is delivered to the decoder.`,
-  videoDecoding: ({ a }) => `The decoder starts on frame ${a}.`,
-  videoDecoded: ({ a }) => `Frame ${a} is decoded.`,
-  videoDue: ({ trace, a, b }) => `Frame ${a} is due, and is **${trace.string(b)}**.`,
-  playoutStarted: ({ b }) => `Playout will start at ${b} ms.`,
+  videoCaptured: ({ frame, isKeyFrame }) =>
+    `The camera captures ${isKeyFrame ? 'key' : 'difference'} frame ${frame}.`,
+  videoResent: ({ frame }) => `The camera **retransmits** a packet of frame ${frame}.`,
+  videoDelivered: ({ frame }) => `Frame ${frame} is delivered to the decoder.`,
+  videoDecoding: ({ frame }) => `The decoder starts on frame ${frame}.`,
+  videoDecoded: ({ frame }) => `Frame ${frame} is decoded.`,
+  videoDue: ({ frame, outcome }) => `Frame ${frame} is due, and is **${outcome}**.`,
+  playoutStarted: ({ dueMs }) => `Playout will start at ${dueMs} ms.`,
   filmOpened: ({ trace, entity }) => `${hostName(trace, entity)} asks for a stream.`,
-  filmAdmitted: ({ trace, a }) => `The server **admits** ${hostName(trace, a)}.`,
-  filmReadBegan: ({ trace, entity, a, b }) =>
-    `The server reads block ${b} for ${a === entity ? 'the bulk reader' : hostName(trace, a)}.`,
-  filmReadEnded: ({ a }) => `The read ${a ? 'completes' : '**fails**'}.`,
-  filmBuffered: ({ trace, entity, a }) => `${hostName(trace, entity)} has received block ${a}.`,
-  filmPlaying: ({ trace, entity, a }) => `${hostName(trace, entity)} plays block ${a}.`,
-  filmStarved: ({ trace, entity, a }) =>
-    `${hostName(trace, entity)} **starves**: block ${a} is late.`,
-  filmClosed: ({ trace, entity, b }) =>
-    `The stream of ${hostName(trace, entity)} ends: ${trace.string(b)}.`,
+  filmAdmitted: ({ trace, viewer }) => `The server **admits** ${hostName(trace, viewer)}.`,
+  filmReadBegan: ({ trace, entity, viewer, block }) =>
+    `The server reads block ${block} for ${viewer === entity ? 'the bulk reader' : hostName(trace, viewer)}.`,
+  filmReadEnded: ({ isSuccess }) => `The read ${isSuccess ? 'completes' : '**fails**'}.`,
+  filmBuffered: ({ trace, entity, block }) =>
+    `${hostName(trace, entity)} has received block ${block}.`,
+  filmPlaying: ({ trace, entity, block }) => `${hostName(trace, entity)} plays block ${block}.`,
+  filmStarved: ({ trace, entity, block }) =>
+    `${hostName(trace, entity)} **starves**: block ${block} is late.`,
+  filmClosed: ({ trace, entity, outcome }) =>
+    `The stream of ${hostName(trace, entity)} ends: ${outcome}.`,
 } satisfies Descriptions

@@ -21,22 +21,28 @@ export function describeLesson(lesson: Lesson): void {
     'filmClosed',
     'crash',
   )) {
-    const { type, host, a, text } = record
+    const { type, host } = record
     if (type === 'filmReadBegan')
-      chart.begin(record, 'disk', a === record.entity ? 'bulk' : name(a), 'request')
+      chart.begin(
+        record,
+        'disk',
+        record.viewer === record.entity ? 'bulk' : name(record.viewer),
+        'request',
+      )
     else if (type === 'filmBuffered') {
-      if (a === 1) lesson.status(record, host, '#1 buffered')
-      else lesson.status(record, host, `plays #${a - 1}, holds #${a}`, 'strong')
+      const { block } = record
+      if (block === 1) lesson.status(record, host, '#1 buffered')
+      else lesson.status(record, host, `plays #${block - 1}, holds #${block}`, 'strong')
     } else if (type === 'filmPlaying' || type === 'filmStarved') {
       const [label, tone] =
         type === 'filmPlaying'
-          ? ([`plays #${a}`, 'strong'] as const)
+          ? ([`plays #${record.block}`, 'strong'] as const)
           : (['frozen', 'loss'] as const)
       chart.begin(record, host, label, tone)
       lesson.status(record, host, label, tone)
     } else chart.end(record, viewers.includes(host) ? host : 'disk')
     if (type === 'filmClosed')
-      lesson.status(record, host, text, text === 'finished' ? 'muted' : 'loss')
+      lesson.status(record, host, record.outcome, record.outcome === 'finished' ? 'muted' : 'loss')
   }
   lesson.figure(
     'streams',
@@ -45,8 +51,9 @@ export function describeLesson(lesson: Lesson): void {
       6 * Math.max(3, viewers.length),
     ),
   )
-  for (const record of lesson.records('filmAdmitted')) lesson.status(record, record.a, 'admitted')
-  const period = (lesson.records('filmOpened')[0]?.b ?? 0) / 1000
+  for (const record of lesson.records('filmAdmitted'))
+    lesson.status(record, record.viewer, 'admitted')
+  const period = (lesson.records('filmOpened')[0]?.periodUs ?? 0) / 1000
   const admissions = lesson.records('filmAdmitted')
   lesson.figure('budget', (now) => ({
     type: 'bars',
@@ -56,10 +63,10 @@ export function describeLesson(lesson: Lesson): void {
       { label: 'period', parts: [{ value: period, tone: 'muted' }] },
       {
         label: 'reserved',
-        parts: now.past(admissions).map(({ a, b }, i) => ({
-          label: name(a),
-          value: (b - (admissions[i - 1]?.b ?? 0)) / 1000,
-          tone: b / 1000 > period ? 'loss' : 'request',
+        parts: now.past(admissions).map(({ viewer, reservedUs }, i) => ({
+          label: name(viewer),
+          value: (reservedUs - (admissions[i - 1]?.reservedUs ?? 0)) / 1000,
+          tone: reservedUs / 1000 > period ? 'loss' : 'request',
         })),
       },
     ],
@@ -75,7 +82,7 @@ function describeScreen(lesson: Lesson, viewers: readonly string[], period: numb
     const [last] = now.past(playback, 1)
     const playing = last?.type === 'filmPlaying'
     const blocks = last
-      ? last.a - 1 + (playing ? Math.min(1, (now.time - last.time) / 1e6 / period) : 0)
+      ? last.block - 1 + (playing ? Math.min(1, (now.time - last.time) / 1e6 / period) : 0)
       : 0
     return {
       type: 'grid',

@@ -20,9 +20,10 @@ interface Frame {
 function framesOf(lesson: Lesson): Frame[] {
   const frames = new Map<number, Frame>()
   for (const record of lesson.records('videoCaptured', 'videoResent', 'videoDecoded', 'videoDue')) {
-    const { type, index, time, a: number } = record
+    const { type, index, time, frame: number } = record
     const frame = frames.get(number)
-    if (type === 'videoCaptured' && !frame) frames.set(number, { index, number, captured: time })
+    if (type === 'videoCaptured' && !frame)
+      frames.set(number, { index, number: number, captured: time })
     else if (frame && type === 'videoResent') frame.resent ??= record
     else if (frame && type === 'videoDecoded') frame.decoded ??= record
     else if (frame && type === 'videoDue') frame.due ??= record
@@ -64,11 +65,11 @@ function barsOf(frame: Frame, { prefix }: Now): GanttBar[] {
 
 export function describePlayout(lesson: Lesson): void {
   const frames = framesOf(lesson)
-  const delayNs = (lesson.records('playoutStarted')[0]?.b ?? 0) * 1e6 - VIDEO_FRAME_NS
+  const delayNs = (lesson.records('playoutStarted')[0]?.dueMs ?? 0) * 1e6 - VIDEO_FRAME_NS
   const dues = lesson.records('videoDue')
   lesson.figure('playout', (now) => {
     // With a long delay, follow the frames that are playing rather than the newest.
-    const last = Math.max(ROWS, (now.past(dues, 1)[0]?.a ?? 0) + 2)
+    const last = Math.max(ROWS, (now.past(dues, 1)[0]?.frame ?? 0) + 2)
     const first = Math.max(1, Math.min(last, frames.length) - ROWS + 1)
     return {
       type: 'gantt',

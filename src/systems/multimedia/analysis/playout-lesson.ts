@@ -11,7 +11,7 @@ export function describeLesson(lesson: Lesson): void {
     return packet.type === 'DATA' ? `FRAME #${packet.field('sequence')}` : undefined
   })
   for (const record of lesson.records('videoCaptured'))
-    lesson.status(record, record.host, `sends #${record.a}`)
+    lesson.status(record, record.host, `sends #${record.frame}`)
   for (const process of lesson.processes('batch-load'))
     lesson.row(0, process, 'Batch job', ['compiler'])
   describeScreen(lesson)
@@ -24,22 +24,23 @@ function describeScreen(lesson: Lesson): void {
   let [decoded, shown, lastDue] = [pixelsOf(0), pixelsOf(0), 0]
   for (const player of lesson.processes('media-player')) lesson.row(0, player, 'Playout buffer', [])
   for (const record of lesson.records('videoDecoded', 'videoDue')) {
-    const { index, host, a, b, text } = record
+    const { index, host, frame } = record
     if (record.type === 'videoDecoded') {
-      decoded = decodeOnto(decoded, a, b === 1)
-      if (a > lastDue) buffer.set(a, decoded)
+      decoded = decodeOnto(decoded, frame, record.isKeyFrame)
+      if (frame > lastDue) buffer.set(frame, decoded)
     } else {
-      if (text !== 'missed')
-        shown = (buffer.get(a) ?? shown).map((shade) => Math.max(0, Math.min(1, shade)))
-      buffer.delete(a)
-      lastDue = a
+      const { outcome } = record
+      if (outcome !== 'missed')
+        shown = (buffer.get(frame) ?? shown).map((shade) => Math.max(0, Math.min(1, shade)))
+      buffer.delete(frame)
+      lastDue = frame
       screens.push({
         index,
-        frame: a,
-        title: `#${a} ${text === 'missed' ? 'missed, picture frozen' : text}`,
+        frame,
+        title: `#${frame} ${outcome === 'missed' ? 'missed, picture frozen' : outcome}`,
         cells: shown,
       })
-      lesson.status(record, host, `#${a} ${text}`, text === 'played' ? 'plain' : 'loss')
+      lesson.status(record, host, `#${frame} ${outcome}`, outcome === 'played' ? 'plain' : 'loss')
     }
     lesson.row(
       record,

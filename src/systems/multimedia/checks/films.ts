@@ -1,7 +1,6 @@
 import { Faults } from '../../../checks/faults.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { timingFaults } from './disturbances.ts'
 
@@ -16,18 +15,18 @@ export const neverStarves: Checker = {
     const lostAt = new Map<EntityId, number>()
     const reading = new Map<EntityId, EntityId>()
     const unreadable = new Set<EntityId | undefined>()
-    context.observe([Kind.filmOpened], ({ entity, a, b }) =>
-      streams.set(entity, { server: a, period: b * 1000 }),
+    context.on('filmOpened', ({ entity, server, periodUs }) =>
+      streams.set(entity, { server, period: periodUs * 1000 }),
     )
-    context.observe([Kind.lost, Kind.damaged], ({ entity, time }) =>
+    context.on(['lost', 'damaged'], ({ entity, time }) =>
       lostAt.set(context.parentOf(context.parentOf(entity)), time),
     )
-    context.observe([Kind.filmReadBegan], ({ entity, a }) => reading.set(entity, a))
-    context.observe(
-      [Kind.filmReadEnded],
-      ({ entity, a }) => a || unreadable.add(reading.get(entity)),
+    context.on('filmReadBegan', ({ entity, viewer }) => reading.set(entity, viewer))
+    context.on(
+      'filmReadEnded',
+      ({ entity, isSuccess }) => isSuccess || unreadable.add(reading.get(entity)),
     )
-    context.observe([Kind.filmPlaying], () => verdict.exercised())
+    context.on('filmPlaying', () => verdict.exercised())
     const explain = (viewer: EntityId, time: number): KnownLimit | null => {
       const { server = NONE, period = 0 } = streams.get(viewer) ?? {}
       // The backlog after an outage takes up to one more period to clear.
@@ -48,10 +47,10 @@ export const neverStarves: Checker = {
         }
       return faults.obstacle(viewer, server) ?? timingFaults(faults, [], since)
     }
-    context.observe([Kind.filmStarved], ({ entity, a, time, index }) => {
+    context.on('filmStarved', ({ entity, block, time, index }) => {
       const limit = explain(entity, time)
       if (limit) verdict.assumptionFailed(limit)
-      else verdict.broken(`${context.nameOf(entity)} starves: block ${a} is late.`, index)
+      else verdict.broken(`${context.nameOf(entity)} starves: block ${block} is late.`, index)
     })
     return {}
   },
@@ -63,12 +62,12 @@ export const reservationFits: Checker = {
   says: 'The worst-case time for one block of every admitted stream is at most the time that a block plays.',
   start(context, verdict) {
     const periods = new Map<EntityId, number>()
-    context.observe([Kind.filmOpened], ({ entity, b }) => periods.set(entity, b))
-    context.observe([Kind.filmAdmitted], ({ a, b, index }) => {
+    context.on('filmOpened', ({ entity, periodUs }) => periods.set(entity, periodUs))
+    context.on('filmAdmitted', ({ viewer, reservedUs, index }) => {
       verdict.exercised()
-      if (b > (periods.get(a) ?? b))
+      if (reservedUs > (periods.get(viewer) ?? reservedUs))
         verdict.broken(
-          `Admitting ${context.nameOf(a)} reserves ${Math.round(b / 1000)} ms, more than one period.`,
+          `Admitting ${context.nameOf(viewer)} reserves ${Math.round(reservedUs / 1000)} ms, more than one period.`,
           index,
         )
     })
@@ -82,11 +81,11 @@ export const twoBuffers: Checker = {
   says: 'A viewer holds only the block that is playing and the next one.',
   start(context, verdict) {
     const playing = new Map<EntityId, number>()
-    context.observe([Kind.filmPlaying], ({ entity, a }) => playing.set(entity, a))
-    context.observe([Kind.filmBuffered], ({ entity, a, index }) => {
+    context.on('filmPlaying', ({ entity, block }) => playing.set(entity, block))
+    context.on('filmBuffered', ({ entity, block, index }) => {
       verdict.exercised()
-      if (a > (playing.get(entity) ?? 1) + 1)
-        verdict.broken(`${context.nameOf(entity)} has no free buffer for block ${a}.`, index)
+      if (block > (playing.get(entity) ?? 1) + 1)
+        verdict.broken(`${context.nameOf(entity)} has no free buffer for block ${block}.`, index)
     })
     return {}
   },
@@ -98,10 +97,8 @@ export const filmsEnd = livenessCheck({
   says: 'Every viewer reaches the end of its film, is refused, or reports an error.',
   deadlineMs: 200_000,
   track(context, operations) {
-    context.observe([Kind.filmOpened], (at) =>
-      operations.begin([at.entity], at, { what: 'the film' }),
-    )
-    context.observe([Kind.filmPlaying], (at) => operations.progress([at.entity], at))
-    context.observe([Kind.filmClosed], ({ entity }) => operations.finish([entity]))
+    context.on('filmOpened', (at) => operations.begin([at.entity], at, { what: 'the film' }))
+    context.on('filmPlaying', (at) => operations.progress([at.entity], at))
+    context.on('filmClosed', ({ entity }) => operations.finish([entity]))
   },
 })

@@ -1,7 +1,6 @@
 import { Faults } from '../../../checks/faults.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 import { timingFaults } from './disturbances.ts'
@@ -15,19 +14,19 @@ export const onTimeOrNever: Checker = {
   start(context, verdict) {
     const starts = new Map<EntityId, number>()
     const decoded = new Set<string>()
-    context.observe([Kind.playoutStarted], ({ entity, b }) => starts.set(entity, b * 1e6))
-    context.observe([Kind.videoDecoded], ({ entity, a }) =>
-      decoded.add(`${context.parentOf(entity)} ${a}`),
+    context.on('playoutStarted', ({ entity, dueMs }) => starts.set(entity, dueMs * 1e6))
+    context.on('videoDecoded', ({ entity, frame }) =>
+      decoded.add(`${context.parentOf(entity)} ${frame}`),
     )
-    context.observe([Kind.videoDue], ({ entity, a, b, time, index }) => {
-      const ready = decoded.delete(`${context.parentOf(entity)} ${a}`)
-      if (context.stringOf(b) === 'missed') return
-      const error = Math.abs(time - (starts.get(entity) ?? 0) - (a - 1) * VIDEO_FRAME_NS)
+    context.on('videoDue', ({ entity, frame, outcome, time, index }) => {
+      const ready = decoded.delete(`${context.parentOf(entity)} ${frame}`)
+      if (outcome === 'missed') return
+      const error = Math.abs(time - (starts.get(entity) ?? 0) - (frame - 1) * VIDEO_FRAME_NS)
       verdict.exercised()
-      if (!ready) verdict.broken(`Frame ${a} is shown without being decoded.`, index)
+      if (!ready) verdict.broken(`Frame ${frame} is shown without being decoded.`, index)
       else if (error > TOLERANCE_NS)
         verdict.broken(
-          `Frame ${a} is shown ${Math.round(error / 1e6)} ms from its playout time.`,
+          `Frame ${frame} is shown ${Math.round(error / 1e6)} ms from its playout time.`,
           index,
         )
     })
@@ -43,13 +42,13 @@ export const realTimeFirst: Checker = {
     const faults = new Faults(context)
     const delivered = new Map<string, number>()
     const idleSince = new Map<EntityId, number>()
-    context.observe([Kind.videoDelivered], ({ entity, a, time }) => {
+    context.on('videoDelivered', ({ entity, frame, time }) => {
       if (context.setup.programs?.[context.nameOf(entity)]?.args.realTimeClass !== 'off')
-        delivered.set(`${context.parentOf(entity)} ${a}`, time)
+        delivered.set(`${context.parentOf(entity)} ${frame}`, time)
     })
-    context.observe([Kind.videoDecoded], ({ entity, time }) => idleSince.set(entity, time))
-    context.observe([Kind.videoDecoding], ({ entity, a, time, index }) => {
-      const arrival = delivered.get(`${context.parentOf(entity)} ${a}`)
+    context.on('videoDecoded', ({ entity, time }) => idleSince.set(entity, time))
+    context.on('videoDecoding', ({ entity, frame, time, index }) => {
+      const arrival = delivered.get(`${context.parentOf(entity)} ${frame}`)
       if (arrival === undefined) return
       const ready = Math.max(arrival, idleSince.get(entity) ?? 0)
       verdict.exercised()
@@ -58,7 +57,7 @@ export const realTimeFirst: Checker = {
       if (limit) verdict.assumptionFailed(limit)
       else
         verdict.broken(
-          `Frame ${a} waited ${Math.round((time - ready) / 1e6)} ms for a processor.`,
+          `Frame ${frame} waited ${Math.round((time - ready) / 1e6)} ms for a processor.`,
           index,
         )
     })
@@ -73,12 +72,12 @@ export const playoutAdvances = livenessCheck({
   deadlineMs: 1000,
   track(context, operations) {
     const lengths = new Map<EntityId, number>()
-    context.observe([Kind.playoutStarted], (at) => {
-      lengths.set(at.entity, at.a)
+    context.on('playoutStarted', (at) => {
+      lengths.set(at.entity, at.frames)
       operations.begin([at.entity], at, { what: 'playout' })
     })
-    context.observe([Kind.videoDue], (at) =>
-      at.a === lengths.get(at.entity)
+    context.on('videoDue', (at) =>
+      at.frame === lengths.get(at.entity)
         ? operations.finish([at.entity])
         : operations.progress([at.entity], at),
     )

@@ -1,24 +1,22 @@
 import { LARGEST, MEAN, recordMetrics } from '../../../metrics/record-metrics.ts'
-import { CHANGE, DISK_STATES, Field } from '../../../trace/fields.ts'
-import type { Emission, FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
+import type { Metric } from '../../../trace/fold.ts'
+import type { RecordOf } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 
 const video = recordMetrics('media-player')
 const film = recordMetrics('film-server')
-const missed = ({ b }: Emission, context: FoldContext): number =>
-  Number(context.stringOf(b) === 'missed')
+const missed = ({ outcome }: RecordOf<'videoDue'>): number => Number(outcome === 'missed')
 
 /** Share of frames that were late or missing at their playout time. */
 const lateBlocksPercent = video(
   'lateBlocksPercent',
-  Kind.videoDue,
-  (at, context) => 100 * missed(at, context),
+  'videoDue',
+  (record) => 100 * missed(record),
   MEAN,
 )
 /** The longest run of missed frames. */
-const gapMaxMs = video('gapMaxMs', Kind.videoDue, missed, (misses) =>
+const gapMaxMs = video('gapMaxMs', 'videoDue', missed, (misses) =>
   LARGEST(
     misses
       .join('')
@@ -29,8 +27,8 @@ const gapMaxMs = video('gapMaxMs', Kind.videoDue, missed, (misses) =>
 /** The 95th percentile of a frame's delivery delay, less the shortest delay. */
 const jitterP95Ms = video(
   'jitterP95Ms',
-  Kind.videoDelivered,
-  ({ b }) => b / 1000,
+  'videoDelivered',
+  ({ latencyUs }) => latencyUs / 1000,
   (delays) => {
     const [shortest] = delays.sort((x, y) => x - y)
     return shortest === undefined
@@ -39,24 +37,26 @@ const jitterP95Ms = video(
   },
 )
 /** Frames missed, or shown with errors from an earlier loss. */
-const framesSpoiled = video('framesSpoiled', Kind.videoDue, ({ b }, context) =>
-  Number(context.stringOf(b) !== 'played'),
+const framesSpoiled = video('framesSpoiled', 'videoDue', ({ outcome }) =>
+  Number(outcome !== 'played'),
 )
 /** Video packets sent again. */
-const retransmissions = video('retransmissions', Kind.videoResent)
+const retransmissions = video('retransmissions', 'videoResent')
 /** Streams that the server accepted. */
-const streamsAdmitted = film('streamsAdmitted', Kind.filmAdmitted)
+const streamsAdmitted = film('streamsAdmitted', 'filmAdmitted')
 /** Viewers that starved at least once. */
 const streamsGlitched = film(
   'streamsGlitched',
-  Kind.filmStarved,
+  'filmStarved',
   ({ entity }) => entity,
   (viewers) => new Set(viewers).size,
 )
 /** Blocks that were late. */
-const glitches = film('glitches', Kind.filmStarved)
+const glitches = film('glitches', 'filmStarved')
 /** Memory of the viewers' double buffers that was used. */
-const bufferKB = film('bufferKB', Kind.filmBuffered, ({ a, b }) => (a <= 2 ? b : null))
+const bufferKB = film('bufferKB', 'filmBuffered', ({ block, sizeKB }) =>
+  block <= 2 ? sizeKB : null,
+)
 /** Total time in which the disk arm moved. */
 const seekMs: Metric = {
   name: 'seekMs',
@@ -64,8 +64,8 @@ const seekMs: Metric = {
   start(context) {
     const since = new Map<EntityId, number>()
     let total = 0
-    context.observe([CHANGE + Field.diskState], ({ entity, a, time }) => {
-      if (DISK_STATES[a] === 'seeking') total += time - (since.get(entity) ?? time)
+    context.on('change:diskState', ({ entity, before, time }) => {
+      if (before === 'seeking') total += time - (since.get(entity) ?? time)
       since.set(entity, time)
     })
     return () => total / 1e6

@@ -1,7 +1,6 @@
 /** A periodic source of video frames, each with its 40 ms of 64 kb/s speech. */
 import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import { arg, defineProgram, Emit, GetTime, openPort } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 import { VIDEO } from './extension.ts'
 
@@ -60,13 +59,13 @@ function* run(args: Arguments<typeof CAMERA_ARGS>, self: Pid): Program {
     const ack = yield* port.receive(Math.min(captureAt, oldest?.due ?? Infinity))
     if (ack) pending.delete(`${ack.sequence} ${ack.offset}`)
     else if (oldest && oldest.due <= captureAt) {
-      yield* Emit(Kind.videoResent, null, oldest.frame, oldest.offset)
+      yield* Emit('videoResent', { frame: oldest.frame, packet: oldest.offset })
       yield* transmit(oldest.frame, oldest.offset, oldest.total, oldest.attempt + 1)
     } else {
       const key = isKeyFrame(args, frame)
       const share = Math.min(1, (key ? KEY_FRAME_FACTOR : 1) / args.compressionRatio)
       const total = SPEECH_BYTES + Math.ceil(args.frameKB * 1024 * share)
-      yield* Emit(Kind.videoCaptured, null, frame, Number(key))
+      yield* Emit('videoCaptured', { frame, isKeyFrame: key })
       for (let offset = 0; offset * PACKET_BYTES < total; offset++)
         yield* transmit(frame, offset, total, 1)
       frame++

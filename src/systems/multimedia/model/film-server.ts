@@ -15,7 +15,6 @@ import {
   Random,
   type Step,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { FILM } from './extension.ts'
 
 /** What the server believes about its disk. */
@@ -74,7 +73,7 @@ class FilmServer {
       const needed = this.reservation(this.streams.size + 1)
       if (!stream && (needed <= periodNs(this.args) || !this.args.admission)) {
         this.streams.set(from, { film: this.streams.size, asked: 0, read: 0 })
-        yield* Emit(Kind.filmAdmitted, null, { process: from }, Math.round(needed / 1000))
+        yield* Emit('filmAdmitted', { viewer: from, reservedUs: Math.round(needed / 1000) })
       }
       yield* this.port.send(from, this.streams.has(from) ? 'ADMIT' : 'REFUSE', 0, {
         offset: logicalHostOf(from),
@@ -115,11 +114,11 @@ class FilmServer {
   *serve(): Step {
     const { client, block, address } = this.next()
     this.head = address
-    yield* Emit(Kind.filmReadBegan, null, { process: client }, block)
+    yield* Emit('filmReadBegan', { viewer: client, block })
     let good = true
     for (let i = 0; i < this.extent && good; i++)
       good = (yield* DiskRead(address + i)).status === 'good'
-    yield* Emit(Kind.filmReadEnded, null, Number(good))
+    yield* Emit('filmReadEnded', { isSuccess: good })
     const stream = this.streams.get(client)
     if (!stream || !good) return
     stream.read = block

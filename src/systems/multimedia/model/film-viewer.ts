@@ -9,7 +9,6 @@ import {
   openPort,
   sleepUntil,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { FILM } from './extension.ts'
 import { FILM_ARGS, periodNs } from './film-server.ts'
 
@@ -34,7 +33,7 @@ function* request(
       if (packet) continue
       if (starvesAt > retryAt) break
       starvesAt = Infinity
-      yield* Emit(Kind.filmStarved, null, block)
+      yield* Emit('filmStarved', { block })
     }
   }
   return null
@@ -56,10 +55,10 @@ function* watch(args: Arguments<typeof VIEWER_ARGS>, port: FramePort): Step<stri
       ))
     )
       return 'failed'
-    yield* Emit(Kind.filmBuffered, null, block, args.blockKB)
+    yield* Emit('filmBuffered', { block, sizeKB: args.blockKB })
     if (!args.pacing) continue
     yield* sleepUntil(due)
-    yield* Emit(Kind.filmPlaying, null, block)
+    yield* Emit('filmPlaying', { block })
   }
   yield* Delay(periodNs(args))
   return 'finished'
@@ -78,7 +77,7 @@ export const filmViewer = defineProgram({
   *create(args, self) {
     const port = yield* openPort(FILM, self, 'block')
     yield* Delay((1 + args.running('film-viewer').indexOf(self)) * 1e6)
-    yield* Emit(Kind.filmOpened, null, { process: args.server }, Math.round(periodNs(args) / 1000))
-    yield* Emit(Kind.filmClosed, null, 0, yield* watch(args, port))
+    yield* Emit('filmOpened', { server: args.server, periodUs: Math.round(periodNs(args) / 1000) })
+    yield* Emit('filmClosed', { outcome: yield* watch(args, port) })
   },
 })

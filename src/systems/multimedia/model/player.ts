@@ -15,7 +15,6 @@ import {
   sleepUntil,
   V,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 import { isKeyFrame, VIDEO_ARGS } from './camera.ts'
 import { VIDEO } from './extension.ts'
@@ -32,14 +31,14 @@ function* display(
   yield* SetPriority(DRIVER_PRIORITY + 1)
   const delayNs = Math.round(args.playoutMs) * 1e6
   const waits = args.lateFrames === 'awaited'
-  yield* Emit(Kind.playoutStarted, null, args.frames, (VIDEO_FRAME_NS + delayNs) / 1e6)
+  yield* Emit('playoutStarted', { frames: args.frames, dueMs: (VIDEO_FRAME_NS + delayNs) / 1e6 })
   for (let frame = 1; frame <= args.frames; frame++) {
     const due = frame * VIDEO_FRAME_NS + delayNs
     yield* sleepUntil(due)
     while (waits && !buffer.has(frame)) yield* Delay(VIDEO_FRAME_NS)
     const onTime = buffer.has(frame) && (waits || (yield* GetTime()) <= due + SLACK_NS)
     const quality = buffer.get(frame) ? 'played' : 'damaged'
-    yield* Emit(Kind.videoDue, null, frame, onTime ? quality : 'missed')
+    yield* Emit('videoDue', { frame, outcome: onTime ? quality : 'missed' })
   }
 }
 
@@ -56,10 +55,10 @@ function* run(args: Arguments<typeof PLAYER_ARGS>, self: Pid): Program {
       yield* P(queued)
       const frame = queue.shift() as number
       const key = isKeyFrame(args, frame)
-      yield* Emit(Kind.videoDecoding, null, frame)
+      yield* Emit('videoDecoding', { frame })
       yield* Compute(DECODE_NS)
       buffer.set(frame, key || buffer.get(frame - 1) === true)
-      yield* Emit(Kind.videoDecoded, null, frame, Number(key))
+      yield* Emit('videoDecoded', { frame, isKeyFrame: key })
     }
   })
   const reliable = args.delivery === 'reliable'
@@ -77,12 +76,10 @@ function* run(args: Arguments<typeof PLAYER_ARGS>, self: Pid): Program {
     for (; complete.delete(next); next++) {
       partial.delete(next)
       queue.push(next)
-      yield* Emit(
-        Kind.videoDelivered,
-        null,
-        next,
-        Math.round(((yield* GetTime()) - next * VIDEO_FRAME_NS) / 1000),
-      )
+      yield* Emit('videoDelivered', {
+        frame: next,
+        latencyUs: Math.round(((yield* GetTime()) - next * VIDEO_FRAME_NS) / 1000),
+      })
       yield* V(queued)
     }
   }

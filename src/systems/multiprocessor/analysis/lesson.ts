@@ -5,7 +5,7 @@ import { networksOf } from '../../../trace/networks.ts'
 
 const INVALID: Chip = { text: 'Invalid', tone: 'muted' }
 const ABSENT: Chip = { text: '–', tone: 'muted' }
-const STATES: Readonly<Record<string, Chip>> = {
+const STATES: Readonly<Record<'lineInvalid' | 'lineShared' | 'lineModified', Chip>> = {
   lineInvalid: INVALID,
   lineShared: { text: 'Shared', tone: 'reply' },
   lineModified: { text: 'Modified', tone: 'strong' },
@@ -31,12 +31,12 @@ export function describeLesson(lesson: Lesson): void {
     type: 'bars',
     title: 'Round trip of the workstation’s call',
     unit: 'µs',
-    rows: now.past(calls).flatMap(({ a, text }) => {
-      const network = networksOf(lesson.setup).find(({ name }) => name === text)
+    rows: now.past(calls).flatMap(({ roundTripUs, network: label }) => {
+      const network = networksOf(lesson.setup).find(({ name }) => name === label)
       if (network?.kind !== 'line') return []
       const travel = (2 * (network.latencyNs ?? 0)) / 1000
       return [
-        { label: 'processing', parts: [{ value: a - travel }] },
+        { label: 'processing', parts: [{ value: roundTripUs - travel }] },
         { label: 'propagation', parts: [{ value: travel }] },
       ]
     }),
@@ -60,7 +60,7 @@ function describeCaches(lesson: Lesson): void {
     lesson.setup.programs?.[lesson.trace.nameOf(workload)]?.args ?? {}
   const cpus = Array.from({ length: Number(processors) }, (_, i) => i + 1)
   const threads = new Map(
-    lesson.records('cpuStarted').map(({ entity, a }) => [entity, `CPU ${a} `]),
+    lesson.records('cpuStarted').map(({ entity, processor }) => [entity, `CPU ${processor} `]),
   )
   lesson.row(0, host, 'CPUs', cpus.map(String))
   const states = new Map<string, Chip>()
@@ -68,30 +68,33 @@ function describeCaches(lesson: Lesson): void {
   const latest = new Map<number, number>()
   let bus: string[] = []
   all.forEach((record, i) => {
-    const { type, entity, index, a, b } = record
-    const state = STATES[type]
+    const { type, entity, index } = record
     const next = all[i + 1]
     if (record.host !== host) return
-    if (state) states.set(`${a} ${b}`, state)
-    else if (type === 'busTransaction') bus.push(record.text)
+    if (type === 'busTransaction') bus.push(record.operation)
+    else if ('processor' in record)
+      states.set(`${record.line} ${record.processor}`, STATES[record.type])
     // The load of an atomic increment shares the row of its store.
     else if (next?.type !== 'cpuStored' || next.entity !== entity || next.time !== record.time) {
-      const line = Math.floor(a / Number(lineBytes))
+      const { address, value } = record
+      const line = Math.floor(address / Number(lineBytes))
       const label = `${threads.get(entity) ?? ''}${type === 'cpuStored' ? 'writes' : 'reads'}`
-      if (type === 'cpuStored') latest.set(a, b)
-      const value: Chip =
-        b === (latest.get(a) ?? 0) ? String(b) : { text: `${b}, stale`, tone: 'loss' }
+      if (type === 'cpuStored') latest.set(address, value)
+      const chip: Chip =
+        value === (latest.get(address) ?? 0)
+          ? String(value)
+          : { text: `${value}, stale`, tone: 'loss' }
       rows.push({
         index,
         label,
         cells: [
-          `${a} (line ${line})`,
-          value,
+          `${address} (line ${line})`,
+          chip,
           bus.join(', ') || 'hit',
           ...cpus.map((cpu) => states.get(`${line} ${cpu}`) ?? ABSENT),
         ],
       })
-      lesson.event(record, `${label} ${b} at address ${a}.`)
+      lesson.event(record, `${label} ${value} at address ${address}.`)
       bus = []
     }
   })

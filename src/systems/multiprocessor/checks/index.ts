@@ -1,6 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const singleWriter: Checker = {
@@ -8,16 +7,16 @@ const singleWriter: Checker = {
   label: 'a line has one writer or only readers',
   says: 'While one cache holds a line as modified, no other cache holds it.',
   start(context, verdict) {
-    const lines = new Map<string, Map<number, number>>()
-    context.observe(
-      [Kind.lineInvalid, Kind.lineShared, Kind.lineModified],
-      ({ kind, entity, a, b, index }) => {
-        const key = `${a} of ${context.nameOf(context.parentOf(entity))}`
-        const copies = lines.get(key) ?? new Map<number, number>()
-        lines.set(key, copies.set(b, kind))
-        if (kind === Kind.lineInvalid) copies.delete(b)
+    const lines = new Map<string, Map<number, string>>()
+    context.on(
+      ['lineInvalid', 'lineShared', 'lineModified'],
+      ({ type, entity, line, processor, index }) => {
+        const key = `${line} of ${context.nameOf(context.parentOf(entity))}`
+        const copies = lines.get(key) ?? new Map<number, string>()
+        lines.set(key, copies.set(processor, type))
+        if (type === 'lineInvalid') copies.delete(processor)
         verdict.exercised()
-        if (copies.size > 1 && [...copies.values()].includes(Kind.lineModified))
+        if (copies.size > 1 && [...copies.values()].includes('lineModified'))
           verdict.broken(`Line ${key} is modified while ${copies.size} caches hold it.`, index)
       },
     )
@@ -31,15 +30,15 @@ const lastStoreLoaded: Checker = {
   says: 'Every load returns the value last stored at that address by any processor of the machine.',
   start(context, verdict) {
     const memory = new Map<string, number>()
-    context.observe([Kind.cpuStored], ({ entity, a, b }) =>
-      memory.set(`${context.parentOf(entity)} ${a}`, b),
+    context.on('cpuStored', ({ entity, address, value }) =>
+      memory.set(`${context.parentOf(entity)} ${address}`, value),
     )
-    context.observe([Kind.cpuLoaded], ({ entity, a, b, index }) => {
-      const latest = memory.get(`${context.parentOf(entity)} ${a}`) ?? 0
+    context.on('cpuLoaded', ({ entity, address, value, index }) => {
+      const latest = memory.get(`${context.parentOf(entity)} ${address}`) ?? 0
       verdict.exercised()
-      if (b !== latest)
+      if (value !== latest)
         verdict.broken(
-          `${context.nameOf(entity)} loads ${b} from address ${a}, but ${latest} was stored.`,
+          `${context.nameOf(entity)} loads ${value} from address ${address}, but ${latest} was stored.`,
           index,
         )
     })
@@ -53,7 +52,7 @@ const processorsFinish = livenessCheck({
   says: 'Every processor finishes its work, and every remote call returns or fails.',
   deadlineMs: 1000,
   track(context, operations, faults) {
-    context.observe([Kind.cpuStarted, Kind.pingSent], (at) => {
+    context.on(['cpuStarted', 'pingSent'], (at) => {
       const host = faults.hostOf(at.entity)
       // A poller depends on the thread that sets the flag.
       const needs = (): EntityId[] =>
@@ -63,10 +62,10 @@ const processorsFinish = livenessCheck({
       operations.begin(
         [at.entity],
         at,
-        at.kind === Kind.pingSent ? { what: 'its call' } : { what: 'its work', needs },
+        at.type === 'pingSent' ? { what: 'its call' } : { what: 'its work', needs },
       )
     })
-    context.observe([Kind.cpuFinished, Kind.pingReturned, Kind.pingFailed], ({ entity }) =>
+    context.on(['cpuFinished', 'pingReturned', 'pingFailed'], ({ entity }) =>
       operations.finish([entity]),
     )
   },

@@ -1,6 +1,5 @@
 import { MEAN, recordMetrics } from '../../../metrics/record-metrics.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { networksOf } from '../../../trace/networks.ts'
 
 const metric = recordMetrics('cache-workload')
@@ -11,11 +10,11 @@ function overLine(
 ): Metric {
   return metric(
     name,
-    Kind.pingReturned,
-    ({ a, b }, context) => {
-      const network = networksOf(context.setup).find((each) => each.name === context.stringOf(b))
+    'pingReturned',
+    ({ roundTripUs, network: label }, context) => {
+      const network = networksOf(context.setup).find((each) => each.name === label)
       return network?.kind === 'line'
-        ? value(a * 1000, 2 * (network.latencyNs ?? 0), network.nsPerMetre)
+        ? value(roundTripUs * 1000, 2 * (network.latencyNs ?? 0), network.nsPerMetre)
         : null
     },
     MEAN,
@@ -23,9 +22,9 @@ function overLine(
 }
 
 /** Reads, upgrades and write-backs on all memory buses. */
-const busTransactions = metric('busTransactions', Kind.busTransaction)
+const busTransactions = metric('busTransactions', 'busTransaction')
 /** Cached copies invalidated by another processor's write. */
-const invalidations = metric('invalidations', Kind.lineInvalid)
+const invalidations = metric('invalidations', 'lineInvalid')
 /** Round trip of a call over a point-to-point line. */
 const rpcMs = overLine('rpcMs', (call) => call / 1e6)
 /** The part of that round trip in which the signal travels. */
@@ -42,10 +41,10 @@ const staleReads: Metric = {
   start(context) {
     const memory = new Map<string, number>()
     let stale = 0
-    context.observe([Kind.cpuStored, Kind.cpuLoaded], ({ kind, entity, a, b }) => {
-      const key = `${context.parentOf(entity)} ${a}`
-      if (kind === Kind.cpuStored) memory.set(key, b)
-      else if (b !== (memory.get(key) ?? 0)) stale++
+    context.on(['cpuStored', 'cpuLoaded'], ({ type, entity, address, value }) => {
+      const key = `${context.parentOf(entity)} ${address}`
+      if (type === 'cpuStored') memory.set(key, value)
+      else if (value !== (memory.get(key) ?? 0)) stale++
     })
     return () => stale
   },

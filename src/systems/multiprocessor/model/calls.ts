@@ -2,7 +2,6 @@
 
 import type { InterfaceInfo, PortPacket } from '../../../kernel/api.ts'
 import { arg, defineProgram, Emit, GetTime, logicalHostOf, openPort } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { FORMAT } from './extension.ts'
 
 const ATTEMPTS = 4
@@ -23,19 +22,17 @@ export const roomCaller = defineProgram({
         (attempt - 1) % port.interfaces.length
       ] as InterfaceInfo
       const start = yield* GetTime()
-      yield* Emit(Kind.pingSent, null, attempt, network)
+      yield* Emit('pingSent', { attempt, network })
       yield* port.send(server, 'REQUEST', attempt, { on: number, bytes })
       let reply = yield* port.receive(start + TIMEOUT_NS)
       while (reply && reply.sequence !== attempt) reply = yield* port.receive(start + TIMEOUT_NS)
       if (reply)
-        return yield* Emit(
-          Kind.pingReturned,
-          null,
-          Math.round(((yield* GetTime()) - start) / 1000),
+        return yield* Emit('pingReturned', {
+          roundTripUs: Math.round(((yield* GetTime()) - start) / 1000),
           network,
-        )
+        })
     }
-    yield* Emit(Kind.pingFailed, null)
+    yield* Emit('pingFailed', {})
   },
 })
 

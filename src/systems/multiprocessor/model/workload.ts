@@ -13,7 +13,6 @@ import {
   Join,
   SetAffinity,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { type MemoryAccess, SnoopingCaches } from './caches.ts'
 
 const HIT_NS = 100
@@ -23,7 +22,7 @@ const WORK_NS = 8000
 const POLLS = 32
 /** Bytes between the processors' counters. */
 const STRIDES: Readonly<Record<string, number>> = { shared: 0, neighbours: 8, private: 128 }
-const STATE_KINDS = { M: Kind.lineModified, S: Kind.lineShared, I: Kind.lineInvalid }
+const STATE_KINDS = { M: 'lineModified', S: 'lineShared', I: 'lineInvalid' } as const
 
 type Perform = (access: MemoryAccess) => Step<number>
 
@@ -36,11 +35,11 @@ function timedBus(lineBytes: number, coherent: boolean): Perform {
     const now = yield* GetTime()
     for (const type of bus) {
       freeAt = Math.max(freeAt, now) + ADDRESS_NS + (type === 'BusUpgr' ? 0 : lineBytes * BYTE_NS)
-      yield* Emit(Kind.busTransaction, null, line, type)
+      yield* Emit('busTransaction', { line, operation: type })
     }
-    for (const [cpu, state] of changes) yield* Emit(STATE_KINDS[state], null, line, cpu)
-    if (access.op !== 'write') yield* Emit(Kind.cpuLoaded, null, access.address, before)
-    if (access.op !== 'read') yield* Emit(Kind.cpuStored, null, access.address, after)
+    for (const [cpu, state] of changes) yield* Emit(STATE_KINDS[state], { line, processor: cpu })
+    if (access.op !== 'write') yield* Emit('cpuLoaded', { address: access.address, value: before })
+    if (access.op !== 'read') yield* Emit('cpuStored', { address: access.address, value: after })
     yield* Compute(HIT_NS + (bus.length > 0 ? freeAt - now : 0))
     return after
   }
@@ -106,11 +105,11 @@ function* run(args: Arguments<typeof WORKLOAD_ARGS>, accesses: readonly MemoryAc
         yield* SetAffinity(cpu)
         yield* Compute(1)
         yield* Compute(Math.max(1, start + cpu * HIT_NS - (yield* GetTime())))
-        yield* Emit(Kind.cpuStarted, null, cpu, lineBytes)
+        yield* Emit('cpuStarted', { processor: cpu, lineBytes })
         const done = yield* args.data === 'flag'
           ? signal(perform, cpu)
           : increment(perform, cpu, args)
-        if (done) yield* Emit(Kind.cpuFinished, null, cpu)
+        if (done) yield* Emit('cpuFinished', { processor: cpu })
       }),
     )
   for (const thread of threads) yield* Join(thread)

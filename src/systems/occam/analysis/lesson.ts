@@ -17,7 +17,7 @@ function describeProduct(lesson: Lesson): void {
       label: `Row ${row + 1}`,
       cells: hosts.slice(row * side, (row + 1) * side).map(({ name }) => {
         const result = now.past(results).find(({ host }) => host === name)
-        return result ? `${result.a} in ${name}` : ''
+        return result ? `${result.result} in ${name}` : ''
       }),
     })),
   }))
@@ -50,11 +50,11 @@ export function describeLesson(lesson: Lesson): void {
       own.size > 0 ? 'pending' : 'plain',
     )
     if (record.type === 'occamInput')
-      lesson.mark(record, record.host, `input ${record.b}`, 'strong')
+      lesson.mark(record, record.host, `input ${record.value}`, 'strong')
     return { index: record.index, waits }
   })
   for (const record of lesson.records('occamFinished'))
-    lesson.status(record, record.host, isRing ? 'done' : `result ${record.a}`, 'strong')
+    lesson.status(record, record.host, isRing ? 'done' : `result ${record.result}`, 'strong')
   const cycle = graph.inCycle()
   const stuckAt = history.at(-1)?.index ?? 0
   for (const process of cycle) lesson.status(stuckAt + 1, process, 'deadlocked', 'loss')

@@ -1,6 +1,5 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { CHANNEL_KINDS, WaitForGraph } from '../../../trace/wait-for.ts'
 
@@ -10,15 +9,17 @@ const meetTogether: Checker = {
   says: 'An output completes only after the process at the other end has input the same value.',
   start(context, verdict) {
     const taken = new Map<string, number>()
-    context.observe([Kind.occamInput], ({ entity, a, b }) => taken.set(`${a} ${entity}`, b))
-    context.observe([Kind.occamOutput], ({ entity, a, b, index }) => {
+    context.on('occamInput', ({ entity, partner, value }) =>
+      taken.set(`${partner} ${entity}`, value),
+    )
+    context.on('occamOutput', ({ entity, partner, value, index }) => {
       verdict.exercised()
-      if (taken.get(`${entity} ${a}`) !== b)
+      if (taken.get(`${entity} ${partner}`) !== value)
         verdict.broken(
-          `${context.nameOf(entity)} continues before ${context.nameOf(a)} has input ${b}.`,
+          `${context.nameOf(entity)} continues before ${context.nameOf(partner)} has input ${value}.`,
           index,
         )
-      taken.delete(`${entity} ${a}`)
+      taken.delete(`${entity} ${partner}`)
     })
     return {}
   },
@@ -32,9 +33,9 @@ const channelsProgress = livenessCheck({
   track(context, operations, faults) {
     const graph = new WaitForGraph()
     const missedData = new Set<EntityId>()
-    context.observe(CHANNEL_KINDS, (at) => graph.apply(at))
-    context.observe([Kind.lost, Kind.damaged, Kind.overrun, Kind.ignored], ({ a }) =>
-      missedData.add(a),
+    context.on(CHANNEL_KINDS, (at) => graph.apply(at))
+    context.on(['lost', 'damaged', 'overrun', 'ignored'], ({ receiver }) =>
+      missedData.add(receiver),
     )
     const explain = (process: EntityId): KnownLimit | null => {
       const chain = [process, ...graph.awaitedBy(process)]
@@ -50,14 +51,14 @@ const channelsProgress = livenessCheck({
           }
         : null
     }
-    context.observe([Kind.occamWaits], (at) => {
-      const { entity, b } = at
+    context.on('occamWaits', (at) => {
+      const { entity, direction } = at
       operations.begin([entity], at, {
-        what: b ? 'its output' : 'its input',
+        what: direction === 'output' ? 'its output' : 'its input',
         limit: () => explain(entity),
       })
     })
-    context.observe([Kind.occamFinished], ({ entity }) => operations.finish([entity]))
+    context.on('occamFinished', ({ entity }) => operations.finish([entity]))
   },
 })
 

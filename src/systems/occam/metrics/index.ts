@@ -1,6 +1,5 @@
 import { LARGEST, recordMetrics } from '../../../metrics/record-metrics.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { CHANNEL_KINDS, WaitForGraph } from '../../../trace/wait-for.ts'
 
@@ -12,22 +11,22 @@ const processesDeadlocked: Metric = {
   programs: ['occam-node'],
   start(context) {
     const graph = new WaitForGraph()
-    context.observe(CHANNEL_KINDS, (at) => graph.apply(at))
+    context.on(CHANNEL_KINDS, (at) => graph.apply(at))
     return () => graph.inCycle().length
   },
 }
 /** Outputs completed over links. */
-const exchangesDone = metric('exchangesDone', Kind.occamOutput)
+const exchangesDone = metric('exchangesDone', 'occamOutput')
 /** When the last process finished. */
-const makespanMs = metric('makespanMs', Kind.occamFinished, ({ time }) => time / 1e6, LARGEST)
+const makespanMs = metric('makespanMs', 'occamFinished', ({ time }) => time / 1e6, LARGEST)
 /** Mean utilisation of the links, over both directions. */
 const linkBusyPercent: Metric = {
   name: 'linkBusyPercent',
   programs: ['occam-node'],
   start(context) {
     let busyNs = 0
-    context.observe([Kind.transmitClose], ({ a }) => {
-      busyNs += a * context.setup.cable.bitNs
+    context.on('transmitClose', ({ bits }) => {
+      busyNs += bits * context.setup.cable.bitNs
     })
     return (endNs) =>
       endNs > 0 ? (100 * busyNs) / endNs / (2 * networksOf(context.setup).length) : null

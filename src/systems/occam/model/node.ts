@@ -1,6 +1,5 @@
 /** Passes values round a ring, or multiplies two matrices on a torus by Cannon's algorithm. */
 import { type Arguments, arg, Emit, openPort, type Pid, type Program } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { FORMAT } from './extension.ts'
 import { type Channel, type Occam, Transputer } from './transputer.ts'
 
@@ -114,5 +113,5 @@ export function* runNode(args: Arguments<typeof NODE_ARGS>, self: Pid): Program 
     }
   }
   yield* transputer.run(parallel([work(), ...buffers]))
-  yield* Emit(Kind.occamFinished, null, sum)
+  yield* Emit('occamFinished', { result: sum })
 }

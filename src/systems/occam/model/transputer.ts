@@ -1,7 +1,6 @@
 /** Schedules the Occam processes of one Transputer. A process is a generator, so SEQ is ordinary sequencing. */
 import type { FramePort, Pid, PortPacket, Step } from '../../../kernel/api.ts'
 import { Compute, Emit } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 
 type Operation =
   | { readonly output: Channel; readonly value: number }
@@ -76,7 +75,7 @@ export class Transputer {
       for (const guard of task.guards) {
         if (guard.reader) throw new Error('A channel can have only one reader.')
         guard.reader = task
-        if (guard.link) yield* Emit(Kind.occamWaits, null, { process: guard.link.peer }, 0)
+        if (guard.link) yield* Emit('occamWaits', { partner: guard.link.peer, direction: 'input' })
       }
       for (const guard of task.guards) yield* this.meet(guard)
     } else {
@@ -86,7 +85,7 @@ export class Transputer {
       output.value = value
       if (!output.link) return yield* this.meet(output)
       const { on, peer } = output.link
-      yield* Emit(Kind.occamWaits, null, { process: peer }, 1)
+      yield* Emit('occamWaits', { partner: peer, direction: 'output' })
       yield* this.port.send(peer, 'DATA', output.sequence, { on, offset: on, value, bytes: 4 })
     }
   }
@@ -100,7 +99,7 @@ export class Transputer {
     if (writer) this.resume(writer)
     release(channel)
     if (!link) return
-    yield* Emit(Kind.occamInput, null, { process: link.peer }, value)
+    yield* Emit('occamInput', { partner: link.peer, value })
     yield* this.port.send(link.peer, 'ACK', sequence, { on: link.on, offset: link.on })
   }
 
@@ -112,7 +111,7 @@ export class Transputer {
       if (this.acknowledgesEarly) yield* this.port.send(from, 'ACK', sequence, { on })
       yield* this.meet(channel)
     } else if (channel.writer) {
-      yield* Emit(Kind.occamOutput, null, { process: from }, channel.value ?? 0)
+      yield* Emit('occamOutput', { partner: from, value: channel.value ?? 0 })
       this.resume(channel.writer)
       release(channel)
     }

@@ -47,12 +47,25 @@ function stagesOf({ setup }: Lesson): Map<string, Stage> {
   )
 }
 
+const STAGE_RECORDS = [
+  'stageKnown',
+  'recordTaken',
+  'recordPassed',
+  'sendClose',
+  'pipeLevel',
+  'streamEnded',
+  'streamCut',
+  'pipeBroken',
+  'processDestroyed',
+] as const
+
 /** Follows a stage through one record; returns what it now does, if that changed. */
 function advance(
   stage: Stage,
-  { type, a }: LessonRecord,
+  record: LessonRecord<(typeof STAGE_RECORDS)[number]>,
   lastRecord: number,
 ): readonly [string, Tone] | null {
+  const { type } = record
   const end = ENDS[type]
   if (end || type === 'processDestroyed') {
     const wasStopped = stage.state === 'stopped'
@@ -64,7 +77,7 @@ function advance(
         : ['down', 'loss']
   }
   if (type === 'recordPassed') {
-    stage.last = a
+    stage.last = record.item
     stage.state = 'sending'
     return stage.outputFull
       ? ['blocked', 'pending']
@@ -75,7 +88,7 @@ function advance(
     type === 'recordTaken' || (!stage.input && stage.last < lastRecord) ? 'working' : 'waiting'
   return stage.state === 'waiting'
     ? ['waiting', 'plain']
-    : [`#${type === 'recordTaken' ? a : stage.last + 1}`, 'strong']
+    : [`#${type === 'recordTaken' ? record.item : stage.last + 1}`, 'strong']
 }
 
 /** The time spent on each record, as a running total for each stage. */
@@ -108,7 +121,9 @@ function describeWork(lesson: Lesson, work: Work): void {
 export function describeLesson(lesson: Lesson): void {
   const stages = stagesOf(lesson)
   const all = [...stages.values()]
-  const lastRecord = lesson.records('recordPassed').reduce((most, { a }) => Math.max(most, a), 0)
+  const lastRecord = lesson
+    .records('recordPassed')
+    .reduce((most, { item }) => Math.max(most, item), 0)
   const schedule = new Schedule(all.map(({ name }) => name))
   const work: Work = new Map(all.map(({ name }) => [name, []]))
   const neighbours = ({ host }: Stage): Stage[] => all.filter((each) => each.host === host)
@@ -119,27 +134,22 @@ export function describeLesson(lesson: Lesson): void {
     lesson.role(stage.host, neighbours(stage).length > 1 ? 'processor' : `${stage.name} stage`)
     if (stage.input) lesson.row(0, stage.host, bufferLabel(stage), ['empty'])
   }
-  for (const record of lesson.records(
-    'stageKnown',
-    'recordTaken',
-    'recordPassed',
-    'sendClose',
-    'pipeLevel',
-    'streamEnded',
-    'streamCut',
-    'pipeBroken',
-    'processDestroyed',
-  )) {
-    const { type, a, b } = record
+  for (const record of lesson.records(...STAGE_RECORDS)) {
+    const { type } = record
     const identity = lesson.trace.nameOf(record.entity).replace(/[#/].*/, '')
     if (type === 'pipeLevel')
       for (const stage of all) {
-        if (stage.output === identity) stage.outputFull = a >= b
+        const { items, capacity } = record
+        const isFull = items >= capacity
+        if (stage.output === identity) stage.outputFull = isFull
         if (stage.input === identity)
           lesson.row(record, stage.host, bufferLabel(stage), [
-            a === 0
+            items === 0
               ? 'empty'
-              : { text: `${a} of ${b}${a >= b ? ', full' : ''}`, tone: a >= b ? 'timer' : 'plain' },
+              : {
+                  text: `${items} of ${capacity}${isFull ? ', full' : ''}`,
+                  tone: isFull ? 'timer' : 'plain',
+                },
           ])
       }
     const stage = stages.get(identity)

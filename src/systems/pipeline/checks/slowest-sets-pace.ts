@@ -1,5 +1,4 @@
 import type { Checker } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_US } from '../../../trace/time-units.ts'
 
@@ -12,10 +11,10 @@ export const slowestSetsPace: Checker = {
     const micros = new Map<EntityId, { readonly each: number; readonly since: number }>()
     const passed = new Map<EntityId, number>()
     const varies = Number(context.parameters.variationPercent ?? 0) > 0
-    context.observe([Kind.stageKnown], ({ entity, a, time }) => {
-      micros.set(entity, { each: a * NS_PER_US, since: time })
+    context.on('stageKnown', ({ entity, durationUs, time }) => {
+      micros.set(entity, { each: durationUs * NS_PER_US, since: time })
     })
-    context.observe([Kind.recordPassed], ({ entity, time, index }) => {
+    context.on('recordPassed', ({ entity, time, index }) => {
       const its = micros.get(entity)
       if (!its || varies) return
       verdict.exercised()

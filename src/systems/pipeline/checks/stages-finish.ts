@@ -1,5 +1,4 @@
 import { livenessCheck } from '../../../checks/liveness.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 export const stagesFinish = livenessCheck({
@@ -10,19 +9,19 @@ export const stagesFinish = livenessCheck({
   track(context, operations, faults) {
     const stages: EntityId[] = []
     const watchers: EntityId[] = []
-    context.observe([Kind.processCreated], ({ entity, b }) => {
-      if (context.stringOf(b) === 'stream-watcher') watchers.push(entity)
+    context.on('processCreated', ({ entity, program }) => {
+      if (program === 'stream-watcher') watchers.push(entity)
     })
     // A crashed host is its neighbours' to detect; a watcher terminated on a running host is not.
     const needs = (): EntityId[] => watchers.filter((each) => faults.terminated.has(each))
-    context.observe([Kind.stageKnown], (at) => {
+    context.on('stageKnown', (at) => {
       stages.push(at.entity)
       operations.begin([at.entity], at, { what: 'the stream', needs })
     })
-    context.observe([Kind.recordPassed], (at) => {
+    context.on('recordPassed', (at) => {
       for (const stage of stages) operations.progress([stage], at)
     })
-    context.observe([Kind.streamEnded, Kind.streamCut, Kind.pipeBroken], ({ entity }) =>
+    context.on(['streamEnded', 'streamCut', 'pipeBroken'], ({ entity }) =>
       operations.finish([entity]),
     )
   },

@@ -1,5 +1,4 @@
 import type { Checker, FoldContext } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 /** The records between two adjacent stages. */
@@ -33,11 +32,11 @@ export const streamWhole: Checker = {
           because,
         })
     }
-    context.observe([Kind.stageKnown], ({ entity, b }) => stages.set(entity, b))
-    context.observe([Kind.recordPassed], ({ entity, a, b }) =>
-      linkOf(entity, 'output').records.push({ number: a, sum: b }),
+    context.on('stageKnown', ({ entity, position }) => stages.set(entity, position))
+    context.on('recordPassed', ({ entity, item, digest }) =>
+      linkOf(entity, 'output').records.push({ number: item, sum: digest }),
     )
-    context.observe([Kind.crash], ({ entity }) => {
+    context.on('crash', ({ entity }) => {
       for (const stage of stages.keys()) {
         if (context.parentOf(stage) !== entity) continue
         const input = linkOf(stage, 'input')
@@ -47,24 +46,24 @@ export const streamWhole: Checker = {
       }
     })
     watchRestarts(context, stages, (says, index) => report(says, true, index))
-    context.observe([Kind.recordTaken], ({ entity, a, b, index }) => {
+    context.on('recordTaken', ({ entity, item, digest, index }) => {
       verdict.exercised()
 
       const input = linkOf(entity, 'input')
       const [due] = input.records
-      const at = input.records.findIndex(({ number }) => number === a)
+      const at = input.records.findIndex(({ number }) => number === item)
       const skipped = input.records.splice(0, at + 1).slice(0, -1)
-      input.lastTaken = a
-      if (at === 0 && due?.sum === b) return
+      input.lastTaken = item
+      if (at === 0 && due?.sum === digest) return
       const byCrash =
-        at < 0 ? a <= input.replayUpTo : at > 0 && skipped.every(({ crashed }) => crashed)
+        at < 0 ? item <= input.replayUpTo : at > 0 && skipped.every(({ crashed }) => crashed)
       report(
-        `${context.nameOf(entity)} took record ${a}; ${due ? `record ${due.number}` : 'nothing'} was next.`,
+        `${context.nameOf(entity)} took record ${item}; ${due ? `record ${due.number}` : 'nothing'} was next.`,
         byCrash,
         index,
       )
     })
-    context.observe([Kind.streamEnded], ({ entity, index }) => {
+    context.on('streamEnded', ({ entity, index }) => {
       const { records, ended } = linkOf(entity, 'input')
       linkOf(entity, 'output').ended = true
       const name = context.nameOf(entity)
@@ -87,11 +86,11 @@ function watchRestarts(
   report: (says: string, index: number) => void,
 ): void {
   const held = new Map<EntityId, number>()
-  context.observe([Kind.recordTaken], ({ entity, a }) => held.set(entity, a))
-  context.observe([Kind.recordPassed], ({ entity }) => held.delete(entity))
-  context.observe([Kind.stageKnown], ({ b, index }) => {
+  context.on('recordTaken', ({ entity, item }) => held.set(entity, item))
+  context.on('recordPassed', ({ entity }) => held.delete(entity))
+  context.on('stageKnown', ({ position, index }) => {
     for (const [stage, record] of held)
-      if (stages.get(stage) === b && held.delete(stage))
+      if (stages.get(stage) === position && held.delete(stage))
         report(`${context.nameOf(stage)} never passed on record ${record}.`, index)
   })
 }

@@ -1,11 +1,6 @@
-/** Throughput, utilisation and losses of a pipeline. */
-import { CHANGE, Field, PROCESS_STATES } from '../../../trace/fields.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS, NS_PER_SECOND } from '../../../trace/time-units.ts'
-
-const RUNNING = PROCESS_STATES.indexOf('running')
 
 interface Stream {
   begun: number | null
@@ -19,21 +14,21 @@ function streamOf(context: FoldContext): Stream {
   const stream: Stream = { begun: null, ended: null, printed: 0, sent: 0, sum: 0x811c9dc5 | 0 }
   const places = new Map<EntityId, number>()
   let last = 0
-  context.observe([Kind.stageKnown], ({ entity, b, time }) => {
-    places.set(entity, b)
-    last = Math.max(last, b)
+  context.on('stageKnown', ({ entity, position, time }) => {
+    places.set(entity, position)
+    last = Math.max(last, position)
     stream.begun ??= time
   })
-  context.observe([Kind.recordPassed], ({ entity, b }) => {
+  context.on('recordPassed', ({ entity, digest }) => {
     const place = places.get(entity)
     if (place === 1) stream.sent++
     if (place !== last) return
     stream.printed++
     for (let shift = 0; shift < 32; shift += 8)
-      stream.sum = Math.imul(stream.sum ^ ((b >>> shift) & 0xff), 0x01000193) | 0
+      stream.sum = Math.imul(stream.sum ^ ((digest >>> shift) & 0xff), 0x01000193) | 0
   })
-  context.observe([Kind.streamEnded], ({ b, time }) => {
-    if (b === last) stream.ended = time
+  context.on('streamEnded', ({ position, time }) => {
+    if (position === last) stream.ended = time
   })
   return stream
 }
@@ -85,15 +80,15 @@ export const stageBusyPercent: Metric = {
     const stages = new Set<EntityId>()
     const since = new Map<EntityId, number>()
     const busy = new Map<EntityId, number>()
-    context.observe([Kind.stageKnown], ({ entity, time }) => {
+    context.on('stageKnown', ({ entity, time }) => {
       stages.add(entity)
       since.set(entity, time)
     })
-    context.observe([CHANGE + Field.state], ({ entity, b, time }) => {
+    context.on('change:state', ({ entity, after, time }) => {
       if (!stages.has(entity)) return
       const from = since.get(entity)
       if (from !== undefined) busy.set(entity, (busy.get(entity) ?? 0) + time - from)
-      if (b === RUNNING) since.set(entity, time)
+      if (after === 'running') since.set(entity, time)
       else since.delete(entity)
     })
     return () => {

@@ -17,7 +17,6 @@ import {
   SEGMENT_BYTES_MAX,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { Request } from './protocol.ts'
 
 export interface Piping {
@@ -202,6 +201,6 @@ function* hand(its: Pipe, { from, request }: Asking, given: readonly Uint8Array[
 }
 
 function* emitLevel({ records, rules }: Pipe): Step<void> {
-  yield* Emit(Kind.pipeLevel, null, records.length, Math.max(1, rules.capacity))
+  yield* Emit('pipeLevel', { items: records.length, capacity: Math.max(1, rules.capacity) })
   yield* Show('records', records.length)
 }

@@ -14,7 +14,6 @@ import {
   Send,
   Show,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { type Piping, pipe } from './pipe.ts'
 import { Request } from './protocol.ts'
 
@@ -46,7 +45,7 @@ const numberIn = (record: Uint8Array) =>
 
 export function* stage(its: Stage): Program {
   const room = yield* Allocate(its.recordBytes * its.perMessage)
-  yield* Emit(Kind.stageKnown, null, Math.round(its.workNs / 1000), its.place)
+  yield* Emit('stageKnown', { durationUs: Math.round(its.workNs / 1000), position: its.place })
   let done = 0
   for (;;) {
     const came = yield* its.input === null ? made(its, room, done) : got(its, its.input, room)
@@ -62,18 +61,18 @@ export function* stage(its: Stage): Program {
 function* closeOutput(its: Stage, done: number, how: 'end' | 'cut'): Step<void> {
   const { output, place } = its
   const whole = how === 'end'
-  yield* Emit(whole ? Kind.streamEnded : Kind.streamCut, null, done, place)
+  yield* Emit(whole ? 'streamEnded' : 'streamCut', { items: done, position: place })
   if (output === null) return
   const last = message(whole ? Request.endOfStream : Request.streamCut)
   for (let copy = 1; copy <= CLOSE_ATTEMPTS; copy++)
     if ((yield* Send(output, last)).result !== 'noAnswer') return
-  yield* Emit(Kind.pipeBroken, null, done, 1)
+  yield* Emit('pipeBroken', { items: done, reason: 'timeout' })
 }
 
 /** Propagates the error upstream, and after a timeout also downstream. */
 function* stops(its: Stage, done: number, why: 'no-reader' | 'no-answer'): Step<void> {
   const { input, output } = its
-  yield* Emit(Kind.pipeBroken, null, done, why === 'no-reader' ? 0 : 1)
+  yield* Emit('pipeBroken', { items: done, reason: why === 'no-reader' ? 'terminated' : 'timeout' })
   if (input !== null) yield* Send(input, message(Request.readerGone))
   if (output !== null && why === 'no-answer') yield* Send(output, message(Request.streamCut))
 }
@@ -106,7 +105,7 @@ function* work(its: Stage, room: Segment, count: number): Step<void> {
   for (let i = 0; i < count; i++) {
     const record = room.bytes.subarray(i * recordBytes, (i + 1) * recordBytes)
     if (its.input !== null)
-      yield* Emit(Kind.recordTaken, null, numberIn(record), contentHash(record))
+      yield* Emit('recordTaken', { item: numberIn(record), digest: contentHash(record) })
     if (worksEach || i === 0) yield* Compute(yield* timeOf(its))
     for (let at = 4; at < recordBytes; at++) record[at] = ((record[at] as number) + place) & 0xff
   }
@@ -121,7 +120,7 @@ function* passOn(its: Stage, room: Segment, count: number): Step<'in' | 'no-read
   const { recordBytes, output } = its
   for (let i = 0; i < count; i++) {
     const record = room.bytes.subarray(i * recordBytes, (i + 1) * recordBytes)
-    yield* Emit(Kind.recordPassed, null, numberIn(record), contentHash(record))
+    yield* Emit('recordPassed', { item: numberIn(record), digest: contentHash(record) })
   }
   if (output === null) return 'in'
   const grant = { rights: 'read', start: room.start, length: count * recordBytes } as const

@@ -11,7 +11,6 @@ import {
   Result,
   Send,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { MISSED } from './pipe.ts'
 import { Request } from './protocol.ts'
 
@@ -20,10 +19,10 @@ type Ends = Arguments<typeof WATCHER_ARGS>
 /** Runs until the pipe closes. */
 export function* streamWatcher(its: Ends, everyNs: number): Program {
   for (;;) {
-    const { message: told } = yield* Send(its.pipe, message(Request.whoIsMissed))
-    if (!told || told.code === Result.refused) return
-    if (told.value === MISSED.writer) yield* askForWriter(its)
-    if (told.value === MISSED.reader) yield* askForReader(its)
+    const { message: reply } = yield* Send(its.pipe, message(Request.whoIsMissed))
+    if (!reply || reply.code === Result.refused) return
+    if (reply.value === MISSED.writer) yield* askForWriter(its)
+    if (reply.value === MISSED.reader) yield* askForReader(its)
     yield* Delay(everyNs)
   }
 }
@@ -31,16 +30,16 @@ export function* streamWatcher(its: Ends, everyNs: number): Program {
 function* askForWriter({ pipe, writer }: Ends): Step<void> {
   const { result } = yield* QueryProcess(writer)
   if (result === 'replied') return
-  const { message: told } = yield* Send(pipe, message(Request.writerSilent))
-  const reason = result === 'noSuchProcess' ? 0 : 1
-  if (told?.code === Result.ok) yield* Emit(Kind.writerSilent, null, { process: writer }, reason)
+  const { message: reply } = yield* Send(pipe, message(Request.writerSilent))
+  const reason = result === 'noSuchProcess' ? 'terminated' : 'timeout'
+  if (reply?.code === Result.ok) yield* Emit('writerSilent', { writer, reason })
 }
 
 /** The reader is local, so the probe cannot time out. */
 function* askForReader({ pipe, reader }: Ends): Step<void> {
   const { result } = yield* QueryProcess(reader)
   if (result === 'replied') return
-  yield* Emit(Kind.readerMissing, null, { process: reader })
+  yield* Emit('readerMissing', { reader })
   yield* Send(pipe, message(Request.readerGone))
 }
 

@@ -4,8 +4,7 @@ import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.
 import type { Tone } from '../../../analysis/lesson/figure.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
-/** Column `a` of `burstClose`. */
-const PREEMPTED = 1
+type Activity = Pick<LessonRecord<'threadActivity'>, 'index' | 'activity' | 'label'>
 
 export const threadName = (name: string): string =>
   name.replace(/^.*-([a-z]+)(\d+)(#\d+)?$/, '$1 $2')
@@ -15,45 +14,46 @@ export function drawActivities(
 
   hidden: readonly string[] = [],
 ): void {
-  const open = new Map<EntityId, LessonRecord>()
+  const open = new Map<EntityId, Activity>()
   const threads = new Set(lesson.records('threadActivity').map(({ entity }) => entity))
-  const toneOf = ({ a }: LessonRecord): Tone => (a ? 'pending' : 'strong')
+  const toneOf = ({ activity }: Activity): Tone => (activity === 'waiting' ? 'pending' : 'strong')
   const close = (thread: EntityId, end?: LessonRecord): void => {
     const start = open.get(thread)
-    if (start && !hidden.includes(start.text))
-      lesson.span(start, end, thread, start.text, { tone: toneOf(start) })
+    if (start && !hidden.includes(start.label))
+      lesson.span(start, end, thread, start.label, { tone: toneOf(start) })
     open.delete(thread)
   }
 
   // An interrupt is not drawn: a thread counts as preempted only if another gets its processor.
   const lastBurst = new Map<EntityId, { thread: EntityId; interrupted?: LessonRecord }>()
   const preempted = new Map<EntityId, string>()
-  const followProcessor = (record: LessonRecord): void => {
-    const { type, entity: processor, a } = record
+  const followProcessor = (record: LessonRecord<'burstOpen' | 'burstClose'>): void => {
+    const { type, entity: processor } = record
     const last = lastBurst.get(processor)
     if (type === 'burstClose') {
-      if (last && a === PREEMPTED) last.interrupted ??= record
+      if (last && record.outcome === 'pre-empted') last.interrupted ??= record
       return
     }
-    if (!threads.has(a)) return
+    const thread = record.owner
+    if (!threads.has(thread)) return
     const activity = last && open.get(last.thread)
     if (
       last?.interrupted &&
-      last.thread !== a &&
-      activity?.a === 0 &&
-      !hidden.includes(activity.text)
+      last.thread !== thread &&
+      activity?.activity === 'working' &&
+      !hidden.includes(activity.label)
     ) {
       close(last.thread, last.interrupted)
-      open.set(last.thread, { ...last.interrupted, a: 1, text: 'preempted' })
-      preempted.set(last.thread, activity.text)
+      open.set(last.thread, { ...last.interrupted, activity: 'waiting', label: 'preempted' })
+      preempted.set(last.thread, activity.label)
     }
-    const text = preempted.get(a)
-    if (text) {
-      close(a, record)
-      open.set(a, { ...record, a: 0, text })
-      preempted.delete(a)
+    const label = preempted.get(thread)
+    if (label) {
+      close(thread, record)
+      open.set(thread, { ...record, activity: 'working', label })
+      preempted.delete(thread)
     }
-    lastBurst.set(processor, { thread: a })
+    lastBurst.set(processor, { thread })
   }
 
   for (const { entity, name } of lesson.records('processCreated'))
@@ -72,7 +72,7 @@ export function drawActivities(
       followProcessor(record)
       continue
     }
-    const thread = record.type === 'executed' ? record.a : record.entity
+    const thread = record.type === 'executed' ? record.server : record.entity
     if (!threads.has(thread)) continue
     close(thread, record)
     if (record.type === 'threadActivity') open.set(thread, record)
@@ -84,5 +84,5 @@ export function drawActivities(
 export function drawSemaphores(lesson: Lesson, names: readonly string[]): void {
   for (const record of lesson.records('change:value'))
     if (names.includes(record.name))
-      lesson.row(record, record.host, record.name, [String(record.b)])
+      lesson.row(record, record.host, record.name, [String(record.after)])
 }

@@ -15,8 +15,8 @@ export function describeLesson(lesson: Lesson): void {
   lesson.figure('splits', () => SUM_TREE)
   const programs = lesson.records('parallelBegun')
   for (const record of lesson.records('parallelEnded'))
-    lesson.status(record, record.host, `sum = ${record.a}`, 'strong')
-  if (programs.some(({ b }) => b > 0)) return drawProcessors(lesson)
+    lesson.status(record, record.host, `sum = ${record.sum}`, 'strong')
+  if (programs.some(({ sequentialUs }) => sequentialUs > 0)) return drawProcessors(lesson)
   drawActivities(lesson)
   drawSemaphores(lesson, ['items', 'slots'])
   for (const { host, name } of programs) {
@@ -35,34 +35,39 @@ export function describeLesson(lesson: Lesson): void {
     )
   const buffers = new Map(programs.map(({ entity }) => [entity, [] as string[]]))
   for (const record of lesson.records('itemPut', 'itemTaken')) {
-    const items = buffers.get(record.a) ?? []
-    if (record.type === 'itemPut') items.push(`item ${record.b}`)
+    const items = buffers.get(record.owner) ?? []
+    if (record.type === 'itemPut') items.push(`item ${record.item}`)
     else if (!items.shift()) lesson.mark(record, record.entity, 'underflow', 'loss')
     lesson.row(record, record.host, 'Buffer', items)
   }
   for (const record of lesson.records('threadSignalled'))
-    lesson.message(record, record.entity, [{ to: record.a, at: record.index }], record.text)
+    lesson.message(
+      record,
+      record.entity,
+      [{ to: record.recipient, at: record.index }],
+      record.method,
+    )
 }
 
 function drawProcessors(lesson: Lesson): void {
   const activity = new Map<EntityId, string>()
   const totals = new Map<EntityId, { index: number; add: number; overhead: number }[]>()
-  const running = new Map<EntityId, LessonRecord>()
+  const running = new Map<EntityId, LessonRecord<'burstOpen'>>()
   for (const record of lesson.records('threadActivity', 'burstOpen', 'burstClose')) {
     const { type, entity, index, time } = record
-    if (type === 'threadActivity') activity.set(entity, record.text)
+    if (type === 'threadActivity') activity.set(entity, record.label)
     else if (type === 'burstOpen') running.set(entity, record)
     else {
-      const start = running.get(entity) ?? record
+      const start = running.get(entity) ?? { owner: -1, time }
       const history = totals.get(entity) ?? []
       const next = { add: 0, overhead: 0, ...history.at(-1), index }
-      next[activity.get(start.a) === 'add' ? 'add' : 'overhead'] += (time - start.time) / 1e6
+      next[activity.get(start.owner) === 'add' ? 'add' : 'overhead'] += (time - start.time) / 1e6
       if (history.push(next) % 16 === 0)
         lesson.event(record, 'The processors fork threads and add numbers.')
       totals.set(entity, history)
     }
   }
-  const sequentialMs = (lesson.records('parallelBegun')[0]?.b ?? 0) / 1000
+  const sequentialMs = (lesson.records('parallelBegun')[0]?.sequentialUs ?? 0) / 1000
   lesson.figure('processors', (now) => ({
     type: 'bars',
     title: 'Busy time of each processor, against the sequential program',

@@ -44,9 +44,9 @@ export function describeLesson(lesson: Lesson): void {
 function drawQueuedRequests(lesson: Lesson): Map<EntityId, EntityId> {
   const lastReply = new Map<EntityId, number>()
   const threadFreed = new Map<EntityId, number>()
-  for (const { type, entity, a, index } of lesson.records('replied', 'received'))
-    if (type === 'replied') lastReply.set(a, index)
-    else threadFreed.set(entity, lastReply.get(a) ?? 0)
+  for (const record of lesson.records('replied', 'received'))
+    if (record.type === 'replied') lastReply.set(record.replier, record.index)
+    else threadFreed.set(record.entity, lastReply.get(record.receiver) ?? 0)
   const drawn = new Map<EntityId, EntityId>()
   for (const {
     type,
@@ -76,20 +76,22 @@ function drawServer(lesson: Lesson, host: EntityId, waiting: ReadonlySet<EntityI
   lesson.row(0, host, 'Queue', [])
   lesson.row(0, host, 'Cache', [])
   for (const record of lesson.records('queued', 'received', 'slotChosen', 'slotFilled', 'crash')) {
-    const { type, entity, a, b } = record
-    if (type === 'crash' && entity === host) {
+    const { type, entity } = record
+    if (type === 'crash') {
+      if (entity !== host) continue
       queue.clear()
       cache.length = 0
     } else if (type === 'queued' || type === 'received') {
-      if (trace.parentOf(a) !== host) continue
+      if (trace.parentOf(record.receiver) !== host) continue
       if (type === 'queued' && waiting.has(entity)) queue.set(entity, record.host)
       else queue.delete(entity)
       lesson.row(record, host, 'Queue', [...queue.values()])
     } else if (trace.parentOf(entity) !== host) continue
-    else if (type === 'slotChosen') lesson.mark(record, entity, `slot ${a}`)
+    else if (type === 'slotChosen') lesson.mark(record, entity, `slot ${record.slot}`)
     else {
-      if (cache[a]) lesson.mark(record, entity, `overwrites ${a}`, 'loss')
-      cache[a] = { text: `${a}: b${b}`, tone: cache[a] ? 'loss' : 'plain' }
+      const { slot, block } = record
+      if (cache[slot]) lesson.mark(record, entity, `overwrites ${slot}`, 'loss')
+      cache[slot] = { text: `${slot}: b${block}`, tone: cache[slot] ? 'loss' : 'plain' }
       lesson.row(record, host, 'Cache', cache.slice(-CACHE_SLOTS))
     }
   }

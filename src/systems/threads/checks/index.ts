@@ -1,7 +1,6 @@
 import { Faults } from '../../../checks/faults.ts'
 import { livenessCheck } from '../../../checks/liveness.ts'
 import type { Checker, FoldContext, KnownLimit } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const mutualExclusion: Checker = {
@@ -10,18 +9,18 @@ const mutualExclusion: Checker = {
   says: 'At most one thread of a process is in its critical section.',
   start(context, verdict) {
     const inside = new Map<EntityId, EntityId>()
-    context.observe([Kind.sectionEntered], ({ entity, a, index }) => {
+    context.on('sectionEntered', ({ entity, owner, index }) => {
       verdict.exercised()
-      const other = inside.get(a)
+      const other = inside.get(owner)
       if (other !== undefined)
         verdict.broken(
           `${context.nameOf(entity)} enters the critical section while ${context.nameOf(other)} is in it.`,
           index,
         )
-      inside.set(a, entity)
+      inside.set(owner, entity)
     })
-    context.observe([Kind.sectionLeft], ({ entity, a }) => {
-      if (inside.get(a) === entity) inside.delete(a)
+    context.on('sectionLeft', ({ entity, owner }) => {
+      if (inside.get(owner) === entity) inside.delete(owner)
     })
     return {}
   },
@@ -46,21 +45,21 @@ const sequentialResult: Checker = {
   start(context, verdict) {
     const faults = new Faults(context)
     const runs = new Map<EntityId, { sum: number; queue: number[] }>()
-    context.observe([Kind.parallelBegun], ({ entity, a }) =>
-      runs.set(entity, { sum: (a * (a + 1)) / 2, queue: [] }),
+    context.on('parallelBegun', ({ entity, items }) =>
+      runs.set(entity, { sum: (items * (items + 1)) / 2, queue: [] }),
     )
-    context.observe([Kind.itemPut], ({ a, b }) => runs.get(a)?.queue.push(b))
-    context.observe([Kind.itemTaken], ({ a, b, index }) => {
-      if (b !== (runs.get(a)?.queue.shift() ?? 0))
-        verdict.broken(`Item ${b} is taken out of order.`, index)
+    context.on('itemPut', ({ owner, item }) => runs.get(owner)?.queue.push(item))
+    context.on('itemTaken', ({ owner, item, index }) => {
+      if (item !== (runs.get(owner)?.queue.shift() ?? 0))
+        verdict.broken(`Item ${item} is taken out of order.`, index)
     })
-    context.observe([Kind.parallelEnded], ({ entity, a, index }) => {
+    context.on('parallelEnded', ({ entity, sum, index }) => {
       verdict.exercised()
       const expected = runs.get(entity)?.sum
-      if (a === expected) return
+      if (sum === expected) return
       const limit = abortedThread(context, faults, entity)
       if (limit) verdict.assumptionFailed(limit)
-      else verdict.broken(`The sum is ${a} instead of ${expected}.`, index)
+      else verdict.broken(`The sum is ${sum} instead of ${expected}.`, index)
     })
     return {}
   },
@@ -72,14 +71,14 @@ const threadsFinish = livenessCheck({
   says: 'A parallel program finishes: there is no deadlock and no lost wake-up.',
   deadlineMs: 60_000,
   track(context, operations, faults) {
-    context.observe([Kind.parallelBegun], (at) => {
+    context.on('parallelBegun', (at) => {
       const { entity } = at
       operations.begin([entity], at, {
         what: 'the program',
         limit: () => abortedThread(context, faults, entity),
       })
     })
-    context.observe([Kind.parallelEnded], ({ entity }) => operations.finish([entity]))
+    context.on('parallelEnded', ({ entity }) => operations.finish([entity]))
   },
 })
 
@@ -89,8 +88,8 @@ const workersRespond = livenessCheck({
   says: 'Every request to a multithreaded server gets a reply or an error.',
   deadlineMs: 10_000,
   track(context, operations, faults) {
-    context.observe([Kind.sendOpen], (at) => {
-      const server = at.a
+    context.on('sendOpen', (at) => {
+      const server = at.destination
       operations.begin([at.entity], at, {
         client: context.parentOf(at.entity),
         what: 'a read',
@@ -98,7 +97,7 @@ const workersRespond = livenessCheck({
         limit: () => (server < 0 ? null : abortedThread(context, faults, server)),
       })
     })
-    context.observe([Kind.sendClose], ({ entity }) => operations.finish([entity]))
+    context.on('sendClose', ({ entity }) => operations.finish([entity]))
   },
 })
 

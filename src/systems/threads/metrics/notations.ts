@@ -1,6 +1,5 @@
 import { countOf, meanOf } from '../../../metrics/reducers.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const programs = ['parallel-sum']
@@ -9,14 +8,14 @@ const programs = ['parallel-sum']
 const underflows: Metric = {
   name: 'underflows',
   programs,
-  start: countOf(Kind.itemCount, ({ a }) => a < 0),
+  start: countOf('itemCount', ({ items }) => items < 0),
 }
 
 /** Context switches on all processors. */
 const contextSwitches: Metric = {
   name: 'contextSwitches',
   programs,
-  start: countOf(Kind.burstOpen, ({ b }, context) => context.stringOf(b) === 'switch'),
+  start: countOf('burstOpen', ({ stage }) => stage === 'switch'),
 }
 
 /** Total duration of the threads' completed waits on locks, conditions, semaphores and entries. */
@@ -26,9 +25,10 @@ const waitMs: Metric = {
   start(context) {
     const since = new Map<EntityId, number>()
     let total = 0
-    context.observe([Kind.threadActivity, Kind.processDestroyed], ({ entity, a, time }) => {
+    context.on(['threadActivity', 'processDestroyed'], (record) => {
+      const { entity, time } = record
       total += time - (since.get(entity) ?? time)
-      if (a === 1) since.set(entity, time)
+      if (record.type === 'threadActivity' && record.activity === 'waiting') since.set(entity, time)
       else since.delete(entity)
     })
     return () => total / 1e6
@@ -41,7 +41,7 @@ const bufferUsers: Metric = {
   programs,
   start(context) {
     const users = new Set<EntityId>()
-    context.observe([Kind.sectionEntered], ({ entity }) => users.add(entity))
+    context.on('sectionEntered', ({ entity }) => users.add(entity))
     return () => users.size
   },
 }
@@ -52,10 +52,10 @@ const speedupRatio: Metric = {
   programs,
   start(context) {
     const sequential = new Map<EntityId, number>()
-    context.observe([Kind.parallelBegun], ({ entity, b }) => sequential.set(entity, b))
+    context.on('parallelBegun', ({ entity, sequentialUs }) => sequential.set(entity, sequentialUs))
     const mean = meanOf(
-      Kind.parallelEnded,
-      ({ entity, b }) => (sequential.get(entity) ?? 0) / b,
+      'parallelEnded',
+      ({ entity, durationUs }) => (sequential.get(entity) ?? 0) / durationUs,
     )(context)
     return (endNs) => mean(endNs) || null
   },

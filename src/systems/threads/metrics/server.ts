@@ -1,6 +1,5 @@
 import { countOf, lastOf, meanOf } from '../../../metrics/reducers.ts'
 import type { Metric } from '../../../trace/fold.ts'
-import { Kind, SendResult } from '../../../trace/kinds.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const programs = ['threaded-server']
@@ -11,11 +10,11 @@ const requestsPerSecond: Metric = {
   programs,
   start(context) {
     let [first, last, replies] = [0, 0, 0]
-    context.observe([Kind.sendOpen], ({ time }) => {
+    context.on('sendOpen', ({ time }) => {
       first ||= time
     })
-    context.observe([Kind.sendClose], ({ time, a }) => {
-      if (a !== SendResult.replied) return
+    context.on('sendClose', ({ time, result }) => {
+      if (result !== 'replied') return
       last = time
       replies++
     })
@@ -29,10 +28,10 @@ const requestsAfterFault: Metric = {
   programs,
   start(context) {
     let count: number | null = null
-    context.observe([Kind.releaseOmitted], () => {
+    context.on('releaseOmitted', () => {
       count = (count ?? 0) - 1
     })
-    context.observe([Kind.executed], () => {
+    context.on('executed', () => {
       if (count !== null) count++
     })
     return () => count
@@ -46,14 +45,14 @@ const cpuIdlePercent: Metric = {
   start(context) {
     const opened = new Map<EntityId, number>()
     const busy = new Map<EntityId, number>()
-    context.observe([Kind.burstOpen], ({ entity, time }) => opened.set(entity, time))
-    context.observe([Kind.burstClose], ({ entity, time }) => {
+    context.on('burstOpen', ({ entity, time }) => opened.set(entity, time))
+    context.on('burstClose', ({ entity, time }) => {
       const host = context.parentOf(entity)
       busy.set(host, (busy.get(host) ?? 0) + time - (opened.get(entity) ?? time))
     })
     return lastOf(
-      Kind.replied,
-      ({ a, time }) => 100 - (100 * (busy.get(context.parentOf(a)) ?? 0)) / time,
+      'replied',
+      ({ replier, time }) => 100 - (100 * (busy.get(context.parentOf(replier)) ?? 0)) / time,
     )(context)
   },
 }
@@ -65,10 +64,10 @@ const lostUpdates: Metric = {
   start(context) {
     const owners = new Map<EntityId, EntityId>()
     const filled = new Set<string>()
-    context.observe([Kind.sectionEntered], ({ entity, a }) => owners.set(entity, a))
+    context.on('sectionEntered', ({ entity, owner }) => owners.set(entity, owner))
     return countOf(
-      Kind.slotFilled,
-      ({ entity, a }) => filled.size === filled.add(`${owners.get(entity)} ${a}`).size,
+      'slotFilled',
+      ({ entity, slot }) => filled.size === filled.add(`${owners.get(entity)} ${slot}`).size,
     )(context)
   },
 }
@@ -79,9 +78,9 @@ const queueMs: Metric = {
   programs,
   start(context) {
     const queued = new Map<EntityId, number>()
-    context.observe([Kind.queued], ({ entity, time }) => queued.set(entity, time))
+    context.on('queued', ({ entity, time }) => queued.set(entity, time))
     return meanOf(
-      Kind.received,
+      'received',
       ({ entity, time }) => (time - (queued.get(entity) ?? time)) / 1e6,
     )(context)
   },

@@ -1,6 +1,5 @@
 import type { Arguments, Pid, Program, ProgramDefinition } from '../../../kernel/api.ts'
 import { defineProgram, Emit, GetTime } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { PARALLEL_SUM_ARGS, producerConsumer } from './producer-consumer.ts'
 import { blockClient, CLIENT_ARGS, SERVER_ARGS, threadedServer } from './server.ts'
 import { treeSum } from './tree-sum.ts'
@@ -8,7 +7,7 @@ import { treeSum } from './tree-sum.ts'
 function* parallelSum(args: Arguments<typeof PARALLEL_SUM_ARGS>, self: Pid): Program {
   const start = yield* GetTime()
   const sum = yield* args.notation === 'implicit' ? treeSum(args) : producerConsumer(args, self)
-  yield* Emit(Kind.parallelEnded, null, sum, Math.round(((yield* GetTime()) - start) / 1000))
+  yield* Emit('parallelEnded', { sum, durationUs: Math.round(((yield* GetTime()) - start) / 1000) })
 }
 
 export const programs: readonly ProgramDefinition[] = [

@@ -1,7 +1,6 @@
 /** Three ways to synchronize one bounded buffer. */
 import type { Pid, Program, Semaphore, Step } from '../../../kernel/api.ts'
 import { CreateSemaphore, Emit, Fork, V } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { acquire } from './activity.ts'
 
 export type Operation = 'put' | 'take'
@@ -23,7 +22,7 @@ export type Synchronizer = (caller: Caller, operation: Operation, body: () => Pr
 const OPPOSITE = { put: 'take', take: 'put' } as const
 
 function* wake({ pid, wakeUp }: Caller, how: string): Program {
-  yield* Emit(Kind.threadSignalled, null, { process: pid }, how)
+  yield* Emit('threadSignalled', { recipient: pid, method: how })
   yield* V(wakeUp)
 }
 

@@ -1,7 +1,6 @@
 /** Producers pass the numbers from 1 up through a bounded buffer, and consumers add them up. */
 import type { Arguments, Pid, Program, Step } from '../../../kernel/api.ts'
 import { arg, CreateSemaphore, Delay, Emit, Fork, Join, Random, V } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { acquire, work } from './activity.ts'
 import {
   type Caller,
@@ -51,7 +50,6 @@ export function* producerConsumer(
   self: Pid,
 ): Step<number> {
   const [items, capacity] = [args.items, args.capacity]
-  const owner = { process: self }
   // Capacity 0 is a handover: one slot, whose producer waits until the item is taken.
   const slots = Math.max(1, capacity)
   const queue: { value: number; producer: Caller }[] = []
@@ -62,21 +60,21 @@ export function* producerConsumer(
   let [produced, claimed, sum] = [0, 0, 0]
 
   function* put(value: number, producer: Caller): Program {
-    yield* Emit(Kind.sectionEntered, null, owner)
+    yield* Emit('sectionEntered', { owner: self })
     yield* work('put', ACCESS_MS)
     queue.push({ value, producer })
-    yield* Emit(Kind.itemCount, null, queue.length, slots)
-    yield* Emit(Kind.itemPut, null, owner, value)
-    yield* Emit(Kind.sectionLeft, null, owner)
+    yield* Emit('itemCount', { items: queue.length, capacity: slots })
+    yield* Emit('itemPut', { owner: self, item: value })
+    yield* Emit('sectionLeft', { owner: self })
   }
   function* take(): Program {
-    yield* Emit(Kind.sectionEntered, null, owner)
+    yield* Emit('sectionEntered', { owner: self })
     yield* work('take', ACCESS_MS)
-    yield* Emit(Kind.itemCount, null, queue.length - 1, slots)
+    yield* Emit('itemCount', { items: queue.length - 1, capacity: slots })
     const item = queue.shift()
     sum += item?.value ?? 0
-    yield* Emit(Kind.itemTaken, null, owner, item?.value ?? 0)
-    yield* Emit(Kind.sectionLeft, null, owner)
+    yield* Emit('itemTaken', { owner: self, item: item?.value ?? 0 })
+    yield* Emit('sectionLeft', { owner: self })
     if (item && capacity === 0) yield* V(item.producer.wakeUp)
   }
   function* produce(pid: Pid): Program {
@@ -97,7 +95,7 @@ export function* producerConsumer(
     }
   }
 
-  yield* Emit(Kind.parallelBegun, null, items)
+  yield* Emit('parallelBegun', { items, sequentialUs: 0 })
   const threads: Pid[] = []
   for (let i = 0; i < args.producers; i++) threads.push(yield* Fork('producer', produce))
   for (let i = 0; i < args.consumers; i++)

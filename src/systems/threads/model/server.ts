@@ -17,7 +17,6 @@ import {
   Send,
   V,
 } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { acquire, work } from './activity.ts'
 
 export const SERVER_ARGS = {
@@ -50,23 +49,23 @@ export function* threadedServer(args: Arguments<typeof SERVER_ARGS>, self: Pid):
 
   function* insert(block: number): Program {
     if (mutex) yield* acquire(mutex)
-    yield* Emit(Kind.sectionEntered, null, { process: self })
+    yield* Emit('sectionEntered', { owner: self })
     const slot = nextSlot
-    yield* Emit(Kind.slotChosen, null, slot)
+    yield* Emit('slotChosen', { slot })
     yield* work('update', cpuMs * UPDATE_SHARE)
     table[slot % SLOTS] = block
     nextSlot = slot + 1
-    yield* Emit(Kind.slotFilled, null, slot, block)
-    yield* Emit(Kind.sectionLeft, null, { process: self })
+    yield* Emit('slotFilled', { slot, block })
+    yield* Emit('sectionLeft', { owner: self })
     if (!mutex) return
-    if (++updates === args.forgetAt) return yield* Emit(Kind.releaseOmitted, null)
-    yield* Emit(Kind.mutexReleased, null)
+    if (++updates === args.forgetAt) return yield* Emit('releaseOmitted', {})
+    yield* Emit('mutexReleased', {})
     yield* V(mutex)
   }
 
   function* fetchBlock(block: number): Step<boolean> {
     const disk = ((block - 1) % args.disks) + 1
-    yield* Emit(Kind.threadActivity, null, 1, `disk ${disk}`)
+    yield* Emit('threadActivity', { activity: 'waiting', label: `disk ${disk}` })
     if (++requests === 1 && args.slowMs > 0) yield* Delay(args.slowMs * 1e6)
     if ((yield* DiskRead(block, disk)).status !== 'good') return false
     yield* insert(block)

@@ -1,7 +1,6 @@
 /** Implicit parallelism: the evaluator forks for the operands of any sum larger than the grain. */
 
 import { type Arguments, Compute, Emit, Fork, Join, type Step } from '../../../kernel/api.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import type { PARALLEL_SUM_ARGS } from './producer-consumer.ts'
 
 const LEAVES = 2048
@@ -23,12 +22,12 @@ const sequential = (node: Expression): number =>
 export function* treeSum(args: Arguments<typeof PARALLEL_SUM_ARGS>): Step<number> {
   function* evaluate(node: Expression): Step<number> {
     if (typeof node === 'number' || node.size <= args.grain) {
-      yield* Emit(Kind.threadActivity, null, 0, 'add')
+      yield* Emit('threadActivity', { activity: 'working', label: 'add' })
       yield* Compute((typeof node === 'number' ? 1 : node.size) * LEAF_MICROS * 1000)
       return sequential(node)
     }
     let left: number | undefined
-    yield* Emit(Kind.threadActivity, null, 0, 'fork')
+    yield* Emit('threadActivity', { activity: 'working', label: 'fork' })
     yield* Compute(FORK_MICROS * 1000)
     const thread = yield* Fork('operand', function* () {
       left = yield* evaluate(node.left)
@@ -38,6 +37,6 @@ export function* treeSum(args: Arguments<typeof PARALLEL_SUM_ARGS>): Step<number
     // Expressions are pure, so an aborted thread's operand can be evaluated again.
     return (left ?? (yield* evaluate(node.left))) + right
   }
-  yield* Emit(Kind.parallelBegun, null, LEAVES, LEAVES * LEAF_MICROS)
+  yield* Emit('parallelBegun', { items: LEAVES, sequentialUs: LEAVES * LEAF_MICROS })
   return yield* evaluate(tree(1, LEAVES))
 }
