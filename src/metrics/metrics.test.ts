@@ -127,7 +127,7 @@ test('copies, duplicates, failures and executions are counted', () => {
   frame(run, `${SEND1}/REPLY.1`, PacketType.REPLY, 1)
   run.emit(Kind.sendOpen, 'A.client/send2', server)
   run.emit(Kind.sendClose, 'A.client/send2', SendResult.crashed)
-  expect(run.end()).toEqual([1.5, 1, 1, 2, 1, null])
+  expect(run.end()).toEqual([null, 1, 1, 2, 1, null])
 })
 
 test('the instructions in a budget come from two switches', () => {

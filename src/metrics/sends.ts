@@ -15,7 +15,9 @@ const SEND_NAME = 'send'
 export class Sends {
   /** Outstanding Sends and their start times. */
   readonly open = new Map<EntityId, number>()
+  /** Sends that ended in any way, and their total duration in ns. */
   ended = 0
+  endedNs = 0
   /** Sends that got a reply, and their total duration in ns. */
   completed = 0
   completedNs = 0
@@ -59,6 +61,7 @@ export class Sends {
     if (since === undefined) return
     this.open.delete(entity)
     this.ended++
+    this.endedNs += time - since
     this.lastCloseNs = time
     if (result === 'replied') {
       this.completed++

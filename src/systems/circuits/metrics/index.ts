@@ -1,8 +1,9 @@
 import type { Metric } from '../../../trace/fold.ts'
+import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { tally } from '../../rpc/metrics/tally.ts'
 
-/** All frames, divided by the writer's writes. */
+/** All frames, divided by the writer's writes, if the transfer finished. */
 const framesPerRequest: Metric = {
   name: 'framesPerRequest',
   start(context) {
@@ -67,18 +68,37 @@ function elapsed(name: string, kind: 'linkWritten' | 'linkRead', which: 'first' 
   }
 }
 
+/** Gives a metric no value unless the writer closed its link and everything written was read. */
+function ofFinished({ name, start }: Metric): Metric {
+  return {
+    name,
+    start(context) {
+      const value = start(context)
+      let unread = 0
+      let isClosed = false
+      context.on(['linkWritten', 'linkRead'], ({ type, bytes }) => {
+        unread += type === 'linkWritten' ? bytes : -bytes
+      })
+      context.on('linkState', ({ entity, state }) => {
+        if (programOf(context, entity)?.program === 'link-writer') isClosed = state === 'closed'
+      })
+      return (endNs) => (isClosed && unread <= 0 ? value(endNs) : null)
+    },
+  }
+}
+
 /** Bytes copied between user, stream and packet buffers, at both ends. */
 const bytesCopied = tally('bytesCopied', 'linkBuffers', ({ copiedBytes }) => copiedBytes)
 /** Time from opening to the first write. */
 const setupMs = elapsed('setupMs', 'linkWritten', 'first')
-/** Time from opening to the last read. */
+/** Time from opening to the last read, if the transfer finished. */
 const transferMs = elapsed('transferMs', 'linkRead', 'last')
 
 export const metrics: readonly Metric[] = [
-  framesPerRequest,
+  ofFinished(framesPerRequest),
   buffersHeld,
   straddles,
   bytesCopied,
   setupMs,
-  transferMs,
+  ofFinished(transferMs),
 ].map((metric) => ({ ...metric, programs: ['link-writer'] }))

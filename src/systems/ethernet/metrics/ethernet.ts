@@ -43,23 +43,23 @@ export const fragmentBitsMax = metric('fragmentBitsMax', (l) =>
   l.fragments > 0 ? l.fragmentBitsMax : null,
 )
 
-/** From a frame's arrival in its interface to its last bit's leaving it: the mean. */
-export const delayMs = metric('delayMs', (l) => share(l.delayNs / NS_PER_MS, l.sent))
+/** From a frame's arrival in its interface to its last bit's leaving it: the mean of those not lost. */
+export const delayMs = metric('delayMs', (l) => share(l.delayNs / NS_PER_MS, l.delivered))
 /** The 95th percentile of that delay. */
 export const delayP95Ms = metric('delayP95Ms', (l) => {
   const ns = l.delayBelow(95)
   return ns === null ? null : ns / NS_PER_MS
 })
 
-/** Payload of frames that were sent whole. */
+/** Payload of frames that were sent whole and not lost. */
 export const goodputMbps = metric('goodputMbps', (l, ns) => share(l.payloadBits * MBPS, ns))
-/** Whole frames with preamble and gap, as Boggs, Mogul and Kent count. */
+/** The same frames with preamble and gap, as Boggs, Mogul and Kent count. */
 export const throughputMbps = metric('throughputMbps', (l, ns) => share(l.wholeBits * MBPS, ns))
 /** Time during which any station was sending, frames and fragments alike. */
 export const wireBusyPercent = metric('wireBusyPercent', (l, ns) => percent(l.busyUntil(ns), ns))
 /** Share of the time that whole frames take, without preambles and gaps: E of the paper of 1976. */
 export const efficiency = metric('efficiency', (l, ns, { setup }) =>
-  share((l.wholeBits - l.sent * setup.cable.gapBits) * setup.cable.bitNs, ns),
+  share((l.wholeBits - l.delivered * setup.cable.gapBits) * setup.cable.bitNs, ns),
 )
 
 /** The share of frames that deferred before their first attempt. */
@@ -77,7 +77,7 @@ export const captureAfterThreeRatio = capture('captureAfterThreeRatio', 3)
 
 /** Payload of the station that sent most over that of the one that sent least; none counts as the shortest frame. */
 export const luckiestToUnluckiestRatio = metric('luckiestToUnluckiestRatio', (l, _, { setup }) => {
-  if (l.sent === 0) return null
+  if (l.delivered === 0) return null
   const bytes = setup.hosts.map(({ entity }) => l.bytesBy.get(entity) ?? 0)
   return Math.max(...bytes) / Math.max(l.bytesMin, Math.min(...bytes))
 })

@@ -13,6 +13,10 @@ interface Waiting {
   host: EntityId
   attempts: number
   deferred: boolean
+  /** Of its latest attempt. */
+  bits: number
+  isLost: boolean
+  delayNs: number
 }
 
 /** Two stations that have collided: the one for the first time with its frame, the other for the second. */
@@ -27,7 +31,9 @@ interface Contest {
 const BUCKETS_PER_DOUBLING = 16
 
 export class FrameLedger {
-  sent = 0
+  /** Frames sent whole and not lost afterwards. The bits, bytes and delays below are theirs. */
+  delivered = 0
+  lost = 0
   abandoned = 0
   refused = 0
   deferred = 0
@@ -51,6 +57,8 @@ export class FrameLedger {
   bytesMin = Number.POSITIVE_INFINITY
   private readonly delays: number[] = []
   private readonly frames = new Map<EntityId, Waiting>()
+  /** Sent whole, and still travelling. */
+  private readonly travelling = new Map<EntityId, Waiting>()
   /** Attempts on the cable, few at any time: when each began, whose it is and how long it would be. */
   private readonly open = new Map<EntityId, { since: number; frame: EntityId; bits: number }>()
   private busySince = 0
@@ -80,6 +88,10 @@ export class FrameLedger {
       const silent = reason === 'collision' || reason === 'ownTransmission'
       if (silent && this.counts(time)) this.silentLosses++
     })
+    context.on(['lost', 'damaged'], ({ entity }) => this.lose(entity))
+    context.on('tally', (record) => {
+      if (record.accepted > 0) this.travelling.delete(context.parentOf(record.entity))
+    })
     context.on('queueFull', ({ time }) => {
       if (this.counts(time)) this.refused++
     })
@@ -98,6 +110,9 @@ export class FrameLedger {
       host: -1,
       attempts: 0,
       deferred: false,
+      bits: 0,
+      isLost: false,
+      delayNs: 0,
     })
   }
 
@@ -114,6 +129,8 @@ export class FrameLedger {
     const frame = this.frames.get(of)
     if (!frame) return
     frame.host = sender
+    frame.bits = bits
+    frame.isLost = false
     frame.attempts++
     if (frame.attempts > this.attemptsMax) this.attemptsMax = frame.attempts
     if (frame.attempts > 1 || !frame.counts) return
@@ -127,11 +144,7 @@ export class FrameLedger {
     this.open.delete(entity)
     if (this.open.size === 0) this.busyNs += this.busyIn(time)
     if (!this.counts(time)) return
-    if (outcome === 'whole') {
-      const frame = this.frames.get(attempt.frame)
-      this.wholeBits += bits + this.gapBits
-      if (frame) this.payloadBits += 8 * frame.payloadBytes
-    } else if (outcome === 'jammed') {
+    if (outcome === 'jammed') {
       this.fragments++
       if (bits < this.fragmentBitsMin) this.fragmentBitsMin = bits
       if (bits > this.fragmentBitsMax) this.fragmentBitsMax = bits
@@ -168,14 +181,32 @@ export class FrameLedger {
     if (!this.counts(time)) return
     if (outcome === 'abandoned') this.abandoned++
     if (outcome !== 'sent') return
-    this.sent++
-    const { host, payloadBytes } = frame
-    this.bytesBy.set(host, (this.bytesBy.get(host) ?? 0) + payloadBytes)
-    if (payloadBytes < this.bytesMin) this.bytesMin = payloadBytes
-    const delay = time - frame.since
-    this.delayNs += delay
-    const bucket = bucketOf(delay)
-    this.delays[bucket] = (this.delays[bucket] ?? 0) + 1
+    if (frame.payloadBytes < this.bytesMin) this.bytesMin = frame.payloadBytes
+    frame.delayNs = time - frame.since
+    this.credit(frame, 1)
+    this.travelling.set(entity, frame)
+    if (frame.isLost) this.lose(entity)
+  }
+
+  private credit({ host, payloadBytes, bits, delayNs }: Waiting, sign: 1 | -1): void {
+    this.delivered += sign
+    this.wholeBits += sign * (bits + this.gapBits)
+    this.payloadBits += sign * 8 * payloadBytes
+    this.bytesBy.set(host, (this.bytesBy.get(host) ?? 0) + sign * payloadBytes)
+    this.delayNs += sign * delayNs
+    const bucket = bucketOf(delayNs)
+    this.delays[bucket] = (this.delays[bucket] ?? 0) + sign
+  }
+
+  /** A frame can be lost before or after its sender has finished. */
+  private lose(entity: EntityId): void {
+    const waiting = this.frames.get(entity)
+    if (waiting) waiting.isLost = true
+    const frame = this.travelling.get(entity)
+    if (!frame) return
+    this.travelling.delete(entity)
+    this.credit(frame, -1)
+    this.lost++
   }
 
   /** A third station that comes first decides nothing. */
@@ -194,12 +225,12 @@ export class FrameLedger {
     return this.busyNs + (this.open.size > 0 ? this.busyIn(endNs) : 0)
   }
 
-  /** A delay percentile in ns; null if too many frames were dropped. */
+  /** A delay percentile in ns; null if too many frames were dropped or lost. */
   delayBelow(percent: number): number | null {
-    let left = ((this.sent + this.abandoned) * percent) / 100
+    let left = ((this.delivered + this.lost + this.abandoned) * percent) / 100
     for (let bucket = 0; bucket < this.delays.length; bucket++) {
       left -= this.delays[bucket] ?? 0
-      if (left <= 0) return lengthOf(bucket)
+      if (left <= 0 && this.delivered > 0) return lengthOf(bucket)
     }
     return null
   }

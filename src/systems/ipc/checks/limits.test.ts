@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { scenarios } from '../../../registry/generated/scenarios.ts'
 import { parseFault } from '../../../runner/mutants.ts'
 import { trialDoubled } from '../../../testing/doubled.ts'
 import { trial } from '../../../testing/trial.ts'
-import { scenarios } from '../scenarios/index.ts'
 
-const documents = scenarios.map(({ document }) => document)
+const documents = scenarios.ipc.map(({ document }) => document)
 const run = (id, fault, parameters = {}) =>
   trial(
     documents.find((each) => each.id === id),

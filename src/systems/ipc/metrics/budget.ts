@@ -29,14 +29,14 @@ function stageTime(name: string, stages: readonly string[]): Metric {
       })
       return (endNs) => {
         bursts.end(endNs)
-        return sends.ended === 0 ? null : busy.totalNs() / sends.ended / NS_PER_MS
+        return sends.completed === 0 ? null : busy.totalNs() / sends.completed / NS_PER_MS
       }
     },
   }
 }
-/** Processor time for switching between processes, over the Sends that ended. */
+/** Processor time for switching between processes, per completed Send. */
 const schedulingMs = stageTime('schedulingMs', ['switch'])
-/** Processor time of the kernels along a message’s way, without the switching, over the Sends that ended. */
+/** Processor time of the kernels along a message’s way, without the switching, per completed Send. */
 const protocolMs = stageTime('protocolMs', PROTOCOL_STAGES)
 
 interface InFlight {
@@ -45,7 +45,7 @@ interface InFlight {
 }
 
 /**
- * Interfaces and wire, over the Sends that ended: from a frame's arrival in one interface to the other's telling its
+ * Interfaces and wire, per completed Send: from a frame's arrival in one interface to the other's telling its
  * kernel.
  */
 const hardwareMs: Metric = {
@@ -72,7 +72,7 @@ const hardwareMs: Metric = {
       const soFar = inFlight.get(frame.exchange)
       if (soFar !== undefined) inFlight.set(frame.exchange, soFar + time - frame.queuedAt)
     })
-    return () => (sends.ended === 0 ? null : total / sends.ended / NS_PER_MS)
+    return () => (sends.completed === 0 ? null : total / sends.completed / NS_PER_MS)
   },
 }
 

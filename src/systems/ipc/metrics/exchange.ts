@@ -23,19 +23,17 @@ const exchangeMs = meanTime('exchangeMs')
 /** The same as `exchangeMs`, where nothing but the request and its reply is asked for. */
 const nullRpcMs = meanTime('nullRpcMs')
 
-/** One-way messages of one sender that waits for each: a leg is half of an exchange. */
+/** One-way messages of one sender that waits for each: two for each completed exchange, over the time of all Sends. */
 const messagesPerSecond: Metric = {
   name: 'messagesPerSecond',
   start(context) {
     const sends = new Sends(context)
-    return () => {
-      const mean = sends.meanNs()
-      return mean ? (2 * NS_PER_SECOND) / mean : null
-    }
+    return () =>
+      sends.completedNs > 0 ? (2 * NS_PER_SECOND) / (sends.endedNs / sends.completed) : null
   },
 }
 
-/** Sends that ended, over the time from the first Send to the end of the last. */
+/** Sends that got a reply, over the time from the first Send to the end of the last. */
 const exchangesPerSecond: Metric = {
   name: 'exchangesPerSecond',
   start(context) {
@@ -49,7 +47,7 @@ const exchangesPerSecond: Metric = {
 
 const SEND_PACKETS = ['SEND', 'REPLY', 'REPLY-PENDING', 'NACK']
 
-/** Packets per finished Send, including retransmissions and late replies. */
+/** Packets per completed Send, including retransmissions, late replies and the packets of failed Sends. */
 const framesPerExchange: Metric = {
   name: 'framesPerExchange',
   start(context) {
@@ -69,7 +67,7 @@ const framesPerExchange: Metric = {
       if (soFar !== undefined) inFlight.set(exchange, soFar + 1)
       else if (sends.counts(exchange)) frames++
     })
-    return () => (sends.ended === 0 ? null : frames / sends.ended)
+    return () => (sends.completed === 0 ? null : frames / sends.completed)
   },
 }
 

@@ -5,42 +5,68 @@ import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 
-/** Selects Sends by the access granted, excluding those whose transfer failed. */
-function pageTime(name: string, access: 'read' | 'write'): Metric {
+interface Transfer {
+  readonly beganNs: number
+  access?: string
+  bytes: number
+  wireNs: number
+  hasFailed?: boolean
+}
+type Totals = Record<'count' | 'ns' | 'bytes' | 'wireNs' | 'attemptedNs', number>
+
+/** Totals over the Sends that got a reply and whose moves were answered; optionally only those granting `access`. */
+function ofSuccesses(
+  name: string,
+  value: (totals: Totals) => number,
+  access?: 'read' | 'write',
+): Metric {
   return {
     name,
     start(context) {
-      const granted = new Set<EntityId>()
-      let total = 0
-      let count = 0
-      context.on('granted', ({ entity, rights }) => {
-        if (rights === access) granted.add(entity)
-      })
-      context.on('moveClose', ({ entity, result }) => {
-        if (result === 'noAnswer') granted.delete(context.parentOf(entity))
-      })
-      const opened = new Map<EntityId, number>()
-      new Sends(context, {
-        opened: (exchange, time) => opened.set(exchange, time),
+      const open = new Map<EntityId, Transfer>()
+      const totals = { count: 0, ns: 0, bytes: 0, wireNs: 0 }
+      const sends = new Sends(context, {
+        opened: (exchange, beganNs) => open.set(exchange, { beganNs, bytes: 0, wireNs: 0 }),
         closed: (exchange, time, result) => {
-          const since = opened.get(exchange)
-          opened.delete(exchange)
-          if (since === undefined || !granted.delete(exchange)) return
-          if (result !== 'replied') return
-          total += time - since
-          count++
+          const transfer = open.get(exchange)
+          open.delete(exchange)
+          if (!transfer || transfer.hasFailed || result !== 'replied') return
+          if (access && transfer.access !== access) return
+          totals.count++
+          totals.ns += time - transfer.beganNs
+          totals.bytes += transfer.bytes
+          totals.wireNs += transfer.wireNs
         },
       })
-      return () => (count === 0 ? null : total / count / NS_PER_MS)
+      context.on('granted', ({ entity, rights }) => {
+        const transfer = open.get(entity)
+        if (transfer) transfer.access = rights
+      })
+      context.on('moveClose', ({ entity, result, bytes }) => {
+        const transfer = open.get(context.parentOf(entity))
+        if (!transfer) return
+        transfer.bytes += bytes
+        transfer.hasFailed ||= result === 'noAnswer'
+      })
+      const transmitting = new Map<EntityId, number>()
+      context.on('transmitOpen', ({ entity, time }) => transmitting.set(entity, time))
+      context.on('transmitClose', ({ entity, time }) => {
+        const transfer = open.get(context.parentOf(context.parentOf(entity)))
+        if (transfer) transfer.wireNs += time - (transmitting.get(entity) ?? time)
+        transmitting.delete(entity)
+      })
+      return () => (totals.ns > 0 ? value({ ...totals, attemptedNs: sends.endedNs }) : null)
     },
   }
 }
+
+const meanMs = ({ ns, count }: Totals): number => ns / count / NS_PER_MS
 /** Mean duration of a successful page read. */
-const pageReadMs = pageTime('pageReadMs', 'write')
+const pageReadMs = ofSuccesses('pageReadMs', meanMs, 'write')
 /** Mean duration of a successful page write. */
-const pageWriteMs = pageTime('pageWriteMs', 'read')
+const pageWriteMs = ofSuccesses('pageWriteMs', meanMs, 'read')
 /** Mean duration of a successful program load. */
-const loadMs = pageTime('loadMs', 'write')
+const loadMs = ofSuccesses('loadMs', meanMs, 'write')
 
 const PAGE_PACKETS = ['SEND', 'REPLY', 'DATA', 'MOVE-FROM', 'MOVE-ACK']
 
@@ -57,25 +83,8 @@ const framesPerPage: Metric = {
   },
 }
 
-/** Transmission time as a share of the duration of Sends. */
-const wireSharePercent: Metric = {
-  name: 'wireSharePercent',
-  start(context) {
-    let onWire = 0
-    const since = new Map<EntityId, number>()
-    const sends = new Sends(context)
-    context.on('transmitOpen', ({ entity, time }) => {
-      const exchange = context.parentOf(context.parentOf(entity))
-      if (sends.open.has(exchange)) since.set(entity, time)
-    })
-    context.on('transmitClose', ({ entity, time }) => {
-      const begun = since.get(entity)
-      since.delete(entity)
-      if (begun !== undefined) onWire += time - begun
-    })
-    return () => (sends.completedNs === 0 ? null : (100 * onWire) / sends.completedNs)
-  },
-}
+/** Transmission time as a share of the duration of successful Sends. */
+const wireSharePercent = ofSuccesses('wireSharePercent', ({ wireNs, ns }) => (100 * wireNs) / ns)
 
 function counting(name: string, count: (context: FoldContext, add: () => void) => void): Metric {
   return {
@@ -119,19 +128,11 @@ const packetsResent = counting('packetsResent', (context, add) => {
   })
 })
 
-/** Bytes moved into or out of granted segments, over the time of the Sends that granted them; 1 KB is 1,024 bytes. */
-const throughputKBps: Metric = {
-  name: 'throughputKBps',
-  start(context) {
-    let moved = 0
-    const sends = new Sends(context)
-    context.on('moveClose', ({ bytes }) => {
-      moved += bytes
-    })
-    return () =>
-      sends.completedNs === 0 ? null : moved / 1024 / (sends.completedNs / (1000 * NS_PER_MS))
-  },
-}
+/** Bytes moved for successful Sends, over the time of all Sends; 1 KB is 1,024 bytes. */
+const throughputKBps = ofSuccesses(
+  'throughputKBps',
+  ({ bytes, attemptedNs }) => bytes / 1024 / (attemptedNs / (1000 * NS_PER_MS)),
+)
 
 export const MOVE_METRICS: readonly Metric[] = [
   pageReadMs,

@@ -3,6 +3,7 @@
  * the interfaces and the wire together, without protocol. Of the largest datagrams of a run, which are the ones
  * that carry data.
  */
+import { Sends } from '../../../metrics/sends.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
@@ -12,11 +13,13 @@ class Penalties {
   bytes = 0
   totalNs = 0
   count = 0
+  private readonly sends: Sends
   private readonly inFlight = new Map<EntityId, { readonly since: number; bytes: number }>()
   /** Frames whose copy a host's kernel has yet to make, in their order. */
   private readonly waiting = new Map<EntityId, EntityId[]>()
 
   constructor(context: FoldContext) {
+    this.sends = new Sends(context)
     const bursts = new Map<EntityId, { readonly stage: string; readonly since: number }>()
     let handedOver = -1
     context.on('burstOpen', ({ entity, time, stage }) => bursts.set(entity, { stage, since: time }))
@@ -44,6 +47,11 @@ class Penalties {
     context.on('crash', ({ entity }) => this.waiting.delete(entity))
   }
 
+  /** If every Send failed, the largest datagram may never have arrived. */
+  get isMeasured(): boolean {
+    return this.count > 0 && (this.sends.completed > 0 || this.sends.ended === 0)
+  }
+
   private arrived(host: EntityId, time: number): void {
     const frame = this.waiting.get(host)?.shift()
     const datagram = frame === undefined ? undefined : this.inFlight.get(frame)
@@ -68,7 +76,7 @@ const penaltyMs: Metric = {
   name: 'penaltyMs',
   start(context) {
     const penalties = new Penalties(context)
-    return () => (penalties.count === 0 ? null : penalties.totalNs / penalties.count / NS_PER_MS)
+    return () => (penalties.isMeasured ? penalties.totalNs / penalties.count / NS_PER_MS : null)
   },
 }
 
@@ -77,7 +85,7 @@ const datagramBytes: Metric = {
   name: 'datagramBytes',
   start(context) {
     const penalties = new Penalties(context)
-    return () => (penalties.count === 0 ? null : penalties.bytes)
+    return () => (penalties.isMeasured ? penalties.bytes : null)
   },
 }
 

@@ -10,6 +10,7 @@ interface Cost {
   readonly clientNs: number
   readonly serverNs: number
   readonly elapsedNs: number
+  readonly hasFailures: boolean
 }
 
 /**
@@ -41,14 +42,19 @@ function watchCost(context: FoldContext): (endNs: number) => Cost | null {
       if (clients.has(entity)) clientNs += ns
       else if (servers.has(entity)) serverNs += ns
     }
-    return { clientNs: clientNs / sends.ended, serverNs: serverNs / sends.ended, elapsedNs }
+    return {
+      clientNs: clientNs / sends.completed,
+      serverNs: serverNs / sends.completed,
+      elapsedNs,
+      hasFailures: sends.ended > sends.completed,
+    }
   }
 }
 
 /** One fold for the three metrics below, which ask the same of a run. */
 const costs = new WeakMap<FoldContext, ReturnType<typeof watchCost>>()
 
-function costMetric(name: string, of: (cost: Cost) => number): Metric {
+function costMetric(name: string, of: (cost: Cost) => number | null): Metric {
   return {
     name,
     start(context) {
@@ -56,20 +62,20 @@ function costMetric(name: string, of: (cost: Cost) => number): Metric {
       costs.set(context, ask)
       return (endNs) => {
         const cost = ask(endNs)
-        return cost === null ? null : of(cost) / NS_PER_MS
+        const ns = cost && of(cost)
+        return ns === null ? null : ns / NS_PER_MS
       }
     },
   }
 }
 
-/** Processor time of the machines that send, over the Sends that ended. */
+/** Processor time of the machines that send, per completed Send. */
 const clientCpuMs = costMetric('clientCpuMs', ({ clientNs }) => clientNs)
-/** Processor time of the machines that receive and do not send, over the Sends that ended. */
+/** Processor time of the machines that receive and do not send, per completed Send. */
 const serverCpuMs = costMetric('serverCpuMs', ({ serverNs }) => serverNs)
-/** How much longer both processors work together than the exchange takes: what they do at the same time. */
-const cpuOverlapMs = costMetric(
-  'cpuOverlapMs',
-  ({ clientNs, serverNs, elapsedNs }) => clientNs + serverNs - elapsedNs,
+/** Processor time on both machines minus the exchange’s duration; null if work was spent on a failed Send. */
+const cpuOverlapMs = costMetric('cpuOverlapMs', ({ clientNs, serverNs, elapsedNs, hasFailures }) =>
+  hasFailures ? null : clientNs + serverNs - elapsedNs,
 )
 
 export const PROCESSOR_METRICS: readonly Metric[] = [clientCpuMs, serverCpuMs, cpuOverlapMs]

@@ -90,7 +90,7 @@ const headerOverheadPercent: Metric['start'] = (context) => {
   return () => (all > data ? 100 * (1 - data / all) : null)
 }
 
-/** Sums a score over each packet and receiver, given how often it was delivered and rejected there. */
+/** Sums a score over each packet and receiver, given how often it was delivered and rejected there. Null if nothing was sent. */
 const perReceiver =
   (score: (delivered: number, rejected: number) => number): Metric['start'] =>
   (context) => {
@@ -105,10 +105,12 @@ const perReceiver =
       if (type === 'pupDiscarded' && record.reason === 'wrong line') count.rejected++
     })
     return () =>
-      [...counts.values()].reduce(
-        (sum, { delivered, rejected }) => sum + score(delivered, rejected),
-        0,
-      )
+      counts.size === 0
+        ? null
+        : [...counts.values()].reduce(
+            (sum, { delivered, rejected }) => sum + score(delivered, rejected),
+            0,
+          )
   }
 
 /** Mean time until a broadcast has reached every gateway. */

@@ -6,6 +6,7 @@ interface Call {
   readonly beganNs: number
   bytes: number
   packets: number
+  isOk?: boolean
   tookNs?: number
   repliedNs?: number
   heldNs?: number
@@ -14,6 +15,7 @@ interface Call {
 /** The Sends that carry calls, as opposed to binding or handing over a service. */
 function trackCalls(context: FoldContext): ReadonlyMap<EntityId, Call> {
   const calls = new Map<EntityId, Call>()
+  const latest = new Map<EntityId, Call>()
   const callers = new Set<EntityId>()
   const marshalled = new Set<EntityId>()
   context.on('processCreated', ({ entity, program }) => {
@@ -22,11 +24,15 @@ function trackCalls(context: FoldContext): ReadonlyMap<EntityId, Call> {
   context.on('marshalled', ({ entity }) => marshalled.add(entity))
   context.on('sendOpen', ({ entity, time }) => {
     const process = context.parentOf(entity)
-    if (
-      context.localName(entity).startsWith('send') &&
-      (callers.has(process) || marshalled.delete(process))
-    )
-      calls.set(entity, { beganNs: time, bytes: 4, packets: 0 })
+    if (!context.localName(entity).startsWith('send')) return
+    if (!callers.has(process) && !marshalled.delete(process)) return
+    const call = { beganNs: time, bytes: 4, packets: 0 }
+    calls.set(entity, call)
+    latest.set(process, call)
+  })
+  context.on('rpcEnded', ({ entity, outcome }) => {
+    const call = latest.get(entity)
+    if (call) call.isOk ??= outcome === 'ok'
   })
   context.on('packetOut', ({ entity }) => {
     const parent = context.parentOf(entity)
@@ -47,7 +53,7 @@ function trackCalls(context: FoldContext): ReadonlyMap<EntityId, Call> {
   return calls
 }
 
-/** Describes the median call by `key`, so that locating the server once does not count. */
+/** Describes the median successful call by `key`, so that locating the server once does not count. */
 function ofMedianCall(
   name: string,
   key: 'tookNs' | 'packets' | 'heldNs',
@@ -60,7 +66,7 @@ function ofMedianCall(
       const calls = trackCalls(context)
       return () => {
         const sorted = [...calls.values()]
-          .filter((call) => call[key] !== undefined)
+          .filter((call) => call.isOk && call[key] !== undefined)
           .sort((a, b) => Number(a[key]) - Number(b[key]))
         const median = sorted[(sorted.length - 1) >> 1]
         return median ? read(Number(median[key]), median) : null
@@ -87,9 +93,9 @@ const remoteResultState: Metric = {
   },
 }
 
-/** Median packets of a call, late acknowledgements included. */
+/** Median packets of a successful call, late acknowledgements included. */
 const packetsPerCall = ofMedianCall('packetsPerCall', 'packets', (packets) => packets)
-/** Median time of a Send that was answered. */
+/** Median time of a successful call’s Send. */
 const callMs = ofMedianCall('callMs', 'tookNs', (ns) => ns / 1e6)
 /** Request bytes over the time of the median call; 1 KB is 1,000 bytes. */
 const bulkKBps = ofMedianCall('bulkKBps', 'tookNs', (ns, { bytes }) => (bytes * 1e6) / ns)

@@ -22,7 +22,8 @@ export function describeLesson(lesson: Lesson): void {
   const servers = lesson.processes('secure-server')
   const forgery = lesson.records('attackTried')[0]?.attack === 'replay' ? 'replayed' : 'forged'
   lesson.nameMessages(({ type, from, exchange }) => {
-    if (attackers.includes(from)) return { label: `${forgery} ${type}`, tone: 'loss' }
+    if (attackers.includes(from))
+      return { label: `${type === 'RESPONSE' ? 'forged' : forgery} ${type}`, tone: 'loss' }
     if (type === 'CALL') return lesson.trace.localName(exchange).replace('call', 'CALL #')
     return {
       label: LABELS[type] ?? type,

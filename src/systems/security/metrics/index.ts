@@ -42,19 +42,27 @@ function breaches(name: keyof Breaches): Metric {
   }
 }
 
-/** Packets between client and server for the first (0) or last (-1) call. */
+/** Packets between client and server for the first (0) or last (-1) call, if it succeeded. */
 function packets(name: string, position: number): Metric {
   return {
     name,
     programs: ['secure-client'],
     start(context) {
-      const counts = new Map<number, number>()
+      const counts = new Map<string, number>()
+      const calls: { readonly name: string; isOk: boolean }[] = []
       context.on('packetOut', ({ entity }) => {
-        const call = context.parentOf(entity)
-        if (context.localName(call).startsWith('call'))
-          counts.set(call, (counts.get(call) ?? 0) + 1)
+        const call = context.nameOf(context.parentOf(entity))
+        counts.set(call, (counts.get(call) ?? 0) + 1)
       })
-      return () => [...counts.values()].at(position) ?? null
+      context.on(['rpcBegun', 'rpcEnded'], (record) => {
+        const name = `${context.nameOf(record.entity)}/call${record.call}`
+        if (record.type === 'rpcBegun') calls.push({ name, isOk: false })
+        else for (const call of calls) call.isOk ||= call.name === name && record.outcome === 'ok'
+      })
+      return () => {
+        const call = calls.at(position)
+        return call?.isOk ? (counts.get(call.name) ?? null) : null
+      }
     },
   }
 }

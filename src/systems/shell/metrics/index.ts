@@ -92,13 +92,13 @@ const scriptMs: Metric = {
   },
 }
 
-/** Frames sent while the user types, per line. */
+/** Frames sent while the user types, per line that a program read. */
 const framesPerLine: Metric = {
   name: 'framesPerLine',
   start(context) {
     // Counts until the last line is read, so that the idle end of the run does not.
     const frames = total(context, 'packetOut')
-    const lines = total(context, 'keyPressed', ({ key }) => Number(key === '\n'))
+    const lines = total(context, 'lineConsumed')
     let counted = 0
     let untilNs = 0
     context.on(['keyPressed', 'lineConsumed'], ({ time }) => {
@@ -111,13 +111,24 @@ const framesPerLine: Metric = {
   },
 }
 
-/** 95th percentile of the time from a keystroke to its echo, ms. */
+/** 95th percentile of the time from a keystroke to its echo, ms; null if over 5% were never echoed. */
 const echoP95Ms: Metric = {
   name: 'echoP95Ms',
   start(context) {
     const times: number[] = []
+    const keys = total(context, 'keyPressed')
     context.on('keyEchoed', ({ latencyUs }) => latencyUs >= 0 && times.push(latencyUs / 1000))
-    return () => times.sort((a, b) => a - b)[Math.ceil(0.95 * times.length) - 1] ?? null
+    return () => times.sort((a, b) => a - b)[Math.ceil(0.95 * keys()) - 1] ?? null
+  },
+}
+
+/** Keystrokes that never appeared on the screen. */
+const keysNotEchoed: Metric = {
+  name: 'keysNotEchoed',
+  start(context) {
+    const keys = total(context, 'keyPressed')
+    const echoed = total(context, 'keyEchoed', ({ latencyUs }) => Number(latencyUs >= 0))
+    return () => keys() - echoed()
   },
 }
 
@@ -134,21 +145,36 @@ const displayMbps: Metric = {
   },
 }
 
-/** Typed lines that no program read and no terminal server holds. */
+/** Typed lines that no program read intact and no terminal server holds. */
 const linesLost: Metric = {
   name: 'linesLost',
   start(context) {
-    const delivered = total(context, 'lineDelivered')
-    const consumed = total(context, 'lineConsumed')
-    let isEnter = false
+    const unread: string[] = []
+    let partial = ''
+    /** Lines that wait in each workstation's terminal server. */
+    const held = new Map<EntityId, number>()
+    const hold = (process: EntityId, lines: number): unknown =>
+      held.set(context.parentOf(process), (held.get(context.parentOf(process)) ?? 0) + lines)
     context.on('keyPressed', ({ key }) => {
-      isEnter = key === '\n'
+      if (key === '\n') unread.push(partial)
+      partial = key === '\n' ? '' : partial + key
     })
-    // A line that still waits in the terminal server is not lost.
-    const sent = total(context, 'keyEchoed', ({ latencyUs, bytes }) =>
-      Number(isEnter && (latencyUs < 0 || bytes > 0)),
-    )
-    return () => Math.max(0, delivered() + sent() - consumed())
+    context.on('keyEchoed', ({ entity, latencyUs, bytes }) => {
+      if (partial === '' && latencyUs >= 0 && bytes === 0) hold(entity, 1)
+    })
+    context.on('lineDelivered', ({ entity }) => hold(entity, -1))
+    context.on('lineConsumed', ({ line }) => {
+      if (unread.includes(line)) unread.splice(unread.indexOf(line), 1)
+    })
+    const terminals = new Set<EntityId>()
+    context.on('processCreated', ({ entity, program }) => {
+      if (program === 'terminal-server') terminals.add(entity)
+    })
+    context.on('processDestroyed', ({ entity }) => {
+      if (terminals.has(entity)) held.delete(context.parentOf(entity))
+    })
+    return () =>
+      [...held.values()].reduce((lost, lines) => lost - Math.max(0, lines), unread.length)
   },
 }
 
@@ -161,6 +187,7 @@ export const metrics: readonly Metric[] = [
   scriptMs,
   framesPerLine,
   echoP95Ms,
+  keysNotEchoed,
   displayMbps,
   linesLost,
 ]

@@ -7,9 +7,12 @@ import {
   defineProgram,
   Emit,
   Fork,
+  message,
   NO_PROCESS,
   QueryProcess,
   ReadKeyboard,
+  Result,
+  Send,
 } from '../../../kernel/api.ts'
 import { INTERRUPT } from '../../../trace/terminal.ts'
 import { Fences } from './files/fences.ts'
@@ -29,10 +32,16 @@ class Terminal {
   private foreground = NO_PROCESS
   private lastReader = NO_PROCESS
   private isInterrupted = false
+  /** A check that a remote reader is alive. Another thread waits for it, so that echo continues. */
+  private probe: { readonly reader: Received; isAlive?: boolean } | null = null
+  /** Takes effect once no probe is under way, so that a line goes to the program that it was typed for. */
+  private nextFocus: Pid | null = null
+  private readonly self: Pid
   private readonly rpc: Rpc
   private readonly options: TerminalOptions
 
-  constructor(rpc: Rpc, options: TerminalOptions) {
+  constructor(self: Pid, rpc: Rpc, options: TerminalOptions) {
+    this.self = self
     this.rpc = rpc
     this.options = options
   }
@@ -51,8 +60,8 @@ class Terminal {
     else if (code === Request.putText && !this.fences.excludes(body.program ?? ''))
       yield* Emit('textShown', { command: body.command, output: body.text })
     else if (code === Request.setFocus) {
-      this.focus = (value >>> 0) as Pid
-      yield* Emit('focusChanged', { focus: this.focus })
+      this.nextFocus = (value >>> 0) as Pid
+      yield* this.moveFocus()
     } else if (code === Request.foreground) this.foreground = (value >>> 0) as Pid
     // The shell notices that the job's leader is gone, and destroys the rest of its group.
     if (this.isInterrupted && (yield* RunsHere(this.foreground))) yield* Destroy(this.foreground)
@@ -76,27 +85,47 @@ class Terminal {
       })
   }
 
+  private *moveFocus(): Step {
+    if (this.probe || this.nextFocus === null) return
+    this.focus = this.nextFocus
+    this.nextFocus = null
+    yield* Emit('focusChanged', { focus: this.focus })
+  }
+
   *deliver(): Step {
-    const [line] = this.lines
+    if (this.probe) {
+      const { reader, isAlive } = this.probe
+      if (isAlive === undefined) return
+      this.probe = null
+      if (isAlive) yield* this.sendLine(reader)
+      else {
+        yield* Emit('readerWithdrawn', { reader: reader.from })
+        yield* replyError(reader, 'unreachable')
+      }
+      yield* this.moveFocus()
+    }
     const reader =
       this.focus !== NO_PROCESS && this.options.focus
         ? this.readers.get(this.focus)
         : [...this.readers.values()][0]
-    if (!line || !reader) return
-    const process = reader.from
-    this.readers.delete(process)
+    if (this.lines.length === 0 || !reader) return
+    this.readers.delete(reader.from)
+    if (!this.options.readerCheck || (yield* RunsHere(reader.from)))
+      return yield* this.sendLine(reader)
     // A Reply is not acknowledged, so a line sent to a crashed host would be lost.
-    if (
-      this.options.readerCheck &&
-      !(yield* RunsHere(process)) &&
-      !(yield* QueryProcess(process)).message
-    ) {
-      yield* Emit('readerWithdrawn', { reader: process })
-      return yield* replyError(reader, 'unreachable')
-    }
-    this.lines.shift()
+    const probe: NonNullable<Terminal['probe']> = { reader }
+    const { self } = this
+    this.probe = probe
+    yield* Fork('probe', function* () {
+      probe.isAlive = Boolean((yield* QueryProcess(reader.from)).message)
+      yield* Send(self, message(Result.ok))
+    })
+  }
+
+  private *sendLine(reader: Received): Step {
+    const line = this.lines.shift() as TypedLine
     this.isInterrupted = false
-    yield* Emit('lineDelivered', { reader: process, line: line.text })
+    yield* Emit('lineDelivered', { reader: reader.from, line: line.text })
     yield* this.rpc.reply(reader, line, line.text)
   }
 }
@@ -111,7 +140,7 @@ function* keyboardDriver(terminal: Pid): Program {
 
 function* terminalServer(self: Pid, options: TerminalOptions): Program {
   const rpc = yield* Rpc.open()
-  const terminal = new Terminal(rpc, options)
+  const terminal = new Terminal(self, rpc, options)
   yield* Fork('keyboard', () => keyboardDriver(self))
   for (;;) {
     yield* terminal.serve(yield* rpc.receive())

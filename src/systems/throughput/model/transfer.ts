@@ -33,6 +33,7 @@ export const SENDER_ARGS = {
 }
 
 export const RECEIVER_ARGS = {
+  receiverMicros: arg.number('additional processor time per packet', 0),
   sequenceCheck: arg.flag('whether packets out of order are discarded', 'on'),
 }
 
@@ -123,6 +124,7 @@ export function* receiveFile(args: Arguments<typeof RECEIVER_ARGS>, self: Pid): 
   const port = yield* openPort(FORMAT, self, 'packet')
   for (let expected = 1; ; ) {
     const { from, sequence, bytes, value } = (yield* port.receive()) as PortPacket
+    if (args.receiverMicros > 0) yield* Compute(Math.round(args.receiverMicros * 1000))
     if (sequence === expected || !args.sequenceCheck) {
       expected = sequence + 1
       yield* Emit('bulkDelivered', { packet: sequence, bytes })

@@ -15,7 +15,7 @@ const shared = bound(
 export const circuitOrMessages: ScenarioDocument = {
   format: 1,
   id: 'circuit-or-messages',
-  revision: 1,
+  revision: 2,
   title: 'Virtual circuits and messages',
   subtitle: 'A stream of bytes, or whole messages',
   section: 'Communication',

@@ -13,7 +13,7 @@ import { parameters } from './parameters.ts'
 export const ethernetCollision: ScenarioDocument = {
   format: 1,
   id: 'ethernet-collision',
-  revision: 2,
+  revision: 3,
   title: 'CSMA/CD: collisions and backoff',
   subtitle: 'Two stations, one cable',
   section: 'Communication',

@@ -73,7 +73,7 @@ const EIGHTHS = Object.fromEntries(Array.from({ length: 9 }, (_, i) => [String(i
 export const ethernetUnderLoad: ScenarioDocument = {
   format: 1,
   id: 'ethernet-under-load',
-  revision: 2,
+  revision: 3,
   title: 'Ethernet under load',
   subtitle: 'Does it collapse?',
   section: 'Communication',

@@ -7,4 +7,38 @@ export const settings: TestSettings = {
     { prediction: 'storm', parameters: { outward: 'on' }, answer: /^None/ },
     { prediction: 'reboot', parameters: { onReset: 'fail' }, answer: /^Once/ },
   ],
+  outage: [
+    {
+      faults: ['0ms:crash:G1'],
+      expected: {
+        wanBroadcasts: 0,
+        intrusionsDelivered: 0,
+        wanBusyPercent: 0,
+        duplicateExecutions: 0,
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'the outbound filter keeps broadcasts local',
+      metric: 'wanBroadcasts',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { outward: 'off' } },
+    },
+    {
+      claim: 'the inbound filter keeps the intruder out',
+      metric: 'intrusionsDelivered',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { inward: 'off' } },
+    },
+    {
+      claim: 'repeating a call on a new circuit executes it twice',
+      metric: 'duplicateExecutions',
+      effect: 'raises',
+      with: { parameters: { onReset: 'retry' }, faults: ['95ms:reboot:G2'] },
+      without: { parameters: { onReset: 'fail' } },
+    },
+  ],
 }

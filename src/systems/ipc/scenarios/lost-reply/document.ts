@@ -14,7 +14,7 @@ import { parameters } from './parameters.ts'
 export const lostReply: ScenarioDocument = {
   format: 1,
   id: 'lost-reply',
-  revision: 1,
+  revision: 2,
   title: 'RPC failure semantics',
   subtitle: 'Once, twice or never',
   section: 'Communication',

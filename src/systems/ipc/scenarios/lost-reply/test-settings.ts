@@ -6,4 +6,43 @@ export const settings: TestSettings = {
     { prediction: 'unfiltered', parameters: { duplicateTable: 'kept' }, answer: /^Nothing/ },
     { prediction: 'rebooted', parameters: { binding: 'checked' }, answer: /^Once/ },
   ],
+  outage: [
+    {
+      faults: ['10ms:crash:S'],
+      expected: {
+        framesPerExchange: null,
+        exchangeMs: null,
+        duplicatesSuppressed: 0,
+        retransmissions: 'higher',
+        sendFailures: 1,
+        executions: 1,
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'the duplicate filter prevents a second execution',
+      metric: 'executions',
+      effect: 'lowers',
+      factor: 2,
+      with: {},
+      without: { parameters: { duplicateTable: 'off' } },
+    },
+    {
+      claim: 'an entry that expires too soon allows a second execution',
+      metric: 'executions',
+      effect: 'raises',
+      factor: 2,
+      with: { parameters: { alienRetentionMs: 20 } },
+      without: { parameters: { alienRetentionMs: 1000 } },
+    },
+    {
+      claim: 'a crash that erases the filter allows a second execution',
+      metric: 'executions',
+      effect: 'raises',
+      factor: 2,
+      with: { parameters: { duplicateTable: 'volatile' }, faults: ['12ms:reboot:S'] },
+      without: { parameters: { duplicateTable: 'kept' } },
+    },
+  ],
 }

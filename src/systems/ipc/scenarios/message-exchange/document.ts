@@ -6,7 +6,7 @@ import { parameters } from './parameters.ts'
 export const messageExchange: ScenarioDocument = {
   format: 1,
   id: 'message-exchange',
-  revision: 1,
+  revision: 2,
   title: 'Message passing: Send, Receive, Reply',
   section: 'Communication',
   wave: 1,

@@ -97,7 +97,7 @@ describe('user faults', () => {
     const closed = records(trace, Kind.sendClose).map((i) => trace.a(i))
     expect(closed).toEqual([SendResult.noSuchProcess])
     expect(summary.violations).toEqual([])
-    expect(summary.metrics.framesPerExchange).toBe(2)
+    expect(summary.metrics.framesPerExchange).toBeNull()
   })
 
   test('slow one host: the exchange takes longer, and stays two frames', () => {

@@ -8,7 +8,7 @@ const RECALLED = 'Cheriton and Zwaenepoel 1983, remote load of 64 KB, 10 MHz, 3 
 export const programLoad: ScenarioDocument = {
   format: 1,
   id: 'program-load',
-  revision: 1,
+  revision: 2,
   title: 'Bulk transfer protocols',
   subtitle: 'Blast or stop-and-wait',
   section: 'Communication',

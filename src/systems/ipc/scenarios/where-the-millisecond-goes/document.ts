@@ -8,7 +8,7 @@ const SURVEY = 'Mullender 1988, Communication'
 export const whereTheMillisecondGoes: ScenarioDocument = {
   format: 1,
   id: 'where-the-millisecond-goes',
-  revision: 1,
+  revision: 2,
   title: 'RPC latency budget',
   subtitle: 'The 250 µs budget',
   section: 'Communication',

@@ -10,4 +10,50 @@ export const settings: TestSettings = {
       answer: /^Remove/,
     },
   ],
+  outage: [
+    {
+      faults: ['0ms:crash:S'],
+      expected: {
+        nullRpcMs: null,
+        hardwareMs: null,
+        schedulingMs: null,
+        protocolMs: null,
+        messagesPerSecond: null,
+        retransmissions: 'higher',
+        frameMicros: { notHealth: 'a property of the frames' },
+        instructionsInBudget: { notHealth: 'an input' },
+      },
+    },
+    {
+      faults: ['1.5ms:crash:S'],
+      expected: {
+        messagesPerSecond: 'lower',
+        schedulingMs: 'higher',
+        protocolMs: 'higher',
+        retransmissions: 'higher',
+        nullRpcMs: { notHealth: 'describes the calls that succeeded' },
+        hardwareMs: { notHealth: 'describes the calls that succeeded' },
+        frameMicros: { notHealth: 'a property of the frames' },
+        instructionsInBudget: { notHealth: 'an input' },
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'software dominates the latency',
+      metric: 'nullRpcMs',
+      effect: 'raises',
+      factor: 2.5,
+      with: {},
+      without: { parameters: { protocolMicros: 50, schedulingMicros: 20 } },
+    },
+    {
+      claim: 'a faster network saves the hardware’s share',
+      metric: 'nullRpcMs',
+      effect: 'raises',
+      factor: 1.35,
+      with: {},
+      without: { parameters: { hardwareMicros: 0 } },
+    },
+  ],
 }

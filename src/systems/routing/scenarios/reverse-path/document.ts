@@ -19,7 +19,7 @@ const lines = (names: readonly string[], ...absentFrom: readonly string[]) =>
 export const reversePath: ScenarioDocument = {
   format: 1,
   id: 'reverse-path',
-  revision: 1,
+  revision: 2,
   title: 'Reverse path forwarding',
   subtitle: 'Broadcast beyond one network',
   section: 'Process groups',

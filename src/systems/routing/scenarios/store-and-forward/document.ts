@@ -27,7 +27,7 @@ const router = (name: string, args: ProcessPart['args'] = {}): ProcessPart => ({
 export const storeAndForward: ScenarioDocument = {
   format: 1,
   id: 'store-and-forward',
-  revision: 1,
+  revision: 2,
   title: 'Store-and-forward internetworks: Pup',
   subtitle: 'Datagrams or virtual circuits',
   section: 'Wide area and future',

@@ -8,7 +8,7 @@ const shared = bound('conversion', 'passing', 'argumentBytes')
 export const rpcStubs: ScenarioDocument = {
   format: 1,
   id: 'rpc-stubs',
-  revision: 1,
+  revision: 2,
   title: 'RPC stubs and marshalling',
   subtitle: 'A procedure call in a packet',
   section: 'Communication',

@@ -84,7 +84,7 @@ const cedar = (messageBytes: number, value: number): Figure =>
 export const threeDialects: ScenarioDocument = {
   format: 1,
   id: 'three-dialects',
-  revision: 1,
+  revision: 2,
   title: 'Request/response protocols: V, Amoeba, Birrell–Nelson',
   subtitle: 'Two packets or three, and who remembers',
   section: 'Communication',

@@ -4,7 +4,7 @@ import type { Arguments, Pid, Program } from '../../../../kernel/api.ts'
 import { Emit, GetTime, Listen, NEVER } from '../../../../kernel/api.ts'
 import { hexOf } from '../../../rpc/records.ts'
 import type { EAVESDROPPER_ARGS } from '../arguments.ts'
-import { bytesOf } from '../toy-cipher.ts'
+import { bytesOf, type Words } from '../toy-cipher.ts'
 import {
   answer,
   callText,
@@ -24,12 +24,15 @@ export function* eavesdropper(args: Arguments<typeof EAVESDROPPER_ARGS>, self: P
   const attack = args.attack
   const about = { of: self, what: 'attack', number: 1 }
   let first: SecurePacket | null = null
+  let ticket: Words | undefined
   for (;;) {
     const packet: SecurePacket | null = yield* nextPacket(
       args.server,
       first ? (yield* GetTime()) + QUIET_NS : NEVER,
     )
     if (!packet) break
+    if (packet.type === 'RESPONSE' && packet.conversation === first?.conversation)
+      ticket = packet.ticket
     if (packet.type !== 'CALL') continue
     const clear = openBody(packet, null)
     yield* Emit('overheard', {
@@ -47,5 +50,12 @@ export function* eavesdropper(args: Arguments<typeof EAVESDROPPER_ARGS>, self: P
     attack === 'tamper' && i >= 2 ? (word ^ 0x100) >>> 0 : word,
   )
   yield* Emit('attackTried', { attempt: 1, attack })
-  yield* transmit({ ...first, body, about })
+  const call = { ...first, body, about }
+  yield* transmit(call)
+  const challenge = yield* nextPacket(first.source)
+  if (challenge?.type !== 'CHALLENGE') return
+  // She has overheard the ticket, but cannot encrypt the nonce.
+  const [nonce = 0] = challenge.body
+  const [sequence = 1] = openBody(call, null) ?? []
+  yield* answer(challenge, 'RESPONSE', sealAs('RESPONSE', null, [nonce, sequence]), ticket)
 }

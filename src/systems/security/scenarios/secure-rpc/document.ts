@@ -11,7 +11,7 @@ const serverSecret = 'known-to-s-and-k'
 export const secureRpc: ScenarioDocument = {
   format: 1,
   id: 'secure-rpc',
-  revision: 1,
+  revision: 2,
   title: 'Secure RPC',
   subtitle: 'Eve on the cable',
   section: 'Communication',

@@ -144,8 +144,8 @@ export const lesson: Lesson = {
       text: 'A gets an error, but no replay or forgery is accepted. Cryptography cannot guarantee that a server is available.',
     }),
     outcome('The challenge stops Eve', {
-      when: [{ occurs: { kind: 'packetOut', entity: 'Eve.*/CHALLENGE.1' } }],
-      text: 'S does not know the conversation, so it challenges Eve’s call. A is not making that call, and Eve has no key. Nothing is paid twice.',
+      when: [{ occurs: { kind: 'secureRejected', where: { reason: 'wrong nonce' } } }, ENCRYPTED],
+      text: 'S does not know the conversation, so it challenges Eve’s call. Without the key Eve cannot encrypt the nonce, so S rejects her response. Nothing is paid twice.',
     }),
     outcome('The conversation stays secure', {
       when: [],

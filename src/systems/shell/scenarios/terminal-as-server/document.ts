@@ -22,7 +22,7 @@ const common = { ...bound('style', 'screenKbit'), terminal: { process: 'terminal
 export const terminalAsServer: ScenarioDocument = {
   format: 1,
   id: 'terminal-as-server',
-  revision: 1,
+  revision: 2,
   title: 'The terminal as a server',
   subtitle: 'Who asks for the keystroke?',
   section: 'Communication',
@@ -101,6 +101,7 @@ export const terminalAsServer: ScenarioDocument = {
   metrics: [
     metric('framesPerLine', 'Frames per line'),
     metric('echoP95Ms', '95th-percentile echo time', 'ms'),
+    metric('keysNotEchoed', 'Keys never echoed'),
     metric('displayMbps', 'Display traffic', 'Mb/s'),
     metric('linesLost', 'Lines lost'),
   ],

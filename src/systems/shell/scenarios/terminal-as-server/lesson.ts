@@ -136,7 +136,7 @@ export const lesson: Lesson = {
     }),
     outcome('Input is lost', {
       when: [metricIs('linesLost', '>', 0)],
-      text: 'Lines that reached no program: **{metric:linesLost}**.',
+      text: 'Lines that reached no program intact: **{metric:linesLost}**. Keys never echoed: {metric:keysNotEchoed}.',
     }),
     outcome('The terminal server keeps the line', {
       when: [{ occurs: { kind: 'readerWithdrawn' } }],

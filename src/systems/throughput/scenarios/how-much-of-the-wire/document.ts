@@ -6,7 +6,7 @@ import { parameters } from './parameters.ts'
 export const howMuchOfTheWire: ScenarioDocument = {
   format: 1,
   id: 'how-much-of-the-wire',
-  revision: 1,
+  revision: 2,
   title: 'Protocol overhead on fast networks',
   subtitle: 'The hosts set the pace',
   section: 'Communication',
@@ -29,7 +29,7 @@ export const howMuchOfTheWire: ScenarioDocument = {
     buffers: 16,
   })),
   processes: [
-    { name: 'receiver', host: 'R', program: 'bulk-receiver' },
+    { name: 'receiver', host: 'R', program: 'bulk-receiver', args: bound('receiverMicros') },
     {
       name: 'sender',
       host: 'S',
@@ -64,6 +64,7 @@ export const howMuchOfTheWire: ScenarioDocument = {
       unit: 'times',
     },
     metric('packetMs', 'Time per packet', 'ms'),
+    metric('packetDataBytes', 'Data per packet', 'bytes'),
     metric('tokenGapMaxMs', 'Longest token rotation', 'ms'),
     metric('packetsResent', 'Retransmissions'),
   ],

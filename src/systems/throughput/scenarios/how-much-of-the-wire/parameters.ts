@@ -37,7 +37,7 @@ export const parameters: readonly Parameter[] = [
   }),
   numberParameter('packetBytes', 'Largest packet', [1000, 10_000, 10_000], {
     description:
-      'The file is sent in packets of this size, or smaller ones if the network’s frames cannot hold it.',
+      'The file is sent in packets of this size, or of the whole kilobytes that fit in a frame: 1,024 bytes on Ethernet and 4,096 on FDDI.',
     unit: 'bytes',
     step: 1000,
   }),
@@ -45,5 +45,12 @@ export const parameters: readonly Parameter[] = [
     description: 'Each sender transfers a file of this size.',
     unit: 'KB',
     step: 50,
+  }),
+  numberParameter('receiverMicros', 'Receiver time per packet', [0, 0, 5000], {
+    description:
+      'The receiver needs this much extra processor time for each packet. At 0, slowing it has no effect.',
+    unit: 'µs',
+    step: 50,
+    added: ['receiverMicros'],
   }),
 ]
