@@ -198,7 +198,7 @@ const PARTS_OF_A_DOCUMENT: Readonly<Record<string, Shape>> = {
   'safety assertion': at('assertions', { always: '' }),
   'liveness assertion': at('assertions', { eventually: '' }),
   figure: at('figures'),
-  storyStep: at('story'),
+  step: at('story'),
   record: at('story.at'),
   prediction: at('predictions'),
   cuts: at('cuts'),

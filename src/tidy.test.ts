@@ -217,6 +217,11 @@ describe('the sources', () => {
   test('load no mechanism with the page', () => expect(leaks(sources)).toEqual([]))
   test('simulate with nothing that differs between browsers', () =>
     expect(check(bannedErrors)).toEqual([]))
+  test('name the fields of records in every system', () => {
+    const positional = /\btrace\.[ab]\(|\.emit\(|where: \{ [ab]:/
+    const files = [...sources].filter(([file]) => isIn('systems', file) && !isTest(file))
+    expect(files.filter(([, text]) => positional.test(text)).map(([file]) => file)).toEqual([])
+  })
   test('stay short and have telling names', () => expect(check(sizeErrors)).toEqual([]))
 })
 

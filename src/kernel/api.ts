@@ -62,7 +62,7 @@ export {
 export { FAN_OUT, type FanOut, inParallel } from './process/fan-out.ts'
 export { ReadKeyboard, type TypedLine } from './process/keyboard.ts'
 export { FIRST_ADDRESS, PAGE_BYTES, type Segment } from './process/memory.ts'
-export { BeginSpan, CloseSpan, Emit, Mark, OpenSpan, type Shown } from './process/observer-calls.ts'
+export { Emit, OpenSpan, type Shown } from './process/observer-calls.ts'
 export { groupOf, logicalHostOf, NO_PROCESS, type Pid } from './process/pid.ts'
 export {
   type Arguments,
@@ -70,7 +70,7 @@ export {
   type ProcessLookup,
   type ProgramDefinition,
 } from './process/program-definition.ts'
-export { tellRefusal } from './process/refusal.ts'
+export { recordRefusal } from './process/refusal.ts'
 export type { Semaphore } from './process/semaphores.ts'
 export {
   Allocate,
@@ -111,7 +111,7 @@ export {
   V,
 } from './process/thread-calls.ts'
 export { NEVER, Timers } from './process/timers.ts'
-export { Notice, State, type TracedObject } from './process/traced-objects.ts'
+export { State, type TracedObject } from './process/traced-objects.ts'
 export { computeInTurns, LONG_TURN_NS, TURN_NS } from './process/turns.ts'
 export { Log, ReceiveDatagram, Transmit } from './v/datagram-calls.ts'
 export type { Datagram, Delivered } from './v/datagrams.ts'

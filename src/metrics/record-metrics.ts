@@ -1,6 +1,6 @@
 /** Metrics that summarise one kind of record. */
-import type { Emission, FoldContext, Metric } from '../trace/fold.ts'
-import { kindNumber, type RecordName, type RecordOf } from '../trace/named-record.ts'
+import type { FoldContext, Metric } from '../trace/fold.ts'
+import type { RecordName, RecordOf } from '../trace/named-record.ts'
 
 type Summary = (values: number[]) => number | null
 
@@ -14,16 +14,16 @@ export const LARGEST: Summary = (values) =>
 export function recordMetrics(program: string) {
   return <K extends RecordName>(
     name: string,
-    kind: K | number,
-    sample: (record: RecordOf<K> & Emission, context: FoldContext) => number | null = () => 1,
+    kind: K,
+    sample: (record: RecordOf<K>, context: FoldContext) => number | null = () => 1,
     summary: Summary = TOTAL,
   ): Metric => ({
     name,
     programs: [program],
     start(context) {
       const values: number[] = []
-      context.observe([typeof kind === 'number' ? kind : kindNumber(kind)], (record) => {
-        const value = sample(record as RecordOf<K> & Emission, context)
+      context.on(kind, (record) => {
+        const value = sample(record, context)
         if (value !== null) values.push(value)
       })
       return () => summary(values)

@@ -1,20 +1,16 @@
 /** Metrics that reduce the records of one kind. */
-import type { Emission, FoldContext, Metric } from '../trace/fold.ts'
-import { kindNumber, type RecordName, type RecordOf } from '../trace/named-record.ts'
+import type { FoldContext, Metric } from '../trace/fold.ts'
+import type { RecordName, RecordOf } from '../trace/named-record.ts'
 
-type Reader<K extends RecordName, Value> = (
-  record: RecordOf<K> & Emission,
-  context: FoldContext,
-) => Value
+type Reader<K extends RecordName, Value> = (record: RecordOf<K>, context: FoldContext) => Value
 
 export function countOf<K extends RecordName>(
-  kind: K | number,
+  kind: K,
   where: Reader<K, boolean> = () => true,
 ): Metric['start'] {
   return (context) => {
     let count = 0
-    context.observe([typeof kind === 'number' ? kind : kindNumber(kind)], (raw) => {
-      const record = raw as RecordOf<K> & Emission
+    context.on(kind, (record) => {
       if (where(record, context)) count++
     })
     return () => count
@@ -22,12 +18,11 @@ export function countOf<K extends RecordName>(
 }
 
 function reducer(combine: (soFar: number, next: number, count: number) => number) {
-  return <K extends RecordName>(kind: K | number, value: Reader<K, number>): Metric['start'] =>
+  return <K extends RecordName>(kind: K, value: Reader<K, number>): Metric['start'] =>
     (context) => {
       let result: number | null = null
       let count = 0
-      context.observe([typeof kind === 'number' ? kind : kindNumber(kind)], (raw) => {
-        const record = raw as RecordOf<K> & Emission
+      context.on(kind, (record) => {
         const next = value(record, context)
         result = combine(result ?? next, next, ++count)
       })

@@ -8,7 +8,6 @@ import type { EntityId, RecordIndex, TraceRecord } from './record.ts'
 import type { ParameterValue } from './run-inputs.ts'
 import type { CheckKind, RunSetup } from './setup.ts'
 
-export type Emission = TraceRecord
 export type Fold = (record: TraceRecord) => void
 
 export interface FoldContext {

@@ -7,14 +7,14 @@ import { kindNumber } from './named-record.ts'
 /** Writes a record, and returns its columns and the same fields as a check reads them. */
 function roundTrip(kind, fields) {
   const emissions = new Emissions('nothing', null, false)
-  let read
+  const read = []
   emissions.observe([kindNumber(kind)], (record) => {
     const named = Object.fromEntries(Object.keys(fields).map((name) => [name, record[name]]))
-    read = { type: record.type, columns: [record.a, record.b], named }
+    read.push({ type: record.type, columns: [record.a, record.b], named })
   })
   emissions.string('first')
   emissions.record(kind, 1, fields)
-  return read
+  return read[0]
 }
 
 test.each([

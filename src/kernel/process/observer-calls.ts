@@ -24,65 +24,6 @@ export interface Shown {
   readonly entity: EntityId
   readonly open: RecordIndex
 }
-/** A column's value. Bytes are padded to a block of the first disk and recorded as their hash. */
-export type Telling = number | string | Uint8Array
-
-export class OpenSpanCall extends SystemCall<Shown> {
-  readonly kind: number
-  readonly name: string
-  readonly a: Telling
-  readonly b: Telling
-  readonly type: EntityType
-  /** The suffix of the name, or 0 to count the process's spans of that name. */
-  readonly number: number
-  constructor(
-    kind: number,
-    name: string,
-    a: Telling,
-    b: Telling,
-    type: EntityType,
-    number: number,
-  ) {
-    super()
-    this.kind = kind
-    this.name = name
-    this.a = a
-    this.b = b
-    this.type = type
-    this.number = number
-  }
-}
-export class TellCall extends SystemCall<void> {
-  readonly kind: number
-  readonly about: About | null
-  readonly a: number | { readonly process: Pid }
-  readonly b: number | string
-  constructor(
-    kind: number,
-    about: About | null,
-    a: number | { readonly process: Pid },
-    b: number | string,
-  ) {
-    super()
-    this.kind = kind
-    this.about = about
-    this.a = a
-    this.b = b
-  }
-}
-export class MarkCall extends SystemCall<void> {
-  readonly span: Shown
-  readonly kind: number
-  readonly a: Telling
-  readonly b: Telling
-  constructor(span: Shown, kind: number, a: Telling, b: Telling) {
-    super()
-    this.span = span
-    this.kind = kind
-    this.a = a
-    this.b = b
-  }
-}
 
 /** What a record is about, if it is not about the calling process. */
 export type Subject = Shown | TracedObject | About
@@ -105,25 +46,11 @@ export function Emit<K extends RecordName>(
   kind: K,
   values: ValuesOf<NoInfer<K>, Pid>,
   subject?: Subject,
-): EmitCall
-export function Emit(
-  kind: number,
-  about: About | null,
-  a?: TellCall['a'],
-  b?: TellCall['b'],
-): TellCall
-export function Emit(
-  kind: RecordName | number,
-  values: unknown,
-  subject?: unknown,
-  b: TellCall['b'] = 0,
-): SystemCall<void> {
-  if (typeof kind === 'number')
-    return new TellCall(kind, values as About, (subject ?? 0) as number, b)
-  return new EmitCall(kind, values as Values, subject as Subject)
+): EmitCall {
+  return new EmitCall(kind, values, subject)
 }
 
-export class BeginSpanCall extends SystemCall<Shown> {
+export class OpenSpanCall extends SystemCall<Shown> {
   readonly record: EmitCall
   readonly name: string
   readonly type: EntityType
@@ -138,14 +65,14 @@ export class BeginSpanCall extends SystemCall<Shown> {
 }
 
 /** Opens a span on a new entity below the caller. The entity's name ends in `number`, or else in a count. */
-export function BeginSpan<K extends RecordName>(
+export function OpenSpan<K extends RecordName>(
   kind: K,
   values: ValuesOf<NoInfer<K>, Pid>,
   name: string,
   type: EntityType = EntityType.operation,
   number = 0,
-): BeginSpanCall {
-  return new BeginSpanCall(new EmitCall(kind, values, undefined), name, type, number)
+): OpenSpanCall {
+  return new OpenSpanCall(new EmitCall(kind, values, undefined), name, type, number)
 }
 
 export function emit(
@@ -160,7 +87,7 @@ export function emit(
   return { result: undefined }
 }
 
-export function beginSpan(kernel: Kernel, process: Process, call: BeginSpanCall): Outcome {
+export function openSpan(kernel: Kernel, process: Process, call: OpenSpanCall): Outcome {
   const { record, name, type, number } = call
   const count = (process.spans.get(name) ?? 0) + 1
   process.spans.set(name, count)
@@ -184,50 +111,10 @@ function write(
 const ENCODER: Encoder<Kernel, Pid> = {
   entity: (kernel, pid) => kernel.observer.get(pid) ?? -1,
   string: (kernel, value) => kernel.sim.string(value),
+  // Padded to a whole block, so that the hash equals that of the block on the disk.
   hash(kernel, bytes) {
     const block = new Uint8Array(Math.max(bytes.length, kernel.disks[0]?.blockBytes ?? 0))
     block.set(bytes)
     return contentHash(block)
   },
-}
-
-export function OpenSpan(
-  kind: number,
-  name: string,
-  a: Telling = 0,
-  b: Telling = 0,
-  type: EntityType = EntityType.operation,
-  number = 0,
-): OpenSpanCall {
-  return new OpenSpanCall(kind, name, a, b, type, number)
-}
-/** Records an event within a span. */
-export function Mark(span: Shown, kind: number, a: Telling = 0, b: Telling = 0): MarkCall {
-  return new MarkCall(span, kind, a, b)
-}
-export function CloseSpan(span: Shown, kind: number, a: Telling = 0, b: Telling = 0): MarkCall {
-  return new MarkCall(span, kind, a, b)
-}
-
-export function openSpan(kernel: Kernel, process: Process, call: OpenSpanCall): Outcome {
-  const { sim } = kernel
-  const { kind, name, a, b, type } = call
-  const count = (process.spans.get(name) ?? 0) + 1
-  process.spans.set(name, count)
-  const entity = sim.entity(type, process.entity, name, call.number || count)
-  const open = sim.emit(kind, entity, told(kernel, a), told(kernel, b))
-  return { result: { entity, open } satisfies Shown }
-}
-
-export function mark(kernel: Kernel, { span, kind, a, b }: MarkCall): Outcome {
-  kernel.sim.emit(kind, span.entity, told(kernel, a), told(kernel, b), NONE, span.open)
-  return { result: undefined }
-}
-
-function told(kernel: Kernel, value: Telling): number {
-  if (typeof value === 'number') return value
-  if (typeof value === 'string') return kernel.sim.string(value)
-  const whole = new Uint8Array(Math.max(value.length, kernel.disks[0]?.blockBytes ?? 0))
-  whole.set(value)
-  return contentHash(whole)
 }

@@ -15,7 +15,6 @@ import { numberServer } from '../../systems/transactions/model/number-server/ser
 import { Request as TransactionsRequest } from '../../systems/transactions/model/protocol.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type Message, message } from '../message.ts'
-import { TellCall } from '../v/datagram-calls.ts'
 import { Memory } from './memory.ts'
 import { EmitCall } from './observer-calls.ts'
 import { NO_PROCESS, type Pid } from './pid.ts'
@@ -52,9 +51,8 @@ function told(program: Program, requests: readonly Message[], image: Image = new
     } else if (call instanceof AllocateCall) result = memory.allocate(call.bytes)
     else if (call instanceof GetTimeCall) result = 50e6
     else if (call instanceof RandomCall) result = 1
-    else if (call instanceof TellCall) {
-      if (call.kind === Kind.requestRefused) words.push(String(call.b))
-    } else if (call instanceof EmitCall) {
+    else if (call instanceof EmitCall) {
+      if (call.kind === Kind.requestRefused) words.push(call.values.reason)
       if (call.kind === Kind.versionMissing) words.push('no such version')
     } else if (call instanceof ReceiveCall) {
       const next = waiting.shift()

@@ -14,8 +14,8 @@ import { clearEnvironment, makeEnvironment } from '../migration/environments.ts'
 import { guestCall } from '../migration/migration.ts'
 import { GuestCall, LoadCall, StoreCall } from '../migration/migration-calls.ts'
 import { FRAME_CALLS } from '../network/sockets.ts'
-import { LogCall, ReceiveDatagramCall, TellCall, TransmitCall } from '../v/datagram-calls.ts'
-import { log, receiveDatagram, tell, transmitDatagram } from '../v/datagrams.ts'
+import { LogCall, ReceiveDatagramCall, TransmitCall } from '../v/datagram-calls.ts'
+import { log, receiveDatagram, transmitDatagram } from '../v/datagrams.ts'
 import { forward } from '../v/forward.ts'
 import { move } from '../v/moves.ts'
 import { getPid, setPid } from '../v/naming.ts'
@@ -27,16 +27,7 @@ import { ControlCall } from './control-calls.ts'
 import { destroyProcess } from './destroy.ts'
 import { destroyRemote } from './destroy-remote.ts'
 import { ReadKeyboardCall, readKeyboard } from './keyboard.ts'
-import {
-  BeginSpanCall,
-  beginSpan,
-  EmitCall,
-  emit,
-  MarkCall,
-  mark,
-  OpenSpanCall,
-  openSpan,
-} from './observer-calls.ts'
+import { EmitCall, emit, OpenSpanCall, openSpan } from './observer-calls.ts'
 import { isGroup, NO_PROCESS } from './pid.ts'
 import type { Process } from './process.ts'
 import { computed, fail, note, sleep } from './run-process.ts'
@@ -72,7 +63,7 @@ import {
   ShowCall,
 } from './system-calls.ts'
 import { THREAD_CALLS } from './threads.ts'
-import { NoticeCall, notice, StateCall, state } from './traced-objects.ts'
+import { StateCall, state } from './traced-objects.ts'
 
 export const CORE_CALLS: readonly SystemCallEntry[] = [
   handle(SendCall, trapSend),
@@ -95,24 +86,20 @@ export const CORE_CALLS: readonly SystemCallEntry[] = [
   handle(RandomCall, draw),
   handle(GetTimeCall, (kernel) => ({ result: kernel.sim.now })),
   handle(ShowCall, show),
-  handle(TellCall, tell),
   handle(EmitCall, emit),
-  handle(BeginSpanCall, beginSpan),
+  handle(OpenSpanCall, openSpan),
   handle(NoteCall, (kernel, process, call) => note(kernel, process, call.text)),
   handle(ExecutedCall, executed),
   handle(DiskReadCall, diskAccess),
   handle(DiskWriteCall, diskAccess),
   handle(ControlCall, control),
   handle(DiskWriteAllCall, diskWriteAll),
-  handle(OpenSpanCall, openSpan),
-  handle(MarkCall, (kernel, _process, call) => mark(kernel, call)),
   handle(NameBlockCall, (kernel, _process, call) => nameBlock(kernel, call)),
   handle(NameContentCall, (kernel, _process, call) => nameContent(kernel, call)),
   handle(DestroyCall, destroy),
   handle(TransmitCall, transmitDatagram),
   handle(ReceiveDatagramCall, receiveDatagram),
   handle(LogCall, log),
-  handle(NoticeCall, (kernel, _process, call) => notice(kernel, call)),
   handle(StateCall, (kernel, _process, call) => state(kernel, call)),
   handle(MakeEnvironmentCall, makeEnvironment),
   handle(ClearEnvironmentCall, clearEnvironment),

@@ -7,7 +7,6 @@ import { type Outcome, SystemCall } from '../../engine/program.ts'
 import { EntityType } from '../../trace/entities.ts'
 import type { EntityId } from '../../trace/record.ts'
 import type { Kernel } from '../kernel.ts'
-import type { Pid } from './pid.ts'
 
 export const OBJECT_TYPES = {
   log: EntityType.log,
@@ -31,19 +30,6 @@ interface FieldState {
   lost: number | null
 }
 
-export class NoticeCall extends SystemCall<void> {
-  readonly kind: number
-  readonly about: TracedObject
-  readonly a: number | { readonly process: Pid }
-  readonly b: number | string
-  constructor(kind: number, about: TracedObject, a: NoticeCall['a'], b: NoticeCall['b']) {
-    super()
-    this.kind = kind
-    this.about = about
-    this.a = a
-    this.b = b
-  }
-}
 export class StateCall extends SystemCall<void> {
   readonly about: TracedObject
   readonly field: number
@@ -58,15 +44,6 @@ export class StateCall extends SystemCall<void> {
   }
 }
 
-/** Records an event of one of this host's objects. */
-export function Notice(
-  kind: number,
-  about: TracedObject,
-  a: NoticeCall['a'] = 0,
-  b: NoticeCall['b'] = 0,
-): NoticeCall {
-  return new NoticeCall(kind, about, a, b)
-}
 /** Records a field of one of this host's objects. `lost` is its value after a crash, or null if it is stable. */
 export function State(
   about: TracedObject,
@@ -85,13 +62,6 @@ export function known(kernel: Kernel, { type, name }: TracedObject) {
   const object = { entity, fields: new Map<number, FieldState>() }
   kernel.tracedObjects.set(key, object)
   return object
-}
-
-export function notice(kernel: Kernel, { kind, about, a, b }: NoticeCall): Outcome {
-  const { sim, observer } = kernel
-  const first = typeof a === 'number' ? a : (observer.get(a.process) ?? -1)
-  sim.emit(kind, known(kernel, about).entity, first, typeof b === 'string' ? sim.string(b) : b)
-  return { result: undefined }
 }
 
 export function state(kernel: Kernel, { about, field, value, lost }: StateCall): Outcome {

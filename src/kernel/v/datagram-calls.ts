@@ -6,8 +6,6 @@ import { SystemCall } from '../../engine/program.ts'
 import type { Pid } from '../process/pid.ts'
 import type { Datagram } from './datagrams.ts'
 
-export { Emit, TellCall } from '../process/observer-calls.ts'
-
 export interface Taken {
   /** Null on a timeout. */
   readonly datagram: { readonly from: Pid; readonly content: Datagram } | null

@@ -13,13 +13,7 @@ import type { Kernel } from '../kernel.ts'
 import { isGroup, type Pid } from '../process/pid.ts'
 import type { Process } from '../process/process.ts'
 import { resume, switchTo, wake } from '../process/run-process.ts'
-import type {
-  LogCall,
-  ReceiveDatagramCall,
-  Taken,
-  TellCall,
-  TransmitCall,
-} from './datagram-calls.ts'
+import type { LogCall, ReceiveDatagramCall, Taken, TransmitCall } from './datagram-calls.ts'
 import { type About, exchangeOf } from './exchange-names.ts'
 import type { Packet } from './packets.ts'
 import { transmit } from './transmit.ts'
@@ -176,14 +170,5 @@ function hand(kernel: Kernel, process: Process, delivered: Delivered): void {
 // Trace output ---------------------------------------------------------------------------------------
 export function log(kernel: Kernel, process: Process, { place, text }: LogCall): Outcome {
   kernel.sim.emit(Kind.logged, process.entity, place, kernel.sim.string(text))
-  return { result: undefined }
-}
-
-export function tell(kernel: Kernel, process: Process, call: TellCall): Outcome {
-  const { sim, observer } = kernel
-  const { kind, about, a, b } = call
-  const entity = about ? exchangeOf(kernel, about).entity : process.entity
-  const first = typeof a === 'number' ? a : (observer.get(a.process) ?? -1)
-  sim.emit(kind, entity, first, typeof b === 'string' ? sim.string(b) : b)
   return { result: undefined }
 }

@@ -76,7 +76,7 @@ describe('moving', () => {
     expect(state().cursor.time).toBe(state().run?.summary?.simulatedNs)
   })
 
-  test('each press changes what is told: the scenario’s question first, then step after beat', () => {
+  test('each press changes what is told: the scenario’s question first, then step after step', () => {
     const told = (): string | undefined => stepHere(state())?.title ?? document.asks
     expect(told()).toBe(document.asks)
     for (const { title } of storyOf(state())) {
@@ -95,9 +95,7 @@ describe('moving', () => {
     const run = state().run as RunView
     const last = run.trace.length - 1
     const begin = { time: run.trace.time(last), ordinal: 0 }
-    store.setState({
-      storySteps: state().storySteps.map((its, i, all) => (i === all.length - 1 ? begin : its)),
-    })
+    store.setState({ storySteps: state().storySteps.with(-1, begin) })
     for (let i = 0; i < 40; i++) state().storyStep(1)
     state().storyStep(-1)
     expect(currentStep(state())).toBe(state().storySteps.length - 2)
@@ -136,10 +134,8 @@ describe('moving', () => {
 describe('a press that is ahead of the run', () => {
   test('waits for the step, and is not lost', () => {
     const { storySteps } = state()
-    store.setState({
-      storySteps: storySteps.map((begin, i) => (i === 0 ? begin : null)),
-      placed: false,
-    })
+    const onlyFirst = storySteps.map((begin, i) => (i === 0 ? begin : null))
+    store.setState({ storySteps: onlyFirst, placed: false })
     state().storyStep(1)
     const before = state().cursor
     state().storyStep(1)

@@ -3,12 +3,12 @@ import type { Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   arg,
-  BeginSpan,
   computeInTurns,
   defineProgram,
   Emit,
   message,
   Note,
+  OpenSpan,
   Result,
   Send,
   Show,
@@ -76,7 +76,7 @@ export function* build(
   file: number,
   job: JobDescription,
 ): Step<boolean> {
-  const span = yield* BeginSpan('jobOpen', { file, label: job.name }, 'job')
+  const span = yield* OpenSpan('jobOpen', { file, label: job.name }, 'job')
   const sum = yield* made(building, paging, file, job)
   yield* Emit('jobClose', { wasBuilt: sum !== null, checksum: sum ?? 0 }, span)
   return sum !== null

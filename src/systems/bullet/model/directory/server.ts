@@ -16,9 +16,9 @@ import {
   Receive,
   Reply,
   Result,
+  recordRefusal,
   Send,
   Show,
-  tellRefusal,
 } from '../../../../kernel/api.ts'
 import { DirectoryMode } from '../../records.ts'
 import { Request } from '../protocol.ts'
@@ -363,7 +363,7 @@ function* answer(reply: Message, to: Pid): Step<void> {
 /** It cannot know whether its partner has gone on without it. */
 function* rejectUntilJoined(client: Pid, name: number): Step<void> {
   const what = name === 0 ? 'to swap names' : `to look up name ${name}`
-  yield* tellRefusal(what, 'it has not heard from its partner yet', name)
+  yield* recordRefusal(what, 'it has not heard from its partner yet', name)
   yield* refuse(client, Refused.waits)
 }
 

@@ -15,8 +15,8 @@ import {
   Receive,
   Reply,
   Result,
+  recordRefusal,
   Send,
-  tellRefusal,
 } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { type Layout, nameBlocks } from './disk-layout.ts'
@@ -122,7 +122,7 @@ class Store {
     if (known && (known.committed || known.length !== length)) return refused(Refused.thereAlready)
     const version = known ?? (yield* this.versions.create(length, as))
     if (version) return ok(version.id)
-    yield* tellRefusal(`a file of ${length} bytes`, 'the disk is full')
+    yield* recordRefusal(`a file of ${length} bytes`, 'the disk is full')
     return refused(Refused.full)
   }
 

@@ -12,9 +12,9 @@ import {
   Receive,
   Reply,
   Result,
+  recordRefusal,
   Send,
   Show,
-  tellRefusal,
 } from '../../../../kernel/api.ts'
 import { Files, type Refusal } from '../file-server/files.ts'
 import { Request } from '../protocol.ts'
@@ -54,7 +54,7 @@ class CacheServer {
   }
 
   private *refuse(from: Pid, file: number, why: Refusal): Step<void> {
-    yield* tellRefusal(`file ${file}`, WHY[why] ?? 'it says no', file)
+    yield* recordRefusal(`file ${file}`, WHY[why] ?? 'it says no', file)
     yield* refuse(from, why)
   }
 

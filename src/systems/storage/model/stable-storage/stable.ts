@@ -1,6 +1,6 @@
 /** Lampson and Sturgis's stable storage: a page has a copy on each of two disks, written one after the other. */
 import type { DiskAnswer, Step } from '../../../../kernel/api.ts'
-import { BeginSpan, DiskWriteAll, Emit } from '../../../../kernel/api.ts'
+import { DiskWriteAll, Emit, OpenSpan } from '../../../../kernel/api.ts'
 import type { CleanupRule } from '../../records.ts'
 import { CarefulGet, CarefulPut, holds } from './careful.ts'
 
@@ -18,7 +18,7 @@ const SECOND = 2
 
 /** True if at least one copy was written. */
 export function* StablePut(page: number, bytes: Uint8Array, options: StableOptions): Step<boolean> {
-  const span = yield* BeginSpan('stablePutOpen', { page, digest: bytes }, 'put')
+  const span = yield* OpenSpan('stablePutOpen', { page, digest: bytes }, 'put')
   if (options.copies === 'concurrent') yield* DiskWriteAll(page, bytes, [FIRST, SECOND])
   const written = options.copies === 'concurrent'
   const first = yield* putCopy(page, bytes, FIRST, options, written)
@@ -45,7 +45,7 @@ function* putCopy(
 
 /** The first good copy, or null. */
 export function* StableGet(page: number): Step<Uint8Array | null> {
-  const span = yield* BeginSpan('stableGetOpen', { page }, 'get')
+  const span = yield* OpenSpan('stableGetOpen', { page }, 'get')
   const first = yield* CarefulGet(page, FIRST)
   const { bytes } = first.bytes ? first : yield* CarefulGet(page, SECOND)
   const result = bytes ? 'done' : 'lost'
@@ -55,7 +55,7 @@ export function* StableGet(page: number): Step<Uint8Array | null> {
 
 /** Repairs each page's copies. Runs after a crash and periodically. */
 export function* Cleanup(pages: readonly number[], options: StableOptions): Step<void> {
-  const span = yield* BeginSpan('cleanupOpen', { pages: pages.length }, 'cleanup')
+  const span = yield* OpenSpan('cleanupOpen', { pages: pages.length }, 'cleanup')
   for (const page of pages) {
     const first = yield* CarefulGet(page, FIRST, options.reads)
     const second = yield* CarefulGet(page, SECOND, options.reads)

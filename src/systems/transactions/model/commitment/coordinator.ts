@@ -13,7 +13,15 @@
  * abort is never logged. A participant that misses the decision sends a DECISION-REQUEST.
  */
 import type { Message, Pid, Program, Received, Step } from '../../../../kernel/api.ts'
-import { Emit, message, Note, Receive, Reply, Result, tellRefusal } from '../../../../kernel/api.ts'
+import {
+  Emit,
+  message,
+  Note,
+  Receive,
+  Reply,
+  Result,
+  recordRefusal,
+} from '../../../../kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
 import { Request } from '../protocol.ts'
@@ -216,7 +224,7 @@ export class Coordinator {
   private *end(client: Pid, { code, value: tid, text }: Message): Step {
     if (this.undecided.get(tid) !== 'active') {
       const state = this.stateOf(tid)
-      if (!state) yield* tellRefusal(`to end T${tid}`, 'there is no such transaction', tid)
+      if (!state) yield* recordRefusal(`to end T${tid}`, 'there is no such transaction', tid)
       return void (yield* Reply(message(state ?? Result.refused), client))
     }
     this.undecided.set(tid, 'ending')

@@ -1,6 +1,6 @@
 /** A participant's items, locks and transactions. */
 import type { Received, Step } from '../../../../kernel/api.ts'
-import { message, Receive, Reply, Result, Show, tellRefusal } from '../../../../kernel/api.ts'
+import { message, Receive, Reply, Result, recordRefusal, Show } from '../../../../kernel/api.ts'
 import type { Log } from '../../../storage/model/log/log.ts'
 import type { LogRecord } from '../../../storage/model/log/log-block.ts'
 import { CommitRecord } from '../../records.ts'
@@ -94,8 +94,8 @@ export class Site {
     if (tid <= 0 || item === undefined || isOver || Number(nth) > done + 1) {
       const invalid = item === undefined ? 'it is malformed' : 'an earlier operation is missing'
       const why = isOver ? 'it is prepared or has ended' : invalid
-      if (tid <= 0) yield* tellRefusal('an operation', 'it is outside any transaction')
-      else yield* tellRefusal(`an operation of T${tid}`, why, tid)
+      if (tid <= 0) yield* recordRefusal('an operation', 'it is outside any transaction')
+      else yield* recordRefusal(`an operation of T${tid}`, why, tid)
       return yield* refuse(from)
     }
     if (Number(nth) <= done) return yield* answer(from, this.items.get(item) ?? 0)

@@ -1,6 +1,6 @@
 /** Crash recovery, and the commit steps that it may redo. */
 import type { Shown, Step } from '../../../../kernel/api.ts'
-import { BeginSpan, Emit, GetTime, Note, Show } from '../../../../kernel/api.ts'
+import { Emit, GetTime, Note, OpenSpan, Show } from '../../../../kernel/api.ts'
 import { EntityType } from '../../../../trace/entities.ts'
 import { Cleanup, StableGet, StablePut } from '../../../storage/model/stable-storage/stable.ts'
 import type { RecoveryFound } from '../../records.ts'
@@ -38,7 +38,7 @@ export function* recover(accounts: readonly Account[], options: ListOptions): St
   // Clients may still hold ids from before the crash.
   const bornMs = Math.floor((yield* GetTime()) / 1e6)
   yield* nameAll(accounts, options.room)
-  const span = yield* BeginSpan('recoveryOpen', {}, 'recovery')
+  const span = yield* OpenSpan('recoveryOpen', {}, 'recovery')
   yield* Cleanup(pagesOf(accounts, options.room), options.stable)
   const flag = readFlag(yield* StableGet(FLAG_PAGE))
   const first = readIntention(yield* StableGet(intentionPage(1)))
@@ -87,7 +87,7 @@ function* replay(
   options: ListOptions,
 ): Step<void> {
   const type = EntityType.transaction
-  const span = yield* BeginSpan(
+  const span = yield* OpenSpan(
     'transactionOpen',
     { transaction, isRedo: true },
     'T',

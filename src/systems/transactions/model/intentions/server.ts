@@ -4,15 +4,15 @@
  */
 import type { Message, Pid, Program, Shown, Step } from '../../../../kernel/api.ts'
 import {
-  BeginSpan,
   Emit,
   Executed,
   message,
+  OpenSpan,
   Receive,
   Reply,
   Result,
+  recordRefusal,
   Show,
-  tellRefusal,
 } from '../../../../kernel/api.ts'
 import { EntityType } from '../../../../trace/entities.ts'
 import { StablePut } from '../../../storage/model/stable-storage/stable.ts'
@@ -58,7 +58,7 @@ export function* transactionServer(accounts: readonly Account[], options: ListOp
 
 function* begin(ledger: Ledger, client: Pid): Step<Active> {
   const id = ledger.next++
-  const span = yield* BeginSpan(
+  const span = yield* OpenSpan(
     'transactionOpen',
     { transaction: id, isRedo: false },
     'T',
@@ -72,7 +72,7 @@ function* begin(ledger: Ledger, client: Pid): Step<Active> {
 function* replyBalance({ accounts, balances }: Ledger, name: string, to: Pid): Step<void> {
   const place = accounts.findIndex((account) => account.name === name)
   const known = place >= 0
-  if (!known) yield* tellRefusal(`to tell what ${name} holds`, 'there is no such account')
+  if (!known) yield* recordRefusal(`to tell what ${name} holds`, 'there is no such account')
   yield* Reply(message(known ? Result.ok : Result.refused, balances[place] ?? 0), to)
 }
 
@@ -84,7 +84,7 @@ function* replyNotOpen(ledger: Ledger, { code, value }: Message, to: Pid): Step<
     yield* Reply(message(last.committed ? Request.committed : Request.aborted, value), to)
   else if (code === Request.begin) yield* Reply(message(Result.retry, value), to)
   else {
-    yield* tellRefusal(`${TO_END[code] ?? 'an operation of'} T${value}`, NONE_SUCH, value)
+    yield* recordRefusal(`${TO_END[code] ?? 'an operation of'} T${value}`, NONE_SUCH, value)
     yield* Reply(message(Result.refused, value), to)
   }
 }
@@ -123,7 +123,7 @@ function* operate(
   if (!operation || place < 0 || active.list.length === options.room) {
     const isNowhere = operation && place < 0
     const why = isNowhere ? `there is no account ${operation.label}` : 'its list is full'
-    yield* tellRefusal(
+    yield* recordRefusal(
       `an operation of T${active.id}`,
       operation ? why : 'it is malformed',
       active.id,

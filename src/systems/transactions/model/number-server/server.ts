@@ -7,9 +7,9 @@ import {
   Receive,
   Reply,
   Result,
+  recordRefusal,
   SetPid,
   Show,
-  tellRefusal,
 } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { INTENTIONS_MAX, type Intention } from './number-blocks.ts'
@@ -83,7 +83,7 @@ class NumberServer {
   }
 
   private *refuse(what: string, which: number, why: string): Step<Answered> {
-    yield* tellRefusal(`${what} ${which}`, why, which)
+    yield* recordRefusal(`${what} ${which}`, why, which)
     return said(REFUSED)
   }
 
