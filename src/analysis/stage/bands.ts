@@ -1,4 +1,4 @@
-/** The strips of a signal at one moment: the stretches of cable that it is on, as the stage draws them. */
+/** Turns a signal's strips into bands: the stretches of cable that it covers at one instant. */
 import { type Strip, stretchAt } from '../strips.ts'
 import type { Band } from './stage-model.ts'
 
@@ -8,7 +8,7 @@ export function bandsOf(strips: readonly Strip[], nsPerMetre: number, time: numb
     const band = bandOf(strip, nsPerMetre, time)
     const before = bands.at(-1)
     if (!band) continue
-    // What has passed a cut's place or a repeater is still one signal.
+    // A signal stays one band after it passes a repeater or the position of a partition.
     if (before?.far === band.near && before.jam === band.jam && before.towards === band.towards)
       bands[bands.length - 1] = { ...before, far: band.far, front: band.front }
     else bands.push(band)

@@ -1,4 +1,4 @@
-/** Transactions as they stand on a machine at a cursor, the youngest of which it has heard; and its locks. */
+/** The latest transaction branch and the locks of a host at the cursor. */
 import { EntityType } from '../../trace/entities.ts'
 import { BRANCH_STATES, type BranchState, Field } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -12,18 +12,18 @@ export interface StageBranch {
   /** `T50` */
   readonly name: string
   readonly state: Exclude<BranchState, 'none'>
-  /** Since which record it stands so. */
+  /** The record that set this state. */
   readonly changedAt: RecordIndex
-  /** What it keeps from others here, as `x`. */
+  /** The names of the locks that it holds on this host, such as `x`. */
   readonly holds: readonly string[]
-  /** Of a copy of a file: its words, the longest first, and what they say in full. */
+  /** A file copy has labels, longest first, and a full description. */
   readonly words?: readonly string[]
   readonly says?: string
 }
 
 /**
- * A server's copy of a file stands where a transaction would: solid where it is the version that counts, half filled
- * where its write has yet to be committed, dashed where it is an old one.
+ * A server's copy of a file is drawn in place of a transaction. It is solid if it is the latest committed version,
+ * half filled if its write is not yet committed, and dashed if it is stale.
  */
 export function copyAt(
   trace: Trace,
@@ -57,13 +57,13 @@ export function copyAt(
 
 const COPY_SAYS = { prepared: ', not yet committed', active: ', an old one', committed: '' }
 
-/** The version that a writer has committed last; 0 for whoever has committed none. */
+/** The last version that a writer committed, or 0 if it has committed none. */
 function lastCommitted(trace: Trace, copy: EntityId, prefix: number): number {
   const record = lastOf(trace, copy, [Kind.copyWriteCommitted], prefix)
-  return record === NONE ? 0 : trace.a(record)
+  return record === NONE ? 0 : trace.field(record, 'copyWriteCommitted', 'version')
 }
 
-/** Whether a reader's last read was told of what this server has since the record `since`. */
+/** Whether this copy served the reader's last read after the record `since`. */
 function hasServed(
   trace: Trace,
   copy: EntityId,
@@ -76,7 +76,8 @@ function hasServed(
   const ended = lastOf(trace, reader, [Kind.copyReadEnded, Kind.copyReadRefused], prefix)
   const before = ended !== NONE && ended > begun ? ended : prefix
   const host = trace.parentOf(reader)
-  const isIts = (i: RecordIndex) => i > begun && i > since && trace.parentOf(trace.a(i)) === host
+  const isIts = (i: RecordIndex) =>
+    i > begun && i > since && trace.parentOf(trace.field(i, 'copyServed', 'client')) === host
   return lastOf(trace, copy, [Kind.copyServed], before, isIts) !== NONE
 }
 
@@ -118,14 +119,14 @@ export function branchAt(
 export interface StageLock {
   readonly entity: EntityId
   readonly name: string
-  /** Whoever has it is in doubt, and somebody waits. */
+  /** The holder is in doubt (prepared) while other requests wait. */
   readonly blocks: boolean
   /** `locked for T50, 2 requests wait` and `2 wait for x`. */
   readonly word: string
   readonly short: string
 }
 
-/** Those that somebody has or waits for. */
+/** The locks that are held or awaited. */
 export function locksAt(
   trace: Trace,
   index: StageIndex,

@@ -1,6 +1,6 @@
 /**
- * What a name denotes at a server, and which version a reader has, as they stand on the machines’ cards: an arrow
- * that is solid where all agree, and dashed where some other server’s name, or by now the name, says otherwise.
+ * The version that a name denotes at a server, or that a reader holds, as shown on the host's card. The arrow is
+ * dashed if the servers disagree, or if no server's name denotes the reader's version any more. Otherwise it is solid.
  */
 import { EntityType } from '../../trace/entities.ts'
 import { Field } from '../../trace/fields.ts'
@@ -10,7 +10,7 @@ import { versionShort, versionWord } from '../version-name.ts'
 import type { StageBranch } from './branches.ts'
 import type { StageIndex } from './stage-index.ts'
 
-/** A server's; a reader has its `file`. */
+/** The name of a server's copy entity. A reader's is called `file`. */
 const NAME = 'name'
 
 export function denotedAt(

@@ -3,10 +3,11 @@ import { DATAGRAM_TYPES, Kind, PacketType } from '../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { sentTo } from './sent-to.ts'
+import { receiverOf } from './stage-index.ts'
 import type { StageWave } from './stage-model.ts'
 import { packetTypeOf } from './waves.ts'
 
-/** Requests that go where their transaction goes. */
+/** These requests have the same destination as their exchange. */
 const TO_ONE: readonly number[] = [
   PacketType.SEND,
   PacketType.ENQUIRE,
@@ -16,7 +17,7 @@ const TO_ONE: readonly number[] = [
   PacketType.QUERY,
 ]
 
-/** A move’s packets go to the asker or come from it, as the data is written or read. */
+/** A move's packets travel to or from the requester, depending on whether the data is written or read. */
 const OF_A_MOVE: ReadonlySet<number> = new Set([
   PacketType.DATA,
   PacketType.MOVE_ACK,
@@ -26,7 +27,7 @@ const OF_A_MOVE: ReadonlySet<number> = new Set([
 
 const ONE_WAY: ReadonlySet<number> = new Set(DATAGRAM_TYPES.map((type) => PacketType[type]))
 
-/** Whether a host's interface takes a frame in, as far as its address goes. */
+/** Whether a frame's destination address matches a host's interface. */
 export function addressedTo(trace: Trace, wave: StageWave, host: EntityId): boolean {
   const type = packetTypeOf(trace, wave.frame)
   if (type === PacketType.GETPID) return true
@@ -42,11 +43,11 @@ export function addressedTo(trace: Trace, wave: StageWave, host: EntityId): bool
   return asker !== NONE && type !== 0 ? asker === host : meansHost(trace, wave.frame, host)
 }
 
-/** For a frame to many: those who take it, or were to take it, are the ones with a record of it. */
+/** Finds the addressees, of a multicast for example, from the records of the frame's arrival or loss at each tap. */
 function meansHost(trace: Trace, frame: EntityId, host: EntityId): boolean {
   return trace.recordsOf(frame).some((record) => {
     const kind = trace.kind(record)
     const atTap = kind === Kind.accepted || kind === Kind.overrun || kind === Kind.damaged
-    return (atTap || kind === Kind.lost) && trace.a(record) === host
+    return (atTap || kind === Kind.lost) && receiverOf(trace, record) === host
   })
 }

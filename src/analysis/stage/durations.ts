@@ -1,4 +1,4 @@
-/** A length of time in words, three figures and a unit: `0.60 µs`, `71.4 µs`, `4.2 ms`. */
+/** Formats a duration with up to three digits and a unit: `0.60 µs`, `71.4 µs`, `4.2 ms`. */
 export function duration(ns: number): string {
   const us = ns / 1000
   if (us < 10) return `${us.toFixed(2)} µs`

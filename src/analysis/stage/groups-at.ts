@@ -1,4 +1,4 @@
-/** Who is in which group at a cursor: the observer's knowledge, for no machine holds the list. */
+/** Group membership at the cursor. This is a global view, because no host holds the full list. */
 import { EntityType } from '../../trace/entities.ts'
 import { Field } from '../../trace/fields.ts'
 import type { EntityId } from '../../trace/record.ts'
@@ -7,8 +7,8 @@ import type { StageIndex } from './stage-index.ts'
 import type { StageGroup, StageRun } from './stage-model.ts'
 
 /**
- * The document's groups in its order, also while they have no member, but not one that nobody ever joins; then those
- * made during the run.
+ * Lists the document's groups in order, then those created during the run. A group is listed even while it is empty,
+ * unless no process ever joins it.
  */
 export function groupsAt(
   { trace, setup }: StageRun,

@@ -1,14 +1,14 @@
-/** Which machines something has happened to: of hundreds, between two frames of a run that plays, a few. */
+/** Finds the hosts affected between two animation frames, usually a few among hundreds. */
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 
-/** More records are not looked through: whoever asks finds everything out anew. */
+/** Beyond this many records the scan is skipped and the caller recomputes every host. */
 const RECORDS_MOST = 1 << 11
 
 /**
- * The machines that a record in [from, to) is about, or that it names as the one that took a frame or did not; null
- * where there are too many records to say.
+ * The hosts that the records in [from, to) are about, or name as the receiver of a frame. Returns null if there are
+ * too many records to scan.
  */
 export function hostsBetween(
   trace: Trace,
@@ -20,7 +20,7 @@ export function hostsBetween(
   for (let record = from; record < to; record++) {
     const host = trace.within(trace.entity(record), EntityType.host)
     if (host !== NONE) hosts.add(host)
-    // Another number than an entity's may look like a machine's: then one too many is looked at.
+    // The first column is read whatever the kind. A number that resembles a host id only adds an extra host.
     const named = trace.a(record)
     if (named >= 0 && named < trace.entityCount && trace.typeOf(named) === EntityType.host)
       hosts.add(named)

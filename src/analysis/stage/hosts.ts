@@ -1,7 +1,7 @@
 import { ANALYSES } from '../../registry/analysis.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { ALIEN_STATES, CPU_OWNERS, DISK_STATES, Field, PROCESS_STATES } from '../../trace/fields.ts'
-import { Kind, LossReason } from '../../trace/kinds.ts'
+import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { DiskSetup, HostSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -14,6 +14,7 @@ import { denotedAt } from './denoted.ts'
 import { interfaceAt } from './interfaces.ts'
 import type { Moment } from './moment.ts'
 import { isSeen, processAt } from './process-states.ts'
+import { receiverOf } from './stage-index.ts'
 import type {
   StageAlien,
   StageDisk,
@@ -26,14 +27,14 @@ import type {
 import { stationAt } from './stations.ts'
 import { packetName } from './waves.ts'
 
-/** A loss is marked at its interface no longer than this, ns: a timer that answers it runs longer. */
+/** The longest time that a loss is marked at its interface, in ns. The timer that recovers from it runs longer. */
 const LOSS_STAYS = 20_000_000
 
 export function hostAt(moment: Moment, host: HostSetup): StageHost {
   return new HostNow(moment, host)
 }
 
-/** Of very many machines little is drawn, so what takes time is found out when somebody asks for it, and once. */
+/** Large runs draw little of each host, so costly properties are computed on demand and cached. */
 class HostNow implements StageHost {
   readonly entity: EntityId
   readonly name: string
@@ -166,7 +167,7 @@ class HostNow implements StageHost {
     return this.moment.index.on(this.entity, type)
   }
 
-  /** As the document names it, or as it began again with this boot. */
+  /** Whether the document declares the process, or it is a declared process restarted by the current boot. */
   private isCast(process: EntityId): boolean {
     const name = this.moment.run.trace.localName(process)
     const mark = name.indexOf('#')
@@ -178,7 +179,7 @@ class HostNow implements StageHost {
     return this.moment.timers.get(this.entity) ?? []
   }
 
-  /** Of a guest that has gone nothing is left here, nor of what was in a memory that has lost its power. */
+  /** Omits the variables of guest processes that have left, and of processes lost in a power failure. */
   private shown(): readonly EntityId[] {
     const { run, prefix } = this.moment
     const { trace } = run
@@ -201,11 +202,11 @@ function cpuAt({ run, index, prefix }: Moment, processor: EntityId, on: boolean)
   const burst = index.lastBurst(processor, prefix)
   if (burst === NONE || owner === 'idle' || owner === 'off')
     return { entity: processor, owner, word: owner === 'off' ? '' : owner }
-  const process = trace.a(burst)
+  const process = trace.field(burst, 'burstOpen', 'owner')
   const word =
     owner === 'user' && process >= 0
       ? trace.localName(process)
-      : stageName(trace.string(trace.b(burst)))
+      : stageName(trace.field(burst, 'burstOpen', 'stage'))
   return { entity: processor, owner, word: word || owner }
 }
 
@@ -217,7 +218,9 @@ function diskAt({ run, prefix }: Moment, { entity, name }: DiskSetup): StageDisk
   const records = trace.recordsOf(entity, 0, prefix)
   const open = records.findLast((i) => trace.kind(i) === Kind.diskOpen)
   const busy = state !== 'idle' && open !== undefined
-  const block = busy ? `, ${blockName(trace, entity, trace.a(open), prefix)}` : ''
+  const block = busy
+    ? `, ${blockName(trace, entity, trace.field(open, 'diskOpen', 'block'), prefix)}`
+    : ''
   return { entity, name, word: `${state}${block}${queue > 0 ? `, ${queue} waiting` : ''}` }
 }
 
@@ -237,7 +240,7 @@ function alienAt(trace: Trace, entity: EntityId, prefix: number): StageAlien[] {
   return [{ entity, name: trace.localName(entity), state, stands }]
 }
 
-/** The mark of a frame that came to nothing, until the next arrival or until the sender tries again. */
+/** Marks a lost or refused frame until the next arrival or until the sender retransmits. */
 export function lossAt(moment: Moment, record: RecordIndex, metre: number): StageLoss | null {
   if (record === NONE) return null
   const { trace } = moment.run
@@ -248,7 +251,7 @@ export function lossAt(moment: Moment, record: RecordIndex, metre: number): Stag
   return { record, frame, metre, says: lossWords(trace, record) }
 }
 
-/** Whether the exchange has gone on since: another of its packets is out, or the Send has ended. */
+/** Whether the exchange has progressed since the loss: it sent another packet, or its Send ended. */
 function isMadeGood({ run, prefix }: Moment, record: RecordIndex, frame: EntityId): boolean {
   const { trace } = run
   const exchange = trace.parentOf(frame)
@@ -264,7 +267,8 @@ function isMadeGood({ run, prefix }: Moment, record: RecordIndex, frame: EntityI
 
 function lossWords(trace: Trace, record: RecordIndex): string {
   const name = packetName(trace, trace.entity(record))
-  const host = trace.a(record) < 0 ? 'the wire' : trace.localName(trace.a(record))
+  const receiver = receiverOf(trace, record)
+  const host = receiver < 0 ? 'the wire' : trace.localName(receiver)
   switch (trace.kind(record)) {
     case Kind.overrun:
       return `${name} lost: ${host}’s interface had no free buffer`
@@ -273,7 +277,7 @@ function lossWords(trace: Trace, record: RecordIndex): string {
     case Kind.damaged:
       return `${name} damaged on its way to ${host}`
     default:
-      return trace.b(record) === LossReason.powerOff
+      return trace.field(record, 'lost', 'reason') === 'powerOff'
         ? `${name} lost: ${host} is down`
         : `${name} lost at ${host}`
   }

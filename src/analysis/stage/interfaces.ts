@@ -1,4 +1,4 @@
-/** The interfaces of machines: what they hear, what they are about, how full their buffers are. */
+/** The state of a network interface: the signal at its tap, its activity and its buffer use. */
 import { Field, NIC_STATES } from '../../trace/fields.ts'
 import type { EntityId } from '../../trace/record.ts'
 import type { HostSetup } from '../../trace/setup.ts'
@@ -12,7 +12,7 @@ export function interfaceAt(moment: Moment, host: HostSetup, on: boolean): Stage
   return new InterfaceNow(moment, host, on)
 }
 
-/** Of hundreds of machines only what they hear is drawn: the rest is found out for who asks. */
+/** With hundreds of hosts only the signal at each tap is drawn, so the rest is computed on demand. */
 class InterfaceNow implements StageInterface {
   readonly entity: EntityId
   readonly total: number
@@ -20,7 +20,7 @@ class InterfaceNow implements StageInterface {
   private readonly moment: Moment
   private readonly host: HostSetup
   private readonly on: boolean
-  /** Signals of other machines at its tap. */
+  /** The signals of other hosts at this tap. */
   private readonly others: readonly StageWave[]
 
   constructor(moment: Moment, host: HostSetup, on: boolean) {
@@ -66,7 +66,7 @@ function isForUs(trace: Trace, others: readonly StageWave[], { entity }: HostSet
   return others.length === 1 && addressedTo(trace, others[0] as StageWave, entity)
 }
 
-/** How much of a frame for this machine has passed its tap into a free buffer. */
+/** The fraction of a frame for this host that has passed its tap into a free buffer. */
 function fillingAt(
   { run, time }: Moment,
   host: HostSetup,

@@ -1,4 +1,4 @@
-/** What everything on the stage at one instant is found out from. */
+/** The inputs from which the stage is computed at one instant. */
 import type { EntityId } from '../../trace/record.ts'
 import type { StageIndex } from './stage-index.ts'
 import type { StageRun, StageTimer, StageWave } from './stage-model.ts'
@@ -10,6 +10,6 @@ export interface Moment {
   readonly time: number
   readonly waves: readonly StageWave[]
   readonly timers: ReadonlyMap<EntityId, readonly StageTimer[]>
-  /** Frames of the station that has sent most. */
+  /** The highest number of frames that any station has sent. */
   readonly mostSent: number
 }

@@ -1,17 +1,17 @@
 import type { RecordIndex } from '../../trace/record.ts'
 import { countBelow } from '../../trace/search.ts'
 
-/** Opens and closes between two notes of everything that is open. */
+/** The number of opens and closes between two snapshots of the open spans. */
 const STRIDE = 128
 
 /**
- * Which spans of a kind are open after the first records of a trace: the latest note before, and the few opens
- * and closes since. Both may only be added in the order of the trace.
+ * Finds the spans of one kind that are open after a prefix of the trace, by replaying the few opens and closes since
+ * the latest snapshot. Opens and closes must be added in trace order.
  */
 export class OpenSpans {
   private readonly open = new Set<RecordIndex>()
   private readonly records: RecordIndex[] = []
-  /** For an open the record itself, for a close the open it ends, as -1 - open. */
+  /** An open is stored as its record index, and a close as `-1 - open`. */
   private readonly effects: number[] = []
   private readonly notes: RecordIndex[][] = [[]]
 

@@ -1,4 +1,4 @@
-/** The buffer between two stages of a stream: who writes waits while it is full, and who reads while it is empty. */
+/** A pipe buffers a stream between two stages. The writer blocks while it is full, the reader while it is empty. */
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -6,11 +6,11 @@ import type { StageIndex } from './stage-index.ts'
 
 export interface StagePipe {
   readonly used: number
-  /** Records that it has room for. */
+  /** The capacity, in records. */
   readonly total: number
 }
 
-/** Null where a process is no pipe. One that is gone holds nothing any more. */
+/** Returns null if the process is not a pipe. A dead pipe is empty. */
 export function pipeAt(
   trace: Trace,
   index: StageIndex,
@@ -21,8 +21,13 @@ export function pipeAt(
   const last = index.lastLevel(process, prefix)
   if (last === NONE) return null
   if (trace.kind(last) === Kind.pipeLevel)
-    return { used: lives ? trace.a(last) : 0, total: trace.b(last) }
-  // Nothing has come into it yet. Its room never changes, so the first record that tells it is true from the beginning.
+    return {
+      used: lives ? trace.field(last, 'pipeLevel', 'items') : 0,
+      total: trace.field(last, 'pipeLevel', 'capacity'),
+    }
+  // The pipe has had no input yet. Its capacity is constant, so a later record can supply it.
   const first = trace.recordsOf(process).find((record) => trace.kind(record) === Kind.pipeLevel)
-  return first === undefined ? null : { used: 0, total: trace.b(first) }
+  return first === undefined
+    ? null
+    : { used: 0, total: trace.field(first, 'pipeLevel', 'capacity') }
 }

@@ -9,8 +9,8 @@ import { pipeAt, type StagePipe } from './pipes.ts'
 import type { ChipState, StageProcess } from './stage-model.ts'
 
 /**
- * A kernel state as an observer names it: the chip it wears and its word. A kernel only knows that a process
- * awaits its reply; whether the far end has Received the Send is the observer's knowledge.
+ * The chip and label for each kernel state. A kernel knows only that a process awaits a reply. Whether the destination
+ * has Received the Send is known only in the global view.
  */
 const CHIPS: Record<ProcessState, readonly [ChipState, string]> = {
   none: ['waiting', 'not started'],
@@ -32,7 +32,7 @@ export function processAt(moment: Moment, entity: EntityId, powered: boolean): S
   return new ProcessNow(moment, entity, powered)
 }
 
-/** Of hundreds of machines only the states are drawn: the rest is found out for who asks. */
+/** With hundreds of hosts only the process states are drawn, so the rest is computed on demand. */
 class ProcessNow implements StageProcess {
   readonly entity: EntityId
   readonly state: ChipState
@@ -93,13 +93,15 @@ function isBlocked(state: ProcessState): boolean {
   return state === 'awaiting-reply' || state === 'get-reply' || state === 'moving'
 }
 
-/** Whom the Send goes to on which a process is blocked. */
+/** The name of the destination of the Send on which a process is blocked. */
 function askedBy(trace: Trace, entity: EntityId, prefix: number): string {
   const exchange = trace.value(entity, Field.awaits, prefix)
   if (exchange === undefined || exchange < 0) return ''
   for (const record of trace.recordsOf(exchange, 0, prefix))
-    if (trace.kind(record) === Kind.sendOpen)
-      return trace.a(record) < 0 ? '' : trace.nameOf(trace.a(record))
+    if (trace.kind(record) === Kind.sendOpen) {
+      const destination = trace.field(record, 'sendOpen', 'destination')
+      return destination < 0 ? '' : trace.nameOf(destination)
+    }
   return ''
 }
 
@@ -110,7 +112,7 @@ function clientOf(trace: Trace, entity: EntityId, prefix: number): string {
   return client === NONE ? '' : trace.nameOf(client)
 }
 
-/** Whether a process is there to be seen: cast ones always, others while they live. */
+/** Processes that the document declares (`cast`) are always shown. Others are shown while they are alive. */
 export function isSeen(trace: Trace, entity: EntityId, prefix: number, cast: boolean): boolean {
   if (cast) return true
   const state = PROCESS_STATES[trace.value(entity, Field.state, prefix) ?? 0]

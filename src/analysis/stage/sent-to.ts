@@ -3,7 +3,7 @@ import { Kind, PacketType } from '../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 
-/** Packets that may go to a group as their transaction does. */
+/** These packets go to a group if their exchange does. */
 const TO_A_GROUP: readonly number[] = [
   PacketType.SEND,
   PacketType.GROUP_QUERY,
@@ -12,23 +12,26 @@ const TO_A_GROUP: readonly number[] = [
   PacketType.DESTROY,
 ]
 
-/** The group that a frame goes to, or NONE where it goes to one process or has no such destination. */
+/** The group that a frame goes to, or NONE if it is not addressed to a group. */
 export function groupAskedBy(trace: Trace, frame: EntityId, type: number): EntityId {
   if (!TO_A_GROUP.includes(type)) return NONE
   return groupOf(trace, frame)
 }
 
-/** The group that a Send goes to, or the Send that a frame belongs to; NONE where it goes to one process. */
+/** The destination group of a Send or of one of its frames, or NONE if the destination is not a group. */
 export function groupOf(trace: Trace, part: EntityId): EntityId {
   const destination = sentTo(trace, part)
   return destination !== NONE && trace.typeOf(destination) === EntityType.group ? destination : NONE
 }
 
-/** What a Send goes to, or the Send that a frame belongs to; NONE where that is not known. */
+/** The destination of a Send or of one of its frames, or NONE if it is unknown. */
 export function sentTo(trace: Trace, part: EntityId): EntityId {
   const exchange = trace.within(part, EntityType.exchange)
   if (exchange === NONE) return NONE
   for (const record of trace.recordsOf(exchange))
-    if (trace.kind(record) === Kind.sendOpen) return trace.a(record) < 0 ? NONE : trace.a(record)
+    if (trace.kind(record) === Kind.sendOpen) {
+      const destination = trace.field(record, 'sendOpen', 'destination')
+      return destination < 0 ? NONE : destination
+    }
   return NONE
 }

@@ -1,4 +1,4 @@
-/** The signals behind the stage's waves, as physics: where each has been, and where their fronts have met. */
+/** The physical signals behind the stage's waves: where each has travelled and where their fronts have met. */
 import { Kind } from '../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { countBelow } from '../../trace/search.ts'
@@ -18,7 +18,7 @@ export interface StageSignal extends Sent {
   readonly sending: boolean
 }
 
-/** The cuts in force after the first `prefix` records, and those long enough ago to matter to no signal. */
+/** The cable with its partitions after the first `prefix` records, including those that have healed. */
 export function lineAt({ trace, setup }: StageRun, index: StageIndex, prefix: number): Line {
   const partitions = index.partitions
     .filter(({ partition }) => partition < prefix)
@@ -31,8 +31,8 @@ export function lineAt({ trace, setup }: StageRun, index: StageIndex, prefix: nu
 }
 
 /**
- * Every signal of which something is still on the cable, and those before them that may have been in the way when
- * their fronts met; the oldest first.
+ * The signals still on the cable, oldest first. Earlier signals are included because they may have been in the way
+ * when the fronts met.
  */
 export function signalsAt(
   run: StageRun,
@@ -61,13 +61,13 @@ function signalOf(
   const { open, repeaterNs, prefix, time } = at
   const { jamBits, bitNs } = setup.cable
   const attempt = trace.entity(open)
-  const host = trace.b(open)
+  const host = trace.field(open, 'transmitOpen', 'sender')
   const close = trace.closeOf(open)
   const from = trace.time(open)
   const jamFrom = jamBegin(trace, attempt, prefix)
   const planned = Number.isFinite(jamFrom)
     ? jamFrom + jamBits * bitNs
-    : from + trace.a(open) * bitNs
+    : from + trace.field(open, 'transmitOpen', 'bits') * bitNs
   const sending = close >= prefix
   const to = sending ? Math.max(planned, time) : trace.time(close)
   const source = setup.hosts.find(({ entity }) => entity === host)?.metre ?? 0
@@ -81,7 +81,7 @@ function jamBegin(trace: Trace, attempt: EntityId, prefix: number): number {
   return Number.POSITIVE_INFINITY
 }
 
-/** Where fronts of signals that are still on the cable have met. */
+/** The points where the fronts of signals still on the cable have met. */
 export function meetsAt(
   { trace, setup }: StageRun,
   signals: readonly StageSignal[],

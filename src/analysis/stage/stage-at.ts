@@ -1,6 +1,6 @@
 /**
- * The stage at one instant: a pure function of the trace, of how many of its records have happened, and of the
- * time between them that signals need. Scrubbing backwards is the same function of an earlier instant.
+ * The stage is a pure function of the trace, the number of records that have happened, and the time, which is needed
+ * because signals move between records. Scrubbing backwards evaluates the same function at an earlier instant.
  */
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
@@ -78,22 +78,24 @@ function timersAt(
     const host = trace.within(entity, EntityType.host)
     const purpose = trace.within(entity, EntityType.exchange) === NONE ? '' : 'to retry'
     const from = runsFrom(trace, entity, prefix)
-    if (host !== NONE) add(host, running(from, trace.a(from) * 1000, purpose))
+    const { durationUs } = trace.read(from, ['timerSet', 'heard'])
+    if (host !== NONE) add(host, running(from, durationUs * 1000, purpose))
   }
   for (const open of backoffs) {
     const sender = senderOf(trace, open)
     const slot = setup.cable.slotBits * setup.cable.bitNs
-    if (sender !== NONE) add(sender, running(open, trace.a(open) * slot, 'backing off'))
+    const slots = trace.field(open, 'backoffOpen', 'slots')
+    if (sender !== NONE) add(sender, running(open, slots * slot, 'backing off'))
   }
   for (const list of byHost.values()) list.sort((one, other) => one.left - other.left)
   return byHost
 }
 
-/** Who tried to send the frame that backs off: its last attempt's record says so. */
+/** The host that is backing off. The backoff record does not name it, but the frame's last attempt does. */
 function senderOf(trace: StageRun['trace'], backoff: RecordIndex): EntityId {
   const attempt = trace
     .childrenOf(trace.entity(backoff))
     .findLast((child) => trace.typeOf(child) === EntityType.attempt)
   const open = attempt === undefined ? undefined : trace.recordsOf(attempt)[0]
-  return open === undefined ? NONE : trace.b(open)
+  return open === undefined ? NONE : trace.field(open, 'transmitOpen', 'sender')
 }

@@ -1,11 +1,12 @@
 /**
- * What the stage asks of a trace at every frame, kept as the trace grows: each record and each entity is looked
- * at once, and a frame then costs binary searches, however long the run is.
+ * An incremental index for the queries that the stage makes on every animation frame. Each record and entity is
+ * visited once, so drawing costs only binary searches however long the run is.
  */
 
 import { EntityType } from '../../trace/entities.ts'
 import { Growing } from '../../trace/growing.ts'
-import { FrameOutcome, Kind } from '../../trace/kinds.ts'
+import { Kind } from '../../trace/kinds.ts'
+import { recordName } from '../../trace/named-record.ts'
 import { partitionMetre } from '../../trace/partition-place.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { countBelow } from '../../trace/search.ts'
@@ -19,7 +20,7 @@ export interface CablePartition {
   healed: RecordIndex
 }
 
-/** The frames of a station without a kernel: their records, in order. */
+/** The frame records of a station without a kernel, in trace order. */
 interface Load {
   readonly queued: RecordIndex[]
   readonly left: RecordIndex[]
@@ -27,7 +28,7 @@ interface Load {
   readonly abandoned: RecordIndex[]
 }
 
-/** How many of them so far, and the frame that has come and not left the longest. */
+/** A station's frame counts so far. `head` is the oldest frame still queued. */
 export interface LoadCounts {
   readonly queued: number
   readonly left: number
@@ -36,7 +37,7 @@ export interface LoadCounts {
   readonly head: EntityId
 }
 
-/** What a machine is asked for by its type. */
+/** The entity types that can be listed by host. */
 const OWNED: ReadonlySet<number> = new Set([
   EntityType.process,
   EntityType.variable,
@@ -47,30 +48,30 @@ const OWNED: ReadonlySet<number> = new Set([
   EntityType.copy,
 ])
 
-/** The program of a buffer between two stages. */
+/** The program that buffers a stream between two stages. */
 const PIPE = 'pipe'
 
 export class StageIndex {
   readonly transmits: RecordIndex[] = []
-  /** Of each, ns since another had ended. */
+  /** For each transmission, the time since the last one ended, in ns. */
   readonly idle: number[] = []
   private lastEnd = Number.NEGATIVE_INFINITY
-  /** The longest that any transmission was planned to take, in bits. */
+  /** The longest planned transmission, in bits. */
   longestBits = 0
   readonly timers = new OpenSpans()
   readonly backoffs = new OpenSpans()
-  /** Some of its processors ask for jobs. */
+  /** Whether the run has pool processors that ask for jobs. */
   isPool = false
   readonly partitions: CablePartition[] = []
   private readonly bursts = new Map<EntityId, Growing>()
   private readonly arrivals = new Map<EntityId, Growing>()
-  /** Of each pipe: its beginning, and then how much is in it. */
+  /** For each pipe, its creation record followed by its level records. */
   private readonly levels = new Map<EntityId, Growing>()
   private readonly onWire = new Growing()
   private readonly loads = new Map<EntityId, Load>()
   private readonly owned = new Map<EntityId, Map<EntityType, EntityId[]>>()
   private readonly trace: Trace
-  /** Records looked at so far. */
+  /** The number of records indexed so far. */
   seen = 0
   private known = 0
 
@@ -78,7 +79,7 @@ export class StageIndex {
     this.trace = trace
   }
 
-  /** Looks at the trace's first `prefix` records, those of them that it has not looked at yet. */
+  /** Extends the index to the first `prefix` records. */
   update(prefix: number): this {
     for (; this.known < this.trace.entityCount; this.known++) this.own(this.known)
     const stop = Math.min(prefix, this.trace.length)
@@ -86,22 +87,22 @@ export class StageIndex {
     return this
   }
 
-  /** Everything of a type that stands on a host, in the order of its making. */
+  /** A host's entities of one type, in creation order. */
   on(host: EntityId, type: EntityType): readonly EntityId[] {
     return this.owned.get(host)?.get(type) ?? []
   }
 
-  /** What the processor does or did last. */
+  /** The processor's current or most recent burst. */
   lastBurst(processor: EntityId, prefix: number): RecordIndex {
     return lastBelow(this.bursts.get(processor), prefix)
   }
 
-  /** The last frame that a host took, or was meant to take and did not. */
+  /** The last record of a frame that a host accepted or failed to receive. */
   lastArrival(host: EntityId, prefix: number): RecordIndex {
     return lastBelow(this.arrivals.get(host), prefix)
   }
 
-  /** What last told how much is in a pipe: its beginning, where nothing has been in it; NONE for any other process. */
+  /** A pipe's latest level record, or its creation record if it has had no input. NONE for any other process. */
   lastLevel(process: EntityId, prefix: number): RecordIndex {
     return lastBelow(this.levels.get(process), prefix)
   }
@@ -120,7 +121,7 @@ export class StageIndex {
       left,
       sent: countBelow(load.sent, prefix),
       abandoned: countBelow(load.abandoned, prefix),
-      // A queue: what came first leaves first.
+      // Frames leave in the order in which they were queued.
       head: left < queued ? this.trace.entity(load.queued[left] as RecordIndex) : NONE,
     }
   }
@@ -137,8 +138,9 @@ export class StageIndex {
     if (trace.kind(record) === Kind.frameQueued) load.queued.push(record)
     else {
       load.left.push(record)
-      if (trace.a(record) === FrameOutcome.sent) load.sent.push(record)
-      if (trace.a(record) === FrameOutcome.abandoned) load.abandoned.push(record)
+      const outcome = trace.field(record, 'frameDone', 'outcome')
+      if (outcome === 'sent') load.sent.push(record)
+      if (outcome === 'abandoned') load.abandoned.push(record)
     }
   }
 
@@ -162,7 +164,7 @@ export class StageIndex {
       case Kind.transmitOpen:
         this.transmits.push(record)
         this.idle.push(trace.time(record) - this.lastEnd)
-        this.longestBits = Math.max(this.longestBits, trace.a(record))
+        this.longestBits = Math.max(this.longestBits, trace.field(record, 'transmitOpen', 'bits'))
         break
       case Kind.transmitClose:
         this.lastEnd = trace.time(record)
@@ -187,7 +189,7 @@ export class StageIndex {
         this.takeLoad(record)
         break
       case Kind.processCreated:
-        if (trace.string(trace.b(record)) === PIPE)
+        if (trace.field(record, 'processCreated', 'program') === PIPE)
           pushTo(this.levels, trace.entity(record), record)
         break
       case Kind.pipeLevel:
@@ -219,9 +221,16 @@ export class StageIndex {
   private takeArrival(record: RecordIndex): void {
     const { trace } = this
     const kind = trace.kind(record)
-    if (kind === Kind.lost && trace.a(record) < 0) this.onWire.push(record)
-    else if (isArrival(kind)) pushTo(this.arrivals, trace.a(record), record)
+    if (kind === Kind.lost && receiverOf(trace, record) < 0) this.onWire.push(record)
+    else if (isArrival(kind)) pushTo(this.arrivals, receiverOf(trace, record), record)
   }
+}
+
+type Arrival = 'accepted' | 'overrun' | 'damaged' | 'lost' | 'aliensFull'
+
+/** The host named by a record of a frame's arrival or loss, or -1 for a loss on the wire. */
+export function receiverOf(trace: Trace, arrival: RecordIndex): EntityId {
+  return trace.field(arrival, recordName(trace.kind(arrival)) as Arrival, 'receiver')
 }
 
 function isArrival(kind: number): boolean {
@@ -250,17 +259,17 @@ function lastBelow(list: Growing | undefined, prefix: number): RecordIndex {
 
 const known = perTrace((trace) => new StageIndex(trace))
 
-/** The index of a trace, good for its first `prefix` records. */
+/** The index of a trace, valid for its first `prefix` records. */
 export function indexOf(trace: Trace, prefix: number): StageIndex {
   return known(trace).update(prefix)
 }
 
-/** Whether there are records that the index has not looked at. */
+/** Whether some records are not yet indexed. */
 export function isBehind(trace: Trace): boolean {
   return known(trace).seen < trace.length
 }
 
-/** Looks at so many more records of a trace; says whether there are more. */
+/** Indexes up to `most` further records and returns whether any remain. */
 export function indexAhead(trace: Trace, most: number): boolean {
   const index = known(trace)
   index.update(index.seen + most)

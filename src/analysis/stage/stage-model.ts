@@ -1,4 +1,4 @@
-/** What the stage shows at one instant, in metres, nanoseconds and words: everything but where on the screen. */
+/** What the stage shows at one instant, in metres, nanoseconds and text. It has no screen coordinates. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -13,31 +13,31 @@ export interface StageRun {
 }
 
 export interface StageModel {
-  /** Records that have happened. */
+  /** The number of records that have happened. */
   readonly prefix: number
-  /** ns */
+  /** The simulated time, in ns. */
   readonly time: number
-  /** In the order of their taps. */
+  /** The hosts in the order of their taps along the cable. */
   readonly hosts: readonly StageHost[]
   readonly groups: readonly StageGroup[]
   readonly waves: readonly StageWave[]
   readonly meets: readonly StageMeet[]
-  /** Frames lost on the wire itself, at the tap they came from. */
+  /** Frames lost on the wire are marked at the sender's tap. */
   readonly lostOnWire: readonly StageLoss[]
-  /** Metres at which the cable is cut. */
+  /** The positions at which the cable is cut, in metres. */
   readonly partitions: readonly number[]
 }
 
 export interface StageGroup {
   readonly entity: EntityId
   readonly name: string
-  /** `09-00-56-FF-00-2A`; '' where only the run knows it. */
+  /** For example `09-00-56-FF-00-2A`, or '' if the address is known only at run time. */
   readonly address: string
-  /** Processes, machine by machine. */
+  /** The member processes, ordered by host. */
   readonly members: readonly EntityId[]
 }
 
-/** Blue asks, green answers; other frames have no hue. */
+/** Requests are blue and replies are green. Other frames have no hue. */
 export type WaveHue = 'request' | 'reply' | 'other'
 
 export interface StageWave {
@@ -49,29 +49,29 @@ export interface StageWave {
   readonly source: number
   readonly hue: WaveHue
   readonly packet: string
-  /** One frame for many: it goes to a group. */
+  /** Whether the frame is multicast to a group. */
   readonly many: boolean
-  /** Where it is at any moment, and the stretches that it covers at this one. */
+  /** The strips give its position at any time, and the bands give the stretches that it covers now. */
   readonly strips: readonly Strip[]
   readonly bands: readonly Band[]
-  /** When its first bit left, and when the last one did or will. */
+  /** The times at which its first and last bits leave the sender. */
   readonly from: number
   readonly to: number
   readonly sending: boolean
-  /** `SEND from A.client` and `0.60 µs old, 139 m each way. Its tail leaves A in 71.4 µs.` */
+  /** For example `SEND from A.client` and `Started 0.60 µs ago, 139 m each way. Its last bit leaves A in 71.4 µs.` */
   readonly title: string
   readonly detail: string
 }
 
-/** A stretch of cable that carries a signal; `near` is the end by the source. */
+/** A stretch of cable that carries a signal. `near` is the end closer to the source. */
 export interface Band {
   readonly near: number
   readonly far: number
-  /** 1 runs towards the far end of the cable, -1 towards metre 0. */
+  /** The direction: 1 is towards the far end of the cable, and -1 is towards metre 0. */
   readonly towards: 1 | -1
-  /** Its far end is the wavefront itself, still on the cable. */
+  /** Whether the far end is the wavefront, still on the cable. */
   readonly front: boolean
-  /** Its near end is the tail, gone from the source. */
+  /** Whether the near end is the tail, which has left the source. */
   readonly tail: boolean
   readonly jam: boolean
 }
@@ -99,15 +99,15 @@ export interface StageProcess {
   readonly name: string
   readonly state: ChipState
   readonly word: string
-  /** Messages that wait for its Receive. */
+  /** The number of messages that wait for its Receive. */
   readonly queue: number
   /** The process whose request it has Received and not answered, or ''. */
   readonly serves: string
   /** The process it awaits, or ''. */
   readonly asks: string
-  /** It is the token site of its list. */
+  /** Whether it is the token site of its list. */
   readonly token: boolean
-  /** What is in it, where it is the buffer between two stages. */
+  /** The fill level, if the process is a pipe. */
   readonly pipe: StagePipe | null
 }
 
@@ -117,9 +117,9 @@ export interface StageInterface {
   readonly total: number
   readonly queue: number
   readonly word: InterfaceWord
-  /** 0 to 1 while a frame for this host comes in, of which a buffer takes so much. */
+  /** The fraction of an incoming frame for this host that is in a buffer, from 0 to 1. */
   readonly filling: number
-  /** The signal at the tap, if there is one; several at once are garbled. */
+  /** The signal at the tap, if any. Overlapping signals are garbled. */
   readonly hears: WaveHue | 'garbled' | null
 }
 
@@ -138,7 +138,7 @@ export type InterfaceWord =
 
 export interface StageTimer {
   readonly entity: EntityId
-  /** `to retry`, to follow the time that is left; '' where it is not known. */
+  /** The text shown after the remaining time, such as `to retry`, or '' if the purpose is unknown. */
   readonly purpose: string
   readonly left: number
   readonly duration: number
@@ -148,33 +148,33 @@ export interface StageVariable {
   readonly entity: EntityId
   readonly name: string
   readonly value: string
-  /** The record that gave it this value; -1 for its first. */
+  /** The record that set this value, or -1 for the initial value. */
   readonly changedAt: RecordIndex
 }
 
-/** An alien: the descriptor by which a kernel stands in for a remote sender. */
+/** An alien is the descriptor that represents a remote sender in a kernel. */
 export interface StageAlien {
   readonly entity: EntityId
   readonly name: string
   readonly state: string
-  /** The process it stands for. */
+  /** The remote process that it represents. */
   readonly stands: string
 }
 
 export interface StageDisk {
   readonly entity: EntityId
-  /** `disk`, `disk 2`. */
+  /** For example `disk` or `disk 2`. */
   readonly name: string
-  /** `idle`; `seeking, block 12, 2 wait`. */
+  /** For example `idle` or `seeking, block 12, 2 waiting`. */
   readonly word: string
 }
 
 export interface StageStation {
-  /** Frames in its interface, the one that is being sent among them. */
+  /** The number of frames in its interface, including the one being sent. */
   readonly waiting: number
   readonly sent: number
   readonly abandoned: number
-  /** Of what the station that has sent most has sent, 0 to 1. */
+  /** Its sent frames relative to the station that has sent most, from 0 to 1. */
   readonly share: number
   /** The frame at the head of the queue; `attempt` counts from 1 and is 0 before the first. */
   readonly frame: {
@@ -187,11 +187,11 @@ export interface StageStation {
 
 export interface StageBackoff {
   readonly slots: number
-  /** How many slots it was drawn from. */
+  /** The size of the backoff window, in slots. */
   readonly of: number
-  /** Slots, with a fraction. */
+  /** The remaining time, in fractional slots. */
   readonly left: number
-  /** Somebody chose it in place of the draw. */
+  /** Whether an intervention replaced the random draw. */
   readonly chosen: boolean
 }
 
@@ -209,35 +209,35 @@ export interface StageHost {
   readonly roleLabel: string
   readonly metre: number
   readonly on: boolean
-  /** Its processor has failed: it does not run, and its disks have power. */
+  /** Whether its processor has failed while its disks still have power. */
   readonly failed: boolean
   /** Percent of full speed. */
   readonly speed: number
-  /** Null where a load source sends and nothing is computed. */
+  /** Null for a load source, which only sends and has no processor. */
   readonly cpu: { readonly entity: EntityId; readonly owner: string; readonly word: string } | null
-  /** Null where there is a kernel. */
+  /** Null for a host with a kernel. */
   readonly station: StageStation | null
   readonly interface: StageInterface
   readonly processes: readonly StageProcess[]
   readonly timers: readonly StageTimer[]
   readonly variables: readonly StageVariable[]
-  /** Where processors ask for jobs: whether this one has none, and what it has in words, the longest way first. */
+  /** In a processor pool: whether this processor is idle, and descriptions of its jobs, longest first. */
   readonly jobs: { readonly isIdle: boolean; readonly words: readonly string[] } | null
   readonly aliens: readonly StageAlien[]
-  /** Empty where the machine has none, or does not run. */
+  /** Empty if the host has no disks or is down. */
   readonly disks: readonly StageDisk[]
-  /** Memory and disks, where a program has said what it keeps on them. */
+  /** The contents of memory and disks, if a program has labelled them. */
   readonly rack: Rack | null
-  /** The transaction that it last heard of; of a machine without power, what its disk has of it. */
+  /** The host's latest transaction. While the host is down, this is the state on its disk. */
   readonly branch: StageBranch | null
   readonly locks: readonly StageLock[]
   readonly loss: StageLoss | null
-  /** How many of each it ever has: room that a card keeps, so that it does not change its size. */
+  /** The maximum counts over the run. A card reserves room for them so that its size stays constant. */
   readonly most: {
     readonly processes: number
     readonly variables: number
     readonly aliens: number
-    /** Rows of the tallest disk; 0 where no block has a name. */
+    /** The rows of the tallest disk, or 0 if no block has a name. */
     readonly blocks: number
   }
 }

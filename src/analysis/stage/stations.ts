@@ -1,4 +1,4 @@
-/** A station without a kernel: what waits in it, what it tries to send, and how much of the cable it has had. */
+/** A station without a kernel: its queue, its current frame and its share of the cable. */
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
@@ -8,7 +8,7 @@ import { count } from '../numbers.ts'
 import type { StageIndex } from './stage-index.ts'
 import type { StageBackoff, StageRun, StageStation, StageTimer } from './stage-model.ts'
 
-/** Frames that the station which sent most has sent: what a full bar stands for. */
+/** The highest number of frames that any station has sent, which a full bar represents. */
 export function mostSent({ setup }: StageRun, index: StageIndex, prefix: number): number {
   let most = 0
   for (const { entity, station } of setup.hosts)
@@ -59,16 +59,17 @@ function backoffAt(
     .recordsOf(frame, 0, prefix)
     .findLast((record) => trace.kind(record) === Kind.backoffOpen)
   if (open === undefined) return null
-  return { slots: trace.a(open), of: trace.b(open), left, chosen: trace.because(open) !== NONE }
+  const { slots, window: of } = trace.read(open, 'backoffOpen')
+  return { slots, of, left, chosen: trace.because(open) !== NONE }
 }
 
-/** `drew 3 of 0–7`; with random backoff off nothing is drawn. */
+/** For example `drew 3 of 0–7`. No number is drawn when random backoff is off. */
 function waitWords({ slots, of, chosen }: StageBackoff): string {
   if (of < 2) return `waits ${count(slots, 'slot')}`
   return `${chosen ? 'given' : 'drew'} ${slots} of 0–${of - 1}`
 }
 
-/** What a station does with its frame, from the long to the short. */
+/** Descriptions of a station's current frame, longest first. */
 export function frameWords({ frame, backoff }: StageStation): readonly string[] {
   if (!frame) return ['queue empty', 'none']
   if (backoff) {

@@ -12,10 +12,11 @@ import { groupAskedBy } from './sent-to.ts'
 import type { StageSignal } from './signals.ts'
 import type { Band, StageRun, StageWave, WaveHue } from './stage-model.ts'
 
-/** The kind of packet that a frame carries, 0 where it carries none. */
+/** The type number of the packet in a frame, or 0 if it carries none. */
 export function packetTypeOf(trace: Trace, frame: EntityId): number {
   for (const record of trace.recordsOf(frame))
-    if (trace.kind(record) === Kind.packetOut) return trace.a(record)
+    if (trace.kind(record) === Kind.packetOut)
+      return PACKET_NAMES.indexOf(trace.field(record, 'packetOut', 'packetType'))
   return 0
 }
 
@@ -24,18 +25,18 @@ export function hueOf(packetType: number): WaveHue {
   return isAnswer(packetType) ? 'reply' : 'request'
 }
 
-/** Whether a load source made it: no transaction stands behind such a frame. */
+/** Whether a load source generated the frame, in which case it belongs to no exchange. */
 function isOfStation(trace: Trace, frame: EntityId): boolean {
   return trace.typeOf(trace.parentOf(frame)) === EntityType.host
 }
 
-/** The packet in words: `SEND`; `frame 3` where it carries none. */
+/** The packet's name, such as `SEND`, or the frame's, such as `frame 3`, if it carries no packet. */
 export function packetName(trace: Trace, frame: EntityId): string {
   const name = PACKET_NAMES[packetTypeOf(trace, frame)]
   return name ? name : frameShort(trace, frame)
 }
 
-/** Those signals of which something is still on the cable. */
+/** The waves of the signals that are still on the cable. */
 export function wavesOf(run: StageRun, signals: readonly StageSignal[], time: number): StageWave[] {
   const { nsPerMetre } = run.setup.cable
   return signals.flatMap((signal) => {
@@ -78,7 +79,7 @@ function titleOf(trace: Trace, frame: EntityId, packetType: number, hostName: st
   const process = trace.within(frame, EntityType.process)
   if (process === NONE) return `${name} from ${hostName}`
   const { copy } = copyOf(trace, frame)
-  // The packets of a move are many, and a later one is no copy of the first.
+  // A move has many packets, and the later ones are not retransmissions of the first.
   const word = packetType === PacketType.DATA ? 'packet' : 'copy'
   const which = copy > 1 ? `, ${word} ${copy}` : ''
   if (hueOf(packetType) === 'reply' || goesBack(trace, frame))
