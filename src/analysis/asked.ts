@@ -25,7 +25,8 @@ export function askedOf(
   if (trace.typeOf(entity) === EntityType.process) {
     const state = trace.lastChange(entity, Field.state, prefix)
     const seen = trace.lastChange(entity, Field.sendSeen, prefix)
-    const known = seen !== NONE && trace.b(seen) !== 0 ? seen : state
+    const known =
+      seen !== NONE && trace.field(seen, 'change:sendSeen', 'after') !== 'none' ? seen : state
     if (known !== NONE) {
       const at = { trace, prefix }
       return lockWaitAt(at, entity, known) ?? justChanged(at, entity, known) ?? known
@@ -55,6 +56,7 @@ function lockWaitAt(
   known: RecordIndex,
 ): RecordIndex | undefined {
   for (let i = known + 1; i < prefix && trace.cause(i) === trace.cause(known); i++)
-    if (trace.kind(i) === Kind.lockAwaited && trace.a(i) === process) return i
+    if (trace.kind(i) === Kind.lockAwaited && trace.field(i, 'lockAwaited', 'waiter') === process)
+      return i
   return undefined
 }

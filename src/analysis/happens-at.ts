@@ -3,22 +3,24 @@ import { Kind } from '../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 
-/** `a` is the machine or the process that it happened at. */
-const AWAY: ReadonlySet<number> = new Set([
-  Kind.accepted,
-  Kind.overrun,
-  Kind.damaged,
-  Kind.packetIn,
-  Kind.duplicate,
-  Kind.ignored,
-  Kind.aliensFull,
-  Kind.received,
-  Kind.executed,
-  Kind.replied,
-])
+/** The kinds of record that happen at their `receiver`, a host or a process. */
+const AT_RECEIVER = [
+  'accepted',
+  'overrun',
+  'damaged',
+  'packetIn',
+  'duplicate',
+  'ignored',
+  'aliensFull',
+  'received',
+] as const
+const AT_RECEIVER_KINDS: ReadonlySet<number> = new Set(AT_RECEIVER.map((name) => Kind[name]))
 
 export function happensAt(trace: Trace, record: RecordIndex): EntityId {
   const kind = trace.kind(record)
-  if (AWAY.has(kind)) return trace.a(record)
-  return kind === Kind.transmitOpen ? trace.b(record) : trace.entity(record)
+  if (AT_RECEIVER_KINDS.has(kind)) return trace.read(record, AT_RECEIVER).receiver
+  if (kind === Kind.executed) return trace.field(record, 'executed', 'server')
+  if (kind === Kind.replied) return trace.field(record, 'replied', 'replier')
+  if (kind === Kind.transmitOpen) return trace.field(record, 'transmitOpen', 'sender')
+  return trace.entity(record)
 }

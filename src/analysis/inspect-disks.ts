@@ -61,7 +61,7 @@ export const lookBlock: Look = (at, entity) => {
     { term: 'on', value: entityTitle(trace, trace.parentOf(entity)) },
   ]
   if (named !== undefined) {
-    facts.push({ term: 'block', value: String(trace.a(named)) })
+    facts.push({ term: 'block', value: String(trace.field(named, 'blockNamed', 'block')) })
     facts.push({ term: 'labelled at', value: moment(trace.time(named)) })
   }
   return {

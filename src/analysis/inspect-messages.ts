@@ -3,15 +3,7 @@
 import { ANALYSES } from '../registry/analysis.ts'
 import { EntityType } from '../trace/entities.ts'
 import { CHANGE, Field } from '../trace/fields.ts'
-import {
-  DamageReason,
-  Kind,
-  LossReason,
-  type Outcome,
-  outcomeOf,
-  SendResult,
-  sendResultName,
-} from '../trace/kinds.ts'
+import { Kind, type Outcome, outcomeOf } from '../trace/kinds.ts'
 import { networkOfFrame } from '../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import { readStrip } from './byte-strip.ts'
@@ -33,7 +25,8 @@ export const lookFrame: Look = (at, frame) => {
   const { trace, prefix } = at
   const records = trace.recordsOf(frame, 0, prefix)
   const out = records.find((i) => trace.kind(i) === Kind.packetOut)
-  const bytes = out === undefined ? undefined : trace.bytes(trace.b(out))
+  const bytes =
+    out === undefined ? undefined : trace.bytes(trace.field(out, 'packetOut', 'contents'))
   const format = bytes ? at.setup.formats[bytes.format] : undefined
   const bits = sentBits(at, frame)
   const strip = bytes && format ? readStrip(format, bytes.data) : null
@@ -60,10 +53,14 @@ function sentBits(
     const records = trace.recordsOf(attempt, 0, prefix)
     const open = records.find((i) => trace.kind(i) === Kind.transmitOpen)
     if (open === undefined) continue
-    const planned = trace.a(open)
+    const planned = trace.field(open, 'transmitOpen', 'bits')
     const close = records.find((i) => trace.kind(i) === Kind.transmitClose)
     const now = Math.floor((time - trace.time(open)) / networkOfFrame(trace, setup, frame).bitNs)
-    return { planned, sent: close === undefined ? Math.min(planned, now) : trace.a(close) }
+    return {
+      planned,
+      sent:
+        close === undefined ? Math.min(planned, now) : trace.field(close, 'transmitClose', 'bits'),
+    }
   }
   return null
 }
@@ -81,8 +78,9 @@ function hostsReached({ trace }: Looked, records: readonly RecordIndex[]): Fact[
   const last = new Map<string, Fact>()
   for (const i of records) {
     const word = AT_HOST.get(trace.kind(i))
-    if (!word) continue
-    const host = trace.a(i) < 0 ? 'cable' : hostName(trace, trace.a(i))
+    const record = trace.read(i)
+    if (!word || !('receiver' in record)) continue
+    const host = record.receiver < 0 ? 'cable' : hostName(trace, record.receiver)
     last.set(host, { term: `at ${host}`, value: word, since: i })
   }
   return [...last.values()]
@@ -90,23 +88,26 @@ function hostsReached({ trace }: Looked, records: readonly RecordIndex[]): Fact[
 
 function frameBadge({ trace }: Looked, records: readonly RecordIndex[]): Badge | null {
   // Of a broadcast, what bystanders ignore tells nothing while another machine has it.
-  const hostsOf = (kind: number) =>
-    records.filter((i) => trace.kind(i) === kind).map((i) => trace.a(i))
-  const ignoring = new Set(hostsOf(Kind.ignored))
-  const isHeeded = hostsOf(Kind.accepted).some((host) => !ignoring.has(host))
+  const hostsOf = (kind: 'ignored' | 'accepted') =>
+    records.filter((i) => trace.kind(i) === Kind[kind]).map((i) => trace.field(i, kind, 'receiver'))
+  const ignoring = new Set(hostsOf('ignored'))
+  const isHeeded = hostsOf('accepted').some((host) => !ignoring.has(host))
   for (const i of [...records].reverse()) {
-    if (isHeeded && ignoring.has(trace.a(i))) continue
+    const record = trace.read(i)
+    if (isHeeded && 'receiver' in record && ignoring.has(record.receiver)) continue
     switch (trace.kind(i)) {
       case Kind.overrun:
         return { word: 'missed: overrun', tone: 'loss' }
       case Kind.lost:
         return {
-          word: trace.b(i) === LossReason.intervention ? 'lost: injected fault' : 'lost',
+          word:
+            trace.field(i, 'lost', 'reason') === 'intervention' ? 'lost: injected fault' : 'lost',
           tone: 'loss',
         }
       case Kind.damaged:
         return {
-          word: trace.b(i) === DamageReason.collision ? 'damaged: collision' : 'damaged',
+          word:
+            trace.field(i, 'damaged', 'reason') === 'collision' ? 'damaged: collision' : 'damaged',
           tone: 'loss',
         }
       case Kind.duplicate:
@@ -135,7 +136,8 @@ export const lookExchange: Look = (at, exchange) => {
   const close = records.find((i) => trace.kind(i) === Kind.sendClose)
   const facts: Fact[] = []
   if (open !== undefined) {
-    if (trace.a(open) >= 0) facts.push({ term: 'to', value: receiverName(at, trace.a(open)) })
+    const destination = trace.field(open, 'sendOpen', 'destination')
+    if (destination >= 0) facts.push({ term: 'to', value: receiverName(at, destination) })
     facts.push({ term: 'began', value: moment(trace.time(open)) })
     const end = close === undefined ? time : trace.time(close)
     facts.push({
@@ -144,7 +146,7 @@ export const lookExchange: Look = (at, exchange) => {
     })
   }
   facts.push(...ANALYSES.flatMap((system) => system.exchangeFacts?.(at, exchange) ?? []))
-  const result = close === undefined ? undefined : sendResultName(trace.a(close))
+  const result = close === undefined ? undefined : trace.field(close, 'sendClose', 'result')
   const conclusion = result === undefined ? undefined : CONCLUSIONS[outcomeOf(result)]
   if (conclusion) facts.push({ term: 'client knows', value: conclusion })
   const executed = records.filter((i) => trace.kind(i) === Kind.executed)
@@ -167,7 +169,9 @@ export const lookExchange: Look = (at, exchange) => {
 /** The kernel’s count begins again whenever it hears that the receiver is at work: each rise of it is one more time. */
 function retryFacts({ trace }: Looked, records: readonly RecordIndex[]): Fact[] {
   const rises = records.filter(
-    (i) => trace.kind(i) === CHANGE + Field.retries && trace.b(i) > trace.a(i),
+    (i) =>
+      trace.kind(i) === CHANGE + Field.retries &&
+      trace.field(i, 'change:retries', 'after') > trace.field(i, 'change:retries', 'before'),
   )
   const since = rises.at(-1)
   return since === undefined
@@ -183,7 +187,7 @@ function receiverName({ trace }: Looked, receiver: EntityId): string {
 
 function exchangeBadge({ trace }: Looked, close: RecordIndex | undefined): Badge {
   if (close === undefined) return { word: 'open', tone: 'plain' }
-  return trace.a(close) === SendResult.replied
+  return trace.field(close, 'sendClose', 'result') === 'replied'
     ? { word: 'replied', tone: 'reply' }
     : { word: 'failed', tone: 'loss' }
 }

@@ -3,7 +3,7 @@
 import { ANALYSES } from '../registry/analysis.ts'
 import { EntityType } from '../trace/entities.ts'
 import { Field } from '../trace/fields.ts'
-import { DestroyReason, FrameOutcome, Kind } from '../trace/kinds.ts'
+import { Kind } from '../trace/kinds.ts'
 import { networkOf } from '../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { HostSetup } from '../trace/setup.ts'
@@ -63,7 +63,7 @@ function questionOf(trace: Trace, record: RecordIndex): string {
     case Kind.damaged:
       return 'Why was it damaged?'
     case Kind.frameDone:
-      return trace.a(record) === FrameOutcome.abandoned
+      return trace.field(record, 'frameDone', 'outcome') === 'abandoned'
         ? 'Why was it abandoned?'
         : 'Why did this happen?'
     case Kind.collision:
@@ -99,7 +99,8 @@ const lookProcess: Look = (at, process) => {
   const created = trace
     .recordsOf(process, 0, prefix)
     .findLast((i) => trace.kind(i) === Kind.processCreated)
-  if (created !== undefined) facts.push({ term: 'program', value: trace.string(trace.b(created)) })
+  if (created !== undefined)
+    facts.push({ term: 'program', value: trace.field(created, 'processCreated', 'program') })
   const entityFact = (field: number, term: string, value: EntityId): void => {
     if (value !== NONE)
       facts.push({ term, value: exchangeName(trace, value), ...changed(at, process, field) })
@@ -146,9 +147,9 @@ function processBadge({ trace, prefix }: Looked, process: EntityId, state: strin
     .recordsOf(process, 0, prefix)
     .findLast((i) => trace.kind(i) === Kind.processDestroyed)
   if (state !== 'dead' || gone === undefined) return null
-  const reason = trace.a(gone)
-  if (reason === DestroyReason.exit) return { word: 'done', tone: 'reply' }
-  return { word: reason === DestroyReason.crash ? 'lost in a crash' : 'ended', tone: 'loss' }
+  const reason = trace.field(gone, 'processDestroyed', 'reason')
+  if (reason === 'exit') return { word: 'done', tone: 'reply' }
+  return { word: reason === 'crash' ? 'lost in a crash' : 'ended', tone: 'loss' }
 }
 
 function variableFacts(at: Looked, variable: EntityId): Fact[] {
@@ -233,7 +234,7 @@ const lookTimer: Look = (at, timer) => {
   let badge: Badge | null = null
   if (set !== undefined) {
     const from = runsFrom(trace, timer, prefix)
-    const duration = trace.a(from) * 1000
+    const duration = trace.read(from, ['timerSet', 'heard']).durationUs * 1000
     const close = trace.closeOf(set)
     const over = close !== NONE && close < prefix
     facts.push({ term: 'set at', value: moment(trace.time(set)) })
@@ -241,7 +242,11 @@ const lookTimer: Look = (at, timer) => {
     facts.push({ term: 'to', value: length(duration) })
     if (!over)
       facts.push({ term: 'left', value: length(Math.max(0, trace.time(from) + duration - time)) })
-    if (over) badge = { word: trace.a(close) === 1 ? 'expired' : 'cancelled', tone: 'plain' }
+    if (over)
+      badge = {
+        word: trace.field(close, 'timerEnd', 'outcome') === 'fired' ? 'expired' : 'cancelled',
+        tone: 'plain',
+      }
   }
   return { ...nothing, title: capital(entityTitle(trace, timer)), badge, facts }
 }

@@ -14,7 +14,7 @@ export function isReceiving(state: number | undefined): boolean {
 
 /** Whether what this record opens goes to a group. */
 export function isToGroup(trace: Trace, sendOpen: RecordIndex): boolean {
-  const target = trace.a(sendOpen)
+  const target = trace.field(sendOpen, 'sendOpen', 'destination')
   return target >= 0 && trace.typeOf(target) === EntityType.group
 }
 

@@ -37,7 +37,7 @@ function decay({ trace, prefix, time }: Place, block: EntityId): WhatIf {
       time,
       action: 'decay',
       target: trace.nameOf(trace.parentOf(block)),
-      amount: named === undefined ? 0 : trace.a(named),
+      amount: named === undefined ? 0 : trace.field(named, 'blockNamed', 'block'),
     },
   }
 }
@@ -47,7 +47,11 @@ function diskChoices({ trace, prefix, time }: Place, disk: EntityId): WhatIf[] {
   const target = trace.nameOf(disk)
   const writesNoMore =
     trace.isWhole &&
-    !trace.recordsOf(disk, prefix).some((i) => trace.kind(i) === Kind.diskOpen && trace.b(i) === 1)
+    !trace
+      .recordsOf(disk, prefix)
+      .some(
+        (i) => trace.kind(i) === Kind.diskOpen && trace.field(i, 'diskOpen', 'access') === 'write',
+      )
   return [
     {
       label: 'Tear its next write',

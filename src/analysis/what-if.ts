@@ -2,7 +2,7 @@
 
 import { EntityType } from '../trace/entities.ts'
 import { Field } from '../trace/fields.ts'
-import { DamageReason, Kind, LossReason } from '../trace/kinds.ts'
+import { Kind } from '../trace/kinds.ts'
 import { networkOf, networkOfFrame } from '../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
@@ -109,10 +109,11 @@ const millis = (joined: string, usual: number): ChosenAmount => ({
 function isLostAnyway(trace: Trace, frame: EntityId): boolean {
   const its = trace.recordsOf(frame)
   const taken = its.some((i) => trace.kind(i) === Kind.accepted)
-  const struck = (i: RecordIndex): boolean =>
-    (trace.kind(i) === Kind.lost &&
-      (trace.b(i) === LossReason.intervention || trace.b(i) === LossReason.cut)) ||
-    (trace.kind(i) === Kind.damaged && trace.b(i) === DamageReason.corrupted)
+  const struck = (i: RecordIndex): boolean => {
+    const record = trace.read(i)
+    if (record.type === 'lost') return record.reason === 'intervention' || record.reason === 'cut'
+    return record.type === 'damaged' && record.reason === 'corrupted'
+  }
   return !taken && its.some(struck)
 }
 
@@ -154,7 +155,7 @@ function pinChoice(place: Place, host: EntityId): WhatIf {
   const { trace, time } = place
   const target = trace.localName(host)
   const next = nextBackoff(place, host)
-  const most = next === NONE ? 0 : trace.b(next) - 1
+  const most = next === NONE ? 0 : trace.field(next, 'backoffOpen', 'window') - 1
   return {
     label: `Choose the slots of ${target}’s next backoff`,
     vain: next === NONE ? `${target} does not back off after this moment` : null,
@@ -250,9 +251,9 @@ function wardOf(trace: Trace, process: EntityId, prefix: number): string | null 
   const made = trace
     .recordsOf(process, 0, prefix)
     .find((i) => trace.kind(i) === Kind.environmentMade)
-  const maker = made === undefined ? NONE : trace.a(made)
+  const maker = made === undefined ? NONE : trace.field(made, 'environmentMade', 'creator')
   const born = trace.recordsOf(maker, 0, prefix).find((i) => trace.kind(i) === Kind.processCreated)
-  if (born === undefined || trace.string(trace.b(born)) !== MANAGER) return null
+  if (born === undefined || trace.field(born, 'processCreated', 'program') !== MANAGER) return null
   return `only ${entityTitle(trace, maker)} can terminate it, when its user interrupts it; a parameter triggers that`
 }
 

@@ -4,8 +4,8 @@
  * cut it is.
  */
 import { EntityType } from '../trace/entities.ts'
-import { CHANGE, Field, PROCESS_STATES } from '../trace/fields.ts'
-import { DamageReason, FrameOutcome, Kind } from '../trace/kinds.ts'
+import { CHANGE, Field } from '../trace/fields.ts'
+import { Kind } from '../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 import { happensAt } from './happens-at.ts'
@@ -114,7 +114,7 @@ function lossesOf(trace: Trace, record: RecordIndex, since: RecordIndex): readon
 /** Of what collides, its sender knows, and sends it again by itself. */
 function isLoss(trace: Trace, index: RecordIndex): boolean {
   const kind = trace.kind(index)
-  if (kind === Kind.damaged) return trace.b(index) !== DamageReason.collision
+  if (kind === Kind.damaged) return trace.field(index, 'damaged', 'reason') !== 'collision'
   return kind === Kind.lost || kind === Kind.overrun || kind === Kind.aliensFull
 }
 
@@ -126,7 +126,8 @@ function becauseOf(trace: Trace, index: RecordIndex, isAsked: boolean): RecordIn
   if (kind === Kind.lockAwaited)
     return trace.lastChange(trace.entity(index), Field.lockHolder, index)
   let missed = NONE
-  if (kind === Kind.timerEnd && trace.a(index) === 1) missed = missedBy(trace, index)
+  if (kind === Kind.timerEnd && trace.field(index, 'timerEnd', 'outcome') === 'fired')
+    missed = missedBy(trace, index)
   else if (kind === Kind.resumed) missed = missingIn(trace, index)
   return missed === NONE ? trace.because(index) : missed
 }
@@ -142,7 +143,8 @@ export function causeOf(trace: Trace, index: RecordIndex, isAsked = false): Reco
 function isDull(trace: Trace, index: RecordIndex): boolean {
   const kind = trace.kind(index)
   // A frame that has left is no news; one that was given up is.
-  if (kind === Kind.frameDone && trace.a(index) === FrameOutcome.abandoned) return false
+  if (kind === Kind.frameDone && trace.field(index, 'frameDone', 'outcome') === 'abandoned')
+    return false
   return (kind >= CHANGE && !isWakeUp(trace, index)) || DULL.has(kind)
 }
 
@@ -152,8 +154,8 @@ function isDull(trace: Trace, index: RecordIndex): boolean {
  */
 export function isWakeUp(trace: Trace, index: RecordIndex): boolean {
   if (trace.kind(index) !== CHANGE + Field.state) return false
-  if (PROCESS_STATES[trace.b(index)] !== 'ready') return false
-  const before = PROCESS_STATES[trace.a(index)]
+  if (trace.field(index, 'change:state', 'after') !== 'ready') return false
+  const before = trace.field(index, 'change:state', 'before')
   return before === 'delaying' || (before === 'receiving' && trace.because(index) !== NONE)
 }
 

@@ -18,7 +18,6 @@ export {
   outcomeOf,
   SendResult,
   type SendResultName,
-  sendResultName,
 } from './send-results.ts'
 
 const table = { ...core, ...RECORDS }

@@ -32,6 +32,3 @@ const OUTCOMES: Readonly<Record<SendResultName, Outcome>> = {
 export function outcomeOf(result: SendResultName): Outcome {
   return OUTCOMES[result]
 }
-export function sendResultName(result: number): SendResultName | undefined {
-  return (Object.keys(SendResult) as SendResultName[]).find((name) => SendResult[name] === result)
-}
