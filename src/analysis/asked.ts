@@ -1,4 +1,4 @@
-/** Which record "why?" is about. */
+/** Chooses the record that "Why?" explains. */
 import { EntityType } from '../trace/entities.ts'
 import { Field } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'
@@ -13,8 +13,8 @@ interface Cut {
 }
 
 /**
- * The record pointed at, once it has happened; else of a process one asks why one of its variables has just changed, or
- * why it is in its state, and of anything else why its last happening happened.
+ * Returns the selected record if it has happened. Otherwise, for a process, returns its lock wait, a variable change at
+ * this instant or its last state change, and for any other entity its last notable record.
  */
 export function askedOf(
   { trace, prefix }: Cut,
@@ -35,7 +35,7 @@ export function askedOf(
   return askableRecord(trace, entity, prefix)
 }
 
-/** What a process shows as new: a variable of its own that has changed at this very instant, after `state`. */
+/** Finds a change to one of the process's variables at the current instant, after the record `state`. */
 function justChanged(
   { trace, prefix }: Cut,
   process: EntityId,
@@ -49,7 +49,7 @@ function justChanged(
   return undefined
 }
 
-/** Where its request has to wait for a lock, that is why a process has no reply: told in the same event. */
+/** Finds a lock wait recorded in the same event, which explains why the process has no reply. */
 function lockWaitAt(
   { trace, prefix }: Cut,
   process: EntityId,

@@ -1,12 +1,12 @@
 /**
- * Time ↔ x. An axis is a row of segments drawn to scale, each with its own scale, and between them gaps of
- * silence that are left out. The same segments serve the timeline, the overview and the "Broken" pacing.
+ * Maps between time and x. An axis is a row of segments, each with its own scale, separated by gaps where idle time is
+ * omitted. The timeline, the overview and the `broken` pacing use the same segments.
  */
 
 import { CHANGE } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'
 
-/** A stretch of time that is shown; `scale` is how many times wider than the widest-scaled-out segment. */
+/** A visible time interval. `scale` is its magnification relative to the least magnified segment. */
 export interface Segment {
   readonly from: number
   readonly to: number
@@ -25,7 +25,7 @@ export interface Gap {
   readonly x1: number
 }
 
-/** The place of a moment on the axis with all gaps shut and all scales applied: what panning and zooming move in. */
+/** Returns a time's position with all gaps closed and all scales applied. Panning and zooming use this coordinate. */
 export function positionOf(segments: readonly Segment[], time: number): number {
   let at = 0
   for (const s of segments) {
@@ -98,7 +98,7 @@ export class Axis {
   get to(): number {
     return (this.segments.at(-1) as PlacedSegment).to
   }
-  /** Inside a gap x moves in proportion, so that a cursor crossing it is still seen to move. */
+  /** Interpolates inside a gap, so that a cursor crossing it visibly moves. */
   x(time: number): number {
     let before: PlacedSegment | undefined
     for (const s of this.segments) {
@@ -123,7 +123,7 @@ export class Axis {
     }
     return this.to
   }
-  /** A part of a stretch that no gap interrupts, where words can stand: the first with room enough, else the widest. */
+  /** Finds a gap-free part of a range for a label: the first that is wide enough, or else the widest. */
   piece(x0: number, x1: number, enough = Number.POSITIVE_INFINITY): { x0: number; x1: number } {
     if (this.gaps.length === 0) return { x0, x1 }
     let best = { x0, x1: x0 }
@@ -135,7 +135,7 @@ export class Axis {
     }
     return best
   }
-  /** How much wider the most magnified part is, 1 when all share one scale. */
+  /** Returns a segment's magnification relative to the least magnified one. */
   ratioOf(segment: Segment): number {
     return segment.scale / Math.min(...this.segments.map((s) => s.scale))
   }
@@ -149,23 +149,23 @@ export interface Silence {
 }
 
 const KEPT = 24
-/** How many more are at work after a record, by its kind. */
+/** The change in the number of busy resources after a record, indexed by kind. */
 const MORE_WORK = new Int8Array(CHANGE)
 for (const kind of [Kind.transmitOpen, Kind.burstOpen, Kind.diskOpen]) MORE_WORK[kind] = 1
 for (const kind of [Kind.transmitClose, Kind.burstClose, Kind.diskClose]) MORE_WORK[kind] = -1
 
-/** Keeps the longest silences while records pass by, at a few operations each. */
+/** Tracks the longest idle intervals in a stream of records, at a few operations per record. */
 export class SilenceFinder {
   readonly longest: Silence[] = []
   first = Number.NaN
   last = Number.NaN
   private shortest = 0
-  /** Frames on the cable, processors and disks at work: while there are any, nothing is silent. */
+  /** The number of active transmissions, processors and disks. The run is idle only while this is 0. */
   private busy = 0
 
   /**
-   * The end of a run is no activity, nor is a change that nothing draws, such as an old descriptor that is freed:
-   * the quiet that they close is simply not shown. Work that the end cuts short has lasted until then.
+   * The end of the run and state changes (such as freeing an old descriptor) are not activity, so trailing idle time is
+   * not shown. Work that is still in progress at the end lasts until then.
    */
   add(time: number, kind: number): void {
     if (kind === Kind.runEnd && this.busy > 0) this.last = time
@@ -191,12 +191,13 @@ function longestFirst(p: Silence, q: Silence): number {
 }
 
 const MOST_BREAKS = 10
-/** A silence shorter than this part of what remains is part of the picture. */
+/** An idle interval shorter than this fraction of the remaining time stays visible. */
 const LONG = 0.15
 
 /**
- * Which silences to leave out: the longest ones, as many as are each long beside what would remain, if
- * together they are a third of the time. Of equals, all or none: a break must not look like a choice.
+ * Chooses the idle intervals to omit: the longest ones, if each is long relative to the remaining time and together
+ * they exceed a third of the span. Intervals of similar length are omitted together or not at all, so that no break
+ * looks arbitrary.
  */
 function worthLeavingOut(silences: readonly Silence[], span: number): Silence[] {
   const sorted = [...silences].sort(longestFirst)
@@ -217,7 +218,9 @@ function worthLeavingOut(silences: readonly Silence[], span: number): Silence[] 
 
 const SCALES = [1, 2, 3, 5, 10, 20, 50]
 
-/** Segments between the silences worth leaving out, padded a little, short ones magnified so that they are seen. */
+/**
+ * Returns the segments between the omitted intervals, slightly padded. Short segments are magnified to stay visible.
+ */
 export function segmentsAround(silences: readonly Silence[], from: number, to: number): Segment[] {
   const inside = silences
     .map((s) => ({ from: Math.max(from, s.from), to: Math.min(to, s.to) }))

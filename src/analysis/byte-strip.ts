@@ -1,4 +1,4 @@
-/** A frame's bytes as parts in proportion and fields with their values. */
+/** Decodes a frame's bytes into sized parts and field values. */
 import type { ByteField, ByteFormat } from '../trace/setup.ts'
 
 export interface StripPart {
@@ -17,10 +17,10 @@ export interface Strip {
   readonly fields: readonly StripField[]
 }
 
-/** Numbers that say nothing while they are 0. */
+/** Fields that are hidden when they are 0. */
 const SILENT_AT_ZERO: ReadonlySet<string> = new Set(['argument', 'bound to boot', 'value'])
 
-/** Fields that say nothing to a reader. */
+/** Fields that are always hidden because they are of no interest to users. */
 const SILENT: ReadonlySet<string> = new Set([
   'sync',
   'padding',

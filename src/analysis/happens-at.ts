@@ -1,4 +1,6 @@
-/** At what a record happened: a message and its frames belong to their sender, and much of them happens elsewhere. */
+/**
+ * Finds where a record happened. Messages and frames belong to their sender, but many of their events occur elsewhere.
+ */
 import { Kind } from '../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'

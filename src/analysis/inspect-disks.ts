@@ -1,4 +1,4 @@
-/** What the inspector says of a disk and of a block that its program has named. */
+/** Inspector content for disks and for blocks that a program has named. */
 
 import { BLOCK_STATES, Field } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'

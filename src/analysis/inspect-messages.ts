@@ -1,4 +1,4 @@
-/** What the inspector says of frames and of message transactions. */
+/** Inspector content for frames and message exchanges. */
 
 import { ANALYSES } from '../registry/analysis.ts'
 import { EntityType } from '../trace/entities.ts'
@@ -87,7 +87,7 @@ function hostsReached({ trace }: Looked, records: readonly RecordIndex[]): Fact[
 }
 
 function frameBadge({ trace }: Looked, records: readonly RecordIndex[]): Badge | null {
-  // Of a broadcast, what bystanders ignore tells nothing while another machine has it.
+  // Hosts that ignored a broadcast do not affect the badge if another host kept it.
   const hostsOf = (kind: 'ignored' | 'accepted') =>
     records.filter((i) => trace.kind(i) === Kind[kind]).map((i) => trace.field(i, kind, 'receiver'))
   const ignoring = new Set(hostsOf('ignored'))
@@ -123,7 +123,7 @@ function frameBadge({ trace }: Looked, records: readonly RecordIndex[]): Badge |
   return null
 }
 
-/** Of a Send that failed: what its client may conclude. */
+/** What the client may conclude from a failed Send. */
 const CONCLUSIONS: Readonly<Partial<Record<Outcome, string>>> = {
   'surely-not-executed': 'definitely not executed',
   'maybe-executed': 'outcome unknown',
@@ -150,7 +150,7 @@ export const lookExchange: Look = (at, exchange) => {
   const conclusion = result === undefined ? undefined : CONCLUSIONS[outcomeOf(result)]
   if (conclusion) facts.push({ term: 'client knows', value: conclusion })
   const executed = records.filter((i) => trace.kind(i) === Kind.executed)
-  // Of a Send to a group each member does its own, and the facts of the group say how many did.
+  // Each member executes a group Send separately, and the group facts already give that count.
   if (executed.length > 0 && groupOf(trace, exchange) === NONE)
     facts.push({ term: 'done', value: count(executed.length, 'time') })
   facts.push(...retryFacts(at, records))
@@ -166,7 +166,7 @@ export const lookExchange: Look = (at, exchange) => {
   }
 }
 
-/** The kernel’s count begins again whenever it hears that the receiver is at work: each rise of it is one more time. */
+/** The kernel resets its retry count when it hears that the receiver is busy, so this counts the increases. */
 function retryFacts({ trace }: Looked, records: readonly RecordIndex[]): Fact[] {
   const rises = records.filter(
     (i) =>

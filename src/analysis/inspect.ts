@@ -1,4 +1,4 @@
-/** What the inspector says of one thing at the cursor: a title, a badge, facts, and where to ask why. */
+/** Builds the inspector content for an entity at the cursor: a title, a badge, facts and the record for "Why?". */
 
 import { ANALYSES } from '../registry/analysis.ts'
 import { EntityType } from '../trace/entities.ts'
@@ -39,7 +39,7 @@ export function inspect(at: Looked, name: string, record?: RecordIndex): Inspect
   return { ...look(at, shown), record: asked, question: questionOf(trace, asked) }
 }
 
-/** An attempt is told as its frame; processor, interface and kernel as their host. */
+/** An attempt is shown as its frame, and a processor, interface or kernel as its host. */
 function subjectOf(trace: Trace, entity: EntityId): EntityId {
   switch (trace.typeOf(entity)) {
     case EntityType.attempt:
@@ -77,7 +77,7 @@ function questionOf(trace: Trace, record: RecordIndex): string {
   }
 }
 
-/** Of who keeps a processor's memory, and of who names processors. */
+/** Facts about processes that manage a processor's memory or select processors. */
 const POOL_FACTS: readonly (readonly [number, string, (value: number) => string])[] = [
   [Field.freeKB, 'free memory', (kb) => `${grouped(kb)} KB`],
   [Field.hostsAsGood, 'equivalent hosts', (hosts) => count(hosts, 'processor')],
@@ -161,7 +161,7 @@ function variableFacts(at: Looked, variable: EntityId): Fact[] {
 }
 
 function processorFact(at: Looked, { processor, processorLabel }: HostSetup): Fact {
-  // Some presets have a processor’s name, some only where their costs are from.
+  // Some presets name a processor, while others only give the source of their costs.
   const label = processorLabel.replace(/^Costs:/, 'costs:')
   return {
     term: 'processor',

@@ -1,4 +1,4 @@
-/** The parts of what the inspector says, and how the state of a thing is read for it. */
+/** The types of inspector content, and helpers that read an entity's state. */
 import { fieldInfo } from '../trace/fields.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { CostRow, RunSetup } from '../trace/setup.ts'
@@ -13,7 +13,7 @@ export interface Fact {
   readonly term: string
   readonly value: string
   readonly mono?: boolean
-  /** The record that made it so: a fact that has just changed is washed. */
+  /** The record that set the value. A fact that has just changed is highlighted. */
   readonly since?: RecordIndex
 }
 export interface Inspection {
@@ -21,10 +21,10 @@ export interface Inspection {
   readonly badge: Badge | null
   readonly facts: readonly Fact[]
   readonly strip: Strip | null
-  /** What only an observer knows, or what is to be said beside the facts. */
+  /** A remark shown beside the facts, such as what only a global observer knows. */
   readonly note: string | null
   readonly costs: readonly CostRow[]
-  /** Whose "why?" is asked, or NONE. */
+  /** The record that "Why?" explains, or NONE. */
   readonly record: RecordIndex
   readonly question: string
 }

@@ -1,4 +1,4 @@
-/** What a step of a story looks at, in a run. */
+/** Resolves the entity that a story step highlights in a run. */
 import { EntityType } from '../trace/entities.ts'
 import { NONE } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
@@ -9,7 +9,7 @@ export interface HighlightingStep extends StepPlace {
   readonly look?: readonly string[]
 }
 
-/** The first of it that is there; `*` is the process, or else the machine, that the step happens to in this run. */
+/** Returns the first listed entity that exists. `*` means the process, or else the host, of the step's record. */
 export function lookedAt(trace: Trace, { at, look }: HighlightingStep): string | undefined {
   for (const name of look ?? []) {
     if (name !== '*') {

@@ -1,4 +1,4 @@
-/** Finds the record that a predicate means: for steps, targets and search. */
+/** Finds the record that matches a predicate, for steps, targets and search. */
 
 import { fieldOrColumn, fieldWord, type Names, namesOf } from '../trace/columns.ts'
 import { kindNumber, storedValue } from '../trace/named-record.ts'
@@ -6,7 +6,7 @@ import type { RecordPredicate } from '../trace/predicate.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 
-/** `*` stands for any run of characters; everything else for itself. */
+/** `*` matches any sequence of characters. All other characters match literally. */
 export function identityMatcher(pattern: string): (name: string) => boolean {
   const parts = pattern.split('*')
   if (parts.length === 1) return (name) => name === pattern
@@ -25,17 +25,17 @@ export function identityMatcher(pattern: string): (name: string) => boolean {
   }
 }
 
-/** Looks for the record meant, as much at a time as there is time for. */
+/** An incremental search, so that callers can limit the work done at a time. */
 export class RecordSearch {
   found: RecordIndex = NONE
   private readonly trace: Trace
   private readonly matches: (index: RecordIndex) => boolean
-  /** Where the record must be when its very entity is named; else anywhere. */
+  /** The records of the entity if the predicate names it exactly, or null to search the whole trace. */
   private readonly own: readonly RecordIndex[] | null
   private readonly by: 1 | -1
   private at: number
   private left: number
-  /** What it must come later than, until that is found; and from then on where that is. */
+  /** The pending search for the `after` record. When it finishes, `behind` holds the result. */
   private earlier: RecordSearch | null
   private behind = -1
 
@@ -57,7 +57,7 @@ export class RecordSearch {
     return this.own ? this.own.length : this.trace.length
   }
 
-  /** Looks at so many records; says whether there are more to look at. */
+  /** Examines up to `records` records and returns whether the search must continue. */
   look(records: number): boolean {
     if (this.earlier) {
       if (this.earlier.look(records)) return true
@@ -76,7 +76,7 @@ export class RecordSearch {
   }
 }
 
-/** The record meant, or NONE. A negative `nth` counts from the end of what there is so far. */
+/** Returns the matching record, or NONE. A negative `nth` counts from the current end of the trace. */
 export function findRecord(trace: Trace, predicate: RecordPredicate): RecordIndex {
   const search = new RecordSearch(trace, predicate)
   search.look(Number.POSITIVE_INFINITY)

@@ -1,8 +1,8 @@
-/** Where and when the fronts of two signals meet: the star of a collision. */
+/** Computes where and when two wavefronts meet, which is where a collision's star is drawn. */
 import { isAt, type Strip } from './strips.ts'
 
 export interface Sent {
-  /** ns: its first bit leaves the tap, and its last. */
+  /** The times at which the first and last bits leave the tap, in ns. */
   readonly from: number
   readonly to: number
   readonly strips: readonly Strip[]
@@ -11,12 +11,12 @@ export interface Sent {
 export interface Meet<S extends Sent = Sent> {
   readonly time: number
   readonly metre: number
-  /** The one that came from metre 0's side, and the one that came towards it. */
+  /** `left` comes from the side of metre 0, and `right` travels towards it. */
   readonly left: S
   readonly right: S
 }
 
-/** Undefined if one began only after it could hear the other, or a cut is between them. */
+/** Returns undefined if one signal began after the other had reached its tap, or if a cut separates them. */
 export function meetOf<S extends Sent>(one: S, other: S, nsPerMetre: number): Meet<S> | undefined {
   return between(one, other, nsPerMetre) ?? between(other, one, nsPerMetre)
 }
@@ -40,7 +40,7 @@ function frontsOf({ strips }: Sent, towards: 1 | -1): Strip[] {
   return strips.filter((strip) => strip.front && strip.towards === towards)
 }
 
-/** Its end is the next strip's beginning, or nothing gets past it. */
+/** The far end is excluded, because either the next strip begins there or the signal stops. */
 function isOnWay({ source, towards, near, far }: Strip, metre: number): boolean {
   const distance = (metre - source) * towards
   return distance > 0 && distance >= near && distance < far
@@ -50,10 +50,10 @@ function endOf({ source, towards, far }: Strip): number {
   return source + towards * far
 }
 
-/** A front's strip up to a place, and the one behind it if it gets past. */
+/** A wavefront's strip before a barrier, and its strip behind the barrier if it passes. */
 type Passage = readonly [before: Strip, behind: Strip | undefined]
 
-/** When both fronts are in the same repeater, each on its way to the other side; undefined if they never are. */
+/** Returns the time at which both wavefronts are inside the same repeater, or undefined if they never are. */
 function inRepeater(up: Passage, down: Passage, nsPerMetre: number): number | undefined {
   if (Math.abs(endOf(up[0]) - endOf(down[0])) > 1e-9) return undefined
   const comes = ([{ from, far }]: Passage): number => from + far * nsPerMetre
@@ -63,8 +63,8 @@ function inRepeater(up: Passage, down: Passage, nsPerMetre: number): number | un
 }
 
 /**
- * Meetings on cable that was quiet until then: where a third signal was already there is nothing new to see. `sent` is
- * in the order of beginning, `across` the time from one end of the cable to the other, ns.
+ * Returns the meetings on previously idle cable, since one inside a third signal shows nothing new. `sent` is sorted by
+ * start time, and `across` is the end-to-end delay in ns.
  */
 export function meetsOf<S extends Sent>(
   sent: readonly S[],
@@ -72,7 +72,7 @@ export function meetsOf<S extends Sent>(
   across: number,
 ): Meet<S>[] {
   return sent.flatMap((one) => {
-    // Nothing else can be on the cable when it meets one that began before it.
+    // Only these signals can be on the cable when this one meets an earlier one.
     const about = sent.filter(
       ({ from, to }) => from <= one.from + across && to + across >= one.from,
     )

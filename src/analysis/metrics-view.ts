@@ -1,4 +1,4 @@
-/** Metrics and published figures as rows: what the run says beside what was published. */
+/** Builds table rows that show a run's metrics beside published figures. */
 import { count, figure, labelOf, rangeWords, unitOf, valueWords } from './numbers.ts'
 import type { Metrics } from './predictions.ts'
 import { type Category, categoryOf, type Provenance, provenanceLabel } from './provenance.ts'
@@ -12,7 +12,7 @@ export interface MetricRow {
   readonly name: string
   readonly label: string
   readonly value: string
-  /** In the other run, when there is one. */
+  /** The value in the compared run, if there is one. */
   readonly other: string | null
   readonly differs: boolean
 }
@@ -56,7 +56,7 @@ export interface FigureRow {
   readonly source: string
   readonly provenance: string
   readonly category: Category
-  /** The switches it belongs to, in words; empty when it holds for the run on the screen. */
+  /** The parameter values that the figure requires. Empty if the current run has them. */
   readonly when: string
   readonly note: string
 }

@@ -1,20 +1,20 @@
-/** Numbers as the chrome writes them: tabular, with a unit, the same in every browser. */
+/** Formats numbers and units for the interface, identically in every browser. */
 
-/** `42.080 600 ms`: thousands of a millisecond in groups of three, so that digits can be compared by place. */
+/** `42.080 600 ms`: the decimals are grouped in threes so that times are easy to compare. */
 export function clock(ns: number): { readonly figure: string; readonly unit: string } {
   const whole = Math.floor(ns / 1e6)
   const rest = String(Math.round(ns % 1e6)).padStart(6, '0')
   return { figure: `${grouped(whole)}.${rest.slice(0, 3)} ${rest.slice(3)}`, unit: 'ms' }
 }
 
-/** A moment in a sentence: `41.02 ms`, with as many figures as tell it from its neighbours. */
+/** Formats a time for prose, such as `41.02 ms`, with enough digits to distinguish nearby events. */
 export function moment(ns: number): string {
   if (ns < 1e6) return `${trimmed(ns / 1e3, 2)} µs`
   if (ns < 1e10) return `${trimmed(ns / 1e6, 4)} ms`
   return `${trimmed(ns / 1e9, 4)} s`
 }
 
-/** A length of time in a sentence: `9 µs`, `0.9 ms`, `1.5 s`. */
+/** Formats a duration for prose: `9 µs`, `0.9 ms`, `1.5 s`. */
 export function length(ns: number): string {
   if (ns < 1e3) return `${trimmed(ns, 0)} ns`
   if (ns < 1e6) return `${trimmed(ns / 1e3, 2)} µs`
@@ -22,7 +22,7 @@ export function length(ns: number): string {
   return `${trimmed(ns / 1e9, 3)} s`
 }
 
-/** `1,428`, `2.54`, `0.0064`: about four figures, no more than the number has. */
+/** `1,428`, `2.54`, `0.0064`: about four significant digits, without trailing zeros. */
 export function figure(value: number): string {
   if (!Number.isFinite(value)) return String(value)
   if (Number.isInteger(value)) return grouped(value)
@@ -31,7 +31,7 @@ export function figure(value: number): string {
   return trimmed(value, places)
 }
 
-/** Three figures that count, as a sentence wants them: 2.544066 → 2.54; whole numbers stay whole. */
+/** Rounds to three significant digits for prose (2.544066 → 2.54). Integers are unchanged. */
 export function brief(value: number): number {
   return Number.isInteger(value) || !Number.isFinite(value) ? value : Number(value.toPrecision(3))
 }
@@ -50,7 +50,7 @@ function trimmed(value: number, places: number): string {
   return sign + front + (kept === '' ? '' : `.${kept}`)
 }
 
-/** `2,500 m`, `0.4 m`: a place on a cable or its length. */
+/** Formats a position on a cable or a length: `2,500 m`, `0.4 m`. */
 export function metresWords(metres: number, decimals = 1): string {
   return `${trimmed(metres, decimals)} m`
 }
@@ -60,7 +60,7 @@ export function count(n: number, one: string, many = `${one}s`): string {
   return `${grouped(n)} ${n === 1 ? one : many}`
 }
 
-/** Milliseconds as a scenario's figures give them: a unit at the end of a metric's name, and what is left. */
+/** The suffixes of metric names and the units that they imply. */
 const UNITS: readonly (readonly [suffix: string, unit: string])[] = [
   ['PerSecond', 'a second'],
   ['Percent', '%'],
@@ -78,7 +78,7 @@ export function unitOf(metric: string): string {
   return UNITS.find(([suffix]) => metric.endsWith(suffix))?.[1] ?? ''
 }
 
-/** Of what every run measures, and of what several scenarios do. */
+/** Labels for metrics that all or several scenarios share. */
 const LABELS: Readonly<Record<string, string>> = {
   simulatedMs: 'Simulated time',
   framesSent: 'Frames sent',
@@ -108,12 +108,12 @@ export function valueWords(value: number | string | null | undefined, unit: stri
   return unit === '' ? figure(value) : `${figure(value)} ${unitFor(value, unit)}`
 }
 
-/** `1 access`, `2 accesses`: a unit that is a whole word stands in the plural where it is declared. */
+/** `1 access`, `2 accesses`: a unit that is a whole word is declared in the plural. */
 export function unitFor(value: number, unit: string): string {
   return value === 1 && /^\p{Ll}{3,}s$/u.test(unit) ? unit.replace(/(?<=s)es$|s$/, '') : unit
 }
 
-/** `3 to 6 times`; one value where both ends are the same. */
+/** Formats a range such as `3 to 6 times`, or a single value if both ends are equal. */
 export function rangeWords(from: number, to: number, unit: string): string {
   return from === to ? valueWords(to, unit) : `${figure(from)} to ${valueWords(to, unit)}`
 }
@@ -121,7 +121,7 @@ export function rangeWords(from: number, to: number, unit: string): string {
 const WITH_UNIT =
   /(\d[\d.,\u202f]* (?:ns|µs|ms|s|min|m|km|bits?|bytes?|KB|MB|kb\/s|Mb\/s|MHz|%)(?![\p{L}\d/]))/u
 
-/** The text in parts, every second of them a figure with its unit: these stay on one line. */
+/** Splits text so that every second part is a number with its unit, which must stay on one line. */
 export function figuresIn(text: string): readonly string[] {
   return text.split(WITH_UNIT)
 }

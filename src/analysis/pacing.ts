@@ -1,6 +1,6 @@
 /**
- * From the reader's time to the run's. Real keeps proportion; Even gives each event the same time; Broken slows
- * down while a front or a tail crosses the cable, and skips silence.
+ * Maps playback time to simulated time. `real` is proportional, `even` gives each event the same time, and `broken`
+ * skips idle time and slows down while a signal's front or tail crosses the cable.
  */
 import { Growing } from '../trace/growing.ts'
 import { Kind } from '../trace/kinds.ts'
@@ -15,7 +15,7 @@ import { isStop } from './steps.ts'
 
 export type Pacing = 'real' | 'even' | 'broken'
 
-/** Speeds that can be chosen, ns of the run for each second of the reader's. */
+/** The selectable speeds, in simulated ns per second of playback. */
 export const SPEEDS: readonly number[] = Array.from({ length: 25 }, (_, i) => {
   const mantissa = [1, 2, 5][i % 3] as number
   let value = mantissa * 100
@@ -23,14 +23,14 @@ export const SPEEDS: readonly number[] = Array.from({ length: 25 }, (_, i) => {
   return value
 })
 
-/** A whole run in about so many seconds, were it played in proportion. */
+/** The approximate playback time of a whole run at the default speed. */
 const WHOLE_RUN_S = 24
-/** What a silence takes, and a front from end to end at the usual speed. */
+/** The playback time of a skipped idle interval, and of a wavefront crossing the cable at the default speed. */
 const SILENCE_S = 0.5
 const FRONT_S = 1.2
 const FRONTS_TOGETHER_S = 16
 const FRAME_S = 1 / 60
-/** Events a second at the usual speed. */
+/** Events per second at the default speed. */
 const EVEN_RATE = 2.5
 
 export function nearestSpeed(nsPerSecond: number): number {
@@ -41,21 +41,21 @@ export interface Pace {
   readonly trace: Trace
   readonly pacing: Pacing
   readonly layer: Layer
-  /** Chosen, and what would be usual for this run. */
+  /** The selected speed, and the default speed for this run. */
   readonly speed: number
   readonly usual: number
-  /** ns from one end of the cable to the other. */
+  /** The cable's end-to-end delay. */
   readonly acrossNs: number
   readonly signalEnds: Growing
   readonly segments: readonly Segment[]
-  /** ns a second while a signal's end crosses the cable. */
+  /** The speed while a signal's front or tail crosses the cable, in ns per second. */
   readonly wireSpeed: number
 }
 
-/** What pacing needs to know of a whole run, gathered as the run grows: a few operations a record, once. */
+/** Collects what pacing needs as the trace grows, visiting each record once. */
 class Gathered {
   readonly silences = new SilenceFinder()
-  /** Records at which a signal begins or ends: where a front or a tail sets out. */
+  /** The records at which a signal's front or tail leaves its tap. */
   readonly signalEnds = new Growing()
   transmissions = 0
   private done = 0
@@ -76,7 +76,7 @@ class Gathered {
   }
 }
 
-/** Runs that are kept in mind: the one on the screen, the one before it, and one that is just arriving. */
+/** Caches three runs: the displayed one, the previous one and one that is still arriving. */
 const gathered = new LruCache<Trace, Gathered>(3)
 
 function gather(trace: Trace): Gathered {
@@ -88,7 +88,7 @@ function gather(trace: Trace): Gathered {
   return its.update(trace)
 }
 
-/** Takes in what a trace has grown by, so that asking for its pace later costs nothing. */
+/** Processes a trace's new records now, so that a later `paceOf` is cheap. */
 export function follow(trace: Trace): void {
   gather(trace)
 }
@@ -97,7 +97,7 @@ function lastTime(trace: Trace): number {
   return trace.length > 0 ? trace.time(trace.length - 1) : 0
 }
 
-/** What does not change while nobody turns anything; made anew when the trace has grown. */
+/** The result is valid until a setting changes or the trace grows. */
 export function paceOf(
   run: { readonly trace: Trace; readonly setup: RunSetup },
   chosen: { readonly pacing: Pacing; readonly layer: Layer; readonly speed: number },
@@ -111,7 +111,7 @@ export function paceOf(
   const across = acrossNs(setup.cable)
   const each = Math.min(FRONT_S, FRONTS_TOGETHER_S / Math.max(1, 2 * its.transmissions))
   const crawl = ((across / each) * speed) / usual
-  // A front that is gone within a frame is seen by nobody, and nothing waits for it.
+  // A wavefront that crosses within one animation frame is invisible, so playback does not slow down for it.
   const isSeen = its.transmissions > 0 && across / crawl >= FRAME_S
   const wireSpeed = isSeen ? Math.max(1, Math.min(speed, crawl)) : speed
   const { signalEnds } = its
@@ -125,7 +125,7 @@ export function usualSpeed(trace: Trace): number {
   return nearestSpeed(Math.max(100, shown / WHOLE_RUN_S))
 }
 
-/** Where `seconds` of the reader's time lead from an instant; `ended` when there is nothing beyond. */
+/** Advances from a simulated time by `seconds` of playback. `ended` is set at the end of the trace. */
 export function advance(
   pace: Pace,
   from: number,
@@ -151,7 +151,7 @@ export function advance(
 }
 
 interface Stretch {
-  /** ns a second, until an instant. */
+  /** The speed in ns per second, which applies up to the time `until`. */
   readonly speed: number
   readonly until: number
 }
@@ -192,7 +192,7 @@ function brokenStretch(pace: Pace, time: number): Stretch {
   return { speed, until: Math.min(wire.until, segment.to) }
 }
 
-/** Whether a front or a tail is on its way along the cable, and until when it stays so. */
+/** Returns whether a front or tail is travelling along the cable, and when that next changes. */
 function wireStretch(pace: Pace, time: number): { readonly slow: boolean; readonly until: number } {
   const { trace, signalEnds } = pace
   const before = signalEnds.countBelow(trace.firstAt(Math.floor(time) + 1))

@@ -1,6 +1,6 @@
 import type { Trace } from '../trace/trace.ts'
 
-/** One of something for each trace: made when it is first asked for, and gone with the trace. */
+/** Caches one value per trace. It is created on first use and collected with the trace. */
 export function perTrace<T>(make: (trace: Trace) => T): (trace: Trace) => T {
   const known = new WeakMap<Trace, T>()
   return (trace) => {

@@ -1,4 +1,4 @@
-/** A story's text with the figures of this run in it. */
+/** Fills the placeholders in a story's text with the values of this run. */
 import { placeholderParts } from '../trace/placeholder.ts'
 import type { NamedMetric } from './metrics-view.ts'
 import { brief, unitOf, valueWords } from './numbers.ts'
@@ -15,14 +15,14 @@ type KnownParameter = { readonly key: string; readonly default: string | number 
 )
 
 export interface Figures {
-  /** Null while the run is being made. */
+  /** Null while the run is in progress. */
   readonly metrics: Metrics | null
   readonly named: readonly NamedMetric[]
   readonly switches: readonly KnownParameter[]
   readonly turned: Readonly<Record<string, string | number | boolean>>
 }
 
-/** Without the sentences whose figures are not known: the run is still being made, or it has nothing to measure. */
+/** Omits sentences whose values are unknown because the run is in progress or had nothing to measure. */
 export function filled(text: string, figures: Figures): string {
   return sentencesOf(text)
     .map((sentence) => filledSentence(sentence, figures))

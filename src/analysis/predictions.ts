@@ -1,10 +1,10 @@
-/** The right answer of a prediction is never typed: it is what the run's metrics say. */
+/** Evaluates predictions. The correct answer always comes from the run's metrics and is never hard-coded. */
 import { isMetricError } from '../trace/script.ts'
 
 type Value = number | string | null | undefined
 export type Metrics = Readonly<Record<string, number | string | null>>
 
-/** As in a scenario document; written again here because analysis knows the trace's types alone. */
+/** Repeats the scenario document's type, because analysis may import only the trace's types. */
 export type Test =
   | { readonly is: string; readonly value: number | string; readonly within?: number }
   | { readonly from: number; readonly to: number }
@@ -27,7 +27,7 @@ export function answerOf(question: Question, metrics: Metrics): RunAnswer {
   return { choice: choice < 0 ? null : choice, value: value ?? null }
 }
 
-/** The word for a value that was looked for and is not there, as a threshold that no cable reaches. */
+/** Stands for a value that was not found, such as a threshold that no cable reaches. */
 const NOTHING = 'none'
 
 export function passes(test: Test, value: Value, metrics: Metrics): boolean {
@@ -64,14 +64,14 @@ function compare(left: Value, is: string, right: Value, within: number): boolean
   return is === '!=' && String(left) !== String(right)
 }
 
-/** A number that somebody guessed, against the run's: right when within a tenth of it. */
+/** A guess is correct if it is within 10% of the run's value. */
 export function guessIsClose(guess: number, value: number): boolean {
   const apart = guess - value
   const size = value < 0 ? -value : value
   return (apart < 0 ? -apart : apart) <= size / 10
 }
 
-/** Where no choice holds a number is asked for, if the run's answer is one; a word cannot be typed unread. */
+/** If no choice holds, the user is asked for a number, but only for a numeric answer: a word cannot be guessed. */
 export function wantsNumber(runs: RunAnswer | null): boolean {
   return runs !== null && runs.choice === null && typeof runs.value === 'number'
 }

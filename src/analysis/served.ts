@@ -1,4 +1,4 @@
-/** Whose message a process is at work on. */
+/** Determines which message a process is serving. */
 import { EntityType } from '../trace/entities.ts'
 import { Field, PROCESS_STATES } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'
@@ -7,20 +7,20 @@ import type { Trace } from '../trace/trace.ts'
 
 const RECEIVING = PROCESS_STATES.indexOf('receiving')
 
-/** A process Receives: it waits for the next message. */
+/** Whether a process is blocked in Receive, waiting for the next message. */
 export function isReceiving(state: number | undefined): boolean {
   return state === RECEIVING
 }
 
-/** Whether what this record opens goes to a group. */
+/** Whether the Send that this record opens is addressed to a group. */
 export function isToGroup(trace: Trace, sendOpen: RecordIndex): boolean {
   const target = trace.field(sendOpen, 'sendOpen', 'destination')
   return target >= 0 && trace.typeOf(target) === EntityType.group
 }
 
 /**
- * The exchange that a process has Received and not answered. A member of a group need not answer: when it waits for the
- * next message it is at work on none, whereas a server may keep its client waiting and Receive from others.
+ * Returns the exchange that a process has received and not answered. A group member need not reply, so it serves
+ * nothing once it is back in Receive. A server, however, may keep a client waiting while it receives from others.
  */
 export function servedBy(trace: Trace, process: EntityId, prefix: number): EntityId {
   const exchange = trace.value(process, Field.serving, prefix) ?? -1

@@ -1,24 +1,24 @@
-/** A signal on the cable as physics: it leaves its tap in both directions at one speed, and its tail follows. */
+/** The physical model of a signal: its front and then its tail travel from the tap in both directions at one speed. */
 import type { CableSetup } from '../trace/setup.ts'
 
 export interface Signal {
-  /** Metre of its tap. */
+  /** The position of its tap, in metres. */
   readonly source: number
-  /** ns: its first bit leaves the tap, and its last. */
+  /** The times at which the first and last bits leave the tap, in ns. */
   readonly from: number
   readonly to: number
-  /** ns: when the jam begins, or Infinity. */
+  /** The time at which the jam begins, in ns, or Infinity. */
   readonly jamFrom: number
-  /** ns that each repeater on its way holds it back; absent where there is none. */
+  /** The delay that each repeater adds. Absent if there are no repeaters. */
   readonly repeaterNs?: number
 }
 
 export interface Line {
   readonly metres: number
   readonly nsPerMetre: number
-  /** Metres of its repeaters; absent where there is none. */
+  /** The positions of the repeaters, in metres. Absent if there are none. */
   readonly repeaters?: readonly number[]
-  /** ns; a cut that is not healed ends at Infinity. */
+  /** Times are in ns. A partition that is never healed ends at Infinity. */
   readonly partitions: readonly {
     readonly metre: number
     readonly from: number
@@ -33,7 +33,7 @@ export function lineOf(
   return { metres, nsPerMetre, repeaters, partitions }
 }
 
-/** From one end of the cable to the other, ns. */
+/** Returns the cable's end-to-end delay. */
 export function acrossNs({
   metres,
   nsPerMetre,
@@ -43,7 +43,7 @@ export function acrossNs({
   return metres * nsPerMetre + repeaters.length * repeaterNs
 }
 
-/** What a repeater adds to a signal, ns: less where it begins right behind another, `idle` ns after that one's end. */
+/** Returns a repeater's delay, which is shorter if the signal closely follows another. `idle` is their gap in ns. */
 export function heldNs(cable: CableSetup, idle: number): number {
   const { repeaterNs = 0, repeaterShrunkNs = 0, gapBits, bitNs } = cable
   return idle <= 2 * Math.round(gapBits * bitNs) ? repeaterShrunkNs : repeaterNs

@@ -1,6 +1,6 @@
 /** Labels for the values of state fields. */
 
-/** Where a transaction stands on a machine, in a word. */
+/** Labels for a transaction's state on one machine. */
 export const BRANCH_WORDS: Readonly<Record<string, string>> = {
   none: 'unknown here',
   active: 'active',
@@ -16,7 +16,7 @@ export const BRANCH_SHORT: Readonly<Record<string, string>> = {
   committed: 'committed',
   aborted: 'aborted',
 }
-/** What a server does with its copy, in words. */
+/** Labels for the state of a server's copy of a file. */
 export const COPY_STATE_WORDS: Readonly<Record<string, string>> = {
   away: 'unavailable: its server is down',
   'catching-up': '**catching up**: not yet readable',

@@ -1,16 +1,16 @@
-/** Where "step" stops: after each instant at which something of the current layer, or of a coarser one, happened. */
+/** Finds where stepping stops: after each instant that has a record of the current layer or a coarser one. */
 import type { Cursor } from '../trace/cursor.ts'
 import { Kind, kindInfo } from '../trace/kinds.ts'
 import { LAYERS, type Layer, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 
-/** The first moment: the machines are on, the programs have begun. */
+/** The initial cursor, at which the machines are on and the programs have started. */
 export const BEGIN: Cursor = { time: 0, ordinal: -1 }
 
-/** Nothing that a reader could see happens at these. */
+/** These kinds have no visible effect. */
 const UNSEEN: ReadonlySet<number> = new Set([Kind.exercised, Kind.tally, Kind.runStart])
 
-/** By kind, the coarsest layer that shows it; none for what no reader could see, and for changes of state. */
+/** The coarsest layer that shows each kind. Invisible kinds and state changes have none. */
 const coarsest: readonly (number | undefined)[] = Array.from(
   { length: Math.max(...Object.values(Kind)) + 1 },
   (_, kind) => {
@@ -19,7 +19,7 @@ const coarsest: readonly (number | undefined)[] = Array.from(
   },
 )
 
-/** Whether a record of this kind is one: asked of a hundred thousand in a row where the next is far. */
+/** Whether this kind is a stop. It must be cheap, because one step may scan 100,000 records. */
 function stops(kind: number, depth: number): boolean {
   const its = coarsest[kind]
   return its !== undefined && its <= depth
@@ -29,13 +29,13 @@ export function isStop(trace: Trace, index: RecordIndex, layer: Layer): boolean 
   return stops(trace.kind(index), LAYERS.indexOf(layer))
 }
 
-/** Limits the stops to what concerns some things, such as those of a lane. */
+/** Restricts the stops to certain records, such as those of one lane. */
 export type Wanted = (index: RecordIndex) => boolean
 const all: Wanted = () => true
 
 export interface Stop {
   readonly cursor: Cursor
-  /** What happens there, of the layer. */
+  /** The record that makes this instant a stop. */
   readonly record: RecordIndex
 }
 
@@ -43,7 +43,7 @@ function stopAt(trace: Trace, record: RecordIndex): Stop {
   return { cursor: { time: trace.time(record), ordinal: -1 }, record }
 }
 
-/** The first stop after the cursor's instant, or null at the end: what is left of that instant is no step. */
+/** Returns the first stop after the cursor's instant, or null at the end. The rest of that instant is skipped. */
 export function nextStop(
   trace: Trace,
   cursor: Cursor,

@@ -1,4 +1,4 @@
-/** Where the steps of a story are in this run. */
+/** Locates the steps of a story in a run. */
 import type { Cursor } from '../trace/cursor.ts'
 import type { RecordPredicate } from '../trace/predicate.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
@@ -10,7 +10,7 @@ export interface StepPlace {
   readonly at: { readonly ms: number } | RecordPredicate
 }
 
-/** A beat's cursor, or null when it does not occur in this run (or not yet in what has arrived of it). */
+/** Returns each step's cursor, or null for a step that does not occur in the trace received so far. */
 export function stepCursors(
   trace: Trace,
   storySteps: readonly StepPlace[],
@@ -20,9 +20,9 @@ export function stepCursors(
   return search.cursors
 }
 
-/** Looks for the steps of a story, as much at a time as there is time for. */
+/** An incremental search for a story's steps, so that callers can limit the work done at a time. */
 export class StepSearch {
-  /** There when all has been looked at. */
+  /** Empty until the search has finished. */
   cursors: readonly (Cursor | null)[] = []
   private readonly trace: Trace
   private readonly storySteps: readonly StepPlace[]
@@ -34,7 +34,7 @@ export class StepSearch {
     this.storySteps = storySteps
   }
 
-  /** Looks at so many records of the trace; says whether there is more to look for. */
+  /** Examines up to `records` records per step and returns whether the search must continue. */
   look(records: number): boolean {
     for (;;) {
       const step = this.storySteps[this.records.length]
@@ -65,8 +65,8 @@ export class StepSearch {
 }
 
 /**
- * The last of what a record brings about at its own instant: a crash is seen when the power is gone. What another
- * step is about is that beat's, or the two would be one place and the first never told.
+ * Returns a record's last effect at the same instant, so that a crash is shown with the power already off. It stops
+ * before another step's record, or the two steps would share a cursor and the first would never be shown.
  */
 function lastEffect(trace: Trace, record: RecordIndex, told: readonly RecordIndex[]): RecordIndex {
   const brought = new Set([record])
@@ -81,8 +81,8 @@ function lastEffect(trace: Trace, record: RecordIndex, told: readonly RecordInde
 }
 
 /**
- * The step that a cursor is in: the one that has begun last; before any has, the first. A changed run may bring them in
- * another order than the story tells them.
+ * Returns the step that began most recently at the cursor, or the first step if none has begun. In a modified run, the
+ * steps may occur in a different order than in the story.
  */
 export function storyStepAt(cursors: readonly (Cursor | null)[], cursor: Cursor): number {
   const begun = nearest(cursors, -1, (begin) => compareCursors(begin, cursor) <= 0)
@@ -90,7 +90,7 @@ export function storyStepAt(cursors: readonly (Cursor | null)[], cursor: Cursor)
   return nearest(cursors, 1, () => true) ?? 0
 }
 
-/** Of the steps wanted the earliest, or the latest where one looks back; of several at one place the last told. */
+/** Returns the earliest wanted step, or the latest if `direction` is -1. Ties go to the later step in the story. */
 function nearest(
   cursors: readonly (Cursor | null)[],
   direction: 1 | -1,

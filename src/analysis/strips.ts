@@ -1,18 +1,18 @@
 /**
- * A signal in the plane of time and place. It leaves its tap in both directions at one speed, so each direction is
- * a strip with two slanted edges: its front and its tail. The jam at its end is a strip of its own, a cut takes away
- * what would have passed it while it was open, and behind a repeater all is later by its delay.
+ * A signal in the space-time plane. In each direction it forms a strip with two slanted edges, its front and its tail.
+ * The jam is a separate strip. A cut removes whatever reaches it while it is open, and a repeater delays everything
+ * behind it.
  */
 import type { Line, Signal } from './signal.ts'
 
 interface Part {
-  /** ns: when its first bit and its last left the tap, later by what repeaters on the way held them back. */
+  /** The times at which the first and last bits left the tap, plus `held`, in ns. */
   readonly from: number
   readonly to: number
-  /** ns that repeaters have added to both. */
+  /** The delay added by repeaters so far, in ns. */
   readonly held: number
   readonly jam: boolean
-  /** Its first edge is the wavefront, its last edge the tail. */
+  /** Whether its first edge is the wavefront, and whether its last edge is the tail. */
   readonly front: boolean
   readonly tail: boolean
 }
@@ -25,14 +25,14 @@ export interface Strip extends Part {
   readonly far: number
 }
 
-/** A place that changes what comes to it. */
+/** A cut or a repeater, which alters the signals that reach it. */
 interface Barrier {
   readonly distance: number
-  /** What goes on behind it of a part that is `delay` ns on its way here. */
+  /** Returns what passes the barrier, given a part that takes `delay` ns to reach it. */
   readonly past: (part: Part, delay: number) => readonly Part[]
 }
 
-/** A tap at a repeater's own metre is behind it for who comes from metre 0: the repeater stands this much before it. */
+/** A repeater is moved this far towards metre 0, so that a tap at the same position is on its far side. */
 const BEFORE = 1e-5
 
 export function stripsOf(signal: Signal, line: Line): Strip[] {
@@ -42,7 +42,7 @@ export function stripsOf(signal: Signal, line: Line): Strip[] {
 function oneWay(signal: Signal, line: Line, towards: 1 | -1): Strip[] {
   const { source } = signal
   const reach = towards === 1 ? line.metres - source : source
-  // A cable without length has one place, and what is there is drawn once.
+  // A zero-length cable is a single point, so its signal is drawn in one direction only.
   if (reach < 0 || (reach === 0 && !(line.metres === 0 && towards === 1))) return []
   const barriers = barriersOf(signal, line, towards).filter(
     ({ distance }) => distance >= 0 && distance < reach,
@@ -91,7 +91,7 @@ function later(part: Part, by: number): Part {
   return { ...part, from: part.from + by, to: part.to + by, held: part.held + by }
 }
 
-/** When a strip comes to a metre and when it has passed, ns; undefined where it never comes. */
+/** Returns the times at which a strip reaches and leaves a position, in ns, or undefined if it never gets there. */
 export function passageAt(
   { source, towards, near, far, from, to }: Strip,
   nsPerMetre: number,
@@ -102,13 +102,13 @@ export function passageAt(
   return [from + distance * nsPerMetre, to + distance * nsPerMetre]
 }
 
-/** Whether a moment at a metre is inside a strip. */
+/** Whether a strip covers this time and position. */
 export function covers(strip: Strip, nsPerMetre: number, time: number, metre: number): boolean {
   const passage = passageAt(strip, nsPerMetre, metre)
   return passage !== undefined && time >= passage[0] && time < passage[1]
 }
 
-/** Whether any of a signal's strips is there. */
+/** Whether any of a signal's strips covers this time and position. */
 export function isAt(
   strips: readonly Strip[],
   nsPerMetre: number,
@@ -127,13 +127,13 @@ export function stretchAt(
   const far = Math.min(strip.far, metresIn(time - strip.from, nsPerMetre))
   const near = Math.max(strip.near, metresIn(time - strip.to, nsPerMetre))
   if (time < strip.from || far < near) return undefined
-  // Of a signal that begins there is a front at its tap; else what has no length is about to come, or gone.
+  // A zero-length stretch counts only for a new wavefront at its tap. Any other is about to arrive or has passed.
   const begins = strip.front && far === 0
   if (far === near && strip.far > strip.near && !begins) return undefined
   return [strip.source + strip.towards * near, strip.source + strip.towards * far]
 }
 
-/** How many metres its front has come towards one end of the cable. */
+/** Returns how many metres the wavefront has travelled towards one end of the cable. */
 export function runOf(
   strips: readonly Strip[],
   towards: 1 | -1,
@@ -148,7 +148,7 @@ export function runOf(
   return most
 }
 
-/** A cable without delay is full at once. */
+/** A signal fills a cable without delay instantly. */
 function metresIn(ns: number, nsPerMetre: number): number {
   if (nsPerMetre > 0) return ns / nsPerMetre
   return ns < 0 ? -1 : Number.POSITIVE_INFINITY

@@ -1,9 +1,9 @@
-/** From when a timer runs: it was set, or its kernel heard from the other side and let it begin again. */
+/** Finds when a timer last started: when it was set, or when its kernel heard from the peer and restarted it. */
 import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 
-/** The record that holds the duration which now runs; NONE before it was set. */
+/** Returns the record that holds the current duration, or NONE before the timer is set. */
 export function runsFrom(trace: Trace, timer: EntityId, prefix: number): RecordIndex {
   const begins = (i: RecordIndex) => {
     const kind = trace.kind(i)

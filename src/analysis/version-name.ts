@@ -1,7 +1,7 @@
-/** Versions of files by name, for sentences and for the machines’ cards alike. */
+/** Formats file versions for sentences and machine cards. */
 const NUMBERS = 0x10000
 
-/** `1·3fa2`: of the first server’s. */
+/** `1·3fa2` is version 3fa2 of server 1. */
 export function versionShort(version: number): string {
   const number = (version % NUMBERS).toString(16).padStart(4, '0')
   return `${Math.floor(version / NUMBERS)}·${number}`

@@ -1,4 +1,4 @@
-/** What can be done to a disk and to a block of it. */
+/** The interventions available for disks and blocks. */
 import { EntityType } from '../trace/entities.ts'
 import { BLOCK_STATES, Field } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'
@@ -14,7 +14,7 @@ interface Place {
   readonly time: number
 }
 
-/** The menu of a disk, or of a block with what can be done to its disk behind it. */
+/** Returns the menu of a disk or a block. A block's menu ends with the choices for its disk. */
 export function diskMenu(place: Place, entity: EntityId): WhatIfMenu {
   const { trace, prefix } = place
   if (trace.typeOf(entity) === EntityType.disk)

@@ -1,4 +1,4 @@
-/** What can be done to a thing at the cursor, and why not when it would change nothing. */
+/** The interventions available for an entity at the cursor, with a reason for each that would have no effect. */
 
 import { EntityType } from '../trace/entities.ts'
 import { Field } from '../trace/fields.ts'
@@ -14,22 +14,22 @@ import { diskMenu } from './what-if-disks.ts'
 
 export interface WhatIf {
   readonly label: string
-  /** Said beside a choice that would change nothing; null when it can be made. */
+  /** Why the choice would have no effect, or null if it is available. */
   readonly vain: string | null
   readonly intervention: Intervention
-  /** How much, where that can be chosen: the intervention above holds the usual amount. */
+  /** Present if the user can choose an amount. `intervention` holds the default amount. */
   readonly amount?: ChosenAmount
 }
 
 export interface ChosenAmount {
   readonly unit: string
-  /** In that unit. */
+  /** The default amount, in `unit`. */
   readonly usual: number
-  /** What an intervention counts in one of that unit. */
+  /** The factor that converts `unit` to the intervention's own unit. */
   readonly counts: number
-  /** Said between the act and the number: `Delay it by`, `Slow it down to`. */
+  /** The word between the action and the number: `Delay it by`, `Slow it down to`. */
   readonly joined: string
-  /** In that unit, where the place allows less than a link does. */
+  /** The maximum in `unit`, if it is lower here than a link allows. */
   readonly most?: number
   /** An amount that would change nothing, and why. */
   readonly idle?: { readonly amount: number; readonly vain: string }
@@ -40,7 +40,7 @@ export interface WhatIfMenu {
   readonly choices: readonly WhatIf[]
 }
 
-/** The program that others have guests of theirs started and ended by. */
+/** The program that starts and terminates guest programs on behalf of other hosts. */
 const MANAGER = 'execution-manager'
 
 interface Place {
@@ -50,7 +50,7 @@ interface Place {
   readonly time: number
 }
 
-/** The menu for a thing, or for the nearest thing around it that something can be done to. */
+/** Returns the menu for an entity, or for the nearest enclosing entity that has interventions. */
 export function whatIf(place: Place, name: string): WhatIfMenu | null {
   const { trace } = place
   const entity = trace.find(name)
@@ -105,7 +105,7 @@ const millis = (joined: string, usual: number): ChosenAmount => ({
   joined,
 })
 
-/** The scenario, or the reader before, has seen to that: no interface has it. */
+/** Whether the scenario or an earlier intervention already keeps every interface from receiving the frame. */
 function isLostAnyway(trace: Trace, frame: EntityId): boolean {
   const its = trace.recordsOf(frame)
   const taken = its.some((i) => trace.kind(i) === Kind.accepted)
@@ -117,7 +117,7 @@ function isLostAnyway(trace: Trace, frame: EntityId): boolean {
   return !taken && its.some(struck)
 }
 
-/** A frame can still be caught until its last transmission has reached all that it is for, or passed the far end. */
+/** A frame can be intercepted until its last transmission has reached all its receivers or passed the far end. */
 export function frameIsOver({ trace, setup, time, prefix }: Place, frame: EntityId): boolean {
   const network = networkOfFrame(trace, setup, frame)
   const across = network.latencyNs ?? acrossNs(network)
@@ -131,7 +131,7 @@ export function frameIsOver({ trace, setup, time, prefix }: Place, frame: Entity
   return close !== undefined && trace.time(close) + across <= time
 }
 
-/** A transaction's frames that are still to come, or on the cable: the next of them is meant. */
+/** Returns the menu of the exchange's next frame that is on the cable or still to be sent. */
 function exchangeMenu(place: Place, exchange: EntityId): WhatIfMenu | null {
   const { trace } = place
   const frames = trace.childrenOf(exchange).filter((id) => trace.typeOf(id) === EntityType.frame)
@@ -144,13 +144,13 @@ function hostOf(place: Place, entity: EntityId): WhatIfMenu | null {
   return host === NONE ? null : hostMenu(place, host)
 }
 
-/** A menu with the dice of a station added, where the thing is a station's. */
+/** Adds the backoff choice to a menu if the host is a station. */
 function ofStation(place: Place, menu: WhatIfMenu, host: EntityId): WhatIfMenu {
   const isStation = place.setup.hosts.some((each) => each.entity === host && each.station)
   return isStation ? { ...menu, choices: [...menu.choices, pinChoice(place, host)] } : menu
 }
 
-/** You are the dice: the slots of a station's next backoff, 0 to as many as it would have drawn from. */
+/** Lets the user choose the slots of a station's next backoff, within the window of the random draw. */
 function pinChoice(place: Place, host: EntityId): WhatIf {
   const { trace, time } = place
   const target = trace.localName(host)
@@ -164,7 +164,7 @@ function pinChoice(place: Place, host: EntityId): WhatIf {
   }
 }
 
-/** The first draw of a station after this moment that nobody has chosen; until then a choice changes nothing. */
+/** Finds the station's next backoff whose slots have not been chosen, which is the first that a choice can affect. */
 function nextBackoff({ trace, prefix }: Place, host: EntityId): RecordIndex {
   let first = NONE
   for (const frame of trace.childrenOf(host)) {
@@ -173,15 +173,15 @@ function nextBackoff({ trace, prefix }: Place, host: EntityId): RecordIndex {
       const free = trace.kind(record) === Kind.backoffOpen && trace.because(record) === NONE
       if (free && (first === NONE || record < first)) first = record
     }
-    // Frames leave in the order of their making.
+    // Frames are sent in the order of their creation.
     if (first !== NONE) return first
   }
   return first
 }
 
 /**
- * What can be done to a machine's power, and to its processor where it has disks that outlive it. `it`: how the
- * machine is called there; where the menu is that of something on it, “it” would be that.
+ * Returns the choices for a machine's power, and for its processor if it has disks that keep running. `it` is how the
+ * labels refer to the machine, because in the menu of a process or disk the word “it” would mean that entity.
  */
 function powerChoices({ trace, prefix, time, setup }: Place, host: EntityId, it: string): WhatIf[] {
   const its = it === 'it' ? 'its' : `${it}’s`
@@ -198,7 +198,7 @@ function powerChoices({ trace, prefix, time, setup }: Place, host: EntityId, it:
   return [
     choice(`Crash ${it}`, on || failed ? null : `${target} is down`, 'crash'),
     ...(hasDisk ? [choice(`Halt ${its} processor`, stops, 'halt')] : []),
-    // One that runs loses its power first, and with it all that was in its memory.
+    // A running machine first loses power, and with it the contents of its memory.
     choice(`Reboot ${it}`, null, 'reboot'),
   ]
 }
@@ -246,7 +246,7 @@ function processChoices({ trace, prefix, time }: Place, process: EntityId): What
   ]
 }
 
-/** Who is to be told of its end ends it: else its user would wait for that for ever. */
+/** Only the execution manager may terminate its guest. Otherwise the user would wait for ever to be notified. */
 function wardOf(trace: Trace, process: EntityId, prefix: number): string | null {
   const made = trace
     .recordsOf(process, 0, prefix)

@@ -1,7 +1,7 @@
 /**
- * "Why?": back from a record by what made it decisive, else by what triggered it, to a first cause: a person, a
- * program's start, a timer that was set, or a fault that was placed. A machine without power is no first cause: who
- * cut it is.
+ * Answers "Why?" by following each record's deciding record, or else its trigger, back to a root cause: a user's
+ * action, a program's start, the setting of a timer or an injected fault. A power loss is not a root cause, but the
+ * intervention behind it is.
  */
 import { EntityType } from '../trace/entities.ts'
 import { CHANGE, Field } from '../trace/fields.ts'
@@ -12,7 +12,7 @@ import { happensAt } from './happens-at.ts'
 
 export interface Hop {
   readonly record: RecordIndex
-  /** Causes of no interest between this hop and the one before. */
+  /** The number of causes omitted between this hop and the previous one. */
   readonly skipped: number
 }
 
@@ -23,7 +23,7 @@ const ENDS: ReadonlySet<number> = new Set([
   Kind.timerSet,
 ])
 
-/** What only passes something on: it happened, and would tell a reader nothing. */
+/** Intermediate records that explain nothing to the user. */
 const DULL: ReadonlySet<number> = new Set([
   Kind.burstOpen,
   Kind.burstClose,
@@ -45,17 +45,17 @@ const DULL: ReadonlySet<number> = new Set([
   Kind.content,
   Kind.moveRange,
   Kind.segmentWritten,
-  // A kernel clears away before it begins the Send that is the reason for it.
+  // The kernel flushes old replies before it records the Send that causes the flush.
   Kind.repliesFlushed,
-  // What an observer has to know to read a block: nothing happens there.
+  // These only label blocks for the observer and are not events.
   Kind.blockNamed,
   Kind.contentNamed,
 ])
 
-/** What settles a transaction: no chain that leads through it may leave it out. */
+/** Records that decide a transaction. A chain that passes through them must show them. */
 const SETTLES: ReadonlySet<number> = new Set([Kind.voted, Kind.decided])
 
-/** That a vote or a decision was put on a disk first goes without saying. */
+/** The disk writes before a vote or a decision are implied, so they are omitted. */
 const STORES: ReadonlySet<number> = new Set([
   Kind.recordOf,
   Kind.logAppended,
@@ -66,14 +66,16 @@ const STORES: ReadonlySet<number> = new Set([
   Kind.diskClose,
 ])
 
-/** Hops shown at most, unless more of them settle something; of a longer chain the beginning and its first cause. */
+/**
+ * The maximum number of hops shown, which only deciding hops may exceed. A longer chain keeps its start and its root.
+ */
 const SHOWN_MAX = 7
-/** A chain is followed so far: in lock-step it may lead back through a whole run. */
+/** Limits the search, because in a lock-step run a chain can lead back through the whole trace. */
 const FOLLOWED_MAX = 100_000
 
 /**
- * The frame for want of which a timer ran out: the last of its Send that was lost while it ran. No kernel knows of
- * it, so no record can name it as the reason; the trace has both.
+ * Finds the loss that made a timer expire: the last frame of its Send that was lost while it ran. No kernel knows about
+ * the loss, so no record names it as the reason.
  */
 function missedBy(trace: Trace, ranOut: RecordIndex): RecordIndex {
   const set = trace.span(ranOut)
@@ -81,11 +83,11 @@ function missedBy(trace: Trace, ranOut: RecordIndex): RecordIndex {
 }
 
 /**
- * The packet for want of which a move goes back: the first that was lost since it began, or last went on. Its receiver
- * says only which are missing.
+ * Finds the loss that made a move retransmit: the first data packet lost since the move began or last resumed. The
+ * receiver reports only which packets are missing.
  */
 function missingIn(trace: Trace, resumed: RecordIndex): RecordIndex {
-  // Of what a timer sends again, the timer is the reason.
+  // If a timer triggered the retransmission, the timer is the reason.
   if (trace.kind(trace.cause(resumed)) === Kind.timerEnd) return NONE
   const since = trace
     .recordsOf(trace.entity(resumed), 0, resumed)
@@ -94,12 +96,12 @@ function missingIn(trace: Trace, resumed: RecordIndex): RecordIndex {
   return losses.find((loss) => isData(trace, trace.entity(loss))) ?? NONE
 }
 
-/** Packets that a move cuts its bytes into. */
+/** Whether a frame is one of a move's data packets. */
 function isData(trace: Trace, frame: number): boolean {
   return frame !== NONE && trace.localName(frame).startsWith('DATA.')
 }
 
-/** The frames of a record's Send that were lost between an earlier one and it, in order. */
+/** Returns the losses of frames of a record's Send between `since` and that record, in order. */
 function lossesOf(trace: Trace, record: RecordIndex, since: RecordIndex): readonly RecordIndex[] {
   const exchange = trace.within(trace.entity(record), EntityType.exchange)
   if (exchange === NONE) return []
@@ -111,18 +113,18 @@ function lossesOf(trace: Trace, record: RecordIndex, since: RecordIndex): readon
   return losses.sort((one, other) => one - other)
 }
 
-/** Of what collides, its sender knows, and sends it again by itself. */
+/** A collision is not a loss, because the sender detects it and retransmits. */
 function isLoss(trace: Trace, index: RecordIndex): boolean {
   const kind = trace.kind(index)
   if (kind === Kind.damaged) return trace.field(index, 'damaged', 'reason') !== 'collision'
   return kind === Kind.lost || kind === Kind.overrun || kind === Kind.aliensFull
 }
 
-/** What made a record decisive, or NONE. On the way to a later one, a frame's collision tells nothing of the other's. */
+/** Returns the deciding record, or NONE. A collision leads to the other frame only if the question is about it. */
 function becauseOf(trace: Trace, index: RecordIndex, isAsked: boolean): RecordIndex {
   const kind = trace.kind(index)
   if (kind === Kind.collision && !isAsked) return NONE
-  // Who waits for a lock waits for its holder, whatever made the two want it.
+  // A lock wait is explained by the lock's holder, whatever made the two request it.
   if (kind === Kind.lockAwaited)
     return trace.lastChange(trace.entity(index), Field.lockHolder, index)
   let missed = NONE
@@ -132,7 +134,7 @@ function becauseOf(trace: Trace, index: RecordIndex, isAsked: boolean): RecordIn
   return missed === NONE ? trace.because(index) : missed
 }
 
-/** The record before this one in its chain, or NONE; of the one that is asked about, or of one on the way to it. */
+/** Returns the previous record in the chain, or NONE. `isAsked` marks the record that the question is about. */
 export function causeOf(trace: Trace, index: RecordIndex, isAsked = false): RecordIndex {
   const because = becauseOf(trace, index, isAsked)
   if (because !== NONE && because < index) return because
@@ -142,15 +144,15 @@ export function causeOf(trace: Trace, index: RecordIndex, isAsked = false): Reco
 
 function isDull(trace: Trace, index: RecordIndex): boolean {
   const kind = trace.kind(index)
-  // A frame that has left is no news; one that was given up is.
+  // A sent frame is routine, but an abandoned one is worth showing.
   if (kind === Kind.frameDone && trace.field(index, 'frameDone', 'outcome') === 'abandoned')
     return false
   return (kind >= CHANGE && !isWakeUp(trace, index)) || DULL.has(kind)
 }
 
 /**
- * A process had waited for as long as it wanted: the one change of state that is the cause of anything. Of a Receive it
- * says since when; where a message ends one, there is no such reason.
+ * Whether a process woke because its waiting time ended, the only state change that acts as a cause. A Receive that
+ * timed out has a `because` that gives the start of the wait, while one ended by a message has none.
  */
 export function isWakeUp(trace: Trace, index: RecordIndex): boolean {
   if (trace.kind(index) !== CHANGE + Field.state) return false
@@ -159,7 +161,7 @@ export function isWakeUp(trace: Trace, index: RecordIndex): boolean {
   return before === 'delaying' || (before === 'receiving' && trace.because(index) !== NONE)
 }
 
-/** That a frame was sent is told by its arrival; of a move’s packets, each sent after the other, the last tells of all. */
+/** Whether a hop implies a transmission: an arrival implies its sending, and a move's last packet the earlier ones. */
 function isToldBy(trace: Trace, sent: RecordIndex, hop: RecordIndex): boolean {
   if (trace.kind(sent) !== Kind.transmitOpen) return false
   const [frame, last] = [sent, hop].map((its) => trace.within(trace.entity(its), EntityType.frame))
@@ -185,12 +187,12 @@ export function whyChain(trace: Trace, index: RecordIndex): readonly Hop[] {
   })
 }
 
-/** Not so of the last hop of a chain that was too long to be followed to its end. */
+/** False for the last hop of a chain that was too long to follow to its end. */
 export function isFirstCause(trace: Trace, index: RecordIndex): boolean {
   return ENDS.has(trace.kind(index)) || causeOf(trace, index) === NONE
 }
 
-/** All of a chain that would tell a reader something, and where it ends. */
+/** Returns the informative hops of a chain, and its root. */
 function toldBehind(trace: Trace, index: RecordIndex): readonly Told[] {
   const told: Told[] = [{ record: index, distance: 0 }]
   let settles = SETTLES.has(trace.kind(index))
@@ -211,7 +213,7 @@ function toldBehind(trace: Trace, index: RecordIndex): readonly Told[] {
   return told
 }
 
-/** Its beginning and its end; between them what settled the same transaction goes before what only led there. */
+/** Keeps the first and last hops. Between them, hops that decide the same transaction take priority. */
 function shownOf(trace: Trace, told: readonly Told[]): readonly Told[] {
   if (told.length <= SHOWN_MAX) return told
   const between = told.slice(1, -1)
@@ -224,17 +226,17 @@ function shownOf(trace: Trace, told: readonly Told[]): readonly Told[] {
   return [told[0] as Told, ...shown, told[told.length - 1] as Told]
 }
 
-/** So many records are gone through, one by one, for the last happening of a thing. */
+/** The number of records scanned backwards for an entity's last event. */
 const LOOKED_BACK = 20_000
 
 /**
- * Of the records about a thing and its parts, or of what they did, up to a place, the one worth asking about: the last
- * that is not dull.
+ * Returns the record to explain for an entity: the last notable one before `prefix` that is about the entity or its
+ * parts, or that happened at them.
  */
 export function askableRecord(trace: Trace, entity: number, prefix: number): RecordIndex {
   const lately = askableBefore(trace, entity, prefix)
   if (lately !== NONE || prefix <= LOOKED_BACK) return lately
-  // It has long been still. What it did last is near the last record of its own or of a part.
+  // The entity has long been idle. Its last action is near the last record about it or one of its parts.
   let last = -1
   for (const part of [entity, ...trace.childrenOf(entity)])
     last = trace.recordsOf(part, last + 1, prefix).at(-1) ?? last
