@@ -1,5 +1,5 @@
 /** What is done to a run from outside, in words. */
-import { Action } from '../trace/kinds.ts'
+import type { ActionName } from '../trace/kinds.ts'
 import { NONE } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { Trace } from '../trace/trace.ts'
@@ -10,26 +10,26 @@ const isOtherNetwork = (target: string): boolean => target.includes('network ')
 
 /** What is done, as "you" do it and as the scenario does. */
 type Act = (target: string, amount: number) => readonly [verb: string, rest: string]
-export const ACTS: Readonly<Record<number, Act>> = {
-  [Action.lose]: (t) => ['drop', t],
-  [Action.corrupt]: (t) => ['corrupt', t],
-  [Action.delay]: (t, n) => ['delay', `${t} by ${length(n * 1000)}`],
-  [Action.duplicate]: (t) => ['duplicate', t],
-  [Action.crash]: (t) => ['crash', t],
-  [Action.reboot]: (t) => ['reboot', t],
-  [Action.slow]: (t, n) =>
+export const ACTS: Readonly<Record<ActionName, Act>> = {
+  lose: (t) => ['drop', t],
+  corrupt: (t) => ['corrupt', t],
+  delay: (t, n) => ['delay', `${t} by ${length(n * 1000)}`],
+  duplicate: (t) => ['duplicate', t],
+  crash: (t) => ['crash', t],
+  reboot: (t) => ['reboot', t],
+  slow: (t, n) =>
     n > 100 ? ['speed', `${t} up to **${n} %**`] : ['slow', `${t} down to **${n} %**`],
-  [Action.pause]: (t, n) => ['pause', `${t}${n > 0 ? ` for ${length(n * 1000)}` : ''}`],
-  [Action.cut]: (t, n) => ['cut', isOtherNetwork(t) ? t : `the cable at ${n} m`],
-  [Action.heal]: (t) => ['reconnect', isOtherNetwork(t) ? t : 'the cable'],
-  [Action.destroy]: (t) => ['kill', t],
-  [Action.pin]: (t, n) => ['choose', `**${count(n, 'slot')}** for ${t}’s next backoff`],
-  [Action.decay]: (t, n) => ['corrupt', `block ${n} of ${t}`],
-  [Action.tear]: (t) => ['tear', `the next write of ${t}`],
-  [Action.wreck]: (t) => ['break', t],
-  [Action.replace]: (t) => ['replace', `${t} with a new one`],
-  [Action.type]: (t) => ['type', `a line on ${t}`],
-  [Action.halt]: (t) => ['halt', `the processor of ${t}`],
+  pause: (t, n) => ['pause', `${t}${n > 0 ? ` for ${length(n * 1000)}` : ''}`],
+  cut: (t, n) => ['cut', isOtherNetwork(t) ? t : `the cable at ${n} m`],
+  heal: (t) => ['reconnect', isOtherNetwork(t) ? t : 'the cable'],
+  destroy: (t) => ['kill', t],
+  pin: (t, n) => ['choose', `**${count(n, 'slot')}** for ${t}’s next backoff`],
+  decay: (t, n) => ['corrupt', `block ${n} of ${t}`],
+  tear: (t) => ['tear', `the next write of ${t}`],
+  wreck: (t) => ['break', t],
+  replace: (t) => ['replace', `${t} with a new one`],
+  type: (t) => ['type', `a line on ${t}`],
+  halt: (t) => ['halt', `the processor of ${t}`],
 }
 
 export function acting(
@@ -55,7 +55,7 @@ export function actWords(
   what: Intervention,
   who: 'you' | 'the scenario' = 'you',
 ): string {
-  const act = ACTS[Action[what.action as keyof typeof Action]]
+  const act = ACTS[what.action as ActionName]
   if (!act) return `${who} ${what.action} ${what.target}`
   return acting(who, act(targetName(trace, what.target), what.amount ?? 0))
 }

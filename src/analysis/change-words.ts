@@ -1,7 +1,7 @@
 /** A change of state as a sentence. */
 
-import { columnWord } from '../trace/columns.ts'
-import { CHANGE, Field, fieldInfo } from '../trace/fields.ts'
+import { CHANGE, Field, type FieldName, fieldInfo } from '../trace/fields.ts'
+import { recordName } from '../trace/named-record.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 import { capital, entityTitle, exchangeName, hostName, processName } from './names.ts'
@@ -55,7 +55,7 @@ const CPU_WORDS: Readonly<Record<string, string>> = {
   off: 'is down',
 }
 
-type Say = (trace: Trace, index: RecordIndex, to: string) => string
+type ChangeSentence = (trace: Trace, index: RecordIndex, to: string) => string
 const whose = (trace: Trace, index: RecordIndex): string => entityTitle(trace, trace.entity(index))
 
 /** What a process did until just now, where it was to wait for so long and no longer. */
@@ -63,11 +63,12 @@ function waited(trace: Trace, index: RecordIndex): string {
   if (!isWakeUp(trace, index)) return ''
   const began = trace.lastChange(trace.entity(index), Field.state, index)
   if (began === NONE) return ''
-  const how = columnWord(trace, index, 'a') === 'receiving' ? 'received nothing' : 'waited'
+  const how =
+    trace.field(index, 'change:state', 'before') === 'receiving' ? 'received nothing' : 'waited'
   return `has ${how} for **${length(trace.time(index) - trace.time(began))}** and `
 }
 
-const WORDS: Readonly<Record<string, Say>> = {
+const WORDS: Readonly<Record<string, ChangeSentence>> = {
   state: (t, i, to) => `${whose(t, i)} ${waited(t, i)}is now **${STATE_WORDS[to] ?? to}**.`,
   sendSeen: (t, i, to) =>
     to === 'none'
@@ -84,10 +85,10 @@ const WORDS: Readonly<Record<string, Say>> = {
   aliensUsed: (t, i, to) =>
     `${whose(t, i)} has ${count(Number(to), 'duplicate-filter entry', 'duplicate-filter entries')} in use.`,
   alienState: (t, i, to) => `${whose(t, i)} is now **${to}**.`,
-  alienFor: (t, i) => `${whose(t, i)} represents ${sender(t, i)}.`,
+  alienFor: (t, i, to) =>
+    `${whose(t, i)} represents ${to === '' ? 'nobody' : processName(t, Number(to))}.`,
   value: (t, i, to) => `${whose(t, i)} is set to **${to}**.`,
-  memberOf: (t, i, to) =>
-    to === '' || to === '-1' ? `${whose(t, i)} ends.` : `${whose(t, i)} begins.`,
+  memberOf: (t, i, to) => (to === '' ? `${whose(t, i)} ends.` : `${whose(t, i)} begins.`),
   multicasts: (t, i, to) =>
     `${whose(t, i)} accepts ${count(Number(to), 'multicast address', 'multicast addresses')}.`,
   text: (t, i, to) => `${whose(t, i)} is set to **“${to}”**.`,
@@ -115,10 +116,10 @@ const WORDS: Readonly<Record<string, Say>> = {
   failed: (t, i, to) =>
     `${whose(t, i)}’s processor ${to === 'yes' ? '**has failed**' : 'is working'}.`,
   branchState: (t, i, to) => `${whose(t, i)} is now **${BRANCH_WORDS[to] ?? to}**.`,
-  lockHolder: (t, i) =>
-    t.b(i) < 0
+  lockHolder: (t, i, to) =>
+    to === ''
       ? `${whose(t, i)} is free.`
-      : `${whose(t, i)} is held for ${entityTitle(t, t.b(i))}.`,
+      : `${whose(t, i)} is held for ${entityTitle(t, Number(to))}.`,
   pagesWritten: (t, i, to) =>
     `${count(Number(to), 'page')} of ${whose(t, i)} ${to === '1' ? 'has' : 'have'} been written since they were copied.`,
   lockWaiters: (t, i, to) =>
@@ -126,28 +127,27 @@ const WORDS: Readonly<Record<string, Say>> = {
   logDurable: (t, i, to) => `${whose(t, i)} is durable up to record ${to}.`,
   logInMemory: (t, i, to) =>
     `${count(Number(to), 'record')} of ${whose(t, i)} ${to === '1' ? 'is' : 'are'} only in volatile memory.`,
-  denotes: (t, i) => `${whose(t, i)} is **${t.b(i) === 0 ? 'nothing' : versionWord(t.b(i))}**.`,
+  denotes: (t, i, to) =>
+    `${whose(t, i)} is **${to === '0' ? 'nothing' : versionWord(t.field(i, 'change:denotes', 'after'))}**.`,
   copyVersion: (t, i, to) => `${whose(t, i)} is **version ${to}**.`,
   copyState: (t, i, to) => `${whose(t, i)} is ${COPY_STATE_WORDS[to] ?? to}.`,
-  awaits: (t, i) =>
-    t.b(i) < 0
+  awaits: (t, i, to) =>
+    to === ''
       ? `${whose(t, i)} is no longer waiting.`
-      : `${whose(t, i)} waits for ${exchangeName(t, t.b(i))}.`,
+      : `${whose(t, i)} waits for ${exchangeName(t, Number(to))}.`,
   tokenHeld: (t, i, to) =>
     `${whose(t, i)} ${to === 'yes' ? '**has the token**' : 'no longer has the token'}.`,
-  serving: (t, i) =>
-    t.b(i) < 0
-      ? `${whose(t, i)} no longer serves ${exchangeName(t, t.a(i))}.`
-      : `${whose(t, i)} now serves ${exchangeName(t, t.b(i))}.`,
-}
-
-function sender(trace: Trace, index: RecordIndex): string {
-  return trace.b(index) < 0 ? 'nobody' : processName(trace, trace.b(index))
+  serving: (t, i, to) =>
+    to === ''
+      ? `${whose(t, i)} no longer serves ${exchangeName(t, t.field(i, 'change:serving', 'before'))}.`
+      : `${whose(t, i)} now serves ${exchangeName(t, Number(to))}.`,
 }
 
 export function changeWords(trace: Trace, index: RecordIndex): string {
   const info = fieldInfo(trace.kind(index) - CHANGE)
-  const to = columnWord(trace, index, 'b')
-  const say = WORDS[info?.name ?? '']
-  return capital(say ? say(trace, index, to) : `${whose(trace, index)} changes to ${to}.`)
+  const after = trace.field(index, recordName(trace.kind(index)) as `change:${FieldName}`, 'after')
+  // A negative number usually means "none".
+  const to = typeof after === 'number' && after < 0 ? '' : String(after)
+  const describe = WORDS[info?.name ?? '']
+  return capital(describe ? describe(trace, index, to) : `${whose(trace, index)} changes to ${to}.`)
 }

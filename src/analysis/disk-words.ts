@@ -1,13 +1,13 @@
 /** Sentences of disks and their blocks, and the names that programs have given to them. */
 
 import { Field } from '../trace/fields.ts'
-import { DiskEnd } from '../trace/kinds.ts'
+import type { DiskEnd } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
+import type { Described, Descriptions, Wording } from './descriptions.ts'
 import { diskIndexOf, labelAt } from './disks/disk-index.ts'
 import { entityTitle } from './names.ts'
 import { count, length } from './numbers.ts'
-import type { Say, Told } from './told.ts'
 
 /** `page A`, or `block 12` where the program has not said what it keeps there. */
 export function blockName(trace: Trace, disk: EntityId, block: number, before?: number): string {
@@ -29,50 +29,45 @@ export function contentWords(trace: Trace, block: EntityId, prefix: number): str
   return diskIndexOf(trace, prefix).meaning(block, hash, prefix)
 }
 
-const access = ({ trace, index, entity, a, b }: Told): string =>
-  `${b === 1 ? 'write' : 'read'} ${blockName(trace, entity, a, index)}`
+const request = ({
+  trace,
+  index,
+  entity,
+  block,
+  access,
+}: Described<'diskQueued' | 'diskOpen' | 'diskDropped'>): string =>
+  `${access} ${blockName(trace, entity, block, index)}`
 
-const ENDS: Readonly<Record<number, string>> = {
-  [DiskEnd.done]: 'completes the request',
-  [DiskEnd.powerLost]: '**crashes** during the request',
-  [DiskEnd.torn]: '**crashes** in the middle of a write, leaving a **torn** block',
-  [DiskEnd.badChecksum]: 'reads a block with a **bad checksum**',
-  [DiskEnd.diskLost]: '**fails** during the request',
+const ENDS: Wording<typeof DiskEnd> = {
+  done: 'completes the request',
+  powerLost: '**crashes** during the request',
+  torn: '**crashes** in the middle of a write, leaving a **torn** block',
+  badChecksum: 'reads a block with a **bad checksum**',
+  diskLost: '**fails** during the request',
 }
 
-type Disks =
-  | 'diskQueued'
-  | 'diskOpen'
-  | 'diskClose'
-  | 'diskDropped'
-  | 'blockNamed'
-  | 'contentNamed'
-  | 'blockTorn'
-  | 'blockDecayed'
-  | 'diskLost'
-  | 'diskReplaced'
-
-export const DISK_SENTENCES: Readonly<Record<Disks, Say>> = {
-  diskQueued: (told) =>
-    `${entityTitle(told.trace, told.entity)} receives a request to ${access(told)}.`,
-  diskOpen: (told) => `${entityTitle(told.trace, told.entity)} starts to **${access(told)}**.`,
-  diskClose: ({ trace, index, entity, a }) => {
+export const DISK_SENTENCES = {
+  diskQueued: (record) =>
+    `${entityTitle(record.trace, record.entity)} receives a request to ${request(record)}.`,
+  diskOpen: (record) =>
+    `${entityTitle(record.trace, record.entity)} starts to **${request(record)}**.`,
+  diskClose: ({ trace, index, entity, outcome }) => {
     const open = trace.span(index)
     const after = open === NONE ? '' : `, after ${length(trace.time(index) - trace.time(open))}`
-    return `${entityTitle(trace, entity)} ${ENDS[a] ?? 'completes the request'}${after}.`
+    return `${entityTitle(trace, entity)} ${ENDS[outcome] ?? 'completes the request'}${after}.`
   },
-  diskDropped: (told) =>
-    `${entityTitle(told.trace, told.entity)} **loses** the request to ${access(told)}: it was still queued at the crash.`,
-  blockNamed: ({ trace, entity, a, b }) =>
-    `block ${a} of ${entityTitle(trace, trace.parentOf(entity))} is **${trace.string(b)}**.`,
-  contentNamed: ({ trace, entity, b }) =>
-    `one possible content of ${entityTitle(trace, entity)} is labelled **${trace.string(b)}**.`,
-  blockTorn: ({ trace, index, entity, a, b }) =>
-    `${blockName(trace, entity, a, index)} on ${entityTitle(trace, entity)} is **torn**: ${count(b, 'byte')} are new, the rest is not.`,
-  blockDecayed: ({ trace, index, entity, a }) =>
-    `${blockName(trace, entity, a, index)} on ${entityTitle(trace, entity)} **decays**: it now has a bad checksum.`,
+  diskDropped: (record) =>
+    `${entityTitle(record.trace, record.entity)} **loses** the request to ${request(record)}: it was still queued at the crash.`,
+  blockNamed: ({ trace, entity, block, label }) =>
+    `block ${block} of ${entityTitle(trace, trace.parentOf(entity))} is **${label}**.`,
+  contentNamed: ({ trace, entity, label }) =>
+    `one possible content of ${entityTitle(trace, entity)} is labelled **${label}**.`,
+  blockTorn: ({ trace, index, entity, block, bytes }) =>
+    `${blockName(trace, entity, block, index)} on ${entityTitle(trace, entity)} is **torn**: ${count(bytes, 'byte')} are new, the rest is not.`,
+  blockDecayed: ({ trace, index, entity, block }) =>
+    `${blockName(trace, entity, block, index)} on ${entityTitle(trace, entity)} **decays**: it now has a bad checksum.`,
   diskLost: ({ trace, entity }) =>
     `${entityTitle(trace, entity)} **fails**, and all its data is lost.`,
   diskReplaced: ({ trace, entity }) =>
     `${entityTitle(trace, entity)} is **replaced** with an empty disk.`,
-}
+} satisfies Descriptions

@@ -52,19 +52,19 @@ export function invariantsAt(run: Run, prefix: number): readonly InvariantStatus
 
 /** The worst outcome so far wins, so a check never returns to "holds". */
 const WORST_FIRST = [
-  [Kind.violation, 'violated'],
-  [Kind.limit, 'assumption failed'],
+  ['violation', 'violated'],
+  ['limit', 'assumption failed'],
 ] as const
 
 function statusAt(trace: Trace, check: CheckSetup, prefix: number): InvariantStatus {
   const entity = trace.find(check.id)
   const records = entity === NONE ? [] : trace.recordsOf(entity, 0, prefix)
   for (const [kind, state] of WORST_FIRST) {
-    const found = records.filter((record) => trace.kind(record) === kind)
+    const found = records.filter((record) => trace.kind(record) === Kind[kind])
     const [record] = found
     if (record === undefined) continue
-    const limit = kind === Kind.limit ? trace.string(trace.a(record)) : null
-    const sentence = trace.string(trace.b(record))
+    const limit = kind === 'limit' ? trace.field(record, kind, 'limit') : null
+    const sentence = trace.field(record, kind, 'explanation')
     return { ...check, state, sentence, limit, record, times: found.length }
   }
   const record = records.find((each) => trace.kind(each) === Kind.exercised) ?? null

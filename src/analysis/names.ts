@@ -57,7 +57,8 @@ export function exchangeName(trace: Trace, entity: EntityId): string {
 
 export function packetType(trace: Trace, frame: EntityId): number {
   for (const record of trace.recordsOf(frame))
-    if (trace.kind(record) === Kind.packetOut) return trace.a(record)
+    if (trace.kind(record) === Kind.packetOut)
+      return PACKET_NAMES.indexOf(trace.field(record, 'packetOut', 'packetType'))
   return PACKET_NAMES.indexOf(trace.localName(frame).replace(/\.\d+$/, ''))
 }
 
@@ -228,7 +229,7 @@ function operationName(trace: Trace, entity: EntityId): string {
 /** `StablePut 2`. */
 export function operationShort(trace: Trace, entity: EntityId): string {
   const first = trace.recordsOf(entity)[0] ?? NONE
-  if (trace.kind(first) === Kind.jobOpen) return trace.string(trace.b(first))
+  if (trace.kind(first) === Kind.jobOpen) return trace.field(first, 'jobOpen', 'label')
   const [, word = '', number = ''] = /^(.*?)(\d*)$/.exec(trace.localName(entity)) ?? []
   return `${OPERATIONS[word] ?? capital(word)} ${number}`.trim()
 }

@@ -14,7 +14,11 @@ export function heldBy(trace: Trace, variable: EntityId, prefix: number): Held |
   const text = trace.lastChange(variable, Field.text, prefix)
   const value = trace.lastChange(variable, Field.value, prefix)
   if (text !== NONE && (value === NONE || text > value))
-    return { words: trace.string(trace.b(text)), field: Field.text, changedAt: text }
+    return { words: trace.field(text, 'change:text', 'after'), field: Field.text, changedAt: text }
   if (value === NONE) return null
-  return { words: String(trace.b(value)), field: Field.value, changedAt: value }
+  return {
+    words: String(trace.field(value, 'change:value', 'after')),
+    field: Field.value,
+    changedAt: value,
+  }
 }

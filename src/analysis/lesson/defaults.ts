@@ -1,6 +1,6 @@
 /** What every run shows, with or without a description. */
 import { EntityType } from '../../trace/entities.ts'
-import { Kind, LossReason } from '../../trace/kinds.ts'
+import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import { groupName } from '../names.ts'
 import type { Lesson, LessonRecord, MessageStyle, Packet } from './description.ts'
@@ -34,28 +34,30 @@ function addMessages(lesson: Lesson, draft: Draft): Set<EntityId> {
 }
 
 function isInjected({ trace }: Lesson, record: number): boolean {
-  return trace.kind(record) === Kind.lost && trace.b(record) === LossReason.intervention
+  return (
+    trace.kind(record) === Kind.lost && trace.field(record, 'lost', 'reason') === 'intervention'
+  )
 }
 
 function addGroups(lesson: Lesson, draft: Draft): void {
   const { trace } = lesson
-  const changes = new Map<EntityId, LessonRecord[]>()
+  const changes = new Map<EntityId, LessonRecord<'joined' | 'left'>[]>()
   for (const record of lesson.records('joined', 'left')) pushTo(changes, record.entity, record)
   const groupsOn = new Map<EntityId, Set<string>>()
   const rows: { record: LessonRecord; host: EntityId; isMember: boolean }[] = []
   for (const [group, records] of changes) {
     const processes = new Set<EntityId>()
     const membership = records.map((record) => {
-      if (record.type === 'joined') processes.add(record.a)
-      else processes.delete(record.a)
+      if (record.type === 'joined') processes.add(record.member)
+      else processes.delete(record.member)
       const hosts = [...processes].map((process) => trace.within(process, EntityType.host))
-      const host = trace.within(record.a, EntityType.host)
+      const host = trace.within(record.member, EntityType.host)
       rows.push({ record, host, isMember: hosts.includes(host) })
       return { at: record.index, hosts }
     })
     draft.groups.push({
       label: `Group ${groupName(trace, group)}`,
-      members: records.map(({ a }) => a),
+      members: records.map(({ member }) => member),
       membership,
     })
   }
@@ -96,7 +98,7 @@ function addStates(lesson: Lesson): void {
   if (only.size === 0) return
   for (const record of lesson.records('change:state')) {
     if (only.get(record.host) !== record.name.split('#')[0]) continue
-    const [text, tone] = STATES[record.text] ?? ['running', 'strong']
+    const [text, tone] = STATES[record.after] ?? ['running', 'strong']
     lesson.status(record, record.entity, text, tone)
   }
 }
@@ -119,11 +121,11 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
   if (!omitted.has('states') && draft.statuses.length === 0) addStates(lesson)
   if (!omitted.has('variables'))
     for (const record of lesson.records('change:value', 'change:text'))
-      lesson.row(record, record.entity, record.name, [record.text])
+      lesson.row(record, record.entity, record.name, [String(record.after)])
   if (!omitted.has('timeouts'))
     for (const record of lesson.records('timerEnd')) {
       const exchange = trace.within(record.entity, EntityType.exchange)
-      if (record.a !== 1 || exchange === NONE || !shown.has(exchange)) continue
+      if (record.outcome !== 'fired' || exchange === NONE || !shown.has(exchange)) continue
       // A move belongs to the client's exchange, but its timer runs at the server.
       const isOwn = trace.parentOf(record.entity) === exchange
       const setBy = trace.entity(trace.cause(record.span))
@@ -133,9 +135,9 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
     }
   if (!omitted.has('duplicates'))
     for (const record of lesson.records('duplicate'))
-      if (shown.has(record.entity)) lesson.mark(record, record.a, 'duplicate', 'muted')
+      if (shown.has(record.entity)) lesson.mark(record, record.receiver, 'duplicate', 'muted')
   for (const record of lesson.records('slow'))
-    lesson.mark(record, record.entity, `speed ${record.a}%`, 'timer')
+    lesson.mark(record, record.entity, `speed ${record.percent}%`, 'timer')
   for (const record of lesson.records('diskLost'))
     lesson.mark(record, record.entity, 'disk fails', 'loss')
 }
@@ -144,11 +146,11 @@ export function partitionsOf(lesson: Lesson): Partition[] {
   const repairs = lesson.records('cableHealed')
   return lesson.records('cableCut').map((partition) => {
     const repair = repairs.find(
-      ({ index, entity, a, b }) =>
+      ({ index, entity, metre, micrometres }) =>
         entity === partition.entity &&
         index > partition.index &&
-        a === partition.a &&
-        b === partition.b,
+        metre === partition.metre &&
+        micrometres === partition.micrometres,
     )
     const { networks } = lesson.setup
     lesson.event(
@@ -164,7 +166,7 @@ export function partitionsOf(lesson: Lesson): Partition[] {
       network: partition.entity,
       at: partition.index,
       end: repair?.index ?? NONE,
-      metre: partition.a + partition.b / 1e6,
+      metre: partition.metre + partition.micrometres / 1e6,
     }
   })
 }

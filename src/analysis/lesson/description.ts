@@ -22,9 +22,7 @@ interface Located {
 }
 /** A record of one of these kinds; without a kind, only what all records have. */
 export type LessonRecord<K extends RecordName = never> = Located &
-  ([K] extends [never] ? RecordHead & { readonly type: RecordName } : RecordOf<K>) &
-  Positional
-type Positional = { readonly a: number; readonly b: number; readonly text: string }
+  ([K] extends [never] ? RecordHead & { readonly type: RecordName } : RecordOf<K>)
 
 /** A frame, or a Send or Reply within one machine. */
 export interface Packet {

@@ -1,7 +1,8 @@
 /** Finds every message of a run: who sent it, whom it was for, and what became of it. */
 
 import { EntityType } from '../../trace/entities.ts'
-import { IgnoreReason, Kind, LossReason, PACKET_NAMES } from '../../trace/kinds.ts'
+import { Kind, PACKET_NAMES } from '../../trace/kinds.ts'
+import type { RecordOf } from '../../trace/named-record.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { countWhile } from '../../trace/search.ts'
@@ -26,7 +27,7 @@ function ofKind(trace: Trace, entity: EntityId, kind: number): RecordIndex[] {
 function requestOf(run: LessonRun, exchange: EntityId): PacketFields {
   const [open] = ofKind(run.trace, exchange, Kind.sendOpen)
   const hasMessage = open !== undefined && run.trace.localName(exchange).startsWith('send')
-  return new PacketFields(run, hasMessage ? run.trace.b(open) : undefined)
+  return new PacketFields(run, hasMessage ? run.trace.field(open, 'sendOpen', 'bytes') : undefined)
 }
 
 type Contents = Pick<
@@ -46,12 +47,12 @@ function contents(run: LessonRun, exchange: EntityId, fields: PacketFields): Con
   }
 }
 
-function lossAt(trace: Trace, record: RecordIndex): string | undefined {
-  const kind = trace.kind(record)
-  if (kind === Kind.overrun) return 'overrun'
-  if (kind === Kind.damaged) return 'damaged'
-  if (kind !== Kind.lost) return undefined
-  return trace.b(record) === LossReason.powerOff ? 'host down' : 'lost'
+const OUTCOMES = ['accepted', 'packetIn', 'ignored', 'overrun', 'damaged', 'lost'] as const
+const OUTCOME_KINDS: ReadonlySet<number> = new Set(OUTCOMES.map((type) => Kind[type]))
+
+function lossOf(record: RecordOf<(typeof OUTCOMES)[number]>): string | undefined {
+  if (record.type === 'lost') return record.reason === 'powerOff' ? 'host down' : 'lost'
+  return record.type === 'overrun' || record.type === 'damaged' ? record.type : undefined
 }
 
 /** A bridge relays broadcasts that its own kernel ignores. */
@@ -68,21 +69,20 @@ function outcomes(
   const delivered = new Set<EntityId>()
   const copies: Arrival<EntityId>[] = []
   for (const at of trace.recordsOf(frame)) {
-    const kind = trace.kind(at)
-    const to = trace.a(at)
-    const lost = lossAt(trace, at)
-    if (kind === Kind.ignored) {
+    if (!OUTCOME_KINDS.has(trace.kind(at))) continue
+    const record = trace.read(at, OUTCOMES)
+    const { type, receiver: to } = record
+    if (type === 'ignored') {
+      const { reason } = record
       if (setup.networks && isRelayedBy(trace, frame, to)) continue
-      if (to === addressee && trace.b(at) === IgnoreReason.notMine)
-        byHost.set(to, { to, at, lost: 'ignored' })
-      else if (trace.b(at) === IgnoreReason.notMine || trace.b(at) === IgnoreReason.noMember)
-        byHost.delete(to)
-      else if (trace.b(at) === IgnoreReason.checksum) byHost.set(to, { to, at, lost: 'damaged' })
+      if (to === addressee && reason === 'notMine') byHost.set(to, { to, at, lost: 'ignored' })
+      else if (reason === 'notMine' || reason === 'noMember') byHost.delete(to)
+      else if (reason === 'checksum') byHost.set(to, { to, at, lost: 'damaged' })
     } else if (delivered.has(to)) {
-      if (kind === Kind.packetIn) copies.push({ to, at })
-    } else if (to >= 0 && (lost || kind === Kind.accepted || kind === Kind.packetIn)) {
-      byHost.set(to, { to, at, lost })
-      if (kind === Kind.packetIn) delivered.add(to)
+      if (type === 'packetIn') copies.push({ to, at })
+    } else if (to >= 0) {
+      byHost.set(to, { to, at, lost: lossOf(record) })
+      if (type === 'packetIn') delivered.add(to)
     }
   }
   return [...byHost.values(), ...copies.filter(({ to }) => byHost.has(to))]
@@ -113,7 +113,7 @@ function nextHop({ trace, setup }: LessonRun, frame: EntityId, to: EntityId): En
 function endpoints(trace: Trace, exchange: EntityId): (host: EntityId) => EntityId {
   const parties = [
     trace.within(exchange, EntityType.process),
-    ...ofKind(trace, exchange, Kind.received).map((i) => trace.a(i)),
+    ...ofKind(trace, exchange, Kind.received).map((i) => trace.field(i, 'received', 'receiver')),
     sentTo(trace, exchange),
   ]
   return (host) => parties.find((party) => hostOf(trace, party) === host) ?? host
@@ -127,7 +127,8 @@ function envelopeOf(
   const [record] = ofKind(trace, frame, Kind.frameAddressed)
   if (record === undefined) return undefined
   const type = trace.localName(frame).replace(/(-via-.*)?\.\d+$/, '')
-  return { sender: trace.a(record), to: trace.b(record) < 0 ? undefined : trace.b(record), type }
+  const { sender, receiver } = trace.read(record, 'frameAddressed')
+  return { sender, to: receiver < 0 ? undefined : receiver, type }
 }
 
 function framePackets(run: LessonRun): Packet[] {
@@ -138,8 +139,8 @@ function framePackets(run: LessonRun): Packet[] {
   const byPid = new Map<number, EntityId>()
   const frames = indexesOf(trace, 'frameQueued').map((queued) => {
     const entity = trace.entity(queued)
-    const [out] = ofKind(trace, entity, Kind.packetOut)
-    const fields = new PacketFields(run, out === undefined ? undefined : trace.b(out))
+    const [out] = ofKind(trace, entity, Kind.packetOut).map((i) => trace.read(i, 'packetOut'))
+    const fields = new PacketFields(run, out?.contents)
     const envelope = envelopeOf(trace, entity)
     const sender = envelope?.sender ?? byAddress.get(fields.number('from')) ?? hostOf(trace, entity)
     if (out !== undefined && !envelope) byPid.set(fields.number('from process'), sender)
@@ -151,8 +152,7 @@ function framePackets(run: LessonRun): Packet[] {
   for (const i of indexesOf(trace, 'moveOpen')) pushTo(moves, trace.parentOf(trace.entity(i)), i)
   return frames.map(({ queued, entity, out, fields, sender, envelope }) => {
     const exchange = trace.within(entity, EntityType.exchange)
-    const type =
-      envelope?.type ?? (out === undefined ? 'FRAME' : (PACKET_NAMES[trace.a(out)] ?? ''))
+    const type = envelope?.type ?? out?.packetType ?? 'FRAME'
     const pid = fields.number('to process')
     const addressee = envelope ? envelope.to : byAddress.get(fields.number('to'))
     const isMulticast =
@@ -164,7 +164,9 @@ function framePackets(run: LessonRun): Packet[] {
     )
     const to = addressee ?? byPid.get(pid) ?? hostOf(trace, sentTo(trace, exchange))
     const hop = nextHop(run, entity, to)
-    const wasReceived = ofKind(trace, entity, Kind.ignored).some((i) => trace.a(i) === hop)
+    const wasReceived = ofKind(trace, entity, Kind.ignored).some(
+      (i) => trace.field(i, 'ignored', 'receiver') === hop,
+    )
     const arrivals = isMulticast
       ? all
       : unicastOutcomes(all, hop, trace.closeOf(queued), wasReceived)
@@ -183,9 +185,11 @@ function framePackets(run: LessonRun): Packet[] {
     const processOn = endpoints(trace, exchange)
     return Object.assign(contents(run, exchange, fields), {
       entity,
-      sent: out ?? queued,
+      sent: out?.index ?? queued,
       type,
-      isReply: out !== undefined && (isAnswer(trace.a(out)) || /(ACK|REPLY)$/.test(type)),
+      isReply:
+        out !== undefined &&
+        (isAnswer(PACKET_NAMES.indexOf(out.packetType)) || /(ACK|REPLY)$/.test(type)),
       isMulticast,
       isRetransmission,
       from: processOn(sender),
@@ -209,7 +213,9 @@ function localPackets(run: LessonRun): Packet[] {
     ): void => {
       if (hostOf(trace, from) !== hostOf(trace, to) || trace.typeOf(from) !== EntityType.process)
         return
-      const fields = isReply ? new PacketFields(run, trace.b(sent)) : requestOf(run, entity)
+      const fields = isReply
+        ? new PacketFields(run, trace.field(sent, 'replied', 'bytes'))
+        : requestOf(run, entity)
       packets.push(
         Object.assign(contents(run, entity, fields), {
           entity,
@@ -226,10 +232,12 @@ function localPackets(run: LessonRun): Packet[] {
     let sender = { at: open, process: client }
     for (const i of trace.recordsOf(entity)) {
       const kind = trace.kind(i)
-      if (kind === Kind.forwarded) sender = { at: i, process: trace.a(i) }
-      else if (kind === Kind.received) add(sender.at, sender.process, trace.a(i), i, false)
+      if (kind === Kind.forwarded)
+        sender = { at: i, process: trace.field(i, 'forwarded', 'forwarder') }
+      else if (kind === Kind.received)
+        add(sender.at, sender.process, trace.field(i, 'received', 'receiver'), i, false)
       else if (kind === Kind.replied)
-        add(i, trace.a(i), client, Math.max(i, trace.closeOf(open)), true)
+        add(i, trace.field(i, 'replied', 'replier'), client, Math.max(i, trace.closeOf(open)), true)
     }
   }
   return packets

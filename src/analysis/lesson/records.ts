@@ -1,5 +1,4 @@
 /** A finished trace, indexed by kind. */
-import { columnField } from '../../trace/columns.ts'
 import { kindNumber, type RecordName } from '../../trace/named-record.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -21,25 +20,13 @@ export function indexesOf(trace: Trace, type: RecordName): readonly RecordIndex[
   return byKind(trace)[kindNumber(type)] ?? []
 }
 
-function textOf(trace: Trace, kind: number, value: number): string {
-  const field = columnField(kind, 'b')
-  if (field.type === 'text') return trace.string(value)
-  if (field.type === 'enum') return field.words[value] ?? ''
-  if (field.type === 'entity') return value < 0 ? '' : trace.localName(value)
-  return String(value)
-}
-
 export function recordsOf<K extends RecordName>(
   trace: Trace,
   types: readonly K[],
 ): LessonRecord<K>[] {
   const read = (index: RecordIndex): LessonRecord<K> => {
     const entity = trace.entity(index)
-    const located = {
-      name: trace.localName(entity),
-      host: hostName(trace, entity),
-      text: textOf(trace, trace.kind(index), trace.b(index)),
-    }
+    const located = { name: trace.localName(entity), host: hostName(trace, entity) }
     return Object.assign(trace.read(index), located) as unknown as LessonRecord<K>
   }
   return types.flatMap((type) => indexesOf(trace, type).map(read)).sort((a, b) => a.index - b.index)

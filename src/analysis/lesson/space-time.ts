@@ -15,25 +15,31 @@ const STATIONS_LABELLED = 6
 
 function marksOf({ trace, setup }: LessonRun): (SpaceTime['marks'][number] & { index: number })[] {
   const senders = new Map(
-    indexesOf(trace, 'transmitOpen').map((i) => [trace.parentOf(trace.entity(i)), trace.b(i)]),
+    indexesOf(trace, 'transmitOpen').map((i) => [
+      trace.parentOf(trace.entity(i)),
+      trace.field(i, 'transmitOpen', 'sender'),
+    ]),
   )
   const metres = new Map(setup.hosts.map(({ entity, metre }) => [entity, metre]))
-  return recordsOf(trace, ['collision', 'backoffOpen', 'accepted', 'damaged']).map(
-    ({ type, index, time, entity, a }) => {
-      const at = (host = -1) => ({ index, time, metre: metres.get(host) ?? 0 })
-      if (type === 'collision')
-        return {
-          ...at(senders.get(trace.parentOf(entity))),
-          label: 'collision detected',
-          tone: 'loss',
-        }
-      if (type === 'backoffOpen')
-        return { ...at(senders.get(entity)), label: `backoff ${count(a, 'slot')}`, tone: 'timer' }
-      return type === 'accepted'
-        ? { ...at(a), label: 'received', tone: 'reply' }
-        : { ...at(a), label: 'damaged', tone: 'loss' }
-    },
-  )
+  return recordsOf(trace, ['collision', 'backoffOpen', 'accepted', 'damaged']).map((record) => {
+    const { type, index, time, entity } = record
+    const at = (host = -1) => ({ index, time, metre: metres.get(host) ?? 0 })
+    if (type === 'collision')
+      return {
+        ...at(senders.get(trace.parentOf(entity))),
+        label: 'collision detected',
+        tone: 'loss',
+      }
+    if (type === 'backoffOpen')
+      return {
+        ...at(senders.get(entity)),
+        label: `backoff ${count(record.slots, 'slot')}`,
+        tone: 'timer',
+      }
+    return type === 'accepted'
+      ? { ...at(record.receiver), label: 'received', tone: 'reply' }
+      : { ...at(record.receiver), label: 'damaged', tone: 'loss' }
+  })
 }
 
 function indexed(run: LessonRun): FigureSource {

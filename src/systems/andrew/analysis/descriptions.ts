@@ -1,5 +1,5 @@
+import type { Described, Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
-import type { Described, Descriptions } from '../../../analysis/told.ts'
 
 /** A sentence about a process and a path. */
 export const aboutPath =

@@ -1,7 +1,7 @@
 /** Describes the records of immutable files and directories. */
 
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 import { versionWord } from '../../../analysis/version-name.ts'
 
 const MODES = {

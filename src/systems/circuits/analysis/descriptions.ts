@@ -1,6 +1,6 @@
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 
 export const descriptions = {
   linkCreated: ({ trace, entity, service }) =>

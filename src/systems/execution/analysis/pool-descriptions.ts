@@ -1,8 +1,8 @@
 /** Describes the records of a processor pool. */
 
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
 import { count, moment } from '../../../analysis/numbers.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 
 const WHY: Readonly<Record<string, string>> = {
   serverSilent: 'the run server does not answer',

@@ -1,8 +1,8 @@
 /** Describes the records of remote execution. */
 
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { hostName, processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 import type { Exit } from '../records.ts'
 
 /** Indexed by the last digit of a file number. */

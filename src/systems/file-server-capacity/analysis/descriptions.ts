@@ -1,5 +1,5 @@
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 export const descriptions = {
   thinkBegun: ({ trace, entity, durationUs }) =>
     `${processName(trace, entity)} thinks for ${Math.round(durationUs / 1000)} ms.`,

@@ -108,7 +108,8 @@ export function describeLesson(lesson: Lesson): void {
   for (const host of hostsOf(lesson, 'taker')) lesson.status(0, host, 'no program', 'muted')
   for (const host of hostsOf(lesson, 'mover')) lesson.status(0, host, 'running', 'strong')
   for (const record of lesson.records('change:value', 'change:text')) {
-    const { name, host, text } = record
+    const { name, host } = record
+    const text = String(record.after)
     if (name === 'KB to copy') lesson.row(record, host, 'To copy', [`${text} KB`])
     else if (name === 'count') lesson.row(record, host, 'Count', [text])
     else if (name === 'heard') lesson.row(record, host, 'Last reply', [text])

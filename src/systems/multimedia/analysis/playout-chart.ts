@@ -14,7 +14,7 @@ interface Frame {
   lost?: number
   resent?: LessonRecord
   decoded?: LessonRecord
-  due?: LessonRecord
+  due?: LessonRecord<'videoDue'>
 }
 
 function framesOf(lesson: Lesson): Frame[] {
@@ -37,9 +37,9 @@ function framesOf(lesson: Lesson): Frame[] {
 }
 
 function barsOf(frame: Frame, { prefix }: Now): GanttBar[] {
-  const [resent, decoded, due] = [frame.resent, frame.decoded, frame.due].map((record) =>
-    record && record.index < prefix ? record : undefined,
-  )
+  const past = <R extends LessonRecord>(record?: R): R | undefined =>
+    record && record.index < prefix ? record : undefined
+  const [resent, decoded, due] = [past(frame.resent), past(frame.decoded), past(frame.due)]
   const isLost = (frame.lost ?? prefix) < prefix
   const dueAt = due?.time ?? Number.POSITIVE_INFINITY
   const readyAt = decoded?.time ?? Number.POSITIVE_INFINITY
@@ -56,8 +56,8 @@ function barsOf(frame: Frame, { prefix }: Now): GanttBar[] {
     bars.push({
       from: dueAt,
       to: dueAt + VIDEO_FRAME_NS,
-      label: due.text,
-      tone: due.text === 'played' ? 'strong' : 'loss',
+      label: due.outcome,
+      tone: due.outcome === 'played' ? 'strong' : 'loss',
     })
   if (resent) bars.push({ from: resent.time, to: resent.time, label: 'resent', tone: 'timer' })
   return bars

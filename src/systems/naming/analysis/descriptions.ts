@@ -1,7 +1,7 @@
 /** Describes the records of name lookup. */
 
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 
 const OPENED = {
   failed: '**cannot open** name',

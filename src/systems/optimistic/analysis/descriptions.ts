@@ -1,5 +1,5 @@
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 
 const OUTCOMES = {
   committed: '**commits**',

@@ -1,8 +1,8 @@
 /** Describes the records of a pipeline. */
 
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 
 export const descriptions = {
   recordTaken: ({ trace, entity, item }) => `${processName(trace, entity)} reads record ${item}.`,

@@ -1,8 +1,8 @@
 /** Describes the records of terminals, commands and replicated files. */
 
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 
 const quote = (text: string): string =>
   `“${text.replaceAll('\n', '↵').replaceAll('**', '* *').slice(0, 80)}”`

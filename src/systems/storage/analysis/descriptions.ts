@@ -1,9 +1,9 @@
 /** Descriptions of stable storage records. */
 
+import type { Described, Descriptions } from '../../../analysis/descriptions.ts'
 import { pageName } from '../../../analysis/disks/page-name.ts'
 import { entityTitle, processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
-import type { Described, Descriptions } from '../../../analysis/told.ts'
 import { NONE } from '../../../trace/record.ts'
 
 const RULES = {

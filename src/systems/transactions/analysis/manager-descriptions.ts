@@ -1,6 +1,7 @@
 /** Descriptions of commit variants, client histories, nested transactions and recovery management. */
+
+import type { Described, Descriptions } from '../../../analysis/descriptions.ts'
 import { hostName, processName } from '../../../analysis/names.ts'
-import type { Described, Descriptions } from '../../../analysis/told.ts'
 
 export const PROTOCOL_LABELS = {
   stateless: 'stateless',

@@ -1,8 +1,8 @@
 /** Descriptions of a transfer's writes and of its audit. */
 
+import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
-import type { Descriptions } from '../../../analysis/told.ts'
 
 /** In write order. */
 const ITEMS = ['the debit', 'the credit', 'the log', 'the receipt', 'the index', 'the counter']

@@ -8,12 +8,10 @@ export type Described<K extends RecordName = never> = { readonly trace: Trace } 
   never,
 ]
   ? RecordHead
-  : RecordOf<K>) &
-  Positional
-type Positional = { readonly a: number; readonly b: number }
+  : RecordOf<K>)
 
 /** One sentence for each record kind, by name. */
 export type Descriptions = { readonly [K in KindName]?: (record: Described<K>) => string }
 
-export type Told = Pick<Described, 'trace' | 'index' | 'entity' | 'a' | 'b'>
-export type Say = (told: Told) => string
+/** The phrases for some or all values of an enumeration. */
+export type Wording<Enumeration> = { readonly [Value in keyof Enumeration]?: string }
