@@ -1,4 +1,4 @@
-/** What is done to a run from outside, in words. */
+/** Describes interventions, such as injected faults. */
 import type { ActionName } from '../trace/kinds.ts'
 import { NONE } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
@@ -8,7 +8,7 @@ import { count, length } from './numbers.ts'
 
 const isOtherNetwork = (target: string): boolean => target.includes('network ')
 
-/** What is done, as "you" do it and as the scenario does. */
+/** The verb is separate so that it can agree with "you" or "the scenario". */
 type Act = (target: string, amount: number) => readonly [verb: string, rest: string]
 export const ACTS: Readonly<Record<ActionName, Act>> = {
   lose: (t) => ['drop', t],
@@ -41,7 +41,7 @@ export function acting(
     : `the scenario **${verb}${verb.endsWith('sh') ? 'es' : 's'}** ${rest}`
 }
 
-/** What an intervention aims at, as the reader knows it: an identity read as a name where the run has it. */
+/** The display name of an intervention's target, or its identifier if the run has no such entity. */
 export function targetName(trace: Trace, target: string): string {
   const [name = '', tap] = target.split('@')
   const entity = trace.find(name)
@@ -49,7 +49,7 @@ export function targetName(trace: Trace, target: string): string {
   return tap ? `${object} at ${tap}` : object
 }
 
-/** An intervention as its reader did it, or as the scenario does. */
+/** Describes an intervention by the user or by the scenario. */
 export function actWords(
   trace: Trace,
   what: Intervention,

@@ -1,4 +1,4 @@
-/** A change of state as a sentence. */
+/** Describes a state change in one sentence. */
 
 import { CHANGE, Field, type FieldName, fieldInfo } from '../trace/fields.ts'
 import { recordName } from '../trace/named-record.ts'
@@ -10,7 +10,7 @@ import { BRANCH_WORDS, COPY_STATE_WORDS } from './state-labels.ts'
 import { versionWord } from './version-name.ts'
 import { isWakeUp } from './why.ts'
 
-/** A process's state as an observer says it. */
+/** Display names of process states. */
 export const STATE_WORDS: Readonly<Record<string, string>> = {
   none: 'not started',
   ready: 'ready',
@@ -58,7 +58,7 @@ const CPU_WORDS: Readonly<Record<string, string>> = {
 type ChangeSentence = (trace: Trace, index: RecordIndex, to: string) => string
 const whose = (trace: Trace, index: RecordIndex): string => entityTitle(trace, trace.entity(index))
 
-/** What a process did until just now, where it was to wait for so long and no longer. */
+/** How long a process waited, if a timer has just woken it. */
 function waited(trace: Trace, index: RecordIndex): string {
   if (!isWakeUp(trace, index)) return ''
   const began = trace.lastChange(trace.entity(index), Field.state, index)

@@ -1,4 +1,4 @@
-/** Sentences of disks and their blocks, and the names that programs have given to them. */
+/** Sentences for disk and block records, using the labels that programs give to blocks. */
 
 import { Field } from '../trace/fields.ts'
 import type { DiskEnd } from '../trace/kinds.ts'
@@ -9,20 +9,20 @@ import { diskIndexOf, labelAt } from './disks/disk-index.ts'
 import { entityTitle } from './names.ts'
 import { count, length } from './numbers.ts'
 
-/** `page A`, or `block 12` where the program has not said what it keeps there. */
+/** `page A`, or `block 12` if the program has not labelled the block. */
 export function blockName(trace: Trace, disk: EntityId, block: number, before?: number): string {
   const named = diskIndexOf(trace, trace.length).blockAt(disk, block)
   return (named && labelAt(named, before ?? trace.length)) || `block ${block}`
 }
 
-/** What the program calls a block, as it has said in the first `before` records. */
+/** The block's label after the first `before` records. */
 export function blockLabel(trace: Trace, block: EntityId, before?: number): string | null {
   const number = Number(trace.localName(block).replace(/^\D+/, ''))
   const named = diskIndexOf(trace, trace.length).blockAt(trace.parentOf(block), number)
   return named ? labelAt(named, before ?? trace.length) : null
 }
 
-/** What the bytes in a block say, as a program on its machine has explained them; null where none has. */
+/** The label that a program on the same machine gave to the block's contents, or null. */
 export function contentWords(trace: Trace, block: EntityId, prefix: number): string | null {
   const hash = trace.value(block, Field.blockContent, prefix)
   if (hash === undefined) return null

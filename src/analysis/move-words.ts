@@ -1,4 +1,4 @@
-/** Sentences of moving data: MoveTo, MoveFrom, segments, Forward. */
+/** Sentences for data transfer records: MoveTo, MoveFrom, segments and Forward. */
 
 import { EntityType } from '../trace/entities.ts'
 import type { ContentSide, MoveRefusal, MoveResult } from '../trace/kinds.ts'
@@ -32,7 +32,7 @@ const SIDES: Wording<typeof ContentSide> = {
 }
 const RIGHTS = { none: 'nothing', read: 'read', write: 'write', both: 'read and write' }
 
-/** `Move 1 of Send 2 of A’s client`, or what its parent is called. */
+/** `move 1 of Send 2 of A’s client`, or the exchange's name if the entity is not a move. */
 export function moveName(trace: Trace, entity: number): string {
   const move = trace.within(entity, EntityType.move)
   const number = /(\d+)$/.exec(trace.localName(entity))?.[1] ?? ''

@@ -1,4 +1,4 @@
-/** Things as a sentence calls them: `A’s client`, `Send 3 of A’s client`, `REPLY 3 to A’s client`. */
+/** Entity names for use in sentences: `A’s client`, `Send 3 of A’s client`, `REPLY 3 to A’s client`. */
 import { EntityType } from '../trace/entities.ts'
 import { DATAGRAM_TYPES, Kind, PACKET_NAMES, PacketType } from '../trace/kinds.ts'
 import { MAIN_NETWORK } from '../trace/networks.ts'
@@ -26,12 +26,12 @@ export function processName(trace: Trace, entity: EntityId): string {
   return host === '' ? name : `${host}’s ${name}${AGENT_NOUN.test(name) ? '' : ' process'}`
 }
 
-/** A group that a program has made has a number for a name: `10202`, and not `group10202` after the word “group”. */
+/** A group created by a program is named by its number, which avoids “the group group10202”. */
 export function groupName(trace: Trace, group: EntityId): string {
   return trace.localName(group).replace(/^group(?=\d)/, '')
 }
 
-/** `Send 3`; the packets of it bear the same number. */
+/** The 3 of `Send 3`. The exchange's packets have the same number. */
 function exchangeNumber(trace: Trace, entity: EntityId): string {
   const exchange = trace.within(entity, EntityType.exchange)
   return exchange === NONE ? '' : (/(\d+)$/.exec(trace.localName(exchange))?.[1] ?? '')
@@ -62,7 +62,7 @@ export function packetType(trace: Trace, frame: EntityId): number {
   return PACKET_NAMES.indexOf(trace.localName(frame).replace(/\.\d+$/, ''))
 }
 
-/** Those that come back to the process that sent. */
+/** Packet types that travel back to the sending process. */
 const ANSWERS: readonly number[] = [
   PacketType.REPLY,
   PacketType.REPLY_PENDING,
@@ -81,15 +81,15 @@ export function isAnswer(type: number): boolean {
 const DATAGRAMS: ReadonlySet<number> = new Set(DATAGRAM_TYPES.map((type) => PacketType[type]))
 
 export interface Copy {
-  /** The machine that sends it, where more than one may send such a frame; else NONE. */
+  /** The sending machine if several machines may send such a frame, otherwise NONE. */
   readonly sender: EntityId
-  /** Which of the sender’s it is, from 1. */
+  /** The copy's number at that sender, from 1. */
   readonly copy: number
 }
 
 const copies = perTrace(() => new Map<EntityId, Copy>())
 
-/** The answers to a GetPid or a Send to a group come from many machines: each has its own, and its own copies. */
+/** Many machines may answer a GetPid or a group Send, so copies are numbered per machine. */
 export function copyOf(trace: Trace, frame: EntityId): Copy {
   const known = copies(trace).get(frame)
   if (known) return known
@@ -109,14 +109,14 @@ export function copyOf(trace: Trace, frame: EntityId): Copy {
   return copy
 }
 
-/** The machine whose kernel had the processor put a frame into the interface. */
+/** The machine whose kernel passed the frame to its interface. */
 function senderOf(trace: Trace, frame: EntityId): EntityId {
   const out = trace.recordsOf(frame).find((record) => trace.kind(record) === Kind.packetOut)
   const cause = out === undefined ? NONE : trace.cause(out)
   return cause === NONE ? NONE : trace.within(trace.entity(cause), EntityType.host)
 }
 
-/** Whether a frame goes to the process whose exchange it belongs to: an answer does, and the data of a MoveTo. */
+/** Whether a frame travels to the process that began its exchange, as replies and MoveTo data do. */
 export function goesBack(trace: Trace, frame: EntityId): boolean {
   const type = packetType(trace, frame)
   if (type !== PacketType.DATA) return isAnswer(type)
@@ -124,7 +124,7 @@ export function goesBack(trace: Trace, frame: EntityId): boolean {
   return sender !== NONE && sender !== trace.within(trace.parentOf(frame), EntityType.host)
 }
 
-/** `S1’s frame` of a station that sends one alone, else `S1’s frame 3`. */
+/** `S1’s frame` if the station sends only one, otherwise `S1’s frame 3`. */
 function loadName(trace: Trace, frame: EntityId, number: string): string {
   const siblings = trace.childrenOf(trace.parentOf(frame))
   const alone = number === '1' && !siblings.some((other) => trace.localName(other) === 'frame2')
@@ -142,7 +142,7 @@ export function frameShort(trace: Trace, entity: EntityId): string {
   const { sender, copy } = copyOf(trace, frame)
   const whose = sender === NONE ? '' : `${hostName(trace, sender)}’s `
   const number = exchangeNumber(trace, frame)
-  // The packets of a move are many, and a later one is no copy of the first.
+  // A move has many packets, so a later one is not a copy of the first.
   const word = kind === 'DATA' ? 'packet' : 'copy'
   return `${whose}${kind}${number === '' ? '' : ` ${number}`}${copy > 1 ? `, ${word} ${copy}` : ''}`
 }
@@ -161,7 +161,7 @@ export function frameName(trace: Trace, entity: EntityId): string {
   return `${kind}${whose}${copy ? `, ${copy}` : ''}`
 }
 
-/** Whatever it is, by name. */
+/** The display name of any entity. */
 export function entityTitle(trace: Trace, entity: EntityId): string {
   if (entity < 0 || entity >= trace.entityCount) return 'nothing'
   switch (trace.typeOf(entity)) {
@@ -245,7 +245,7 @@ export function timerName(trace: Trace, entity: EntityId): string {
   return `the ${kind}timer of ${whose}`
 }
 
-/** The first letter, behind a mark where there is one. */
+/** Capitalizes the first letter, skipping a leading bold marker. */
 export function capital(text: string): string {
   const at = text.startsWith('**') ? 2 : 0
   return text.slice(0, at) + text.charAt(at).toUpperCase() + text.slice(at + 1)

@@ -1,4 +1,4 @@
-/** What a program’s variable shows: it has a field for numbers and one for words, and the later change counts. */
+/** The displayed value of a program’s variable. It has a numeric and a text field; the later change wins. */
 import { Field } from '../trace/fields.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
@@ -9,7 +9,7 @@ interface Held {
   readonly changedAt: RecordIndex
 }
 
-/** After the first `prefix` records; null before it is set. */
+/** The value after the first `prefix` records, or null if it is not yet set. */
 export function heldBy(trace: Trace, variable: EntityId, prefix: number): Held | null {
   const text = trace.lastChange(variable, Field.text, prefix)
   const value = trace.lastChange(variable, Field.value, prefix)

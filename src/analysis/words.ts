@@ -1,6 +1,6 @@
 /**
- * A record as one sentence that names the thing and the number. `recordSentence` marks what counts in it with
- * **bold**, the only mark there is; `recordWords` is the same without.
+ * Describes a record in one sentence. `recordSentence` marks the key words with **bold**, its only markup;
+ * `recordWords` returns plain text.
  */
 
 import { DESCRIPTIONS } from '../registry/generated/descriptions.ts'
@@ -45,9 +45,9 @@ import { groupOf } from './stage/sent-to.ts'
 export interface WordsRun {
   readonly trace: Trace
   readonly setup: RunSetup
-  /** All that was placed in the run, the document's own first; without it an act is told without its target. */
+  /** Every intervention of the run, the document's first. Without them, a sentence may not name the target. */
   readonly interventions?: readonly Intervention[]
-  /** How many of them are the document's own. */
+  /** How many of the interventions come from the document. */
   readonly given?: number
 }
 
@@ -102,21 +102,21 @@ const RESULTS: Wording<typeof SendResult> = {
   replied: 'receives the reply',
   noSuchProcess: 'gets the error **no such process**',
   noAnswer: '**times out** without a reply',
-  // Its own end, not the server’s: that one is told by a NACK or by silence.
+  // The client itself was destroyed. A server’s death is reported by a NACK or a timeout.
   destroyed: 'is **terminated** while it waits',
   crashed: 'is **lost in the crash** while it waits',
   illegal: 'gets the error **Send not allowed**',
   staleBinding: 'gets the error **stale binding**',
   serverLost: 'learns that the server **has failed** (outcome unknown)',
 }
-/** A group has no list: that nobody answered is all that its sender can know. */
+/** A group has no membership list, so the sender knows only that no member replied. */
 function resultOf({ trace, entity, result }: Described<'sendClose'>): string {
   const group = groupOf(trace, entity)
   if (result === 'noAnswer' && group !== NONE)
     return `times out: **no member** of ${entityTitle(trace, group)} replied`
   return RESULTS[result] ?? 'continues'
 }
-/** Each member of a group does the work of its own; any other work is counted whoever does it. */
+/** Executions of a group request are counted per member; all others are counted per exchange. */
 function timesDone({ trace, index, entity, server, executions }: Described<'executed'>): number {
   if (groupOf(trace, entity) === NONE) return executions
   const member = processName(trace, server)
@@ -197,7 +197,7 @@ const TRANSMISSION_ENDS = {
   'cut off': ', **truncated** by the crash',
 }
 
-/** By a kind's name, so that the compiler says when one has no words. */
+/** Keyed by kind name, so that the compiler reports a kind without a sentence. */
 const SENTENCES: { readonly [K in KindName]: (record: InRun<K>) => string } = {
   // run
   runStart: () => 'the run begins.',
@@ -344,7 +344,7 @@ const SENTENCES: { readonly [K in KindName]: (record: InRun<K>) => string } = {
     `${server < 0 ? 'the kernel' : `${processName(trace, server)}’s kernel`} **drops ${exchangeName(trace, entity)}**: it is an orphan, whose client has failed.`,
 }
 
-/** What a program wrote may have a full stop of its own. */
+/** A program's output may already end with punctuation. */
 function ended(line: string): string {
   return /[.!?…]$/.test(line) ? line : `${line}.`
 }

@@ -139,6 +139,6 @@ export interface Lesson extends LessonRun {
   figure(name: string, source: FigureSource): void
   /** The figure for steps that name none. Built in: `sequence`, `gantt`, `space-time`. */
   defaultFigure(name: string): void
-  /** Turns off things that are drawn by default. */
+  /** Turns off layers that are drawn by default. */
   omit(...layers: readonly DefaultLayer[]): void
 }

@@ -1,4 +1,4 @@
-/** Collects what descriptions say. Places are resolved later, once all nodes are known. */
+/** Collects the calls of lesson descriptions. Locations are resolved later, once all nodes are known. */
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type {
   Arrival,

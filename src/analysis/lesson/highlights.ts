@@ -20,7 +20,7 @@ const plain = (text: string): string => withoutIsolates(text).replaceAll(', ', '
 
 export class Highlights {
   private readonly all: readonly Matcher[]
-  /** Those that name no machine: `P*` means P1 and P2, not PREPARE. */
+  /** The patterns that name no machine: `P*` means P1 and P2, not PREPARE. */
   private readonly ofLabels: readonly Matcher[]
   /** Stored lessons may name a script by its number. */
   private readonly numbers: ReadonlyMap<string, string>

@@ -20,7 +20,7 @@ export class PacketFields {
         const from = at + 4 * word
         return this.data?.subarray(from, from + (field.bytes < 0 ? 4 : field.bytes))
       }
-      // A negative length means all the rest but so many bytes.
+      // A length of -n means all remaining bytes except the last n.
       at = field.bytes < 0 ? Math.max(at, (this.data?.length ?? 0) + field.bytes) : at + field.bytes
     }
     return undefined

@@ -1,4 +1,4 @@
-/** Finds every message of a run: who sent it, whom it was for, and what became of it. */
+/** Finds every message of a run, with its sender, its destination and its outcome. */
 
 import { EntityType } from '../../trace/entities.ts'
 import { Kind, PACKET_NAMES } from '../../trace/kinds.ts'
@@ -59,7 +59,7 @@ function lossOf(record: RecordOf<(typeof OUTCOMES)[number]>): string | undefined
 const isRelayedBy = (trace: Trace, frame: EntityId, host: EntityId): boolean =>
   trace.find(trace.nameOf(frame).replace(/\.\d+$/, `-via-${trace.nameOf(host)}.1`)) !== NONE
 
-/** The outcome at each host that did not discard the frame as somebody else's. */
+/** The outcome at each host that did not discard the frame as addressed to another host. */
 function outcomes(
   { trace, setup }: LessonRun,
   frame: EntityId,

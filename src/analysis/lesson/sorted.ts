@@ -32,7 +32,7 @@ export class Intervals<T extends Timed & { readonly end: RecordIndex }> {
     })
   }
 
-  /** The last `most` that begin before `to` and end at or after `from`. */
+  /** The last `most` items that begin before `to` and end at or after `from`. */
   overlapping(from: RecordIndex, to: RecordIndex, most: number): T[] {
     const found: T[] = []
     for (
