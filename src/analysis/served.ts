@@ -8,7 +8,7 @@ import type { Trace } from '../trace/trace.ts'
 const RECEIVING = PROCESS_STATES.indexOf('receiving')
 
 /** Whether a process is blocked in Receive, waiting for the next message. */
-export function isReceiving(state: number | undefined): boolean {
+function isReceiving(state: number | undefined): boolean {
   return state === RECEIVING
 }
 

@@ -1,19 +1,19 @@
-/** What became of each block of one disk, in order, so that its state at any instant is a few steps away. */
+/** Logs the events of each block of one disk in order, so that the state at any instant takes few steps to reach. */
 import type { RecordIndex } from '../../trace/record.ts'
 import { countBelow } from '../../trace/search.ts'
 
-/** Of several blocks in one place of a map the last of these is shown. */
+/** When several blocks share one cell of a map, the mark latest in this list is shown. */
 export const BLOCK_MARKS = ['untouched', 'read', 'written', 'blank', 'decayed', 'torn'] as const
 export type BlockMark = (typeof BLOCK_MARKS)[number]
 
 const UNTOUCHED = BLOCK_MARKS.indexOf('untouched')
 const READ = BLOCK_MARKS.indexOf('read')
 const BLANK = BLOCK_MARKS.indexOf('blank')
-/** In place of a block: another disk was put in. */
+/** Used instead of a block number when the whole disk was replaced. */
 const ALL = -1
 
 export class BlockHistory {
-  /** One more than the highest block that was touched. */
+  /** One more than the highest block accessed. */
   top = 0
   private readonly records: RecordIndex[] = []
   private readonly blocks: number[] = []
@@ -21,22 +21,22 @@ export class BlockHistory {
   private readonly before: number[] = []
   private readonly hashes = new Map<number, number>()
   private states = new Uint8Array(0)
-  /** Entries that `states` holds. */
+  /** The number of entries applied to `states`. */
   private at = 0
 
-  /** True where it is known to have held something else. `hash` of what is in it. */
+  /** Stores the hash of a block's contents. Returns whether it is known to have held different contents before. */
   holds(block: number, hash: number): boolean {
     const before = this.hashes.get(block)
     this.hashes.set(block, hash)
     return before !== undefined && before !== hash
   }
 
-  /** A block and what became of it; a read leaves what there was. */
+  /** Logs an event of a block. A read marks only a block that was untouched. */
   add(record: RecordIndex, block: number, mark: BlockMark): void {
     this.push(record, block, BLOCK_MARKS.indexOf(mark))
     this.top = Math.max(this.top, block + 1)
   }
-  /** Another disk, never written. */
+  /** Logs the replacement of the disk by a blank one. */
   replaced(record: RecordIndex): void {
     this.push(record, ALL, BLANK)
   }
@@ -47,7 +47,7 @@ export class BlockHistory {
     this.before.push(UNTOUCHED)
   }
 
-  /** The marks of the first `count` blocks at `prefix`, good until it is asked again. */
+  /** Returns the marks of the first `count` blocks at `prefix`. The array is valid until the next call. */
   statesAt(prefix: number, count: number): Uint8Array {
     if (this.states.length < count) {
       this.states = new Uint8Array(count)
@@ -80,7 +80,7 @@ export class BlockHistory {
     return countBelow(this.records, prefix)
   }
 
-  /** What was last done to a block before `prefix`; null where nothing was. */
+  /** Returns the last event of a block before `prefix`, or null if there was none. */
   lastOf(block: number, prefix: number): LastDone | null {
     for (let entry = this.entriesBelow(prefix) - 1; entry >= 0; entry--) {
       const its = this.blocks[entry]

@@ -1,4 +1,4 @@
-/** A whole disk at one instant, block by block: what has been done to each, and what the head is about. */
+/** Describes a whole disk at one instant: what has happened to each block, and what the head is doing. */
 import { DISK_STATES, Field } from '../../trace/fields.ts'
 import type { EntityId } from '../../trace/record.ts'
 import type { DiskSetup } from '../../trace/setup.ts'
@@ -7,25 +7,25 @@ import { moment } from '../numbers.ts'
 import { BLOCK_MARKS, type BlockMark } from './block-history.ts'
 import { diskIndexOf, labelAt } from './disk-index.ts'
 
-/** As many places as can be told apart in a panel; of a larger disk each stands for several blocks. */
+/** The most cells that a panel can show distinctly. On a larger disk each cell represents several blocks. */
 export const PLACES_MAX = 10_240
 
 export interface BlockMap {
   readonly disk: EntityId
-  /** Blocks that have ever been in use; nobody looks at those behind them. */
+  /** The number of blocks up to the last one ever used. Later blocks are not shown. */
   readonly blocks: number
   readonly perPlace: number
-  /** The mark of each place, a number of BLOCK_MARKS: good until the next is asked for. */
+  /** The mark of each cell, as an index into BLOCK_MARKS. It is valid until the next map is requested. */
   readonly places: Uint8Array
   /** How many blocks have each mark, in the order of BLOCK_MARKS. */
   readonly counts: readonly number[]
-  /** The block that the head is about, and whether to write it; null: it rests. */
+  /** The block being accessed and whether it is being written, or null if the head is idle. */
   readonly head: { readonly block: number; readonly writes: boolean } | null
-  /** The disk answers no more. */
+  /** The disk has failed. */
   readonly lost: boolean
 }
 
-/** Null where nothing has ever been on it. */
+/** Returns null if the disk has never held any data. */
 export function blockMapAt(trace: Trace, its: DiskSetup, prefix: number): BlockMap | null {
   const { entity: disk, installed } = its
   const index = diskIndexOf(trace, trace.length)
@@ -42,7 +42,13 @@ export function blockMapAt(trace: Trace, its: DiskSetup, prefix: number): BlockM
   const places = perPlace === 1 ? states : worstOf(states, perPlace)
   const state = DISK_STATES[trace.value(disk, Field.diskState, prefix) ?? 0] ?? 'idle'
   const open = state === 'idle' || state === 'off' ? undefined : index.lastAccess(disk, prefix)
-  const head = open === undefined ? null : { block: trace.a(open), writes: trace.b(open) === 1 }
+  const head =
+    open === undefined
+      ? null
+      : {
+          block: trace.field(open, 'diskOpen', 'block'),
+          writes: trace.field(open, 'diskOpen', 'access') === 'write',
+        }
   const lost = trace.value(disk, Field.diskHealth, prefix) === 1
   return { disk, blocks, perPlace, places, counts, head, lost }
 }
@@ -56,7 +62,7 @@ function worstOf(states: Uint8Array, perPlace: number): Uint8Array {
   return places
 }
 
-/** `as it was`, `written`. */
+/** The label shown for each mark. */
 export const MARK_WORDS: Readonly<Record<BlockMark, string>> = {
   untouched: 'unchanged',
   read: 'read',
@@ -66,7 +72,7 @@ export const MARK_WORDS: Readonly<Record<BlockMark, string>> = {
   torn: 'torn',
 }
 
-/** `Block 17, account: written at 3.2 ms.` */
+/** Returns text such as `Block 17, account: written at 3.2 ms.` */
 export function placeSays(trace: Trace, map: BlockMap, place: number, prefix: number): string {
   const { disk, perPlace, blocks, places, head, lost } = map
   const first = place * perPlace
@@ -86,7 +92,7 @@ export function placeSays(trace: Trace, map: BlockMap, place: number, prefix: nu
   return `${name}: ${MARK_WORDS[mark]}${again}${when}.${now}${gone}`
 }
 
-/** The next place, or the one before, whose mark is another than here; where there is none, the end. */
+/** Returns the nearest cell in direction `by` with a different mark, or the last cell in that direction. */
 export function nextOtherPlace({ places }: BlockMap, from: number, by: 1 | -1): number {
   const here = places[from]
   let at = from

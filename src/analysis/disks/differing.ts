@@ -1,4 +1,4 @@
-/** What two runs have on their disks and in their promises at one instant, side by side. */
+/** Compares the disk contents and invariant states of two runs at one instant. */
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { type InvariantState, invariantsAt } from '../invariants.ts'
@@ -7,19 +7,19 @@ import { rackAt } from './rack.ts'
 export interface ComparedRun {
   readonly trace: Trace
   readonly setup: RunSetup
-  /** Records up to the cursor. */
+  /** The number of records up to the cursor. */
   readonly prefix: number
 }
 
 export interface BlockRow {
-  /** `commit flag, Disk 1 of F` */
+  /** For example, `commit flag, Disk 1 of F`. */
   readonly label: string
   readonly one: string
   readonly two: string
   readonly differs: boolean
 }
 
-/** Every block that either compared run has a name for; a machine that only one of them has is left out. */
+/** Returns a row for every block that both runs have named. A machine in only one run is omitted. */
 export function blockRows(one: ComparedRun, two: ComparedRun): readonly BlockRow[] {
   const second = blocksOf(two)
   return [...blocksOf(one)].flatMap(([label, words]): BlockRow[] => {

@@ -1,26 +1,24 @@
 /**
- * What the views of disks ask of a trace: the blocks that programs have named, disk by disk, and what bytes mean.
- * Each record is looked at once, as the trace grows.
+ * The disk views' index: the blocks that programs have named on each disk, and the labels of their contents. Each
+ * record is read once, as the trace grows.
  */
-import { BLOCK_STATES, CHANGE, Field } from '../../trace/fields.ts'
-import { DiskEnd, Kind } from '../../trace/kinds.ts'
+import { CHANGE, Field } from '../../trace/fields.ts'
+import { Kind } from '../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { countBelow, countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { perTrace } from '../per-trace.ts'
 import { BlockHistory } from './block-history.ts'
 
-const GOOD = BLOCK_STATES.indexOf('good')
-
-interface Told {
+interface Label {
   readonly record: RecordIndex
   readonly words: string
 }
 export interface NamedBlock {
   readonly entity: EntityId
   readonly block: number
-  /** Its names, in order: a program may use a block for something else later. */
-  readonly labels: Told[]
+  /** Its labels in order, since a program may reuse a block for another purpose. */
+  readonly labels: Label[]
 }
 
 class DiskIndex {
@@ -29,9 +27,9 @@ class DiskIndex {
   private readonly blocks = new Map<EntityId, NamedBlock[]>()
   private readonly known = new Map<EntityId, NamedBlock>()
   private readonly places = new Map<EntityId, Map<number, NamedBlock>>()
-  /** By block, by hash. */
-  private readonly meanings = new Map<EntityId, Map<number, Told>>()
-  /** Blocks that are not good, disk by disk: from which record on, how many. */
+  /** The labels of contents, by block and then by hash. */
+  private readonly meanings = new Map<EntityId, Map<number, Label>>()
+  /** For each disk, the number of bad blocks from each record onwards. */
   private readonly bad = new Map<
     EntityId,
     { readonly record: RecordIndex; readonly count: number }[]
@@ -60,34 +58,35 @@ class DiskIndex {
     else if (kind === Kind.diskClose) this.accessed(record)
     else if (kind === Kind.blockTorn || kind === Kind.blockDecayed) {
       const mark = kind === Kind.blockTorn ? 'torn' : 'decayed'
-      this.historyOf(trace.entity(record)).add(record, trace.a(record), mark)
+      const { entity, block } = trace.read(record, ['blockTorn', 'blockDecayed'])
+      this.historyOf(entity).add(record, block, mark)
     } else if (kind === Kind.diskReplaced) this.historyOf(trace.entity(record)).replaced(record)
     else if (kind === Kind.contentNamed) {
       const block = trace.entity(record)
-      const words = this.meanings.get(block) ?? new Map<number, Told>()
+      const words = this.meanings.get(block) ?? new Map<number, Label>()
       this.meanings.set(block, words)
-      const hash = trace.a(record)
-      if (!words.has(hash)) words.set(hash, { record, words: trace.string(trace.b(record)) })
+      const { hash, label } = trace.read(record, 'contentNamed')
+      if (!words.has(hash)) words.set(hash, { record, words: label })
     }
   }
 
   /**
-   * A disk has one access at a time: the one that was opened last. A write that the power cuts short has been done
-   * where the block holds something else than it did, and is not torn.
+   * A disk performs one access at a time, so a close belongs to the latest open. A write interrupted by a power loss
+   * counts as done if the block's contents changed and it is not torn.
    */
   private accessed(record: RecordIndex): void {
     const { trace } = this
     const disk = trace.entity(record)
     const open = this.accesses.get(disk)?.at(-1)
     if (open === undefined) return
-    const end = trace.a(record)
+    const end = trace.field(record, 'diskClose', 'outcome')
+    const block = trace.field(open, 'diskOpen', 'block')
     const history = this.historyOf(disk)
-    const differs = history.holds(trace.a(open), trace.b(record))
-    const isWrite = trace.b(open) === 1
+    const differs = history.holds(block, trace.field(record, 'diskClose', 'hash'))
+    const isWrite = trace.field(open, 'diskOpen', 'access') === 'write'
     const isDone =
-      end === DiskEnd.done ||
-      (isWrite ? end === DiskEnd.powerLost && differs : end === DiskEnd.badChecksum)
-    if (isDone) history.add(record, trace.a(open), isWrite ? 'written' : 'read')
+      end === 'done' || (isWrite ? end === 'powerLost' && differs : end === 'badChecksum')
+    if (isDone) history.add(record, block, isWrite ? 'written' : 'read')
   }
 
   historyOf(disk: EntityId): BlockHistory {
@@ -99,10 +98,14 @@ class DiskIndex {
   private name(record: RecordIndex): void {
     const { trace } = this
     const entity = trace.entity(record)
-    const told = { record, words: trace.string(trace.b(record)) }
+    const label = { record, words: trace.field(record, 'blockNamed', 'label') }
     const known = this.known.get(entity)
-    if (known) return void known.labels.push(told)
-    const named: NamedBlock = { entity, block: trace.a(record), labels: [told] }
+    if (known) return void known.labels.push(label)
+    const named: NamedBlock = {
+      entity,
+      block: trace.field(record, 'blockNamed', 'block'),
+      labels: [label],
+    }
     this.known.set(entity, named)
     const disk = trace.parentOf(entity)
     pushTo(this.blocks, disk, named)
@@ -113,7 +116,7 @@ class DiskIndex {
   private judge(record: RecordIndex): void {
     const { trace } = this
     const block = trace.entity(record)
-    const isBad = trace.b(record) !== GOOD
+    const isBad = trace.field(record, 'change:blockState', 'after') !== 'good'
     if (isBad === this.badNow.has(block)) return
     if (isBad) this.badNow.add(block)
     else this.badNow.delete(block)
@@ -122,18 +125,18 @@ class DiskIndex {
     pushTo(this.bad, disk, { record, count: before + (isBad ? 1 : -1) })
   }
 
-  /** How many of a disk's named blocks are not good. */
+  /** Returns how many of a disk's named blocks are not good. */
   badOf(disk: EntityId, prefix: number): number {
     const list = this.bad.get(disk) ?? []
     return list[countWhile(list, ({ record }) => record < prefix) - 1]?.count ?? 0
   }
 
-  /** How many of a disk's blocks have a name: the first so many of `blocksOf`. */
+  /** Returns how many of a disk's blocks are named at `prefix`. They are the first entries of `blocksOf`. */
   namedOf(disk: EntityId, prefix: number): number {
     return countWhile(this.blocksOf(disk), ({ labels }) => (labels[0]?.record ?? prefix) < prefix)
   }
 
-  /** In the order in which they were named. */
+  /** Returns the blocks in the order in which they were named. */
   blocksOf(disk: EntityId): readonly NamedBlock[] {
     return this.blocks.get(disk) ?? []
   }
@@ -142,13 +145,13 @@ class DiskIndex {
     return this.places.get(disk)?.get(block)
   }
 
-  /** What a hash stands for in a block, as far as a program has said so before `prefix`. */
+  /** Returns the label that a program gave these contents of a block before `prefix`, if any. */
   meaning(block: EntityId, hash: number, prefix: number): string | null {
-    const told = this.meanings.get(block)?.get(hash)
-    return told && told.record < prefix ? told.words : null
+    const label = this.meanings.get(block)?.get(hash)
+    return label && label.record < prefix ? label.words : null
   }
 
-  /** The last access that a disk had begun before `prefix`. */
+  /** Returns the last access that a disk began before `prefix`. */
   lastAccess(disk: EntityId, prefix: number): RecordIndex | undefined {
     const list = this.accesses.get(disk) ?? []
     return list[countBelow(list, prefix) - 1]
@@ -165,12 +168,12 @@ function pushTo<T>(map: Map<EntityId, T[]>, key: EntityId, value: T): void {
 
 const known = perTrace((trace) => new DiskIndex(trace))
 
-/** The index of a trace, good for its first `prefix` records; it may know of later ones. */
+/** Returns a trace's index, which covers at least its first `prefix` records. */
 export function diskIndexOf(trace: Trace, prefix: number): DiskIndex {
   return known(trace).update(prefix)
 }
 
-/** The name that a block had at `prefix`; null before its first. */
+/** Returns a block's label at `prefix`, or null if it has none yet. */
 export function labelAt({ labels }: NamedBlock, prefix: number): string | null {
   let label: string | null = null
   for (const { record, words } of labels) if (record < prefix) label = words

@@ -3,7 +3,7 @@ import type { EntityId } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { blockName } from '../disk-words.ts'
 
-/** What a page is called on the first disk of the machine. */
+/** Returns the name of a page on the machine's first disk. */
 export function pageName(trace: Trace, inside: EntityId, page: number, before?: number): string {
   const host = trace.within(inside, EntityType.host)
   const disk = trace.childrenOf(host).find((id) => trace.typeOf(id) === EntityType.disk)

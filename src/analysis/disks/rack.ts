@@ -1,4 +1,4 @@
-/** A machine's memory and its disks at one instant: what a crash takes, and what it leaves. */
+/** Describes a machine's memory and disks at one instant, to show what a crash destroys and what survives. */
 import { EntityType } from '../../trace/entities.ts'
 import {
   BLOCK_ROLES,
@@ -21,34 +21,34 @@ export interface RackBlock {
   readonly label: string
   readonly role: BlockRole
   readonly state: BlockState
-  /** `100`; `torn`; `being written`. */
+  /** For example, `100` or `torn`. */
   readonly words: string
-  /** The head is on its way to it, or over it, to write. */
+  /** The head is seeking to this block for a write, or is writing it. */
   readonly writing: boolean
-  /** The record that made it so; -1 where it was so from the start. */
+  /** The record that last changed the block, or -1 if it is unchanged since the start. */
   readonly changedAt: RecordIndex
 }
 
 export interface RackDisk {
   readonly entity: EntityId
-  /** `Disk 1` */
+  /** For example, `Disk 1`. */
   readonly name: string
-  /** `idle`, `writes page A`, `survives`, `lost`. */
+  /** For example, `idle`, `writes page A`, `survives` or `lost`. */
   readonly word: string
   readonly lost: boolean
-  /** How many blocks have a name, and how many of them are not good. */
+  /** The number of named blocks, and the number of those that are not good. */
   readonly named: number
   readonly bad: number
-  /** The first of them, in the order in which they were named: as many as anybody can look at. */
+  /** The first `BLOCKS_MAX` named blocks, in the order in which they were named. */
   readonly blocks: readonly RackBlock[]
 }
 
-/** A seek may not take longer the more blocks there are. */
+/** Keeps the cost of moving the cursor independent of the number of blocks. */
 export const BLOCKS_MAX = 64
 
 export interface Rack {
   readonly host: EntityId
-  /** Memory is there; a machine that has stopped has none. */
+  /** Whether the memory is intact. A machine without power has none. */
   readonly memory: boolean
   readonly disks: readonly RackDisk[]
 }
@@ -61,10 +61,10 @@ const STATE_WORDS: Readonly<Record<BlockState, string>> = {
   lost: 'lost',
 }
 
-/** Null for a machine without disks, or whose programs have named no block yet. */
+/** Returns null for a machine without disks, or whose programs have not yet named a block. */
 export function rackAt(trace: Trace, host: HostSetup, prefix: number): Rack | null {
   const { disks } = host
-  // What no machine has is not looked for in all of a run.
+  // Returning early avoids indexing a whole run that has no disks.
   if (!disks) return null
   const index = diskIndexOf(trace, prefix)
   if (!disks.some(({ entity }) => index.namedOf(entity, prefix) > 0)) return null
@@ -76,7 +76,7 @@ export function rackAt(trace: Trace, host: HostSetup, prefix: number): Rack | nu
   }
 }
 
-/** How many rows the tallest disk of a machine ever has in the trace so far. */
+/** Returns the largest number of rows that any of the machine's disks needs in the trace so far. */
 export function rackRows(trace: Trace, host: HostSetup): number {
   if (!host.disks) return 0
   const index = diskIndexOf(trace, trace.length)
@@ -92,8 +92,8 @@ function diskAt(
   const lost = trace.value(entity, Field.diskHealth, prefix) === 1
   const state = DISK_STATES[trace.value(entity, Field.diskState, prefix) ?? 0] ?? 'idle'
   const open = state === 'idle' || state === 'off' ? undefined : index.lastAccess(entity, prefix)
-  const writes = open !== undefined && trace.b(open) === 1
-  const target = open === undefined ? -1 : trace.a(open)
+  const writes = open !== undefined && trace.field(open, 'diskOpen', 'access') === 'write'
+  const target = open === undefined ? -1 : trace.field(open, 'diskOpen', 'block')
   const blocks: RackBlock[] = []
   const named = index.namedOf(entity, prefix)
   for (const its of index.blocksOf(entity).slice(0, Math.min(named, BLOCKS_MAX))) {
@@ -123,7 +123,11 @@ function blockAt(
   const role = BLOCK_ROLES[trace.value(entity, Field.blockRole, prefix) ?? 0] ?? 'page'
   const changes = [Field.blockState, Field.blockContent]
     .map((field) => trace.lastChange(entity, field, prefix))
-    .filter((record) => record !== NONE && trace.a(record) !== trace.b(record))
+    .filter((record) => {
+      if (record === NONE) return false
+      const { before, after } = trace.read(record, ['change:blockState', 'change:blockContent'])
+      return before !== after
+    })
   return {
     ...block,
     role,
@@ -134,13 +138,13 @@ function blockAt(
   }
 }
 
-/** `account on Disk 1: torn`, with what is being done to it. */
+/** Returns text such as `account on Disk 1: torn`, and mentions a write in progress. */
 export function blockSays(disk: RackDisk, block: RackBlock): string {
   const writing = block.writing ? ', being written' : ''
   return `${block.label} on ${disk.name}: ${block.words}${writing}`
 }
 
-/** What the programs of a machine show: it is in memory, and nowhere else. */
+/** Returns the variables that a machine's programs expose, which exist only in memory. */
 export function memoryOf(trace: Trace, host: EntityId, prefix: number): readonly MemoryItem[] {
   const items: MemoryItem[] = []
   for (const process of trace.childrenOf(host)) {

@@ -1,4 +1,4 @@
-/** Arrows across lanes, in the order in which they arrive. */
+/** Stores the arrows between lanes in order of arrival. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { countBelow } from '../../trace/search.ts'
 import { copied } from './spans.ts'
@@ -11,12 +11,12 @@ export class Arrows {
   leaves = new Float64Array(16)
   arrives = new Float64Array(16)
   kind = new Uint8Array(16)
-  /** Entities of hosts or processes; `to` is NONE for what was lost on the wire. */
+  /** Host or process entities. `to` is NONE for a frame lost on the wire. */
   from = new Uint32Array(16)
   to = new Uint32Array(16)
   record = new Uint32Array(16)
   entity = new Uint32Array(16)
-  /** Positions of the lost ones: they are drawn first when there are too many. */
+  /** The positions of lost arrows, which have priority when there are too many to draw. */
   readonly lost: number[] = []
   private longest = 0
 
@@ -42,9 +42,9 @@ export class Arrows {
   }
 
   /**
-   * Positions of arrows that touch [from, to], at most `most` of them: the lost and the wanted (by their records,
-   * in order) first, then one in n of the others. Says how many there are, so that the picture can say what it
-   * leaves out.
+   * Returns the positions of at most `most` arrows that touch [from, to]. Lost arrows and those of the `wanted`
+   * records (in order) come first, followed by a sample of the others. `all` is the full count, so that the view can
+   * report what it omits.
    */
   inView(
     from: number,
@@ -61,7 +61,7 @@ export class Arrows {
       for (let i = low; i < high; i++) shown.push(i)
       return { shown: shown.concat(beyond), all }
     }
-    // A sample is a shade: fewer than the most will do.
+    // A sample only conveys density, so it can stay below the limit.
     const part = most * 0.4
     const touches = (i: number): boolean => i >= low && (this.leaves[i] as number) <= to
     const own = new Set(wanted.map((record) => this.of(record)).filter(touches))
@@ -78,7 +78,7 @@ export class Arrows {
     return { shown, all }
   }
 
-  /** Positions of those that have left by `time` and have not arrived before it. */
+  /** Returns the positions of the arrows that have left by `time` and have not arrived before it. */
   private underWay(time: number): number[] {
     const { leaves } = this
     const found: number[] = []
@@ -87,7 +87,7 @@ export class Arrows {
     return found
   }
 
-  /** The arrow that a record made, or -1: records come in order. */
+  /** Returns the arrow that a record created, or -1. Records are in order, which allows a binary search. */
   private of(record: RecordIndex): number {
     const arrow = countBelow(this.record, record, this.count)
     return this.record[arrow] === record && arrow < this.count ? arrow : -1
@@ -110,8 +110,9 @@ export class Arrows {
 }
 
 /**
- * Visits about `most` of the positions in [low, high): one of every stretch, the same one while a window moves. Not the
- * first of each, as traffic is periodic: every second arrow of an exchange is a reply.
+ * Visits about `most` positions in [low, high), one per stride. The choice is hashed, so it is stable while a
+ * window moves. Taking the first of each stride would alias with periodic traffic, where every second arrow is a
+ * reply.
  */
 function sample(low: number, high: number, most: number, visit: (position: number) => void): void {
   const stride = Math.max(1, Math.ceil((high - low) / most))

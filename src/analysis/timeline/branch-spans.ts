@@ -1,4 +1,4 @@
-/** Spans of transactions on each machine, one for each state; what has ended is an instant with a mark. */
+/** Builds one span per state of each transaction on each machine. A final state is a marked instant. */
 import { BRANCH_STATES, type BranchState } from '../../trace/fields.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -17,7 +17,7 @@ interface Tracks {
 export class BranchSpans {
   private readonly open = new Map<EntityId, number>()
 
-  /** A change of a transaction's state on a machine; its span ends with the state, and not with the power. */
+  /** Handles a change of a transaction's state. Its span ends with the state, not with a power loss. */
   change(trace: Trace, i: RecordIndex, tracks: Tracks): void {
     const entity = trace.entity(i)
     const host = tracks.hostOf(entity)
@@ -26,16 +26,17 @@ export class BranchSpans {
     const before = this.open.get(entity)
     if (before !== undefined) host.branches.close(before, time)
     this.open.delete(entity)
-    const state = branchStateOf(trace.b(i))
+    const state = trace.field(i, 'change:branchState', 'after')
     if (state === 'none') return
-    const slot = host.branches.open(time, SpanKind.branch, i, entity, trace.b(i))
+    const slot = host.branches.open(time, SpanKind.branch, i, entity, BRANCH_STATES.indexOf(state))
     if (state === 'active' || state === 'prepared') this.open.set(entity, slot)
     else host.branches.close(slot, time)
   }
 }
 
-/** What the overview shows of a decision: a commit, or what was given up. */
+/** Adds a decision to the overview: a commit, or a loss for an abort. */
 export function decisionPoint(trace: Trace, i: RecordIndex, overview: Points): void {
-  const kind = trace.a(i) === 1 ? PointKind.commit : PointKind.loss
+  const kind =
+    trace.field(i, 'decided', 'decision') === 'commit' ? PointKind.commit : PointKind.loss
   overview.push(trace.time(i), kind, i, trace.entity(i))
 }

@@ -1,4 +1,4 @@
-/** Every transmission on the cable, and when the taps of others sense it: by the way it travels, as on the stage. */
+/** Tracks every transmission and when other taps sense it, with the same propagation as on the stage. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { CableSetup } from '../../trace/setup.ts'
 import { acrossNs, heldNs, type Line, lineOf } from '../signal.ts'
@@ -6,18 +6,18 @@ import { passageAt, type Strip, stripsOf } from '../strips.ts'
 import { type SpanKind, Spans } from './spans.ts'
 import type { HostTrack } from './tracks.ts'
 
-/** Shapes that are kept: each row of a window asks for the same ones. */
+/** The number of cached shapes. Every row of a window needs the same ones. */
 const KEPT = 4096
-/** A tap at a cut's own metre is so many metres behind it, from whichever side a signal comes. */
+/** A tap exactly at a partition counts as this many metres beyond it, whichever side the signal comes from. */
 const BEHIND = 1e-6
 
-/** What becomes of a signal on its way to a tap. */
+/** What happens to a signal on its way to a tap. */
 type Course = 'clear' | 'cut off' | 'changed'
 
 export class Carrier {
   /** `extra` is the sender's ordinal. */
   readonly spans = new Spans()
-  /** By slot: ns from the end of the one before to its beginning. */
+  /** For each slot, the time in ns from the end of the previous transmission to the start of this one. */
   private readonly idle: number[] = []
   private readonly open = new Map<RecordIndex, number>()
   private readonly partitions: { metre: number; from: number; to: number }[] = []
@@ -35,7 +35,7 @@ export class Carrier {
     this.idle.push(time - this.lastEnd)
   }
 
-  /** Of the transmission that `record` began. */
+  /** Ends the transmission that `record` opened. */
   ends(record: RecordIndex, time: number): void {
     this.lastEnd = time
     const slot = this.open.get(record)
@@ -54,7 +54,7 @@ export class Carrier {
     this.shapes.clear()
   }
 
-  /** Calls with each time, ns, at which a machine senses a signal of one of the others between two moments. */
+  /** Visits each interval (ns) that touches [from, to] and in which `own` senses another machine's signal. */
   sensedBy(
     own: HostTrack,
     { hosts, cable }: { readonly hosts: readonly HostTrack[]; readonly cable: CableSetup },
@@ -82,7 +82,7 @@ export class Carrier {
     })
   }
 
-  /** Nearly all of the thousands of signals in a picture just travel, or never come: only the others need a shape. */
+  /** Nearly all of the thousands of signals in view arrive unchanged or not at all. Only the rest need a shape. */
   private courseOf(slot: number, source: number, tap: number, cable: CableSetup): Course {
     const low = Math.min(source, tap)
     const high = Math.max(source, tap)
@@ -105,7 +105,7 @@ export class Carrier {
       source,
       from: this.spans.start(slot),
       to,
-      // A jam is carrier like the rest.
+      // A jam is sensed as ordinary carrier.
       jamFrom: Number.POSITIVE_INFINITY,
       repeaterNs: heldNs(cable, this.idle[slot] as number),
     }

@@ -1,23 +1,23 @@
 /**
- * How full a row is, bucket by bucket, for windows in which spans are denser than pixels. The buckets are fixed in
- * number and double in width as the run grows, so a row costs the same however long the run. A second, coarser
- * level answers for wide stretches.
+ * Measures a row's occupancy in buckets, for windows in which spans are denser than pixels. The buckets are fixed
+ * in number and double in width as the run grows, so a row's cost does not depend on the run's length. A second,
+ * coarser level serves wide intervals.
  */
 export const BUCKETS = 1 << 15
 const COARSE = 8
-/** Wider buckets that one step of folding makes: all of them would take several milliseconds. */
+/** The number of wider buckets made per folding step. Making all at once would take several milliseconds. */
 const FOLD_AT_ONCE = 1 << 10
 
 export interface Fill {
-  /** Spans that begin here. */
+  /** The number of spans that begin in the interval. */
   count: number
-  /** The kind that covers most of it, 0 where nothing does. */
+  /** The kind that covers most of the interval, or 0 if it is empty. */
   kind: number
-  /** How much of it is covered, 0 to 1. */
+  /** The covered fraction of the interval, from 0 to 1. */
   share: number
 }
 
-/** Buckets of one width, which whoever fills and reads them says; `start` and `end` may be times or places. */
+/** Buckets of equal width, which the caller supplies. `start` and `end` may be times or positions. */
 export class Level {
   readonly counts: Uint32Array
   readonly covers: (Float32Array | undefined)[] = []
@@ -44,7 +44,7 @@ export class Level {
     }
   }
 
-  /** What lies in the buckets from `first` up to `last`. */
+  /** Summarises the buckets in [first, last). */
   fill(first: number, last: number, width: number, into: Fill): void {
     const { counts, covers } = this
     into.count = 0
@@ -66,7 +66,7 @@ export class Level {
     into.share = Math.min(1, all / ((last - first) * width))
   }
 
-  /** Makes the buckets from `first` up to `last` of two each. Those before them have been made. */
+  /** Builds each bucket in [first, last) from two old ones. The earlier buckets must already be folded. */
   fold(first: number, last: number): void {
     for (const row of [this.counts, ...this.covers]) {
       if (!row) continue
@@ -81,16 +81,16 @@ function addPairs(row: Uint32Array | Float32Array, first: number, last: number):
 }
 
 export class Density {
-  /** ns in one bucket. */
+  /** The width of one bucket, in ns. */
   width = 1024
   private fine: Level | null = null
   private coarse: Level | null = null
-  /** Buckets that are twice as wide already. */
+  /** The number of buckets already doubled in width. */
   private folded = 0
 
   /**
-   * Takes one step towards buckets that reach to `time`, ns, and says whether they do. Until then nothing can be added or
-   * read.
+   * Takes one step towards covering `time` (ns), and returns whether the buckets now cover it. Until they do,
+   * nothing may be added or read.
    */
   reach(time: number): boolean {
     if (!this.fine) while (time / BUCKETS >= this.width) this.width *= 2
@@ -106,7 +106,7 @@ export class Density {
     if (this.folded === 0) this.width *= 2
   }
 
-  /** The buckets must `reach` its end. */
+  /** `reach(end)` must have returned true first. */
   add(start: number, end: number, kind: number): void {
     this.fine ??= new Level(BUCKETS)
     this.coarse ??= new Level(BUCKETS / COARSE)
@@ -114,7 +114,7 @@ export class Density {
     this.coarse.add(start, end, kind, this.width * COARSE)
   }
 
-  /** What lies in [from, to); buckets are taken whole. */
+  /** Summarises [from, to), rounded outwards to whole buckets. */
   fill(from: number, to: number, into: Fill): Fill {
     into.count = 0
     into.kind = 0

@@ -1,7 +1,7 @@
 /**
- * Where two runs part. Records are compared in order, by what they are about: an identity, never a number of the
- * table it happens to have in its run. The intervention's own record is not a difference, its effects are; nor
- * is a checker's note that it had something to check.
+ * Finds where two runs diverge. Records are compared in order, and entities by name, because ids differ between
+ * runs. An intervention's effects count as differences, but its own record does not, nor does a check's
+ * `exercised` record.
  */
 
 import { columnField } from '../../trace/columns.ts'
@@ -12,7 +12,7 @@ import type { Trace } from '../../trace/trace.ts'
 
 export interface FirstDifference {
   readonly time: number
-  /** The first record that the other run does not have; NONE where the run has ended before. */
+  /** The first record that the other run lacks, or NONE if this run has already ended. */
   readonly first: RecordIndex
   readonly second: RecordIndex
 }
@@ -20,7 +20,7 @@ export interface FirstDifference {
 class Comparison {
   private readonly one: Trace
   private readonly two: Trace
-  /** Entities already found to be the same. */
+  /** Caches the pairs of entities already found to be the same. */
   private readonly same = new Map<number, number>()
 
   constructor(one: Trace, two: Trace) {
@@ -63,7 +63,7 @@ function skip(trace: Trace, at: RecordIndex): RecordIndex {
   return i
 }
 
-/** `complete`: both runs have ended, so a shorter one is a difference too. */
+/** `complete` means that both runs have ended, so a difference in length counts too. */
 export function firstDifference(one: Trace, two: Trace, complete: boolean): FirstDifference | null {
   const comparison = new Comparison(one, two)
   let i = skip(one, 0)

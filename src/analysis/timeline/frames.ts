@@ -1,4 +1,4 @@
-/** What has to be remembered of frames between their records. */
+/** Keeps the state of each frame between its records. */
 import { EntityType } from '../../trace/entities.ts'
 import { Growing } from '../../trace/growing.ts'
 import { Kind, PACKET_NAMES } from '../../trace/kinds.ts'
@@ -8,7 +8,7 @@ import { isAnswer } from '../names.ts'
 import { copied } from './spans.ts'
 import type { HostTrack } from './tracks.ts'
 
-/** The kind of packet that a name stands for. */
+/** Maps a packet name to its type. */
 const TYPES = new Map(PACKET_NAMES.map((name, type) => [name, type] as const).reverse())
 
 /** The latest transmission of a frame. */
@@ -20,7 +20,7 @@ export interface Transmission {
 
 export class FrameBook {
   private readonly trace: Trace
-  /** By frame: its place in the columns. There are hundreds of thousands, and an object each would be as many to keep. */
+  /** Each frame's position in the columns. A run has hundreds of thousands of frames, too many for an object each. */
   private readonly places = new Growing()
   private count = 0
   private hosts: (HostTrack | null)[] = []
@@ -33,7 +33,7 @@ export class FrameBook {
     this.trace = trace
   }
 
-  /** What kind of packet it is; 0 where nothing is known of it. */
+  /** Returns the packet type, or 0 if it is unknown. */
   typeOf(frame: EntityId): number {
     const at = this.places.at(frame) ?? NONE
     return at === NONE ? 0 : (this.types[at] as number)
@@ -48,12 +48,12 @@ export class FrameBook {
       to: this.to[at] as number,
     }
   }
-  /** How many machines took a copy of it. */
+  /** Returns how many machines accepted the frame. */
   acceptsOf(frame: EntityId): number {
     const at = this.places.at(frame) ?? NONE
     return at === NONE ? 0 : (this.accepts[at] as number)
   }
-  /** May replace the columns by longer ones: to be asked before one of them is named. */
+  /** May reallocate the columns, so call it before referring to one. */
   private place(frame: EntityId): number {
     if (frame >= this.places.length)
       this.places.extend(Math.max(frame + 1, this.trace.entityCount), NONE)
@@ -73,7 +73,7 @@ export class FrameBook {
     this.types = copied(new Uint16Array(size), this.types)
     this.accepts = copied(new Uint16Array(size), this.accepts)
   }
-  /** `SEND.2` is a SEND: the name says what kind of packet it is, before its packetOut and after. */
+  /** Derives the type from the name (`SEND.2` is a SEND), which works even before the frame's packetOut. */
   private typeByName(frame: EntityId): number {
     return TYPES.get(this.trace.localName(frame).replace(/\.\d+$/, '')) ?? 0
   }
@@ -100,7 +100,7 @@ export class FrameBook {
     this.accepts[at] = (this.accepts[at] as number) + 1
   }
 
-  /** Who sends a frame: known once it was on the wire, before that by what led to it. */
+  /** Returns a frame's sender. Before the first transmission it is inferred from the chain of causes. */
   sender(
     frame: EntityId,
     hosts: ReadonlyMap<EntityId, HostTrack>,
@@ -127,11 +127,15 @@ export class FrameBook {
     const { trace } = this
     const kind = trace.kind(record)
     const entity = trace.entity(record)
-    if (kind === Kind.packetIn || kind === Kind.accepted || kind === Kind.duplicate)
-      return trace.a(record)
-    if (kind === Kind.ignored || kind === Kind.aliensFull) return trace.a(record)
-    if (kind === Kind.replied || kind === Kind.received)
-      return trace.within(trace.a(record), EntityType.host)
+    if (kind === Kind.packetIn) return trace.field(record, 'packetIn', 'receiver')
+    if (kind === Kind.accepted) return trace.field(record, 'accepted', 'receiver')
+    if (kind === Kind.duplicate) return trace.field(record, 'duplicate', 'receiver')
+    if (kind === Kind.ignored) return trace.field(record, 'ignored', 'receiver')
+    if (kind === Kind.aliensFull) return trace.field(record, 'aliensFull', 'receiver')
+    if (kind === Kind.replied)
+      return trace.within(trace.field(record, 'replied', 'replier'), EntityType.host)
+    if (kind === Kind.received)
+      return trace.within(trace.field(record, 'received', 'receiver'), EntityType.host)
     if (kind === Kind.sendOpen || kind === Kind.timerSet || kind === Kind.timerEnd)
       return trace.within(entity, EntityType.host)
     const type = trace.typeOf(entity)

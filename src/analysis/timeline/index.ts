@@ -1,17 +1,17 @@
 /**
- * The timeline's own index of a trace: spans by row, marks by machine, arrows, ticks. Grows with the trace, a few
- * operations a record, and never looks back.
+ * The timeline's index of a trace: spans by row, marks by machine, arrows and ticks. It grows incrementally with
+ * the trace, at a cost of a few operations per record.
  */
 
 import { EntityType } from '../../trace/entities.ts'
 import { CHANGE, Field } from '../../trace/fields.ts'
-import { Kind, SendResult } from '../../trace/kinds.ts'
+import { Kind } from '../../trace/kinds.ts'
 import { partitionMetre } from '../../trace/partition-place.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { HostSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { SilenceFinder } from '../axis.ts'
-import { isReceiving, isToGroup } from '../served.ts'
+import { isToGroup } from '../served.ts'
 import { ArrowKind, Arrows } from './arrows.ts'
 import { BranchSpans, decisionPoint } from './branch-spans.ts'
 import { Carrier } from './carrier.ts'
@@ -19,34 +19,34 @@ import { isClearedAway } from './cleared-away.ts'
 import { FrameBook } from './frames.ts'
 import { OPERATION_CLOSES, OPERATION_OPENS } from './operations.ts'
 import { PointKind, Points } from './points.ts'
-import { type OpenSpan, Serving } from './serving.ts'
+import { isOfDisk, type OpenSpan, Serving } from './serving.ts'
 import { SpanKind, Spans } from './spans.ts'
-import { type HostTrack, newHost, newProcess, type ProcessTrack } from './tracks.ts'
+import { belongsTo, type HostTrack, newHost, newProcess, type ProcessTrack } from './tracks.ts'
 
 export class TimelineIndex {
   readonly trace: Trace
   readonly hosts: HostTrack[] = []
   readonly carrier = new Carrier()
   readonly frames: FrameBook
-  /** Frames across machines, and messages (between processes, by whatever way). */
+  /** Frame arrows connect machines. Message arrows connect processes, whatever the route. */
   readonly frameArrows = new Arrows()
   readonly messageArrows = new Arrows()
-  /** The messages that stayed within a machine, and so left no frame. */
+  /** Messages within one machine, which produce no frame. */
   readonly localArrows = new Arrows()
   readonly overview = new Points()
   readonly silence = new SilenceFinder()
-  /** Records taken in so far. */
+  /** The number of records indexed so far. */
   done = 0
   private readonly byEntity = new Map<EntityId, HostTrack>()
   private readonly processes = new Map<EntityId, ProcessTrack>()
   private readonly opens = new Map<RecordIndex, OpenSpan>()
-  /** A user's burst shows on the process's own row as well. */
+  /** A user burst also appears on its process's row. */
   private readonly runs = new Map<RecordIndex, OpenSpan>()
-  /** By timer: the record that set it. */
+  /** The record that set each timer. */
   private readonly running = new Map<EntityId, RecordIndex>()
-  /** When the Sends that are still open began. */
+  /** The start time of each open Send. */
   private readonly sent = new Map<EntityId, number>()
-  /** Of these, those to groups. */
+  /** The open Sends that are addressed to groups. */
   private readonly toGroups = new Set<EntityId>()
   private readonly serving: Serving
   private readonly branches = new BranchSpans()
@@ -69,7 +69,7 @@ export class TimelineIndex {
     })
   }
 
-  /** Takes in what the trace has grown by, at most so many records at once; says whether there is more. */
+  /** Indexes at most `most` new records. Returns whether any remain. */
   update(most = Number.POSITIVE_INFINITY): boolean {
     const stop = Math.min(this.trace.length, this.done + most)
     for (; this.done < stop; this.done++) this.take(this.done)
@@ -101,14 +101,18 @@ export class TimelineIndex {
     this.silence.add(time, kind)
     if (kind >= CHANGE) {
       if (kind === CHANGE + Field.power) this.power(i, time)
-      else if (kind === CHANGE + Field.state && isReceiving(trace.b(i)))
+      else if (
+        kind === CHANGE + Field.state &&
+        trace.field(i, 'change:state', 'after') === 'receiving'
+      )
         this.serving.waits(trace.entity(i), time)
       if (kind === CHANGE + Field.branchState) this.branches.change(trace, i, this)
       return
     }
     if (kind < Kind.timerSet) this.takeAbove(kind, i, time)
     else if (kind === Kind.orphanEnded) this.orphaned(i, time)
-    else if (kind === Kind.forwarded) this.serving.ended(i)
+    else if (kind === Kind.forwarded)
+      this.serving.ended(i, trace.field(i, 'forwarded', 'forwarder'))
     else if (kind === Kind.diskOpen) this.disk(i, time)
     else if (kind === Kind.diskClose) this.diskClose(i, time)
     else if (kind === Kind.heard) this.heard(i, time)
@@ -152,7 +156,7 @@ export class TimelineIndex {
 
   private sendClose(i: RecordIndex, time: number, exchange: EntityId): void {
     const open = this.opens.get(this.trace.span(i))
-    const failed = this.trace.a(i) !== SendResult.replied
+    const failed = this.trace.field(i, 'sendClose', 'result') !== 'replied'
     if (open) open.spans.amend(open.slot, 'extra', failed ? 1 : 0)
     this.close(this.trace.span(i), time)
     this.sent.delete(exchange)
@@ -171,7 +175,7 @@ export class TimelineIndex {
   }
 
   private received(i: RecordIndex, time: number, exchange: EntityId): void {
-    const server = this.processOf(this.trace.a(i))
+    const server = this.processOf(this.trace.field(i, 'received', 'receiver'))
     const client = this.processOf(exchange)
     if (!server || !client) return
     this.serving.received(i, exchange, server, this.toGroups.has(exchange))
@@ -186,7 +190,8 @@ export class TimelineIndex {
     const entity = this.trace.entity(i)
     const host = this.hostOf(entity)
     const track = host?.disks.find((disk) => disk.entity === entity)
-    const kind = this.trace.b(i) === 1 ? SpanKind.diskWrite : SpanKind.disk
+    const kind =
+      this.trace.field(i, 'diskOpen', 'access') === 'write' ? SpanKind.diskWrite : SpanKind.disk
     if (host && track) this.open(track.spans, kind, i, time, entity, host)
   }
 
@@ -196,17 +201,18 @@ export class TimelineIndex {
     if (process) this.open(process.operations, SpanKind.operation, i, time, entity, process.host)
   }
 
-  /** How it ended stays with the span. */
+  /** The span keeps the outcome code for its label. */
   private diskClose(i: RecordIndex, time: number): void {
     const open = this.opens.get(this.trace.span(i))
     if (open) open.spans.amend(open.slot, 'extra', this.trace.a(i))
     this.close(this.trace.span(i), time)
   }
 
-  /** Work that is broken off ends without an answer. */
+  /** Aborted work ends without a reply. */
   private orphaned(i: RecordIndex, time: number): void {
-    this.serving.ended(i)
-    this.point(PointKind.orphan, i, time, this.hostOf(this.trace.a(i)))
+    const server = this.trace.field(i, 'orphanEnded', 'server')
+    this.serving.ended(i, server)
+    this.point(PointKind.orphan, i, time, this.hostOf(server))
   }
 
   private endProcess(time: number, entity: EntityId): void {
@@ -219,9 +225,9 @@ export class TimelineIndex {
     if (host) this.endWhere(time, (open) => open.host === host)
   }
 
-  /** What stopped with its process or its power leaves no record of its own. */
+  /** Closes the spans ended by a process's death or a power loss, which have no closing record. */
   private endWhere(time: number, ended: (open: OpenSpan) => boolean): void {
-    // A disk says itself how it ended, be it by the power that its machine has lost.
+    // A disk access always has its own closing record, even after a power loss.
     for (const table of [this.opens, this.runs, this.serving.open])
       for (const [key, open] of table)
         if (ended(open) && !isOfDisk(open)) {
@@ -235,10 +241,11 @@ export class TimelineIndex {
     const host = this.hostOf(entity)
     if (!host) return
     const since = this.dead.get(entity)
-    if (this.trace.b(i) === 0 && since === undefined) {
+    const isOff = this.trace.field(i, 'change:power', 'after') === 'off'
+    if (isOff && since === undefined) {
       this.dead.set(entity, host.dead.open(time, SpanKind.dead, i, entity))
       this.endHost(time, host)
-    } else if (this.trace.b(i) !== 0 && since !== undefined) {
+    } else if (!isOff && since !== undefined) {
       host.dead.close(since, time)
       this.dead.delete(entity)
     }
@@ -254,31 +261,35 @@ export class TimelineIndex {
       const process = this.processOf(entity)
       if (!process) return
       this.running.set(entity, i)
-      this.open(process.timers, SpanKind.timer, i, time, entity, process.host, trace.a(i))
+      const durationUs = trace.field(i, 'timerSet', 'durationUs')
+      this.open(process.timers, SpanKind.timer, i, time, entity, process.host, durationUs)
     } else if (kind === Kind.packetOut) this.frames.typed(entity, trace.a(i))
-    else if (kind === Kind.duplicate)
-      this.point(PointKind.duplicate, i, time, this.byEntity.get(trace.a(i)))
-    else if (kind === Kind.ignored)
-      this.point(PointKind.ignored, i, time, this.byEntity.get(trace.a(i)))
-    else if (kind === Kind.aliensFull)
-      this.point(PointKind.refused, i, time, this.byEntity.get(trace.a(i)))
+    else if (kind === Kind.duplicate) this.rejected(PointKind.duplicate, i, time)
+    else if (kind === Kind.ignored) this.rejected(PointKind.ignored, i, time)
+    else if (kind === Kind.aliensFull) this.rejected(PointKind.refused, i, time)
   }
 
-  /** The timer begins again: a new wedge, which ends when the timer does. */
+  private rejected(kind: PointKind, i: RecordIndex, time: number): void {
+    const { receiver } = this.trace.read(i, ['duplicate', 'ignored', 'aliensFull'])
+    this.point(kind, i, time, this.byEntity.get(receiver))
+  }
+
+  /** A restarted timer gets a new span, which the timer's original closing record ends. */
   private heard(i: RecordIndex, time: number): void {
     const timer = this.trace.entity(i)
     const set = this.running.get(timer)
     const open = set === undefined ? undefined : this.opens.get(set)
     if (set === undefined || !open) return
     open.spans.close(open.slot, time)
-    const slot = open.spans.open(time, SpanKind.timer, i, timer, this.trace.a(i))
+    const durationUs = this.trace.field(i, 'heard', 'durationUs')
+    const slot = open.spans.open(time, SpanKind.timer, i, timer, durationUs)
     this.opens.set(set, { ...open, slot })
   }
 
   private burst(i: RecordIndex, time: number, processor: EntityId): void {
     const host = this.hostOf(processor)
     if (!host) return
-    const owner = this.trace.a(i)
+    const owner = this.trace.field(i, 'burstOpen', 'owner')
     const kind = owner < 0 ? SpanKind.kernel : SpanKind.user
     this.open(host.cpu, kind, i, time, owner < 0 ? processor : owner, host, this.trace.b(i))
     const process = owner < 0 ? undefined : this.processOf(owner)
@@ -301,18 +312,15 @@ export class TimelineIndex {
     else if (kind === Kind.accepted) this.accepted(i, time, entity)
     else if (kind === Kind.overrun || kind === Kind.damaged || kind === Kind.lost)
       this.lost(i, time, entity)
-    else if (kind === Kind.collision)
-      this.point(
-        PointKind.collision,
-        i,
-        time,
-        this.frames.sender(trace.parentOf(entity), this.byEntity),
-      )
+    else if (kind === Kind.collision) {
+      const sender = this.frames.sender(trace.parentOf(entity), this.byEntity)
+      this.point(PointKind.collision, i, time, sender)
+    }
   }
 
   private transmit(i: RecordIndex, time: number, attempt: EntityId): void {
     const frame = this.trace.parentOf(attempt)
-    const host = this.byEntity.get(this.trace.b(i))
+    const host = this.byEntity.get(this.trace.field(i, 'transmitOpen', 'sender'))
     if (!host) return
     this.frames.transmit(frame, host, time)
     const kind = this.frames.isReply(frame) ? SpanKind.reply : SpanKind.request
@@ -335,7 +343,7 @@ export class TimelineIndex {
 
   private accepted(i: RecordIndex, time: number, frame: EntityId): void {
     const track = this.frames.transmissionOf(frame)
-    const to = this.byEntity.get(this.trace.a(i))
+    const to = this.byEntity.get(this.trace.field(i, 'accepted', 'receiver'))
     if (!track || !to) return
     this.frames.accepted(frame)
     const reply = this.frames.isReply(frame)
@@ -349,7 +357,7 @@ export class TimelineIndex {
 
   private lost(i: RecordIndex, time: number, frame: EntityId): void {
     const track = this.frames.transmissionOf(frame)
-    const at = this.trace.a(i)
+    const at = this.trace.read(i, ['overrun', 'damaged', 'lost']).receiver
     this.overview.push(time, PointKind.loss, i, frame)
     const to = at < 0 ? undefined : this.byEntity.get(at)
     this.point(PointKind.loss, i, time, to ?? track?.host)
@@ -385,13 +393,4 @@ export class TimelineIndex {
   private point(kind: PointKind, i: RecordIndex, time: number, host: HostTrack | undefined): void {
     host?.points.push(time, kind, i, this.trace.entity(i))
   }
-}
-
-function isOfDisk({ spans, slot }: OpenSpan): boolean {
-  return spans.kind(slot) === SpanKind.disk || spans.kind(slot) === SpanKind.diskWrite
-}
-
-function belongsTo(spans: Spans, process: ProcessTrack): boolean {
-  const { sends, serves, timers, operations } = process
-  return [sends, serves, timers, operations].includes(spans)
 }

@@ -1,4 +1,4 @@
-/** The words on and for a span, a mark, an arrow. */
+/** Labels and descriptions for spans, marks and arrows. */
 
 import { DiskEnd, Kind, PACKET_NAMES } from '../../trace/kinds.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -13,10 +13,10 @@ import { PointKind } from './points.ts'
 import { SpanKind, type Spans } from './spans.ts'
 import { durationWords } from './ticks.ts'
 
-/** Names of calls that are more than a capital letter away from what the trace calls them. */
+/** The names of calls that cannot be derived by capitalising their name in the trace. */
 const CALLS: Readonly<Record<string, string>> = { getpid: 'GetPid' }
 
-/** "Send 3" from `send3`; "Get 2" from `get2`. */
+/** Turns `send3` into "Send 3" and `get2` into "Get 2". */
 function operation(trace: Trace, exchange: number): string {
   const local = trace.localName(exchange)
   const match = /^([a-z]+)(\d+)$/.exec(local)
@@ -25,7 +25,7 @@ function operation(trace: Trace, exchange: number): string {
   return `${CALLS[word] ?? word.charAt(0).toUpperCase() + word.slice(1)} ${match[2]}`
 }
 
-/** How a disk's work ended, where it did not end well. */
+/** Labels for the outcomes of a failed disk access. */
 const DISK_ENDS: Readonly<Record<number, string>> = {
   [DiskEnd.powerLost]: 'lost',
   [DiskEnd.torn]: 'torn',
@@ -33,12 +33,17 @@ const DISK_ENDS: Readonly<Record<number, string>> = {
   [DiskEnd.diskLost]: 'lost',
 }
 
-/** Kinds whose `a` is a page. */
+/** The kinds that have a `page` field. */
 const PAGED: ReadonlySet<number> = new Set([Kind.stablePutOpen, Kind.stableGetOpen])
 const pageOf = (trace: Trace, record: number): string =>
-  pageName(trace, trace.entity(record), trace.a(record), record)
+  pageName(
+    trace,
+    trace.entity(record),
+    trace.read(record, ['stablePutOpen', 'stableGetOpen']).page,
+    record,
+  )
 
-/** From the long to the short; the first that fits is written, none is cut. */
+/** Returns labels from longest to shortest. The first that fits is drawn, so none is truncated. */
 export function spanTexts(
   index: TimelineIndex,
   spans: Spans,
@@ -50,7 +55,7 @@ export function spanTexts(
   const record = spans.record(slot)
   const kind = spans.kind(slot)
   if (kind === SpanKind.send) {
-    const to = trace.a(record)
+    const to = trace.field(record, 'sendOpen', 'destination')
     const name = operation(trace, entity)
     return to < 0 ? [name] : [`${name} to ${trace.nameOf(to)}`, name]
   }
@@ -64,8 +69,8 @@ export function spanTexts(
     return copy > 1 ? [`${name}, copy ${copy}`, name] : [name]
   }
   if (kind === SpanKind.disk || kind === SpanKind.diskWrite) {
-    const does = trace.b(record) === 1 ? 'writes' : 'reads'
-    const block = blockName(trace, entity, trace.a(record), record)
+    const does = trace.field(record, 'diskOpen', 'access') === 'write' ? 'writes' : 'reads'
+    const block = blockName(trace, entity, trace.field(record, 'diskOpen', 'block'), record)
     const over = spans.end(slot) <= until
     const end = over ? (DISK_ENDS[spans.extra(slot)] ?? '') : ''
     return end ? [`${does} ${block}: ${end}`, end] : [`${does} ${block}`, block, does]
@@ -80,7 +85,8 @@ export function spanTexts(
     return [`${trace.localName(entity)} ${state}`, trace.localName(entity)]
   }
   if (kind === SpanKind.defer) return ['defers']
-  if (kind === SpanKind.backoff) return [`backs off ${count(trace.a(record), 'slot')}`, 'backs off']
+  if (kind === SpanKind.backoff)
+    return [`backs off ${count(trace.field(record, 'backoffOpen', 'slots'), 'slot')}`, 'backs off']
   if (kind === SpanKind.jam) return ['jam']
   if (kind === SpanKind.dead) return ['down']
   if (kind === SpanKind.user || kind === SpanKind.kernel) {
@@ -109,7 +115,7 @@ const KIND_WORDS: Readonly<Record<SpanKind, string>> = {
   [SpanKind.branch]: 'transaction',
 }
 
-/** A span in words, for who does not see it. What lies beyond `until` is not told. */
+/** Describes a span for screen readers, revealing nothing after `until`. */
 export function spanWords(index: TimelineIndex, spans: Spans, slot: number, until: number): string {
   const kind = spans.kind(slot)
   const start = spans.start(slot)

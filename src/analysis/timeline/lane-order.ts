@@ -1,7 +1,7 @@
-/** The order of the machines' lanes: those that a document puts first, then the others as they are. */
+/** Orders the lanes: the machines that a document lists come first, and the others keep their order. */
 import type { HostTrack } from './tracks.ts'
 
-/** `first` has names of machines, or of several alike: `P` for `P1`, `P2` and so on. */
+/** `first` holds machine names or their stems: `P` matches `P1`, `P2` and so on. */
 export function inLaneOrder(
   hosts: readonly HostTrack[],
   first: readonly string[],

@@ -1,4 +1,4 @@
-/** Kinds that open and close a span of a program's work, which it tells an observer. */
+/** The record kinds that open and close an operation reported by a program. */
 import { Kind } from '../../trace/kinds.ts'
 
 export const OPERATION_OPENS: ReadonlySet<number> = new Set([

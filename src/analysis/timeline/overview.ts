@@ -1,4 +1,4 @@
-/** Ticks of the whole run, merged where they would touch. */
+/** Computes the ticks for the whole run, merging those that would touch. */
 
 import { countWhile } from '../../trace/search.ts'
 import type { Axis } from '../axis.ts'
@@ -8,16 +8,16 @@ export interface OverviewTick {
   readonly kind: PointKind
   readonly x: number
   readonly count: number
-  /** The first one's record. */
+  /** The record of the first merged tick. */
   readonly record: number
   readonly time: number
 }
 
 export const NEAR = 5
-/** A merged tick stands for a stretch no wider than this, in px. */
+/** The widest interval that a merged tick represents, in px. */
 const WIDEST = 22
 
-/** Which of two ticks on one spot is drawn: what went wrong before what was answered before what was asked. */
+/** Decides which of two overlapping ticks is drawn: failures hide replies, and replies hide requests. */
 const STRENGTH: Partial<Record<PointKind, number>> = {
   [PointKind.request]: 1,
   [PointKind.reply]: 2,
@@ -40,13 +40,13 @@ interface Cluster {
   readonly time: number
 }
 
-/** A wall of marks says less than a few counts: with more of them than this, or more counts, these stand for wider stretches. */
+/** Above this many ticks or counts the overview is unreadable, so ticks are merged over wider intervals. */
 const MANY_TICKS = 72
 const MANY_COUNTS = 14
 
 /**
- * Ticks closer than 5 px merge into one of their kind with a count; then the stronger hides the weaker. `large` is how
- * much larger than usual the counts are written.
+ * Ticks of one kind closer than 5 px merge into one with a count, and then stronger ticks hide weaker ones.
+ * `large` is the scale factor of the counts' text.
  */
 export function overviewTicks(
   points: Points,
@@ -59,13 +59,13 @@ export function overviewTicks(
   const counts = ticks.filter((t) => t.count > 1).length
   if (counts <= MANY_COUNTS && ticks.length <= MANY_TICKS) return ticks
   const wide = { near: axis.width / 32, widest: axis.width / 8 }
-  // Where something was lost or decided is never told from afar.
+  // Losses and decisions are never merged more widely, so their positions stay accurate.
   const reachOf = (kind: PointKind): Reach =>
     strength(kind) > strength(PointKind.reply) ? usual : wide
   return merged(points, axis, until, large, reachOf)
 }
 
-/** px to the next tick that joins, and of all that one count stands for. */
+/** `near` is the largest gap within a cluster and `widest` is the cluster's largest width, both in px. */
 interface Reach {
   readonly near: number
   readonly widest: number
@@ -82,7 +82,7 @@ function merged(
   const time = (i: number): number => points.time[i] as number
   for (const [kind, list] of points.kinds) {
     const { near, widest: wanted } = reachOf(kind)
-    // A stretch narrower than its count would be joined with the next, and be twice as wide.
+    // A cluster narrower than its count's label would be joined with the next and become twice as wide.
     const widest = Math.max(wanted, 2 * halfWidth({ kind, count: list.length }, large) + 2 * AIR)
     const stop = countWhile(list, (i) => time(i) <= until)
     for (let next = 0; next < stop; ) {
@@ -90,7 +90,7 @@ function merged(
       const i = list[begin] as number
       const first = axis.x(time(i))
       let last = first
-      // All that is near the last one is in the cluster, so that a dense stretch is passed in leaps.
+      // Every point near the last one belongs to the cluster, so a dense interval is crossed in jumps.
       for (let end = begin + 1; ; ) {
         const reach = Math.min(last + near, first + widest)
         const far = reach > axis.width ? Number.POSITIVE_INFINITY : axis.time(reach)
@@ -107,12 +107,12 @@ function merged(
   return withoutHidden(clusters, large)
 }
 
-/** px round a count. */
+/** The margin around a count, in px. */
 const AIR = 3
-/** px of a digit of a count, about. */
+/** The approximate width of one digit, in px. */
 const DIGIT = 7
 
-/** px that it takes to either side: a count as many as its digits need. */
+/** Returns half the width of a tick in px. A count's width depends on its digits. */
 function halfWidth({ kind, count }: Pick<Cluster, 'kind' | 'count'>, large: number): number {
   if (strength(kind) >= strength(PointKind.loss)) return count > 1 ? 12 : 6
   if (count === 1) return 1.5
@@ -122,7 +122,7 @@ function halfWidth({ kind, count }: Pick<Cluster, 'kind' | 'count'>, large: numb
 const middleOf = ({ first, last }: Cluster): number => (first + last) / 2
 const airOf = ({ count }: Cluster): number => (count > 1 ? AIR : 2)
 
-/** Puts one behind the others. Those of a kind that would touch become one: a hidden one would be missing from the counts. */
+/** Appends a cluster. Touching clusters of one kind merge, because a hidden one would be missing from the counts. */
 function join(clusters: Cluster[], next: Cluster, large: number): void {
   const before = clusters.at(-1)
   const touches =

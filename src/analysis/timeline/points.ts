@@ -1,4 +1,4 @@
-/** Instants in typed columns: marks on a row, ticks of the overview. In order of time. */
+/** Stores instants in typed columns, in time order: the marks on a row or the ticks of the overview. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { countBelow } from '../../trace/search.ts'
 import { copied } from './spans.ts'
@@ -21,7 +21,7 @@ export const PointKind = {
 } as const
 export type PointKind = (typeof PointKind)[keyof typeof PointKind]
 
-/** Columns for so many points, in one buffer as those of spans are. */
+/** Allocates all columns in one buffer, as for spans. */
 function roomFor(size: number) {
   const buffer = new ArrayBuffer(BYTES * size)
   return {
@@ -41,7 +41,7 @@ export class Points {
   kind = EMPTY.kind
   record = EMPTY.record
   entity = EMPTY.entity
-  /** Positions of each kind's, in order. */
+  /** The positions of the points of each kind, in order. */
   readonly kinds = new Map<PointKind, number[]>()
 
   push(time: number, kind: PointKind, record: RecordIndex, entity: EntityId): void {
@@ -62,7 +62,7 @@ export class Points {
     else this.kinds.set(kind, [i])
   }
 
-  /** First position at or after `time`. */
+  /** Returns the first position at or after `time`. */
   from(time: number): number {
     return countBelow(this.time, time, this.count)
   }

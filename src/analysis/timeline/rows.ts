@@ -1,4 +1,4 @@
-/** Which rows are on the screen and where: machines, an opened one's processes, processor and wire. */
+/** Lays out the visible rows: one per machine, or the processes, processor and wire of an expanded machine. */
 import type { Layer } from '../../trace/record.ts'
 import type { TimelineIndex } from './index.ts'
 import { inLaneOrder } from './lane-order.ts'
@@ -16,17 +16,17 @@ export type RowKind =
 
 export interface Row {
   readonly kind: RowKind
-  /** Which run of two: 0 or 1. */
+  /** Which of two compared runs the row belongs to: 0 or 1. */
   readonly comparedRun: number
   readonly host: HostTrack | null
   readonly process: ProcessTrack | null
-  /** Of a disk's row. */
+  /** Set only on a disk's row. */
   readonly disk?: DiskTrack
-  /** First row of its machine: carries the machine's name. */
+  /** The first row of a machine carries the machine's name. */
   readonly first: boolean
   readonly y: number
   readonly height: number
-  /** What stands beside the machine's name. */
+  /** The text beside the machine's name. */
   readonly label: string
 }
 
@@ -42,11 +42,11 @@ export interface LayoutAsk {
   readonly from: number
   readonly to: number
   readonly isOpen: (host: HostTrack) => boolean
-  /** Machines that were on the screen stay there: lanes must not come and go while time plays. */
+  /** Machines already on screen stay there, so that lanes do not appear and disappear during playback. */
   readonly keep: ReadonlySet<string>
-  /** Machines whose lanes stand over the others, as the document names them. */
+  /** The machines whose lanes come first, as named in the document. */
   readonly first: readonly string[]
-  /** One lane for each machine, nothing opens. */
+  /** Shows one lane per machine, and none can be expanded. */
   readonly narrow: boolean
   readonly sizes: RowSizes
 }
@@ -54,7 +54,7 @@ export interface LayoutAsk {
 export interface Layout {
   readonly rows: readonly Row[]
   readonly height: number
-  /** By compared run and name, for `keep`. */
+  /** The visible machines, keyed by compared run and name, to pass back as `keep`. */
   readonly shown: ReadonlySet<string>
 }
 
@@ -62,7 +62,7 @@ export function keepKey(comparedRun: number, host: HostTrack): string {
   return `${comparedRun} ${host.name}`
 }
 
-/** A process with nothing to show has no row of its own, unless its machine has no other. */
+/** An idle process has no row, unless its machine would otherwise have no process row. */
 function processRows(host: HostTrack): ProcessTrack[] {
   const busy = host.processes.filter((p) => p.sends.count + p.serves.count + p.runs.count > 0)
   return busy.length > 0 ? busy : host.processes.slice(0, 1)
@@ -95,16 +95,16 @@ function rowsOfHost(host: HostTrack, ask: LayoutAsk, alone: boolean): RowWish[] 
   if (!host.station)
     rows.push({ kind: 'processor', first: rows.length === 0, label: 'processor', ...sub })
   rows.push(...disks)
-  // Nobody else is on the cable of a machine that stands alone.
+  // A lone machine shares its cable with no other, so it needs no wire row.
   if (alone && rows.length > 0) return rows
   const first = rows.length === 0
-  // Where it is the only row it carries the machine's name, which is pressed.
+  // As the only row, it carries the machine's name, which needs the full height to be clicked.
   const height = first ? sizes.lane : sizes.sub
   rows.push({ kind: 'wire', first, label: 'wire', ...sub, height })
   return rows
 }
 
-/** "2 quiet machines: P, G"; many are counted, not listed. */
+/** Returns text such as "2 idle machines: P, G". More than eight are only counted. */
 export function quietWords(names: readonly string[]): string {
   const listed = names.length > 8 ? '' : `: ${names.join(', ')}`
   return `${names.length} idle machine${names.length === 1 ? '' : 's'}${listed}`

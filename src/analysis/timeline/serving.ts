@@ -1,4 +1,4 @@
-/** Who is at work on which Send, and whose answer it was that came back. */
+/** Tracks which process is serving each Send, and whose reply ended it. */
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
@@ -12,13 +12,17 @@ export interface OpenSpan {
   readonly host: HostTrack
 }
 
-/** Of a reply that was sent again, when it was. */
+export function isOfDisk({ spans, slot }: OpenSpan): boolean {
+  return spans.kind(slot) === SpanKind.disk || spans.kind(slot) === SpanKind.diskWrite
+}
+
+/** For a retransmitted reply, `time` is that of the retransmission. */
 interface Answer {
   readonly by: EntityId
   readonly time: number
 }
 
-/** Records between a reply and the Send that it ends: some twenty, more where the cable was busy. */
+/** The most causes followed from the end of a Send to its reply. About twenty are usual, more on a busy cable. */
 const FOLLOWED_MAX = 200
 
 export class Serving {
@@ -26,7 +30,7 @@ export class Serving {
   readonly open = new Map<number, OpenSpan>()
   private readonly trace: Trace
   private readonly answers = new Map<EntityId, Answer[]>()
-  /** By process, the last exchange that it got as a member of a group. */
+  /** The last exchange that each process received as a member of a group. */
   private readonly asMember = new Map<EntityId, number>()
 
   constructor(trace: Trace) {
@@ -42,7 +46,7 @@ export class Serving {
     else this.asMember.delete(entity)
   }
 
-  /** The process waits for the next message: as a member of a group it need not answer the last one, though it still may. */
+  /** The process waits for its next message. A group member need not reply to the previous one, but still may. */
   waits(process: EntityId, time: number): void {
     const key = this.asMember.get(process)
     const open = key === undefined ? undefined : this.open.get(key)
@@ -51,9 +55,8 @@ export class Serving {
     this.open.delete(key)
   }
 
-  /** The process in the record's `a` is done with the exchange; says whether it had it. */
-  ended(i: RecordIndex): boolean {
-    const process = this.trace.a(i)
+  /** Ends a process's service of the exchange in record `i`. Returns whether the process held that exchange. */
+  ended(i: RecordIndex, process: EntityId): boolean {
     const key = keyOf(this.trace.entity(i), process)
     const serving = this.open.get(key)
     serving?.spans.close(serving.slot, this.trace.time(i))
@@ -63,14 +66,15 @@ export class Serving {
   }
 
   replied(i: RecordIndex): void {
-    if (!this.ended(i)) return
+    const by = this.trace.field(i, 'replied', 'replier')
+    if (!this.ended(i, by)) return
     const exchange = this.trace.entity(i)
     const answers = this.answers.get(exchange) ?? []
     this.answers.set(exchange, answers)
-    answers.push({ by: this.trace.a(i), time: this.trace.time(i) })
+    answers.push({ by, time: this.trace.time(i) })
   }
 
-  /** The answer that ended a Send, found by what led to its end; forgotten once asked. */
+  /** Finds the reply that ended a Send by following causes, and discards the exchange's stored replies. */
   answerOf(close: RecordIndex): Answer | undefined {
     const { trace } = this
     const exchange = trace.entity(close)
@@ -81,16 +85,18 @@ export class Serving {
     for (let step = 0; step < FOLLOWED_MAX && at !== NONE; step++) {
       const kind = trace.kind(at)
       if (kind === Kind.replied && trace.entity(at) === exchange)
-        return { by: trace.a(at), time: trace.time(at) }
-      // The kernel has the reply still and sends it again.
-      const again = kind === Kind.duplicate && answers.find(({ by }) => this.isOn(by, trace.a(at)))
+        return { by: trace.field(at, 'replied', 'replier'), time: trace.time(at) }
+      // The kernel still has the reply and retransmits it.
+      const again =
+        kind === Kind.duplicate &&
+        answers.find(({ by }) => this.isOn(by, trace.field(at, 'duplicate', 'receiver')))
       if (again) return { by: again.by, time: trace.time(at) }
       at = trace.cause(kind === Kind.packetIn ? this.leaving(at) : at)
     }
     return answers.at(-1)
   }
 
-  /** Where the packet that came in went out: what held it up in between are other people’s answers. */
+  /** Jumps to where a received packet was sent, because the causes in between can be other processes' replies. */
   private leaving(packetIn: RecordIndex): RecordIndex {
     const { trace } = this
     const records = trace.recordsOf(trace.entity(packetIn), 0, packetIn)
@@ -102,7 +108,7 @@ export class Serving {
   }
 }
 
-/** More things than a run can have: two of their numbers stand side by side in one. */
+/** Exceeds the entity count of any run, so two entity ids fit in one key. */
 const MOST_ENTITIES = 0x4000000
 
 function keyOf(exchange: EntityId, process: EntityId): number {

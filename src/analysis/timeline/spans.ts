@@ -1,6 +1,6 @@
 /**
- * Spans of one row in typed columns, in the order in which they began. Opened by one record, closed by another:
- * an open span ends at infinity, so what is in flight shows.
+ * Stores the spans of one row in typed columns, ordered by start time. One record opens a span and another closes
+ * it. An open span ends at infinity, so work in progress is visible.
  */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { bisect } from '../../trace/search.ts'
@@ -21,9 +21,9 @@ export const SpanKind = {
   get: 12,
   disk: 13,
   operation: 14,
-  /** Of a disk, as `disk` is its reading. */
+  /** A disk write. `disk` is a read. */
   diskWrite: 15,
-  /** A transaction on a machine; `extra` is its state. */
+  /** A transaction on one machine. `extra` is its state. */
   branch: 20,
 } as const
 export type SpanKind = (typeof SpanKind)[keyof typeof SpanKind]
@@ -31,16 +31,16 @@ export type SpanKind = (typeof SpanKind)[keyof typeof SpanKind]
 const BLOCK = 128
 const FEW = 1000
 /**
- * Spans go into the buckets whenever so many have closed. One by one, filling would be compiled as a part of closing, and
- * both anew with everything that the buckets do for the first time.
+ * Spans are added to the buckets in batches of this many closes. Otherwise the JIT would inline filling into
+ * `close`, and recompile both whenever the buckets take a new code path.
  */
 const FILL_EVERY = 32
-/** More than have closed meanwhile, so that a row catches up. */
+/** Exceeds the number closed between batches, so that a row catches up. */
 const FILL_AT_ONCE = 4 * FILL_EVERY
 
 /**
- * Columns for so many spans, in one buffer: there are thousands of rows, and every buffer is looked at whenever memory
- * is tidied up.
+ * Allocates all columns in one buffer, because there are thousands of rows and each buffer adds to the cost of
+ * garbage collection.
  */
 function roomFor(size: number) {
   const buffer = new ArrayBuffer(BYTES * size)
@@ -56,28 +56,28 @@ function roomFor(size: number) {
 const COLUMNS = ['start', 'end', 'record', 'entity', 'extra', 'kind'] as const
 const BYTES = 29
 const FIRST = 16
-/** A long row is kept in pages, so that growing never copies more than one of them. */
+/** A long row is stored in pages, so that growth never copies more than one page. */
 const PAGE_BITS = 12
 export const PAGE = 1 << PAGE_BITS
 const IN_PAGE = PAGE - 1
 type Page = ReturnType<typeof roomFor>
 
-/** A span is known by its slot, from 0 to below `count`. */
+/** A span is identified by its slot, from 0 to `count` - 1. */
 export class Spans {
   count = 0
   private readonly pages: Page[] = []
   private room = 0
-  /** Of each block of spans the latest end, and how many have none yet: long spans that began far to the left are found so. */
+  /** Each block's latest end and number of open spans. They locate long spans that began well before a window. */
   private readonly latest: number[] = []
   private readonly unclosed: number[] = []
-  /** Of each block the ns of its longest closed span. */
+  /** The duration of each block's longest closed span, in ns. */
   private readonly longest: number[] = []
   private closed = 0
   private lastEnd = 0
   private readonly buckets = new Density()
-  /** Spans below it are in the buckets, unless they were open then. */
+  /** Spans below this slot are in the buckets, unless they were still open when visited. */
   private filled = 0
-  /** Those of them that have closed since. */
+  /** The spans that were open when visited and have since closed. */
   private readonly late: number[] = []
 
   start(slot: number): number {
@@ -95,12 +95,12 @@ export class Spans {
   entity(slot: number): EntityId {
     return this.pageOf(slot).entity[slot & IN_PAGE] as EntityId
   }
-  /** Row dependent: the host that transmits, the stage of a burst, what the close said. */
+  /** Its meaning depends on the row: the transmitting host, the stage of a burst or the outcome of the span. */
   extra(slot: number): number {
     return this.pageOf(slot).extra[slot & IN_PAGE] as number
   }
 
-  /** What is learnt of a span after it has begun. */
+  /** Sets a value that becomes known only after the span has opened. */
   amend(slot: number, column: 'entity' | 'extra', value: number): void {
     this.pageOf(slot)[column][slot & IN_PAGE] = value
   }
@@ -137,14 +137,14 @@ export class Spans {
     if (++this.closed % FILL_EVERY === 0) this.keepUp()
   }
 
-  /** Only a row that has many spans, or fewer that are denser than a narrow window's pixels, pays for buckets. */
+  /** Buckets are built only for a row with many spans, or on demand when its spans are denser than the pixels. */
   get density(): Density {
     while (!this.buckets.reach(this.lastEnd));
     this.fillSome(this.count)
     return this.buckets
   }
 
-  /** A row that has become one of many is not caught up with in one go. */
+  /** A row that has grown large fills its buckets gradually, to avoid a long pause. */
   private keepUp(): void {
     if (this.count > FEW && this.buckets.reach(this.lastEnd)) this.fillSome(FILL_AT_ONCE)
   }
@@ -160,12 +160,12 @@ export class Spans {
     if (end < Number.POSITIVE_INFINITY) this.buckets.add(this.start(slot), end, this.kind(slot))
   }
 
-  /** First slot that begins after `time`. */
+  /** Returns the first slot that begins after `time`. */
   after(time: number): number {
     return bisect(0, this.count, (slot) => this.start(slot) <= time)
   }
 
-  /** Calls for every span that touches [from, to] and lasts `least` ns or more, in order of beginning. */
+  /** Visits, in order of start, every span that touches [from, to] and lasts at least `least` ns. */
   each(from: number, to: number, visit: (slot: number) => void, least = 0): void {
     const stop = this.after(to)
     for (let block = 0; block * BLOCK < stop; block++) {
@@ -177,7 +177,7 @@ export class Spans {
     }
   }
 
-  /** The earliest span that has no end; buckets know nothing of those. */
+  /** Returns the earliest open span. The buckets do not include open spans. */
   firstOpen(): number | undefined {
     const block = this.unclosed.findIndex((open) => open > 0)
     if (block < 0) return undefined
@@ -196,7 +196,7 @@ export class Spans {
     return false
   }
 
-  /** How many begin in [from, to]: cheap, to decide between spans and density. */
+  /** Counts the spans that begin in (from, to]. It is cheap enough for choosing between spans and density. */
   beginning(from: number, to: number): number {
     return this.after(to) - this.after(from)
   }

@@ -1,4 +1,4 @@
-/** Figures under an axis, and durations in words. */
+/** Computes axis ticks and formats durations. */
 import type { Axis, PlacedSegment } from '../axis.ts'
 
 export interface Unit {
@@ -15,11 +15,11 @@ const UNITS: readonly Unit[] = [
 export interface Tick {
   readonly time: number
   readonly x: number
-  /** Without its unit, unless it is the first of a part whose unit is not the axis's. */
+  /** Has no unit, except on the first tick of a segment whose unit differs from the axis's. */
   readonly label: string
 }
 
-/** 1, 2 or 5 times a power of ten, at least `least`. */
+/** Returns the smallest step of 1, 2 or 5 times a power of ten that is at least `least`. */
 export function niceStep(least: number): number {
   if (!(least > 0)) return 1
   let power = 1
@@ -29,7 +29,7 @@ export function niceStep(least: number): number {
   return power * 10
 }
 
-/** A run read in seconds stays in seconds: the unit follows where the part lies, unless it is read much closer. */
+/** The unit follows the segment's end time, so that it is stable under zoom. Below 2 ms of width, seconds become ms. */
 function unitFor(segment: PlacedSegment): Unit {
   const reach = Math.abs(segment.to)
   const unit = UNITS.findLast((u) => reach >= u.ns * 2) ?? (UNITS[0] as Unit)
@@ -51,7 +51,7 @@ function figures(step: number, unit: Unit): number {
   return places
 }
 
-/** Nice ticks for each part of the axis; `digit` is the width of one figure in pixels. */
+/** Returns round ticks for each segment of the axis. `digit` is the width of one digit in pixels. */
 export function ticks(axis: Axis, digit = 6.6): Tick[] {
   const list: Tick[] = []
   const first = axisUnit(axis)
@@ -61,7 +61,7 @@ export function ticks(axis: Axis, digit = 6.6): Tick[] {
     if (width < 16) continue
     const perNs = width / (s.to - s.from)
     let step = niceStep(44 / perNs)
-    // A short part keeps the axis's own unit, if that takes no more than one decimal.
+    // A short segment keeps the axis's unit if that needs at most one decimal place.
     const own = unitFor(s)
     const unit = own.ns < first.ns && figures(step, first) <= 1 ? first : own
     const text = (t: number, at: number): string => (t / unit.ns).toFixed(figures(at, unit))
@@ -87,14 +87,14 @@ function trimmed(value: number): string {
   return String(rounded)
 }
 
-/** "36 ms", "1.5 µs", "12 s": two figures, for notes and not for clocks. */
+/** Formats a duration to about two digits, such as "36 ms" or "1.5 µs". It is too coarse for clocks. */
 export function durationWords(ns: number): string {
   let unit = UNITS.findLast((u) => ns >= u.ns) ?? (UNITS[0] as Unit)
   if (ns / unit.ns >= 999.5) unit = UNITS[UNITS.indexOf(unit) + 1] ?? unit
   return `${trimmed(ns / unit.ns)} ${unit.name}`
 }
 
-/** "3 times wider", or nothing where it is not. */
+/** Returns text such as "3 times wider", or an empty string for a ratio of 1 or less. */
 export function ratioWords(ratio: number): string {
   return ratio > 1 ? `${ratio} times wider` : ''
 }

@@ -1,4 +1,4 @@
-/** What the timeline keeps of each machine and process. */
+/** The timeline's data for each machine and process. */
 import type { EntityId } from '../../trace/record.ts'
 import { Points } from './points.ts'
 import { Spans } from './spans.ts'
@@ -7,19 +7,19 @@ export interface ProcessTrack {
   readonly entity: EntityId
   readonly name: string
   readonly host: HostTrack
-  /** The processor at work for it. */
+  /** The processor bursts that run this process. */
   readonly runs: Spans
   readonly sends: Spans
   readonly serves: Spans
   readonly timers: Spans
-  /** What its program says that it is about. */
+  /** The operations that its program reports. */
   readonly operations: Spans
 }
 
-/** A disk at work. */
+/** The accesses of one disk. */
 export interface DiskTrack {
   readonly entity: EntityId
-  /** `disk`, `disk 2`. */
+  /** For example, `disk` or `disk 2`. */
   readonly name: string
   readonly spans: Spans
 }
@@ -30,17 +30,17 @@ export interface HostTrack {
   readonly name: string
   readonly role: string
   readonly metre: number
-  /** A load source and no kernel: it has a wire and no processor. */
+  /** A station only generates load. It has no kernel, so it has a wire row but no processor row. */
   readonly station: boolean
   readonly processes: ProcessTrack[]
   readonly cpu: Spans
   readonly transmits: Spans
   readonly receives: Spans
-  /** Defer, backoff, jam. */
+  /** The deferrals, backoffs and jams. */
   readonly waits: Spans
   readonly dead: Spans
   readonly disks: readonly DiskTrack[]
-  /** Transactions that the machine has a part in. */
+  /** The transactions in which the machine takes part. */
   readonly branches: Spans
   readonly points: Points
 }
@@ -93,10 +93,15 @@ export function rowsOf(host: HostTrack): Spans[] {
   )
 }
 
-/** Nothing happens on this machine between two moments: it can be folded away. */
+/** Returns whether nothing happens on the machine in [from, to], so that its lane can be hidden. */
 export function isQuiet(host: HostTrack, from: number, to: number): boolean {
   if (host.dead.any(from, to)) return false
   const first = host.points.from(from)
   if (first < host.points.count && (host.points.time[first] as number) <= to) return false
   return !rowsOf(host).some((spans) => spans.any(from, to))
+}
+
+export function belongsTo(spans: Spans, process: ProcessTrack): boolean {
+  const { sends, serves, timers, operations } = process
+  return [sends, serves, timers, operations].includes(spans)
 }

@@ -1,14 +1,14 @@
-/** What a tap senses: when there is carrier, and when there is more than one signal, so that none can be read. */
+/** Computes when a tap senses carrier, and when overlapping signals make it unreadable. */
 import type { WireWave } from './wire-window.ts'
 
 export interface Heard {
   readonly from: number
   readonly to: number
-  /** Signals on top of one another. */
+  /** Two or more signals overlap. */
   readonly garbled: boolean
 }
 
-/** In order and without overlap; what the tap itself sends is among it. */
+/** Returns ordered, disjoint intervals, including the tap's own transmissions. */
 export function heardAt(
   waves: readonly WireWave[],
   metre: number,
@@ -19,7 +19,7 @@ export function heardAt(
     for (const { source, towards, near, far, from, to } of strips) {
       const distance = (metre - source) * towards
       if (distance < near || distance > far) continue
-      // A place where two strips of one signal touch, its own tap or a cut, is counted once.
+      // A point where two strips of one signal meet (its own tap or a partition) is counted once.
       if (distance === near && (near > 0 || (towards === -1 && runsUp(strips)))) continue
       edges.push({ time: from + distance * nsPerMetre, by: 1 })
       edges.push({ time: to + distance * nsPerMetre, by: -1 })

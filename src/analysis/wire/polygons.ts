@@ -1,21 +1,21 @@
-/** Strips of signals as polygons in the plane of time and place: what the wire draws and lays over one another. */
+/** Represents strips of signals as polygons in time and position, which the wire view draws and intersects. */
 import type { Strip } from '../strips.ts'
 
-/** Time (ns) and metre, by turns: corners of a convex polygon, all turning the same way. */
+/** The corners of a convex polygon as alternating time (ns) and metre. All polygons have the same winding. */
 export type Polygon = readonly number[]
 
-/** Its corners: front at the near end, front at the far end, tail at the far end, tail at the near end. */
+/** The corners are the front at the near and far ends, then the tail at the far and near ends. */
 export function polygonOf(strip: Strip, nsPerMetre: number): Polygon {
   const { source, towards, near, far, from, to } = strip
   const [n, f] = [near * nsPerMetre, far * nsPerMetre]
   const [p, q] = [source + towards * near, source + towards * far]
-  // Both directions turn the same way, so that filling them together leaves no hole.
+  // Both directions have the same winding, so that filling them together leaves no hole.
   return towards === 1
     ? [from + n, p, from + f, q, to + f, q, to + n, p]
     : [to + n, p, to + f, q, from + f, q, from + n, p]
 }
 
-/** The part of a polygon inside another; both convex and turning as `polygonOf` makes them. Empty if none is. */
+/** Returns the intersection, which may be empty. Both polygons must be convex and wound as by `polygonOf`. */
 export function intersection(one: Polygon, other: Polygon): Polygon {
   let left = one
   const n = other.length
@@ -30,7 +30,7 @@ export function intersection(one: Polygon, other: Polygon): Polygon {
   return left.length >= 6 && areaOf(left) > 1e-6 ? left : []
 }
 
-/** What of a polygon lies between two moments: on the screen nothing else is drawn, however long a frame is. */
+/** Clips a polygon to [from, to], so that only the visible part of a long frame is drawn. */
 export function between(polygon: Polygon, from: number, to: number): Polygon {
   let low = Number.POSITIVE_INFINITY
   let high = Number.NEGATIVE_INFINITY
@@ -63,7 +63,7 @@ function halfPlane(polygon: Polygon, inside: (time: number, metre: number) => nu
   return kept
 }
 
-/** ns times metre, without its sign. */
+/** Returns the unsigned area, in ns times metres. */
 export function areaOf(polygon: Polygon): number {
   let sum = 0
   const n = polygon.length

@@ -1,14 +1,14 @@
-/** What became of a signal at a tap, as a sign with a word: instants in typed columns, in the order of the run. */
+/** Labelled signs that show what happened to a signal at a tap, stored in the order of the run. */
 import { DamageReason, LossReason } from '../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { countWhile } from '../../trace/search.ts'
 
 export const SignKind = {
-  /** Its sender hears another signal, and jams. */
+  /** The sender detects another signal and jams. */
   collision: 1,
-  /** The same after the slot, when a correct cable would have been seized. */
+  /** A collision after the slot time, by which a sender on a correct cable would have acquired it. */
   late: 2,
-  /** A whole frame was spoiled at this tap by another signal, and its sender does not know. */
+  /** Another signal corrupted a whole frame at this tap, and the sender did not detect it. */
   spoiled: 3,
   damaged: 4,
   lost: 5,
@@ -40,16 +40,16 @@ const LOSSES: Readonly<Record<number, string>> = {
 
 export interface WireSign {
   readonly time: number
-  /** Ordinal of the machine at whose tap it is; -1 on the wire itself. */
+  /** The ordinal of the machine at whose tap it occurred, or -1 for the wire itself. */
   readonly host: number
   readonly kind: SignKind
   readonly record: RecordIndex
   readonly frame: EntityId
-  /** Why, as the trace has it. */
+  /** The reason code stored in the trace. */
   readonly reason: number
 }
 
-/** One or a few words to stand beside the sign. */
+/** Returns the short label shown beside the sign. */
 export function signWord({ kind, reason }: Pick<WireSign, 'kind' | 'reason'>): string {
   const own = kind === SignKind.damaged ? DAMAGES : kind === SignKind.lost ? LOSSES : undefined
   return own?.[reason] ?? SIGN_WORDS[kind]
@@ -67,7 +67,7 @@ export class Signs {
   at(i: number): WireSign {
     return this.list[i] as WireSign
   }
-  /** Position of the first sign at or after a moment. */
+  /** Returns the position of the first sign at or after `time`. */
   from(time: number): number {
     return countWhile(this.list, (sign) => sign.time < time)
   }

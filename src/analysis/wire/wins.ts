@@ -1,12 +1,12 @@
 /**
- * Capture: who wins runs of frames. A win is a frame sent whole while another machine wanted the cable; wins of
- * one machine without another's between them are one run.
+ * Detects channel capture. A win is a frame sent whole while another machine wanted the cable. Consecutive wins by
+ * one machine form a run.
  */
 import { bisect } from '../../trace/search.ts'
 
 export interface WinRun {
   readonly host: number
-  /** ns: its first frame's first bit, its last frame's last. */
+  /** The times, in ns, of the first frame's first bit and the last frame's last bit. */
   readonly from: number
   readonly to: number
   readonly wins: number
@@ -15,18 +15,18 @@ export interface WinRun {
 interface Run {
   readonly host: number
   readonly from: number
-  /** Positions of its first win among all, and of the one after its last. */
+  /** The run's wins are at positions [first, end) among all wins. */
   readonly first: number
   end: number
 }
 
 export class Wins {
-  /** When each win's last bit left. */
+  /** The time at which each win's last bit was sent. */
   private readonly times: number[] = []
   private readonly runs: Run[] = []
   private open: Run | null = null
 
-  /** A frame has been sent whole; `rivals` machines besides wanted the cable. */
+  /** Records a frame that was sent whole while `rivals` other machines wanted the cable. */
   won(host: number, from: number, to: number, rivals: number): void {
     if (rivals === 0) {
       this.open = null
@@ -40,7 +40,7 @@ export class Wins {
     this.open.end = this.times.length
   }
 
-  /** The runs that touch a window, in order; wins that lie after `until` are not in them. */
+  /** Returns the runs that touch a window, in order, excluding wins after `until`. */
   within(from: number, to: number, until = Number.POSITIVE_INFINITY): WinRun[] {
     const won = bisect(0, this.times.length, (i) => this.timeOf(i) <= until)
     const first = bisect(

@@ -1,11 +1,11 @@
 /**
- * What the wire view asks of a trace, kept as the trace grows: every signal with its life, what each machine's
- * interface was doing, what went wrong at which tap, and who won runs of frames.
+ * The wire view's index, which grows with the trace. It holds every signal, the states of each interface, the
+ * faults at each tap and the runs of wins.
  */
 
 import { EntityType } from '../../trace/entities.ts'
-import { CHANGE, Field, NIC_STATES } from '../../trace/fields.ts'
-import { DamageReason, FrameOutcome, Kind, PACKET_NAMES } from '../../trace/kinds.ts'
+import { CHANGE, Field } from '../../trace/fields.ts'
+import { DamageReason, Kind, PACKET_NAMES } from '../../trace/kinds.ts'
 import { partitionMetre } from '../../trace/partition-place.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { CableSetup, RunSetup } from '../../trace/setup.ts'
@@ -21,13 +21,13 @@ export interface WireHost {
   readonly entity: EntityId
   readonly name: string
   readonly metre: number
-  /** Its interface while it waits, jams, or has no power; `extra` holds the slots of a backoff. */
+  /** The spans in which its interface waits, jams or has no power. `extra` holds the slots of a backoff. */
   readonly states: Spans
   /** Its own transmissions. */
   readonly sends: Spans
 }
 
-/** Slots drawn, and out of how many, in one number. */
+/** Packs the slots drawn and the size of the backoff window into one number. */
 export function packSlots(drawn: number, choices: number): number {
   return drawn * 4096 + choices
 }
@@ -41,20 +41,15 @@ export interface WirePartition {
   to: number
 }
 
-const STATES: readonly (SpanKind | 0)[] = NIC_STATES.map((state) =>
-  state === 'deferring'
-    ? SpanKind.defer
-    : state === 'jamming'
-      ? SpanKind.jam
-      : state === 'backing-off'
-        ? SpanKind.backoff
-        : state === 'off'
-          ? SpanKind.dead
-          : 0,
-)
+const STATES: Readonly<Record<string, SpanKind>> = {
+  deferring: SpanKind.defer,
+  jamming: SpanKind.jam,
+  'backing-off': SpanKind.backoff,
+  off: SpanKind.dead,
+}
 const WANTING: readonly string[] = ['deferring', 'sending', 'jamming', 'backing-off']
 
-/** Blue asks, green answers; a frame that carries no packet has no hue. */
+/** Requests are blue and replies are green. A frame without a packet has no hue. */
 function spanKind(packetType: number): SpanKind {
   if (packetType <= 0) return SpanKind.kernel
   return isAnswer(packetType) ? SpanKind.reply : SpanKind.request
@@ -64,25 +59,25 @@ export class WireIndex {
   readonly trace: Trace
   readonly cable: CableSetup
   readonly hosts: WireHost[]
-  /** Every signal; `entity` is its frame, `extra` its sender's ordinal, `kind` request, reply or neither. */
+  /** Every signal. `entity` is its frame, `extra` its sender's ordinal, and `kind` is request, reply or neither. */
   readonly waves = new Spans()
-  /** By slot of `waves`: when its last bit would leave its tap, when its jam begins, how it ended. */
+  /** The planned time of each signal's last bit. This, `held`, `jams` and `ended` are indexed by slot of `waves`. */
   readonly planned: number[] = []
-  /** By slot too: ns that a repeater holds it back. */
+  /** The delay that a repeater adds, in ns. */
   readonly held: number[] = []
   readonly jams = new Map<number, number>()
   readonly ended = new Map<number, number>()
   readonly signs = new Signs()
   readonly wins = new Wins()
   readonly partitions: WirePartition[] = []
-  /** Records taken in so far. */
+  /** The number of records indexed so far. */
   done = 0
   private longest = 0
   private lastEnd = Number.NEGATIVE_INFINITY
   private readonly byEntity = new Map<EntityId, WireHost>()
   private readonly slots = new Map<RecordIndex, { slot: number; own: number; host: WireHost }>()
   private readonly lastOf = new Map<EntityId, number>()
-  private readonly doing = new Map<WireHost, { state: number; slot: number }>()
+  private readonly doing = new Map<WireHost, { state: string; slot: number }>()
   private became: WireHost | null = null
   private readonly wanting = new Set<WireHost>()
 
@@ -97,24 +92,24 @@ export class WireIndex {
     })
   }
 
-  /** Takes in what the trace has grown by, at most so many records at once; says whether there is more. */
+  /** Indexes at most `most` new records. Returns whether any remain. */
   update(most = Number.POSITIVE_INFINITY): boolean {
     const stop = Math.min(this.trace.length, this.done + most)
     for (; this.done < stop; this.done++) this.take(this.done)
     return this.done < this.trace.length
   }
 
-  /** From one end of the cable to the other, ns. */
+  /** The end-to-end propagation time of the cable, in ns. */
   get across(): number {
     return acrossNs(this.cable)
   }
 
-  /** How many signals a window shows, without looking at each of them. */
+  /** Estimates the number of signals in a window without visiting them. */
   countIn(from: number, to: number): number {
     return this.waves.beginning(from - this.longest - this.across, to)
   }
 
-  /** Calls for every signal of which something is on the cable between two moments, the oldest first. */
+  /** Visits every signal that is on the cable during [from, to], oldest first. */
   each(from: number, to: number, visit: (slot: number) => void): void {
     const { waves } = this
     const stop = waves.after(to)
@@ -122,7 +117,7 @@ export class WireIndex {
       if (this.endOf(i) + this.across >= from) visit(i)
   }
 
-  /** When the last bit left or, while it is not known, will leave the tap. */
+  /** Returns when the last bit left the tap, or the planned time if the transmission is still open. */
   endOf(slot: number): number {
     const end = this.waves.end(slot)
     return Number.isFinite(end) ? end : (this.planned[slot] as number)
@@ -162,12 +157,13 @@ export class WireIndex {
       if (slot !== undefined) this.jams.set(slot, time)
     } else if (kind === Kind.collision) this.collides(i, time, trace.parentOf(entity))
     else if (kind === Kind.deferOpen) this.waits(entity, 0)
-    else if (kind === Kind.backoffOpen)
-      this.waits(entity, packSlots(trace.a(i), Math.min(4095, trace.b(i))))
-    else if (kind === Kind.damaged) this.sign(this.damage(i, entity), i, entity, trace.b(i))
+    else if (kind === Kind.backoffOpen) {
+      const { slots, window } = trace.read(i, 'backoffOpen')
+      this.waits(entity, packSlots(slots, Math.min(4095, window)))
+    } else if (kind === Kind.damaged) this.sign(this.damage(i, entity), i, entity, trace.b(i))
     else if (kind === Kind.lost) this.sign(SignKind.lost, i, entity, trace.b(i))
     else if (kind === Kind.overrun) this.sign(SignKind.overrun, i, entity, 0)
-    else if (kind === Kind.frameDone && trace.a(i) === FrameOutcome.abandoned) {
+    else if (kind === Kind.frameDone && trace.field(i, 'frameDone', 'outcome') === 'abandoned') {
       const slot = this.lastOf.get(entity)
       const host = slot === undefined ? NONE : this.waves.extra(slot)
       this.signs.push({ time, host, kind: SignKind.abandoned, record: i, frame: entity, reason: 0 })
@@ -176,13 +172,13 @@ export class WireIndex {
 
   private begins(i: RecordIndex, time: number, attempt: EntityId): void {
     const { trace } = this
-    const host = this.byEntity.get(trace.b(i))
+    const host = this.byEntity.get(trace.field(i, 'transmitOpen', 'sender'))
     if (!host) return
     const frame = trace.parentOf(attempt)
     const name = trace.localName(frame).replace(/\.\d+$/, '')
     const kind = spanKind(PACKET_NAMES.indexOf(name))
     const slot = this.waves.open(time, kind, i, frame, host.ordinal)
-    const length = trace.a(i) * this.cable.bitNs
+    const length = trace.field(i, 'transmitOpen', 'bits') * this.cable.bitNs
     this.planned[slot] = time + length
     this.held[slot] = heldNs(this.cable, time - this.lastEnd)
     this.longest = Math.max(this.longest, length)
@@ -223,18 +219,18 @@ export class WireIndex {
     })
   }
 
-  /** Spoiled behind its sender's back: all of it went out, and only this tap knows. */
+  /** A collision is undetected if the sender transmitted the whole frame and only this tap saw the damage. */
   private damage(i: RecordIndex, frame: EntityId): SignKind {
     const slot = this.lastOf.get(frame)
     const whole = slot !== undefined && !this.ended.has(slot) && !this.jams.has(slot)
-    const silent = whole && this.trace.b(i) === DamageReason.collision
+    const silent = whole && this.trace.field(i, 'damaged', 'reason') === 'collision'
     return silent ? SignKind.spoiled : SignKind.damaged
   }
 
   private sign(kind: SignKind, i: RecordIndex, frame: EntityId, reason: number): void {
-    const at = this.trace.a(i)
+    const at = this.trace.read(i, ['damaged', 'lost', 'overrun']).receiver
     const slot = this.lastOf.get(frame)
-    // Fragments of a collision spoil every tap that listened: the star at the senders says it already.
+    // Collision fragments damage the frame at every listening tap. The star at the senders already shows that.
     if (kind === SignKind.damaged && reason === DamageReason.collision) return
     const sender = slot === undefined ? NONE : this.waves.extra(slot)
     const host = at < 0 ? sender : (this.byEntity.get(at)?.ordinal ?? NONE)
@@ -252,9 +248,9 @@ export class WireIndex {
     if (before) host.states.close(before.slot, time)
     this.doing.delete(host)
     this.became = null
-    const state = trace.b(i)
+    const state = trace.field(i, 'change:nicState', 'after')
     const kind = STATES[state]
-    if (WANTING.includes(NIC_STATES[state] ?? '')) this.wanting.add(host)
+    if (WANTING.includes(state)) this.wanting.add(host)
     else this.wanting.delete(host)
     if (!kind) return
     const slot = host.states.open(time, kind, i, trace.entity(i))
@@ -262,7 +258,7 @@ export class WireIndex {
     this.became = host
   }
 
-  /** The record that follows an interface's change says for which frame it waits. */
+  /** The record that follows an interface's state change identifies the frame that waits. */
   private waits(frame: EntityId, extra: number): void {
     const host = this.became
     const doing = host ? this.doing.get(host) : undefined

@@ -1,4 +1,4 @@
-/** What of the cable's life a window shows: its signals as polygons, where they overlap, and what came of them. */
+/** Computes the contents of a window on the cable: signals as polygons, their overlaps and their outcomes. */
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { type Meet, meetsOf } from '../meets.ts'
 import { lineOf } from '../signal.ts'
@@ -15,13 +15,13 @@ export interface WireWave {
   readonly frame: EntityId
   readonly host: WireHost
   readonly hue: 'request' | 'reply' | 'other'
-  /** ns: its first bit leaves the tap, and its last. */
+  /** The times, in ns, at which its first and last bits leave the tap. */
   readonly from: number
   readonly to: number
-  /** 0 whole, 1 jammed, 2 cut off by the power. */
+  /** 0 means whole, 1 jammed, and 2 cut off by a power loss. */
   readonly how: number
   readonly strips: readonly Strip[]
-  /** One for each strip. */
+  /** There is one polygon for each strip. */
   readonly polygons: readonly Polygon[]
 }
 
@@ -29,24 +29,24 @@ export interface WireWindow {
   readonly from: number
   readonly to: number
   readonly waves: readonly WireWave[]
-  /** Where two signals are on top of one another nothing can be read. */
+  /** The regions in which two signals overlap and neither can be read. */
   readonly overlaps: readonly Polygon[]
-  /** Where fronts met on quiet cable. */
+  /** The points at which signal fronts met on an idle cable. */
   readonly meets: readonly Meet[]
   readonly signs: readonly WireSign[]
   readonly wins: readonly WinRun[]
-  /** So many signals that they are told by how much of the time each machine sends. */
+  /** There are too many signals to draw, so the view shows the share of time that each machine transmits. */
   readonly dense: boolean
-  /** How many there are, drawn or not. */
+  /** The number of signals, whether drawn or not. */
   readonly count: number
 }
 
-/** More signals than this are not drawn one by one. */
+/** Above this many, signals are not drawn individually. */
 export const WAVES_MOST = 2000
-/** With more than this, a star at each collision has to do. */
+/** Above this many signals, overlaps are omitted and only a star marks each collision. */
 const OVERLAPS_MOST = 600
 const SIGNS_MOST = 400
-/** A signal is held against so many that began before it: of more at once no region is left to show. */
+/** Each signal is intersected with this many predecessors. More simultaneous signals would add no visible region. */
 const BACK = 6
 const KEPT = 4096
 const HUES: Readonly<Record<number, WireWave['hue']>> = {
@@ -64,7 +64,7 @@ export class WireWindows {
     this.index = index
   }
 
-  /** Nothing is told of what lies at or after `until` (ns); of more than `most` signals none is drawn by itself. */
+  /** Omits everything at or after `until` (ns). With more than `most` signals, none is drawn individually. */
   show(from: number, to: number, until: number, most = WAVES_MOST): WireWindow {
     const { index } = this
     const end = Math.min(to, until)
@@ -96,7 +96,7 @@ export class WireWindows {
     }
   }
 
-  /** All signs, or of too many none: where there are more than pixels, the density says it. */
+  /** Returns no signs if there are too many to draw, since the density shows them instead. */
   private signs(from: number, to: number): WireSign[] {
     const { signs } = this.index
     const first = signs.from(from)
@@ -105,7 +105,7 @@ export class WireWindows {
     return Array.from({ length: last - first }, (_, i) => signs.at(first + i))
   }
 
-  /** A signal that is over keeps its shape until the cable is cut or mended. */
+  /** A finished signal's shape stays cached until the cable is cut or repaired, or the cache is full. */
   private forget(): void {
     const partitions = this.index.partitions.map(({ from, to }) => `${from} ${to}`).join()
     if (partitions === this.partitions && this.waves.size < KEPT) return

@@ -1,4 +1,4 @@
-/** The wire view for who hears the page: one sentence about the window, and its happenings in order. */
+/** Describes the wire view for screen readers: one sentence about the window, then its events in order. */
 import { frameShort } from '../names.ts'
 import { count, length, metresWords, moment } from '../numbers.ts'
 import { recordWords, type WordsRun } from '../words.ts'
