@@ -12,25 +12,27 @@ export class Timers<Name extends string> {
     this.names = names
   }
 
-  /** Sets a timer `delay` ns from now. NEVER cancels it. */
-  set(name: Name, delay: number): void {
-    if (delay === NEVER) this.times.delete(name)
-    else this.times.set(name, this.now + delay)
+  /** Starts or restarts a timer, which expires `delay` ns from now. */
+  start(name: Name, delay: number): void {
+    this.times.set(name, this.now + delay)
   }
-  isSet(name: Name): boolean {
+  stop(name: Name): void {
+    this.times.delete(name)
+  }
+  isRunning(name: Name): boolean {
     return this.times.has(name)
   }
   /** Returns the time until the next deadline, ns. */
-  wait(): number {
+  untilNext(): number {
     return Math.max(0, Math.min(NEVER, ...this.times.values()) - this.now)
   }
   /** Returns the expired timers and clears them. */
-  due(): readonly Name[] {
+  takeExpired(): readonly Name[] {
     const due = this.names.filter((name) => (this.times.get(name) ?? NEVER) <= this.now)
     for (const name of due) this.times.delete(name)
     return due
   }
-  allOffBut(kept: Name): void {
+  stopAllExcept(kept: Name): void {
     for (const name of this.names) if (name !== kept) this.times.delete(name)
   }
 }

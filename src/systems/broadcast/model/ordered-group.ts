@@ -1,7 +1,9 @@
 /** Members of a group whose messages have one order, or none: program definitions. */
 
 import { type Arguments, arg, defineProgram, fromMs } from '../../../kernel/api.ts'
-import { orderedMember, type Schedule } from './ordering/ordered-member.ts'
+import { runMember } from './ordering/event-loop.ts'
+import { Member, type MemberOptions } from './ordering/member.ts'
+import type { Schedule } from './ordering/peer.ts'
 import { unorderedMember } from './ordering/unordered-member.ts'
 
 /** Bytes that pass in about a tenth of the time until they are sent again (our choice). */
@@ -68,23 +70,27 @@ export const orderedMemberProgram = defineProgram({
     const ordering = args.ordering
     // Long messages need longer timeouts.
     const scale = Math.max(1, Math.ceil(args.bytes / LONG_BYTES))
-    const options = {
+    const options: MemberOptions = {
       bbFromBytes:
         ordering === 'pb' ? Number.POSITIVE_INFINITY : ordering === 'bb' ? 0 : args.largeBytes,
-      resubmits: args.resubmit,
+
       resilience: args.resilience,
-      acks: args.acks,
-      historyTransfer: args.historyTransfer ? 'on' : 'off',
+
       historySize: args.historySize,
       retryNs: fromMs(args.retryMs) * scale,
       gapNs: fromMs(args.gapMs) * scale,
-      triesMax: args.tries,
+      retriesMax: args.tries,
       syncNs: fromMs(args.syncMs),
-      aliveNs: fromMs(args.aliveMs),
+      probeNs: fromMs(args.aliveMs),
       inviteNs: fromMs(args.inviteMs),
-    } as const
+      mutant: {
+        acceptsAtOnce: args.acks === 'not-awaited',
+        forgetsPending: !args.resubmit,
+        skipsHistoryTransfer: !args.historyTransfer,
+      },
+    }
     return ordering === 'off'
       ? unorderedMember(self, group, schedule)
-      : orderedMember(me, members, group, schedule, options)
+      : runMember(new Member(me, members, group, options), schedule)
   },
 })

@@ -1,7 +1,7 @@
 /** Sites of a token list: program definitions. */
 
 import { type Arguments, arg, defineProgram, fromMs } from '../../../kernel/api.ts'
-import type { Schedule } from './ordering/ordered-member.ts'
+import type { Schedule } from './ordering/peer.ts'
 import type { TokenOptions } from './token-site/options.ts'
 import { tokenSite } from './token-site/token-site.ts'
 

@@ -1,68 +1,77 @@
-/** A member's history buffer: the latest messages by sequence number. */
+/** The history buffer: the latest messages, by sequence number. */
 
-/** The `number`-th multicast of the member with index `sender`. */
+/** The `id`-th multicast of the member with index `sender`. */
 export interface GroupMessage {
   readonly sender: number
-  readonly number: number
+  readonly id: number
   readonly text: string
   readonly bytes: number
 }
 
-export class History {
-  /** Every number up to this one is here. */
-  have = 0
-  /** The highest number that was heard of. */
-  heard = 0
+export class HistoryBuffer {
+  /** Every message up to this sequence number has been received. */
+  lastInOrder = 0
+  /** The highest sequence number known to have been assigned. */
+  highestSeen = 0
   readonly size: number
   private readonly messages = new Map<number, GroupMessage>()
-  /** Each sender's last message that was evicted from the buffer. */
-  private readonly gone = new Map<number, number>()
+  /** The id of each sender's last evicted message. */
+  private readonly evicted = new Map<number, number>()
 
   constructor(size: number) {
     this.size = size
   }
 
-  at(number: number): GroupMessage | undefined {
-    return this.messages.get(number)
+  get hasGap(): boolean {
+    return this.lastInOrder < this.highestSeen
   }
 
-  /** False where it was here. */
-  put(number: number, message: GroupMessage): boolean {
-    this.heard = Math.max(this.heard, number)
-    if (number <= this.have || this.messages.has(number)) return false
-    this.messages.set(number, message)
-    while (this.messages.has(this.have + 1)) this.have++
-    const old = this.messages.get(this.have - this.size)
-    if (old) this.gone.set(old.sender, old.number)
-    this.messages.delete(this.have - this.size)
+  at(sequenceNumber: number): GroupMessage | undefined {
+    return this.messages.get(sequenceNumber)
+  }
+
+  /** Returns false for a duplicate. */
+  put(sequenceNumber: number, message: GroupMessage): boolean {
+    this.highestSeen = Math.max(this.highestSeen, sequenceNumber)
+    if (sequenceNumber <= this.lastInOrder || this.messages.has(sequenceNumber)) return false
+    this.messages.set(sequenceNumber, message)
+    while (this.messages.has(this.lastInOrder + 1)) this.lastInOrder++
+    const oldest = this.messages.get(this.lastInOrder - this.size)
+    if (oldest) this.evicted.set(oldest.sender, oldest.id)
+    this.messages.delete(this.lastInOrder - this.size)
     return true
   }
 
-  /** A message's sequence number, or 0. */
-  numberOf({ sender, number }: Pick<GroupMessage, 'sender' | 'number'>): number {
-    for (const [position, message] of this.messages)
-      if (message.sender === sender && message.number === number) return position
+  /** Returns 0 if the message is not in the buffer. */
+  sequenceNumberOf({ sender, id }: GroupMessage): number {
+    for (const [sequenceNumber, message] of this.messages)
+      if (message.sender === sender && message.id === id) return sequenceNumber
     return 0
   }
 
-  /** The sender's own number of its last sequenced message. */
-  lastOf(sender: number): number {
-    let last = this.gone.get(sender) ?? 0
+  /** The id of the sender's last sequenced message. */
+  lastIdFrom(sender: number): number {
+    let last = this.evicted.get(sender) ?? 0
     for (const message of this.messages.values())
-      if (message.sender === sender) last = Math.max(last, message.number)
+      if (message.sender === sender) last = Math.max(last, message.id)
     return last
   }
 
-  /** Discards everything after `number`. */
-  endAt(number: number): void {
-    for (const position of [...this.messages.keys()])
-      if (position > number) this.messages.delete(position)
-    this.have = Math.min(this.have, number)
-    this.heard = number
+  isDuplicate({ sender, id }: GroupMessage): boolean {
+    return id <= this.lastIdFrom(sender)
+  }
+
+  /** Discards the messages after `last`, and returns how many there were. */
+  truncate(last: number): number {
+    const later = [...this.messages.keys()].filter((sequenceNumber) => sequenceNumber > last)
+    for (const sequenceNumber of later) this.messages.delete(sequenceNumber)
+    const discarded = later.filter((sequenceNumber) => sequenceNumber <= this.highestSeen).length
+    this.lastInOrder = Math.min(this.lastInOrder, last)
+    this.highestSeen = last
+    return discarded
   }
 }
 
-/** By which a message without a number is found again. */
-export function messageKey({ sender, number }: Pick<GroupMessage, 'sender' | 'number'>): string {
-  return `${sender} ${number}`
-}
+/** Identifies a message that has no sequence number yet. */
+export const messageKey = ({ sender, id }: Pick<GroupMessage, 'sender' | 'id'>): string =>
+  `${sender} ${id}`

@@ -1,179 +1,176 @@
-/** The state of one member of a sequencer group. */
-import type { About, Datagram, Pid, Step } from '../../../../kernel/api.ts'
-import { Emit, Log } from '../../../../kernel/api.ts'
+/** The state of a member of a sequencer group, and how its packets and deliveries reach the network and the trace. */
+import { type About, Emit, Log, type Pid, type Step } from '../../../../kernel/api.ts'
 import type { DatagramType } from '../../../../trace/kinds.ts'
 import { type GroupMessage, messageKey } from './history.ts'
+import type { Packet } from './packet.ts'
 import { Peer } from './peer.ts'
 
-/** Times are in ns. */
-export interface Ordering {
+export interface MemberOptions {
   /** Messages of at least this size use BB, shorter ones PB. */
   readonly bbFromBytes: number
-  /** Whether a pending message is sent again in a new view; off in a mutant. */
-  readonly resubmits: boolean
-  /** Members besides the sequencer that hold a message before anybody delivers it. */
+  /** How many members besides the sequencer store a message before it is delivered. */
   readonly resilience: number
-  /** Whether the sequencer waits for those members, and whether a new one fetches what it lacks: mutants. */
-  readonly acks: 'awaited' | 'not-awaited'
-  readonly historyTransfer: 'on' | 'off'
   readonly historySize: number
   readonly retryNs: number
-  /** The minimum time between two negative acknowledgements. */
+  readonly retriesMax: number
+  /** The minimum time between two retransmission requests. */
   readonly gapNs: number
-  readonly triesMax: number
   /** Idle times before the sequencer polls the members, and before a member probes the sequencer. */
   readonly syncNs: number
-  readonly aliveNs: number
-  /** Between two invitations to a vote. */
+  readonly probeNs: number
   readonly inviteNs: number
+  /** Deliberate mistakes, which the checks must catch. */
+  readonly mutant: Readonly<
+    Record<'acceptsAtOnce' | 'forgetsPending' | 'skipsHistoryTransfer', boolean>
+  >
 }
 
-/** The words that every packet has, and the message where one comes along. */
-export interface Fields {
-  readonly view: number
-  readonly number: number
-  readonly accepted: number
-  readonly have: number
-  /** Members of a view, a bit each. */
-  readonly members: number
-  readonly sender: number
-  /** Election packets carry this in place of a sender. */
-  readonly historyOf: number
-  readonly message: number
-  readonly text: string
-  readonly bytes: number
+/** What a packet carries in place of the member's own state. */
+type Contents = Partial<
+  Pick<Packet, 'view' | 'sequenceNumber' | 'historyOf' | 'message' | 'hasData'>
+> & {
+  /** Only groups the packets in the trace. */
+  readonly answers?: Packet
 }
 
-const TIMERS = ['letter', 'retry', 'gap', 'alive', 'ack', 'sync', 'reset'] as const
-export type TimerName = (typeof TIMERS)[number]
+const TIMERS = ['nextMessage', 'request', 'gap', 'probe', 'ack', 'sync', 'reset'] as const
 
-export class Member extends Peer<TimerName> {
+/** Members are identified by their index in `peers`. */
+export class Member extends Peer<(typeof TIMERS)[number]> {
+  readonly options: MemberOptions
   view = 0
-  /** The highest view that it has voted for: it listens to no lower one. */
-  promised = 0
-  /** Indexes of the members in the view. */
   members: readonly number[]
   sequencer = 0
-  /** The view whose history the current one inherited. */
-  beganWith = 0
-  /** Every number up to this one may be delivered. */
+  /** Every message up to this sequence number may be delivered. */
   accepted = 0
+  retries = 0
 
-  /** Messages without a number yet, and numbers without their message (BB). */
-  readonly unnumbered = new Map<string, GroupMessage>()
-  readonly awaitingData = new Map<number, string>()
-  /** The message of its own that is on its way, and how often it was sent. */
+  // As a sender
+  messagesSent = 0
   pending: GroupMessage | null = null
-  tries = 0
-  /** The next is due. */
-  late = false
-  /** Questions to the sequencer that were not answered. */
-  asked = 0
-  askedAt = 0
-  /** As the sequencer: how far each member has come. */
-  readonly progress = new Map<number, number>()
-  syncs = 0
+  isNextMessageDue = false
+
+  // As a receiver. With BB, the data and the sequence number arrive separately.
+  readonly awaitingSequenceNumber = new Map<string, GroupMessage>()
+  readonly awaitingData = new Map<number, string>()
+  unansweredRequests = 0
+  lastRequestNs = 0
+  private gapsTraced = 0
+
+  // As the sequencer
+  /** How far each member is known to have received. */
+  readonly acknowledged = new Map<number, number>()
+  syncAttempts = 0
+
+  // In a reset
+  /** The highest view that it has voted for. It takes no part in a lower one. */
+  votedFor = 0
   /** As a candidate: the length of each voter's usable history. */
   votes: Map<number, number> | null = null
   suspect = -1
   /** Consecutive elections that installed no view. */
   elections = 0
-  private gaps = 0
+  /** The view whose history the current one inherited. */
+  inheritedFrom = 0
 
-  readonly options: Ordering
-
-  constructor(me: number, peers: readonly Pid[], group: Pid, options: Ordering) {
+  constructor(me: number, peers: readonly Pid[], group: Pid, options: MemberOptions) {
     super(TIMERS, me, peers, group, options.historySize)
     this.options = options
     this.members = peers.map((_, i) => i)
   }
 
+  get isResetting(): boolean {
+    return this.votedFor !== this.view
+  }
   get isSequencer(): boolean {
-    return this.sequencer === this.me && this.promised === this.view
+    return this.sequencer === this.me && !this.isResetting
   }
-  /** Members that must acknowledge a message: the first `resilience` besides the sequencer. */
-  get ackers(): readonly number[] {
-    return this.members.filter((i) => i !== this.sequencer).slice(0, this.options.resilience)
+  /** The members other than the sequencer. */
+  get others(): readonly number[] {
+    return this.members.filter((member) => member !== this.sequencer)
+  }
+  /** The r members that acknowledge a tentative message. */
+  get acknowledgers(): readonly number[] {
+    return this.others.slice(0, this.options.resilience)
+  }
+  usesBB({ bytes }: GroupMessage): boolean {
+    return bytes >= this.options.bbFromBytes
   }
 
-  quiet(): void {
-    this.allOffBut('letter')
+  *assignSequenceNumber(message: GroupMessage): Step<number> {
+    const sequence = this.history.lastInOrder + 1
+    yield* this.store(sequence, message)
+    const sequencer = this.peers[this.me] as Pid
+    yield* Emit('numbered', { sequencer, sequence }, this.aboutMessage(message))
+    return sequence
   }
 
-  // Saying -------------------------------------------------------------------------------------------
-  /** One packet, with the words that all packets have. */
-  *send(
-    to: number | 'all',
-    type: DatagramType,
-    about: About,
-    fields: {
-      number?: number
-      view?: number
-      message?: GroupMessage
-      whole?: boolean
-      historyOf?: number
-    } = {},
-  ): Step {
-    const { message } = fields
+  *store(sequence: number, message: GroupMessage): Step {
+    if (!this.history.put(sequence, message)) return
+    this.awaitingSequenceNumber.delete(messageKey(message))
+    yield* Emit('held', { sequence, message: message.text })
+  }
+
+  /** Hands the next message to the application. Delivering its own message unblocks the sender. */
+  *deliverNext(): Step {
+    const message = this.history.at(++this.delivered) as GroupMessage
+    yield* Log(this.delivered, message.text)
+    if (message.sender !== this.me || message.id !== this.pending?.id) return
+    this.pending = null
+    this.retries = 0
+    this.timers.stop('request')
+    if (this.isNextMessageDue) this.timers.start('nextMessage', 0)
+    this.isNextMessageDue = false
+  }
+
+  /** Sends an entry of the history buffer, with its data. */
+  *sendFromHistory(to: number | 'all', type: DatagramType, sequenceNumber: number): Step {
+    const message = this.history.at(sequenceNumber)
+    if (message) yield* this.send(to, type, { sequenceNumber, message })
+  }
+
+  /** Multicasts a message's sequence number without its data. */
+  *announce(type: DatagramType, sequenceNumber: number): Step {
+    const message = this.history.at(sequenceNumber)
+    if (message) yield* this.send('all', type, { sequenceNumber, message, hasData: false })
+  }
+
+  /** `decode` in packet.ts reads these words. */
+  *send(to: number | 'all', type: DatagramType, contents: Contents = {}): Step {
+    const { lastInOrder } = this.history
+    const {
+      view = this.view,
+      sequenceNumber = lastInOrder,
+      historyOf = 0,
+      message,
+      hasData = true,
+    } = contents
+    const members = this.members.reduce((bits, member) => bits + (1 << member), 0)
     const words = [
-      fields.view ?? this.view,
-      fields.number ?? this.history.have,
+      view,
+      sequenceNumber,
       this.accepted,
-      this.history.have,
-      this.members.reduce((bits, i) => bits + (1 << i), 0),
-      message?.sender ?? fields.historyOf ?? 0,
-      message?.number ?? 0,
+      lastInOrder,
+      members,
+      message?.sender ?? historyOf,
+      message?.id ?? 0,
     ]
-    yield* this.transmit(to, type, about, words, fields.whole ? message : undefined)
-  }
-  /** A message under its number, whole, or by name alone. */
-  *sendNumbered(to: number | 'all', type: DatagramType, number: number, whole: boolean): Step {
-    const message = this.history.at(number)
-    if (message) yield* this.send(to, type, this.aboutMessage(message), { number, message, whole })
+    yield* this.transmit(
+      to,
+      type,
+      this.subjectOf(type, contents),
+      words,
+      hasData ? message : undefined,
+    )
   }
 
-  // Delivering ---------------------------------------------------------------------------------------
-  *keep(number: number, message: GroupMessage): Step {
-    if (this.history.put(number, message)) {
-      this.unnumbered.delete(messageKey(message))
-      yield* Emit('held', { sequence: number, message: message.text })
-    }
+  /** The exchange under which the trace shows a packet. */
+  private subjectOf(type: DatagramType, { view, message, answers }: Contents): About {
+    if (message) return this.aboutMessage(message)
+    if (answers && type === 'ACK') return this.aboutMessage(answers.message)
+    if (view !== undefined) return this.aboutOwn('reset', view)
+    if (type === 'RESULT') return this.aboutOwn('view', this.view)
+    if (type === 'RETRANS') return this.aboutOwn('gap', ++this.gapsTraced)
+    return this.aboutOwn('sync', answers?.sequenceNumber ?? this.history.lastInOrder)
   }
-  /** Delivers what may be delivered, in order; true where a message of its own was among it. */
-  *deliver(): Step<boolean> {
-    let own = false
-    while (this.isVerified && this.delivered < Math.min(this.history.have, this.accepted)) {
-      const message = this.history.at(++this.delivered) as GroupMessage
-      yield* Log(this.delivered, message.text)
-      const { pending } = this
-      if (message.sender !== this.me || message.number !== pending?.number) continue
-      this.pending = null
-      own = true
-    }
-    return own
-  }
-  *ask(): Step {
-    this.asked++
-    this.askedAt = this.now
-    this.set('gap', this.options.retryNs)
-    const number = this.history.have + 1
-    yield* this.send(this.sequencer, 'RETRANS', this.self('gap', ++this.gaps), { number })
-  }
-}
-
-export function parse({ words, text, filler }: Datagram): Fields {
-  const [view, number, accepted, have, members, sender, message] = words as [
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-  ]
-  const bytes = text.length + filler
-  return { view, number, accepted, have, members, sender, historyOf: sender, message, text, bytes }
-}
-export function messageOf({ sender, message, text, bytes }: Fields): GroupMessage {
-  return { sender, number: message, text, bytes }
 }

@@ -1,179 +1,125 @@
-/** The main loop of a member in Amoeba's sequencer protocol. */
-import type { Delivered, Pid, Program, Step } from '../../../../kernel/api.ts'
-import { Emit, JoinGroup, NEVER, ReceiveDatagram } from '../../../../kernel/api.ts'
-import type { DatagramType } from '../../../../trace/kinds.ts'
+/** How a member sends, receives and delivers in Amoeba's protocol. sequencer.ts has the overview. */
+import type { Step } from '../../../../kernel/api.ts'
 import { type GroupMessage, messageKey } from './history.ts'
-import { type Fields, Member, messageOf, type Ordering, parse } from './member.ts'
-import { conclude, onInvite, onResult, onVote, resetOverdue, suspect } from './reset.ts'
-import { ackOverdue, heardFrom, number, repeat, sync } from './sequencer.ts'
+import type { Member } from './member.ts'
+import type { Packet } from './packet.ts'
+import { suspect } from './reset.ts'
+import { onRequest } from './sequencer.ts'
 
-/** The messages that a member sends, and when. */
-export interface Schedule {
-  readonly texts: readonly string[]
-  readonly bytes: number
-  readonly startNs: number
-  readonly everyNs: number
-}
-
-export function* orderedMember(
-  me: number,
-  peers: readonly Pid[],
-  group: Pid,
-  schedule: Schedule,
-  options: Ordering,
-): Program {
-  yield* JoinGroup(group)
-  const m = new Member(me, peers, group, options)
-  let sent = 0
-  m.now = (yield* ReceiveDatagram(0)).time
-  if (schedule.texts.length > 0) m.set('letter', schedule.startNs - m.now)
-  while (!m.gone) {
-    const { datagram, time } = yield* ReceiveDatagram(m.wait())
-    m.now = time
-    const { view } = m
-    if (datagram) yield* take(m, datagram)
-    if (m.gone) return
-    for (const name of m.due()) {
-      if (name !== 'letter') yield* overdue(m, name)
-      else if (m.pending) m.late = true
-      else {
-        const text = schedule.texts[sent] as string
-        m.pending = { sender: me, number: ++sent, text, bytes: schedule.bytes }
-        yield* Emit(
-          'broadcast',
-          { bytes: schedule.bytes, message: text },
-          m.aboutMessage(m.pending),
-        )
-        if (sent < schedule.texts.length) m.set('letter', schedule.everyNs)
-        yield* submit(m)
-      }
-    }
-    if (m.view !== view && options.resubmits) yield* submit(m)
-    yield* settle(m)
-  }
-}
-
-/** Its own message goes out, for the first time or again. */
-function* submit(m: Member): Step {
-  const { pending, options } = m
-  if (!pending || m.promised !== m.view) return
-  if (m.isSequencer) {
-    yield* number(m, pending)
+/** Sends or retransmits the member's own message. It stays pending until the member itself has delivered it. */
+export function* sendPending(member: Member): Step {
+  const { pending: message, history, options, timers } = member
+  if (!message || member.isResetting) return
+  if (member.isSequencer) {
+    yield* onRequest(member, message)
     // A full history buffer defers it.
-    if (m.history.numberOf(pending) === 0) m.set('retry', options.retryNs)
+    if (history.sequenceNumberOf(message) === 0) timers.start('request', options.retryNs)
     return
   }
-  m.set('retry', options.retryNs)
-  const about = m.aboutMessage(pending)
-  const message = { message: pending, whole: true }
-  if (pending.bytes < options.bbFromBytes)
-    return yield* m.send(m.sequencer, 'REQUEST', about, message)
-  m.unnumbered.set(`${pending.sender} ${pending.number}`, pending)
-  yield* m.send('all', 'BROADCAST', about, message)
+  timers.start('request', options.retryNs)
+  if (member.usesBB(message)) {
+    member.awaitingSequenceNumber.set(messageKey(message), message)
+    yield* member.send('all', 'BROADCAST', { message })
+  } else yield* member.send(member.sequencer, 'REQUEST', { message })
 }
 
-function* take(m: Member, { from, content }: Delivered): Step {
-  const who = m.peers.indexOf(from)
-  const fields = parse(content)
-  const { type } = content
-  if (type === 'INVITE') return yield* onInvite(m, who, fields)
-  if (type === 'VOTE') return yield* onVote(m, who, fields)
-  if (type === 'RESULT') return yield* onResult(m, fields)
-  if (fields.view !== m.view || m.promised !== m.view) return yield* otherView(m, who, type, fields)
-  if (m.isSequencer) return yield* asSequencer(m, who, type, fields)
-  if (type === 'BROADCAST') yield* onUnnumbered(m, messageOf(fields))
-  else yield* fromSequencer(m, type, fields)
+export function* onRequestTimeout(member: Member): Step {
+  if (!member.pending) return
+  if (!member.isSequencer && ++member.retries > member.options.retriesMax)
+    yield* suspect(member, member.sequencer)
+  else yield* sendPending(member)
 }
 
-/** Handles history transfer during an election, and packets from a missed view. */
-function* otherView(m: Member, who: number, type: DatagramType, fields: Fields): Step {
-  if (fields.view === m.promised && type === 'RETRANS') {
-    const { view } = m
-    m.view = fields.view
-    yield* repeat(m, who, fields.number)
-    m.view = view
-  } else if (fields.view === m.promised && m.votes) {
-    if (fields.text === '') return
-    yield* m.keep(fields.number, messageOf(fields))
-    if (m.history.have >= Math.max(...m.votes.values())) yield* conclude(m)
-  } else if (fields.view > m.promised)
-    yield* m.send(who, 'VOTE', m.self('reset', fields.view), { view: fields.view })
+/** BB: the data comes from its sender, before or after the sequence number. */
+export function* onBroadcast(member: Member, message: GroupMessage): Step {
+  const key = messageKey(message)
+  if (member.history.sequenceNumberOf(message) === 0)
+    member.awaitingSequenceNumber.set(key, message)
+  for (const [sequenceNumber, awaited] of member.awaitingData)
+    if (awaited === key) yield* pairWithData(member, sequenceNumber, key)
 }
 
-function* asSequencer(m: Member, who: number, type: DatagramType, fields: Fields): Step {
-  const have = type === 'RETRANS' ? fields.number - 1 : fields.have
-  yield* heardFrom(m, who, have)
-  if (type === 'REQUEST' || type === 'BROADCAST') yield* number(m, messageOf(fields))
-  else if (type === 'RETRANS') yield* repeat(m, who, fields.number)
+/** ORDERED or ACCEPT: the message has its sequence number and may be delivered. */
+export function* onAccept(member: Member, packet: Packet): Step {
+  yield* storeSequenced(member, packet)
+  noteProgress(member, packet.sequenceNumber, packet.sequenceNumber)
 }
 
-/** A message that has come before its number, or after it (BB). */
-function* onUnnumbered(m: Member, message: GroupMessage): Step {
-  const name = messageKey(message)
-  if (m.history.numberOf(message) === 0) m.unnumbered.set(name, message)
-  for (const [position, awaitingData] of m.awaitingData)
-    if (awaitingData === name) yield* match(m, position, name)
+/** The message has its sequence number, but r members must store it before it is delivered. */
+export function* onTentative(member: Member, packet: Packet): Step {
+  yield* storeSequenced(member, packet)
+  noteProgress(member, packet.sequenceNumber, packet.accepted)
+  if (!member.history.hasGap && member.acknowledgers.includes(member.me))
+    yield* member.send(member.sequencer, 'ACK', { answers: packet })
 }
 
-function* match(m: Member, position: number, name: string): Step {
-  const message = m.unnumbered.get(name)
-  m.awaitingData.delete(position)
-  if (message) yield* m.keep(position, message)
-  else if (position > m.history.have) m.awaitingData.set(position, name)
+/** The sequencer asks how far the member has received. A member with a gap answers with a retransmission request. */
+export function* onSync(member: Member, packet: Packet): Step {
+  noteProgress(member, packet.sequenceNumber, packet.accepted)
+  if (!member.history.hasGap) yield* member.send(member.sequencer, 'STATUS', { answers: packet })
 }
 
-function* fromSequencer(m: Member, type: DatagramType, fields: Fields): Step {
-  const { history } = m
-  m.asked = 0
-  m.set('alive', m.options.aliveNs)
-  if (type === 'ORDERED' || type === 'TENTATIVE' || type === 'ACCEPT') {
-    if (fields.text !== '') yield* m.keep(fields.number, messageOf(fields))
-    else if (!history.at(fields.number))
-      yield* match(m, fields.number, messageKey(messageOf(fields)))
-  }
-  history.heard = Math.max(history.heard, fields.number)
-  const stable = type === 'ORDERED' || type === 'ACCEPT' ? fields.number : fields.accepted
-  m.accepted = Math.max(m.accepted, stable)
-  if (type === 'STABLE' && history.have >= history.heard) m.set('alive', NEVER)
-  if (history.have < history.heard) return
-  if (type === 'SYNC') yield* m.send(m.sequencer, 'STATUS', m.self('sync', fields.number))
-  if (type === 'TENTATIVE' && m.ackers.includes(m.me))
-    yield* m.send(
-      m.sequencer,
-      'ACK',
-      m.aboutMessage({ sender: fields.sender, number: fields.message }),
-    )
+/** All members have all messages, so the sequencer need not be watched any longer. */
+export function onStable(member: Member, packet: Packet): void {
+  noteProgress(member, packet.sequenceNumber, packet.accepted)
+  if (!member.history.hasGap) member.timers.stop('probe')
 }
 
-/** After everything that happens: deliver, and ask for what is missing. */
-function* settle(m: Member): Step {
-  const { history, sequencer, me } = m
-  if (!m.gone && m.promised === m.view) yield* m.verify(m.view)
-  if (m.gone) return
-  if (yield* m.deliver()) {
-    m.tries = 0
-    m.set('retry', NEVER)
-    if (m.late) m.set('letter', 0)
-    m.late = false
-  }
-  if (sequencer === me || m.promised !== m.view || history.have >= history.heard) return
-  if (m.isSet('gap') && m.now - m.askedAt < m.options.gapNs) return
-  yield* Emit('gapSeen', { first: history.have + 1, last: history.heard })
-  yield* m.ask()
+/** Delivers the accepted messages in the order of their sequence numbers, as far as the first gap. */
+export function* deliverInOrder(member: Member): Step {
+  const last = Math.min(member.history.lastInOrder, member.accepted)
+  while (member.isVerified && member.delivered < last) yield* member.deliverNext()
 }
 
-function* overdue(m: Member, name: string): Step {
-  const { triesMax } = m.options
-  if (name === 'reset') yield* resetOverdue(m)
-  else if (m.promised !== m.view) return
-  else if (name === 'ack') yield* ackOverdue(m)
-  else if (name === 'sync') yield* sync(m)
-  else if (name === 'retry') {
-    if (!m.pending) return
-    if (!m.isSequencer && ++m.tries > triesMax) yield* suspect(m, m.sequencer)
-    else yield* submit(m)
-  } else if (name === 'alive' || m.history.have < m.history.heard || m.asked > 0) {
-    if (m.asked >= triesMax) yield* suspect(m, m.sequencer)
-    else yield* m.ask()
-  }
+/** A sequence number beyond the next one expected means that a message was lost. */
+export function* checkForGap(member: Member): Step {
+  const { history, options, timers } = member
+  if (!history.hasGap || member.isSequencer || member.isResetting) return
+  if (timers.isRunning('gap') && timers.now - member.lastRequestNs < options.gapNs) return
+  yield* member.traceGap()
+  yield* requestRetransmission(member)
+}
+
+export function* onGapTimeout(member: Member): Step {
+  if (member.history.hasGap || member.unansweredRequests > 0) yield* onSequencerSilent(member)
+}
+
+/** A retransmission request also serves as a probe. */
+export function* onSequencerSilent(member: Member): Step {
+  if (member.unansweredRequests >= member.options.retriesMax)
+    yield* suspect(member, member.sequencer)
+  else yield* requestRetransmission(member)
+}
+
+// Helpers
+
+function* requestRetransmission(member: Member): Step {
+  member.unansweredRequests++
+  member.lastRequestNs = member.timers.now
+  member.timers.start('gap', member.options.retryNs)
+  yield* member.send(member.sequencer, 'RETRANS', {
+    sequenceNumber: member.history.lastInOrder + 1,
+  })
+}
+
+function* storeSequenced(member: Member, { sequenceNumber, message, hasData }: Packet): Step {
+  if (hasData) yield* member.store(sequenceNumber, message)
+  else if (!member.history.at(sequenceNumber))
+    yield* pairWithData(member, sequenceNumber, messageKey(message))
+}
+
+/** BB: stores a message once both its data and its sequence number have arrived. */
+function* pairWithData(member: Member, sequenceNumber: number, key: string): Step {
+  const message = member.awaitingSequenceNumber.get(key)
+  member.awaitingData.delete(sequenceNumber)
+  if (message) yield* member.store(sequenceNumber, message)
+  else if (sequenceNumber > member.history.lastInOrder) member.awaitingData.set(sequenceNumber, key)
+}
+
+/** Every packet from the sequencer shows that it is alive, and how far it has numbered and accepted. */
+export function noteProgress(member: Member, sequenced: number, accepted: number): void {
+  member.unansweredRequests = 0
+  member.timers.start('probe', member.options.probeNs)
+  member.history.highestSeen = Math.max(member.history.highestSeen, sequenced)
+  member.accepted = Math.max(member.accepted, accepted)
 }

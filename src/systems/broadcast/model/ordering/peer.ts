@@ -3,20 +3,33 @@
 import { type About, Emit, type Pid, type Step, Timers, Transmit } from '../../../../kernel/api.ts'
 import type { DatagramType } from '../../../../trace/kinds.ts'
 import type { LeaveReason } from '../../records.ts'
-import { type GroupMessage, History, messageKey } from './history.ts'
+import { type GroupMessage, HistoryBuffer, messageKey } from './history.ts'
 
-export class Peer<Timer extends string> extends Timers<Timer> {
+/** The messages that a member sends, and when. */
+export interface Schedule {
+  readonly texts: readonly string[]
+  readonly bytes: number
+  readonly startNs: number
+  readonly everyNs: number
+}
+
+/** Decodes a membership bitmap. */
+export const membersIn = (bits: number): readonly number[] =>
+  Array.from({ length: 32 }, (_, i) => i).filter((i) => (bits >>> i) & 1)
+
+export class Peer<Timer extends string> {
+  readonly timers: Timers<Timer>
   /** This member's index in `peers`. */
   readonly me: number
   readonly peers: readonly Pid[]
   readonly group: Pid
-  readonly history: History
+  readonly history: HistoryBuffer
   /** The view whose sequence this history is a prefix of. */
   historyOf = 0
   /** The last sequence number that the current view inherited. */
   base = 0
   delivered = 0
-  gone = false
+  hasLeft = false
   /** Messages delivered in an older view that have yet to be found in the current history. */
   private unverified: string[] = []
 
@@ -27,15 +40,15 @@ export class Peer<Timer extends string> extends Timers<Timer> {
     group: Pid,
     historySize: number,
   ) {
-    super(timers)
-    this.history = new History(historySize)
+    this.timers = new Timers(timers)
+    this.history = new HistoryBuffer(historySize)
     this.me = me
     this.peers = peers
     this.group = group
   }
 
-  *stop(reason: LeaveReason): Step {
-    this.gone = true
+  *leave(reason: LeaveReason): Step {
+    this.hasLeft = true
     yield* Emit('memberStopped', { reason })
   }
 
@@ -45,12 +58,12 @@ export class Peer<Timer extends string> extends Timers<Timer> {
    */
   adopt(historyOf: number, base: number): number {
     const { history } = this
-    if (historyOf === this.historyOf) return Math.min(history.have, base)
+    if (historyOf === this.historyOf) return Math.min(history.lastInOrder, base)
     this.historyOf = historyOf
-    const oldest = Math.max(0, Math.max(base, history.have) - Math.floor(history.size / 2))
+    const oldest = Math.max(0, Math.max(base, history.lastInOrder) - Math.floor(history.size / 2))
     for (; this.delivered > oldest; this.delivered--) {
       const message = history.at(this.delivered)
-      if (message && message.number > 0) this.unverified.unshift(messageKey(message))
+      if (message && message.id > 0) this.unverified.unshift(messageKey(message))
     }
     return this.delivered
   }
@@ -62,35 +75,39 @@ export class Peer<Timer extends string> extends Timers<Timer> {
   /** A delivery cannot be undone: a member whose log is no prefix of the view's history must stop. */
   *verify(view: number): Step {
     const { history, base, unverified } = this
-    if (base - history.have > history.size) return yield* this.stop('tooFarBehind')
-    if (history.have < base) return
+    if (base - history.lastInOrder > history.size) return yield* this.leave('tooFarBehind')
+    if (history.lastInOrder < base) return
     this.historyOf = view
     while (unverified.length > 0) {
       const message = ++this.delivered <= base ? history.at(this.delivered) : undefined
-      if (message?.number === 0) continue
+      if (message?.id === 0) continue
       if (!message || messageKey(message) !== unverified.shift())
-        return yield* this.stop('diverged')
+        return yield* this.leave('diverged')
     }
   }
 
-  self(what: string, number: number): About {
-    return { of: this.peers[this.me] as Pid, what, number }
-  }
-  aboutMessage({ sender, number }: Pick<GroupMessage, 'sender' | 'number'>): About {
-    return { of: this.peers[sender] as Pid, what: 'letter', number }
+  *traceGap(): Step {
+    yield* Emit('gapSeen', { first: this.history.lastInOrder + 1, last: this.history.highestSeen })
   }
 
-  /** Sends to a peer or the group. `whole` is the payload, if the packet carries one. */
+  aboutOwn(what: string, count: number): About {
+    return { of: this.peers[this.me] as Pid, what, number: count }
+  }
+  aboutMessage({ sender, id }: GroupMessage): About {
+    return { of: this.peers[sender] as Pid, what: 'letter', number: id }
+  }
+
+  /** Sends to a peer or the group. `data` is the payload, if the packet carries one. */
   protected *transmit(
     to: number | 'all',
     type: DatagramType,
     about: About,
     words: readonly number[],
-    whole: GroupMessage | undefined,
+    data: GroupMessage | undefined,
   ): Step {
-    const text = whole?.text ?? ''
-    const filler = whole ? Math.max(0, whole.bytes - text.length) : 0
-    const whom = to === 'all' ? this.group : (this.peers[to] as Pid)
-    yield* Transmit(whom, { type, words, text, filler, about })
+    const text = data?.text ?? ''
+    const filler = data ? Math.max(0, data.bytes - text.length) : 0
+    const destination = to === 'all' ? this.group : (this.peers[to] as Pid)
+    yield* Transmit(destination, { type, words, text, filler, about })
   }
 }

@@ -1,155 +1,176 @@
 /**
- * View change. A member that suspects another calls an election, fetches the longest history among the voters, and
- * becomes their sequencer. It needs a majority of the original group, so that any two elections share a voter.
+ * Rebuilds the group after a failure, as Amoeba's ResetGroup does. A member that suspects another calls an election,
+ * fetches the longest history among the voters, and becomes the sequencer of a new view. It needs a majority of the
+ * original group, so that any two elections share a voter.
+ *
+ *   candidate --INVITE--> all --VOTE(history length)--> candidate --RESULT(members, last sequence number)--> all
  */
 
-import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
-
-import type { Fields, Member } from './member.ts'
+import { Emit, type Pid, type Step } from '../../../../kernel/api.ts'
+import type { Member } from './member.ts'
+import type { Packet } from './packet.ts'
+import { membersIn } from './peer.ts'
 
 /** A view number includes its sequencer's index, so two candidates never share one. */
 const MEMBERS_MAX = 64
-/** Votes without a majority before a member gives up. */
-const RESETS_MAX = 8
+/** Elections without a majority before a member gives up. */
+const ELECTIONS_MAX = 8
 /** Ends a run in which members keep suspecting each other. */
 const ROUNDS_MAX = 60
+const NOBODY = -1
 
-export function* suspect(m: Member, who: number): Step {
-  yield* Emit('suspected', { suspect: m.peers[who] as Pid })
-  yield* call(m, who)
+export function* suspect(member: Member, silent: number): Step {
+  yield* Emit('suspected', { suspect: member.peers[silent] as Pid })
+  yield* callElection(member, silent)
 }
 
-function* call(m: Member, without: number, above = 0): Step {
-  const round = Math.floor(Math.max(m.promised, above) / MEMBERS_MAX) + 1
-  if (++m.elections > RESETS_MAX) return yield* m.stop('noMajority')
-  if (round > ROUNDS_MAX) return yield* m.stop('unstable')
+/** The candidate does not wait for the vote of `suspected`. */
+function* callElection(candidate: Member, suspected: number, aboveView = 0): Step {
+  const { history } = candidate
+  const round = Math.floor(Math.max(candidate.votedFor, aboveView) / MEMBERS_MAX) + 1
+  if (++candidate.elections > ELECTIONS_MAX) return yield* candidate.leave('noMajority')
+  if (round > ROUNDS_MAX) return yield* candidate.leave('unstable')
   // What lies beyond a gap may belong to another view than the history that is about to be fetched.
-  yield* truncate(m, m.history.have)
-  m.accepted = Math.min(m.accepted, m.history.have)
-  m.promised = round * MEMBERS_MAX + m.me
-  m.votes = new Map([[m.me, m.history.have]])
-  m.tries = 0
-  m.quiet()
-  m.suspect = without
-  yield* invite(m)
+  yield* truncateHistory(candidate, history.lastInOrder)
+  candidate.accepted = Math.min(candidate.accepted, history.lastInOrder)
+  candidate.votedFor = round * MEMBERS_MAX + candidate.me
+  candidate.votes = new Map([[candidate.me, history.lastInOrder]])
+  candidate.suspect = suspected
+  candidate.retries = 0
+  candidate.timers.stopAllExcept('nextMessage')
+  yield* invite(candidate)
 }
 
-function* invite(m: Member): Step {
-  m.set('reset', m.options.inviteNs)
-  yield* m.send('all', 'INVITE', m.self('reset', m.promised), {
-    view: m.promised,
-    historyOf: m.historyOf,
-  })
-}
-
-export function* onInvite(m: Member, from: number, { view, historyOf }: Fields): Step {
-  if (view <= m.view) return yield* result(m, from)
-  if (view < m.promised) return
+export function* onInvite(member: Member, from: number, { view, historyOf }: Packet): Step {
+  if (view <= member.view) return yield* sendResult(member, from)
+  if (view < member.votedFor) return
   // A candidate that missed a view must not impose its history.
-  if (historyOf < m.historyOf) return yield* call(m, -1, view)
-  if (view > m.promised) m.tries = 0
-  m.promised = view
-  m.votes = null
-  m.quiet()
-  yield* vote(m)
+  if (historyOf < member.historyOf) return yield* callElection(member, NOBODY, view)
+  if (view > member.votedFor) member.retries = 0
+  member.votedFor = view
+  member.votes = null
+  member.timers.stopAllExcept('nextMessage')
+  yield* vote(member)
 }
 
-function* vote(m: Member): Step {
-  m.set('reset', 3 * m.options.inviteNs)
-  const { promised } = m
-  yield* m.send(promised % MEMBERS_MAX, 'VOTE', m.self('reset', promised), {
-    view: promised,
-    historyOf: m.historyOf,
-  })
+export function* onVote(candidate: Member, from: number, packet: Packet): Step {
+  const { votes, peers } = candidate
+  if (packet.view <= candidate.view) return yield* sendResult(candidate, from)
+  if (!votes || packet.view !== candidate.votedFor) return
+  votes.set(from, packet.historyOf === candidate.historyOf ? packet.lastInOrder : 0)
+  if (peers.every((_, i) => votes.has(i) || i === candidate.suspect))
+    yield* countVotes(candidate, votes)
 }
 
-export function* onVote(m: Member, from: number, { view, have, historyOf }: Fields): Step {
-  if (view <= m.view) return yield* result(m, from)
-  if (!m.votes || view !== m.promised) return
-  m.votes.set(from, historyOf === m.historyOf ? have : 0)
-  const missing = m.peers.filter((_, i) => i !== m.suspect && !m.votes?.has(i))
-  if (missing.length === 0) yield* conclude(m)
-}
-
-export function* resetOverdue(m: Member): Step {
-  const isLast = ++m.tries > m.options.triesMax
-  if (m.votes && isLast) return yield* conclude(m)
-  if (m.votes) return yield* invite(m)
-  if (isLast) yield* call(m, m.promised % MEMBERS_MAX)
-  else yield* vote(m)
+export function* onResetTimeout(member: Member): Step {
+  const givesUp = ++member.retries > member.options.retriesMax
+  if (member.votes) yield* givesUp ? countVotes(member, member.votes) : invite(member)
+  else yield* givesUp ? callElection(member, sequencerOf(member.votedFor)) : vote(member)
 }
 
 /** All votes are in, or no more will come. */
-export function* conclude(m: Member): Step {
-  const { votes, history } = m
-  if (!votes) return
-  if (2 * votes.size <= m.peers.length) return yield* call(m, m.suspect)
-  votes.set(m.me, history.have)
-  const most = Math.max(...votes.values())
-  if (history.have >= most || m.options.historyTransfer === 'off') return yield* begin(m, votes)
-  const holder = [...votes.keys()].find((i) => votes.get(i) === most) as number
-  if (m.tries > 2 * m.options.triesMax) return yield* call(m, holder)
-  m.set('reset', m.options.inviteNs)
-  const about = m.self('reset', m.promised)
-  const wanted = { view: m.promised, number: history.have + 1 }
-  yield* m.send(holder, 'RETRANS', about, wanted)
+function* countVotes(candidate: Member, votes: Map<number, number>): Step {
+  const { history, options } = candidate
+  if (2 * votes.size <= candidate.peers.length)
+    return yield* callElection(candidate, candidate.suspect)
+  const holder = voterWithLongerHistory(candidate, votes.set(candidate.me, history.lastInOrder))
+  if (holder === undefined) return yield* becomeSequencer(candidate, votes)
+  if (candidate.retries > 2 * options.retriesMax) return yield* callElection(candidate, holder)
+  candidate.timers.start('reset', options.inviteNs)
+  yield* candidate.send(holder, 'RETRANS', {
+    view: candidate.votedFor,
+    sequenceNumber: history.lastInOrder + 1,
+  })
 }
 
-function* begin(m: Member, votes: ReadonlyMap<number, number>): Step {
-  const base = m.history.have
-  m.beganWith = m.historyOf
-  yield* enter(
-    m,
-    m.promised,
-    [...votes.keys()].sort((a, b) => a - b),
-    base,
-  )
-  for (const [who, have] of votes) m.progress.set(who, have)
+export function* onFetchedMessage(candidate: Member, packet: Packet): Step {
+  const { votes, history } = candidate
+  if (!votes || !packet.hasData) return
+  yield* candidate.store(packet.sequenceNumber, packet.message)
+  if (history.lastInOrder >= Math.max(...votes.values())) yield* countVotes(candidate, votes)
+}
+
+function* becomeSequencer(member: Member, votes: ReadonlyMap<number, number>): Step {
+  const { options, timers } = member
+  const base = member.history.lastInOrder
+  const voters = [...votes.keys()].sort((x, y) => x - y)
+  yield* installView(member, member.votedFor, voters, member.historyOf, base)
+  for (const [voter, length] of votes) member.acknowledged.set(voter, length)
   // Inherited messages need r other holders too.
-  m.accepted = Math.max(m.delivered, Math.min(base, ...m.ackers.map((i) => votes.get(i) ?? 0)))
-  if (m.accepted < base) m.set('ack', m.options.retryNs)
-  m.set('sync', m.options.syncNs)
-  yield* Emit('installed', { view: m.view, members: m.members.length })
-  yield* result(m, 'all')
+  const resilient = Math.min(base, ...member.acknowledgers.map((i) => votes.get(i) ?? 0))
+  member.accepted = Math.max(member.delivered, resilient)
+  if (member.accepted < base) timers.start('ack', options.retryNs)
+  timers.start('sync', options.syncNs)
+  yield* sendResult(member, 'all')
 }
 
-function* result(m: Member, to: number | 'all'): Step {
-  yield* m.send(to, 'RESULT', m.self('view', m.view), { number: m.base, historyOf: m.beganWith })
+export function* onResult(member: Member, packet: Packet): Step {
+  const { view, historyOf, sequenceNumber } = packet
+  if (view <= member.view || view < member.votedFor) return
+  const members = membersIn(packet.members)
+  if (!members.includes(member.me)) return yield* callElection(member, NOBODY, view)
+  yield* installView(member, view, members, historyOf, sequenceNumber)
+  member.accepted = packet.accepted
+  member.timers.start('probe', member.options.probeNs)
 }
 
-export function* onResult(m: Member, { view, number, members, historyOf, accepted }: Fields): Step {
-  if (view <= m.view || view < m.promised) return
-  const indexes = m.peers.map((_, i) => i).filter((i) => ((members >>> i) & 1) === 1)
-  if (!indexes.includes(m.me)) return yield* call(m, -1, view)
-  m.beganWith = historyOf
-  yield* enter(m, view, indexes, number)
-  m.accepted = accepted
-  m.set('alive', m.options.aliveNs)
-  yield* Emit('installed', { view, members: indexes.length })
+// Helpers
+
+const sequencerOf = (view: number): number => view % MEMBERS_MAX
+
+function* invite(candidate: Member): Step {
+  const { votedFor: view, historyOf } = candidate
+  candidate.timers.start('reset', candidate.options.inviteNs)
+  yield* candidate.send('all', 'INVITE', { view, historyOf })
 }
 
-function* enter(m: Member, view: number, members: readonly number[], base: number): Step {
-  m.quiet()
-  m.set('reset', NEVER)
-  m.view = view
-  m.promised = view
-  m.sequencer = view % MEMBERS_MAX
-  m.members = members
-  m.base = base
-  yield* truncate(m, m.adopt(m.beganWith, base))
-  m.history.heard = base
-  m.awaitingData.clear()
-  m.elections = 0
-  m.votes = null
-  m.tries = 0
-  m.asked = 0
-  m.syncs = 0
-  m.progress.clear()
+function* vote(member: Member): Step {
+  const { votedFor: view, historyOf } = member
+  member.timers.start('reset', 3 * member.options.inviteNs)
+  yield* member.send(sequencerOf(view), 'VOTE', { view, historyOf })
 }
 
-function* truncate({ history }: Member, last: number): Step {
-  let discarded = 0
-  for (let number = last + 1; number <= history.heard; number++) if (history.at(number)) discarded++
-  history.endAt(last)
+function* sendResult(member: Member, to: number | 'all'): Step {
+  yield* member.send(to, 'RESULT', { sequenceNumber: member.base, historyOf: member.inheritedFrom })
+}
+
+function voterWithLongerHistory(
+  { history, options }: Member,
+  votes: ReadonlyMap<number, number>,
+): number | undefined {
+  const longest = Math.max(...votes.values())
+  if (history.lastInOrder >= longest || options.mutant.skipsHistoryTransfer) return undefined
+  return [...votes.keys()].find((voter) => votes.get(voter) === longest)
+}
+
+/** The new view continues the history of view `historyOf` after sequence number `base`. */
+function* installView(
+  member: Member,
+  view: number,
+  members: readonly number[],
+  historyOf: number,
+  base: number,
+): Step {
+  member.timers.stopAllExcept('nextMessage')
+  member.view = view
+  member.votedFor = view
+  member.sequencer = sequencerOf(view)
+  member.members = members
+  member.inheritedFrom = historyOf
+  member.base = base
+  yield* truncateHistory(member, member.adopt(historyOf, base))
+  member.history.highestSeen = base
+  member.awaitingData.clear()
+  member.acknowledged.clear()
+  member.votes = null
+  member.elections = 0
+  member.retries = 0
+  member.unansweredRequests = 0
+  member.syncAttempts = 0
+  yield* Emit('installed', { view, members: members.length })
+}
+
+function* truncateHistory({ history }: Member, last: number): Step {
+  const discarded = history.truncate(last)
   if (discarded > 0) yield* Emit('historyCut', { timestamp: last, discarded })
 }

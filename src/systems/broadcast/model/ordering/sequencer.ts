@@ -1,102 +1,145 @@
-/** What the sequencer does: gives numbers, waits for as many to hold a message as must, and sends again. */
-import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
+/**
+ * Totally ordered multicast in Amoeba (Kaashoek and Tanenbaum 1991). This file is the sequencer's half of the
+ * protocol, ordered-member.ts is the other members' half, and reset.ts replaces a sequencer that has failed.
+ *
+ * The sequencer gives each message the next sequence number, and all members deliver in that order.
+ *
+ *   PB: sender --REQUEST(data)--> sequencer --ORDERED(sequence number, data)--> all
+ *   BB: sender --BROADCAST(data)--> all, then sequencer --ACCEPT(sequence number)--> all
+ *
+ * Members do not acknowledge each message. One that sees a gap in the sequence numbers sends a retransmission request,
+ * which the sequencer serves from its history buffer. Every packet says how far its sender has received, so the
+ * sequencer learns which entries of the buffer are no longer needed.
+ *
+ * With resilience degree r > 0 a message is first TENTATIVE, and ACCEPT follows when r members have acknowledged it.
+ */
+import type { Step } from '../../../../kernel/api.ts'
 import type { GroupMessage } from './history.ts'
 import type { Member } from './member.ts'
 import { suspect } from './reset.ts'
 
-/** Messages that one request for repetition brings. */
+/** Messages sent in answer to one retransmission request. */
 const RETRANSMIT_MAX = 8
 
-/** A message has come in: it gets the next number, unless it has one. */
-export function* number(m: Member, message: GroupMessage): Step {
-  const { history, options } = m
-  if (message.number <= history.lastOf(message.sender)) return yield* again(m, message)
-  if (history.have - slowest(m) >= options.historySize) return yield* sync(m)
-  const position = history.have + 1
-  yield* m.keep(position, message)
-  yield* Emit(
-    'numbered',
-    { sequencer: m.peers[m.me] as Pid, sequence: position },
-    m.aboutMessage(message),
-  )
-  const byName = message.bytes >= options.bbFromBytes && message.sender !== m.me
-  m.syncs = 0
-  m.set('sync', options.syncNs)
-  if (m.ackers.length === 0) {
-    m.accepted = position
-    yield* m.sendNumbered('all', byName ? 'ACCEPT' : 'ORDERED', position, !byName)
+/** A member asks for its message to be ordered, by PB or BB. */
+export function* onRequest(sequencer: Member, message: GroupMessage): Step {
+  if (sequencer.history.isDuplicate(message)) return yield* onDuplicateRequest(sequencer, message)
+  if (isHistoryFull(sequencer)) return yield* synchronise(sequencer)
+
+  const sequenceNumber = yield* sequencer.assignSequenceNumber(message)
+  postponeSync(sequencer)
+  const isBB = sequencer.usesBB(message) && message.sender !== sequencer.me
+  if (sequencer.acknowledgers.length === 0) {
+    sequencer.accepted = sequenceNumber
+    if (isBB) yield* sequencer.announce('ACCEPT', sequenceNumber)
+    else yield* sequencer.sendFromHistory('all', 'ORDERED', sequenceNumber)
   } else {
-    yield* m.sendNumbered('all', 'TENTATIVE', position, !byName)
-    m.set('ack', options.retryNs)
-    if (options.acks === 'not-awaited') yield* accept(m, position)
+    if (isBB) yield* sequencer.announce('TENTATIVE', sequenceNumber)
+    else yield* sequencer.sendFromHistory('all', 'TENTATIVE', sequenceNumber)
+    yield* awaitAcknowledgements(sequencer, sequenceNumber)
   }
 }
 
-/** A duplicate request means that its sender missed the sequence number. */
-function* again(m: Member, message: GroupMessage): Step {
-  const position = m.history.numberOf(message)
-  if (position > 0 && message.sender !== m.me)
-    yield* m.sendNumbered(
-      message.sender,
-      position <= m.accepted ? 'ORDERED' : 'TENTATIVE',
-      position,
-      true,
-    )
+/** The sender has missed its message's sequence number. */
+function* onDuplicateRequest(sequencer: Member, message: GroupMessage): Step {
+  const sequenceNumber = sequencer.history.sequenceNumberOf(message)
+  if (sequenceNumber > 0 && message.sender !== sequencer.me)
+    yield* retransmit(sequencer, message.sender, sequenceNumber)
 }
 
-function* accept(m: Member, position: number): Step {
-  m.accepted = position
-  m.tries = 0
-  yield* m.sendNumbered('all', 'ACCEPT', position, false)
-  m.set('ack', m.accepted < m.history.have ? m.options.retryNs : NEVER)
+/** A member lacks the messages from `first` on. If there are none, it is only probing the sequencer. */
+export function* onRetransmissionRequest(sequencer: Member, member: number, first: number): Step {
+  const last = Math.min(sequencer.history.lastInOrder, first + RETRANSMIT_MAX - 1)
+  if (last < first)
+    return yield* sequencer.send(member, sequencer.timers.isRunning('sync') ? 'SYNC' : 'STABLE')
+  for (let sequenceNumber = first; sequenceNumber <= last; sequenceNumber++)
+    yield* retransmit(sequencer, member, sequenceNumber)
 }
 
-/** Records an explicit or piggybacked acknowledgement of everything up to `have`. */
-export function* heardFrom(m: Member, who: number, have: number): Step {
-  m.progress.set(who, Math.max(have, m.progress.get(who) ?? 0))
-  const stable = Math.min(m.history.have, ...m.ackers.map((i) => m.progress.get(i) ?? 0))
-  if (m.ackers.length > 0 && stable > m.accepted) yield* accept(m, stable)
-  if (m.syncs > 0 && slowest(m) >= m.history.have) yield* settled(m)
+/** A member has received everything up to `sequenceNumber`. It says so in an ACK, or piggybacked on any packet. */
+export function* onAcknowledgement(
+  sequencer: Member,
+  member: number,
+  sequenceNumber: number,
+): Step {
+  const { acknowledged, acknowledgers } = sequencer
+  acknowledged.set(member, Math.max(sequenceNumber, acknowledged.get(member) ?? 0))
+  const resilient = receivedByAll(sequencer, acknowledgers)
+  if (acknowledgers.length > 0 && resilient > sequencer.accepted)
+    yield* accept(sequencer, resilient)
+  if (sequencer.syncAttempts > 0 && laggard(sequencer) === undefined) yield* endSync(sequencer)
 }
 
-function slowest(m: Member): number {
-  const others = m.members.filter((i) => i !== m.me)
-  return Math.min(m.history.have, ...others.map((i) => m.progress.get(i) ?? 0))
+/** The oldest tentative message still lacks an acknowledgement. */
+export function* onAckTimeout(sequencer: Member): Step {
+  const { history, options, timers } = sequencer
+  const oldest = sequencer.accepted + 1
+  if (oldest > history.lastInOrder) return
+  const silent = laggard(sequencer, sequencer.acknowledgers, oldest)
+  if (silent !== undefined && ++sequencer.retries > options.retriesMax)
+    return yield* suspect(sequencer, silent)
+  yield* sequencer.sendFromHistory('all', 'TENTATIVE', oldest)
+  timers.start('ack', options.retryNs)
 }
 
-/** Retransmits an unacknowledged message, and finally suspects the silent member. */
-export function* ackOverdue(m: Member): Step {
-  if (m.accepted >= m.history.have) return
-  const position = m.accepted + 1
-  const silent = m.ackers.find((i) => (m.progress.get(i) ?? 0) < position)
-  if (silent !== undefined && ++m.tries > m.options.triesMax) return yield* suspect(m, silent)
-  yield* m.sendNumbered('all', 'TENTATIVE', position, true)
-  m.set('ack', m.options.retryNs)
+/**
+ * Asks all members how far they have received. This frees a full history buffer, and in an idle group it reveals the
+ * loss of the last message, which leaves no gap.
+ */
+export function* synchronise(sequencer: Member): Step {
+  const { options, timers } = sequencer
+  const silent = laggard(sequencer)
+  if (silent === undefined) return yield* endSync(sequencer)
+  if (++sequencer.syncAttempts > options.retriesMax) return yield* suspect(sequencer, silent)
+  yield* sequencer.send('all', 'SYNC')
+  timers.start('sync', options.retryNs)
 }
 
-/** Polls the members when idle: losing the last message leaves no gap to detect. */
-export function* sync(m: Member): Step {
-  if (slowest(m) >= m.history.have) return yield* settled(m)
-  if (++m.syncs > m.options.triesMax) {
-    const silent = m.members.find((i) => i !== m.me && (m.progress.get(i) ?? 0) < m.history.have)
-    return yield* suspect(m, silent as number)
-  }
-  yield* m.send('all', 'SYNC', m.self('sync', m.history.have))
-  m.set('sync', m.options.retryNs)
+// Helpers
+
+/** Allows the delivery of everything up to `sequenceNumber`. */
+function* accept(sequencer: Member, sequenceNumber: number): Step {
+  const { history, options, timers } = sequencer
+  sequencer.accepted = sequenceNumber
+  sequencer.retries = 0
+  yield* sequencer.announce('ACCEPT', sequenceNumber)
+  if (sequenceNumber < history.lastInOrder) timers.start('ack', options.retryNs)
+  else timers.stop('ack')
 }
 
-function* settled(m: Member): Step {
-  m.syncs = 0
-  m.set('sync', NEVER)
-  yield* m.send('all', 'STABLE', m.self('sync', m.history.have))
+function* awaitAcknowledgements(sequencer: Member, sequenceNumber: number): Step {
+  sequencer.timers.start('ack', sequencer.options.retryNs)
+  if (sequencer.options.mutant.acceptsAtOnce) yield* accept(sequencer, sequenceNumber)
 }
 
-/** Retransmits from `from` on. If nothing is missing, the request was a probe. */
-export function* repeat(m: Member, to: number, from: number): Step {
-  const { history } = m
-  const last = Math.min(history.have, from + RETRANSMIT_MAX - 1)
-  for (let position = from; position <= last; position++)
-    yield* m.sendNumbered(to, position <= m.accepted ? 'ORDERED' : 'TENTATIVE', position, true)
-  if (last >= from) return
-  yield* m.send(to, m.isSet('sync') ? 'SYNC' : 'STABLE', m.self('sync', history.have))
+function* retransmit(sequencer: Member, member: number, sequenceNumber: number): Step {
+  const type = sequenceNumber <= sequencer.accepted ? 'ORDERED' : 'TENTATIVE'
+  yield* sequencer.sendFromHistory(member, type, sequenceNumber)
 }
+
+function postponeSync(sequencer: Member): void {
+  sequencer.syncAttempts = 0
+  sequencer.timers.start('sync', sequencer.options.syncNs)
+}
+
+function* endSync(sequencer: Member): Step {
+  sequencer.syncAttempts = 0
+  sequencer.timers.stop('sync')
+  yield* sequencer.send('all', 'STABLE')
+}
+
+/** An entry may be overwritten only when every member has received it. */
+const isHistoryFull = (sequencer: Member): boolean =>
+  sequencer.history.lastInOrder - receivedByAll(sequencer, sequencer.others) >=
+  sequencer.history.size
+
+const receivedByAll = ({ history, acknowledged }: Member, members: readonly number[]): number =>
+  Math.min(history.lastInOrder, ...members.map((member) => acknowledged.get(member) ?? 0))
+
+/** The first of `members` that has not acknowledged `sequenceNumber`. */
+const laggard = (
+  sequencer: Member,
+  members = sequencer.others,
+  sequenceNumber = sequencer.history.lastInOrder,
+): number | undefined =>
+  members.find((member) => (sequencer.acknowledged.get(member) ?? 0) < sequenceNumber)

@@ -1,7 +1,7 @@
 /** A member of a V group that multicasts without an order: everybody delivers as it comes, its own at once. */
 import type { Pid, Program } from '../../../../kernel/api.ts'
 import { Emit, JoinGroup, Log, ReceiveDatagram, Transmit } from '../../../../kernel/api.ts'
-import type { Schedule } from './ordered-member.ts'
+import type { Schedule } from './peer.ts'
 
 export function* unorderedMember(self: Pid, group: Pid, schedule: Schedule): Program {
   yield* JoinGroup(group)

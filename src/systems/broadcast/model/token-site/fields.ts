@@ -7,11 +7,11 @@ export interface Fields {
   readonly list: number
   readonly stamp: number
   readonly confirmed: number
-  readonly have: number
+  readonly lastInOrder: number
   /** Sites of a list, a bit each. */
   readonly sites: number
   readonly sender: number
-  readonly number: number
+  readonly id: number
   readonly next: number
   readonly historyOf: number
   readonly text: string
@@ -24,10 +24,10 @@ export function parse({ words, text, filler }: Datagram): Fields {
     list: at(0),
     stamp: at(1),
     confirmed: at(2),
-    have: at(3),
+    lastInOrder: at(3),
     sites: at(4),
     sender: at(5),
-    number: at(6),
+    id: at(6),
     next: at(7),
     historyOf: at(8),
     text,
@@ -35,13 +35,6 @@ export function parse({ words, text, filler }: Datagram): Fields {
   }
 }
 
-export function messageOf({ sender, number, text, bytes }: Fields): GroupMessage {
-  return number === 0 ? NO_MESSAGE : { sender, number, text, bytes }
-}
-
-/** Decodes a membership bitmap. */
-export function indexesIn(bits: number): readonly number[] {
-  const indexes: number[] = []
-  for (let i = 0; i < 32; i++) if (((bits >>> i) & 1) === 1) indexes.push(i)
-  return indexes
+export function messageOf({ sender, id, text, bytes }: Fields): GroupMessage {
+  return id === 0 ? NO_MESSAGE : { sender, id, text, bytes }
 }

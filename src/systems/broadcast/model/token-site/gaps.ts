@@ -1,5 +1,5 @@
 /** Gap detection, retransmission and probing. */
-import { Emit, NEVER, type Step } from '../../../../kernel/api.ts'
+import type { Step } from '../../../../kernel/api.ts'
 import { messageKey } from '../ordering/history.ts'
 import type { Fields } from './fields.ts'
 import { messageOf } from './fields.ts'
@@ -11,61 +11,61 @@ import type { Site } from './site.ts'
 const RETRANSMIT_MAX = 8
 
 /** Handles an acknowledgement or a retransmitted entry. */
-export function* takeStamp(m: Site, fields: Fields): Step {
-  const { history, unnumbered, awaitingData } = m
+export function* takeStamp(site: Site, fields: Fields): Step {
+  const { history, unnumbered, awaitingData } = site
   const { stamp } = fields
   const name = messageKey(fields)
-  m.confirmed = Math.max(m.confirmed, stamp - 1)
-  history.heard = Math.max(history.heard, stamp)
-  if (fields.number > 0) m.lastMessage = Math.max(m.lastMessage, stamp)
-  const message =
-    fields.text !== '' || fields.number === 0 ? messageOf(fields) : unnumbered.get(name)
+  site.confirmed = Math.max(site.confirmed, stamp - 1)
+  history.highestSeen = Math.max(history.highestSeen, stamp)
+  if (fields.id > 0) site.lastMessage = Math.max(site.lastMessage, stamp)
+  const message = fields.text !== '' || fields.id === 0 ? messageOf(fields) : unnumbered.get(name)
   if (message) {
     awaitingData.delete(stamp)
-    yield* m.keep(stamp, message)
-  } else if (!history.at(stamp) && stamp > history.have) awaitingData.set(stamp, name)
+    yield* site.keep(stamp, message)
+  } else if (!history.at(stamp) && stamp > history.lastInOrder) awaitingData.set(stamp, name)
 }
 
 /** Asks once for all that is missing. */
-export function* seeGap(m: Site): Step {
-  const { history } = m
-  if (history.have >= history.heard && m.asked === 0) m.set('gap', NEVER)
-  if (history.have >= history.heard || m.isSet('gap')) return
-  yield* Emit('gapSeen', { first: history.have + 1, last: history.heard })
-  yield* m.ask(serverOf(m), 'gap')
+export function* seeGap(site: Site): Step {
+  const { history } = site
+  if (!history.hasGap && site.asked === 0) site.timers.stop('gap')
+  if (!history.hasGap || site.timers.isRunning('gap')) return
+  yield* site.traceGap()
+  yield* site.ask(serverOf(site), 'gap')
 }
 
 /** The site that assigned the last timestamp has all earlier messages. */
-function serverOf(m: Site): number {
-  const { heard } = m.history
-  return heard > m.base ? m.turnOf(heard) : m.first
+function serverOf(site: Site): number {
+  const { highestSeen } = site.history
+  return highestSeen > site.base ? site.turnOf(highestSeen) : site.first
 }
 
 /** Retransmits from `from` on. If nothing is missing, the request was a probe. */
-export function* repair(m: Site, to: number, from: number): Step {
-  const last = Math.min(m.history.have, from + RETRANSMIT_MAX - 1)
-  for (let stamp = from; stamp <= last; stamp++) yield* m.sendStamped(to, 'REPAIR', stamp)
-  if (last < from) yield* m.send(to, 'CONFIRM', m.self('token', m.history.have))
+export function* repair(site: Site, to: number, from: number): Step {
+  const last = Math.min(site.history.lastInOrder, from + RETRANSMIT_MAX - 1)
+  for (let stamp = from; stamp <= last; stamp++) yield* site.sendStamped(to, 'REPAIR', stamp)
+  if (last < from) yield* site.send(to, 'CONFIRM', site.aboutOwn('token', site.history.lastInOrder))
 }
 
-export function isQuiet(m: Site): boolean {
-  const { history } = m
-  return history.have >= history.heard && m.delivered >= m.lastMessage && isRoundDone(m)
+export function isQuiet(site: Site): boolean {
+  const { history } = site
+  return !history.hasGap && site.delivered >= site.lastMessage && isRoundDone(site)
 }
 
 /** Repeats a NACK or probe, and finally suspects the silent site. */
-export function* questionOverdue(m: Site, isGap: boolean): Step {
-  const { history, options } = m
-  if (m.holds || m.isSet('pass') || (isQuiet(m) && !isGap)) return
-  if (isGap && history.have >= history.heard && m.asked === 0) return
-  const isMissing = history.have < history.heard || m.confirmed < history.heard
-  const whom = isMissing ? serverOf(m) : m.turnOf(history.heard + 1)
-  if (whom === m.me) return
-  if (m.asked >= options.triesMax) return yield* suspect(m, whom)
-  yield* m.ask(whom, history.have < history.heard ? 'gap' : 'question')
+export function* questionOverdue(site: Site, isGap: boolean): Step {
+  const { history, options } = site
+  if (site.holds || site.timers.isRunning('pass') || (isQuiet(site) && !isGap)) return
+  if (isGap && !history.hasGap && site.asked === 0) return
+  const isMissing = history.hasGap || site.confirmed < history.highestSeen
+  const whom = isMissing ? serverOf(site) : site.turnOf(history.highestSeen + 1)
+  if (whom === site.me) return
+  if (site.asked >= options.triesMax) return yield* suspect(site, whom)
+  yield* site.ask(whom, history.hasGap ? 'gap' : 'question')
 }
 
 /** Restarts the probe timer, unless all sites have all messages. */
-export function setAlive(m: Site): void {
-  m.set('alive', isQuiet(m) || m.holds ? NEVER : m.options.aliveNs)
+export function setAlive(site: Site): void {
+  if (isQuiet(site) || site.holds) site.timers.stop('alive')
+  else site.timers.start('alive', site.options.aliveNs)
 }

@@ -12,45 +12,45 @@ export interface NewList {
   readonly historyOf: number
 }
 
-export function* enter(m: Site, { list, sites, first, base, historyOf }: NewList): Step {
-  m.allOffBut('letter')
-  yield* m.setToken(false)
+export function* enter(site: Site, { list, sites, first, base, historyOf }: NewList): Step {
+  site.timers.stopAllExcept('nextMessage')
+  yield* site.setToken(false)
   yield* Emit('listBegins', { list, timestamp: base })
-  yield* cut(m, m.adopt(historyOf, base))
-  m.stable = Math.min(m.stable, m.history.have)
-  m.list = list
-  m.promised = list
-  m.beganWith = historyOf
-  m.sites = sites
-  m.first = first
-  m.base = base
-  m.history.heard = base
-  m.confirmed = base - 1
-  m.acceptedAt = base - 1
-  m.passedAt = -1
-  m.joined = null
-  m.announcing = false
-  m.tries = 0
-  m.calls = 0
-  m.asked = 0
-  m.attempts = 0
+  yield* truncateHistory(site, site.adopt(historyOf, base))
+  site.stable = Math.min(site.stable, site.history.lastInOrder)
+  site.list = list
+  site.promised = list
+  site.beganWith = historyOf
+  site.sites = sites
+  site.first = first
+  site.base = base
+  site.history.highestSeen = base
+  site.confirmed = base - 1
+  site.acceptedAt = base - 1
+  site.passedAt = -1
+  site.joined = null
+  site.announcing = false
+  site.tries = 0
+  site.calls = 0
+  site.asked = 0
+  site.attempts = 0
   yield* Emit('installed', { view: list, members: sites.length })
 }
 
 /** Messages that were acknowledged beyond it are without a timestamp again. */
-function* cut(m: Site, stays: number): Step {
-  const { history } = m
+function* truncateHistory(site: Site, stays: number): Step {
+  const { history } = site
   let discarded = 0
-  for (let stamp = stays + 1; stamp <= history.heard; stamp++) {
+  for (let stamp = stays + 1; stamp <= history.highestSeen; stamp++) {
     const message = history.at(stamp)
-    if (!message || message.number === 0) continue
-    m.unnumbered.set(messageKey(message), message)
+    if (!message || message.id === 0) continue
+    site.unnumbered.set(messageKey(message), message)
     discarded++
   }
-  m.awaitingData.clear()
-  if (history.heard > stays) yield* Emit('historyCut', { timestamp: stays, discarded })
-  history.endAt(stays)
-  m.lastMessage = 0
-  for (let stamp = stays; stamp > 0 && m.lastMessage === 0; stamp--)
-    if ((history.at(stamp)?.number ?? 0) > 0) m.lastMessage = stamp
+  site.awaitingData.clear()
+  if (history.highestSeen > stays) yield* Emit('historyCut', { timestamp: stays, discarded })
+  history.truncate(stays)
+  site.lastMessage = 0
+  for (let stamp = stays; stamp > 0 && site.lastMessage === 0; stamp--)
+    if ((history.at(stamp)?.id ?? 0) > 0) site.lastMessage = stamp
 }

@@ -1,7 +1,9 @@
 /** Reformation: a site that suspects another collects a majority. The site with the longest history gets the token. */
-import { Emit, NEVER, type Pid, type Step } from '../../../../kernel/api.ts'
 
-import { type Fields, indexesIn } from './fields.ts'
+import { Emit, type Pid, type Step } from '../../../../kernel/api.ts'
+import { membersIn } from '../ordering/peer.ts'
+
+import type { Fields } from './fields.ts'
 import { enter } from './new-list.ts'
 import type { Joined, Site } from './site.ts'
 
@@ -11,98 +13,107 @@ const MEMBERS_MAX = 64
 const ATTEMPTS_MAX = 8
 const LISTS_MAX = 60
 
-export function* suspect(m: Site, who: number): Step {
-  yield* Emit('suspected', { suspect: m.peers[who] as Pid })
-  yield* call(m, who)
+export function* suspect(site: Site, who: number): Step {
+  yield* Emit('suspected', { suspect: site.peers[who] as Pid })
+  yield* call(site, who)
 }
 
-export function* call(m: Site, without: number, above = 0): Step {
-  const round = Math.floor(Math.max(m.promised, m.list, above) / MEMBERS_MAX) + 1
-  if (round > LISTS_MAX) return yield* m.stop('unstable')
-  yield* promise(m, round * MEMBERS_MAX + m.me)
-  m.joined = new Map([[m.me, { historyOf: m.historyOf, have: m.history.have }]])
-  m.without = without
-  yield* invite(m)
+export function* call(site: Site, without: number, above = 0): Step {
+  const round = Math.floor(Math.max(site.promised, site.list, above) / MEMBERS_MAX) + 1
+  if (round > LISTS_MAX) return yield* site.leave('unstable')
+  yield* promise(site, round * MEMBERS_MAX + site.me)
+  site.joined = new Map([
+    [site.me, { historyOf: site.historyOf, lastInOrder: site.history.lastInOrder }],
+  ])
+  site.without = without
+  yield* invite(site)
 }
 
 /** From here on it takes no part in the old list. */
-function* promise(m: Site, list: number): Step {
-  m.promised = list
-  m.joined = null
-  m.announcing = false
-  m.calls = 0
-  m.allOffBut('letter')
-  yield* m.setToken(false)
+function* promise(site: Site, list: number): Step {
+  site.promised = list
+  site.joined = null
+  site.announcing = false
+  site.calls = 0
+  site.timers.stopAllExcept('nextMessage')
+  yield* site.setToken(false)
 }
 
-function* invite(m: Site): Step {
-  m.set('reform', m.options.reformNs)
-  yield* m.send('all', 'REFORM', m.self('reform', m.promised), { list: m.promised })
+function* invite(site: Site): Step {
+  site.timers.start('reform', site.options.reformNs)
+  yield* site.send('all', 'REFORM', site.aboutOwn('reform', site.promised), { list: site.promised })
 }
 
-export function* onReform(m: Site, from: number, { list }: Fields): Step {
-  if (list <= m.list) return yield* announce(m, from)
-  if (list < m.promised) return
-  if (list > m.promised) {
-    yield* promise(m, list)
-    m.attempts = 0
+export function* onReform(site: Site, from: number, { list }: Fields): Step {
+  if (list <= site.list) return yield* announce(site, from)
+  if (list < site.promised) return
+  if (list > site.promised) {
+    yield* promise(site, list)
+    site.attempts = 0
   }
-  yield* join(m)
+  yield* join(site)
 }
 
-function* join(m: Site): Step {
-  m.set('reform', 3 * m.options.reformNs)
-  const { promised } = m
-  yield* m.send(promised % MEMBERS_MAX, 'JOIN', m.self('reform', promised), { list: promised })
+function* join(site: Site): Step {
+  site.timers.start('reform', 3 * site.options.reformNs)
+  const { promised } = site
+  yield* site.send(promised % MEMBERS_MAX, 'JOIN', site.aboutOwn('reform', promised), {
+    list: promised,
+  })
 }
 
-export function* onJoin(m: Site, from: number, { list, historyOf, have }: Fields): Step {
-  if (list <= m.list) return yield* announce(m, from)
-  if (!m.joined || list !== m.promised) return
-  m.joined.set(from, { historyOf, have })
-  const missing = m.peers.filter((_, i) => i !== m.without && !m.joined?.has(i))
-  if (missing.length === 0) yield* conclude(m)
+export function* onJoin(site: Site, from: number, { list, historyOf, lastInOrder }: Fields): Step {
+  if (list <= site.list) return yield* announce(site, from)
+  if (!site.joined || list !== site.promised) return
+  site.joined.set(from, { historyOf, lastInOrder })
+  const missing = site.peers.filter((_, i) => i !== site.without && !site.joined?.has(i))
+  if (missing.length === 0) yield* conclude(site)
 }
 
 /** Retransmits REFORM, JOIN or NEW-LIST, and finally stops waiting. */
-export function* reformOverdue(m: Site): Step {
-  const isLast = ++m.calls > m.options.triesMax
-  if (m.announcing) {
-    if (isLast) return yield* suspect(m, m.first)
-    m.set('reform', m.options.reformNs)
-    return yield* announce(m, 'all')
+export function* reformOverdue(site: Site): Step {
+  const isLast = ++site.calls > site.options.triesMax
+  if (site.announcing) {
+    if (isLast) return yield* suspect(site, site.first)
+    site.timers.start('reform', site.options.reformNs)
+    return yield* announce(site, 'all')
   }
-  if (m.isListening) return
-  if (!m.joined) return isLast ? yield* call(m, m.promised % MEMBERS_MAX) : yield* join(m)
-  if (isLast) yield* conclude(m)
-  else yield* invite(m)
+  if (site.isListening) return
+  if (!site.joined)
+    return isLast ? yield* call(site, site.promised % MEMBERS_MAX) : yield* join(site)
+  if (isLast) yield* conclude(site)
+  else yield* invite(site)
 }
 
-function* conclude(m: Site): Step {
-  const joined = m.joined as Map<number, Joined>
-  const isMajority = 2 * joined.size > m.peers.length
-  if (!isMajority && m.options.majority === 'required') {
-    if (++m.attempts >= ATTEMPTS_MAX) return yield* m.stop('noMajority')
-    m.calls = 0
-    return yield* invite(m)
+function* conclude(site: Site): Step {
+  const joined = site.joined as Map<number, Joined>
+  const isMajority = 2 * joined.size > site.peers.length
+  if (!isMajority && site.options.majority === 'required') {
+    if (++site.attempts >= ATTEMPTS_MAX) return yield* site.leave('noMajority')
+    site.calls = 0
+    return yield* invite(site)
   }
-  const first = m.options.newTokenSite === 'caller' ? m.me : longest(joined)
-  const { historyOf, have } = joined.get(first) as Joined
+  const first = site.options.newTokenSite === 'caller' ? site.me : longest(joined)
+  const { historyOf, lastInOrder } = joined.get(first) as Joined
   const sites = [...joined.keys()].sort((one, other) => one - other)
-  yield* enter(m, { list: m.promised, sites, first, base: have, historyOf })
-  m.announcing = first !== m.me
-  m.calls = 0
-  if (m.announcing) m.set('reform', m.options.reformNs)
-  yield* announce(m, 'all')
+  yield* enter(site, { list: site.promised, sites, first, base: lastInOrder, historyOf })
+  site.announcing = first !== site.me
+  site.calls = 0
+  if (site.announcing) site.timers.start('reform', site.options.reformNs)
+  yield* announce(site, 'all')
 }
 
 /** The site with the longest history of the latest list. */
 function longest(joined: ReadonlyMap<number, Joined>): number {
   let best = -1
-  let furthest: Joined = { historyOf: -1, have: -1 }
+  let furthest: Joined = { historyOf: -1, lastInOrder: -1 }
   for (const [who, each] of joined) {
     const isLater = each.historyOf > furthest.historyOf
-    if (!isLater && (each.historyOf < furthest.historyOf || each.have <= furthest.have)) continue
+    if (
+      !isLater &&
+      (each.historyOf < furthest.historyOf || each.lastInOrder <= furthest.lastInOrder)
+    )
+      continue
     best = who
     furthest = each
   }
@@ -110,24 +121,24 @@ function longest(joined: ReadonlyMap<number, Joined>): number {
 }
 
 /** A token of the new list has been seen: its first site knows. */
-export function heardOfToken(m: Site): void {
-  if (!m.announcing) return
-  m.announcing = false
-  m.set('reform', NEVER)
+export function heardOfToken(site: Site): void {
+  if (!site.announcing) return
+  site.announcing = false
+  site.timers.stop('reform')
 }
 
-function* announce(m: Site, to: number | 'all'): Step {
-  const fields = { stamp: m.base, next: m.first, historyOf: m.beganWith }
-  yield* m.send(to, 'NEW_LIST', m.self('reform', m.list), fields)
+function* announce(site: Site, to: number | 'all'): Step {
+  const fields = { stamp: site.base, next: site.first, historyOf: site.beganWith }
+  yield* site.send(to, 'NEW_LIST', site.aboutOwn('reform', site.list), fields)
 }
 
-export function* onNewList(m: Site, fields: Fields): Step {
+export function* onNewList(site: Site, fields: Fields): Step {
   const { list } = fields
-  if (list <= m.list || list < m.promised) return
-  const sites = indexesIn(fields.sites)
-  if (!sites.includes(m.me)) return yield* call(m, -1, list)
+  if (list <= site.list || list < site.promised) return
+  const sites = membersIn(fields.sites)
+  if (!sites.includes(site.me)) return yield* call(site, -1, list)
 
-  yield* enter(m, {
+  yield* enter(site, {
     list,
     sites,
     first: fields.next,

@@ -7,9 +7,18 @@ import type { TokenOptions } from './options.ts'
 import { lastStable } from './resilience.ts'
 
 /** The entry of an acknowledgement that only passes the token. */
-export const NO_MESSAGE: GroupMessage = { sender: -1, number: 0, text: '', bytes: 0 }
+export const NO_MESSAGE: GroupMessage = { sender: -1, id: 0, text: '', bytes: 0 }
 
-const TIMERS = ['letter', 'retry', 'pass', 'confirm', 'tour', 'gap', 'alive', 'reform'] as const
+const TIMERS = [
+  'nextMessage',
+  'retry',
+  'pass',
+  'confirm',
+  'tour',
+  'gap',
+  'alive',
+  'reform',
+] as const
 export type SiteTimer = (typeof TIMERS)[number]
 
 /** Fields that vary by packet type. */
@@ -92,7 +101,7 @@ export class Site extends Peer<SiteTimer> {
   /** The message under a timestamp, or the passing of the token where there is none. */
   aboutStamp(stamp: number): About {
     const message = this.history.at(stamp)
-    return message && message.number > 0 ? this.aboutMessage(message) : this.self('token', stamp)
+    return message && message.id > 0 ? this.aboutMessage(message) : this.aboutOwn('token', stamp)
   }
 
   /** One packet, with the words that all packets have. */
@@ -100,12 +109,12 @@ export class Site extends Peer<SiteTimer> {
     const { message } = fields
     const words = [
       fields.list ?? this.list,
-      fields.stamp ?? this.history.heard,
+      fields.stamp ?? this.history.highestSeen,
       this.confirmed,
-      this.history.have,
+      this.history.lastInOrder,
       this.sites.reduce((bits, i) => bits + (1 << i), 0),
       Math.max(0, message?.sender ?? 0),
-      message?.number ?? 0,
+      message?.id ?? 0,
       fields.next ?? 0,
       fields.historyOf ?? this.historyOf,
     ]
@@ -123,19 +132,19 @@ export class Site extends Peer<SiteTimer> {
     const next = this.turnOf(stamp + 1)
     if (message) yield* this.send(to, type, about, { stamp, message, whole, next })
   }
-  /** To a site that must have what this one lacks, a negative acknowledgement; else whether it is there. */
+  /** Sends a NACK, which also serves as a probe. */
   *ask(whom: number, what: 'gap' | 'question'): Step {
     this.asked++
-    this.set('gap', this.options.retryNs)
-    const stamp = this.history.have + 1
-    yield* this.send(whom, 'LETTER_NACK', this.self(what, ++this.questions), { stamp })
+    this.timers.start('gap', this.options.retryNs)
+    const stamp = this.history.lastInOrder + 1
+    yield* this.send(whom, 'LETTER_NACK', this.aboutOwn(what, ++this.questions), { stamp })
   }
 
   /** Stores a history entry. */
   *keep(stamp: number, message: GroupMessage): Step {
     if (!this.history.put(stamp, message)) return
     this.asked = 0
-    if (message.number === 0) return
+    if (message.id === 0) return
     this.unnumbered.delete(messageKey(message))
     this.lastMessage = Math.max(this.lastMessage, stamp)
     yield* Emit('held', { sequence: stamp, message: message.text })
@@ -150,18 +159,17 @@ export class Site extends Peer<SiteTimer> {
   *deliver(): Step {
     const { options, history } = this
     this.stable = Math.max(this.stable, lastStable(this))
-    const limit = options.delivery === 'resilient' ? this.stable : history.heard
-    while (this.isVerified && this.delivered < Math.min(history.have, limit)) {
+    const limit = options.delivery === 'resilient' ? this.stable : history.highestSeen
+    while (this.isVerified && this.delivered < Math.min(history.lastInOrder, limit)) {
       const message = history.at(++this.delivered) as GroupMessage
-      if (message.number === 0) continue
+      if (message.id === 0) continue
       yield* Log(++this.position, message.text)
-      if (message.sender === this.me)
-        this.mine = this.mine.filter(({ number }) => number !== message.number)
+      if (message.sender === this.me) this.mine = this.mine.filter(({ id }) => id !== message.id)
     }
   }
 }
 
 export interface Joined {
   readonly historyOf: number
-  readonly have: number
+  readonly lastInOrder: number
 }

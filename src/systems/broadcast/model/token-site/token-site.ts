@@ -3,8 +3,8 @@
  * timestamp and passes the token.
  */
 import type { Delivered, Pid, Program, Step } from '../../../../kernel/api.ts'
-import { Emit, JoinGroup, NEVER, ReceiveDatagram } from '../../../../kernel/api.ts'
-import type { Schedule } from '../ordering/ordered-member.ts'
+import { Emit, JoinGroup, ReceiveDatagram } from '../../../../kernel/api.ts'
+import type { Schedule } from '../ordering/peer.ts'
 import { messageOf, parse } from './fields.ts'
 import { questionOverdue, repair, seeGap, setAlive, takeStamp } from './gaps.ts'
 import type { TokenOptions } from './options.ts'
@@ -20,89 +20,98 @@ export function* tokenSite(
   options: TokenOptions,
 ): Program {
   yield* JoinGroup(group)
-  const m = new Site(me, peers, group, options)
+  const site = new Site(me, peers, group, options)
   let sent = 0
-  m.now = (yield* ReceiveDatagram(0)).time
-  if (schedule.texts.length > 0) m.set('letter', Math.max(0, schedule.startNs - m.now))
-  yield* settle(m)
-  while (!m.gone) {
-    const { datagram, time } = yield* ReceiveDatagram(m.wait())
-    m.now = time
-    if (datagram) yield* take(m, datagram)
-    for (const name of m.due()) {
-      if (name !== 'letter') yield* overdue(m, name)
+  site.timers.now = (yield* ReceiveDatagram(0)).time
+  if (schedule.texts.length > 0)
+    site.timers.start('nextMessage', Math.max(0, schedule.startNs - site.timers.now))
+  yield* settle(site)
+  while (!site.hasLeft) {
+    const { datagram, time } = yield* ReceiveDatagram(site.timers.untilNext())
+    site.timers.now = time
+    if (datagram) yield* take(site, datagram)
+    for (const name of site.timers.takeExpired()) {
+      if (name !== 'nextMessage') yield* overdue(site, name)
       else {
         const text = schedule.texts[sent] as string
-        const message = { sender: me, number: ++sent, text, bytes: schedule.bytes }
-        m.mine.push(message)
-        yield* Emit('broadcast', { bytes: schedule.bytes, message: text }, m.aboutMessage(message))
+        const message = { sender: me, id: ++sent, text, bytes: schedule.bytes }
+        site.mine.push(message)
+        yield* Emit(
+          'broadcast',
+          { bytes: schedule.bytes, message: text },
+          site.aboutMessage(message),
+        )
         if (sent < schedule.texts.length)
-          m.set('letter', Math.max(0, schedule.startNs + sent * schedule.everyNs - m.now))
+          site.timers.start(
+            'nextMessage',
+            Math.max(0, schedule.startNs + sent * schedule.everyNs - site.timers.now),
+          )
       }
-      if (m.gone) return
+      if (site.hasLeft) return
     }
-    yield* settle(m)
+    yield* settle(site)
   }
 }
 
-function* take(m: Site, { from, content }: Delivered): Step {
-  const who = m.peers.indexOf(from)
+function* take(site: Site, { from, content }: Delivered): Step {
+  const who = site.peers.indexOf(from)
   const fields = parse(content)
   const { type } = content
-  if (type === 'BROADCAST') return yield* onMessage(m, messageOf(fields))
-  if (type === 'REFORM') return yield* onReform(m, who, fields)
-  if (type === 'JOIN') return yield* onJoin(m, who, fields)
-  if (type === 'NEW_LIST') return yield* onNewList(m, fields)
-  if (fields.list !== m.list || !m.isListening) {
-    // A list that began without its knowledge: who speaks of it tells it more.
-    if (fields.list > m.promised)
-      yield* m.send(who, 'JOIN', m.self('reform', fields.list), { list: fields.list })
+  if (type === 'BROADCAST') return yield* onMessage(site, messageOf(fields))
+  if (type === 'REFORM') return yield* onReform(site, who, fields)
+  if (type === 'JOIN') return yield* onJoin(site, who, fields)
+  if (type === 'NEW_LIST') return yield* onNewList(site, fields)
+  if (fields.list !== site.list || !site.isListening) {
+    // The site has missed a list. A JOIN makes the sender announce it.
+    if (fields.list > site.promised)
+      yield* site.send(who, 'JOIN', site.aboutOwn('reform', fields.list), { list: fields.list })
     return
   }
-  m.confirmed = Math.max(m.confirmed, fields.confirmed)
-  if (type === 'LETTER_NACK') return yield* repair(m, who, fields.stamp)
-  m.asked = 0
-  heardOfToken(m)
-  if (type === 'CONFIRM') m.history.heard = Math.max(m.history.heard, fields.stamp)
-  else yield* takeStamp(m, fields)
-  setAlive(m)
+  site.confirmed = Math.max(site.confirmed, fields.confirmed)
+  if (type === 'LETTER_NACK') return yield* repair(site, who, fields.stamp)
+  site.asked = 0
+  heardOfToken(site)
+  if (type === 'CONFIRM')
+    site.history.highestSeen = Math.max(site.history.highestSeen, fields.stamp)
+  else yield* takeStamp(site, fields)
+  setAlive(site)
 }
 
 /** After everything that happens: take the token, acknowledge, deliver, and ask for what is missing. */
-function* settle(m: Site): Step {
-  if (m.gone || !m.isListening) return
-  yield* m.verify(m.list)
-  if (m.gone) return
-  yield* takeToken(m)
-  yield* submit(m)
-  yield* acknowledge(m)
-  if (m.confirmed >= m.passedAt) m.set('pass', NEVER)
-  yield* m.deliver()
-  yield* seeGap(m)
-  if (!m.isSet('alive')) setAlive(m)
+function* settle(site: Site): Step {
+  if (site.hasLeft || !site.isListening) return
+  yield* site.verify(site.list)
+  if (site.hasLeft) return
+  yield* takeToken(site)
+  yield* submit(site)
+  yield* acknowledge(site)
+  if (site.confirmed >= site.passedAt) site.timers.stop('pass')
+  yield* site.deliver()
+  yield* seeGap(site)
+  if (!site.timers.isRunning('alive')) setAlive(site)
 }
 
 /** Its own messages go out one after the other: the next when the one before has its timestamp. */
-function* submit(m: Site): Step {
-  const last = m.history.lastOf(m.me)
-  const message = m.mine.find(({ number }) => number > last)
-  if (!message) return m.set('retry', NEVER)
-  if (m.isSet('retry') && m.submitted === message.number) return
-  if (m.submitted !== message.number) m.tries = 0
-  m.submitted = message.number
-  m.set('retry', m.options.retryNs)
-  yield* onMessage(m, message)
-  yield* m.send('all', 'BROADCAST', m.aboutMessage(message), { message, whole: true })
+function* submit(site: Site): Step {
+  const last = site.history.lastIdFrom(site.me)
+  const message = site.mine.find(({ id }) => id > last)
+  if (!message) return site.timers.stop('retry')
+  if (site.timers.isRunning('retry') && site.submitted === message.id) return
+  if (site.submitted !== message.id) site.tries = 0
+  site.submitted = message.id
+  site.timers.start('retry', site.options.retryNs)
+  yield* onMessage(site, message)
+  yield* site.send('all', 'BROADCAST', site.aboutMessage(message), { message, whole: true })
 }
 
-function* overdue(m: Site, name: Exclude<SiteTimer, 'letter'>): Step {
-  if (name === 'reform') return yield* reformOverdue(m)
-  if (!m.isListening) return
-  if (name === 'pass') yield* passOverdue(m)
-  else if (name === 'confirm') yield* confirm(m)
-  else if (name === 'tour') yield* tour(m)
+function* overdue(site: Site, name: Exclude<SiteTimer, 'nextMessage'>): Step {
+  if (name === 'reform') return yield* reformOverdue(site)
+  if (!site.isListening) return
+  if (name === 'pass') yield* passOverdue(site)
+  else if (name === 'confirm') yield* confirm(site)
+  else if (name === 'tour') yield* tour(site)
   else if (name === 'retry') {
-    const whom = m.turnOf(m.history.heard + 1)
-    if (++m.tries > m.options.triesMax && whom !== m.me) yield* suspect(m, whom)
-  } else yield* questionOverdue(m, name === 'gap')
+    const whom = site.turnOf(site.history.highestSeen + 1)
+    if (++site.tries > site.options.triesMax && whom !== site.me) yield* suspect(site, whom)
+  } else yield* questionOverdue(site, name === 'gap')
 }
