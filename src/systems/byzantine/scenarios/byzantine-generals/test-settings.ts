@@ -4,17 +4,42 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   scale: { n: 10 },
   outage: [
+    // With the traitor, the crash makes two faults where m = 1: G2 is outvoted and disobeys.
     {
-      faults: ['0ms:crash:G1', '0ms:crash:G2', '0ms:crash:G3', '0ms:crash:G4'],
+      faults: ['1ms:crash:G3'],
       expected: {
-        messagesSent: 0,
-        rounds: null,
-        agreementViolations: { notHealth: 'It counts safety violations.' },
-        violatedConditionState: { notHealth: 'It names safety violations.' },
+        messagesSent: 'lower',
+        rounds: { notHealth: 'Rounds end on a timeout.' },
+        agreementViolations: 1,
+        violatedConditionState: { text: 'validity' },
+      },
+    },
+    // G1's order is lost in a partition, so the loyal lieutenants agree to retreat against it.
+    {
+      faults: ['0ms:cut:cable=40'],
+      expected: {
+        messagesSent: { notHealth: 'A missing order is relayed as RETREAT.' },
+        rounds: { notHealth: 'Rounds end on a timeout.' },
+        agreementViolations: 1,
+        violatedConditionState: { text: 'validity' },
       },
     },
   ],
   causes: [
+    {
+      claim: 'oral messages need more than 3m generals',
+      metric: 'agreementViolations',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { n: 3 } },
+    },
+    {
+      claim: 'relaying the order defeats a traitorous commander',
+      metric: 'agreementViolations',
+      effect: 'lowers',
+      with: { parameters: { commander: 'traitor', traitors: 0 } },
+      without: { parameters: { m: 0 } },
+    },
     {
       claim: 'signatures let three generals tolerate a traitor',
       metric: 'agreementViolations',

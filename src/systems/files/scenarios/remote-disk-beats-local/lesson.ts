@@ -137,7 +137,7 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    text: 'A fast remote disk beats a slow local one, because read-ahead hides the network. The advantage ends when clients queue for the server.',
+    text: 'A remote disk beats a local one if it saves more time than the network adds. Read-ahead widens its lead. The advantage ends when clients queue for the server.',
     today: 'Cloud block storage, iSCSI and network boot.',
     omits: 'Seek times, which are constant here, and client caches.',
     next: 'hundred-workstations',
