@@ -35,7 +35,8 @@ export function* onBroadcast(member: Member, message: GroupMessage): Step {
   const key = messageKey(message)
   if (member.history.sequenceNumberOf(message) === 0)
     member.awaitingSequenceNumber.set(key, message)
-  for (const [sequenceNumber, awaited] of member.awaitingData)
+  // A copy, because pairing may put an entry back.
+  for (const [sequenceNumber, awaited] of [...member.awaitingData])
     if (awaited === key) yield* pairWithData(member, sequenceNumber, key)
 }
 

@@ -5,6 +5,7 @@ import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
+import { orderedMulticast } from '../../scenarios/ordered-multicast/document.ts'
 
 const METRICS = [
   'framesPerBroadcast',
@@ -138,6 +139,18 @@ describe('a sequencer that crashes when it alone has delivered', () => {
     )
     expect(broken(t)).toEqual(['survivors-agree'])
   })
+})
+
+test('BB: data that arrives after its own retransmission, beyond a gap, does not hang the member', () => {
+  const parameters = {
+    ordering: 'bb',
+    resilience: 1,
+    lossPercent: 20,
+    letters: 6,
+    happens: 'sequencer-crashes',
+  }
+  const { summary } = trial(orderedMulticast, { seed: 91, parameters })
+  expect(summary).toMatchObject({ endReason: 'quiescent', violations: [] })
 })
 
 test('without ordering the logs diverge: prefix-logs fails', () => {
