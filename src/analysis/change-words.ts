@@ -146,8 +146,8 @@ const WORDS: Readonly<Record<string, ChangeSentence>> = {
 export function changeWords(trace: Trace, index: RecordIndex): string {
   const info = fieldInfo(trace.kind(index) - CHANGE)
   const after = trace.field(index, recordName(trace.kind(index)) as `change:${FieldName}`, 'after')
-  // A negative number usually means "none".
-  const to = typeof after === 'number' && after < 0 ? '' : String(after)
+  // A negative number means "none", except in a variable.
+  const to = typeof after === 'number' && after < 0 && info?.name !== 'value' ? '' : String(after)
   const describe = WORDS[info?.name ?? '']
   return capital(describe ? describe(trace, index, to) : `${whose(trace, index)} changes to ${to}.`)
 }

@@ -6,6 +6,7 @@ import { NONE } from '../trace/record.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { Trace } from '../trace/trace.ts'
 import { TraceWriter } from '../trace/writer.ts'
+import { findRecord } from './matching.ts'
 import { recordSentence, recordWords } from './words.ts'
 
 const setup = { hosts: [], checks: [], formats: [], costs: [] } as unknown as RunSetup
@@ -59,4 +60,10 @@ test.each(['Sold out', 'Sold out.', 'Was it done?'])('a note that says “%s” 
   writer.record(0, Kind.note, shop, NONE, NONE, NONE, 0, writer.string(line))
   writer.flush(0, true)
   expect(recordWords({ trace, setup }, 0)).toMatch(/logs: (Sold out\.|Was it done\?)$/)
+})
+
+test('a variable keeps its negative value', () => {
+  const trace = oneOfEach(0, -3)
+  const index = findRecord(trace, { kind: 'change:value' })
+  expect(recordWords({ trace, setup }, index)).toMatch(/is set to -3\.$/)
 })

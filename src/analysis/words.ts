@@ -10,6 +10,7 @@ import {
   type DamageReason,
   type DestroyReason,
   type EndReason,
+  fieldsOf,
   type IgnoreReason,
   Kind,
   type KindName,
@@ -62,7 +63,12 @@ export function recordSentence(run: WordsRun, index: RecordIndex): string {
     | ((record: InRun) => string)
     | undefined
   const record = { ...run, ...trace.read(index) }
-  return describe
+  // The sentences cover the declared words only.
+  const isDeclared = fieldsOf(kind).every(
+    ({ type, name, words }) =>
+      type !== 'enum' || words.some((word) => word !== '' && word === Reflect.get(record, name)),
+  )
+  return describe && isDeclared
     ? capital(describe(record))
     : `${capital(entityTitle(trace, record.entity))}: something happened.`
 }

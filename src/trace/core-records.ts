@@ -89,17 +89,20 @@ export const records = {
   // Message exchanges
   sendOpen: open(30, 'transaction', 'exchange', {
     destination: entity('a process, -1 if unknown'),
-    bytes: number(),
+    contents: bytes('of the message'),
   }),
   sendClose: close(31, 'transaction', 'exchange', {
     result: oneOf(SendResult),
-    bytes: number('of the reply'),
+    contents: bytes('of the reply'),
   }),
   queued: point(32, 'packet', 'exchange: the message waits for a Receive', {
     receiver: entity('a process'),
   }),
   received: point(33, 'message', 'exchange', { receiver: entity('a process') }),
-  replied: point(34, 'message', 'exchange', { replier: entity('a process'), bytes: number() }),
+  replied: point(34, 'message', 'exchange', {
+    replier: entity('a process'),
+    contents: bytes('of the reply'),
+  }),
   // Timers
   timerSet: open(40, 'message', 'timer', { durationUs: number() }),
   timerEnd: close(41, 'message', 'timer', { outcome: oneOf(['cancelled', 'fired']) }),

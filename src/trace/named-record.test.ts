@@ -18,8 +18,8 @@ function roundTrip(kind, fields) {
 }
 
 test.each([
-  ['sendClose', { result: 'noAnswer', bytes: 32 }, [2, 32]],
-  ['sendOpen', { destination: -1, bytes: 0 }, [-1, 0]],
+  ['sendClose', { result: 'noAnswer', contents: 32 }, [2, 32]],
+  ['sendOpen', { destination: -1, contents: 0 }, [-1, 0]],
   ['note', { line: 'hello' }, [0, 1]],
   ['granted', { start: 8, bytes: 512, rights: 'write' }, [8, 2050]],
   ['moveRange', { start: 0, bytes: 5, isWrite: true }, [0, 11]],

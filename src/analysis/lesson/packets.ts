@@ -27,7 +27,10 @@ function ofKind(trace: Trace, entity: EntityId, kind: number): RecordIndex[] {
 function requestOf(run: LessonRun, exchange: EntityId): PacketFields {
   const [open] = ofKind(run.trace, exchange, Kind.sendOpen)
   const hasMessage = open !== undefined && run.trace.localName(exchange).startsWith('send')
-  return new PacketFields(run, hasMessage ? run.trace.field(open, 'sendOpen', 'bytes') : undefined)
+  return new PacketFields(
+    run,
+    hasMessage ? run.trace.field(open, 'sendOpen', 'contents') : undefined,
+  )
 }
 
 type Contents = Pick<
@@ -214,7 +217,7 @@ function localPackets(run: LessonRun): Packet[] {
       if (hostOf(trace, from) !== hostOf(trace, to) || trace.typeOf(from) !== EntityType.process)
         return
       const fields = isReply
-        ? new PacketFields(run, trace.field(sent, 'replied', 'bytes'))
+        ? new PacketFields(run, trace.field(sent, 'replied', 'contents'))
         : requestOf(run, entity)
       packets.push(
         Object.assign(contents(run, entity, fields), {
