@@ -82,6 +82,7 @@ export function drawSession(seed: number) {
   const below = (limit) => random.below(limit)
   const parameters = {
     pool: 4,
+    fanOut: seed % 3 === 1 ? 'parallel' : 'sequential',
     lossPercent: [0, 0, 1, 3][below(4)],
     remoteServers: below(8) === 0 ? 1 : 0,
   }
@@ -144,7 +145,9 @@ function operationsOf(commands): Operation[] {
   const operations = []
   const open = new Map()
   for (const command of commands.filter(isFileCommand)) {
-    const { shell, line, start, end, status, output } = command
+    const { shell, line, start, end, status } = command
+    // A program may miss the outcome of its commit just before its parent learns it from the fence.
+    const output = command.output.replace(/^.*Lost contact during commit.*\n/, '')
     const isKnown = status === 0 || (end !== undefined && isMissing(command))
     const transaction = open.get(shell) ?? { start, depth: 0, steps: [] }
     transaction.depth += { begin: 1, commit: -1, abort: -1 }[line] ?? 0

@@ -48,7 +48,12 @@ export const service = (
 
 const COMMIT = { servers: { processes: 'files' }, coordinators: { processes: 'coordinator' } }
 
-export function workstationProcesses(host: string, settings: Args, shell: Args = {}): Processes {
+export function workstationProcesses(
+  host: string,
+  settings: Args,
+  shell: Args = {},
+  coordinator: Args = {},
+): Processes {
   const session = {
     terminal: { process: 'terminal' },
     coordinator: { process: 'coordinator' },
@@ -66,7 +71,7 @@ export function workstationProcesses(host: string, settings: Args, shell: Args =
       runServers: [],
       pool: 'no',
     }),
-    service(host, 'coordinator', 'file-coordinator', COMMIT),
+    service(host, 'coordinator', 'file-coordinator', { ...COMMIT, ...coordinator }),
     service(host, 'transactions', 'shell-transactions', session),
     service(host, 'shell', 'command-shell', { ...session, ...shell }),
   ]

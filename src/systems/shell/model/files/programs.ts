@@ -5,6 +5,7 @@ import {
   arg,
   BadInput,
   defineProgram,
+  FAN_OUT,
   Fork,
   GetTime,
   NO_PROCESS,
@@ -126,7 +127,7 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
   }),
   defineProgram({
     name: 'file-coordinator',
-    args: { ...PARTICIPANTS, damageCheck: DAMAGE_CHECK },
+    args: { ...PARTICIPANTS, damageCheck: DAMAGE_CHECK, fanOut: FAN_OUT },
     create(args, self) {
       const all = args.coordinators
       if (!all.includes(self))
@@ -136,6 +137,7 @@ export const FILE_PROGRAMS: readonly ProgramDefinition[] = [
         among: { index: all.indexOf(self), count: all.length },
         group: NO_PROCESS,
         repliesNs: 0,
+        fanOut: args.fanOut,
         logBlocks: LOG_BLOCKS,
         heedsDamage: args.damageCheck,
       })

@@ -96,13 +96,18 @@ export const wholeSystem: ScenarioDocument = {
   ],
   groups: SHELL_GROUPS,
   processes: [
-    ...workstationProcesses('W', {
-      directory: '/src',
-      runServers,
-      copies: parameter('fileServers'),
-      remoteFiles: { process: 'remote-servers' },
-      remoteCopies: parameter('remoteServers'),
-    }),
+    ...workstationProcesses(
+      'W',
+      {
+        directory: '/src',
+        runServers,
+        copies: parameter('fileServers'),
+        remoteFiles: { process: 'remote-servers' },
+        remoteCopies: parameter('remoteServers'),
+      },
+      {},
+      { fanOut: parameter('fanOut') },
+    ),
     service('P', 'host', 'task-manager', { group: { process: 'managers' }, runServers }),
     service('RS', 'placement', 'run-server', { managers }),
     service('RS', 'poller', 'run-poller', {

@@ -21,6 +21,7 @@ const DEFAULTS = {
   remoteServers: 0,
   diskKB: 256,
   lossPercent: 0,
+  fanOut: 'sequential',
 }
 
 export const lesson: Lesson = {

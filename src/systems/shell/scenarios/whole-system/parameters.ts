@@ -1,5 +1,5 @@
 import type { Parameter } from '../../../../document/document.ts'
-import { numberParameter } from '../../../../document/shorthand.ts'
+import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
 import { TOUR } from '../shared.ts'
 
 export const parameters: readonly Parameter[] = [
@@ -30,4 +30,10 @@ export const parameters: readonly Parameter[] = [
     unit: '%',
   }),
   TOUR,
+  choiceParameter('fanOut', 'Commit messages', {
+    description:
+      'Whether PREPARE and COMMIT go to one file server after another, or to all at once.',
+    values: { sequential: 'one after another', parallel: 'in parallel' },
+    added: ['fanOut'],
+  }),
 ]

@@ -15,6 +15,13 @@ export const settings: TestSettings = {
   ],
   causes: [
     {
+      claim: 'a parallel commit is faster because the servers write their logs at the same time',
+      metric: 'scriptMs',
+      effect: 'lowers',
+      with: { parameters: { tour: 'off', fanOut: 'parallel' }, faults: ['1s:type:W1:touch a'] },
+      without: { parameters: { fanOut: 'sequential' } },
+    },
+    {
       claim: 'the build survives F1 because the other two servers are a majority',
       metric: 'commandsFailed',
       effect: 'lowers',
