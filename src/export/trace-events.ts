@@ -11,6 +11,19 @@ interface Track {
   readonly tid: number
 }
 
+/** Released exports give column `b` of these kinds as a number, although it now has words. */
+const NUMBERED: ReadonlySet<number> = new Set([
+  Kind.crash,
+  Kind.callerVariables,
+  Kind.rebound,
+  Kind.occamWaits,
+  Kind.nameAnswered,
+  Kind.nameSought,
+  Kind.nameOpened,
+  Kind.pipeBroken,
+  Kind.writerSilent,
+])
+
 /** Records about a frame whose column `a` is the receiving machine. */
 const AT_RECEIVER: ReadonlySet<number> = new Set([
   Kind.packetIn,
@@ -91,7 +104,7 @@ class Converter {
     const args = {
       entity: trace.nameOf(entity),
       a: columnWord(trace, index, 'a'),
-      b: columnWord(trace, index, 'b'),
+      b: NUMBERED.has(kind) ? String(trace.b(index)) : columnWord(trace, index, 'b'),
       ...outcome,
     }
     // A flow attaches to a slice, so packets are slices without duration.

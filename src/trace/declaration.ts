@@ -97,7 +97,7 @@ export function oneOf(values: object, description = ''): RecordField {
   return { ...field, words: Array.from(words, (word) => word ?? '') }
 }
 
-/** Places a field by hand. Otherwise the first field is stored in column `a` and the next in `b`. */
+/** Places a field by hand; its values must stay below `range`. Otherwise the first field is stored in column `a` and the next in `b`. */
 export function stored<F extends RecordField>(
   field: F,
   column: Column,
@@ -109,7 +109,7 @@ export function stored<F extends RecordField>(
 
 export function namedFields(kind: string, fields: Fields): readonly NamedField[] {
   let free: Column | undefined = 'a'
-  return Object.entries(fields).map(([name, field]) => {
+  const named = Object.entries(fields).map(([name, field]): NamedField => {
     const { type, description, words = [], unit, range, column = free } = field
     if (!column)
       throw new Error(
@@ -118,7 +118,15 @@ export function namedFields(kind: string, fields: Fields): readonly NamedField[]
     free = column === 'a' ? 'b' : undefined
     return { name, type, description, words, column, unit, range }
   })
+  for (const [i, one] of named.entries()) {
+    const other = named.slice(i + 1).find((each) => overlap(one, each))
+    if (other) throw new Error(`The fields ${one.name} and ${other.name} of ${kind} overlap.`)
+  }
+  return named
 }
+
+const overlap = (x: NamedField, y: NamedField): boolean =>
+  x.column === y.column && x.unit < y.unit * y.range && y.unit < x.unit * x.range
 
 export const isPacked = ({ unit, range }: RecordField): boolean =>
   unit !== 1 || range !== Number.POSITIVE_INFINITY

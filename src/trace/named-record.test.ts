@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Emissions } from '../engine/emissions.ts'
 import { expectCompileErrors } from '../testing/compile.ts'
-import { namedFields, number } from './declaration.ts'
+import { namedFields, number, stored } from './declaration.ts'
 import { kindNumber } from './named-record.ts'
 
 /** Writes a record, and returns its columns and the same fields as a check reads them. */
@@ -33,6 +33,11 @@ test.each([
 test('a third field needs a place', () => {
   const fields = { x: number(), y: number(), z: number() }
   expect(() => namedFields('moved', fields)).toThrow('The record moved has no column left for z.')
+})
+
+test('fields may not overlap', () => {
+  const fields = { x: number(), y: number(), z: stored(number(), 'b', 65536) }
+  expect(() => namedFields('moved', fields)).toThrow('The fields y and z of moved overlap.')
 })
 
 test('the compiler refuses unknown kinds, fields and words', () => {
