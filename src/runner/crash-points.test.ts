@@ -94,7 +94,7 @@ describe('a document', () => {
     [{}, 'it loads'],
     [{ target: 'S.server' }, 'it loads'],
     [{ target: 'Z' }, 'cuts: there is no machine "Z" to crash'],
-    [{ target: 7 }, 'cuts: target must be text in quotes'],
+    [{ target: 7 }, 'cuts: target must be text in quotes; write "7"'],
     [{ action: 'explode' }, /cuts: action must be one of lose, /],
     [{ action: 'delay' }, 'cuts: delay needs an amount, so it cannot be tried at every instant'],
     [{ restartMs: -1 }, 'cuts: restartMs must be 0 to 1000000000'],
