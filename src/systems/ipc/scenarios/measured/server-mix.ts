@@ -11,7 +11,7 @@ import {
 export const document: ScenarioDocument = {
   format: 1,
   id: 'server-mix',
-  revision: 1,
+  revision: 2,
   title: 'How many workstations for one server?',
   section: 'Communication',
   wave: 1,
