@@ -20,7 +20,7 @@ test('events are ordered by time, then by insertion', () => {
 
 test('pushing while popping keeps the order', () => {
   fc.assert(
-    fc.property(fc.array(fc.inputs(fc.nat(9), fc.nat(9)), { maxLength: 200 }), (steps) => {
+    fc.property(fc.array(fc.tuple(fc.nat(9), fc.nat(9)), { maxLength: 200 }), (steps) => {
       const queue = new EventQueue()
       const times: number[] = []
       let now = 0

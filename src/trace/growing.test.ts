@@ -32,7 +32,7 @@ test('what is put in comes out, in order; beyond its end there is nothing', () =
 test('a list of several pages holds what an array would, wherever it had to grow', () => {
   const count = fc.oneof(fc.nat(2 * PAGE), fc.constantFrom(0, 1, PAGE - 1, PAGE))
   fc.assert(
-    fc.property(fc.array(fc.inputs(count, fc.boolean()), { maxLength: 5 }), (steps) => {
+    fc.property(fc.array(fc.tuple(count, fc.boolean()), { maxLength: 5 }), (steps) => {
       const list = new Growing()
       let known: number[] = []
       for (const [length, alike] of steps) {

@@ -72,7 +72,7 @@ test('serializability agrees with brute force', () => {
     }),
   })
   expectAgreement(
-    fc.inputs(fc.array(transaction, { minLength: 2, maxLength: 5 }), fc.option(value, { freq: 2 })),
+    fc.tuple(fc.array(transaction, { minLength: 2, maxLength: 5 }), fc.option(value, { freq: 2 })),
     ([history, x]) =>
       serialize(history, { initial, final: x === null ? {} : { x } }).result === 'serializable',
     ([history, x]) =>

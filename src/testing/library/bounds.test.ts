@@ -123,9 +123,9 @@ const anyNumber = fc.oneof(
 test('a document with any numbers in it is refused in a sentence, or runs', () => {
   const places = library.map((document) => numbersIn(document))
   const at = fc.nat(library.length - 1).chain((n) =>
-    fc.inputs(
+    fc.tuple(
       fc.constant(n),
-      fc.array(fc.inputs(fc.constantFrom(...(places[n] as Path[])), anyNumber), {
+      fc.array(fc.tuple(fc.constantFrom(...(places[n] as Path[])), anyNumber), {
         minLength: 1,
         maxLength: 3,
       }),

@@ -83,7 +83,7 @@ describe('properties', () => {
       fc.nat(9).map((n) => ({ text: String(n), level: 8, result: n })),
       tie('tree').map((x) => ({ text: `-${atLeast(7, x)}`, level: 7, result: 0 - x.result })),
       tie('tree').map((x) => ({ text: `not ${atLeast(3, x)}`, level: 3, result: +!x.result })),
-      fc.inputs(fc.constantFrom('min', 'max'), tie('tree'), tie('tree')).map(([name, x, y]) => ({
+      fc.tuple(fc.constantFrom('min', 'max'), tie('tree'), tie('tree')).map(([name, x, y]) => ({
         text: `${name}(${x.text}, ${y.text})`,
         level: 8,
         result: Math[name](x.result, y.result),
@@ -91,7 +91,7 @@ describe('properties', () => {
       {
         weight: 5,
         arbitrary: fc
-          .inputs(fc.constantFrom(...OPERATORS), tie('tree'), tie('tree'))
+          .tuple(fc.constantFrom(...OPERATORS), tie('tree'), tie('tree'))
           .map(([[symbol, level, apply], x, y]) => ({
             text: `${atLeast(level === 4 ? 5 : level, x)} ${symbol} ${atLeast(level + 1, y)}`,
             level,
@@ -113,7 +113,7 @@ describe('properties', () => {
       "( ) [ ] , . ; = == < + - * / % 0 2.5 'a' x list for in if else not and max range"
     const soup = fc.array(fc.constantFrom(...tokens.split(' ')), { maxLength: 12 })
     const damaged = fc
-      .inputs(tree, fc.nat(30), soup)
+      .tuple(tree, fc.nat(30), soup)
       .map(([{ text }, at, [token = '']]) => text.slice(0, at) + token + text.slice(at + 1))
     const texts = fc.oneof(
       fc.string({ unit: 'binary' }),
