@@ -61,9 +61,7 @@ function checkCommands({ folder, bin, json }) {
 
 /** The page, the command and, unless the revision was raised, the release must agree on the fingerprint. */
 async function play(browser, url, { id, revision, title }, fingerprint) {
-  const pinned = released.find(
-    ({ inputs }) => inputs.scenario === id && inputs.revision === revision,
-  )
+  const pinned = released.find(({ tuple }) => tuple.scenario === id && tuple.revision === revision)
   if (pinned) assert.equal(fingerprint, pinned.fingerprint, id)
   const page = await browser.newPage({ reducedMotion: 'reduce' })
   const errors = []
