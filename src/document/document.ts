@@ -24,6 +24,7 @@ export type SweepAxis = InferOutput<typeof schema.sweepAxis>
 export type SweepPart = InferOutput<typeof schema.sweep>
 export type PhasePart = InferOutput<typeof story.phase>
 export type StoryStep = InferOutput<typeof story.storyStep>
+export type NamedRun = InferOutput<typeof story.namedRun>
 export type PredictionTest = InferOutput<typeof story.test>
 export type Prediction = InferOutput<typeof story.prediction>
 export type CrashPointsPart = InferOutput<typeof schema.crashPoints>

@@ -13,6 +13,7 @@ import { PLACEMENTS } from './placement.ts'
 import { scriptSchema } from './script.ts'
 import {
   condition,
+  namedRun,
   outcome,
   phase,
   prediction,
@@ -366,6 +367,7 @@ export const documentSchema = part({
   outcomes: v.exactOptional(list(outcome, 16)),
   takeaway: v.exactOptional(takeaway),
   challenges: v.exactOptional(challenges),
+  runs: v.exactOptional(list(namedRun, 16)),
   story: v.exactOptional(list(storyStep, LIMITS.storySteps), []),
   storyOrder: v.exactOptional(oneOf(['time', 'listed'])),
   predictions: v.exactOptional(list(prediction, LIMITS.predictions), []),

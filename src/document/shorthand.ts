@@ -15,7 +15,14 @@ import type {
 /** The teaching fields of a document. None of them affects a run. */
 export type Lesson = Pick<
   ScenarioDocument,
-  'story' | 'predictions' | 'invariants' | 'suggestions' | 'outcomes' | 'takeaway' | 'challenges'
+  | 'runs'
+  | 'story'
+  | 'predictions'
+  | 'invariants'
+  | 'suggestions'
+  | 'outcomes'
+  | 'takeaway'
+  | 'challenges'
 >
 export type Outcome = NonNullable<Lesson['outcomes']>[number]
 type Answer = Prediction['choices'][number]

@@ -23,6 +23,7 @@ import {
   label,
   list,
   milliseconds,
+  named,
   number,
   oneOf,
   parameterValue,
@@ -124,24 +125,86 @@ export const outcome = part({
   lesson: v.exactOptional(kebab),
 })
 
+/** A run that steps, questions and comparisons refer to. The user's parameters and faults do not affect it. */
+export const namedRun = part({
+  id: kebab,
+  /** Stands over the run's picture in a comparison. */
+  title: label,
+  overrides: v.exactOptional(table(camel, parameterValue)),
+  seed: v.exactOptional(whole(0, Number.MAX_SAFE_INTEGER)),
+  interventions: v.exactOptional(list(intervention, LIMITS.interventions)),
+})
+
+/** What matters in a picture. Names and labels may contain `*`. */
+export const subject = part({
+  /** The machines that keep their cards and lanes. */
+  machines: v.exactOptional(list(label, 16, 1)),
+  /** Those of them that keep their lanes. */
+  lanes: v.exactOptional(list(label, 16, 1)),
+  /** The messages, marks and bars that the sequence diagram draws. */
+  messages: v.exactOptional(list(label, 24, 1)),
+  cards: v.exactOptional(yesOrNo),
+  network: v.exactOptional(yesOrNo),
+  /** Whether the sequence diagram spaces its events evenly or by their times. */
+  axis: v.exactOptional(oneOf(['events', 'time'])),
+})
+
+const figureName = named(
+  /^(?:plot:)?[a-z0-9]+(?:-[a-z0-9]+)*$/,
+  'the name of a figure, or plot: and the id of a sweep',
+)
+const composition = {
+  /** The first event of the range that is drawn. */
+  from: v.exactOptional(instant),
+  /** Drawn side by side; `sequence` is the sequence diagram. */
+  figures: v.exactOptional(list(figureName, 3, 1)),
+  highlight: v.exactOptional(list(label, 16)),
+  show: v.exactOptional(subject),
+}
+/** A second run, on the same scale. It takes the first one's figures and subject unless it has its own. */
+export const secondRun = part({
+  run: v.exactOptional(kebab),
+  at: instant,
+  ...composition,
+  place: v.exactOptional(oneOf(['below', 'right'])),
+})
+const picture = {
+  ...composition,
+  /** The same as `figures` with one name. */
+  figure: v.exactOptional(kebab),
+  compare: v.exactOptional(secondRun),
+  /** The checks that are listed with this picture even if they hold. */
+  invariants: v.exactOptional(list(kebab, 4)),
+}
+
 export const takeaway = part({
+  title: v.exactOptional(label),
   text: prose,
+  /** The step whose picture is repeated, or a picture of its own. */
+  picture: v.exactOptional(
+    variant(
+      [[isType('string'), kebab]],
+      part({ run: v.exactOptional(kebab), at: instant, ...picture }),
+    ),
+  ),
   today: v.exactOptional(prose),
   omits: v.exactOptional(prose),
+  /** For "About this model": the sources, and what is recalled or fitted. */
+  sources: v.exactOptional(prose),
   next: v.exactOptional(kebab),
 })
 
 export const storyStep = part({
   id: kebab,
+  /** A named run. A step that asks a question stands over the question's run. */
+  run: v.exactOptional(kebab),
   at: instant,
   when: v.exactOptional(list(condition, 8, 1)),
   title: label,
   text: prose,
   /** Replaces the document's suggestions at this step. */
   suggestions: v.exactOptional(list(suggestion, 6)),
-  /** A picture that replaces the sequence diagram at this step. */
-  figure: v.exactOptional(kebab),
-  highlight: v.exactOptional(list(label, 16)),
+  ...picture,
   try: v.exactOptional(text(300)),
   look: v.exactOptional(list(identity, 16)),
   layer: v.exactOptional(oneOf<string>(LAYERS)),
@@ -153,6 +216,8 @@ export const storyStep = part({
 export const prediction = part({
   id: kebab,
   question: sentence,
+  /** A named run, in place of `overrides` and `interventions`. */
+  run: v.exactOptional(kebab),
   overrides: v.exactOptional(table(camel, parameterValue)),
   interventions: v.exactOptional(list(intervention, LIMITS.interventions)),
   untilMs: v.exactOptional(milliseconds),
@@ -163,12 +228,5 @@ export const prediction = part({
   /** What the wording assumes of the answering run. */
   premise: v.exactOptional(list(fact, 8, 1)),
   /** The part of the answering run that is played when the answer is revealed. */
-  reveal: v.exactOptional(
-    part({
-      from: v.exactOptional(instant),
-      to: instant,
-      figure: v.exactOptional(kebab),
-      highlight: v.exactOptional(list(label, 16)),
-    }),
-  ),
+  reveal: v.exactOptional(part({ to: instant, ...picture })),
 })

@@ -81,7 +81,7 @@ export function text(max: number, min = 1): Schema<string> {
   )
 }
 
-function named(pattern: RegExp, words: string): Schema<string> {
+export function named(pattern: RegExp, words: string): Schema<string> {
   return v.pipe(
     v.string('must be text in quotes'),
     v.regex(pattern, `must be ${words}`),

@@ -110,7 +110,8 @@ function HighlightNote({
   const to = { time: step.time, ordinal: -1 }
   return (
     <p className="form-note" aria-live="polite">
-      {model && highlightProblem(model, { to, figure, highlight: labelsOf(step.highlight) })}
+      {model &&
+        highlightProblem(model, { to, figures: [figure], highlight: labelsOf(step.highlight) })}
     </p>
   )
 }

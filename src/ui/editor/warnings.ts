@@ -47,7 +47,8 @@ export async function highlightWarnings(text: string, state: Shown): Promise<rea
   const model = await loadLessonModel(run)
   return story.flatMap(({ id, highlight, figure = document.view?.figure }, i) => {
     const to = storySteps[i]
-    const problem = to && highlightProblem(model, { to, highlight, figure })
+    const problem =
+      to && highlightProblem(model, { to, highlight, figures: figure ? [figure] : [] })
     return problem ? problemAt(text, `story "${id}": highlight`, problem, 'warning') : []
   })
 }

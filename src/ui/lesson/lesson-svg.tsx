@@ -25,11 +25,11 @@ export function LessonSvg({
   scale = scaleFor(size),
 }: PictureProps & { readonly size: Size; readonly view?: View }): ReactElement {
   const [width, height] = [size.width / scale, size.height / scale]
-  const figure = step?.figure ?? 'sequence'
-  const isKnown =
-    figure === 'sequence' ||
-    figure === 'topology' ||
-    runs.some(({ model }) => model.figures.has(figure))
+  const unknown = runs
+    .flatMap(({ model, step: own = step }) =>
+      (own?.figures ?? []).filter((name) => !model.figures.has(name)),
+    )
+    .find((name) => !/^(sequence|topology|plot:.*)$/.test(name))
   const draw = (panel: Panel, key: number): ReactElement => (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: an SVG group is not interactive
     <g
@@ -55,7 +55,7 @@ export function LessonSvg({
       height={size.height}
       viewBox={`0 0 ${width} ${height}`}
       data-highlights={JSON.stringify(step?.highlight ?? [])}
-      data-unknown-figure={isKnown ? undefined : figure}
+      data-unknown-figure={unknown}
     >
       <rect width={width} height={height} fill="var(--surface)" />
       {sceneOf(runs, step, { width, height }, view).map(draw)}

@@ -1,7 +1,9 @@
 /** Everything that the parts of the picture need to know about one run at one instant. */
+import type { Figure } from '../../analysis/lesson/figure.ts'
 import { Highlights } from '../../analysis/lesson/highlights.ts'
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { positionAt } from '../../analysis/lesson/position.ts'
+import type { Subject } from '../../analysis/lesson/subject.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { countWhile } from '../../trace/search.ts'
 import { clamp } from './sketch.ts'
@@ -11,7 +13,12 @@ export interface PictureStep {
   readonly from?: Cursor | null | undefined
   readonly to: Cursor
   readonly highlight?: readonly string[] | undefined
-  readonly figure?: string | undefined
+  readonly figures?: readonly string[] | undefined
+  /** Just before the first event of the range. Everything from here to `to` is drawn. */
+  readonly first?: Cursor | undefined
+  readonly show?: Subject | undefined
+  /** Where a second run goes. By default the scene chooses. */
+  readonly place?: 'below' | 'right' | undefined
 }
 
 export interface PictureRun {
@@ -20,6 +27,15 @@ export interface PictureRun {
   readonly title?: string | undefined
   /** Replaces the picture's step for this run. */
   readonly step?: PictureStep | undefined
+  /** Figures that come from many runs, by name. */
+  readonly plots?: ReadonlyMap<string, Figure> | undefined
+}
+
+export interface Range {
+  readonly first: number
+  readonly prefix: number
+  readonly from: number
+  readonly to: number
 }
 
 export interface Moment {
@@ -31,6 +47,11 @@ export interface Moment {
   readonly step:
     | { readonly from: number; readonly prefix: number; readonly time: number }
     | undefined
+  /** The records that must all be drawn, and their times. It ends where the step does. */
+  readonly range: Range | undefined
+  readonly show: Subject
+  /** The ns that a time axis covers, if two runs share it. */
+  readonly duration?: number | undefined
   readonly highlights: Highlights
   readonly highlighted: ReadonlyMap<string, readonly Item[]>
 }
@@ -40,12 +61,14 @@ export function momentOf({ model, cursor }: PictureRun, given: PictureStep | und
   const position = positionAt(model, cursor)
   // A step that only names a figure leaves the window to follow the cursor.
   const step =
-    (given?.from || given?.highlight) && Math.floor(position) <= positionAt(model, given.to)
+    (given?.from || given?.first || given?.highlight) &&
+    Math.floor(position) <= positionAt(model, given.to)
       ? given
       : undefined
   const highlights = new Highlights(step?.highlight ?? [], model)
   const prefix = trace.prefix(cursor)
-  const from = step?.from ? trace.prefix(step.from) : 0
+  const begin = step?.first ?? step?.from
+  const from = begin ? trace.prefix(begin) : 0
   const to = Math.max(prefix, step ? trace.prefix(step.to) : 0)
   return {
     model,
@@ -54,6 +77,8 @@ export function momentOf({ model, cursor }: PictureRun, given: PictureStep | und
     highlights,
     time: cursor.time,
     step: step && { from, prefix: to, time: step.to.time },
+    range: step?.first && { first: from, prefix: to, from: step.first.time, to: step.to.time },
+    show: given?.show ?? {},
     highlighted: highlights.items(model, from, to),
   }
 }

@@ -66,7 +66,7 @@ test('pipelined messages have their labels on their own arrows, or tied to them'
     const cursor = cursorAt(model, position)
     const { sketch } = sceneOf(
       [{ model, cursor }],
-      { to: cursor, figure: 'sequence' },
+      { to: cursor, figures: ['sequence'] },
       SIZES[0],
     ).at(-1)
     for (const { box, path, label } of sketch.targets.filter((target) => target.path)) {
@@ -139,7 +139,7 @@ test('a Gantt bar that is too short for its label has it underneath', () => {
   const model = buildLessonModel(trial(exchange(1)), [
     (lesson) => lesson.figure('chart', () => figure),
   ])
-  const texts = textsOf(diagramAtEnd(model, { figure: 'chart' }))
+  const texts = textsOf(diagramAtEnd(model, { figures: ['chart'] }))
   const y = (label) => texts.find(({ text }) => text === label).at[1]
   expect(y('request')).toBeGreaterThan(y('work') + 20)
 })
@@ -155,7 +155,7 @@ test('stations at one place share a label in the space-time diagram', async () =
 test('a comparison shows every lane of both runs', async () => {
   const model = await modelOf('ordered-multicast')
   const run = { model, cursor: cursorAt(model, 30), title: 'Run' }
-  const diagrams = sceneOf([run, run], { to: run.cursor, figure: 'sequence' }, SIZES[0]).filter(
+  const diagrams = sceneOf([run, run], { to: run.cursor, figures: ['sequence'] }, SIZES[0]).filter(
     ({ name }) => name.endsWith('diagram'),
   )
   const lanes = diagrams.map(
@@ -172,7 +172,7 @@ test.each(FIGURES)('$title: is legible, described and can be highlighted', (figu
   for (const size of SIZES) {
     const panels = sceneOf(
       [{ model, cursor }],
-      { to: cursor, figure: 'sample', highlight: ['T2'] },
+      { to: cursor, figures: ['sample'], highlight: ['T2'] },
       size,
     )
     expect(panels.flatMap(problems)).toEqual([])

@@ -1,9 +1,10 @@
 /** Divides the picture among runs, machines and diagrams. A pure function of its arguments. */
 
 import type { Figure, FigureSource } from '../../analysis/lesson/figure.ts'
+import { withSubject } from '../../analysis/lesson/subject.ts'
 import { countWhile } from '../../trace/search.ts'
 import { drawFigure } from './figures/figure.ts'
-import { heightOf, sectionsOf } from './machines/sections.ts'
+import { heightOf, type Section, sectionsOf } from './machines/sections.ts'
 import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
 import { drawSequence, LANE_PITCH } from './sequence/diagram.ts'
 import { type Box, clamp, Sketch } from './sketch.ts'
@@ -30,6 +31,8 @@ export interface Panel {
 }
 
 const TITLE = 26
+/** Below this width, figures are stacked. */
+const NARROW = 560
 const PAN_PER_ITEM = 50
 /** What a diagram needs besides its lanes. */
 const DIAGRAM_CHROME = 60
@@ -63,66 +66,118 @@ function figureAt(
   return 'from' in earlier ? { ...earlier, from: Math.max(earlier.from, to - length), to } : figure
 }
 
-function panelsOf(
+/** What one run's picture consists of, before it has a place. */
+interface Content {
+  readonly title: string | undefined
+  readonly moment: Moment
+  /** The machines fill the picture if there is none. Null stands for the sequence diagram. */
+  readonly figures: readonly (Figure | null)[]
+}
+
+function contentOf(
   run: PictureRun,
-  step: PictureStep | undefined,
-  box: Box,
-  comparedRun: 1 | 2,
+  given: PictureStep | undefined,
   view: View,
-): Panel[] {
-  const { model, title } = run
-  const moment = momentOf(run, step)
+  width: number,
+): Content {
+  const step = run.step ?? given
+  const model = withSubject(run.model, step?.show)
+  const moment = momentOf({ ...run, model }, step)
+  const figures = (step?.figures?.length ? step.figures : [model.defaultFigure])
+    .filter((name) => name !== 'topology')
+    .map((name) => {
+      const source = model.figures.get(name)
+      return run.plots?.get(name) ?? (source ? figureAt(source, moment, view, width) : null)
+    })
+  return { title: run.title, moment, figures }
+}
+
+/** The sequence diagram gets more of the width than a figure beside it. */
+const weightOf = (figure: Figure | null): number => (figure ? 1 : 1.9)
+
+function divide(box: Box, figures: Content['figures']): Box[] {
+  if (box.width < NARROW && box.height > box.width * 0.6) {
+    const height = box.height / figures.length
+    return figures.map((_, i) => ({ ...box, y: box.y + i * height, height }))
+  }
+  const unit = box.width / figures.reduce((sum, figure) => sum + weightOf(figure), 0)
+  let x = box.x
+  return figures.map((figure) => {
+    const width = unit * weightOf(figure)
+    x += width
+    return { ...box, x: x - width, width }
+  })
+}
+
+function machinesOf(
+  { moment: { model, show }, figures }: Content,
+  { width, height }: Size,
+): Section[] {
+  if (show.cards === false) return []
+  const forLanes = DIAGRAM_CHROME + LANE_PITCH * clamp(model.lanes.length, 3, 8)
+  const most =
+    figures.length === 0 ? height : clamp(height - forLanes, height * 0.36, height * 0.56)
+  return sectionsOf(model, width, most)
+}
+
+function panelsOf(content: Content, box: Box, comparedRun: 1 | 2, view: View): Panel[] {
+  const { title, moment, figures } = content
   const panels: Panel[] = []
-  let y = box.y
-  const add = (name: string, height: number, scale = 1): Sketch => {
-    const sketch = new Sketch(box.width / scale, height / scale)
+  const add = (name: string, { x, y, width, height }: Box, scale = 1): Sketch => {
+    const sketch = new Sketch(width / scale, height / scale)
+    if (x > 0) sketch.line([0, 0], [0, sketch.height], { stroke: 'line', weight: 1 })
     panels.push({
       name: [title, name].filter(Boolean).join(': '),
       comparedRun,
-      x: box.x,
+      x,
       y,
       scale,
       sketch,
     })
-    y += height
     return sketch
   }
+  let y = box.y
+  const addBand = (name: string, height: number): Sketch => {
+    y += height
+    return add(name, { ...box, y: y - height, height })
+  }
   if (title) {
-    const heading = add('', TITLE)
+    const heading = addBand('', TITLE)
     heading.rect({ x: 2, y: 0, width: box.width - 4, height: TITLE }, { fill: 'sunken' }, 0)
-    heading.text([12, TITLE / 2], title, { size: 15, bold: true, room: box.width - 24 })
+    heading.text([12, TITLE / 2], title, { size: 16, bold: true, room: box.width - 24 })
   }
   const height = box.y + box.height - y
-  const forLanes = DIAGRAM_CHROME + LANE_PITCH * clamp(model.lanes.length, 3, 8)
-  const isAlone = step?.figure === 'topology'
-  const sections = sectionsOf(
-    model,
-    box.width,
-    isAlone ? height : clamp(height - forLanes, height * 0.36, height * 0.56),
-  )
-  if (isAlone) y += Math.max(0, height - heightOf(sections)) / 2
+  const sections = machinesOf(content, { width: box.width, height })
+  if (figures.length === 0) y += Math.max(0, height - heightOf(sections)) / 2
   for (const section of sections) {
-    const sketch = add(section.name, section.height)
+    const sketch = addBand(section.name, section.height)
     section.draw(sketch, moment)
-    if (!isAlone)
+    if (figures.length > 0)
       sketch.line([0, section.height], [box.width, section.height], { stroke: 'line', weight: 1 })
-    if (box.x > 0) sketch.line([0, 0], [0, height], { stroke: 'edge' })
   }
-  if (isAlone) return panels
   const rest = Math.max(40, height - heightOf(sections))
-  const mostScale = rest / (DIAGRAM_CHROME + 2 * LANE_PITCH)
-  const isRoomy = box.width > 800 && rest > 150 * model.lanes.length
-  const source = model.figures.get(step?.figure ?? model.defaultFigure)
-  if (source) {
-    const figure = figureAt(source, moment, view, box.width)
-    drawFigure(add(figure.title, rest, Math.min(1, view.zoom, mostScale)), moment, figure)
-  } else
-    drawSequence(
-      add('Sequence diagram', rest, Math.min(2, view.zoom * (isRoomy ? 1.15 : 1), mostScale)),
-      moment,
-      Math.round(view.pan / PAN_PER_ITEM),
-    )
+  for (const [i, part] of divide({ ...box, y, height: rest }, figures).entries()) {
+    const figure = figures[i]
+    const mostScale = part.height / (DIAGRAM_CHROME + 2 * LANE_PITCH)
+    const isRoomy = part.width > 800 && part.height > 150 * moment.model.lanes.length
+    const scale = Math.min(2, view.zoom * (isRoomy ? 1.15 : 1), mostScale)
+    if (figure) drawFigure(add(figure.title, part, Math.min(1, scale)), moment, figure)
+    else
+      drawSequence(
+        add('Sequence diagram', part, scale),
+        moment,
+        Math.round(view.pan / PAN_PER_ITEM),
+      )
+  }
   return panels
+}
+
+/** Stacked runs are easier to compare; side by side leaves room for every lane and row. */
+function fitsStacked(content: Content, width: number, height: number): boolean {
+  const machines = heightOf(machinesOf(content, { width, height }))
+  return (
+    TITLE + machines + DIAGRAM_CHROME + LANE_PITCH * content.moment.model.lanes.length <= height
+  )
 }
 
 export function sceneOf(
@@ -131,21 +186,22 @@ export function sceneOf(
   { width, height }: Size,
   view = AT_REST,
 ): Panel[] {
-  // Stacked runs are easier to compare; side by side leaves room for every lane and row.
-  const needed = Math.max(
-    ...runs.map(
-      ({ model }) =>
-        TITLE +
-        heightOf(sectionsOf(model, width, height / 2)) +
-        DIAGRAM_CHROME +
-        LANE_PITCH * model.lanes.length,
-    ),
+  const contents = runs.map((run) => contentOf(run, step, view, width))
+  const duration = Math.max(
+    ...contents.map(({ moment: { range } }) => (range ? range.to - range.from : 0)),
   )
-  const isStacked = width < 700 || needed <= height / runs.length
-  return runs.flatMap((run, i) => {
+  const place = runs[1]?.step?.place
+  const isStacked =
+    width < 700 ||
+    (place
+      ? place === 'below'
+      : contents.every((each) => fitsStacked(each, width, height / runs.length)))
+  return contents.flatMap((content, i) => {
     const box = isStacked
       ? { x: 0, y: (i * height) / runs.length, width, height: height / runs.length }
       : { x: (i * width) / runs.length, y: 0, width: width / runs.length, height }
-    return panelsOf(run, run.step ?? step, box, i === 0 ? 1 : 2, view)
+    const moment =
+      runs.length > 1 && duration > 0 ? { ...content.moment, duration } : content.moment
+    return panelsOf({ ...content, moment }, box, i === 0 ? 1 : 2, view)
   })
 }

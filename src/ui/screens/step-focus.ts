@@ -16,7 +16,7 @@ function draftFocus(state: AppState): PictureStep | null {
   return {
     to: state.cursor,
     ...(earlier ? { from: { time: earlier.time, ordinal: -1 } } : {}),
-    figure: step.figure ?? state.document?.view?.figure,
+    figures: [step.figure ?? state.document?.view?.figure ?? []].flat(),
     highlight: labelsOf(step.highlight),
   }
 }
@@ -32,9 +32,9 @@ function storyFocus(state: AppState): PictureStep {
   const source = replay ? questionHere(state)?.reveal : step
   // In a shell session, a selected message or transaction is shown among its neighbours.
   if (state.selection?.record !== undefined && state.run?.interventions?.some(isTyped))
-    return { to, figure: 'sequence' }
+    return { to, figures: ['sequence'] }
   const figure = source?.figure ?? step?.figure ?? document?.view?.figure
-  const focus = { to, ...(figure === undefined ? {} : { figure }) }
+  const focus = { to, ...(figure === undefined ? {} : { figures: [figure] }) }
   const end = replay ? replay.to : storySteps[currentStep(state)]
   // Between steps the picture follows the cursor.
   if (!step || !end || finished || compareCursors(end, to) !== 0) return focus

@@ -16,7 +16,7 @@ export function TopologyStage(): ReactElement {
     <section className="topology-stage" aria-label="Stage">
       <LessonPicture
         runs={runs}
-        step={{ to: cursor, figure: 'topology' }}
+        step={{ to: cursor, figures: ['topology'] }}
         selection={selection}
         onPick={({ entity, comparedRun }) =>
           select({ entity, ...(comparedRun === 2 ? { comparedRun } : {}) })
