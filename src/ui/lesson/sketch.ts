@@ -119,31 +119,25 @@ export class Sketch {
     })
   }
 
-  /** A highlight has a heavy outline as well as its colour. */
-  highlight(box: Box, matches: Matches, paint: Paint = { fill: 'changed' }, radius = 4): void {
+  /** A halo around the box, so that what is inside keeps its colours. */
+  highlight(box: Box, matches: Matches, paint: Paint = {}, radius = 4): void {
     if (matches.length === 0) return
-    this.rect(box, { stroke: 'ink', weight: 2.25, ...paint }, radius)
+    this.rect(grown(box, 2.5), { stroke: 'timer', weight: paint.weight ?? 3 }, radius + 2.5)
     this.highlights.push({ matches, box })
   }
 
   chip(box: Box, text: string, tone: Tone, matches: Matches = [], radius = 4): void {
     const { ink, ...paint } = TONES[tone]
-    if (matches.length === 0) this.rect(box, paint, radius)
-    this.highlight(box, matches, { fill: 'changed', dashed: paint.dashed }, radius)
+    this.rect(box, paint, radius)
+    this.highlight(box, matches, {}, radius)
     const size = clamp(box.height - 8, 11, 15)
-    this.text(centreOf(box), text, {
-      size,
-      bold: true,
-      anchor: 'middle',
-      room: box.width - 8,
-      ink: matches.length > 0 ? inkOf(tone) : ink,
-    })
+    this.text(centreOf(box), text, { size, bold: true, anchor: 'middle', room: box.width - 8, ink })
   }
 
   /** Text that hides the lines behind it. */
   label(box: Box, text: string, tone: Tone, matches: Matches = [], bold = true): void {
-    if (matches.length === 0) this.rect(grown(box, -1), { fill: 'surface' })
-    this.highlight(box, matches, { fill: 'changed', weight: 1.5 })
+    this.rect(grown(box, -1), { fill: 'surface' })
+    this.highlight(grown(box, -2), matches, { weight: 2.5 })
     this.text(centreOf(box), text, {
       size: box.height - 5,
       bold,

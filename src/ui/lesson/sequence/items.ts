@@ -16,7 +16,7 @@ import {
   type Sketch,
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
-import { inkOf, TONES } from '../tones.ts'
+import { TONES } from '../tones.ts'
 import type { Grid, Slot } from './spacing.ts'
 
 export interface Frame extends Grid {
@@ -122,20 +122,14 @@ function drawLeader(sketch: Sketch, box: Box, rays: readonly Ray[]): void {
     sketch.line(ray.from, centreOf(box), { stroke: 'ink-3', weight: 1 })
 }
 
-function drawSpanLabel(
-  sketch: Sketch,
-  { label, tone }: Item,
-  box: Box,
-  size: number,
-  isHighlighted: boolean,
-): void {
-  sketch.rect(grown(box, -4), { fill: isHighlighted ? 'changed' : TONES[tone].fill })
+function drawSpanLabel(sketch: Sketch, { label, tone }: Item, box: Box, size: number): void {
+  sketch.rect(grown(box, -4), { fill: TONES[tone].fill })
   sketch.text(centreOf(box), label, {
     size,
     bold: true,
     anchor: 'middle',
     room: box.width - 8,
-    ink: isHighlighted ? inkOf(tone) : TONES[tone].ink,
+    ink: TONES[tone].ink,
   })
 }
 
@@ -237,8 +231,7 @@ export function drawItems(
   for (const each of shown) {
     const { item, box, rays, matches } = each
     const label = frame.labelOf(item, prefix)
-    if (item.type === 'span')
-      drawSpanLabel(sketch, { ...item, label }, box, frame.textSize - 1, matches.length > 0)
+    if (item.type === 'span') drawSpanLabel(sketch, { ...item, label }, box, frame.textSize - 1)
     else if (rays.length > 0) sketch.label(box, label, item.tone, matches, !isContext(each, focus))
     else sketch.chip(box, label, item.tone, matches)
     const current = latest(item.repeats ?? [], prefix) ?? item
