@@ -14,7 +14,7 @@ export function lookedAt(trace: Trace, { at, look }: HighlightingStep): string |
   for (const name of look ?? []) {
     if (name !== '*') {
       if (trace.find(name) !== NONE) return name
-    } else if (!('ms' in at)) {
+    } else if (!(!at || 'ms' in at)) {
       const record = findRecord(trace, at)
       if (record === NONE) continue
       const process = trace.within(trace.entity(record), EntityType.process)

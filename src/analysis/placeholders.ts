@@ -17,6 +17,8 @@ type KnownParameter = { readonly key: string; readonly default: string | number 
 export interface Figures {
   /** Null while the run is in progress. */
   readonly metrics: Metrics | null
+  /** Of a named run, for `{metric:name@run}`. */
+  readonly metricsOf?: (run: string) => Metrics | undefined
   readonly named: readonly NamedMetric[]
   readonly switches: readonly KnownParameter[]
   readonly turned: Readonly<Record<string, string | number | boolean>>
@@ -40,8 +42,9 @@ function filledSentence(sentence: string, figures: Figures): string | null {
   return words.includes(null) ? null : words.join('')
 }
 
-function metricWords(name: string, { metrics, named }: Figures): string | null {
-  const value = metrics?.[name]
+function metricWords(written: string, { metrics, metricsOf, named }: Figures): string | null {
+  const [name = '', run] = written.split('@')
+  const value = (run === undefined ? metrics : metricsOf?.(run))?.[name]
   if (value === null || value === undefined) return null
   const unit = named.find((each) => each.name === name)?.unit ?? unitOf(name)
   if (typeof value === 'string') return value

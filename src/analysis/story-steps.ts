@@ -3,11 +3,22 @@ import type { Cursor } from '../trace/cursor.ts'
 import type { RecordPredicate } from '../trace/predicate.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
-import { RecordSearch } from './matching.ts'
+import { findRecord, RecordSearch } from './matching.ts'
 import { BEGIN, compareCursors } from './steps.ts'
 
 export interface StepPlace {
-  readonly at: { readonly ms: number } | RecordPredicate
+  /** Null for a step that stands over another run. */
+  readonly at: { readonly ms: number } | RecordPredicate | null
+}
+
+/** The cursor just before the first event of a range. */
+export function rangeStart(trace: Trace, from: StepPlace['at'] | undefined): Cursor | null {
+  if (!from) return null
+  if ('ms' in from) return { time: Math.round(from.ms * 1e6), ordinal: 0 }
+  const record = findRecord(trace, from)
+  if (record === NONE) return null
+  const { time, ordinal } = trace.cursorAfter(record)
+  return { time, ordinal: ordinal - 1 }
 }
 
 /** Returns each step's cursor, or null for a step that does not occur in the trace received so far. */
@@ -39,7 +50,7 @@ export class StepSearch {
     for (;;) {
       const step = this.storySteps[this.records.length]
       if (!step) break
-      if ('ms' in step.at) {
+      if (!step.at || 'ms' in step.at) {
         this.records.push(NONE)
         continue
       }
@@ -54,7 +65,7 @@ export class StepSearch {
 
   private cursorOf(at: StepPlace['at'], i: number): Cursor | null {
     const { trace, records } = this
-    if ('ms' in at) {
+    if (at && 'ms' in at) {
       const time = Math.round(at.ms * 1e6)
       if (trace.isWhole && time > trace.simulatedNs) return null
       return time === 0 && i === 0 ? BEGIN : { time, ordinal: -1 }
@@ -84,9 +95,13 @@ function lastEffect(trace: Trace, record: RecordIndex, told: readonly RecordInde
  * Returns the step that began most recently at the cursor, or the first step if none has begun. In a modified run, the
  * steps may occur in a different order than in the story.
  */
-export function storyStepAt(cursors: readonly (Cursor | null)[], cursor: Cursor): number {
+export function storyStepAt(
+  cursors: readonly (Cursor | null)[],
+  cursor: Cursor,
+  isAnyFirst = false,
+): number {
   const begun = nearest(cursors, -1, (begin) => compareCursors(begin, cursor) <= 0)
-  if (begun !== null || !cursors[0]) return begun ?? 0
+  if (begun !== null || !(cursors[0] || isAnyFirst)) return begun ?? 0
   return nearest(cursors, 1, () => true) ?? 0
 }
 

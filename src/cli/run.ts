@@ -54,7 +54,12 @@ export function run(argv: readonly string[]): Printed {
       level: 'everything',
       derived: derived,
       observer: (context) => {
-        missingSteps = watchSteps(context, toldStory(document, inputs.parameters))
+        missingSteps = watchSteps(
+          context,
+          toldStory(document, inputs.parameters).filter(
+            (step) => runOfStep(document, step) === null,
+          ),
+        )
         notes = watchNotes(context)
         terminals = watchTerminals(context)
       },

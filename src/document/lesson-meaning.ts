@@ -5,7 +5,7 @@ import { nearest } from './nearest.ts'
 import { valuesOf } from './parameters.ts'
 import { checkRecord } from './record-meaning.ts'
 import { Refusal, shown } from './refusal.ts'
-import { checkCondition, checkFigures } from './story-meaning.ts'
+import { checkCondition, checkFigures, checkPicture, checkRunName } from './story-meaning.ts'
 
 export function checkLesson(document: ScenarioDocument, checks?: readonly string[]): void {
   const { story, predictions, outcomes = [], invariants = [], takeaway } = document
@@ -16,14 +16,28 @@ export function checkLesson(document: ScenarioDocument, checks?: readonly string
     for (const each of suggestions) checkSuggestion(document, each)
   outcomes.forEach(({ when, text }, i) => {
     for (const fact of when) checkFact(document, fact, `outcomes[${i}]: when`)
-    checkFigures(document, story.length, text, `outcomes[${i}]`)
+    // An outcome describes the user's run, and outlives the named runs when a lesson is annotated.
+    checkFigures({ ...document, runs: [] }, story.length, text, `outcomes[${i}]`)
   })
-  predictions.forEach(({ id, premise = [], reveal }, i) => {
+  predictions.forEach(({ id, premise = [], reveal, run, overrides, interventions, untilMs }, i) => {
     const place = `predictions[${i}] ${shown(id)}`
+    checkRunName(document, run, place)
+    if (run !== undefined && (overrides || interventions || untilMs !== undefined))
+      throw new Refusal(
+        place,
+        'a question that names a run has no overrides, interventions or untilMs of its own',
+      )
+    if (reveal?.compare) checkPicture(document, reveal.compare, `${place}: reveal: compare`)
     for (const fact of premise) checkFact(document, fact, `${place}: premise`)
     for (const at of [reveal?.from, reveal?.to]) checkInstant(document, at, `${place}: reveal`)
   })
   if (takeaway) checkFigures(document, story.length, takeaway.text, 'takeaway')
+  const picture = takeaway?.picture
+  if (typeof picture === 'object') checkPicture(document, picture, 'takeaway: picture')
+  else if (picture !== undefined && !story.some(({ id }) => id === picture))
+    throw new Refusal('takeaway: picture', `there is no step ${shown(picture)}`)
+  for (const { id, overrides } of document.runs ?? [])
+    valuesOf(document, overrides ?? {}, `runs ${shown(id)}`)
 }
 
 function checkSuggestion(document: ScenarioDocument, suggestion: Suggestion): void {

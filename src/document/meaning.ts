@@ -84,6 +84,7 @@ function checkNames(document: ScenarioDocument): void {
     'steps',
     document.story.map(({ id }) => id),
   )
+  once('runs', 'runs', document.runs?.map(({ id }) => id) ?? [])
   once(
     'predictions',
     'predictions',
@@ -273,6 +274,8 @@ function checkFaults(document: ScenarioDocument): void {
   })
   for (const [key, values] of Object.entries(document.swept ?? {}))
     for (const value of values) valuesOf(document, { [key]: value }, 'swept')
+  for (const { id, interventions } of document.runs ?? [])
+    check(`runs ${shown(id)}: `, interventions)
   document.predictions.forEach(({ id, interventions }) => {
     check(`predictions ${shown(id)}: `, interventions)
   })

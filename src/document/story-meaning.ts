@@ -4,18 +4,25 @@ import type { Condition, Prediction, ScenarioDocument } from './document.ts'
 import { identityProblem } from './identities.ts'
 import { machinesOf } from './machines.ts'
 import { nearest } from './nearest.ts'
+import { type Picture, runOfStep } from './pictures.ts'
 import { checkRecord } from './record-meaning.ts'
 import { either, Refusal, shown } from './refusal.ts'
 
 export function checkStorySteps(document: ScenarioDocument): void {
   const isMachine = machinesOf(document.hosts)
   document.story.forEach((step, i) => {
-    const { id, at, ask, when, text, title, look = [], lanes = [], logs } = step
+    const { id, ask, when, text, title, look = [], lanes = [], logs } = step
     const place = `story[${i}] ${shown(id)}`
     if (ask !== undefined && !document.predictions.some((each) => each.id === ask))
       throw new Refusal(place, `it asks ${shown(ask)}, but no prediction has this id`)
     for (const condition of when ?? []) checkCondition(document, condition, `${place}: when`)
-    if (!('ms' in at)) checkRecord(document, at, `${place}: at`)
+    checkPicture(document, step, place)
+    const asked = document.predictions.find((each) => each.id === ask)
+    if (asked && step.run !== undefined && step.run !== asked.run)
+      throw new Refusal(
+        place,
+        `it stands over the run ${shown(step.run)}, so its question must name that run too`,
+      )
     for (const name of look) {
       const problem = name === '*' ? null : identityProblem(document, name)
       if (problem !== null) throw new Refusal(`${place}: look`, problem)
@@ -28,6 +35,32 @@ export function checkStorySteps(document: ScenarioDocument): void {
       throw new Refusal(place, 'title cannot contain a placeholder; put it in the text')
     checkFigures(document, i, `${text} ${step.try ?? ''}`, place)
   })
+}
+
+export function checkRunName(
+  document: ScenarioDocument,
+  run: string | undefined,
+  place: string,
+): void {
+  const ids = document.runs?.map(({ id }) => id) ?? []
+  if (run !== undefined && !ids.includes(run))
+    throw new Refusal(place, `there is no run ${shown(run)}${nearest(run, ids)}`)
+}
+
+export function checkPicture(
+  document: ScenarioDocument,
+  picture: Partial<Picture>,
+  place: string,
+): void {
+  checkRunName(document, picture.run, `${place}: run`)
+  for (const key of ['at', 'from'] as const) {
+    const instant = picture[key]
+    if (instant && !('ms' in instant)) checkRecord(document, instant, `${place}: ${key}`)
+  }
+  for (const name of picture.figures ?? [])
+    if (name.startsWith('plot:') && !document.sweeps?.some(({ id }) => `plot:${id}` === name))
+      throw new Refusal(`${place}: figures`, `there is no sweep ${shown(name.slice(5))}`)
+  if (picture.compare) checkPicture(document, picture.compare, `${place}: compare`)
 }
 
 /** A comparison that no value of the parameter could ever meet is a slip of the author's. */
@@ -65,8 +98,10 @@ export function checkFigures(
 ): void {
   for (const part of placeholderParts(text)) {
     if (typeof part === 'string') continue
-    const { kind, name } = part
-    const written = shown(`{${kind}:${name}}`)
+    const { kind } = part
+    const [name = '', run] = kind === 'metric' ? part.name.split('@') : [part.name]
+    const written = shown(`{${kind}:${part.name}}`)
+    checkRunName(document, run, place)
     const no = (problem: string): never => {
       throw new Refusal(place, `text has ${written}, and ${problem}`)
     }
@@ -81,16 +116,23 @@ export function checkFigures(
             document.metrics.map((each) => each.name),
           )}`,
         )
-      const asked = document.story.slice(step).find((each) => gives(document, each.ask, name))
+      const here = document.story[step]
+      const own = run ?? (here && runOfStep(document, here)) ?? undefined
+      const asked = document.story.slice(step).find((each) => gives(document, each.ask, name, own))
       if (asked) no(`the question ${shown(asked.ask as string)} asks for it`)
     } else no(`a placeholder is {metric:…} or {switch:…}`)
   }
 }
 
 /** A question about another run gives nothing away. */
-function gives(document: ScenarioDocument, ask: string | undefined, metric: string): boolean {
+function gives(
+  document: ScenarioDocument,
+  ask: string | undefined,
+  metric: string,
+  run: string | undefined,
+): boolean {
   const question: Prediction | undefined = document.predictions.find(({ id }) => id === ask)
-  if (!question || question.metric !== metric) return false
+  if (!question || question.metric !== metric || question.run !== run) return false
   const { overrides, interventions, untilMs } = question
   return overrides === undefined && interventions === undefined && untilMs === undefined
 }

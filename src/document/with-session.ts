@@ -14,8 +14,11 @@ export function withSession(
 ): ScenarioDocument {
   const own = ownInterventions(document, parameters)
   const end = scriptEnd(own, interventions)
+  // The lesson's own runs would change with the defaults.
+  const { runs, takeaway, ...kept } = document
   return {
-    ...document,
+    ...kept,
+    ...(takeaway && !runs && !takeaway.picture ? { takeaway } : {}),
     seed,
     switches: document.switches.map(
       (each) => ({ ...each, default: parameters[each.key] ?? each.default }) as Parameter,

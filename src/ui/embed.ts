@@ -1,5 +1,6 @@
 /** The postMessage API of an embedded lesson; see docs/sharing.md. */
 import type { StoreApi } from 'zustand/vanilla'
+import { isComposed } from '../document/pictures.ts'
 import type { Store } from './store/app-state.ts'
 import {
   adjacentStep,
@@ -10,9 +11,10 @@ import {
   storyOf,
   userFaults,
 } from './store/asking.ts'
-import { endOf, jump } from './store/lesson-playback.ts'
+import { endOf } from './store/lesson-playback.ts'
 import { NOTHING_SELECTED } from './store/on-screen.ts'
 import { endReplay } from './store/replay.ts'
+import { showStep } from './store/step-runs.ts'
 import { hasTyped } from './store/typing.ts'
 import { afterRun, isReady, whenReady } from './store/when-ready.ts'
 
@@ -34,7 +36,12 @@ function isAtEdge(state: Store, direction: 1 | -1): boolean {
   if (state.replay || state.approach) return false
   const isOutermost = adjacentStep(state, direction) === null
   if (direction < 0)
-    return isOutermost && state.cursor.time === 0 && !state.finished && !isChangedHere(state)
+    return (
+      isOutermost &&
+      (state.cursor.time === 0 || isComposed(state.document)) &&
+      !state.finished &&
+      !isChangedHere(state)
+    )
   // Neither Details nor a typed session reaches the takeaway.
   const stopsAtEnd = isLesson(state) ? hasTyped(state) : isOutermost
   return state.finished || (stopsAtEnd && state.cursor.time >= endOf(state).time)
@@ -42,7 +49,7 @@ function isAtEdge(state: Store, direction: 1 | -1): boolean {
 
 function goTo(store: StoreApi<Store>, step: unknown): void {
   const { getState } = store
-  if (userFaults(getState()).length > 0) {
+  if (getState().trial || userFaults(getState()).length > 0) {
     getState().undoFaults()
     if (getState().refused === null) afterRun(store, () => goTo(store, step))
     return
@@ -55,9 +62,7 @@ function goTo(store: StoreApi<Store>, step: unknown): void {
     })
   endReplay(store)
   store.setState({ ...NOTHING_SELECTED, pane: 'story' })
-  const index = stepOrder(getState())[position] ?? 0
-  const begin = getState().storySteps[index]
-  if (begin) jump(store, begin, index)
+  showStep(store, stepOrder(getState())[position] ?? 0)
 }
 
 /** Reports the lesson and each change of step. Returns a function that reports both again. */

@@ -4,9 +4,12 @@ import { isTrue } from '../../analysis/facts.ts'
 import { stepCursors } from '../../analysis/story-steps.ts'
 import { bindDocument } from '../../document/bind.ts'
 import { valuesOf } from '../../document/parameters.ts'
+import { isComposed, runOfStep } from '../../document/pictures.ts'
 import { toldStory } from '../../document/told.ts'
 import { library } from '../../registry/catalogue.ts'
+import { scaleFor, sceneOf } from '../../ui/lesson/scene.ts'
 import { cachedTrial } from './cached-runs.ts'
+import { askedInputsOf, inputsOf, SLIDE_SIZES, slideProblems, slidesOf } from './slides.ts'
 
 /** The defaults, then each free parameter in turn: every choice, or a number's minimum and next higher value. */
 function variations(document, fixed) {
@@ -21,9 +24,9 @@ function variations(document, fixed) {
   return [{}, ...changes].filter((change) => bindDocument(document, change).ok)
 }
 
-function finishedRun(document, parameters, interventions = [], level = 'everything') {
-  const { trace, summary } = cachedTrial(document, { parameters, interventions }, level)
-  return { trace, ...summary, parameters: valuesOf(document, parameters) }
+function finishedRun(document, inputs, level = 'everything') {
+  const { trace, summary } = cachedTrial(document, inputs, level)
+  return { trace, ...summary, parameters: valuesOf(document, inputs.parameters ?? {}) }
 }
 
 export function testLesson(document) {
@@ -33,7 +36,9 @@ export function testLesson(document) {
     expect(Object.keys(takeaway ?? {})).toEqual(expect.arrayContaining(['text', 'today', 'omits']))
     expect(document.suggestions?.length).toBeGreaterThan(0)
     expect(outcomes.length).toBeGreaterThan(0)
-    expect(predictions.filter(({ premise }) => !premise).map(({ id }) => id)).toEqual([])
+    expect(predictions.filter(({ premise, run }) => !premise && !run).map(({ id }) => id)).toEqual(
+      [],
+    )
     for (const id of [takeaway.next, ...outcomes.map(({ lesson }) => lesson)].filter(Boolean))
       expect(library.map((each) => each.id)).toContain(id)
   })
@@ -42,6 +47,10 @@ export function testLesson(document) {
     'the premise of $id holds whatever the parameters',
     (question) => {
       const { overrides = {}, interventions, premise, untilMs } = question
+      if (question.run) {
+        const run = finishedRun(document, askedInputsOf(document, question))
+        return expect(premise.filter((fact) => !isTrue(fact, run))).toEqual([])
+      }
       const asked = untilMs === undefined ? document : { ...document, until: { timeMs: untilMs } }
       const level = premise.some((fact) => fact.occurs || fact.never) ? 'everything' : 'nothing'
       const needsRun = interventions || premise.some((fact) => !fact.switch)
@@ -51,7 +60,7 @@ export function testLesson(document) {
         const where = `with ${JSON.stringify(change)}`
         expect(bindDocument(document, parameters).sentence, where).toBeUndefined()
         const run = needsRun
-          ? finishedRun(asked, parameters, interventions, level)
+          ? finishedRun(asked, { parameters, interventions }, level)
           : { parameters: valuesOf(document, parameters) }
         expect
           .soft(
@@ -67,7 +76,7 @@ export function testLesson(document) {
   test.each(predictions.filter(({ reveal }) => reveal))(
     'the reveal of $id lies in the answering run',
     (question) => {
-      const { trace } = finishedRun(document, question.overrides ?? {}, question.interventions)
+      const { trace } = finishedRun(document, askedInputsOf(document, question))
       const { from = { ms: 0 }, to } = question.reveal
       const cursors = stepCursors(trace, [{ at: from }, { at: to }])
       expect(cursors).not.toContain(null)
@@ -75,23 +84,49 @@ export function testLesson(document) {
     },
   )
 
+  test.runIf(isComposed(document))(
+    'every slide has its own picture, whole and legible',
+    async () => {
+      expect(takeaway.picture).toBeDefined()
+      for (const { id } of document.runs ?? [])
+        expect(cachedTrial(document, inputsOf(document, id)).summary.didNotApply, id).toEqual([])
+      for (const slide of await slidesOf(document))
+        for (const size of SLIDE_SIZES) {
+          const [width, height] = [size.width / scaleFor(size), size.height / scaleFor(size)]
+          const panels = sceneOf(slide.runs, undefined, { width, height })
+          expect(slideProblems(slide, panels), `${slide.name} at ${size.width} px`).toEqual([])
+        }
+    },
+  )
+
   test('each suggested fault takes effect and has an outcome', () => {
     const story = toldStory(document)
-    const usual = finishedRun(document, {})
-    const middle = { at: story[story.length >> 1].at, suggestions: document.suggestions }
-    const offered = [middle, ...story].flatMap(({ at, suggestions = [] }) =>
-      suggestions.map((each) => ({ at, ...each })),
+    const middle = { ...story[story.length >> 1], suggestions: document.suggestions }
+    const offered = [middle, ...story].flatMap((step) =>
+      (step.suggestions ?? []).map((each) => ({
+        at: step.at,
+        ...each,
+        run: runOfStep(document, step),
+      })),
     )
-    for (const { label, when = [], set, at, restartMs, ...fault } of offered) {
+    for (const { label, when = [], set, at, restartMs, run: named, ...fault } of offered) {
+      const inputs = inputsOf(document, named)
+      const usual = finishedRun(document, inputs)
       if (!when.every((condition) => isTrue(condition, usual))) continue
-      expect(bindDocument(document, set).sentence, label).toBeUndefined()
+      expect(
+        bindDocument(document, { ...inputs.parameters, ...set }).sentence,
+        label,
+      ).toBeUndefined()
       if (set) continue
       const [cursor] = stepCursors(usual.trace, [{ at }])
       expect(cursor, label).not.toBeNull()
       const faults = [{ ...fault, time: cursor.time }]
       if (restartMs !== undefined)
         faults.push({ time: cursor.time + restartMs * 1e6, action: 'reboot', target: fault.target })
-      const run = finishedRun(document, {}, faults)
+      const run = finishedRun(document, {
+        ...inputs,
+        interventions: [...(inputs.interventions ?? []), ...faults].sort((a, b) => a.time - b.time),
+      })
       expect(run.didNotApply, label).toEqual([])
       expect(
         outcomes.some((outcome) => outcome.when.every((fact) => isTrue(fact, run))),

@@ -10,6 +10,7 @@ import type {
   StoryStep,
 } from '../../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { isComposed, runOfStep } from '../../document/pictures.ts'
 import { toldStory } from '../../document/told.ts'
 import { library } from '../../registry/catalogue.ts'
 import { known } from '../../runner/known.ts'
@@ -23,6 +24,7 @@ import { type Trial, trial } from '../trial.ts'
 import { cachedDerivedMetrics, cachedTrial } from './cached-runs.ts'
 import { testLesson } from './lesson-tests.ts'
 import { OTHER_ANSWERS } from './settings.ts'
+import { askedInputsOf, inputsOf } from './slides.ts'
 
 type Metrics = Readonly<Record<string, ParameterValue | null>>
 
@@ -49,14 +51,15 @@ function holds(by: PredictionTest, metric: string, metrics: Metrics): boolean {
 }
 
 /** The choices of a prediction that hold. `switches` replace even those that the question fixes. */
-function answers(document: ScenarioDocument, id: string, parameters = {}, seed = 1): string[] {
+function answers(document: ScenarioDocument, id: string, parameters = {}, seed?: number): string[] {
   const asked = document.predictions.find((each) => each.id === id)
   if (!asked) throw new Error(`There is no prediction ${id}.`)
+  const own = askedInputsOf(document, asked)
   const inputs = {
     ...defaultInputs(document),
-    seed,
-    parameters: { ...asked.overrides, ...parameters },
-    interventions: asked.interventions ?? [],
+    seed: seed ?? own.seed ?? 1,
+    parameters: { ...own.parameters, ...parameters },
+    interventions: own.interventions ?? [],
   }
   const { summary } = cachedTrial(document, inputs, 'nothing')
   const ofSweep = document.metrics.some(
@@ -69,12 +72,10 @@ function answers(document: ScenarioDocument, id: string, parameters = {}, seed =
 }
 
 /** The runs besides the default one that a reader is led to, each run when it is asked for. */
-function* shownRuns({
-  predictions,
-  figures = [],
-}: ScenarioDocument): Generator<Partial<RunInputs>> {
-  for (const { overrides = {}, interventions = [] } of predictions)
-    yield { parameters: overrides, interventions }
+function* shownRuns(document: ScenarioDocument): Generator<Partial<RunInputs>> {
+  const { predictions, runs = [], figures = [] } = document
+  for (const question of predictions) yield askedInputsOf(document, question)
+  for (const { id } of runs) yield inputsOf(document, id)
   for (const { when = {} } of figures) yield { parameters: when }
 }
 
@@ -124,12 +125,19 @@ function sideOf(
 }
 
 function figuresOf(
-  { metrics: named, switches: parameters }: ScenarioDocument,
+  document: ScenarioDocument,
   metrics: Parameters<typeof filled>[1]['metrics'],
   turned: Record<string, ParameterValue>,
   text: string,
 ): string {
-  return filled(text, { metrics, named, switches: parameters, turned })
+  const metricsOf = (id) => cachedTrial(document, inputsOf(document, id)).summary.metrics
+  return filled(text, {
+    metrics,
+    metricsOf,
+    named: document.metrics,
+    switches: document.switches,
+    turned,
+  })
 }
 
 describe.each(library.map((document) => [document.id, document] as const))('%s', (_, document) => {
@@ -161,15 +169,16 @@ describe.each(library.map((document) => [document.id, document] as const))('%s',
     expect(unknown).toEqual([])
   })
 
-  test('has steps that occur, in order of time', () => {
-    const { trace } = cachedTrial(document)
-    const times = toldStory(document).map(({ id, at }) => {
+  test('has steps that occur, in order of time unless it is composed', () => {
+    const times = toldStory(document).map((step) => {
+      const { id, at } = step
+      const { trace } = cachedTrial(document, inputsOf(document, runOfStep(document, step)))
       if ('ms' in at) return at.ms * 1e6
       const index = findRecord(trace, at)
       expect([id, index]).not.toContain(NONE)
       return trace.time(index)
     })
-    expect(times).toEqual([...times].sort((x, y) => x - y))
+    if (!isComposed(document)) expect(times).toEqual([...times].sort((x, y) => x - y))
     expect(times.length).toBeGreaterThanOrEqual(4)
   })
 
@@ -179,11 +188,13 @@ describe.each(library.map((document) => [document.id, document] as const))('%s',
       const text = step.try ? `${step.text} ${step.try}` : step.text
       const parameters = sideOf(document, when)
       expect(toldStory(document, parameters).map((each) => each.id)).toContain(id)
-      const its = cachedTrial(document, { parameters })
+      const run = runOfStep(document, step)
+      const inputs = run ? inputsOf(document, run) : { parameters }
+      const its = cachedTrial(document, inputs)
       if (!('ms' in at)) expect(findRecord(its.trace, at)).not.toBe(NONE)
       for (const name of look.filter((each) => each !== '*'))
         expect([name, its.trace.find(name)]).not.toContain(NONE)
-      const words = figuresOf(document, its.summary.metrics, parameters, text)
+      const words = figuresOf(document, its.summary.metrics, inputs.parameters, text)
       expect(words, words).not.toMatch(/[{}…]/)
       // A sentence without its figure would be left out.
       expect(sentencesOf(words), words).toHaveLength(sentencesOf(text).length)

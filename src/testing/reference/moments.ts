@@ -4,6 +4,7 @@ import { tableOf } from '../../../scripts/pages.mjs'
 import { lookedAt } from '../../analysis/looked-at.ts'
 import { stepCursors, storyStepAt } from '../../analysis/story-steps.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
+import { isComposed, namedInputs, placesIn, runOfStep } from '../../document/pictures.ts'
 import { toldStory } from '../../document/told.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { encodeLink } from '../../share/link.ts'
@@ -18,16 +19,19 @@ function rowOf({ document, moment }: LibraryEntry): readonly string[] {
   const at = story.findIndex(({ id }) => id === storyStep)
   const told = story[at]
   if (!told) throw new Error(`${document.id} tells no ${storyStep} with these switches.`)
-  const inputs = { ...defaultInputs(document), parameters, interventions }
+  const run = runOfStep(document, told)
+  const inputs = run
+    ? namedInputs(document, run)
+    : { ...defaultInputs(document), parameters, interventions }
   const { trace, summary } = trial(document, inputs)
   expect([document.id, summary.didNotApply]).toEqual([document.id, []])
-  const cursors = stepCursors(trace, story)
+  const cursors = stepCursors(trace, placesIn(document, story, run))
   const cursor = cursors[at]
   if (!cursor) throw new Error(`${storyStep} does not occur in ${document.id}.`)
   const link = encodeLink({
     inputs,
     cursor,
-    ...(storyStepAt(cursors, cursor) === at ? {} : { step: storyStep }),
+    ...(!isComposed(document) && storyStepAt(cursors, cursor) === at ? {} : { step: storyStep }),
     selection: lookedAt(trace, told) ?? null,
     view: {
       layer: (told.layer ?? 'message') as 'message',

@@ -4,13 +4,15 @@ import { BEGIN, compareCursors } from '../../analysis/steps.ts'
 import { bindDocument } from '../../document/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import { isComposed } from '../../document/pictures.ts'
 import { startOf } from '../../lab/challenge.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { currentStep, hasBegun, storyOf } from '../store/asking.ts'
 import { endOf, jump } from '../store/lesson-playback.ts'
+import { mainInputs, showStep, showTakeaway } from '../store/step-runs.ts'
 import { createAppStore } from '../store/store.ts'
-import { afterRun } from '../store/when-ready.ts'
+import { afterRun, whenReady } from '../store/when-ready.ts'
 
 /** Where the preview is, in terms that outlast an edit. */
 interface Bookmark {
@@ -42,10 +44,11 @@ function restore(store: StoreApi<Store>, { step, cursor, revealed, finished }: B
   const index = named < 0 ? (step?.index ?? -1) : named
   const begin = state.storySteps[index]
   const end = endOf(state)
-  if (begin) jump(store, begin, index)
+  const isElsewhere = index >= 0 && isComposed(state.document)
+  if (begin || isElsewhere) showStep(store, index)
   else jump(store, cursor === 'end' || cursor.time > end.time ? end : cursor)
-  if (finished) store.setState({ finished })
-  else if (begin && revealed) state.reveal()
+  if (finished) whenReady(store, () => showTakeaway(store))
+  else if ((begin || isElsewhere) && revealed) state.reveal()
 }
 
 export class PreviewStore {
@@ -78,7 +81,8 @@ export class PreviewStore {
   /** Shows a new version at the same step or challenge and with the same parameters. Injected faults are dropped. */
   show(document: ScenarioDocument, onShown: (state: Store) => void): void {
     const before = this.store.getState()
-    const { inputs, run, storySteps, cursor, pinned } = { ...before, ...before.replay?.home }
+    const { run, storySteps, cursor, pinned } = { ...before, ...before.replay?.home }
+    const inputs = before.document && mainInputs(before, before.document)
     const gainsStory = before.document?.story.length === 0 && document.story.length > 0
     const kept = gainsStory ? null : (this.bookmark ?? (run && bookmarkOf(before)))
     const bookmark = kept ?? firstBookmark(document)
@@ -101,7 +105,7 @@ export class PreviewStore {
     afterRun(this.store, () => {
       this.bookmark = null
       onShown(this.store.getState())
-      restore(this.store, bookmark)
+      whenReady(this.store, () => restore(this.store, bookmark))
     })
   }
 }

@@ -1,8 +1,10 @@
 /** The likely mistakes in a valid scenario and its run. */
 
 import type { ScenarioDocument } from '../../document/document.ts'
+import { runOfStep } from '../../document/pictures.ts'
 import { scriptWarnings } from '../../document/script-warnings.ts'
 import { written } from '../../trace/run-inputs.ts'
+import { stepOfPicture } from '../lesson/composition.ts'
 import { loadLessonModel } from '../lesson/load-model.ts'
 import { highlightProblem } from '../lesson/unmatched-highlights.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -10,7 +12,7 @@ import { storyOf } from '../store/asking.ts'
 import { endedWords } from '../transport/end-reason.ts'
 import { type Problem, problemAt, scriptFailures } from './problem.ts'
 
-type Shown = Pick<AppState, 'run' | 'inputs' | 'storySteps'> & {
+type Shown = Pick<AppState, 'run' | 'inputs' | 'storySteps' | 'named' | 'main'> & {
   readonly document: ScenarioDocument
 }
 
@@ -21,7 +23,10 @@ export function warningsOf(text: string, state: Shown): readonly Problem[] {
   const warn = (place: string, sentence: string): Problem =>
     problemAt(text, place, sentence, 'warning')
   const steps = storyOf(state)
-    .filter((_, i) => storySteps[i] === null)
+    .filter(
+      (step, i) =>
+        storySteps[i] === null && runOfStep(state.document, step) === (state.named ?? null),
+    )
     .map(({ id }) => warn(`story "${id}": at`, 'This step does not occur: no event matches it.'))
   const faults = interventions
     .slice(0, given)
@@ -45,10 +50,9 @@ export async function highlightWarnings(text: string, state: Shown): Promise<rea
   const story = storyOf(state)
   if (!run?.summary || !story.some(({ highlight }) => highlight)) return []
   const model = await loadLessonModel(run)
-  return story.flatMap(({ id, highlight, figure = document.view?.figure }, i) => {
-    const to = storySteps[i]
-    const problem =
-      to && highlightProblem(model, { to, highlight, figures: figure ? [figure] : [] })
+  return story.flatMap((step, i) => {
+    const [{ id }, to] = [step, storySteps[i]]
+    const problem = to && highlightProblem(model, stepOfPicture(document, step, run, to))
     return problem ? problemAt(text, `story "${id}": highlight`, problem, 'warning') : []
   })
 }

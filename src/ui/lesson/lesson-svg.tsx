@@ -43,7 +43,9 @@ export function LessonSvg({
     >
       <desc>{panel.sketch.description}</desc>
       <Shapes sketch={panel.sketch} />
-      <Targets panel={panel} selection={selection} onPick={onPick} />
+      {runs[panel.comparedRun - 1]?.isReadOnly ? null : (
+        <Targets panel={panel} selection={selection} onPick={onPick} />
+      )}
     </g>
   )
   return (
@@ -54,7 +56,7 @@ export function LessonSvg({
       width={size.width}
       height={size.height}
       viewBox={`0 0 ${width} ${height}`}
-      data-highlights={JSON.stringify(step?.highlight ?? [])}
+      data-highlights={JSON.stringify(runs.flatMap((run) => (run.step ?? step)?.highlight ?? []))}
       data-unknown-figure={unknown}
     >
       <rect width={width} height={height} fill="var(--surface)" />

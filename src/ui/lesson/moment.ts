@@ -27,6 +27,8 @@ export interface PictureRun {
   readonly title?: string | undefined
   /** Replaces the picture's step for this run. */
   readonly step?: PictureStep | undefined
+  /** Nothing in it can be selected. */
+  readonly isReadOnly?: boolean
   /** Figures that come from many runs, by name. */
   readonly plots?: ReadonlyMap<string, Figure> | undefined
 }

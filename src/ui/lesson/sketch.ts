@@ -80,6 +80,8 @@ export class Sketch {
   readonly width: number
   readonly height: number
   readonly shapes: Shape[] = []
+  /** What could not be drawn as the step asks. */
+  readonly problems: string[] = []
   readonly targets: Target[] = []
   readonly highlights: { readonly matches: Matches; readonly box: Box }[] = []
   /** For screen readers: what the targets do not say. */

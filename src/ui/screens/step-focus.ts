@@ -1,11 +1,16 @@
-/** What the picture frames and highlights for the text in the story panel. */
+/** What the picture shows for the text in the story panel. */
 
 import { compareCursors } from '../../analysis/steps.ts'
 import { labelsOf } from '../../document/annotation-schema.ts'
+import { comparedPicture, figuresOf, isComposed, type Picture } from '../../document/pictures.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
-import type { PictureStep } from '../lesson/moment.ts'
-import type { AppState } from '../store/app-state.ts'
-import { currentStep, draftOf, questionHere, stepHere } from '../store/asking.ts'
+import { stepOfPicture, withSecondRun } from '../lesson/composition.ts'
+import { lessonModelOf } from '../lesson/load-model.ts'
+import type { PictureRun, PictureStep } from '../lesson/moment.ts'
+import { comparedRunTitle } from '../stage/compared-run-title.ts'
+import type { AppState, RunView } from '../store/app-state.ts'
+import { currentStep, draftOf, pictureHere, storyOf } from '../store/asking.ts'
+import { preparedRun } from '../store/step-runs.ts'
 
 /** The step being written looks as it will when it is shown. */
 function draftFocus(state: AppState): PictureStep | null {
@@ -26,20 +31,59 @@ export function stepFocus(state: AppState): PictureStep {
 }
 
 function storyFocus(state: AppState): PictureStep {
-  const { replay, storySteps, document, finished } = state
-  const step = stepHere(state)
-  const to = state.approach?.to ?? state.cursor
-  const source = replay ? questionHere(state)?.reveal : step
+  const { replay, storySteps, document, finished, run, cursor } = state
+  const to = state.approach?.to ?? cursor
+  if (!document || !run) return { to }
   // In a shell session, a selected message or transaction is shown among its neighbours.
-  if (state.selection?.record !== undefined && state.run?.interventions?.some(isTyped))
+  if (state.selection?.record !== undefined && run.interventions?.some(isTyped))
     return { to, figures: ['sequence'] }
-  const figure = source?.figure ?? step?.figure ?? document?.view?.figure
-  const focus = { to, ...(figure === undefined ? {} : { figures: [figure] }) }
-  const end = replay ? replay.to : storySteps[currentStep(state)]
+  const picture = pictureHere(state)
+  if (!picture) {
+    // A changed run keeps the figures of the step at which it was changed.
+    const step = isComposed(document) ? storyOf(state)[state.pinned] : undefined
+    return { to, figures: figuresOf(document, step).filter((name) => !name.startsWith('plot:')) }
+  }
+  const end = finished ? cursor : replay ? replay.to : storySteps[currentStep(state)]
+  const focus = stepOfPicture(document, picture, run, end ?? to)
+  const isInRange =
+    end &&
+    focus.first &&
+    compareCursors(focus.first, cursor) <= 0 &&
+    compareCursors(cursor, end) <= 0
+  const isOwn = !finished || document.takeaway?.picture !== undefined
   // Between steps the picture follows the cursor.
-  if (!step || !end || finished || compareCursors(end, to) !== 0) return focus
+  if (!end || !isOwn || !(isInRange || compareCursors(end, to) === 0))
+    return { to, figures: focus.figures, show: focus.show }
   const from = replay
     ? replay.from
     : storySteps.findLast((begin) => begin && compareCursors(begin, end) < 0)
-  return { ...focus, ...(from ? { from } : {}), highlight: source?.highlight ?? [] }
+  return { ...focus, from }
+}
+
+/** The run that is drawn beside the one on screen: the user's comparison, or else the step's. */
+export function secondRunOf(state: AppState): RunView | null {
+  const picture = state.other ? null : pictureHere(state)
+  const second = picture && comparedPicture(picture)
+  if (!second) return state.other
+  return second.run === undefined || second.run === picture.run
+    ? state.run
+    : preparedRun(state, second.run)
+}
+
+/** The models must have been loaded; a second run is left out until its model is. */
+export function pictureRuns(state: AppState, model = lessonModelOf(state.run)): PictureRun[] {
+  const { run, other, cursor, document } = state
+  if (!model || !document) return []
+  const first = { model, cursor, step: stepFocus(state) }
+  const second = lessonModelOf(secondRunOf(state))
+  if (!second) return [first]
+  if (!run || !other) return withSecondRun(document, pictureHere(state) as Picture, first, second)
+  const title = (a: RunView, b: RunView): string =>
+    comparedRunTitle(a, b, document.switches)[0] ?? ''
+  // The step's range was located in the first run only.
+  const step = { ...first.step, first: undefined }
+  return [
+    { model, cursor, step, title: `Run 1: ${title(run, other)}` },
+    { model: second, cursor, step, title: `Run 2: ${title(other, run)}` },
+  ]
 }

@@ -10,11 +10,12 @@ import { panelText } from '../../registry/handout.ts'
 import { directionOf } from '../../trace/text-direction.ts'
 import { Bold } from '../bold.tsx'
 import { LessonSvg } from '../lesson/lesson-svg.tsx'
-import { lessonModelOf } from '../lesson/load-model.ts'
-import { stepFocus } from '../screens/step-focus.ts'
+import { pictureRuns } from '../screens/step-focus.ts'
 import type { AppState } from '../store/app-state.ts'
 import { questionHere, runAnswer, stepHere } from '../store/asking.ts'
 import { linkOf } from '../store/link.ts'
+import { mainInputs } from '../store/step-runs.ts'
+import { figuresOfRun } from '../story/prose.tsx'
 import { reachOf } from './addresses.ts'
 import { QR_MAX_LENGTH, QrCode } from './qr-code.tsx'
 import { type WalkedLesson, walkLesson } from './walk-lesson.ts'
@@ -28,8 +29,8 @@ export async function printHandout(
   { page, answers }: { readonly page: string; readonly answers: boolean },
   signal: AbortSignal,
 ): Promise<void> {
-  const { inputs } = state.replay?.home ?? state
-  if (!state.document || !inputs) return
+  if (!state.document) return
+  const inputs = mainInputs(state, state.document)
   // The story was written for the run without the user's faults.
   const opening = {
     document: state.document,
@@ -56,12 +57,19 @@ interface At {
   readonly state: AppState
 }
 
-function changedKeys({ document, inputs, replay }: AppState): string[] {
-  const parameters = (replay?.home.inputs ?? inputs)?.parameters ?? {}
-  return document ? Object.keys(changedParameters(document, parameters)) : []
+function changedKeys(state: AppState): string[] {
+  const { document } = state
+  return document
+    ? Object.keys(changedParameters(document, mainInputs(state, document).parameters))
+    : []
 }
 
-function Handout({ start, steps, url }: WalkedLesson & { readonly url: string }): ReactElement {
+function Handout({
+  start,
+  steps,
+  end,
+  url,
+}: WalkedLesson & { readonly url: string }): ReactElement {
   const { title, asks, takeaway, switches: parameters = [] } = start.document ?? {}
   const changed = parameters
     .filter(({ key }) => changedKeys(start).includes(key))
@@ -92,7 +100,8 @@ function Handout({ start, steps, url }: WalkedLesson & { readonly url: string })
         </section>
       ))}
       <footer>
-        <Text state={start} lead="Takeaway" text={takeaway?.text} />
+        <Text state={end} lead="Takeaway" text={takeaway?.text} />
+        {takeaway?.picture ? <Picture state={end} /> : null}
         <Text state={start} lead="In use today" text={takeaway?.today} />
         <Text state={start} lead="Not modelled" text={takeaway?.omits} />
       </footer>
@@ -104,17 +113,13 @@ function Handout({ start, steps, url }: WalkedLesson & { readonly url: string })
 }
 
 function Text({
-  state: { document, run },
+  state,
   lead,
   text,
 }: At & { readonly lead?: string; readonly text: string | undefined }): ReactElement[] {
+  const { document } = state
   if (!document || !text) return []
-  const values = {
-    metrics: run?.summary?.metrics ?? null,
-    named: document.metrics,
-    switches: document.switches,
-    turned: run?.inputs.parameters ?? {},
-  }
+  const values = figuresOfRun({ ...state, document })
   return (lead ? `**${lead}.** ${text}` : text).split(/\n\s*\n/).map((paragraph) => (
     <p key={paragraph} dir={directionOf(paragraph)}>
       <Bold text={filled(paragraph, values)} />
@@ -128,12 +133,8 @@ function Panel({ state: { run, cursor } }: At): ReactElement | null {
 }
 
 function Picture({ state }: At): ReactElement | null {
-  const model = lessonModelOf(state.run)
-  return (
-    model && (
-      <LessonSvg runs={[{ model, cursor: state.cursor }]} step={stepFocus(state)} size={PICTURE} />
-    )
-  )
+  const runs = pictureRuns(state)
+  return runs.length > 0 ? <LessonSvg runs={runs} size={PICTURE} /> : null
 }
 
 function Question({ state }: At): ReactElement | null {
@@ -160,7 +161,8 @@ function Answer({ state, number }: At & { readonly number: number }): ReactEleme
   const answer = question && runAnswer(state, question)
   if (!question || !answer) return null
   const { choice, value } = answer
-  const changed = changedKeys(state).some((key) => question.overrides?.[key] === undefined)
+  const changed =
+    !question.run && changedKeys(state).some((key) => question.overrides?.[key] === undefined)
   return (
     <section>
       <div>

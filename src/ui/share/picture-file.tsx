@@ -3,28 +3,19 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { LessonSvg } from '../lesson/lesson-svg.tsx'
 import { loadLessonModel } from '../lesson/load-model.ts'
-import { stepFocus } from '../screens/step-focus.ts'
-import { comparedRunTitle } from '../stage/compared-run-title.ts'
+import { pictureRuns, secondRunOf } from '../screens/step-focus.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 
 const SIZE = { width: 1000, height: 660 }
 const PNG_SCALE = 2
 
 export async function pictureSvg(state: AppState, run: RunView): Promise<Blob> {
-  const { other, cursor } = state
-  const runs = await Promise.all(
-    (other ? [run, other] : [run]).map(async (each, i) => ({
-      model: await loadLessonModel(each),
-      cursor,
-      title: other
-        ? `Run ${i + 1}: ${comparedRunTitle(each, i === 0 ? other : run, state.document?.switches)[0] ?? ''}`
-        : undefined,
-    })),
-  )
-  const size = { ...SIZE, height: SIZE.height * runs.length }
+  for (const each of [run, secondRunOf(state)]) if (each) await loadLessonModel(each)
+  const runs = pictureRuns(state)
+  const size = { ...SIZE, height: SIZE.height * (state.other ? 2 : 1) }
   const holder = document.createElement('div')
   const root = createRoot(holder)
-  flushSync(() => root.render(<LessonSvg runs={runs} step={stepFocus(state)} size={size} />))
+  flushSync(() => root.render(<LessonSvg runs={runs} size={size} />))
   const svg = holder.firstElementChild as Element
   resolveColours(svg)
   // A user's label may hold control characters, which XML forbids.

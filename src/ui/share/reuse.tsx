@@ -5,9 +5,11 @@ import { startOf } from '../../lab/challenge.ts'
 import { Button } from '../button.tsx'
 import { addLinks } from '../lecture/stored-lecture.ts'
 import { startAnnotating } from '../store/annotating.ts'
+import { givenFaults } from '../store/asking.ts'
 import { useAppStore } from '../store/context.ts'
 import { editText } from '../store/edit-text.ts'
 import { linkOf } from '../store/link.ts'
+import { mainInputs } from '../store/step-runs.ts'
 import { FILES } from './files.ts'
 
 export function Reuse(): ReactElement {
@@ -20,7 +22,17 @@ export function Reuse(): ReactElement {
     if (now.document && challenge)
       Object.assign(state, { inputs: startOf(now.document, challenge), other: null, awaited: null })
     // A run with faults is worth showing at this instant; a lesson is shown from its start.
-    const start = state.inputs?.interventions.length ? {} : { cursor: BEGIN, selection: null }
+    const inputs = now.document && !challenge ? mainInputs(now, now.document) : state.inputs
+    const hasFaults = (state.inputs?.interventions.length ?? 0) > givenFaults(now).length
+    const fromStart = {
+      inputs,
+      cursor: BEGIN,
+      selection: null,
+      named: null,
+      storySteps: [],
+      finished: false,
+    }
+    const start = hasFaults ? {} : fromStart
     await addLinks([linkOf({ ...state, ...start })])
     now.show('lecture')
   }

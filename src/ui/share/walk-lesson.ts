@@ -1,16 +1,18 @@
-/** Steps through a lesson in a second store, so that the handout shows what the screen would. */
-import { BEGIN } from '../../analysis/steps.ts'
 import { eventScale } from '../lesson/event-scale.ts'
 import { loadLessonModel } from '../lesson/load-model.ts'
+import { secondRunOf } from '../screens/step-focus.ts'
 import type { AppState, Opening, RunView, Store } from '../store/app-state.ts'
 import { questionHere, stepOrder } from '../store/asking.ts'
-import { endOf, finishApproach, jump } from '../store/lesson-playback.ts'
+import { endOf, finishApproach } from '../store/lesson-playback.ts'
 import { isWhole } from '../store/moves.ts'
 import { endReplay } from '../store/replay.ts'
+import { runToPrepare, showStep, showTakeaway } from '../store/step-runs.ts'
 import { createAppStore } from '../store/store.ts'
+import { isReady } from '../store/when-ready.ts'
 
 export interface WalkedLesson {
   readonly start: AppState
+  readonly end: AppState
   readonly steps: readonly {
     readonly number: number
     readonly state: AppState
@@ -38,12 +40,19 @@ function until(holds: (state: Store) => boolean, signal: AbortSignal): Promise<v
 }
 
 async function settle(signal: AbortSignal): Promise<AppState> {
-  await until((state) => isWhole(state) && !Object.values(state.companions).includes(null), signal)
+  await until(
+    (state) =>
+      isWhole(state) && !runToPrepare(state) && !Object.values(state.companions).includes(null),
+    signal,
+  )
   const model = await loadLessonModel(store.getState().run as RunView)
   signal.throwIfAborted()
   store.setState({ scale: eventScale(model) })
   finishApproach(store)
-  return store.getState()
+  const second = secondRunOf(store.getState())
+  if (second) await loadLessonModel(second)
+  // A move that waited for the model may have changed the run.
+  return isReady(store.getState()) ? store.getState() : settle(signal)
 }
 
 export async function walkLesson(
@@ -56,8 +65,9 @@ export async function walkLesson(
   const start = await settle(signal)
   const steps: WalkedLesson['steps'][number][] = []
   for (const index of stepOrder(start)) {
-    jump(store, start.storySteps[index] ?? BEGIN, index)
+    showStep(store, index)
     const state = await settle(signal)
+    if (state.pinned !== index) continue
     let answer: AppState | null = null
     if (reveal && questionHere(state)) {
       store.getState().reveal()
@@ -68,5 +78,6 @@ export async function walkLesson(
   }
   if (steps.length === 0)
     steps.push({ number: 1, state: { ...start, cursor: endOf(start) }, answer: null })
-  return { start, steps }
+  showTakeaway(store)
+  return { start, steps, end: await settle(signal) }
 }

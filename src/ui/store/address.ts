@@ -1,7 +1,9 @@
 /** Keeps the current link in the address bar. A new scenario, step or fault adds a history entry. */
 import type { StoreApi } from 'zustand/vanilla'
+import { TAKEAWAY } from '../../document/pictures.ts'
 import type { AppState, FindScenario, Store } from './app-state.ts'
 import { currentStep } from './asking.ts'
+import { openedRun, opensOnFirstStep, pinnedBy } from './compared-runs.ts'
 import {
   EDITOR_LINK,
   labQueryIn,
@@ -37,6 +39,7 @@ export class Address {
   private isDue = false
   /** Changes caused by opening a link are not written back. */
   private opening = false
+  private hasSwitched = false
   /** The author's fingerprint of the link that was opened, to be held against ours. */
   private expected: string | null = null
 
@@ -75,8 +78,15 @@ export class Address {
       this.hold(state)
     if (this.opening) return
     if (this.isDue && !state.playing) this.later()
-    if (!isOtherLink(state, before)) return
+    // A move to another run is written when it has reached its step.
+    const isSwitch = state.document === before.document && state.named !== before.named
+    if (isSwitch && this.isPending) this.write('replace', before)
+    if (isSwitch) this.hasSwitched = true
+    if (isSwitch || !isOtherLink(state, before)) return
+    const hasArrived = this.hasSwitched && !state.approach
+    this.hasSwitched = false
     const isPlace =
+      hasArrived ||
       isAct(state, before) ||
       state.screen !== before.screen ||
       state.document !== before.document ||
@@ -89,7 +99,7 @@ export class Address {
         currentStep(state) !== currentStep(before))
     if (!isPlace) return this.later()
     // Back returns to the last state of the place that is left.
-    if (this.isPending) this.write('replace', before)
+    if (this.isPending && !hasArrived) this.write('replace', before)
     this.write('push')
   }
 
@@ -176,14 +186,18 @@ export class Address {
       return
     }
     this.quietly(() => this.open(read.opening))
-    this.expected = read.fingerprint
+    this.expected = opensOnFirstStep(read.opening) ? null : read.fingerprint
     if (read.note !== null) getState().say({ sentence: read.note })
   }
 
   private open(opening: Parameters<Store['openRun']>[0]): void {
     const state = this.store.getState()
-    if (state.replay || !sameRun(state, opening)) return this.openAnew(opening)
-    this.store.setState({ playing: false, pinned: opening.pinned ?? 0 })
+    const named = openedRun(opening)
+    const isElsewhere =
+      named !== state.named || opensOnFirstStep(opening) || opening.step === TAKEAWAY
+    if (state.replay || state.trial || isElsewhere || !sameRun(state, opening))
+      return this.openAnew(opening)
+    this.store.setState({ playing: false, pinned: pinnedBy(opening, named) })
     if (opening.view) state.setView(opening.view)
     if (opening.layer) state.setLayer(opening.layer)
     if (opening.pacing) state.setPacing(opening.pacing)
@@ -231,6 +245,7 @@ function isAct(state: AppState, before: AppState): boolean {
     state.inputs !== null &&
     before.inputs !== null &&
     state.document === before.document &&
+    state.named === before.named &&
     state.inputs.interventions !== before.inputs.interventions
   )
 }
@@ -245,6 +260,7 @@ function isOtherLink(state: AppState, before: AppState): boolean {
     'inputs',
     'cursor',
     'pinned',
+    'finished',
     'selection',
     'layer',
     'pacing',

@@ -53,6 +53,15 @@ export interface Replay {
   readonly home: Pick<AppState, 'inputs' | 'run' | 'storySteps' | 'cursor' | 'pinned'>
 }
 
+/** A change of parameters that can be undone. */
+export interface Trial {
+  readonly before: RunView
+  /** The id of the step at which it was made. */
+  readonly step: string | undefined
+  /** Whether the story has a step for the changed run. If not, its outcome is shown. */
+  readonly hasStep: boolean
+}
+
 /** The events of the Lesson picture, evenly spaced: position n is just after the nth. */
 export interface EventScale {
   readonly trace: Trace
@@ -102,6 +111,15 @@ export interface AppState {
   /** The run on screen; `other` is the run that it is compared with. */
   readonly run: RunView | null
   readonly other: RunView | null
+  /** The named run that is on screen, perhaps with the user's changes; null for the main run. */
+  readonly named: string | null
+  /** The main run's inputs, while a named run is on screen. */
+  readonly main: RunInputs | null
+  /** Runs that steps stand over, by `runKey`; null for one that failed. */
+  readonly prepared: ReadonlyMap<string, RunView | null>
+  /** The run that a move waits for. */
+  readonly needed: RunInputs | null
+  readonly trial: Trial | null
   /** The second run, while it is being simulated. */
   readonly awaited: RunInputs | null
   /** The run that Compare would show. */
@@ -198,8 +216,10 @@ export type FindScenario = (id: string) => ScenarioDocument | Promise<ScenarioDo
 /** What is opened besides a scenario: a link's whole state, or its defaults. */
 export interface Opening
   extends Source,
-    Partial<Pick<AppState, 'annotation' | 'base' | 'challenge' | 'lecture' | 'pinned'>> {
+    Partial<Pick<AppState, 'annotation' | 'base' | 'challenge' | 'lecture'>> {
   readonly inputs: RunInputs
+  /** The id of the step that a link names, or `TAKEAWAY`. */
+  readonly step?: string | undefined
   readonly cursor?: Cursor
   readonly selection?: Mark | null
   readonly layer?: Layer
@@ -261,7 +281,7 @@ export interface LessonActions {
   setRate(rate: number): void
   setPane(pane: Pane): void
   applySuggestion(suggestion: Suggestion): void
-  /** Removes the user's faults and returns to the story. */
+  /** Undoes the user's faults and trial, and returns to the story. */
   undoFaults(): void
   /** Types a line on a workstation's terminal, at the cursor. */
   typeLine(host: string, text: string): void

@@ -6,6 +6,15 @@ import { storyStepAt } from '../../analysis/story-steps.ts'
 import type { Annotation } from '../../document/annotation-schema.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
 import { changedParameters } from '../../document/parameters.ts'
+import {
+  answerPicture,
+  isComposed,
+  namedInputs,
+  type Picture,
+  runOfStep,
+  stepPicture,
+  takeawayPicture,
+} from '../../document/pictures.ts'
 import { toldStory } from '../../document/told.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { type Intervention, type RunInputs, written } from '../../trace/run-inputs.ts'
@@ -22,19 +31,38 @@ export const draftOf = ({
 export const hasStory = (state: Partial<AppState>): boolean => !draftOf(state) && !state.challenge
 
 type Place = Pick<AppState, 'storySteps' | 'cursor'> &
-  Partial<Pick<AppState, 'pinned' | 'approach' | 'document'>>
+  Partial<Pick<AppState, 'pinned' | 'approach' | 'document' | 'named' | 'main' | 'run' | 'inputs'>>
 
 /** The steps that occur in this run, in the order in which they are shown. */
-export function stepOrder({ storySteps, document }: Place): readonly number[] {
+export function stepOrder(place: Place): readonly number[] {
+  const { storySteps, document, named = null, run = null, inputs = null } = place
+  if (document && isComposed(document))
+    return storyOf({ ...place, document, run, inputs }).flatMap((step, i) =>
+      storySteps[i] || runOfStep(document, step) !== named ? i : [],
+    )
   return storySteps
     .flatMap((begin, i) => (begin ? [{ begin, i }] : []))
     .sort((a, b) => (document?.storyOrder === 'listed' ? 0 : compareCursors(a.begin, b.begin)))
     .map(({ i }) => i)
 }
 
+/** The pinned step stays until the cursor reaches another step of the same run. */
+function composedStep({ storySteps, cursor, pinned = 0 }: Place): number {
+  const here = storySteps[pinned]
+  if (!here) return storySteps.some(Boolean) ? storyStepAt(storySteps, cursor, true) : pinned
+  const direction = Math.sign(compareCursors(cursor, here))
+  const isPassed = (begin: Cursor | null): boolean =>
+    !!begin &&
+    compareCursors(begin, here) * direction > 0 &&
+    compareCursors(cursor, begin) * direction >= 0
+  const passed = storySteps.map((begin) => (isPassed(begin) ? begin : null))
+  return passed.some(Boolean) ? storyStepAt(passed, cursor, true) : pinned
+}
+
 export function currentStep(place: Place): number {
   const { storySteps, cursor, pinned = 0, approach, document } = place
   if (approach && approach.storyStep !== null) return approach.storyStep
+  if (isComposed(document)) return composedStep(place)
   const latest = storyStepAt(storySteps, cursor)
   const [a, b] = [storySteps[pinned], storySteps[latest]]
   const isPinned = a && b && compareCursors(a, b) === 0
@@ -44,15 +72,22 @@ export function currentStep(place: Place): number {
   return isPinned ? pinned : latest
 }
 
-export function adjacentStep(place: Place, direction: 1 | -1): number | null {
+export function adjacentStep(
+  place: Place,
+  direction: 1 | -1,
+  from = currentStep(place),
+): number | null {
   const order = stepOrder(place)
-  return order[order.indexOf(currentStep(place)) + direction] ?? null
+  if (order.includes(from) || !isComposed(place.document))
+    return order[order.indexOf(from) + direction] ?? null
+  return (direction > 0 ? order.find((i) => i > from) : order.findLast((i) => i < from)) ?? null
 }
 
 /** Whether the first step has been reached. */
 export function hasBegun(state: AppState): boolean {
   if (state.replay || typeof state.approach?.storyStep === 'number') return true
   const begin = state.storySteps[currentStep(state)]
+  if (isComposed(state.document)) return Boolean(begin)
   return begin ? compareCursors(begin, state.cursor) <= 0 : state.placed
 }
 
@@ -63,17 +98,32 @@ export function stepHere(state: AppState): StoryStep | undefined {
   return storyOf(state)[currentStep(state)]
 }
 
+/** The picture that the text in the story panel stands over. */
+export function pictureHere(state: AppState): Picture | null {
+  const { document, finished, replay } = state
+  if (!document || !hasStory(state)) return null
+  const [step, question] = [stepHere(state), replay && questionHere(state)]
+  const last = finished ? takeawayPicture(document) : null
+  if (last || !step) return last
+  return question ? answerPicture(document, step, question) : stepPicture(document, step)
+}
+
+/** The faults that belong to the named run on screen. */
+export function givenFaults({ document, named }: AppState): readonly Intervention[] {
+  return document && named !== null ? namedInputs(document, named).interventions : []
+}
+
 /** The user's faults that took effect. Those of a revealed question are not the user's. */
-export function userFaults({ run, replay }: AppState): readonly Intervention[] {
+export function userFaults(state: AppState): readonly Intervention[] {
+  const { run, replay } = state
   if (!run || replay) return []
-  return run.inputs.interventions.filter(
-    (fault) => !run.summary?.didNotApply.includes(written(fault)),
-  )
+  const others = [...givenFaults(state).map(written), ...(run.summary?.didNotApply ?? [])]
+  return run.inputs.interventions.filter((fault) => !others.includes(written(fault)))
 }
 
 export function isChangedHere(state: AppState): boolean {
   const { time } = state.approach?.to ?? state.cursor
-  return userFaults(state).some((fault) => fault.time <= time)
+  return state.trial?.hasStep === false || userFaults(state).some((fault) => fault.time <= time)
 }
 
 const NO_STEPS: readonly StoryStep[] = []
@@ -84,11 +134,11 @@ const toldOf = new WeakMap<
 
 /** The steps of the run on screen, indexed like `beats`. */
 export function storyOf(
-  state: Pick<AppState, 'document' | 'run' | 'inputs'>,
+  state: Pick<AppState, 'document' | 'run' | 'inputs'> & Partial<Pick<AppState, 'named' | 'main'>>,
 ): readonly StoryStep[] {
   const { document, run, inputs } = state
   if (!document || !hasStory(state)) return NO_STEPS
-  const parameters = run?.inputs.parameters ?? inputs?.parameters ?? null
+  const parameters = (state.named ? state.main : (run?.inputs ?? inputs))?.parameters ?? null
   const known = toldOf.get(document)
   if (known && known.parameters === parameters) return known.story
   const story = toldStory(document, parameters ?? {})
@@ -102,7 +152,14 @@ export function predictionOf(state: AppState, id: string | undefined | null): Pr
 
 /** The current step's question. None is asked in a run with a user's fault, which its wording does not allow for. */
 export function questionHere(state: AppState): Prediction | null {
-  return userFaults(state).length > 0 ? null : predictionOf(state, stepHere(state)?.ask)
+  const isOver = state.finished && state.document?.takeaway?.picture !== undefined
+  return isOver || userFaults(state).length > 0 ? null : predictionOf(state, stepHere(state)?.ask)
+}
+
+/** An answer appears when playback has reached the event that decides it. */
+export function isAnswerShown({ replay, cursor, refused }: AppState): boolean {
+  if (!replay) return false
+  return replay.to ? compareCursors(cursor, replay.to) >= 0 : refused !== null
 }
 
 const isOpen = (answer: Answer | undefined): boolean => !answer?.revealed
@@ -129,7 +186,14 @@ function reachedQuestion(state: AppState): Prediction | null {
 
 /** When the next question about this run is asked (ns). Nothing is hidden after a fault or in a comparison. */
 function veilAhead(state: AppState): number | null {
-  if (!state.run || state.other !== null || state.run.inputs.interventions.length > 0) return null
+  if (
+    !state.run ||
+    state.other !== null ||
+    state.trial ||
+    isComposed(state.document) ||
+    state.run.inputs.interventions.length > 0
+  )
+    return null
   const isAboutThis = (id: string): boolean => {
     const question = predictionOf(state, id)
     return question !== null && isOfThisRun(state, question)
@@ -143,7 +207,7 @@ export function nextAsk(
   wanted: (question: string) => boolean = () => true,
 ): Cursor | null {
   const { storySteps, cursor, answers } = state
-  if (state.replay || userFaults(state).length > 0) return null
+  if (state.replay || state.trial?.hasStep === false || userFaults(state).length > 0) return null
   let found: Cursor | null = null
   storyOf(state).forEach(({ ask }, i) => {
     const begin = storySteps[i]
@@ -184,6 +248,7 @@ export function isOfThisRun(
   { document, inputs }: Pick<AppState, 'document' | 'inputs'>,
   question: Prediction,
 ): boolean {
+  if (document && question.run !== undefined) return !isOfSweep(document, question)
   if (question.interventions !== undefined || question.untilMs !== undefined) return false
   if (!document || !inputs || isOfSweep(document, question)) return false
   if (question.overrides && inputs.interventions.length > 0) return false

@@ -7,15 +7,27 @@ import { BEGIN } from '../../analysis/steps.ts'
 import { bindDocument } from '../../document/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import {
+  isComposed,
+  namedInputs,
+  namedRunOf,
+  runKey,
+  runOfStep,
+  TAKEAWAY,
+  takeawayPicture,
+} from '../../document/pictures.ts'
+import { toldStory } from '../../document/told.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import { notLoaded } from '../load-failure.ts'
 import type { AppActions, AppState, FindScenario, Opening, RunView, Store } from './app-state.ts'
-import { askedInputs, draftOf, predictionOf } from './asking.ts'
+import { askedInputs, draftOf, hasStory, predictionOf, stepHere } from './asking.ts'
 import { openLecture } from './lecture.ts'
 import { rememberPresenting } from './memory.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 import type { Runs } from './runs.ts'
+import { showStep, showTakeaway } from './step-runs.ts'
+import { afterRun } from './when-ready.ts'
 
 type ComparedRuns = Pick<
   AppActions,
@@ -41,6 +53,7 @@ const NEW_RUN: Partial<AppState> = {
   approach: null,
   finished: false,
   waiting: [],
+  needed: null,
   asking: null,
   companions: {},
   chain: [],
@@ -56,6 +69,10 @@ const NEW_SCENARIO: Partial<AppState> = {
   other: null,
   awaited: null,
   apart: null,
+  main: null,
+  prepared: new Map(),
+  needed: null,
+  trial: null,
   storySteps: [],
   placed: false,
   bound: null,
@@ -83,8 +100,9 @@ export function comparedRuns(store: StoreApi<Store>, runs: Runs, find: FindScena
     change: (changes) => {
       const { inputs, run } = get()
       if (!inputs) return
-      store.setState({ apart: run })
-      rerun(store, runs, { ...inputs, ...changes })
+      const changed = { ...inputs, ...changes }
+      store.setState({ apart: run, trial: trialAfter(get(), changed) })
+      rerun(store, runs, changed)
     },
     turn: (key, value) =>
       get().change({ parameters: { ...get().inputs?.parameters, [key]: value } }),
@@ -112,6 +130,17 @@ export function comparedRuns(store: StoreApi<Store>, runs: Runs, find: FindScena
   }
 }
 
+/** A step's text is true only of its named run, so other parameters make a trial, until they are changed back. */
+function trialAfter(state: AppState, inputs: RunInputs): AppState['trial'] {
+  const { document, named, run, trial } = state
+  const before = trial?.before ?? run
+  if (!document || !before || (!trial && named === null)) return null
+  const [old, now] = [before.inputs, inputs].map((each) =>
+    runKey(document, { ...each, interventions: [] }),
+  )
+  return old === now ? null : (trial ?? { before, step: stepHere(state)?.id, hasStep: false })
+}
+
 function leave(store: StoreApi<Store>, to: Pick<AppState, 'screen'> & Partial<AppState>): void {
   // Else the next scenario would be presented when it is loaded anew.
   rememberPresenting(false)
@@ -120,6 +149,7 @@ function leave(store: StoreApi<Store>, to: Pick<AppState, 'screen'> & Partial<Ap
     view: 'lesson',
     waiting: [],
     approach: null,
+    needed: null,
     playing: false,
     presenting: false,
     dialog: null,
@@ -149,12 +179,34 @@ function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
   )
 }
 
+/** A composed lesson opens on its first picture instead of on the start of the main run. */
+export function opensOnFirstStep(opening: Opening): boolean {
+  const { document, inputs, cursor = BEGIN, step, compare, selection, view } = opening
+  const isPlain = cursor.time === 0 && !step && !compare && !selection && view !== 'details'
+  const isDefault = runKey(document, inputs) === runKey(document, defaultInputs(document))
+  return isPlain && isDefault && hasStory(opening) && isComposed(document)
+}
+
+/** The named run that an opening shows. */
+export function openedRun(opening: Opening): string | null {
+  const { document, inputs, step } = opening
+  if (!hasStory(opening)) return null
+  const first = opensOnFirstStep(opening) && toldStory(document)[0]
+  if (first) return runOfStep(document, first)
+  const linked =
+    step === TAKEAWAY ? takeawayPicture(document) : document.story.find(({ id }) => id === step)
+  return namedRunOf(document, inputs, linked ? runOfStep(document, linked) : undefined)
+}
+
 function openRun(store: StoreApi<Store>, runs: Runs, opening: Opening): void {
-  const { document, authored, inputs } = opening
+  const { document, authored } = opening
+  const named = openedRun(opening)
+  const inputs = named === null ? opening.inputs : namedInputs(document, named)
   store.setState({
     ...NEW_SCENARIO,
     document,
     authored,
+    named,
     annotation: opening.annotation ?? null,
     base: opening.base ?? null,
     challenge: opening.challenge ?? null,
@@ -165,8 +217,7 @@ function openRun(store: StoreApi<Store>, runs: Runs, opening: Opening): void {
     pinned: Math.max(
       0,
       draftOf(opening)?.steps.findIndex(({ time }) => time === opening.cursor?.time) ??
-        opening.pinned ??
-        0,
+        pinnedBy(opening, named),
     ),
     played: (opening.cursor?.time ?? 0) > 0,
     landing: (opening.cursor?.time ?? 0) > 0,
@@ -177,10 +228,20 @@ function openRun(store: StoreApi<Store>, runs: Runs, opening: Opening): void {
     wire: opening.wire ?? document.view?.wire ?? false,
   })
   rerun(store, runs, inputs, { fresh: true })
+  if (opensOnFirstStep(opening)) afterRun(store, () => showStep(store, 0))
+  else if (opening.step === TAKEAWAY && document.takeaway?.picture)
+    afterRun(store, () => showTakeaway(store))
   if (!opening.compare) return
   runs.startOther({ ...inputs, ...opening.compare }, document)
   // `rerun` cleared a selection in the second run.
   store.setState({ selection: opening.selection ?? null })
+}
+
+export function pinnedBy({ document, inputs, step }: Opening, named: string | null): number {
+  return Math.max(
+    0,
+    toldStory(document, named === null ? inputs.parameters : {}).findIndex(({ id }) => id === step),
+  )
 }
 
 /** Requests a run, unless the parameters violate a constraint. */

@@ -2,6 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../analysis/steps.ts'
+import { isComposed } from '../../document/pictures.ts'
 import { finishDraft, stepWithoutStory } from './annotating.ts'
 import type { Answer, AppActions, LessonActions, Store } from './app-state.ts'
 import {
@@ -21,6 +22,7 @@ import { isBeyond, isWhole } from './moves.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 import { endReplay, startReplay } from './replay.ts'
 import type { Runs } from './runs.ts'
+import { inRunOfStep, showStep, showTakeaway } from './step-runs.ts'
 import { hasTyped, typeAtCursor } from './typing.ts'
 import { runWaitingMoves, whenReady } from './when-ready.ts'
 
@@ -57,12 +59,14 @@ export function withLesson(
         else back(store)
       })
     },
+    goToStep: (index) => inRunOfStep(store, index, () => details.goToStep(index)),
     seek: byView(details.seek, (cursor) => jump(store, cursor)),
     step: byView(details.step, (direction) => whenReady(store, () => stepEvent(store, direction))),
     toStart: byView(details.toStart, () =>
       whenReady(store, () => {
         endReplay(store)
-        jump(store, BEGIN, 0)
+        if (hasStory(get()) && isComposed(get().document)) showStep(store, 0)
+        else jump(store, BEGIN, 0)
       }),
     ),
     toEnd: byView(details.toEnd, () => whenReady(store, () => jump(store, endOf(get())))),
@@ -124,28 +128,24 @@ function next(store: StoreApi<Store>, runs: Runs): void {
     return
   }
   const index = (hasBegun(state) ? adjacentStep(state, 1) : stepOrder(state)[0]) ?? -1
-  const begin = state.storySteps[index]
-  if (begin) playTo(store, begin, index)
+  if (state.trial) store.setState({ trial: null })
+  if (index >= 0) showStep(store, index, 1)
   else if (userFaults(state).length > 0) playTo(store, endOf(state))
-  else {
-    if (state.storySteps.length === 0) jump(store, endOf(state))
-    store.setState({
-      finished: true,
-      playing: false,
-      spoken: 'The end of the lesson.',
-      spokenOf: null,
-    })
-  }
+  else showTakeaway(store)
 }
 
 function back(store: StoreApi<Store>): void {
   if (store.getState().replay) return endReplay(store)
-  if (store.getState().finished) return store.setState({ finished: false })
-  if (isChangedHere(store.getState())) return undoFaults(store, hasTyped(store.getState()))
+  const { finished, document, trial } = store.getState()
+  if (finished && document?.takeaway?.picture)
+    return showStep(store, stepOrder(store.getState()).at(-1) ?? 0, -1)
+  if (finished) return store.setState({ finished: false })
+  if (trial || isChangedHere(store.getState())) return undoFaults(store, hasTyped(store.getState()))
   finishApproach(store)
   const state = store.getState()
   const here = currentStep(state)
   const begin = state.storySteps[here]
   const index = begin && isBeyond(state.cursor, begin) ? here : adjacentStep(state, -1)
-  jump(store, state.storySteps[index ?? -1] ?? BEGIN, index)
+  if (index !== null) showStep(store, index, -1)
+  else if (!isComposed(document)) jump(store, BEGIN)
 }

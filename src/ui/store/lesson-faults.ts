@@ -3,13 +3,15 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../analysis/steps.ts'
 import type { Suggestion } from '../../document/document.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
+import { isComposed } from '../../document/pictures.ts'
+import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import type { Store } from './app-state.ts'
-import { stepHere, storyOf } from './asking.ts'
+import { givenFaults, stepHere, storyOf } from './asking.ts'
 import { inOrder } from './compared-runs.ts'
 import { endOf, finishApproach, jump, playTo, scaleOf } from './lesson-playback.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 import { cursorOf, endReplay } from './replay.ts'
+import { showStep } from './step-runs.ts'
 import { hasTyped, playLive, typeAtCursor } from './typing.ts'
 import { afterRun } from './when-ready.ts'
 
@@ -36,45 +38,59 @@ export function injectFault(
 }
 
 export function undoFaults(store: StoreApi<Store>, onlyLast = false): void {
-  const { inputs, change } = store.getState()
-  const kept = inputs?.interventions.slice(0, onlyLast ? -1 : 0) ?? []
-  change({ interventions: kept })
-  store.setState({
-    cursor: { time: inputs?.interventions[kept.length]?.time ?? 0, ordinal: -1 },
-    notice: null,
+  const state = store.getState()
+  const { inputs, change, trial } = state
+  const given = givenFaults(state)
+  const own = inputs?.interventions.filter((fault) => !given.includes(fault)) ?? []
+  const kept = own.slice(0, onlyLast ? -1 : 0)
+  change({ ...trial?.before.inputs, interventions: inOrder([...given, ...kept]) })
+  store.setState({ cursor: { time: own[kept.length]?.time ?? 0, ordinal: -1 }, notice: null })
+  if (trial) returnToStep(store, trial.step)
+  else if (isComposed(state.document) && !onlyLast)
+    returnToStep(store, storyOf(state)[state.pinned]?.id, true)
+}
+
+function returnToStep(store: StoreApi<Store>, id: string | undefined, mayStay = false): void {
+  afterRun(store, () => {
+    const state = store.getState()
+    const index = storyOf(state).findIndex((step) => step.id === id)
+    const begin = state.storySteps[index]
+    if (state.trial?.hasStep === false) jump(store, endOf(state))
+    else if (begin) jump(store, begin, index)
+    else if (!mayStay) showStep(store, 0)
   })
 }
 
 /** Stays on the same step if the new run has it. */
 export function setParameter(store: StoreApi<Store>, turn: () => void): void {
   const { waiting } = store.getState()
-  const id = stepHere(store.getState())?.id
+  const id = stepHere(store.getState())?.id ?? store.getState().trial?.step
   turn()
   if (waiting.length > 0) store.setState({ waiting })
-  else if (id)
-    afterRun(store, () => {
-      const state = store.getState()
-      const index = storyOf(state).findIndex((step) => step.id === id)
-      const begin = state.storySteps[index]
-      jump(store, begin ?? BEGIN, begin ? index : 0)
-    })
+  else if (id) returnToStep(store, id)
+}
+
+/** Plays to the first step that the change adds to the story, or else to the changed run's outcome. */
+function tryParameters(store: StoreApi<Store>, parameters: RunInputs['parameters']): void {
+  const state = store.getState()
+  const before = storyOf(state)
+  const trial = state.trial ?? (state.run && { before: state.run, step: stepHere(state)?.id })
+  state.change({ parameters: { ...state.inputs?.parameters, ...parameters } })
+  afterRun(store, () => {
+    const now = store.getState()
+    const index = storyOf(now).findIndex((step, i) => now.storySteps[i] && !before.includes(step))
+    store.setState({ trial: trial && { ...trial, hasStep: index >= 0 } })
+    jump(store, BEGIN)
+    if (index >= 0) showStep(store, index, 1)
+    else playTo(store, endOf(now))
+  })
 }
 
 export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion): void {
   if (!store.getState().approach?.isLive) finishApproach(store)
   endReplay(store)
   const state = store.getState()
-  if ('set' in suggestion) {
-    const before = storyOf(state)
-    state.change({ parameters: { ...state.inputs?.parameters, ...suggestion.set } })
-    // Play to the first step that the change adds to the story.
-    return afterRun(store, () => {
-      const now = store.getState()
-      const index = storyOf(now).findIndex((step, i) => now.storySteps[i] && !before.includes(step))
-      jump(store, BEGIN)
-      playTo(store, now.storySteps[index] ?? endOf(now), index < 0 ? null : index)
-    })
-  }
+  if ('set' in suggestion) return tryParameters(store, suggestion.set)
   const { label: _label, when: _when, at, restartMs, ...fault } = suggestion
   if (fault.text !== undefined) return typeAtCursor(store, fault.target, fault.text)
   const time = Math.round((cursorOf(state, at) ?? state.cursor).time)

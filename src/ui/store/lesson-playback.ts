@@ -35,13 +35,24 @@ export function jump(
 }
 
 /** Plays up to `to`; jumps if the user prefers reduced motion. */
-export function playTo(store: StoreApi<Store>, to: Cursor, storyStep: number | null = null): void {
+export function playTo(
+  store: StoreApi<Store>,
+  to: Cursor,
+  storyStep: number | null = null,
+  from = store.getState().cursor,
+): void {
   const state = store.getState()
   const still =
     !isLesson(state) || globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches
-  if (still || compareCursors(state.cursor, to) >= 0) jump(store, to, storyStep)
+  if (still || compareCursors(from, to) >= 0) jump(store, to, storyStep)
   else
-    store.setState({ approach: { from: state.cursor, to, storyStep }, playing: true, asking: null })
+    store.setState({
+      cursor: from,
+      approach: { from, to, storyStep },
+      playing: true,
+      asking: null,
+      finished: false,
+    })
 }
 
 export function finishApproach(store: StoreApi<Store>): void {

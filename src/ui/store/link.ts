@@ -6,8 +6,8 @@ import type { Challenge } from '../../document/challenge-schema.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { changedParameters } from '../../document/parameters.ts'
+import { isComposed, TAKEAWAY } from '../../document/pictures.ts'
 import type { Refused } from '../../document/refusal.ts'
-import { toldStory } from '../../document/told.ts'
 import type { Carrier } from '../../share/carrier.ts'
 import { type Author, decodeWith, encodeWith } from '../../share/link-text.ts'
 import { resolveRevision } from '../../share/revision.ts'
@@ -54,11 +54,13 @@ export function linkOf(state: AppState): string {
   return encodeWith(carrier, link)
 }
 
-/** Named only if the instant alone would open another step. */
+/** Named if the run and the instant alone might open another step. */
 function stepOf(state: AppState): Pick<LinkState, 'step'> {
-  const { storySteps, cursor, document, pinned, replay } = state
+  const { storySteps, cursor, document, pinned, replay, finished, named } = state
+  if (finished && document?.takeaway?.picture) return { step: TAKEAWAY }
   const index = currentStep({ storySteps, cursor, document, pinned })
   const step = storyOf(state)[index]?.id
+  if (step && isComposed(document) && (storySteps[index] || named !== null)) return { step }
   return !step || replay || index === currentStep({ storySteps, cursor, document }) ? {} : { step }
 }
 
@@ -181,10 +183,7 @@ function openingOf(state: LinkState, found: ScenarioDocument): Read {
     lecture,
     inputs: { ...inputs, revision: document.revision },
     cursor: state.cursor,
-    pinned: Math.max(
-      0,
-      toldStory(document, inputs.parameters).findIndex(({ id }) => id === state.step),
-    ),
+    step: state.step,
     selection: selectionOf(state),
     layer: view.layer,
     pacing: view.pacing,

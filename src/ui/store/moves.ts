@@ -172,11 +172,11 @@ function storyStep(store: StoreApi<Store>, direction: 1 | -1): void {
   const here = currentStep(state)
   const begin = state.storySteps[here]
   // The first press begins the story.
-  if (direction > 0 && begin && !hasBegun(state)) return goToStep(store, here)
+  if (direction > 0 && begin && !hasBegun(state)) return state.goToStep(here)
   if (direction > 0 && atVeil(state) && leaveQuestion(store)) return
   const inside = begin ? isBeyond(state.cursor, begin) : false
   const next = direction < 0 && inside && begin ? here : adjacentStep(state, direction)
-  if (next !== null) goToStep(store, next)
+  if (next !== null) state.goToStep(next)
   else if (direction > 0 && !isWhole(state)) waitFor(store, 'beat')
   else if (direction > 0) state.toEnd()
   else moveTo(store, BEGIN, 'The start of the run.')

@@ -65,7 +65,8 @@ export function startReplay(store: StoreApi<Store>, runs: Runs): void {
     const now = store.getState()
     const { reveal, untilMs } = question
     const until = untilMs === undefined ? undefined : { ms: untilMs }
-    const from = cursorOf(now, reveal?.from) ?? (sameRun ? cursor : BEGIN)
+    const isPaused = sameRun && question.run !== undefined
+    const from = (isPaused ? cursor : cursorOf(now, reveal?.from)) ?? (sameRun ? cursor : BEGIN)
     const to = cursorOf(now, reveal?.to ?? until) ?? endOf(now)
     store.setState({ replay: now.replay && { ...now.replay, from, to }, cursor: from })
     playTo(store, to)

@@ -2,8 +2,9 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { moment } from '../../analysis/numbers.ts'
 import { follow as followPace, usualSpeed } from '../../analysis/pacing.ts'
-import { StepSearch, stepCursors } from '../../analysis/story-steps.ts'
-import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
+import { type StepPlace, StepSearch, stepCursors } from '../../analysis/story-steps.ts'
+import type { Prediction, ScenarioDocument } from '../../document/document.ts'
+import { placesIn, runKey } from '../../document/pictures.ts'
 import { ownInterventions } from '../../document/placed-faults.ts'
 import type { Chunk } from '../../trace/record.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
@@ -17,6 +18,7 @@ import { askedInputs, isOfSweep, needsCompanion, storyOf, syncQuestion } from '.
 import { missedWords } from './missed-faults.ts'
 import { moveOn } from './moves.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
+import { runToPrepare } from './step-runs.ts'
 
 /** Steps that are not found yet are looked for again with so few chunks; in a longer run, when it is whole. */
 const EARLY_CHUNKS = 4
@@ -41,6 +43,9 @@ export class Runs {
   private readonly main = new SimulationClient()
   private side: SimulationClient | null = null
   private companion: SimulationClient | null = null
+  private ahead: SimulationClient | null = null
+  /** The document whose run is being prepared. */
+  private preparing: ScenarioDocument | null = null
   private stopMain: (() => void) | null = null
   /** Whether the next run brings its own usual speed. */
   private fresh = true
@@ -137,9 +142,9 @@ export class Runs {
 
   private arrived(incoming: Incoming, whole: boolean): void {
     const { trace, chunks } = incoming
-    const { document } = this.store.getState()
+    const { document, named } = this.store.getState()
     if (!document || (!whole && chunks > EARLY_CHUNKS)) return
-    const story = storyOf(this.store.getState())
+    const story = placesIn(document, storyOf(this.store.getState()), named)
     if (whole && chunks > EARLY_CHUNKS) return this.searchOn(trace, story)
     const storySteps = stepCursors(trace, story)
     // Each update redraws all views.
@@ -150,7 +155,7 @@ export class Runs {
   }
 
   /** Searches a long run for its steps between frames. */
-  private searchOn(trace: Trace, story: readonly StoryStep[]): void {
+  private searchOn(trace: Trace, story: readonly StepPlace[]): void {
     const search = new StepSearch(trace, story)
     workOn(() => {
       if (this.store.getState().run?.trace !== trace) return false
@@ -230,6 +235,33 @@ export class Runs {
         },
       ),
     )
+  }
+
+  /** Simulates the lesson's other runs one after another, so that a step does not wait for its own. */
+  prepare(): void {
+    const state = this.store.getState()
+    const { document, run } = state
+    const inputs = this.preparing === document ? undefined : runToPrepare(state)
+    if (!document || !inputs) return
+    const key = runKey(document, inputs)
+    const put = (result: RunView | null): void => {
+      if (this.preparing === document) this.preparing = null
+      const { prepared, needed, document: now } = this.store.getState()
+      if (now !== document) return
+      const isNeeded = needed !== null && runKey(document, needed) === key
+      this.store.setState({
+        prepared: new Map(prepared).set(key, result),
+        needed: isNeeded ? null : needed,
+      })
+    }
+    if (run?.summary && runKey(document, run.inputs) === key) return put(run)
+    this.preparing = document
+    this.ahead ??= new SimulationClient()
+    const fail = (sentence: string): void => {
+      this.store.getState().say({ sentence: ended(sentence) })
+      put(null)
+    }
+    this.ahead.run({ inputs, document, level: 'everything' }, collect(inputs, document, put, fail))
   }
 
   /** Runs what a prediction asks about when that is not the run on the screen; its metrics are all that is wanted. */

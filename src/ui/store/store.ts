@@ -31,6 +31,11 @@ function initialState(): AppState {
     refused: null,
     run: null,
     other: null,
+    named: null,
+    main: null,
+    prepared: new Map(),
+    needed: null,
+    trial: null,
     awaited: null,
     apart: null,
     grown: 0,
@@ -224,6 +229,7 @@ export function createAppStore(
   store.subscribe((state) => {
     const question = state.run ? questionHere(state) : null
     if (question) runs?.ask(question)
+    if (state.placed && state.screen === 'scenario') runs?.prepare()
   })
   store.subscribe((state, before) => {
     if (state.other !== before.other) syncQuestion(store)

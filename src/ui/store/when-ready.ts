@@ -16,7 +16,10 @@ function isSearching(state: Store): boolean {
 
 export const isReady = (state: Store): boolean =>
   state.refused !== null ||
-  (isWhole(state) && !isSearching(state) && (!isLesson(state) || scaleOf(state) !== null))
+  (isWhole(state) &&
+    state.needed === null &&
+    !isSearching(state) &&
+    (!isLesson(state) || scaleOf(state) !== null))
 
 /** `move` completes the action that requested the run, so it goes before any queued key press. */
 export function afterRun(store: StoreApi<Store>, move: () => void): void {

@@ -8,7 +8,7 @@ import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import { Bold } from '../bold.tsx'
 import { Button } from '../button.tsx'
 import { lessonModelOf } from '../lesson/load-model.ts'
-import { isLesson } from '../store/asking.ts'
+import { givenFaults, isLesson } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
 export function Done(): ReactElement | null {
@@ -16,7 +16,9 @@ export function Done(): ReactElement | null {
   const list = useApp((s) => s.inputs?.interventions)
   const run = useApp((s) => s.run)
   const model = useApp((s) => (isLesson(s) ? lessonModelOf(s.run) : null))
-  if (!list || list.every(isTyped) || !run) return null
+  const given = givenFaults(store.getState())
+  const isOthers = (what: Intervention): boolean => isTyped(what) || given.includes(what)
+  if (!list || list.every(isOthers) || !run) return null
   const sentence = (i: number): string => {
     const what = list[i]
     if (!what) return ''
@@ -29,7 +31,7 @@ export function Done(): ReactElement | null {
       <h3>Your faults</h3>
       <ul>
         {list.map((what, i) =>
-          isTyped(what) ? null : (
+          isOthers(what) ? null : (
             <li key={`${written(what)} ${what.amount ?? ''} ${timesBefore(list, i)}`}>
               <span>
                 <Bold text={sentence(i)} />

@@ -8,6 +8,7 @@ import type { AppState, Pane, Store } from '../store/app-state.ts'
 import { currentStep, hasBegun, hasStory, isChangedHere, questionHere } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { endOnScreen } from '../store/on-screen.ts'
+import { runToPrepare } from '../store/step-runs.ts'
 import { hasTyped } from '../store/typing.ts'
 import { isReady } from '../store/when-ready.ts'
 import { Activity, ChallengeButtons } from './activity.tsx'
@@ -33,7 +34,12 @@ const PANES = {
 
 function isBusy(state: Store): boolean {
   const answerPending = state.companions[state.replay?.storyStep.ask ?? ''] === null
-  return !isReady(state) || state.waiting.length > 0 || answerPending
+  return (
+    !isReady(state) ||
+    state.waiting.length > 0 ||
+    answerPending ||
+    runToPrepare(state) !== undefined
+  )
 }
 
 export function LessonPanel(): ReactElement {

@@ -1,6 +1,6 @@
 /** The notice about steps that do not occur in this run. */
 import type { AppState } from '../store/app-state.ts'
-import { storyOf } from '../store/asking.ts'
+import { stepOrder, storyOf } from '../store/asking.ts'
 
 /** So many are named. */
 const NAMED = 3
@@ -8,7 +8,8 @@ const NAMED = 3
 /** A title could give an answer away, so only the author sees titles while a question is open. */
 export function missingWords(state: AppState): string | null {
   const { storySteps, placed, authored, veilFrom } = state
-  const missing = storyOf(state).filter((_, i) => storySteps[i] === null)
+  const order = stepOrder(state)
+  const missing = storyOf(state).filter((_, i) => storySteps[i] === null && !order.includes(i))
   if (!placed || missing.length === 0) return null
   const what =
     missing.length === 1

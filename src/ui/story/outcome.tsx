@@ -1,10 +1,11 @@
-/** How a run with the user's faults ends. It replaces the story, which was written for another run. */
+/** How a run with the user's changes ends. It replaces the story, which was written for another run. */
 import { type ReactElement, useMemo } from 'react'
 import { isTrue } from '../../analysis/facts.ts'
 import { invariantsAt } from '../../analysis/invariants.ts'
 import { valuesOf } from '../../document/parameters.ts'
 import { useApp } from '../store/context.ts'
 import { endedWords } from '../transport/end-reason.ts'
+import { Changes } from './changes.tsx'
 import { failuresOf } from './failures.ts'
 import { hasFailed } from './invariant-list.tsx'
 import { Prose } from './prose.tsx'
@@ -15,6 +16,7 @@ export function Outcome(): ReactElement {
   const document = useApp((s) => s.document)
   const run = useApp((s) => s.run)
   const comparing = useApp((s) => s.other !== null)
+  const isNew = useApp((s) => s.trial !== null || s.apart !== null)
   const outcome = useMemo(() => {
     if (!document || !run?.summary) return undefined
     const finished = {
@@ -41,7 +43,7 @@ export function Outcome(): ReactElement {
         </p>
       ))}
       <LessonLink lead="Explained in" id={outcome?.lesson} />
-      {outcome || comparing ? null : <Results />}
+      {comparing ? null : isNew ? <Changes /> : outcome ? null : <Results />}
     </>
   )
 }

@@ -7,7 +7,14 @@ import { changedParameters } from '../../document/parameters.ts'
 import { Bold } from '../bold.tsx'
 import { Button } from '../button.tsx'
 import type { Answer, AppState } from '../store/app-state.ts'
-import { isLesson, isOfSweep, isOfThisRun, lacksAnswer, runAnswer } from '../store/asking.ts'
+import {
+  isAnswerShown,
+  isLesson,
+  isOfSweep,
+  isOfThisRun,
+  lacksAnswer,
+  runAnswer,
+} from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import { Prose } from './prose.tsx'
@@ -27,7 +34,7 @@ function useRunAnswer(question: Prediction): RunAnswer | null {
 export function PredictionCard({ question }: { readonly question: Prediction }): ReactElement {
   const stored = useApp((s) => s.answers[question.id]) ?? NONE
   // The Lesson view shows an answer only together with the run that gave it.
-  const revealed = useApp((s) => (isLesson(s) ? s.replay !== null : stored.revealed))
+  const revealed = useApp((s) => (isLesson(s) ? isAnswerShown(s) : stored.revealed))
   const answer = { ...stored, revealed }
   const runs = useRunAnswer(question)
   const asksNumber = wantsNumber(runs)
@@ -158,7 +165,7 @@ function Explanation({ question }: { readonly question: Prediction }): ReactElem
   const changed = useApp(({ document, inputs, replay }) => {
     const parameters = (replay?.home.inputs ?? inputs)?.parameters ?? {}
     const keys = document ? Object.keys(changedParameters(document, parameters)) : []
-    return keys.some((key) => question.overrides?.[key] === undefined)
+    return !question.run && keys.some((key) => question.overrides?.[key] === undefined)
   })
   return (
     <div className="because">

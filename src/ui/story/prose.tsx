@@ -1,21 +1,33 @@
 /** Story text, with this run's values and links to the glossary. */
 
 import type { ReactElement } from 'react'
-import { filled } from '../../analysis/placeholders.ts'
+import { type Figures, filled } from '../../analysis/placeholders.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
 import { directionOf } from '../../trace/text-direction.ts'
 import { GlossaryText } from '../glossary/glossary-text.tsx'
+import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
+import { preparedRun } from '../store/step-runs.ts'
 
-export function Prose({ text }: { readonly text: string }): ReactElement | null {
-  const document = useApp((s) => s.document)
-  const run = useApp((s) => s.run)
-  if (!document) return null
-  const values = {
+export function figuresOfRun(
+  state: Pick<AppState, 'run' | 'prepared'> & { readonly document: ScenarioDocument },
+): Figures {
+  const { document, run } = state
+  return {
     metrics: run?.summary?.metrics ?? null,
+    metricsOf: (id) => preparedRun(state, id)?.summary?.metrics,
     named: document.metrics,
     switches: document.switches,
     turned: run?.inputs.parameters ?? {},
   }
+}
+
+export function Prose({ text }: { readonly text: string }): ReactElement | null {
+  const document = useApp((s) => s.document)
+  const run = useApp((s) => s.run)
+  const prepared = useApp((s) => s.prepared)
+  if (!document) return null
+  const values = figuresOfRun({ document, run, prepared })
   const paragraphs = text.split(/\n\s*\n/).map((paragraph) => filled(paragraph, values))
   return (
     <>

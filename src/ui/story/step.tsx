@@ -2,12 +2,14 @@
 
 import type { ReactElement } from 'react'
 import { changedParameters } from '../../document/parameters.ts'
+import { isComposed } from '../../document/pictures.ts'
 import { Button } from '../button.tsx'
 import type { AppState } from '../store/app-state.ts'
 import {
   currentStep,
   hasBegun,
   hasStory,
+  isAnswerShown,
   isChangedHere,
   questionHere,
   stepHere,
@@ -15,6 +17,7 @@ import {
 } from '../store/asking.ts'
 import { useApp } from '../store/context.ts'
 import { hasTyped } from '../store/typing.ts'
+import { Changes } from './changes.tsx'
 import { missingWords } from './missing-steps.ts'
 import { Outcome } from './outcome.tsx'
 import { PredictionCard } from './prediction-card.tsx'
@@ -25,8 +28,9 @@ import './story.css'
 
 export function progressLabel(state: AppState): string {
   if (!hasStory(state)) return ''
+  if (state.trial?.hasStep === false) return 'Outcome with your change'
   if (isChangedHere(state)) return hasTyped(state) ? '' : 'Outcome with your fault'
-  if (state.finished) return 'End of the lesson'
+  if (state.finished) return state.document?.takeaway?.title ? 'Takeaway' : 'End of the lesson'
   const place = { ...state, ...state.replay?.home }
   const order = stepOrder(place)
   if (order.length === 0 || state.landing) return ''
@@ -41,19 +45,27 @@ export function Step(): ReactElement {
   const changed = useApp(isChangedHere)
   const finished = useApp((s) => s.finished)
   const replaying = useApp((s) => s.replay !== null)
+  const isDecided = useApp(isAnswerShown)
   const missing = useApp((s) => (s.authored ? missingWords(s) : null))
   const typing = useApp(hasTyped)
+  const isOnItsWay = useApp(
+    (s) => typeof s.approach?.storyStep === 'number' && isComposed(s.document),
+  )
+  const hasTrial = useApp((s) => s.trial !== null)
   // The terminal says what happened.
   if (changed && typing) return <h2 tabIndex={-1}>Your session</h2>
   if (changed) return <Outcome />
   if (finished) return <Takeaway />
   return (
     <>
-      <h2>{replaying ? 'The answer' : (step?.title ?? asks)}</h2>
-      {step && !replaying ? <Prose text={`${step.text} ${step.try ?? ''}`.trim()} /> : null}
+      <h2>{replaying && isDecided ? 'The answer' : (step?.title ?? asks)}</h2>
+      {step && !replaying && !isOnItsWay ? (
+        <Prose text={`${step.text} ${step.try ?? ''}`.trim()} />
+      ) : null}
       <ChangedParameters />
       {missing === null ? null : <p className="told quiet">{missing}</p>}
-      {question ? <PredictionCard key={question.id} question={question} /> : null}
+      {hasTrial ? <Changes /> : null}
+      {question && !isOnItsWay ? <PredictionCard key={question.id} question={question} /> : null}
     </>
   )
 }

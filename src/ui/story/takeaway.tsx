@@ -12,7 +12,7 @@ export function Takeaway(): ReactElement {
   const inLecture = useApp(({ lecture }) => lecture?.lessons[lecture.index + 1])
   return (
     <>
-      <h2>{takeaway ? 'Takeaway' : 'Results'}</h2>
+      <h2>{takeaway ? (takeaway.title ?? 'Takeaway') : 'Results'}</h2>
       {takeaway ? <Prose text={takeaway.text} /> : <Results />}
       {takeaway?.today ? <Prose text={`**In use today.** ${takeaway.today}`} /> : null}
       {takeaway?.omits ? <Prose text={`**Not modelled.** ${takeaway.omits}`} /> : null}

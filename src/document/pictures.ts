@@ -1,0 +1,123 @@
+/** Which run and which picture each part of a lesson stands over. See "Composing a step" in docs/writing-lessons.md. */
+import { type RunInputs, written } from '../trace/run-inputs.ts'
+import { defaultInputs } from './default-inputs.ts'
+import type { Prediction, ScenarioDocument, StoryStep } from './document.ts'
+import { changedParameters } from './parameters.ts'
+import { toldStory } from './told.ts'
+
+export type Picture = Pick<
+  StoryStep,
+  'run' | 'at' | 'from' | 'figure' | 'figures' | 'highlight' | 'show' | 'compare' | 'invariants'
+>
+
+/** What a link calls the last page of a lesson, if that has a picture of its own. */
+export const TAKEAWAY = 'lesson-takeaway'
+
+/** The id of the step's named run; null for the main run, which has the user's parameters. */
+export function runOfStep(
+  document: ScenarioDocument,
+  step: Pick<StoryStep, 'run' | 'ask'>,
+): string | null {
+  return step.run ?? document.predictions.find(({ id }) => id === step.ask)?.run ?? null
+}
+
+export function namedInputs(document: ScenarioDocument, id: string): RunInputs {
+  const defaults = defaultInputs(document)
+  const run = document.runs?.find((each) => each.id === id)
+  return {
+    ...defaults,
+    parameters: run?.overrides ?? {},
+    seed: run?.seed ?? defaults.seed,
+    interventions: run?.interventions ?? [],
+  }
+}
+
+/** The instants of the steps that stand over one run; the other steps have none. */
+export function placesIn(
+  document: ScenarioDocument,
+  story: readonly StoryStep[],
+  run: string | null = null,
+): { readonly at: StoryStep['at'] | null }[] {
+  return story.map((step) => ({ at: runOfStep(document, step) === run ? step.at : null }))
+}
+
+/** The steps that stand over the main run with these parameters. */
+export const mainSteps = (
+  document: ScenarioDocument,
+  parameters: RunInputs['parameters'],
+): StoryStep[] =>
+  toldStory(document, parameters).filter((step) => runOfStep(document, step) === null)
+
+/** The steps of a composed lesson are shown in the order in which they are listed. */
+export const isComposed = (document: ScenarioDocument | null | undefined): boolean =>
+  document?.story.some((step) => step.from || runOfStep(document, step) !== null) ?? false
+
+export function stepPicture(document: ScenarioDocument, step: StoryStep): Picture {
+  const run = runOfStep(document, step)
+  return run === null ? step : { ...step, run }
+}
+
+/** An answer plays on from its question, whose picture it keeps unless it names another. */
+export function answerPicture(
+  document: ScenarioDocument,
+  step: StoryStep,
+  question: Prediction,
+): Picture {
+  const reveal: NonNullable<Prediction['reveal']> = question.reveal ?? { to: { kind: 'runEnd' } }
+  const { to, from, ...own } = reveal
+  const figures = own.figures ?? (own.figure ? [own.figure] : figuresOf(document, step))
+  const answer = { highlight: [], ...own, figures, at: to }
+  // Otherwise the answer may lie in another run, and `from` only says where playback begins.
+  if (question.run === undefined) return answer
+  return { ...stepPicture(document, step), ...answer, ...(from ? { from } : {}) }
+}
+
+export function takeawayPicture(document: ScenarioDocument): Picture | null {
+  const picture = document.takeaway?.picture
+  if (typeof picture !== 'string') return picture ?? null
+  const step = document.story.find(({ id }) => id === picture)
+  if (!step) return null
+  const question = document.predictions.find(({ id }) => id === step.ask)
+  return question ? answerPicture(document, step, question) : stepPicture(document, step)
+}
+
+export function figuresOf(
+  document: ScenarioDocument,
+  picture: Pick<Picture, 'figure' | 'figures'> | null | undefined,
+): readonly string[] {
+  return picture?.figures ?? [picture?.figure ?? document.view?.figure ?? []].flat()
+}
+
+/** The second run's own picture. */
+export function comparedPicture({ compare, run, figure, figures, show }: Picture): Picture | null {
+  if (!compare) return null
+  const shared = Object.entries({ run, figure, figures, show }).filter(([, value]) => value)
+  return { ...Object.fromEntries(shared), ...compare }
+}
+
+/** Equal for inputs that give the same run. */
+export function runKey(
+  document: ScenarioDocument,
+  { seed, parameters, interventions }: RunInputs,
+): string {
+  const changed = Object.entries(changedParameters(document, parameters)).sort()
+  const faults = interventions.map((each) => [written(each), each.amount, each.text])
+  return JSON.stringify([seed, changed, faults])
+}
+
+/**
+ * The named run that a link's inputs stand for. A run with the defaults is the main run unless the link names a step that
+ * stands over it.
+ */
+export function namedRunOf(
+  document: ScenarioDocument,
+  inputs: RunInputs,
+  hint?: string | null,
+): string | null {
+  const key = runKey(document, inputs)
+  const isIt = (id: string): boolean => runKey(document, namedInputs(document, id)) === key
+  if (hint === null || (hint && isIt(hint))) return hint
+  if (key === runKey(document, defaultInputs(document))) return null
+  const used = document.story.map((step) => runOfStep(document, step))
+  return used.find((id) => id !== null && isIt(id)) ?? null
+}

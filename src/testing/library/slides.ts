@@ -1,0 +1,157 @@
+import { filled } from '../../analysis/placeholders.ts'
+import { answerOf } from '../../analysis/predictions.ts'
+import { BEGIN, compareCursors } from '../../analysis/steps.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import type { Prediction, ScenarioDocument } from '../../document/document.ts'
+import {
+  answerPicture,
+  comparedPicture,
+  namedInputs,
+  type Picture,
+  placesIn,
+  stepPicture,
+  takeawayPicture,
+} from '../../document/pictures.ts'
+import { toldStory } from '../../document/told.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
+import { stepOfPicture, withSecondRun } from '../../ui/lesson/composition.ts'
+import { loadLessonModel } from '../../ui/lesson/load-model.ts'
+import type { PictureRun } from '../../ui/lesson/moment.ts'
+import type { Panel } from '../../ui/lesson/scene.ts'
+import { overlap } from '../../ui/lesson/sketch.ts'
+import type { Trial } from '../trial.ts'
+import { cachedTrial } from './cached-runs.ts'
+
+export interface Slide {
+  readonly name: string
+  readonly title: string
+  readonly text: string
+  readonly run: Trial
+  readonly runs: readonly PictureRun[]
+}
+
+/** The picture's size on a laptop and on a projector. */
+export const SLIDE_SIZES = [
+  { width: 1006, height: 656 },
+  { width: 870, height: 623 },
+]
+
+export const inputsOf = (document: ScenarioDocument, run?: string | null): Partial<RunInputs> =>
+  run ? namedInputs(document, run) : {}
+
+export const askedInputsOf = (
+  document: ScenarioDocument,
+  { run, overrides = {}, interventions = [] }: Prediction,
+): Partial<RunInputs> =>
+  run ? namedInputs(document, run) : { parameters: overrides, interventions }
+
+async function slideOf(
+  document: ScenarioDocument,
+  words: Pick<Slide, 'name' | 'title' | 'text'>,
+  picture: Picture,
+  inputs = inputsOf(document, picture.run),
+): Promise<Slide> {
+  const run = cachedTrial(document, inputs)
+  const model = await loadLessonModel(run)
+  const second = comparedPicture(picture)
+  const other =
+    second && (await loadLessonModel(cachedTrial(document, inputsOf(document, second.run))))
+  for (const [each, its] of [
+    [picture, model],
+    [second, other],
+  ] as const) {
+    if (!each || !its) continue
+    const [from, to] = stepCursors(its.trace, [{ at: each.from ?? each.at }, each])
+    if (!from || !to || from.time > to.time)
+      throw new Error(
+        `${words.name}: ${!to ? '"at" does not occur' : '"from" does not occur before "at"'} in the run ${each.run ?? 'with defaults'}.`,
+      )
+  }
+  const to = stepCursors(run.trace, [picture])[0] ?? BEGIN
+  const from = picture.run
+    ? undefined
+    : stepCursors(run.trace, placesIn(document, toldStory(document))).findLast(
+        (each) => each && compareCursors(each, to) < 0,
+      )
+  const step = { ...stepOfPicture(document, picture, model, to), from }
+  const values = {
+    metrics: run.summary.metrics,
+    metricsOf: (id: string) => cachedTrial(document, namedInputs(document, id)).summary.metrics,
+    named: document.metrics,
+    switches: document.switches,
+    turned: inputs.parameters ?? {},
+  }
+  return {
+    ...words,
+    text: words.text.replace(/.+/g, (paragraph) => filled(paragraph, values)),
+    run,
+    runs: withSecondRun(document, picture, { model, cursor: to, step }, other),
+  }
+}
+
+export async function slidesOf(document: ScenarioDocument): Promise<Slide[]> {
+  const slides: Slide[] = []
+  for (const step of toldStory(document)) {
+    const question = document.predictions.find(({ id }) => id === step.ask)
+    const asked = question
+      ? [question.question, ...question.choices.map(({ text }, i) => `${i + 1}. ${text}`)]
+      : []
+    const words = { name: step.id, title: step.title, text: [step.text, ...asked].join('\n\n') }
+    slides.push(await slideOf(document, words, stepPicture(document, step)))
+    if (!question) continue
+    const inputs = askedInputsOf(document, question)
+    const { choice } = answerOf(question, cachedTrial(document, inputs).summary.metrics)
+    const title = `The answer${choice === null ? '' : `: ${question.choices[choice]?.text}`}`
+    const picture = answerPicture(document, step, question)
+    slides.push(
+      await slideOf(
+        document,
+        { name: `answer to ${question.id}`, title, text: question.because },
+        picture,
+        inputs,
+      ),
+    )
+  }
+  const last = takeawayPicture(document)
+  const { title = 'Takeaway', text = '' } = document.takeaway ?? {}
+  if (last) slides.push(await slideOf(document, { name: 'takeaway', title, text }, last))
+  return slides
+}
+
+function labelProblems({ sketch }: Panel): string[] {
+  const texts = sketch.shapes.flatMap((shape) => (shape.type === 'text' ? [shape] : []))
+  return texts.flatMap(({ text, full, box }, i) => {
+    const isInside =
+      box.x >= -1 &&
+      box.y >= -1 &&
+      box.x + box.width <= sketch.width + 1 &&
+      box.y + box.height <= sketch.height + 1
+    return [
+      ...(text === full ? [] : [`truncated: "${full}"`]),
+      ...(isInside ? [] : [`label outside its panel: "${text}"`]),
+      ...texts
+        .slice(0, i)
+        .filter((other) => overlap(box, other.box))
+        .map((other) => `overlap: "${text}" and "${other.text}"`),
+    ]
+  })
+}
+
+export function slideProblems({ runs }: Slide, panels: readonly Panel[]): string[] {
+  const ofRun = ({ model, step, plots }: PictureRun, i: number): string[] => {
+    const matched = panels
+      .filter(({ comparedRun }) => comparedRun === i + 1)
+      .flatMap(({ sketch }) => sketch.highlights.flatMap(({ matches }) => matches))
+    const known = ['sequence', 'topology', ...model.figures.keys(), ...(plots?.keys() ?? [])]
+    return [
+      ...(step?.highlight ?? [])
+        .filter((each) => !matched.includes(each))
+        .map((each) => `highlight missing: "${each}"`),
+      ...(step?.figures ?? [])
+        .filter((each) => !known.includes(each))
+        .map((each) => `unknown figure: "${each}"`),
+    ]
+  }
+  const unfit = panels.flatMap(({ sketch }) => sketch.problems)
+  return [...new Set([...unfit, ...panels.flatMap(labelProblems), ...runs.flatMap(ofRun)])]
+}

@@ -1,0 +1,62 @@
+/** Locates a step's picture in its runs. The page and the tests of the library both draw what this returns. */
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
+import { compareCursors } from '../../analysis/steps.ts'
+import { rangeStart, stepCursors } from '../../analysis/story-steps.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { comparedPicture, figuresOf, type Picture } from '../../document/pictures.ts'
+import type { Cursor } from '../../trace/cursor.ts'
+import type { PictureRun, PictureStep } from './moment.ts'
+
+export function stepOfPicture(
+  document: ScenarioDocument,
+  picture: Picture,
+  { trace }: Pick<LessonModel, 'trace'>,
+  to: Cursor,
+): PictureStep {
+  const { from, highlight = [], show } = picture
+  const first = rangeStart(trace, from) ?? undefined
+  return { to, first, highlight, show, figures: figuresOf(document, picture) }
+}
+
+/** The second run keeps pace with the first, and is complete when the first is. */
+function pacedCursor(
+  first: PictureRun,
+  lead: PictureStep,
+  model: LessonModel,
+  step: PictureStep,
+): Cursor {
+  if (!lead.first || !step.first || compareCursors(first.cursor, lead.to) >= 0) return step.to
+  if (step.show?.axis === 'time') {
+    const time = step.first.time + Math.max(0, first.cursor.time - lead.first.time)
+    return time < step.to.time ? { time, ordinal: -1 } : step.to
+  }
+  const begin = positionAt(first.model, lead.first)
+  const share =
+    (positionAt(first.model, first.cursor) - begin) /
+    (positionAt(first.model, lead.to) - begin || 1)
+  const from = positionAt(model, step.first)
+  return cursorAt(model, from + Math.max(0, share) * (positionAt(model, step.to) - from))
+}
+
+/** Adds the picture's second run, if it has one. `model` is that run's. */
+export function withSecondRun(
+  document: ScenarioDocument,
+  picture: Picture,
+  first: PictureRun & { readonly step: PictureStep },
+  model: LessonModel | null,
+): PictureRun[] {
+  const second = comparedPicture(picture)
+  const to = second && model && stepCursors(model.trace, [second])[0]
+  if (!to) return [first]
+  const titleOf = ({ run }: Picture): string | undefined =>
+    picture.run === second.run
+      ? undefined
+      : (document.runs?.find(({ id }) => id === run)?.title ?? 'This run')
+  const step = { ...stepOfPicture(document, second, model, to), place: picture.compare?.place }
+  const cursor = pacedCursor(first, first.step, model, step)
+  return [
+    { ...first, title: titleOf(picture) },
+    { model, cursor, step, title: titleOf(second), isReadOnly: true },
+  ]
+}

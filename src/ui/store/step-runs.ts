@@ -1,0 +1,130 @@
+/** Moves between the runs that a lesson's steps stand over. */
+import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN, compareCursors } from '../../analysis/steps.ts'
+import { rangeStart, stepCursors } from '../../analysis/story-steps.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
+import {
+  namedInputs,
+  placesIn,
+  runKey,
+  runOfStep,
+  takeawayPicture,
+} from '../../document/pictures.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
+import type { AppState, RunView, Store } from './app-state.ts'
+import { adjacentStep, hasStory, storyOf, userFaults } from './asking.ts'
+import { endOf, jump, playTo } from './lesson-playback.ts'
+import { NOTHING_SELECTED } from './on-screen.ts'
+import { afterRun } from './when-ready.ts'
+
+export function preparedRun(
+  { document, prepared }: Pick<AppState, 'document' | 'prepared'>,
+  id: string,
+): RunView | null {
+  return (document && prepared.get(runKey(document, namedInputs(document, id)))) ?? null
+}
+
+export function mainInputs(
+  { named, main, inputs, replay }: AppState,
+  document: ScenarioDocument,
+): RunInputs {
+  return (named === null ? (replay?.home.inputs ?? inputs) : main) ?? defaultInputs(document)
+}
+
+/** The next run to prepare: one that a move waits for, or else one that the lesson will need. */
+export function runToPrepare({
+  document,
+  prepared,
+  needed,
+  ...state
+}: AppState): RunInputs | undefined {
+  if (!document?.runs || !hasStory(state)) return undefined
+  return [needed ?? [], document.runs.map(({ id }) => namedInputs(document, id))]
+    .flat()
+    .find((inputs) => !prepared.has(runKey(document, inputs)))
+}
+
+/** Shows a named run, or the main run for null, and then makes the move. */
+function inRun(store: StoreApi<Store>, named: string | null, move: () => void): void {
+  const state = store.getState()
+  const { document, run, trial } = state
+  const isThere =
+    named === state.named && (named === null || !(trial || userFaults(state).length > 0))
+  if (!document || !run || isThere) return move()
+  const main = mainInputs(state, document)
+  const wanted = named === null ? main : namedInputs(document, named)
+  const prepared = new Map(state.prepared)
+  if (run.summary) prepared.set(runKey(document, run.inputs), run)
+  const found = prepared.get(runKey(document, wanted))
+  if (!found) {
+    prepared.delete(runKey(document, wanted))
+    store.setState({ prepared, needed: wanted })
+    return afterRun(store, () => {
+      if (store.getState().prepared.get(runKey(document, wanted))) inRun(store, named, move)
+    })
+  }
+  const next = { ...state, named, main, inputs: found.inputs, run: found }
+  store.setState({
+    ...NOTHING_SELECTED,
+    named,
+    main,
+    prepared,
+    inputs: found.inputs,
+    run: found,
+    storySteps: stepCursors(found.trace, placesIn(document, storyOf(next), named)),
+    placed: true,
+    cursor: BEGIN,
+    ...{ trial: null, other: null, apart: null, approach: null, hover: null, veilFrom: null },
+  })
+  move()
+}
+
+export function inRunOfStep(
+  store: StoreApi<Store>,
+  index: number,
+  move: (step: StoryStep) => void,
+): void {
+  const { document } = store.getState()
+  const step = storyOf(store.getState())[index]
+  if (document && step) inRun(store, runOfStep(document, step), () => move(step))
+}
+
+/** Goes to a step, playing its range if `direction` is 1. A step that does not occur is passed over. */
+export function showStep(store: StoreApi<Store>, index: number, direction: 1 | 0 | -1 = 0): void {
+  const { named } = store.getState()
+  inRunOfStep(store, index, (step) => {
+    const state = store.getState()
+    const to = state.storySteps[index]
+    if (!to) {
+      const other = adjacentStep(state, direction || 1, index)
+      if (other !== null) return showStep(store, other, direction)
+      return direction < 0 ? jump(store, BEGIN) : showTakeaway(store)
+    }
+    const first = state.run && rangeStart(state.run.trace, step.from)
+    const isAhead = state.named === named && compareCursors(state.cursor, to) < 0
+    const isWithin = isAhead && (!first || compareCursors(first, state.cursor) <= 0)
+    const from = isWithin ? state.cursor : first
+    if (direction < 1 || !from) return jump(store, to, index)
+    playTo(store, to, index, from)
+  })
+}
+
+export function showTakeaway(store: StoreApi<Store>): void {
+  const { document, named } = store.getState()
+  const picture = takeawayPicture(document as ScenarioDocument)
+  inRun(store, picture ? (picture.run ?? null) : named, () => {
+    const state = store.getState()
+    const end = state.storySteps.length === 0 ? endOf(state) : state.cursor
+    const cursor = (picture && state.run && stepCursors(state.run.trace, [picture])[0]) ?? end
+    const still = { playing: false, approach: null, asking: null, veilFrom: null }
+    store.setState({
+      ...still,
+      cursor,
+      played: true,
+      finished: true,
+      spoken: 'The end of the lesson.',
+      spokenOf: null,
+    })
+  })
+}
