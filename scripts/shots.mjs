@@ -9,7 +9,7 @@ import { findBrowser } from './browser.mjs'
 import { BROWSER_FLAGS } from './browser-flags.mjs'
 import { bundle, root } from './project.mjs'
 
-const FLAGS = ['present', 'dark', 'check', 'no-build']
+const FLAGS = ['present', 'dark', 'hide-text', 'check', 'no-build']
 
 /** @type {(reason: string) => never} */
 const refuse = (reason) => {
@@ -57,12 +57,16 @@ let problems = 0
 try {
   for (const [i, lesson] of lessons.entries()) {
     console.log(lesson)
-    const folder = join(root, 'shots', `${lesson.includes('#') ? `link-${i + 1}` : lesson}-${size}`)
+    const folder = join(
+      root,
+      'shots',
+      `${lesson.includes('#') ? `link-${i + 1}` : lesson}-${size}${values['hide-text'] ? '-hidden' : ''}`,
+    )
     problems += await shoot(
       browser,
       lesson,
       options,
-      Boolean(values.present),
+      { presenting: Boolean(values.present), hidesText: Boolean(values['hide-text']) },
       values.check ? undefined : folder,
     )
   }

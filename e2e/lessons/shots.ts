@@ -33,7 +33,7 @@ export async function shoot(
   browser: Browser,
   lesson: string,
   options: BrowserContextOptions,
-  presenting: boolean,
+  { presenting, hidesText }: { presenting: boolean; hidesText: boolean },
   folder?: string,
 ) {
   const context = await browser.newContext({ ...options, reducedMotion: 'reduce' })
@@ -49,12 +49,16 @@ export async function shoot(
     rmSync(folder, { recursive: true, force: true })
     mkdirSync(folder, { recursive: true })
   }
+  const mask = hidesText ? [page.locator('.story-panel'), page.locator('h1')] : []
   const images: Buffer[] = []
   try {
     await openLesson(page, lesson, presenting)
     for await (const { stop, title, problems } of walkLesson(page)) {
       for (const problem of problems) report(`${stop} (${title}): ${problem}`)
-      if (folder) images.push(await page.screenshot({ path: join(folder, `${stop}.png`) }))
+      if (folder)
+        images.push(
+          await page.screenshot({ path: join(folder, `${stop}.png`), mask, maskColor: '#eef0f3' }),
+        )
     }
   } catch (error) {
     report(`stopped: ${(error as Error).message}`)

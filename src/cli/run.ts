@@ -3,8 +3,8 @@
 import { resolve } from 'node:path'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
+import { mainSteps } from '../document/pictures.ts'
 import { scriptWarnings } from '../document/script-warnings.ts'
-import { toldStory } from '../document/told.ts'
 import { BadInput } from '../engine/assert.ts'
 import { pcapng } from '../export/pcapng.ts'
 import { traceEvents } from '../export/trace-events.ts'
@@ -54,12 +54,7 @@ export function run(argv: readonly string[]): Printed {
       level: 'everything',
       derived: derived,
       observer: (context) => {
-        missingSteps = watchSteps(
-          context,
-          toldStory(document, inputs.parameters).filter(
-            (step) => runOfStep(document, step) === null,
-          ),
-        )
+        missingSteps = watchSteps(context, mainSteps(document, inputs.parameters))
         notes = watchNotes(context)
         terminals = watchTerminals(context)
       },

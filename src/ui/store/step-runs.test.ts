@@ -1,0 +1,168 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { placesIn, runKey } from '../../document/pictures.ts'
+import { exchange, trial } from '../../testing/trial.ts'
+import { isAnswerShown, isChangedHere, stepHere, storyOf, userFaults } from './asking.ts'
+import { playLesson } from './lesson-playback.ts'
+import { linkOf, readLink } from './link.ts'
+import { Runs } from './runs.ts'
+import { runToPrepare } from './step-runs.ts'
+import { createAppStore } from './store.ts'
+
+globalThis.requestAnimationFrame ??= () => 0
+
+const crash = { time: 1_000_000, action: 'crash', target: 'S' }
+const step = (id, at, more = {}) => ({ id, at, title: id, text: id, ...more })
+const document = {
+  ...exchange(2),
+  switches: [{ key: 'size', kind: 'number', min: 1, max: 3, step: 1, default: 1 }],
+  runs: [
+    { id: 'crash', interventions: [crash] },
+    { id: 'larger', overrides: { size: 2 } },
+  ],
+  story: [
+    step('problem', { kind: 'runEnd' }, { run: 'crash', from: { ms: 0 } }),
+    step('reply', { kind: 'sendClose' }, { from: { kind: 'sendOpen' } }),
+    step('absent', { kind: 'crash' }),
+    step('question', { kind: 'crash' }, { ask: 'crash', from: { ms: 0 } }),
+  ],
+  predictions: [{ id: 'crash', run: 'crash', choices: [{}, {}], reveal: { to: { ms: 5 } } }],
+  takeaway: { text: '', picture: { run: 'larger', at: { kind: 'sendClose' } } },
+}
+
+let store: ReturnType<typeof createAppStore>
+const state = () => store.getState()
+const shown = () => [stepHere(state())?.id, state().named]
+const runOf = (inputs) => ({ inputs, ...trial(document, inputs) })
+
+/** Does the work of the workers and the picture; every record counts as an event. */
+function deliver() {
+  const { inputs, named } = state()
+  const run = state().run?.inputs === inputs ? state().run : runOf(inputs)
+  const { trace } = run
+  const scale = {
+    trace,
+    events: { length: trace.length },
+    positionAt: (cursor) => trace.prefix(cursor),
+    cursorAt: (position) => trace.cursorAfter(Math.floor(position) - 1),
+  }
+  const places = placesIn(document, storyOf({ ...state(), run }), named)
+  store.setState({
+    run,
+    scale,
+    storySteps: stepCursors(trace, places),
+    placed: true,
+    landing: false,
+  })
+  const wanted = runToPrepare(state())
+  if (wanted) {
+    const prepared = new Map(state().prepared).set(runKey(document, wanted), runOf(wanted))
+    store.setState({ prepared, needed: null })
+  }
+  if (wanted || state().run !== run) deliver()
+}
+
+function settle() {
+  deliver()
+  while (state().playing) playLesson(store, 0.5)
+}
+
+function press(direction = 1, times = 1) {
+  for (let i = 0; i < times; i++) {
+    state().storyStep(direction)
+    settle()
+  }
+}
+
+function open(opening) {
+  store = createAppStore(() => document)
+  state().openRun({ document, authored: false, ...opening })
+  settle()
+}
+
+beforeEach(() => {
+  const spies = ['start', 'ask', 'prepare'].map((name) =>
+    vi.spyOn(Runs.prototype, name).mockImplementation(() => undefined),
+  )
+  open({ inputs: defaultInputs(document) })
+  return () => {
+    for (const spy of spies) spy.mockRestore()
+  }
+})
+
+test('Next and Back lead through each step over its own run, and pass over a step that does not occur', () => {
+  expect(shown()).toEqual(['problem', 'crash'])
+  expect(userFaults(state())).toEqual([])
+  press()
+  expect(shown()).toEqual(['reply', null])
+  expect(state().inputs.interventions).toEqual([])
+  press()
+  expect(shown()).toEqual(['question', 'crash'])
+  press(1, 2)
+  expect([state().finished, state().inputs.parameters]).toEqual([true, { size: 2 }])
+  press(-1)
+  expect(shown()).toEqual(['question', 'crash'])
+  press(-1)
+  expect(shown()).toEqual(['reply', null])
+  press(-1, 2)
+  expect(shown()).toEqual(['problem', 'crash'])
+})
+
+test('an answer plays on from its question, and appears when playback has reached it', () => {
+  press(1, 2)
+  const { run, cursor } = state()
+  state().storyStep(1)
+  expect([state().run, state().cursor, isAnswerShown(state())]).toEqual([run, cursor, false])
+  settle()
+  expect([state().cursor.time, isAnswerShown(state())]).toEqual([5_000_000, true])
+})
+
+test.each([0, 1, 2, 4])(
+  'the link after %i presses opens the same run, instant and step',
+  (presses) => {
+    press(1, presses)
+    const placeOf = ({ run, cursor, finished }) => [
+      run.summary.fingerprint,
+      cursor,
+      finished,
+      shown(),
+    ]
+    const before = placeOf(state())
+    open(readLink(linkOf(state()), () => document).opening)
+    expect(placeOf(state())).toEqual(before)
+  },
+)
+
+test('a link that names no step keeps its run and instant', () => {
+  const cursor = { time: 2_000_000, ordinal: -1 }
+  open({ inputs: defaultInputs(document), cursor })
+  expect([state().named, state().inputs.interventions, state().cursor]).toEqual([null, [], cursor])
+})
+
+test.each([
+  ['a parameter', { label: '', set: { size: 3 } }],
+  ['a fault', { label: '', action: 'crash', target: 'A', at: { ms: 0.5 } }],
+])(
+  'trying %s in a named run ends on its outcome, and Undo returns to the step',
+  (_, suggestion) => {
+    const { fingerprint } = state().run.summary
+    state().applySuggestion(suggestion)
+    settle()
+    expect(isChangedHere(state())).toBe(true)
+    expect(state().inputs.interventions).toContain(crash)
+    press(-1)
+    expect([isChangedHere(state()), ...shown()]).toEqual([false, 'problem', 'crash'])
+    expect(state().run.summary.fingerprint).toBe(fingerprint)
+  },
+)
+
+test('the main run keeps the parameters of the user, and named runs do not take them', () => {
+  press()
+  state().turn('size', 3)
+  settle()
+  press()
+  expect(state().inputs.parameters).toEqual({})
+  press(-1)
+  expect([...shown(), state().inputs.parameters]).toEqual(['reply', null, { size: 3 }])
+})
