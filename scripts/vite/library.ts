@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { type Plugin, runnerImport } from 'vite'
 
 const LIBRARY = 'virtual:library'
@@ -28,7 +29,21 @@ export const measured = ${JSON.stringify(module.measured.map(({ id }) => id))}
 export const documents = { ${documents.join()} }
 export const lectures = ${JSON.stringify(module.lectures)}
 export const glossary = ${load('all/glossary')}
+export const code = ${load('all/code')}
 export const searchable = ${load('all/searchable')}`
+      }
+      const filesOf = (scenario: string): readonly string[] =>
+        module.entries.find(({ document }) => document.id === scenario)?.code ?? []
+      if (kind === 'all' && name === 'code') {
+        const named = module.library.filter((each) => filesOf(each.id).length > 0)
+        return `export default { ${named.map((each) => `'${each.id}': ${load(`code/${each.id}`)}`).join()} }`
+      }
+      if (kind === 'code') {
+        const files = filesOf(name).map((path) => [
+          path,
+          readFileSync(`src/systems/${path}`, 'utf8'),
+        ])
+        return `export default ${JSON.stringify(Object.fromEntries(files))}`
       }
       const data =
         kind === 'of' ? module.libraryDocument(name) : module[name as 'glossary' | 'searchable']

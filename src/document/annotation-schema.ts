@@ -18,6 +18,7 @@ import {
   table,
   text,
   whole,
+  yesOrNo,
 } from './words.ts'
 
 export const TEXT_LIMITS = { title: 80, value: 60, choice: 120, sentence: 300, prose: 900 } as const
@@ -44,6 +45,19 @@ const step = part({
   /** Labels in the picture, separated by commas. */
   highlight: v.exactOptional(sentence),
   figure: v.exactOptional(kebab),
+  /** A second figure. */
+  beside: v.exactOptional(kebab),
+  /** Where the range begins, ns. */
+  from: v.exactOptional(whole(0, Number.MAX_SAFE_INTEGER)),
+  /** Names and labels, separated by commas. */
+  machines: v.exactOptional(sentence),
+  messages: v.exactOptional(sentence),
+  hidesCards: v.exactOptional(yesOrNo),
+  hidesNetwork: v.exactOptional(yesOrNo),
+  isToScale: v.exactOptional(yesOrNo),
+  /** Indexes into `runs`. */
+  run: v.exactOptional(whole(0, LIMITS.storySteps)),
+  compare: v.exactOptional(whole(0, LIMITS.storySteps)),
   question: v.exactOptional(question),
 })
 
@@ -58,6 +72,12 @@ const challenge = part({
   ...test,
 })
 
+const run = {
+  switches: table(camel, parameterValue),
+  seed: whole(0, Number.MAX_SAFE_INTEGER),
+  interventions: list(intervention, LIMITS.interventions + TYPED_LINES_MAX),
+}
+
 export const annotation = part({
   title,
   steps: list(step, LIMITS.storySteps),
@@ -65,13 +85,11 @@ export const annotation = part({
   /** With it this is a challenge, and the steps are not shown. */
   challenge: v.exactOptional(challenge),
   /** The run that it describes. A draft has none: it describes the run on screen. */
-  run: v.exactOptional(
-    part({
-      switches: table(camel, parameterValue),
-      seed: whole(0, Number.MAX_SAFE_INTEGER),
-      interventions: list(intervention, LIMITS.interventions + TYPED_LINES_MAX),
-    }),
-  ),
+  run: v.exactOptional(part(run)),
+  /** The runs of a lesson that has several. */
+  runs: v.exactOptional(list(part({ title, ...run }), LIMITS.storySteps)),
+  /** The index of the step whose picture the takeaway repeats. */
+  takeawayStep: v.exactOptional(whole(0, LIMITS.storySteps)),
 })
 
 export type Annotation = v.InferOutput<typeof annotation>

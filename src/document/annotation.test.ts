@@ -6,7 +6,9 @@ import { lectureLesson } from '../share/lecture.ts'
 import { decodeLink, encodeLink } from '../share/link.ts'
 import { USUAL_VIEW } from '../share/state.ts'
 import { command } from '../testing/command.ts'
+import { keepRun } from './annotated-runs.ts'
 import { annotated, testOf } from './annotation.ts'
+import { namedInputs, takeawayPicture } from './pictures.ts'
 
 const base = libraryDocument('two-phase-commit')
 const crash = { time: 120e6, action: 'crash', target: 'C' }
@@ -123,4 +125,26 @@ test('a lecture holds a link that is longer than one text may be', () => {
   const decoded = decodeLink(encodeLink(stateOf({ lecture })))
   expect(decoded.state.lecture.lessons[0].link.join('')).toBe(link)
   expect(decodeLink(encodeLink(stateOf({ lecture: { ...lecture, index: 1 } }))).ok).toBe(false)
+})
+
+test('the steps of a lesson with several runs keep their runs and pictures', () => {
+  const usual = defaultInputs(base)
+  const crashed = { ...usual, interventions: [crash] }
+  const first = keepRun(base, { title: '', steps: [step], takeaway: 'It blocks.' }, usual)
+  const second = { ...step, question, from: 50e6, machines: 'C, P1', compare: 0 }
+  const draft = keepRun(base, { ...first, steps: [...first.steps, second] }, crashed)
+  const annotation = {
+    ...draft,
+    takeawayStep: 1,
+    run: { switches: {}, seed: 1, interventions: [] },
+  }
+  const { state } = decodeLink(encodeLink(stateOf({ annotation })))
+  const { document } = annotated(base, state.annotation)
+  expect(document.story.map(({ run }) => namedInputs(document, run))).toEqual([usual, crashed])
+  expect(takeawayPicture(document)).toMatchObject({
+    run: 'run-2',
+    from: { ms: 50 },
+    show: { machines: ['C', 'P1'] },
+    compare: { run: 'run-1' },
+  })
 })

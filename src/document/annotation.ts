@@ -1,11 +1,11 @@
 /** Applies a teacher's annotation to its scenario. The result is an ordinary document. */
-import { isTyped, type RunInputs } from '../trace/run-inputs.ts'
-import {
-  type AnnotatedChallenge,
-  type AnnotatedQuestion,
-  type AnnotatedStep,
-  type Annotation,
-  labelsOf,
+import { isTyped } from '../trace/run-inputs.ts'
+import { annotatedInputs, pictureOfStep, runId } from './annotated-runs.ts'
+import type {
+  AnnotatedChallenge,
+  AnnotatedQuestion,
+  AnnotatedStep,
+  Annotation,
 } from './annotation-schema.ts'
 import type { Challenge } from './challenge-schema.ts'
 import { defaultInputs } from './default-inputs.ts'
@@ -43,15 +43,12 @@ function checkedTest(typed: TypedTest, place: string): ReturnType<typeof testOf>
 }
 
 function storyStepOf(step: AnnotatedStep, i: number): StoryStep {
-  const { time, title, text, figure, question } = step
-  const highlight = labelsOf(step.highlight)
+  const { title, text, question } = step
   return {
     id: `step-${i + 1}`,
-    at: { ms: time / 1e6 },
+    ...pictureOfStep(step),
     title: title.trim() || `Step ${i + 1}`,
     text: required(text, `Step ${i + 1}`, 'a caption'),
-    ...(highlight.length > 0 ? { highlight } : {}),
-    ...(figure === undefined ? {} : { figure }),
     ...(question ? { ask: `step-${i + 1}` } : {}),
   }
 }
@@ -85,19 +82,36 @@ export function challengeOf(typed: AnnotatedChallenge): Challenge {
   }
 }
 
-function teachingParts({ steps, takeaway, challenge }: Annotation): Partial<ScenarioDocument> {
+function teachingParts({
+  steps,
+  takeaway,
+  takeawayStep,
+  challenge,
+  runs,
+}: Annotation): Partial<ScenarioDocument> {
   if (challenge) return { story: [], predictions: [], challenges: [challengeOf(challenge)] }
   if (steps.length === 0) throw new Refusal('', 'The lesson has no step yet.')
-  const predictions = steps.flatMap(({ question }, i) =>
-    question ? predictionOf(question, i) : [],
+  const predictions = steps.flatMap(({ question, run }, i) =>
+    question
+      ? { ...predictionOf(question, i), ...(run === undefined ? {} : { run: runId(run) }) }
+      : [],
   )
+  const picture = steps[takeawayStep ?? -1] && { picture: `step-${(takeawayStep ?? 0) + 1}` }
   if (predictions.length > LIMITS.predictions)
     throw new Refusal('', `A lesson has at most ${LIMITS.predictions} questions.`)
   return {
     story: steps.map(storyStepOf),
     predictions,
     storyOrder: 'listed',
-    ...(takeaway.trim() === '' ? {} : { takeaway: { text: takeaway.trim() } }),
+    ...(takeaway.trim() === '' ? {} : { takeaway: { text: takeaway.trim(), ...picture } }),
+    ...(runs && {
+      runs: runs.map(({ title, switches, ...run }, i) => ({
+        id: runId(i),
+        title: title.trim() || `Run ${i + 1}`,
+        overrides: switches,
+        ...run,
+      })),
+    }),
   }
 }
 
@@ -134,10 +148,4 @@ export function annotated(base: ScenarioDocument, annotation: Annotation): Load 
   const built = orRefused(() => ({ ok: true, document: build(base, annotation) }) as const)
   const load = built.ok ? loadDocument(built.document, { hosts: HOST_LIMITS.library }) : built
   return load.ok ? load : { ...load, sentence: inFormTerms(load.sentence) }
-}
-
-/** Applies the run that an annotation stores, if it has one. */
-export function annotatedInputs(inputs: RunInputs, run: Annotation['run']): RunInputs {
-  if (!run) return inputs
-  return { ...inputs, parameters: run.switches, seed: run.seed, interventions: run.interventions }
 }

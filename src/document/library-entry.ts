@@ -12,6 +12,8 @@ export interface LibraryEntry {
   /** Search terms: textbook names, synonyms and abbreviations. Earlier ones rank higher. */
   readonly terms: readonly string[]
   readonly moment: KeyMoment
+  /** The protocol's own files, below src/systems, which "About this model" shows. */
+  readonly code?: readonly string[]
   /** Shows the question, not its answer. */
   readonly thumbnail: Drawing
   readonly mutants: readonly Mutation[]

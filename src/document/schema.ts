@@ -367,7 +367,7 @@ export const documentSchema = part({
   outcomes: v.exactOptional(list(outcome, 16)),
   takeaway: v.exactOptional(takeaway),
   challenges: v.exactOptional(challenges),
-  runs: v.exactOptional(list(namedRun, 16)),
+  runs: v.exactOptional(list(namedRun, LIMITS.storySteps)),
   story: v.exactOptional(list(storyStep, LIMITS.storySteps), []),
   storyOrder: v.exactOptional(oneOf(['time', 'listed'])),
   predictions: v.exactOptional(list(prediction, LIMITS.predictions), []),

@@ -195,6 +195,12 @@ export const KEYS: readonly Key[] = [
     act: (s) => s.show('what-if'),
   },
   {
+    keys: ['i'],
+    shown: ['I'],
+    does: 'try a suggested change',
+    act: (s) => (isLesson(s) ? s.setPane(s.pane === 'try' ? 'story' : 'try') : false),
+  },
+  {
     keys: ['k'],
     shown: ['K'],
     does: 'try all crash points, if the scenario has them',

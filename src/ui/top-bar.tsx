@@ -25,12 +25,22 @@ export function TopBar(): ReactElement {
 function Actions(): ReactElement {
   const { getState } = useAppStore()
   const presenting = useApp((s) => s.presenting)
-  const { present, show, embed } = getState()
+  const isTrying = useApp((s) => s.pane === 'try')
+  const { present, show, embed, setPane } = getState()
   if (presenting)
     return (
-      <Button look="line" onClick={() => present(false)}>
-        Exit
-      </Button>
+      <>
+        <Button
+          look="line"
+          aria-pressed={isTrying}
+          onClick={() => setPane(isTrying ? 'story' : 'try')}
+        >
+          Try it
+        </Button>
+        <Button look="line" onClick={() => present(false)}>
+          Exit
+        </Button>
+      </>
     )
   return (
     <>

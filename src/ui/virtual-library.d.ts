@@ -9,5 +9,10 @@ declare module 'virtual:library' {
   type Catalogue = typeof import('../registry/catalogue.ts')
   export const lectures: Catalogue['lectures']
   export const glossary: () => Promise<{ readonly default: Catalogue['glossary'] }>
+  type Files = Readonly<Record<string, string>>
+  /** For each scenario, the source files that its entry names. */
+  export const code: () => Promise<{
+    readonly default: Readonly<Record<string, () => Promise<{ readonly default: Files }>>>
+  }>
   export const searchable: () => Promise<{ readonly default: Catalogue['searchable'] }>
 }

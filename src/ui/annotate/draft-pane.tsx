@@ -2,6 +2,7 @@
 import { type ReactElement, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { moment } from '../../analysis/numbers.ts'
+import { keepRun, runId } from '../../document/annotated-runs.ts'
 import {
   type AnnotatedStep,
   type Annotation,
@@ -9,14 +10,14 @@ import {
 } from '../../document/annotation-schema.ts'
 import { LIMITS } from '../../document/limits.ts'
 import { Button } from '../button.tsx'
-import { TextField } from '../fields.tsx'
+import { SelectField, TextField } from '../fields.tsx'
 import { MoveButtons, PickList } from '../ordered-list.tsx'
 import { draftOf } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { jump } from '../store/lesson-playback.ts'
 import { Done } from '../story/done.tsx'
 import { SystemPanels } from '../story/system-panels.tsx'
 import { ChallengeForm, newChallenge } from './challenge-form.tsx'
+import { showDraftStep } from './draft-runs.ts'
 import { useMetrics } from './metrics.ts'
 import { StepForm } from './step-form.tsx'
 
@@ -103,13 +104,13 @@ function Steps({ draft, edit }: Props): ReactElement {
   const caption = useRef<HTMLTextAreaElement>(null)
   const addButton = useRef<HTMLDivElement>(null)
   const select = (i: number, list: readonly AnnotatedStep[] = steps): void =>
-    jump(store, { time: list[i]?.time ?? 0, ordinal: -1 }, i)
+    showDraftStep(store, { ...draft, steps: list }, i)
   const add = (): void => {
     const { cursor, say } = store.getState()
     if (steps.length >= LIMITS.storySteps)
       return say({ sentence: `A lesson has at most ${LIMITS.storySteps} steps.` })
     const time = Math.round(cursor.time)
-    const at = steps.findLastIndex((each) => each.time <= time) + 1
+    const at = steps.findLastIndex((each) => each.run !== undefined || each.time <= time) + 1
     const more = steps.toSpliced(at, 0, { time, title: '', text: '' })
     flushSync(() => {
       edit({ steps: more })
@@ -170,13 +171,61 @@ function Steps({ draft, edit }: Props): ReactElement {
           picture, and add a step.
         </p>
       )}
+      <Runs draft={draft} edit={edit} />
+      <Takeaway draft={draft} edit={edit} />
+    </>
+  )
+}
+
+function Runs({ draft, edit }: Props): ReactElement | null {
+  const store = useAppStore()
+  const { runs = [], steps } = draft
+  const startAnother = (): void => {
+    const { document, inputs, say } = store.getState()
+    if (!document || !inputs) return
+    edit(keepRun(document, draft, inputs))
+    say({
+      sentence: 'The steps so far keep this run. Change the parameters or faults, then add steps.',
+    })
+  }
+  return (
+    <>
+      {runs.map((run, i) => (
+        <TextField
+          key={runId(i)}
+          label={`Title of run ${i + 1}`}
+          value={run.title}
+          maxLength={TEXT_LIMITS.title}
+          onChange={(title) => edit({ runs: runs.with(i, { ...run, title }) })}
+        />
+      ))}
+      {steps.some(({ run }) => run === undefined) ? (
+        <Button look="line" onClick={startAnother}>
+          Start another run
+        </Button>
+      ) : null}
+    </>
+  )
+}
+
+function Takeaway({ draft: { takeaway, takeawayStep, steps }, edit }: Props): ReactElement {
+  return (
+    <>
       <TextField
         label="Takeaway (optional)"
         rows={2}
-        value={draft.takeaway}
+        value={takeaway}
         maxLength={TEXT_LIMITS.prose}
-        onChange={(takeaway) => edit({ takeaway })}
+        onChange={(value) => edit({ takeaway: value })}
       />
+      {takeaway === '' || steps.length < 2 ? null : (
+        <SelectField
+          label="Last picture"
+          value={`${Math.min(takeawayStep ?? steps.length, steps.length - 1)}`}
+          options={steps.map((_, i) => [`${i}`, `That of step ${i + 1}`])}
+          onChange={(value) => edit({ takeawayStep: Number(value) })}
+        />
+      )}
     </>
   )
 }

@@ -1,20 +1,21 @@
 /** The fields of one step. */
 
 import { type ReactElement, type Ref, useRef } from 'react'
-import { capital } from '../../analysis/names.ts'
 import { moment } from '../../analysis/numbers.ts'
+import { pictureOfStep } from '../../document/annotated-runs.ts'
 import {
   type AnnotatedQuestion,
   type AnnotatedStep,
-  labelsOf,
   TEXT_LIMITS,
 } from '../../document/annotation-schema.ts'
 import { Button } from '../button.tsx'
 import { SelectField, TextField } from '../fields.tsx'
+import { stepOfPicture } from '../lesson/composition.ts'
 import { highlightProblem } from '../lesson/unmatched-highlights.ts'
 import { useLessonModel } from '../lesson/use-lesson-model.ts'
 import { useApp } from '../store/context.ts'
 import { useMetrics } from './metrics.ts'
+import { figureOptions, PictureForm } from './picture-form.tsx'
 import { newQuestion, QuestionForm } from './question-form.tsx'
 
 interface Props {
@@ -67,12 +68,17 @@ export function StepForm({ step, onChange, captionRef }: Props): ReactElement {
           <SelectField
             label="Figure"
             value={step.figure ?? usual}
-            options={figures.map((id) => [id, capital(id.replaceAll('-', ' '))])}
+            options={figureOptions(figures)}
             onChange={(figure) => onChange({ ...step, figure })}
           />
         ) : null}
       </div>
-      <HighlightNote step={step} figure={step.figure ?? usual} />
+      <HighlightNote step={step} />
+      <PictureForm
+        step={step}
+        figures={figures}
+        onChange={(changed) => onChange(changed.beside ? { figure: usual, ...changed } : changed)}
+      />
       {end !== undefined && step.time > end ? (
         <p role="alert">The run now ends at {moment(end)}, so this step would not be shown.</p>
       ) : null}
@@ -99,19 +105,15 @@ export function StepForm({ step, onChange, captionRef }: Props): ReactElement {
   )
 }
 
-function HighlightNote({
-  step,
-  figure,
-}: {
-  readonly step: AnnotatedStep
-  readonly figure: string
-}): ReactElement {
+function HighlightNote({ step }: { readonly step: AnnotatedStep }): ReactElement {
   const model = useLessonModel(useApp((s) => s.run))
+  const document = useApp((s) => s.document)
   const to = { time: step.time, ordinal: -1 }
   return (
     <p className="form-note" aria-live="polite">
       {model &&
-        highlightProblem(model, { to, figures: [figure], highlight: labelsOf(step.highlight) })}
+        document &&
+        highlightProblem(model, stepOfPicture(document, pictureOfStep(step), model, to))}
     </p>
   )
 }

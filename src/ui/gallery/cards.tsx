@@ -102,7 +102,6 @@ function Card({ entry }: { readonly entry: GalleryEntry }): ReactElement {
       <h3>{entry.title}</h3>
       <Summary entry={entry} />
       <span className="tags">
-        {entry.figure ? <span className="tagp">{entry.figure}</span> : null}
         {entry.pair ? (
           <span className="tagp">
             <PairSign />

@@ -1,7 +1,7 @@
 /** What the picture shows for the text in the story panel. */
 
 import { compareCursors } from '../../analysis/steps.ts'
-import { labelsOf } from '../../document/annotation-schema.ts'
+import { pictureOfStep } from '../../document/annotated-runs.ts'
 import { comparedPicture, figuresOf, isComposed, type Picture } from '../../document/pictures.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { stepOfPicture, withSecondRun } from '../lesson/composition.ts'
@@ -14,16 +14,13 @@ import { preparedRun } from '../store/step-runs.ts'
 
 /** The step being written looks as it will when it is shown. */
 function draftFocus(state: AppState): PictureStep | null {
+  const { document, run, cursor, pinned } = state
   const steps = draftOf(state)?.steps ?? []
-  const step = steps[state.pinned]
-  if (step?.time !== state.cursor.time) return null
+  const step = steps[pinned]
+  if (!document || !run || step?.time !== cursor.time) return null
   const earlier = steps.findLast(({ time }) => time < step.time)
-  return {
-    to: state.cursor,
-    ...(earlier ? { from: { time: earlier.time, ordinal: -1 } } : {}),
-    figures: [step.figure ?? state.document?.view?.figure ?? []].flat(),
-    highlight: labelsOf(step.highlight),
-  }
+  const from = earlier && { time: earlier.time, ordinal: -1 }
+  return { ...stepOfPicture(document, pictureOfStep(step), run, cursor), from }
 }
 
 export function stepFocus(state: AppState): PictureStep {

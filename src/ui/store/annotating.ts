@@ -1,7 +1,7 @@
 /** Moves between a scenario, a teacher's draft on top of it, and the finished lesson or challenge. */
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../analysis/steps.ts'
-import { annotatedInputs } from '../../document/annotation.ts'
+import { annotatedInputs, keepRun } from '../../document/annotated-runs.ts'
 import type { AnnotatedChallenge, Annotation } from '../../document/annotation-schema.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { changedParameters } from '../../document/parameters.ts'
@@ -39,7 +39,10 @@ export async function startAnnotating(store: StoreApi<Store>): Promise<void> {
     document,
     authored,
     annotation,
-    inputs: { ...annotatedInputs(inputs, run), ...(interventions ? { interventions } : {}) },
+    inputs:
+      annotation.runs && !annotation.challenge
+        ? inputs
+        : { ...annotatedInputs(inputs, run), ...(interventions ? { interventions } : {}) },
     cursor,
     view: 'lesson',
   })
@@ -62,12 +65,19 @@ export function finishDraft(store: StoreApi<Store>): boolean {
     state.say({ sentence: sentence.replace(/\.?$/, '.') })
     return false
   }
-  const annotation = { ...draft, run }
+  // Named runs start from the scenario's own defaults.
+  const hasRuns = draft.runs !== undefined && !draft.challenge
+  const defaults = { switches: {}, seed: defaultInputs(document).seed, interventions: [] }
+  const annotation = hasRuns
+    ? { ...keepRun(document, draft, inputs), run: defaults }
+    : { ...draft, run }
   const result = withAnnotation({ document, authored }, annotation)
   if (!result.ok) return refuse(result.sentence)
   const { source } = result
   const isStudentsRun =
-    state.run?.inputs === inputs && run.interventions.length === inputs.interventions.length
+    !hasRuns &&
+    state.run?.inputs === inputs &&
+    run.interventions.length === inputs.interventions.length
   const problem = isStudentsRun && state.run && problemInRun(source.document, state.run)
   if (problem) return refuse(problem)
   trialFaults.set(annotation, inputs.interventions)

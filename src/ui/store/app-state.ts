@@ -75,7 +75,7 @@ export type Pacing = 'real' | 'even' | 'broken'
 /** `opening`: a link's scenario is being loaded. */
 export type Screen = 'opening' | 'gallery' | 'scenario' | 'lab' | 'editor'
 export type View = 'lesson' | 'details'
-export type Pane = 'story' | 'parameters' | 'why'
+export type Pane = 'story' | 'parameters' | 'why' | 'about' | 'try'
 export type Metrics = RunSummary['metrics']
 export interface Answer {
   readonly choice: number | null

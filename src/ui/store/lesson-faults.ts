@@ -89,6 +89,7 @@ function tryParameters(store: StoreApi<Store>, parameters: RunInputs['parameters
 export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion): void {
   if (!store.getState().approach?.isLive) finishApproach(store)
   endReplay(store)
+  store.setState({ pane: 'story' })
   const state = store.getState()
   if ('set' in suggestion) return tryParameters(store, suggestion.set)
   const { label: _label, when: _when, at, restartMs, ...fault } = suggestion

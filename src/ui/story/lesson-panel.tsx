@@ -30,6 +30,11 @@ const PANES = {
     title: 'Why this event?',
     Content: part(() => import('./why-pane.tsx').then((module) => module.WhyPane)),
   },
+  about: {
+    title: 'About this model',
+    Content: part(() => import('./about-pane.tsx').then((module) => module.AboutPane)),
+  },
+  try: { title: 'Try it', Content: TryIt },
 }
 
 function isBusy(state: Store): boolean {
@@ -79,6 +84,15 @@ export function LessonPanel(): ReactElement {
             {each !== pane ? PANES[each].title : told ? 'Back to the story' : 'Back'}
           </Button>
         ))}
+        {pane === 'about' || pane === 'try' ? (
+          <Button look="solid" onClick={() => setPane('story')}>
+            {told ? 'Back to the story' : 'Back'}
+          </Button>
+        ) : (
+          <Button look="quiet" className="about" onClick={() => setPane('about')}>
+            {PANES.about.title}
+          </Button>
+        )}
       </div>
     </section>
   )

@@ -15,7 +15,6 @@ export function Takeaway(): ReactElement {
       <h2>{takeaway ? (takeaway.title ?? 'Takeaway') : 'Results'}</h2>
       {takeaway ? <Prose text={takeaway.text} /> : <Results />}
       {takeaway?.today ? <Prose text={`**In use today.** ${takeaway.today}`} /> : null}
-      {takeaway?.omits ? <Prose text={`**Not modelled.** ${takeaway.omits}`} /> : null}
       <LessonLink lead="Next lesson" id={successor} />
       {inLecture ? <p className="told">Next lesson: {inLecture.title}</p> : null}
     </>

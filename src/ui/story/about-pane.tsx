@@ -1,0 +1,40 @@
+/** A lesson's sources and simplifications, and the code that runs. */
+import { code } from 'virtual:library'
+import { type ReactElement, useEffect, useState } from 'react'
+import { gallery } from '../library.ts'
+import { loadFailure } from '../load-failure.ts'
+import { useApp } from '../store/context.ts'
+import { Prose } from './prose.tsx'
+
+export function AboutPane(): ReactElement {
+  const document = useApp((s) => s.document)
+  const id = useApp((s) => (s.authored ? s.base?.document.id : s.document?.id))
+  const { sources = document?.from, omits } = document?.takeaway ?? {}
+  const figure = gallery.find((card) => card.id === id)?.figure
+  return (
+    <>
+      {sources ? <Prose text={`**Sources.** ${sources}`} /> : null}
+      {figure ? <Prose text={`**Compared with.** ${figure}.`} /> : null}
+      {omits ? <Prose text={`**Not modelled.** ${omits}`} /> : null}
+      {sources || omits ? null : <p className="told">Its author has left no notes.</p>}
+      {id === undefined ? null : <SourceFiles id={id} />}
+    </>
+  )
+}
+
+function SourceFiles({ id }: { readonly id: string }): ReactElement[] {
+  const say = useApp((s) => s.say)
+  const [files, setFiles] = useState<Readonly<Record<string, string>>>({})
+  useEffect(() => {
+    const load = async (): Promise<void> =>
+      setFiles((await (await code()).default[id]?.())?.default ?? {})
+    load().catch(() => say(loadFailure('The source code')))
+  }, [id, say])
+  return Object.entries(files).map(([path, text]) => (
+    <details key={path} className="source-file">
+      <summary>Source code: {path}</summary>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
+      <pre tabIndex={0}>{text}</pre>
+    </details>
+  ))
+}
