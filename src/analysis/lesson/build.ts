@@ -1,5 +1,6 @@
 /** Builds the Lesson view's model from a finished run and the descriptions that apply to it. */
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { fillChips } from './chips.ts'
 import { addDefaults, partitionsOf, splitLocalLanes } from './defaults.ts'
 import type { Lesson, LessonDescription, LessonRun } from './description.ts'
 import { Draft, type DraftItem, lessonFor } from './draft.ts'
@@ -147,6 +148,7 @@ export function buildLessonModel(
   const outages = outagesOf(lesson)
   const nodes = new Nodes(run, draft.nodes)
   fillCards(draft, nodes, outages)
+  fillChips(run.trace, draft.occupants, (where) => nodes.find(where, 'card'))
   const cards = nodes.all.filter((node) => nodes.has(node, 'card'))
   const described = resolve(run, draft.items, (where) => nodes.find(where, 'lane'), outages)
   const lanes = lanesOf(nodes, described, outages)

@@ -3,9 +3,9 @@ import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import { groupName } from '../names.ts'
+import { processStatus } from './chips.ts'
 import type { Lesson, LessonRecord, MessageStyle, Packet } from './description.ts'
 import { type Draft, styleOf } from './draft.ts'
-import type { Tone } from './figure.ts'
 import type { Partition } from './model.ts'
 import { pushTo } from './sorted.ts'
 
@@ -76,18 +76,6 @@ function addGroups(lesson: Lesson, draft: Draft): void {
   }
 }
 
-const STATES: Readonly<Record<string, readonly [string, Tone]>> = {
-  receiving: ['waiting for message', 'muted'],
-  'awaiting-reply': ['waiting for reply', 'pending'],
-  'get-reply': ['waiting for replies', 'pending'],
-  delaying: ['sleeping', 'muted'],
-  moving: ['moving data', 'strong'],
-  frozen: ['frozen', 'pending'],
-  suspended: ['suspended', 'pending'],
-  dead: ['exited', 'muted'],
-  'on-disk': ['waiting for disk', 'pending'],
-}
-
 /** A machine with a single process shows that process's state. */
 function addStates(lesson: Lesson): void {
   const only = new Map(
@@ -98,7 +86,7 @@ function addStates(lesson: Lesson): void {
   if (only.size === 0) return
   for (const record of lesson.records('change:state')) {
     if (only.get(record.host) !== record.name.split('#')[0]) continue
-    const [text, tone] = STATES[record.after] ?? ['running', 'strong']
+    const [text, tone] = processStatus(record.after)
     lesson.status(record, record.entity, text, tone)
   }
 }

@@ -91,6 +91,8 @@ export interface Durability {
 
 export type DefaultLayer = 'variables' | 'groups' | 'timeouts' | 'duplicates' | 'states' | 'repeats'
 
+export type ChipLayer = 'processes' | 'groups' | 'transactions'
+
 export interface LessonRun {
   readonly trace: Trace
   readonly setup: RunSetup
@@ -112,6 +114,24 @@ export interface Lesson extends LessonRun {
   status(at: When, where: Where, text: string, tone?: Tone): void
   /** A labelled row on the node's card. The chips are copied; the last ones that fit are shown. */
   row(at: When, where: Where, label: string, chips: readonly Chip[], options?: Durability): void
+  /**
+   * A chip in a machine, for a process, a file or a transaction's state. If `where` is a process, the chip can be
+   * selected, carries the marks of the process's groups, and ends with it. A crash ends it unless it is durable.
+   */
+  chip(
+    from: When,
+    to: When | undefined,
+    where: Where,
+    label: string,
+    options?: Durability & { readonly tone?: Tone },
+  ): void
+  /**
+   * Marks a member of a group or transaction: on its chip if it has one, otherwise on its machine. Returns the mark,
+   * such as ①, for use in other labels. Marks are numbered in the order of the first call for each group.
+   */
+  member(from: When, to: When | undefined, where: Where, group: string): string
+  /** Adds chips and marks for all processes, process groups or open transactions, as the Details view has them. */
+  include(...layers: readonly ChipLayer[]): void
 
   /** Return null to hide a packet, undefined to leave it to earlier rules and the default. */
   nameMessages(rule: (packet: Packet) => string | MessageStyle | null | undefined): void

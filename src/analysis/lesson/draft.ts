@@ -1,5 +1,6 @@
 /** Collects the calls of lesson descriptions. Locations are resolved later, once all nodes are known. */
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { ChipDraft } from './chips.ts'
 import type {
   Arrival,
   DefaultLayer,
@@ -37,6 +38,7 @@ export class Draft {
   readonly rows: Placed<RowState & { readonly label: string; readonly durable?: boolean }>[] = []
   readonly groups: (GroupOptions &
     Pick<Group, 'label' | 'membership'> & { readonly members: readonly Where[] })[] = []
+  readonly occupants = new ChipDraft()
   readonly items: DraftItem[] = []
   readonly phases: Status[] = []
   readonly events = new Map<RecordIndex, string>()
@@ -51,10 +53,23 @@ const indexOf = (when: When): RecordIndex => (typeof when === 'number' ? when : 
 export const styleOf = (style: string | MessageStyle): MessageStyle =>
   typeof style === 'string' ? { label: style } : style
 
+function chipCalls(draft: ChipDraft): Pick<Lesson, 'chip' | 'member' | 'include'> {
+  return {
+    chip: (from, to = NONE, where, text, { tone = 'plain', durable = false } = {}) =>
+      draft.chips.push({ at: indexOf(from), end: indexOf(to), where, text, tone, durable }),
+    member: (from, to, where, group) =>
+      draft.member(indexOf(from), indexOf(to ?? NONE), where, group),
+    include: (...layers) => {
+      for (const layer of layers) draft.layers.add(layer)
+    },
+  }
+}
+
 export function lessonFor(run: LessonRun, draft: Draft): Lesson {
   const { items } = draft
   return {
     ...run,
+    ...chipCalls(draft.occupants),
     packets: packetsOf(run),
     records: (...types) => recordsOf(run.trace, types),
     processes: (...programs): EntityId[] =>

@@ -19,6 +19,26 @@ export interface Row {
   readonly history: RowState[]
 }
 
+export interface CardChip extends Timed {
+  readonly end: RecordIndex
+  readonly text: string
+  readonly tone: Tone
+  /** The process or other part of the machine that it stands for, or NONE. */
+  readonly entity: EntityId
+  /** It takes its tone from the state of its process. */
+  readonly hasState?: boolean
+}
+
+export interface Membership extends Timed {
+  readonly end: RecordIndex
+  readonly group: string
+  readonly mark: string
+  /** The member, or NONE if it is the machine as a whole. */
+  readonly entity: EntityId
+  /** Present if the kernel knows the group. */
+  readonly groupEntity?: EntityId | undefined
+}
+
 export interface LessonNode {
   /** The entity's full name. */
   readonly id: string
@@ -28,6 +48,9 @@ export interface LessonNode {
   readonly roles: Status[]
   readonly statuses: Status[]
   readonly rows: Row[]
+  /** `most` is the highest number at one time. */
+  chips?: { readonly all: Intervals<CardChip>; readonly most: number }
+  memberships?: Intervals<Membership>
 }
 
 export interface Group extends GroupOptions {
@@ -77,4 +100,6 @@ export interface LessonModel extends LessonRun {
   /** Every figure besides `sequence`. */
   readonly figures: ReadonlyMap<string, FigureSource>
   readonly defaultFigure: string
+  /** The Details view's model: every signal is drawn, and each frame exactly where it is. */
+  readonly isDetailed?: boolean
 }

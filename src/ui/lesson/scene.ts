@@ -117,7 +117,7 @@ function machinesOf(
   const forLanes = DIAGRAM_CHROME + LANE_PITCH * clamp(model.lanes.length, 3, 8)
   const most =
     figures.length === 0 ? height : clamp(height - forLanes, height * 0.36, height * 0.56)
-  return sectionsOf(model, width, most)
+  return sectionsOf(model, { width, height: most, fills: figures.length === 0 }, show.network)
 }
 
 function panelsOf(content: Content, box: Box, comparedRun: 1 | 2, view: View): Panel[] {
@@ -137,9 +137,9 @@ function panelsOf(content: Content, box: Box, comparedRun: 1 | 2, view: View): P
     return sketch
   }
   let y = box.y
-  const addBand = (name: string, height: number): Sketch => {
+  const addBand = (name: string, height: number, scale = 1): Sketch => {
     y += height
-    return add(name, { ...box, y: y - height, height })
+    return add(name, { ...box, y: y - height, height }, scale)
   }
   if (title) {
     const heading = addBand('', TITLE)
@@ -150,7 +150,7 @@ function panelsOf(content: Content, box: Box, comparedRun: 1 | 2, view: View): P
   const sections = machinesOf(content, { width: box.width, height })
   if (figures.length === 0) y += Math.max(0, height - heightOf(sections)) / 2
   for (const section of sections) {
-    const sketch = addBand(section.name, section.height)
+    const sketch = addBand(section.name, section.height, section.scale)
     section.draw(sketch, moment)
     if (figures.length > 0)
       sketch.line([0, section.height], [box.width, section.height], { stroke: 'line', weight: 1 })

@@ -40,8 +40,14 @@ export type Shape =
       readonly size: number
     } & TextStyle)
 
+/** A line of the list that a target of type `more` opens. */
+export interface Listed {
+  readonly text: string
+  readonly entity?: string | undefined
+}
+
 export interface Target {
-  readonly type: 'machine' | 'network' | 'message' | 'event'
+  readonly type: 'machine' | 'chip' | 'network' | 'partition' | 'message' | 'event' | 'more'
   readonly entity: string
   readonly record?: number
   readonly label: string
@@ -49,6 +55,7 @@ export interface Target {
   readonly box: Box
   /** A message can also be clicked along its arrow. */
   readonly path?: string
+  readonly list?: readonly Listed[]
 }
 
 /** The highlight patterns that a thing matches. */

@@ -1,7 +1,8 @@
 /** The machines and messages of a panel as buttons: one tab stop, with arrow keys inside it. */
-import type { KeyboardEvent, ReactElement } from 'react'
+import { type KeyboardEvent, type ReactElement, useState } from 'react'
+import { HiddenList } from './hidden-list.tsx'
 import type { Panel } from './scene.ts'
-import { boxAround, centreOf, type Target } from './sketch.ts'
+import { type Box, boxAround, centreOf, type Target } from './sketch.ts'
 
 export interface PictureSelection {
   readonly entity: string
@@ -22,14 +23,22 @@ interface Props {
 
 const SMALLEST_TARGET = 27
 
+function areaOf({ type, box }: Target): Box {
+  if (type === 'chip') return boxAround(centreOf(box), box.width + 4, box.height + 4)
+  const height = type === 'machine' || type === 'partition' ? box.height + 6 : SMALLEST_TARGET
+  return boxAround(centreOf(box), box.width + 6, height)
+}
+
 function isSelected({ type, entity, record }: Target, { panel, selection }: Props): boolean {
   if (!selection || (selection.comparedRun ?? 1) !== panel.comparedRun) return false
+  if (type === 'more' || type === 'partition') return false
+  if (type === 'chip') return selection.entity === entity
   if (type === 'event') return selection.record === record
   if (type === 'message') return `${selection.entity}/`.startsWith(`${entity}/`)
   return !selection.entity.includes('/') && selection.entity.split('.')[0] === entity
 }
 
-function onKey(event: KeyboardEvent<SVGGElement>, pick: (element: Element) => void): void {
+function onKey(event: KeyboardEvent<SVGGElement>, pick: (element: SVGElement) => void): void {
   const { key, currentTarget } = event
   if (key === 'Enter' || key === ' ') pick(currentTarget)
   else if (key.startsWith('Arrow') && !event.shiftKey) {
@@ -45,25 +54,29 @@ function onKey(event: KeyboardEvent<SVGGElement>, pick: (element: Element) => vo
 
 export function Targets(props: Props): ReactElement {
   const { panel, onPick } = props
+  const [opened, setOpened] = useState<{ entity: string; element: SVGElement; anchor: DOMRect }>()
+  const listed = panel.sketch.targets.find(
+    ({ type, entity }) => type === 'more' && entity === opened?.entity,
+  )
+  if (opened && !listed) setOpened(undefined)
+  const close = (): void => {
+    setOpened(undefined)
+    if (document.activeElement?.closest('.lesson-hidden')) opened?.element.focus()
+  }
   const button = (target: Target, i: number): ReactElement => {
-    const { box, path, description, ...identity } = target
-    const area = boxAround(
-      centreOf(box),
-      box.width + 6,
-      target.type === 'machine' ? box.height + 6 : SMALLEST_TARGET,
-    )
-    const pick = (element: Element): void =>
-      onPick?.({
-        ...identity,
-        comparedRun: panel.comparedRun,
-        anchor: (element.lastElementChild ?? element).getBoundingClientRect(),
-      })
+    const { box, path, description, list, ...identity } = target
+    const area = areaOf(target)
+    const pick = (element: SVGElement): void => {
+      const anchor = (element.lastElementChild ?? element).getBoundingClientRect()
+      if (list) setOpened({ entity: target.entity, element, anchor })
+      else onPick?.({ ...identity, comparedRun: panel.comparedRun, anchor })
+    }
     const selected = isSelected(target, props)
     const behaviour = onPick && {
       role: 'button',
       tabIndex: i === 0 ? 0 : -1,
       'aria-current': selected,
-      onClick: (event: { currentTarget: Element }) => pick(event.currentTarget),
+      onClick: (event: { currentTarget: SVGElement }) => pick(event.currentTarget),
       // After a click the arrow keys must still step through the run.
       onMouseDown: (event: { preventDefault(): void }) => event.preventDefault(),
       onKeyDown: (event: KeyboardEvent<SVGGElement>) => onKey(event, pick),
@@ -90,5 +103,26 @@ export function Targets(props: Props): ReactElement {
       </g>
     )
   }
-  return <g>{panel.sketch.targets.map(button)}</g>
+  return (
+    <g>
+      {panel.sketch.targets.map(button)}
+      {opened && listed && (
+        <HiddenList
+          target={listed}
+          anchor={opened.anchor}
+          onClose={close}
+          onChoose={(entity, label) => {
+            close()
+            onPick?.({
+              type: 'chip',
+              entity,
+              label,
+              comparedRun: panel.comparedRun,
+              anchor: opened.anchor,
+            })
+          }}
+        />
+      )}
+    </g>
+  )
 }

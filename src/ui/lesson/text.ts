@@ -19,6 +19,7 @@ const OTHERS: Readonly<Record<string, number>> = {
   '–': 56,
   '−': 58,
   µ: 58,
+  ø: 61,
   '\u2066': 0,
   '\u2067': 0,
   '\u2069': 0,

@@ -47,6 +47,8 @@ export function Picture(): ReactElement {
       runs={pictureRuns(state, model)}
       selection={selection}
       onPick={({ type, entity, record, comparedRun }) => {
+        if (type === 'partition' && comparedRun === 1)
+          return state.intervene({ time: state.cursor.time, action: 'heal', target: entity })
         state.select({
           entity,
           ...(record === undefined ? {} : { record }),

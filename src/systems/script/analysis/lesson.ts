@@ -53,7 +53,11 @@ function describeVariables(lesson: Lesson, writer: ValueWriter): void {
   for (const { entity, display, label } of lesson.records('scriptShows'))
     chosen.set(entity, (chosen.get(entity) ?? new Set()).add(`${display} ${label}`))
   const bars = new Map<EntityId, LessonRecord<'change:value' | 'change:text'>>()
-  for (const record of lesson.records('change:value', 'change:text')) {
+  // Rows stand in the order of their first change, unless the author lists them.
+  const place = ({ entity, name }: LessonRecord): number =>
+    [...(chosen.get(lesson.trace.parentOf(entity)) ?? [])].indexOf(`row ${name}`)
+  const changes = lesson.records('change:value', 'change:text')
+  for (const record of changes.toSorted((a, b) => place(a) - place(b))) {
     const { name } = record
     const text = String(record.after)
     const process = lesson.trace.parentOf(record.entity)

@@ -1,210 +1,248 @@
-/** One machine: its role, its status and its rows of state. */
+/** One machine: its name, its status, its rows of state and its chips. */
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
-import { latest } from '../../../analysis/lesson/sorted.ts'
-import { capital } from '../../../analysis/names.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Moment } from '../moment.ts'
-import { type Box, clamp, type Sketch } from '../sketch.ts'
-import { fits, textWidth, widest } from '../text.ts'
+import { type Box, centreOf, type Listed, type Sketch } from '../sketch.ts'
+import { fits, textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
+import {
+  chipHeight,
+  type Form,
+  hasStatus,
+  isStacked,
+  LINE,
+  PAD,
+  rowHeight,
+  statusHeight,
+  TILE,
+  TITLE,
+  WRAP,
+  wrap,
+} from './card-size.ts'
+import { type CardView, type ChipView, cardView, type RowView, rowText } from './card-view.ts'
 
-/** A full card with at most so many rows, or one of three smaller forms. */
-export type Detail = number | 'tile' | 'name' | 'dot'
-
-const TITLE = 32
-const STATUS = 31
-const ROW = 27
-const PAD = 9
-
-const measured = new WeakMap<LessonNode, { status: number; row: number }>()
-
-/** Sized for the whole run, so that cards do not move as it plays. */
-export function cardSize(node: LessonNode, detail: Detail): { width: number; height: number } {
-  const needs = measured.get(node) ?? {
-    status: widest(
-      node.statuses.map(({ text }) => text),
-      11,
-    ),
-    row: Math.max(
-      0,
-      ...node.rows.map(
-        ({ label, history }) =>
-          textWidth(label, 12) +
-          widest(
-            history.map(
-              ({ chips, total }) =>
-                `${total > 1 ? `+${total} ` : ''}${chipText(chips.at(-1) ?? '')}`,
-            ),
-            11,
-          ),
-      ),
-    ),
-  }
-  measured.set(node, needs)
-  const name = Math.min(140, textWidth(node.name, 12) + 12)
-  if (detail === 'dot') return { width: 8, height: 10 }
-  if (detail === 'name') return { width: name, height: 24 }
-  if (detail === 'tile')
-    return {
-      width: clamp(
-        Math.max(name, (node.statuses.length > 0 ? needs.status : needs.row) + 13),
-        54,
-        150,
-      ),
-      height: 42,
-    }
-  const height =
-    TITLE + (node.statuses.length > 0 ? STATUS : 0) + ROW * Math.min(detail, node.rows.length) + 4
-  return { width: clamp(Math.max(name, needs.status + 28, needs.row + 36), 136, 240), height }
+export interface Card {
+  readonly node: LessonNode
+  readonly box: Box
+  readonly form: Form
 }
 
-interface RowView {
-  readonly label: string
-  readonly chips: readonly Chip[]
-  readonly total: number
+/** A part of a card. `draw` returns how many of its values it left out. */
+interface Line {
+  readonly height: number
   readonly isHighlighted: boolean
-}
-interface CardView {
-  readonly name: string
-  readonly title: string
-  readonly status: { readonly text: string; readonly tone: Tone } | undefined
-  readonly rows: readonly RowView[]
-  match(label: string): string[]
+  draw(box: Box): number
 }
 
-const rowText = ({ label, chips }: RowView): string =>
-  `${label} ${chips.map(chipText).join(' ') || '–'}`
+/** A chip whose text takes two lines if the box is high enough and one would not do. */
+function drawChip(
+  sketch: Sketch,
+  box: Box,
+  text: string,
+  tone: Tone,
+  matches: readonly string[],
+  radius = 4,
+): void {
+  const room = box.width - 8
+  const lines = box.height > LINE ? wrap(text, room) : [text]
+  sketch.chip(box, lines.length === 1 ? text : '', tone, matches, radius)
+  const [x, y] = centreOf(box)
+  const style = { size: 12, bold: true, anchor: 'middle', room, ink: TONES[tone].ink } as const
+  if (lines.length > 1)
+    for (const [i, line] of lines.entries()) sketch.text([x, y + (i - 0.5) * WRAP], line, style)
+}
 
-function drawRow(sketch: Sketch, box: Box, row: RowView, { match }: CardView): void {
-  const y = box.y + box.height / 2
-  const labelWidth = Math.min(textWidth(row.label, 12), box.width * 0.75)
-  const whole = match(row.label)
-  sketch.text([box.x, y], row.label, { size: 13, ink: 'ink-2', room: labelWidth })
-  let x = box.x + labelWidth + 6
+function drawRow(sketch: Sketch, whole: Box, view: RowView, { match }: CardView): number {
+  const { row, total } = view
+  const above = isStacked(row, whole.width) ? WRAP + 2 : 0
+  const box = { ...whole, y: whole.y + above, height: whole.height - above }
+  const [, y] = centreOf(box)
+  const room = above ? box.width : textWidth(row.label, 12)
+  sketch.text([box.x, above ? whole.y + 6 : y], row.label, { size: 13, ink: 'ink-2', room })
+  let x = above ? box.x : box.x + room + 6
   const right = box.x + box.width
   const widthOf = (chip: Chip): number => textWidth(chipText(chip), 12.5) + 10
-  const shown = [...row.chips]
-  const more = (): string => (row.total > shown.length ? `+${row.total - shown.length} ` : '')
-  while (
-    shown.length > 1 &&
-    x + textWidth(more(), 11) + shown.reduce((sum, chip) => sum + widthOf(chip) + 3, -3) > right
-  ) {
+  const shown = [...view.chips]
+  const more = (): string => (total > shown.length ? `+${total - shown.length} ` : '')
+  const used = (): number => shown.reduce((sum, chip) => sum + widthOf(chip) + 4, -4)
+  while (shown.length > 1 && x + textWidth(more(), 11) + used() > right) {
     const dispensable = shown.findIndex((chip) => match(chipText(chip)).length === 0)
     shown.splice(Math.max(0, dispensable), 1)
   }
   sketch.text([x, y], more(), { size: 11, ink: 'ink-2' })
   x += textWidth(more(), 11)
   if (shown.length === 0) {
-    sketch.highlight({ ...box, x, width: 20 }, whole)
+    sketch.highlight({ ...box, x, width: 20 }, match(row.label))
     sketch.text([x + 6, y], '–', { ink: 'ink-2' })
   }
   for (const chip of shown) {
     const width = Math.min(widthOf(chip) + (shown.length === 1 ? 12 : 0), right - x)
-    sketch.chip(
-      { ...box, x, width },
-      chipText(chip),
-      chipTone(chip),
-      [...whole, ...match(chipText(chip))],
-      3,
-    )
-    x += width + 3
+    const matches = [row.label, chipText(chip)].flatMap(match)
+    drawChip(sketch, { ...box, x, width }, chipText(chip), chipTone(chip), matches, 3)
+    x += width + 4
   }
+  return total - shown.length
 }
 
-function drawFull(
-  sketch: Sketch,
-  box: Box,
-  view: CardView,
-  hasStatus: boolean,
-  rows: number,
-): void {
-  const { name, title, status, match } = view
+function drawOccupant(sketch: Sketch, box: Box, chip: ChipView, { node }: CardView): number {
+  const { text, tone, matches, entity, description } = chip
+  const withState = `${text}: ${chip.state}`
+  const isRoomy = chip.state !== undefined && fits(withState, box.width - 8)
+  drawChip(sketch, box, isRoomy ? withState : text, tone, matches)
+  if (entity)
+    sketch.targets.push({
+      type: 'chip',
+      entity,
+      label: text,
+      description: `On ${node.name}: ${description}`,
+      box,
+    })
+  return 0
+}
+
+function linesOf(sketch: Sketch, view: CardView, room: number): Line[] {
+  const { node, status, match } = view
+  const matches = match(status?.text ?? '')
+  const first: Line = {
+    height: statusHeight(node, room),
+    isHighlighted: matches.length > 0,
+    draw(box) {
+      if (status?.text) drawChip(sketch, box, status.text, status.tone, matches, 11.5)
+      return 0
+    },
+  }
+  return [
+    ...(hasStatus(node) ? [first] : []),
+    ...view.rows.map((row) => ({
+      height: rowHeight(row.row, room),
+      isHighlighted: row.matches.length > 0,
+      draw: (box: Box) => drawRow(sketch, box, row, view),
+    })),
+    ...view.chips.map((chip) => ({
+      height: chipHeight(node, room),
+      isHighlighted: chip.matches.length > 0,
+      draw: (box: Box) => drawOccupant(sketch, box, chip, view),
+    })),
+  ]
+}
+
+function listOf({ status, rows, chips }: CardView): Listed[] {
+  return [
+    ...(status?.text ? [{ text: status.text }] : []),
+    ...rows.map((row) => ({ text: rowText(row) })),
+    ...chips.map(({ description, entity }) => ({ text: description, entity })),
+  ]
+}
+
+/** The author's order decides which lines stay, after those that are highlighted. */
+function linesThatFit(lines: readonly Line[], height: number): Line[] {
+  let rest = height
+  const kept = lines
+    .toSorted((a, b) => Number(b.isHighlighted) - Number(a.isHighlighted))
+    .filter((line) => {
+      rest -= line.height
+      return rest >= 0
+    })
+  return lines.filter((line) => kept.includes(line))
+}
+
+function drawFull(sketch: Sketch, box: Box, view: CardView): void {
+  const { node, title, status, marks } = view
+  const isDown = status?.text === 'crashed'
+  // A machine without a status line reports a crash in its title.
+  const note = hasStatus(node) ? '' : (status?.text ?? '')
+  sketch.rect(box, TONES[isDown ? 'loss' : 'plain'], 8)
+  sketch.highlight(box, [...view.matches, ...view.match(note)], {}, 8)
   const inner = { x: box.x + PAD, width: box.width - 2 * PAD }
-  sketch.text([inner.x, box.y + 17], fits(title, inner.width) ? title : name, {
+  const lines = linesOf(sketch, view, inner.width)
+  const kept = linesThatFit(lines, box.height - TITLE)
+  const before = sketch.shapes.length
+  let [y, hidden] = [box.y + TITLE, lines.length - kept.length]
+  for (const { height, draw } of kept) {
+    hidden += draw({ ...inner, y, height: height - 4 })
+    y += height
+  }
+  const isShortened = sketch.shapes
+    .slice(before)
+    .some((shape) => shape.type === 'text' && shape.text !== shape.full)
+  const more = { x: box.x + box.width - 27, y: box.y + 6, width: 22, height: 17 }
+  const isPartial = hidden > 0 || isShortened
+  if (isPartial) {
+    const left = lines.length - kept.length
+    sketch.chip(more, left > 0 && left < 10 ? `+${left}` : '…', 'muted', [], 8)
+    const description = `Show all the state of ${title}`
+    sketch.targets.push({
+      type: 'more',
+      entity: node.id,
+      label: title,
+      description,
+      box: more,
+      list: listOf(view),
+    })
+  }
+  const room = inner.width - (isPartial ? 22 : 0)
+  const titles = [
+    [marks, title, note],
+    [marks, node.name, note],
+    [marks, node.name],
+  ].map((parts) => parts.join(' ').trim())
+  sketch.text([inner.x, box.y + 15], titles.find((text) => fits(text, room)) ?? node.name, {
     size: 16,
     bold: true,
-    room: inner.width,
+    room,
+    ink: isDown ? TONES.loss.ink : 'ink',
   })
-  if (status?.text)
-    sketch.chip(
-      { ...inner, y: box.y + TITLE, height: 25 },
-      status.text,
-      status.tone,
-      match(status.text),
-      12.5,
-    )
-  const kept = view.rows
-    .toSorted((a, b) => Number(b.isHighlighted) - Number(a.isHighlighted))
-    .slice(0, rows)
-  const top = box.y + TITLE + (hasStatus ? STATUS : 0)
-  for (const [i, row] of view.rows.filter((each) => kept.includes(each)).entries())
-    drawRow(sketch, { ...inner, y: top + i * ROW, height: 23 }, row, view)
 }
 
-function drawSmall(
-  sketch: Sketch,
-  box: Box,
-  { name, status, rows, match }: CardView,
-  detail: Detail,
-  own: string[],
-): void {
-  const row =
-    rows.find(({ isHighlighted }) => isHighlighted) ?? (status?.text ? undefined : rows[0])
-  const labels = row ? [row.label, ...row.chips.map(chipText)] : [status?.text ?? '']
-  const matches = [...own, ...labels.flatMap(match)]
-  const tone = status?.tone ?? 'plain'
-  sketch.chip(box, detail === 'name' ? name : '', tone, matches, detail === 'dot' ? 2 : 6)
-  if (detail !== 'tile') {
-    if (tone === 'loss')
+/** Returns whether all of the state is shown. */
+function drawSmall(sketch: Sketch, { box, form }: Card, view: CardView): boolean {
+  const { node, status, rows, chips, marks } = view
+  const room = box.width - 10
+  const isHigh = box.height >= TILE + WRAP
+  const isLegible = (text: string): boolean =>
+    (isHigh ? wrap(text, room) : [text]).every((line) => fits(line, room))
+  const parts = [
+    ...(status?.text
+      ? [{ ...status, forms: [status.text], matches: view.match(status.text) }]
+      : []),
+    ...rows.map((row) => {
+      const last = chipText(row.chips.at(-1) ?? '–')
+      return { ...row, forms: [rowText(row), `${row.row.label} … ${last}`, last] }
+    }),
+    ...chips.map((chip) => ({ ...chip, forms: [chip.text] })),
+  ]
+  const part = parts.find(({ matches }) => matches.length > 0) ?? parts[0]
+  const tone = status?.text ? status.tone : (chips[0]?.tone ?? 'plain')
+  const name = fits(`${marks} ${node.name}`.trim(), room)
+    ? `${marks} ${node.name}`.trim()
+    : node.name
+  const matches = [...view.matches, ...parts.flatMap((each) => each.matches)]
+  sketch.chip(box, form === 'name' ? name : '', tone, matches, form === 'dot' ? 2 : 6)
+  if (form !== 'tile') {
+    if (status?.text === 'crashed')
       sketch.line([box.x, box.y + box.height], [box.x + box.width, box.y], { stroke: 'loss' })
-    return
+    return form === 'name' && parts.length === 0
   }
-  const style = { room: box.width - 12, ink: matches.length > 0 ? 'ink' : TONES[tone].ink }
-  const last = chipText(row?.chips.at(-1) ?? '–')
-  const line = row
-    ? ([rowText(row), `${row.label} … ${last}`].find((text) => fits(text, style.room)) ?? last)
-    : (status?.text ?? '')
-  sketch.text([box.x + 6, box.y + 13], name, { ...style, size: 14, bold: true })
-  sketch.text([box.x + 6, box.y + 30], line, style)
+  const style = { room, ink: TONES[tone].ink }
+  const text = part ? (part.forms.find(isLegible) ?? '…') : ''
+  const titled = fits(view.title, room * 0.85) && !marks ? view.title : name
+  sketch.text([box.x + 5, box.y + 13], titled, { ...style, size: 14, bold: true })
+  for (const [i, line] of wrap(text, room).entries())
+    sketch.text([box.x + 5, box.y + 30 + i * WRAP], line, { ...style, size: isHigh ? 12 : 13 })
+  return parts.length <= 1 && text === (part?.forms[0] ?? '')
 }
 
-export function drawCard(
-  sketch: Sketch,
-  { model, prefix, highlights }: Moment,
-  { node, box, detail }: { node: LessonNode; box: Box; detail: Detail },
-): void {
-  const { name } = node
-  const match = (label: string): string[] => highlights.of(label, name)
-  const role = latest(node.roles, prefix)?.text ?? ''
-  const status = latest(node.statuses, prefix)
-  // A row that appeared early would give away what is going to happen.
-  const rows = node.rows
-    .filter(({ history }) => latest(history, prefix))
-    .map(({ label, history }) => {
-      const { chips = [], total = 0 } = latest(history, prefix) ?? {}
-      return {
-        label,
-        chips,
-        total,
-        isHighlighted: [label, ...chips.map(chipText)].flatMap(match).length > 0,
-      }
-    })
-  const title = role.toLowerCase() === name.toLowerCase() ? name : `${capital(role)} ${name}`.trim()
-  const view = { name, title, status, rows, match }
-  const own = [...highlights.ofName(name), ...match(role)]
-  if (typeof detail === 'number') {
-    sketch.rect(box, TONES[status?.text === 'crashed' ? 'loss' : 'plain'], 8)
-    sketch.highlight(box, own, { weight: 3 }, 8)
-    drawFull(sketch, box, view, node.statuses.length > 0, detail)
-  } else drawSmall(sketch, box, view, detail, own)
-  if (node.host === NONE) return
-  const description = [title, status?.text, ...rows.map(rowText)].filter(Boolean).join(', ')
-  sketch.targets.push({
-    type: 'machine',
-    entity: model.trace.nameOf(node.host),
-    label: title,
-    description,
-    box,
+/** Returns the small cards that show only a part of their state. */
+export function drawCards(sketch: Sketch, moment: Moment, cards: readonly Card[]): Listed[] {
+  return cards.flatMap((card) => {
+    const { node, box, form } = card
+    const view = cardView(moment, node)
+    const { title: label, description } = view
+    const entity = node.host === NONE ? undefined : moment.model.trace.nameOf(node.host)
+    if (entity) sketch.targets.push({ type: 'machine', entity, label, description, box })
+    if (form === 'card') drawFull(sketch, box, view)
+    else if (!drawSmall(sketch, card, view)) return [{ text: description, entity }]
+    return []
   })
 }

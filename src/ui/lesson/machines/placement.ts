@@ -1,188 +1,295 @@
-/** Places cards along one bus, with as much detail as fits. */
+/**
+ * Places cards along one network. Their order and widths follow from the machines and the picture's width, and only
+ * their heights from what they hold, so that a machine is found in the same place at every step and in every run.
+ */
 import type { Group, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
+import { bisect } from '../../../trace/search.ts'
 import { alikeSets, rangeName } from '../alike.ts'
-import { type Box, clamp, type Point } from '../sketch.ts'
+import type { Box, Point } from '../sketch.ts'
 import { textWidth } from '../text.ts'
-import { cardSize, type Detail } from './card.ts'
+import type { Card } from './card.ts'
+import {
+  type Form,
+  fullHeight,
+  hasState,
+  LOWEST_CARD,
+  leastWidth,
+  TILE,
+  WRAP,
+} from './card-size.ts'
+import { FOOTER, needsFooter } from './footer.ts'
 
-export interface PlacedCard {
-  readonly node: LessonNode
-  readonly box: Box
-  readonly detail: Detail
+export interface PlacedCard extends Card {
   /** Its drop cable runs from `port` to `tap` on the network. */
   readonly port: Point
   readonly tap: Point
 }
 export interface Placement {
   readonly cards: readonly PlacedCard[]
-  readonly outlines: readonly { readonly group: Group; readonly box: Box }[]
-  readonly bus: Box
+  readonly outlines: readonly {
+    readonly group: Group
+    readonly box: Box
+    readonly isFramed: boolean
+  }[]
+  /** Absent if the network is not drawn. */
+  readonly bus: Box | undefined
   readonly height: number
+  /** Whether every card has all the room that it wants. */
+  readonly isWhole: boolean
+}
+export interface Room {
+  readonly width: number
+  readonly height: number
+  readonly network: 'bus' | 'ring' | 'none'
+  /** The machines have the picture to themselves. */
+  readonly fills: boolean
 }
 
 interface Block {
   readonly group?: Group
   readonly members: readonly LessonNode[]
-}
-interface SizedBlock extends Block {
-  readonly detail: Detail
+  readonly form: Form
   readonly columns: number
-  readonly cardHeight: number
   readonly width: number
-  readonly height: number
 }
+/** The blocks above the network, and those below it if there are any. */
+type Shelves = readonly (readonly Block[])[]
 
 const MARGIN = 12
-const GAP = 10
-const INSET = 6
-const HEADING = 26
-const DROP = 24
-const WIDEST_CARD = 260
+const GAP = 8
+const HEADING = 23
+const THICKNESS = { bus: 8, ring: 20, none: 0 }
+/** From a card to the network: room for a message that waits. */
+export const DROP = 28
+const WIDEST: Readonly<Record<Form, number>> = { card: 280, tile: 130, name: 90, dot: 24 }
+/** Spare width goes first to these widths, so that cards get more of it than tiles. */
+const ENOUGH = { card: 200, tile: 80, name: 0, dot: 0 }
+/** The usual limit of the band. It chooses the arrangement, since the actual limit changes with the figure below. */
+const BAND = 270
+const USUAL_CARD = 84
 
-function blocksOf({ cards, groups }: LessonModel): Block[] {
-  const loose = cards.filter((node) => !groups.some(({ members }) => members.includes(node)))
+const insetOf = (form: Form): number => (form === 'dot' ? 3 : 6)
+const rowsOf = ({ members, columns }: Block): number => Math.ceil(members.length / columns)
+const isFramed = (block: Block): boolean =>
+  block.group !== undefined && (rowsOf(block) > 1 || !(block.group.pool || block.group.isAlike))
+const paddingOf = (block: Block): number => (isFramed(block) ? 6 : 0)
+const cardWidthOf = (block: Block): number =>
+  (block.width - 2 * paddingOf(block) + insetOf(block.form)) / block.columns - insetOf(block.form)
+
+function setsOf({ cards, groups }: LessonModel): Pick<Block, 'group' | 'members'>[] {
+  const grouped = new Set(groups.flatMap(({ members }) => members))
+  const loose = cards.filter((node) => !grouped.has(node))
   const alike = cards.length > 6 ? alikeSets(loose).filter((set) => set.length > 3) : []
   const all: Group[] = [
     ...groups,
     ...alike.map((members) => ({ label: rangeName(members), members, isAlike: true })),
   ]
-  return cards.flatMap((node): Block[] => {
-    const group = all.find(({ members }) => members.includes(node))
+  const groupOf = new Map(all.flatMap((group) => group.members.map((node) => [node, group])))
+  return cards.flatMap((node): Pick<Block, 'group' | 'members'>[] => {
+    const group = groupOf.get(node)
     if (!group) return [{ members: [node] }]
     return group.members[0] === node ? [{ group, members: group.members }] : []
   })
 }
 
-function sized(block: Block, detail: Detail, rows: number): SizedBlock {
-  const { group, members } = block
-  const sizes = members.map((node) => cardSize(node, detail))
-  const cardWidth = Math.max(...sizes.map(({ width }) => width))
-  const cardHeight = Math.max(...sizes.map(({ height }) => height))
-  const columns = Math.ceil(members.length / rows)
-  const width = group
-    ? Math.max(textWidth(group.label, 11) + 24, columns * (cardWidth + INSET) + INSET)
-    : cardWidth
-  const height = group
-    ? HEADING + Math.ceil(members.length / columns) * (cardHeight + INSET)
-    : cardHeight
-  return { ...block, detail, columns, cardHeight, width, height }
+/** Similar machines count together, since a fault may keep one of them from getting any state. */
+export const statefulOf = ({ cards }: LessonModel): Set<LessonNode> =>
+  new Set(
+    alikeSets(cards)
+      .filter((set) => set.some(hasState))
+      .flat(),
+  )
+
+function blockOf(set: Pick<Block, 'group' | 'members'>, form: Form, rows: number): Block {
+  const columns = Math.ceil(set.members.length / rows)
+  const block = { ...set, form, columns, width: 0 }
+  const card = Math.max(...set.members.map((node) => leastWidth(node, form)))
+  const cards = columns * (card + insetOf(form)) - insetOf(form) + 2 * paddingOf(block)
+  return { ...block, width: Math.max(cards, set.group ? textWidth(set.group.label, 11) + 20 : 0) }
 }
 
-const widthOf = (shelf: readonly SizedBlock[]): number =>
+const widthOf = (shelf: readonly Block[]): number =>
   shelf.reduce((sum, { width }) => sum + width + GAP, -GAP)
-const heightOf = (shelf: readonly SizedBlock[]): number =>
-  Math.max(0, ...shelf.map(({ height }) => height))
 
-type Shelves = readonly [above: readonly SizedBlock[], below: readonly SizedBlock[]]
+const blockHeight = (block: Block, card: number): number =>
+  block.group
+    ? HEADING +
+      rowsOf(block) * (card + insetOf(block.form)) -
+      insetOf(block.form) +
+      paddingOf(block)
+    : card
 
-const totalHeight = ([above, below]: Shelves): number =>
-  MARGIN + heightOf(above) + 2 * DROP + (below.length > 0 ? heightOf(below) + 8 : 0)
+type Heights = (block: Block, shelf: readonly Block[]) => number
 
-function shelve(blocks: readonly SizedBlock[], room: number): Shelves | undefined {
-  if (widthOf(blocks) <= room) return [blocks, []]
+const shelfHeight = (shelf: readonly Block[], cardHeight: Heights): number =>
+  Math.max(0, ...shelf.map((block) => blockHeight(block, cardHeight(block, shelf))))
+
+function totalHeight(shelves: Shelves, { network }: Room, cardHeight: Heights): number {
+  const cards = shelves.reduce((sum, shelf) => sum + shelfHeight(shelf, cardHeight), 2 * MARGIN)
+  if (network === 'none') return cards + GAP * (shelves.length - 1)
+  return cards + THICKNESS[network] + DROP * shelves.length
+}
+
+const usualHeight =
+  (card: number): Heights =>
+  ({ form }) =>
+    ({ card, tile: TILE, name: 24, dot: 10 })[form]
+
+function shelve(blocks: readonly Block[], room: number): Shelves[] {
   const widest = (shelves: Shelves): number => Math.max(...shelves.map(widthOf))
-  const [best] = blocks
+  const [halves] = blocks
+    .slice(1)
     .map((_, i): Shelves => [blocks.slice(0, i + 1), blocks.slice(i + 1)])
     .sort((a, b) => widest(a) - widest(b))
-  return best && widest(best) <= room ? best : undefined
+  return [[blocks], ...(halves ? [halves] : [])].filter((shelves) => widest(shelves) <= room)
 }
 
 /** For single machines and for members of groups, richest first. */
-const DETAILS: readonly (readonly [Detail, Detail])[] = [
-  [5, 5],
-  [4, 4],
-  [3, 3],
-  [2, 2],
-  [1, 1],
-  [3, 'tile'],
-  [2, 'tile'],
-  [1, 'tile'],
+const FORMS: readonly (readonly [Form, Form])[] = [
+  ['card', 'card'],
+  ['card', 'tile'],
   ['tile', 'tile'],
-  [1, 'name'],
+  ['card', 'name'],
   ['tile', 'name'],
   ['name', 'name'],
+  ['tile', 'dot'],
   ['name', 'dot'],
 ]
+const ROWS = [1, 2, 3, 4, 6, 8, 12, 16, 24]
 
-function arrange(model: LessonModel, room: number, height: number): Shelves {
-  const blocks = blocksOf(model)
+function arrange(model: LessonModel, room: Room): Shelves {
+  const sets = setsOf(model)
+  const stateful = statefulOf(model)
+  const width = room.width - 2 * MARGIN
+  const usual = (shelves: Shelves): number => totalHeight(shelves, room, usualHeight(USUAL_CARD))
+  const least = (shelves: Shelves): number => totalHeight(shelves, room, usualHeight(TILE)) + FOOTER
+  const fits = (shelves: Shelves): boolean =>
+    usual(shelves) <= (room.fills ? room.height : BAND) && least(shelves) <= room.height
   let lowest: Shelves | undefined
-  for (const [single, member] of DETAILS) {
-    const detailOf = ({ group }: Block): Detail =>
-      !group ? single : group.pool && typeof member === 'number' ? 'tile' : member
-    const [best] = [1, 2, 3, 4, 6, 8]
-      .map((rows) =>
-        shelve(
-          blocks.map((block) => sized(block, detailOf(block), rows)),
-          room,
-        ),
-      )
-      .filter((shelves) => shelves !== undefined)
-      .sort((a, b) => totalHeight(a) - totalHeight(b))
-    if (best && totalHeight(best) <= height) return best
-    if (best && (!lowest || totalHeight(best) < totalHeight(lowest) - 20)) lowest = best
+  for (const [single, member] of FORMS) {
+    const formOf = ({ group, members }: (typeof sets)[number]): Form => {
+      const form = group ? member : single
+      const isSmall = group?.pool
+        ? !members.some(({ chips }) => chips)
+        : !members.some((node) => stateful.has(node))
+      return form === 'card' && isSmall ? 'tile' : form
+    }
+    const options = ROWS.flatMap((rows) =>
+      shelve(
+        sets.map((set) => blockOf(set, formOf(set), rows)),
+        width,
+      ),
+    ).sort((a, b) => usual(a) - usual(b))
+    const [best] = options
+    if (best && fits(best))
+      return [best, ...(room.fills ? options.filter(fits) : [])].reduce(roomier(width))
+
+    if (best && (!lowest || least(best) < least(lowest) - 20)) lowest = best
   }
   if (lowest) return lowest
   const members = model.cards
   const all = { members, group: { label: `${members.length} machines`, members, isAlike: true } }
-  const wrapped = (detail: Detail): SizedBlock =>
-    sized(all, detail, Math.ceil(sized(all, detail, 1).width / (0.9 * room)))
-  return [[wrapped(totalHeight([[wrapped('name')], []]) <= height ? 'name' : 'dot')], []]
+  const wrapped = (form: Form): Shelves => [
+    [blockOf(all, form, Math.ceil(blockOf(all, form, 1).width / (0.85 * width)))],
+  ]
+  return [wrapped('tile'), wrapped('name')].find(fits) ?? wrapped('dot')
 }
 
-function cardsIn(
-  { group, members, detail, columns, cardHeight }: SizedBlock,
-  box: Box,
-  busY: number,
-): PlacedCard[] {
-  const pitch = (box.width - INSET) / columns
+/** With height to spare, a crowded shelf gives way to a higher arrangement. */
+const roomier =
+  (width: number) =>
+  (best: Shelves, other: Shelves): Shelves => {
+    const load = (shelves: Shelves): number => Math.max(...shelves.map(widthOf)) / width
+    return load(best) > 0.6 && load(other) < load(best) - 0.1 ? other : best
+  }
+
+function stretch(shelf: readonly Block[], room: number, widest: typeof WIDEST): Block[] {
+  const most = ({ columns, form, width }: Block): number => Math.max(width, columns * widest[form])
+  const wanted = shelf.reduce((sum, block) => sum + most(block) - block.width, 0)
+  const share = Math.min(1, Math.max(0, room - widthOf(shelf)) / Math.max(1, wanted))
+  return shelf.map((block) => ({
+    ...block,
+    width: block.width + share * (most(block) - block.width),
+  }))
+}
+
+const formAt = (form: Form, height: number): Form =>
+  form === 'card' && height < LOWEST_CARD ? 'tile' : form
+
+/** The heights of cards that may be at most `limit` high. Cards that stand side by side are equally high. */
+function heightsOf(shelves: Shelves): (limit: number) => Heights {
+  const wanted = (block: Block, form: Form): number =>
+    Math.max(...block.members.map((node) => fullHeight(node, form, cardWidthOf(block))))
+  const own = new Map(
+    shelves
+      .flat()
+      .map((block) => [block, [wanted(block, block.form), wanted(block, formAt(block.form, 0))]]),
+  )
+  return (limit) => (block, shelf) => {
+    const isSmall = formAt(block.form, limit) !== block.form
+    const peers = shelf.filter(
+      (other) => other.form === block.form && rowsOf(other) === rowsOf(block),
+    )
+    return Math.min(limit, Math.max(...peers.map((peer) => own.get(peer)?.[Number(isSmall)] ?? 0)))
+  }
+}
+
+function cardsIn(block: Block, box: Box, height: number, busY: number): PlacedCard[] {
+  const { group, members, columns, form } = block
+  const [width, inset] = [cardWidthOf(block), insetOf(form)]
   return members.map((node, i) => {
-    const y = box.y + HEADING + Math.floor(i / columns) * (cardHeight + INSET)
-    const card = group
-      ? { x: box.x + INSET + (i % columns) * pitch, y, width: pitch - INSET, height: cardHeight }
-      : box
+    const card = {
+      x: box.x + paddingOf(block) + (i % columns) * (width + inset),
+      y: box.y + (group ? HEADING : 0) + Math.floor(i / columns) * (height + inset),
+      width,
+      height,
+    }
     const wired = members.length > columns ? box : card
     const x = wired.x + wired.width / 2
-    return {
-      node,
-      detail,
-      box: card,
-      port: [x, box.y < busY ? wired.y + wired.height : box.y],
-      tap: [x, busY],
-    }
+    const port: Point = [x, box.y < busY ? wired.y + wired.height : wired.y]
+    return { node, form: formAt(form, height), box: card, port, tap: [x, busY] }
   })
 }
 
-export function placeOnBus(model: LessonModel, width: number, mostHeight: number): Placement {
-  const room = width - 2 * MARGIN
-  const shelves = arrange(model, room, mostHeight)
-  const busY = MARGIN + heightOf(shelves[0]) + DROP
+export function placeOnBus(model: LessonModel, room: Room): Placement {
+  const width = room.width - 2 * MARGIN
+  const shelves = arrange(model, room).map((shelf) =>
+    stretch(stretch(shelf, width, ENOUGH), width, WIDEST),
+  )
+  const heights = heightsOf(shelves)
+  const heightAt = (limit: number): number => {
+    const cards = shelves
+      .flat()
+      .flatMap(({ members, form }) => members.map((node) => ({ node, form: formAt(form, limit) })))
+    return totalHeight(shelves, room, heights(limit)) + (needsFooter(cards) ? FOOTER - 2 : 0)
+  }
+  let limit = Math.max(TILE + WRAP, Math.floor(room.height))
+  if (heightAt(limit) > room.height)
+    limit =
+      TILE +
+      Math.max(0, bisect(0, limit - TILE, (more) => heightAt(TILE + more) <= room.height) - 1)
+  const cardHeight = heights(limit)
+  const [drop, thickness] = room.network === 'none' ? [GAP / 2, 0] : [DROP, THICKNESS[room.network]]
+  const top = MARGIN + shelfHeight(shelves[0] ?? [], cardHeight) + drop
   const cards: PlacedCard[] = []
-  const outlines: { group: Group; box: Box }[] = []
-  shelves.forEach((shelf, side) => {
-    const gaps = GAP * (shelf.length - 1)
-    const stretch = (room - gaps) / (widthOf(shelf) - gaps)
-    const singleHeight = heightOf(shelf.filter(({ group }) => !group))
-    let left = MARGIN
+  const outlines: Placement['outlines'][number][] = []
+  for (const [side, shelf] of shelves.entries()) {
+    const spare = Math.max(0, width - widthOf(shelf)) / shelf.length
+    let x = MARGIN + spare / 2
     for (const block of shelf) {
-      const slot = block.width * stretch
-      const blockWidth = clamp(slot, 0, Math.max(block.width, block.columns * WIDEST_CARD))
-      const height = block.group ? block.height : singleHeight
-      const box = {
-        x: left + (slot - blockWidth) / 2,
-        y: side === 0 ? busY - DROP - height : busY + DROP,
-        width: blockWidth,
-        height,
-      }
-      if (block.group) outlines.push({ group: block.group, box })
-      cards.push(...cardsIn(block, box, busY))
-      left += slot + GAP
+      const height = blockHeight(block, cardHeight(block, shelf))
+      const y = side === 0 ? top - drop - height : top + thickness + drop
+      const box = { x, y, width: block.width, height }
+      if (block.group) outlines.push({ group: block.group, box, isFramed: isFramed(block) })
+      cards.push(...cardsIn(block, box, cardHeight(block, shelf), top + thickness / 2))
+      x += block.width + GAP + spare
     }
-  })
+  }
   return {
     cards,
     outlines,
-    bus: { x: MARGIN, y: busY - 4, width: room, height: 8 },
-    height: totalHeight(shelves),
+    bus: thickness > 0 ? { x: MARGIN, y: top, width, height: thickness } : undefined,
+    height: heightAt(limit),
+    isWhole: heightAt(Number.POSITIVE_INFINITY) <= room.height,
   }
 }

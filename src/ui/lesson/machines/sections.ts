@@ -1,22 +1,30 @@
 /** Chooses between the bus layout and the graph layout, or stacks both. */
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { Intervals } from '../../../analysis/lesson/sorted.ts'
-import type { NetworkSetup } from '../../../trace/networks.ts'
+import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { drawNetwork } from './network.ts'
-import { placeOnBus } from './placement.ts'
+import { placeOnBus, type Room } from './placement.ts'
 import { drawTopology } from './topology.ts'
-import { placeTopology } from './topology-placement.ts'
+import { placeTopology, type Topology } from './topology-placement.ts'
 
 export interface Section {
   readonly name: string
   readonly height: number
+  readonly scale: number
   draw(sketch: Sketch, moment: Moment): void
 }
 
 /** A main bus with more machines keeps its own layout; its gateways appear again below it. */
 const MACHINES_IN_GRAPH = 6
+/** Machines that fill the picture are magnified as far as nothing has to be left out. */
+const SCALES = [1.7, 1.45, 1.2, 1]
+const SIZES_KEPT = 12
+const placed = new WeakMap<LessonModel, Map<string, Section[]>>()
+
+type Space = Omit<Room, 'network'>
+
 const halves = new WeakMap<LessonModel, readonly [LessonModel, LessonModel]>()
 
 function restrict(model: LessonModel, networks: readonly NetworkSetup[]): LessonModel {
@@ -26,7 +34,9 @@ function restrict(model: LessonModel, networks: readonly NetworkSetup[]): Lesson
     ...model,
     setup: { ...model.setup, networks },
     cards: model.cards.filter(isHere),
-    groups: model.groups.map((group) => ({ ...group, members: group.members.filter(isHere) })),
+    groups: model.groups
+      .map((group) => ({ ...group, members: group.members.filter(isHere) }))
+      .filter(({ members }) => members.length > 0),
     partitions: model.partitions.filter(({ network }) =>
       networks.some(({ entity }) => entity === network),
     ),
@@ -38,33 +48,68 @@ function restrict(model: LessonModel, networks: readonly NetworkSetup[]): Lesson
   }
 }
 
-function bus(model: LessonModel, width: number, mostHeight: number): Section {
-  const placed = placeOnBus(model, width, mostHeight)
+function magnified<T extends Pick<Topology, 'cards' | 'height' | 'isWhole'>>(
+  space: Space,
+  place: (space: Space) => T,
+): { layout: T; scale: number; height: number } {
+  const at = (scale: number): T =>
+    place({ ...space, width: space.width / scale, height: space.height / scale })
+  const forms = (scale: number): string =>
+    at(scale)
+      .cards.map(({ form }) => form)
+      .join()
+  const scale =
+    (space.fills && SCALES.find((each) => at(each).isWhole && forms(each) === forms(1))) || 1
+  const layout = at(scale)
+  return { layout, scale, height: layout.height * scale }
+}
+
+function row(model: LessonModel, space: Space, network: NetworkSetup, isDrawn = true): Section {
+  const kind = !isDrawn ? 'none' : network.kind === 'ring' ? 'ring' : 'bus'
+  const { layout, ...size } = magnified(space, (each) =>
+    placeOnBus(model, { ...each, network: kind }),
+  )
   return {
+    ...size,
     name: 'Machines',
-    height: placed.height,
-    draw: (sketch, moment) => drawNetwork(sketch, { ...moment, model }, placed),
+    draw: (sketch, moment) => drawNetwork(sketch, { ...moment, model }, layout, network),
   }
 }
 
-function graph(name: string, model: LessonModel, width: number, mostHeight: number): Section {
-  const placed = placeTopology(model, width, mostHeight)
-  return {
-    name,
-    height: placed.height,
-    draw: (sketch, moment) => drawTopology(sketch, moment, placed),
-  }
+function graph(name: string, model: LessonModel, space: Space): Section {
+  const { layout, ...size } = magnified(space, (each) => placeTopology(model, each))
+  return { ...size, name, draw: (sketch, moment) => drawTopology(sketch, moment, layout) }
 }
 
-export function sectionsOf(model: LessonModel, width: number, mostHeight: number): Section[] {
-  const [main, ...others] = model.setup.networks ?? []
-  if (!main) return [bus(model, width, mostHeight)]
+function sectionsFor(model: LessonModel, space: Space, hasNetwork: boolean): Section[] {
+  const [main, ...others] = networksOf(model.setup)
+  if (!main || model.cards.length === 0) return []
+  if (!hasNetwork || new Set(model.cards.map(({ host }) => host)).size < 2)
+    return [row(model, space, main, false)]
+  if (!model.setup.networks) return [row(model, space, main)]
+  // A flat ring leaves the height to the figure below.
+  const used = [main, ...others].filter(({ attachments }) => attachments.length > 1)
+  const [only] = used
+  if (only?.kind === 'ring' && used.length === 1 && !space.fills) return [row(model, space, only)]
   if (main.kind !== 'bus' || main.attachments.length <= MACHINES_IN_GRAPH)
-    return [graph('Machines', model, width, mostHeight)]
+    return [graph('Machines', model, space)]
   const both = halves.get(model) ?? ([restrict(model, [main]), restrict(model, others)] as const)
   halves.set(model, both)
-  const below = graph('Other networks', both[1], width, Math.max(120, mostHeight * 0.4))
-  return [bus(both[0], width, mostHeight - below.height), below]
+  const below = graph('Other networks', both[1], {
+    ...space,
+    height: Math.max(120, space.height * 0.4),
+  })
+  return [row(both[0], { ...space, height: space.height - below.height }, main), below]
+}
+
+/** The layout does not depend on the instant, so it is kept while a run plays. */
+export function sectionsOf(model: LessonModel, space: Space, hasNetwork = true): Section[] {
+  const known = placed.get(model) ?? new Map<string, Section[]>()
+  const key = JSON.stringify([space, hasNetwork])
+  const sections = known.get(key) ?? sectionsFor(model, space, hasNetwork)
+  if (known.size > SIZES_KEPT) known.clear()
+  placed.set(model, known.set(key, sections))
+  return sections
 }
 
 export const heightOf = (sections: readonly Section[]): number =>

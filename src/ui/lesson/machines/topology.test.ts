@@ -28,7 +28,7 @@ test.each(['eth10', 'ring12'])(
     const all = targets(run)
     expect(targets(run)).toEqual(all)
     expect(all.map(({ type }) => type).join(' ')).toBe(
-      'machine machine machine machine network network message',
+      'machine machine machine machine network partition message',
     )
     for (const a of all) expect(all.filter((b) => overlap(a.box, b.box))).toEqual([a])
     expect(all.filter(({ description }) => description.includes(', cut'))).toMatchObject([

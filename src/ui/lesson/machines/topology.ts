@@ -1,8 +1,11 @@
 /** Draws buses, rings and lines, with each message on the network that carries it. */
+import { fateOf, hasFailed, trafficAt } from '../../../analysis/lesson/cable.ts'
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
+import { Intervals } from '../../../analysis/lesson/sorted.ts'
 import { brief, length as duration } from '../../../analysis/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
+import { Kind } from '../../../trace/kinds.ts'
 import { MAIN_NETWORK, type NetworkSetup, networkOfFrame } from '../../../trace/networks.ts'
 import { type Moment, matchesOf, progressOf } from '../moment.ts'
 import {
@@ -18,12 +21,16 @@ import {
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf } from '../tones.ts'
-import { drawCard } from './card.ts'
+import { drawCards } from './card.ts'
+import { drawFooter } from './footer.ts'
 import type { PlacedNetwork, Topology } from './topology-placement.ts'
+import { FATES } from './traffic.ts'
 
 const MESSAGES_SHOWN = 48
 const KIND_NAMES = { bus: 'Ethernet', ring: 'token ring', line: 'line' }
 const CORNER = 14
+/** How much of its route a message travels. */
+const REACH = { lost: 0.7, 'cut off': 0.45, refused: 0.95 }
 
 /** The nearest place to a point that covers no card or text. */
 function placeNear(sketch: Sketch, [x, y]: Point, text: string, height: number): Box | undefined {
@@ -97,26 +104,60 @@ function drawArrows(
   { networks }: Topology,
   item: Item,
 ): Point | undefined {
-  const { trace, setup } = moment.model
-  const carrier =
-    trace.typeOf(item.entity) === EntityType.frame && networkOfFrame(trace, setup, item.entity)
+  const carrier = carrierOf(moment, item)
   let middle: Point | undefined
-  for (const { to, at, lost } of item.arrivals) {
+  for (const arrival of item.arrivals) {
+    const { to, at } = arrival
+    const fate = fateOf(moment.model, item, arrival)
     const route = networks
       .filter(({ network }) => !carrier || network?.entity === carrier.entity)
       .map((placed) => routeOn(placed, item.node.host, to.host))
       .find(({ length }) => length > 0)
-    const points = travelled(route ?? [], progressOf(moment, item.at, at) * (lost ? 0.7 : 1))
+    const points = travelled(
+      route ?? [],
+      progressOf(moment, item.at, at) * (fate ? REACH[fate] : 1),
+    )
     const [tip, base] = [points.pop(), points.at(-1)]
     if (!tip || !base) continue
-    const isLost = lost !== undefined && at < moment.prefix
-    const tone = isLost ? 'loss' : item.tone
+    const isLost = fate !== undefined && at < moment.prefix
+    const tone = isLost ? FATES[fate].tone : item.tone
     const paint = { stroke: inkOf(tone), weight: 4, dashed: item.dashed }
     sketch.path(pathThrough(...points), paint)
     sketch.arrow(base, tip, tone, { ...paint, lost: isLost })
     middle = travelled(route ?? [], 0.5).at(-1)
   }
   return middle
+}
+
+function carrierOf(
+  { model: { trace, setup } }: Moment,
+  { entity }: Item,
+): NetworkSetup | undefined {
+  return trace.typeOf(entity) === EntityType.frame
+    ? networkOfFrame(trace, setup, entity)
+    : undefined
+}
+
+/** A line can hold many frames, but an Ethernet only one. */
+function carriedOf(moment: Moment, inFlight: readonly Item[]): Item[] {
+  const { model, prefix, time } = moment
+  const buses = new Set(inFlight.map((item) => carrierOf(moment, item)))
+  return [...buses].flatMap((network) => {
+    const own = inFlight.filter((item) => carrierOf(moment, item) === network)
+    if (network?.kind !== 'bus' || own.length === 1) return own
+    const alone = { ...model, partitions: [], traffic: new Intervals(own) }
+    const { onCable } = trafficAt(alone, prefix, time, false)
+    return own.filter((item) => onCable.includes(item) || hasFailed(item, prefix))
+  })
+}
+
+function waitingPlace(moment: Moment, { networks }: Topology, item: Item): Point | undefined {
+  const { drops } = networks.find(({ network }) => network === carrierOf(moment, item)) ?? {}
+  const isSent = moment.model.trace
+    .recordsOf(item.entity, 0, moment.prefix)
+    .some((i) => moment.model.trace.kind(i) === Kind.frameDone)
+  const node = isSent ? item.arrivals[0]?.to : item.node
+  return drops?.find(({ host }) => host === node?.host)?.port
 }
 
 function drawMessages(sketch: Sketch, moment: Moment, topology: Topology): void {
@@ -127,9 +168,13 @@ function drawMessages(sketch: Sketch, moment: Moment, topology: Topology): void 
     .sort((a, b) => a.at - b.at)
     .map((item) => ({ item, at: drawArrows(sketch, moment, topology, item) }))
   const inFlight = model.traffic.overlapping(model.trace.firstAt(time), prefix, MESSAGES_SHOWN)
-  const arrows = inFlight
-    .toSorted((a, b) => a.at - b.at)
-    .map((item) => ({ item, at: drawArrows(sketch, moment, topology, item) }))
+  const carried = carriedOf(moment, inFlight)
+  const arrows = inFlight.map((item) => ({
+    item,
+    at: carried.includes(item)
+      ? drawArrows(sketch, moment, topology, item)
+      : waitingPlace(moment, topology, item),
+  }))
   const labelled = new Set<string>()
   for (const { item, at } of [...arrows, ...trails.reverse()]) {
     // One label per route, and one for a whole trail.
@@ -138,10 +183,13 @@ function drawMessages(sketch: Sketch, moment: Moment, topology: Topology): void 
     if (!at) continue
     sketch.highlights.push({ matches, box: boxAround(at, 8, 8) })
     if (labelled.has(route) || (item.end < prefix && labelled.has(item.label))) continue
-    const box = placeNear(sketch, at, item.label, 21)
+    const fate =
+      hasFailed(item, prefix) && item.arrivals[0] && fateOf(model, item, item.arrivals[0])
+    const text = fate ? `${FATES[fate].sign} ${item.label} ${fate}` : item.label
+    const box = placeNear(sketch, at, text, 21)
     if (!box) continue
     labelled.add(route).add(item.label)
-    sketch.chip(box, item.label, item.tone, matches, 10)
+    sketch.chip(box, text, fate ? FATES[fate].tone : item.tone, matches, 10)
     sketch.targets.push({
       type: 'message',
       entity: model.trace.nameOf(item.entity),
@@ -153,11 +201,16 @@ function drawMessages(sketch: Sketch, moment: Moment, topology: Topology): void 
   }
 }
 
-function drawWires(
-  sketch: Sketch,
-  { model, prefix, highlights }: Moment,
-  { network, box, drops }: PlacedNetwork,
-): void {
+export const patternsOf = ({ highlights }: Moment, { name, kind }: NetworkSetup): string[] =>
+  [name, KIND_NAMES[kind]].flatMap((text) => highlights.of(text))
+
+export function networkTitle({ kind, name, ttrtNs }: NetworkSetup): string {
+  if (kind === 'ring') return name !== MAIN_NETWORK ? name : ttrtNs ? 'FDDI ring' : KIND_NAMES.ring
+  return name === MAIN_NETWORK ? KIND_NAMES.bus : `${KIND_NAMES.bus} ${name}`
+}
+
+function drawWires(sketch: Sketch, moment: Moment, { network, box, drops }: PlacedNetwork): void {
+  const { model, prefix, highlights } = moment
   const partition = model.partitions.find(
     (each) => each.network === network?.entity && each.at < prefix && each.end >= prefix,
   )
@@ -169,15 +222,14 @@ function drawWires(
   for (const { port, tap } of drops) sketch.line(port, tap, paint)
   if (!network) return
   const { kind, name, label, attachments } = network
-  const matches = [name, KIND_NAMES[kind], partition ? 'partition' : ''].flatMap((text) =>
-    highlights.of(text),
-  )
+  const matches = [...patternsOf(moment, network), ...(partition ? highlights.of('partition') : [])]
   if (kind === 'bus') sketch.rect(box, { fill: 'coax', stroke: 'wire' }, 3)
-  if (kind !== 'line') sketch.highlight(grown(box, 2), matches, { fill: 'changed' }, 12)
+  if (kind !== 'line') sketch.highlight(grown(box, 2), matches, {}, 12)
   else if (matches.length > 0) {
     const d = drops.map(({ port, tap }) => pathThrough(port, tap)).join('')
-    sketch.path(d, { stroke: 'ink', weight: 11 })
-    sketch.path(d, { stroke: 'changed', weight: 7 })
+    sketch.path(d, { stroke: 'timer', weight: 13 })
+    sketch.path(d, { stroke: 'surface', weight: 7 })
+    sketch.path(d, paint)
     sketch.highlights.push({ matches, box })
   }
   const [x, y] = centreOf(box)
@@ -194,34 +246,31 @@ function drawWires(
       : ', cut'
   const description = `Network ${name} (${label}) connects ${hosts}${state}`
   sketch.targets.push({
-    type: 'network',
+    type: partition ? 'partition' : 'network',
     entity: name,
     label: name,
-    description,
+    description: partition ? `Heal the partition. ${description}` : description,
     box: boxAround([x, y], Math.max(20, box.width), 20),
   })
 }
 
-const rateOf = ({ bitNs }: NetworkSetup): string =>
+export const rateOf = ({ bitNs }: NetworkSetup): string =>
   bitNs <= 1000 ? `${brief(1000 / bitNs)} Mb/s` : `${brief(1e6 / bitNs)} kb/s`
 
 /** A line is labelled only if it is the only one: a mesh has no room. */
 function drawName(sketch: Sketch, { network, box, drops }: PlacedNetwork, lines: number): void {
   if (!network || (network.kind === 'line' && lines > 1)) return
-  const { kind, name, latencyNs = 0, ttrtNs } = network
+  const { kind, latencyNs = 0 } = network
   const [x, y] = centreOf(box)
   if (kind === 'ring') {
-    const title = name !== MAIN_NETWORK ? name : ttrtNs ? 'FDDI ring' : KIND_NAMES.ring
-    for (const [i, text] of [title, rateOf(network)].entries())
+    for (const [i, text] of [networkTitle(network), rateOf(network)].entries())
       sketch.label(boxAround([x, y - 9 + 18 * i], box.width - 8, 17), text, 'muted')
     return
   }
   const text =
     kind === 'line'
       ? `${rateOf(network)}, ${duration(Number(latencyNs.toPrecision(3)))} delay`
-      : name === MAIN_NETWORK
-        ? KIND_NAMES.bus
-        : `${KIND_NAMES.bus} ${name}`
+      : networkTitle(network)
   const below = box.y + box.height + (kind === 'line' ? 56 : 31)
   const isSlanted = kind === 'line' && drops.some(({ port }) => Math.abs(port[1] - y) > 8)
   const place = placeNear(sketch, [x, isSlanted ? y - 12 : below], text, 17)
@@ -230,7 +279,7 @@ function drawName(sketch: Sketch, { network, box, drops }: PlacedNetwork, lines:
 
 export function drawTopology(sketch: Sketch, moment: Moment, topology: Topology): void {
   const { cards, networks } = topology
-  for (const card of cards) drawCard(sketch, moment, card)
+  drawFooter(sketch, moment, drawCards(sketch, moment, cards))
   for (const placed of networks) drawWires(sketch, moment, placed)
   const lines = networks.filter(({ network }) => network?.kind === 'line').length
   for (const placed of networks) drawName(sketch, placed, lines)

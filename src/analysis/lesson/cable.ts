@@ -1,0 +1,165 @@
+/** What a shared network carries at one instant, and where the other messages wait. */
+import { EntityType } from '../../trace/entities.ts'
+import { Kind } from '../../trace/kinds.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { countBelow } from '../../trace/search.ts'
+import type { Trace } from '../../trace/trace.ts'
+import { perTrace } from '../per-trace.ts'
+import { acrossNs, heldNs, lineOf } from '../signal.ts'
+import { stretchAt, stripsOf } from '../strips.ts'
+import type { Arrival } from './description.ts'
+import type { Item, LessonModel, LessonNode, Partition } from './model.ts'
+import { indexesOf } from './records.ts'
+
+const MESSAGES_SEARCHED = 256
+
+export const partitionsAt = ({ partitions }: LessonModel, prefix: number): Partition[] =>
+  partitions.filter(({ at, end }) => at < prefix && end >= prefix)
+
+/** Machines have the same side if no partition separates them. */
+export const sideOf = (partitions: readonly Partition[], node: LessonNode): string =>
+  partitions.map(({ metre }) => Number(node.metre >= metre)).join('')
+
+export type Fate = 'lost' | 'refused' | 'cut off'
+
+/** A refused frame reached its receiver, which did not take it. */
+export function fateOf(
+  model: LessonModel,
+  { node }: Item,
+  { to, at, lost }: Arrival<LessonNode>,
+): Fate | undefined {
+  if (!lost) return undefined
+  if (['ignored', 'overrun', 'refused'].includes(lost)) return 'refused'
+  const { trace } = model
+  const cuts = model.setup.networks ? [] : partitionsAt(model, at)
+  const isCut =
+    lost === 'cut off' ||
+    (trace.kind(at) === Kind.lost && trace.field(at, 'lost', 'reason') === 'cut') ||
+    sideOf(cuts, node) !== sideOf(cuts, to)
+  return isCut ? 'cut off' : 'lost'
+}
+
+export const hasFailed = ({ arrivals }: Item, prefix: number): boolean =>
+  arrivals.length > 0 && arrivals.every(({ at, lost }) => lost && at < prefix)
+
+function transmissionsOf(trace: Trace, { entity }: Item): RecordIndex[] {
+  if (entity === NONE || trace.typeOf(entity) !== EntityType.frame) return []
+  return trace
+    .childrenOf(entity)
+    .flatMap((child) => trace.recordsOf(child).filter((i) => trace.kind(i) === Kind.transmitOpen))
+}
+
+export interface Waiting {
+  readonly item: Item
+  readonly node: LessonNode
+  readonly state: 'waiting' | 'arrived' | Fate
+}
+
+export interface Traffic {
+  /** At most one for each side of a partition. */
+  readonly onCable: readonly Item[]
+  readonly atMachines: readonly Waiting[]
+}
+
+/**
+ * A transmission is too brief to watch among the other events. Unless `isExact`, a frame therefore has the cable from
+ * the end of the previous transmission to the start of the next.
+ */
+export function trafficAt(
+  model: LessonModel,
+  prefix: number,
+  time: number,
+  isExact: boolean,
+): Traffic {
+  const { trace } = model
+  const from = trace.firstAt(time)
+  const transmissions = indexesOf(trace, 'transmitOpen')
+  const begun = countBelow(transmissions, prefix)
+  const cuts = partitionsAt(model, prefix)
+  const messages = model.traffic.overlapping(from, prefix, MESSAGES_SEARCHED).map((item) => {
+    const own = transmissionsOf(trace, item)
+    const current = own.findLast((open) => open < prefix)
+    const isSending = current !== undefined && trace.closeOf(current) >= prefix
+    const isSent = !isSending && current === own.at(-1) && (own.length > 0 || item.end < prefix)
+    const isOver = hasFailed(item, prefix)
+    const claims = [
+      isSending,
+      isSent && current === transmissions[begun - 1] && item.end >= prefix,
+      current === undefined && (own.length === 0 || own[0] === transmissions[begun]) && !isSent,
+      isSent && current === transmissions[begun - 1],
+    ]
+    const rank = isOver ? -1 : claims.slice(0, isExact ? 1 : undefined).indexOf(true)
+    return { item, isSent: isSent || isOver, rank }
+  })
+  const owners = new Map<string, Item>()
+  for (const { item } of messages.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank))
+    if (!owners.has(sideOf(cuts, item.node))) owners.set(sideOf(cuts, item.node), item)
+  const onCable = [...owners.values()]
+  const atMachines = messages.flatMap(({ item, isSent }): Waiting[] => {
+    const isCarried = onCable.includes(item)
+    if (!isSent && !isCarried) return [{ item, node: item.node, state: 'waiting' }]
+    return item.arrivals.flatMap((arrival): Waiting[] => {
+      const fate = fateOf(model, item, arrival)
+      if (arrival.at < from || (fate ? arrival.at >= prefix : isCarried)) return []
+      return [{ item, node: arrival.to, state: fate ?? 'arrived' }]
+    })
+  })
+  return { onCable, atMachines }
+}
+
+/** A transmission, as the stretches of the main Ethernet that it covers. */
+export interface CableSignal {
+  readonly open: RecordIndex
+  readonly host: EntityId
+  readonly frame: EntityId
+  readonly stretches: readonly {
+    readonly from: number
+    readonly to: number
+    readonly jam: boolean
+  }[]
+}
+
+const longestBits = perTrace((trace) =>
+  indexesOf(trace, 'transmitOpen').reduce(
+    (most, open) => Math.max(most, trace.field(open, 'transmitOpen', 'bits')),
+    0,
+  ),
+)
+
+export function signalsAt(model: LessonModel, prefix: number, time: number): CableSignal[] {
+  const { trace, setup } = model
+  const { cable } = setup
+  if (setup.networks) return []
+  const timeOf = (record: RecordIndex | undefined): number =>
+    record !== undefined && record < prefix ? trace.time(record) : Number.POSITIVE_INFINITY
+  const line = lineOf(
+    cable,
+    model.partitions.map(({ metre, at, end }) => ({ metre, from: timeOf(at), to: timeOf(end) })),
+  )
+  const [opens, closes] = [indexesOf(trace, 'transmitOpen'), indexesOf(trace, 'transmitClose')]
+  const oldest = time - (longestBits(trace) + cable.jamBits) * cable.bitNs - 2 * acrossNs(cable)
+  const recent = opens.slice(countBelow(opens, trace.firstAt(oldest)), countBelow(opens, prefix))
+  return recent.flatMap((open) => {
+    const attempt = trace.entity(open)
+    const host = trace.field(open, 'transmitOpen', 'sender')
+    const source = setup.hosts.find(({ entity }) => entity === host)?.metre ?? 0
+    const from = trace.time(open)
+    const signal = {
+      source,
+      from,
+      to: Math.min(timeOf(trace.closeOf(open)), time + 1),
+      jamFrom: timeOf(trace.recordsOf(attempt).find((i) => trace.kind(i) === Kind.jamOpen)),
+      repeaterNs: heldNs(cable, Math.abs(from - timeOf(closes[countBelow(closes, open) - 1]))),
+    }
+    const stretches = stripsOf(signal, line).flatMap((strip) => {
+      const [near, far] = stretchAt(strip, cable.nsPerMetre, time) ?? []
+      if (near === undefined || far === undefined) return []
+      return [{ from: Math.min(near, far), to: Math.max(near, far), jam: strip.jam }]
+    })
+    // A transmission that begins now covers only its tap.
+    if (stretches.length === 0 && trace.closeOf(open) >= prefix)
+      stretches.push({ from: source, to: source, jam: signal.jamFrom <= time })
+    const frame = trace.within(attempt, EntityType.frame)
+    return stretches.length > 0 ? [{ open, host, frame, stretches }] : []
+  })
+}

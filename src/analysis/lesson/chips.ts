@@ -1,0 +1,137 @@
+/** Processes and transactions as chips in their machines, and the marks of their groups. */
+import { EntityType } from '../../trace/entities.ts'
+import { Field, PROCESS_STATES } from '../../trace/fields.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import type { Trace } from '../../trace/trace.ts'
+import { groupName } from '../names.ts'
+import type { ChipLayer, Where } from './description.ts'
+import type { Tone } from './figure.ts'
+import type { CardChip, LessonNode, Membership } from './model.ts'
+import { recordsOf } from './records.ts'
+import { Intervals, pushTo } from './sorted.ts'
+
+type Placed<T> = Omit<T, 'entity'> & { readonly where: Where; readonly durable?: boolean }
+
+const MARKS = 20
+
+export class ChipDraft {
+  readonly chips: Placed<CardChip>[] = []
+  readonly members: Placed<Membership>[] = []
+  readonly layers = new Set<ChipLayer>()
+  private readonly marks = new Map<string, string>()
+
+  /** Returns the group's mark. Unicode has twenty circled numbers in a row; then they repeat. */
+  member(
+    at: RecordIndex,
+    end: RecordIndex,
+    where: Where,
+    group: string,
+    groupEntity?: EntityId,
+  ): string {
+    const mark = this.marks.get(group) ?? String.fromCodePoint(0x2460 + (this.marks.size % MARKS))
+    this.marks.set(group, mark)
+    this.members.push({ at, end, where, group, mark, groupEntity })
+    return mark
+  }
+}
+
+const STATES: Readonly<Record<string, readonly [string, Tone]>> = {
+  receiving: ['waiting for message', 'muted'],
+  'awaiting-reply': ['waiting for reply', 'pending'],
+  'get-reply': ['waiting for replies', 'pending'],
+  delaying: ['sleeping', 'muted'],
+  moving: ['moving data', 'strong'],
+  frozen: ['frozen', 'pending'],
+  suspended: ['suspended', 'pending'],
+  dead: ['exited', 'muted'],
+  'on-disk': ['waiting for disk', 'pending'],
+}
+
+export const processStatus = (state: string): readonly [text: string, tone: Tone] =>
+  STATES[state] ?? ['running', 'strong']
+
+/** Unlike a machine's status, a chip tells a process that is ready or blocked from one that runs. */
+export function chipStatus(
+  trace: Trace,
+  process: EntityId,
+  prefix: number,
+): readonly [text: string, tone: Tone] {
+  const state = PROCESS_STATES[trace.value(process, Field.state, prefix) ?? 0] ?? 'none'
+  if (state === 'none') return ['not started', 'muted']
+  if (state === 'blocked') return [state, 'pending']
+  return state === 'ready' ? [state, 'plain'] : processStatus(state)
+}
+
+function addProcesses(trace: Trace, { chips }: ChipDraft): void {
+  for (const { index, entity, name } of recordsOf(trace, ['processCreated'])) {
+    const text = name.replace(/#\d+$/, '')
+    chips.push({ at: index, end: NONE, where: entity, text, tone: 'plain', hasState: true })
+  }
+}
+
+function addMembers(trace: Trace, draft: ChipDraft): void {
+  const departures = new Map<string, RecordIndex[]>()
+  for (const { entity, member, index } of recordsOf(trace, ['left']))
+    pushTo(departures, `${entity} ${member}`, index)
+  for (const { entity, member, index } of recordsOf(trace, ['joined'])) {
+    const end = departures.get(`${entity} ${member}`)?.find((at) => at > index) ?? NONE
+    draft.member(index, end, member, groupName(trace, entity), entity)
+  }
+}
+
+const BRANCH_TONES: Readonly<Record<string, Tone>> = { active: 'request', prepared: 'timer' }
+
+function addTransactions(trace: Trace, { chips }: ChipDraft): void {
+  const next = new Map<EntityId, RecordIndex>()
+  const found: Placed<CardChip>[] = []
+  for (const { index, entity, name, after } of recordsOf(trace, ['change:branchState']).reverse()) {
+    const [tone, end = NONE] = [BRANCH_TONES[after], next.get(entity)]
+    if (tone) found.push({ at: index, end, where: entity, text: `${name} ${after}`, tone })
+    next.set(entity, index)
+  }
+  for (const chip of found.reverse()) chips.push(chip)
+}
+
+function mostAtOnce(chips: readonly CardChip[]): number {
+  const changes = chips
+    .flatMap(({ at, end }) => [[at, 1] as const, [end, -1] as const])
+    .sort((a, b) => a[0] - b[0] || a[1] - b[1])
+  let [now, most] = [0, 0]
+  for (const [, change] of changes) {
+    now += change
+    most = Math.max(most, now)
+  }
+  return most
+}
+
+/** Gives each card its chips and memberships. They end with their process, or with a crash. */
+export function fillChips(
+  trace: Trace,
+  draft: ChipDraft,
+  cardOf: (where: Where) => LessonNode | undefined,
+): void {
+  if (draft.layers.has('processes')) addProcesses(trace, draft)
+  if (draft.layers.has('groups')) addMembers(trace, draft)
+  if (draft.layers.has('transactions')) addTransactions(trace, draft)
+  if (draft.chips.length + draft.members.length === 0) return
+  const ends = new Map<EntityId, RecordIndex[]>()
+  for (const { entity, index } of recordsOf(trace, ['processDestroyed', 'crash']))
+    pushTo(ends, entity, index)
+  function byCard<T extends Placed<{ at: RecordIndex; end: RecordIndex }>>(all: readonly T[]) {
+    const found = new Map<LessonNode, (T & { readonly entity: EntityId })[]>()
+    for (const each of all) {
+      const { where, at, durable } = each
+      const node = cardOf(where)
+      if (!node) continue
+      const named = typeof where === 'string' ? trace.find(where) : where
+      const entity = named === NONE || trace.typeOf(named) === EntityType.host ? NONE : named
+      const endOf = (id: EntityId): number => ends.get(id)?.find((end) => end > at) ?? NONE
+      const end = durable ? each.end : Math.min(each.end, endOf(entity), endOf(node.host))
+      if (end > at) pushTo(found, node, { ...each, entity, end })
+    }
+    return found
+  }
+  for (const [node, chips] of byCard(draft.chips))
+    node.chips = { all: new Intervals(chips), most: mostAtOnce(chips) }
+  for (const [node, members] of byCard(draft.members)) node.memberships = new Intervals(members)
+}

@@ -1,0 +1,107 @@
+/** What a machine has to show at one instant, whatever the room. */
+import { chipStatus } from '../../../analysis/lesson/chips.ts'
+import { type Chip, chipText, type Tone } from '../../../analysis/lesson/figure.ts'
+import type { LessonNode, Membership, Row, Status } from '../../../analysis/lesson/model.ts'
+import { type Intervals, latest, type Timed } from '../../../analysis/lesson/sorted.ts'
+import { capital } from '../../../analysis/names.ts'
+import { NONE } from '../../../trace/record.ts'
+import type { Moment } from '../moment.ts'
+
+export interface RowView {
+  readonly row: Row
+  readonly chips: readonly Chip[]
+  readonly total: number
+  readonly matches: readonly string[]
+}
+
+export interface ChipView {
+  readonly text: string
+  readonly tone: Tone
+  readonly state: string | undefined
+  readonly description: string
+  /** Absent if it cannot be selected. */
+  readonly entity: string | undefined
+  readonly matches: readonly string[]
+}
+
+export interface CardView {
+  readonly node: LessonNode
+  readonly title: string
+  /** The marks of groups whose member has no chip. */
+  readonly marks: string
+  readonly status: Status | undefined
+  readonly rows: readonly RowView[]
+  readonly chips: readonly ChipView[]
+  /** The patterns that match the machine as a whole. */
+  readonly matches: readonly string[]
+  /** The title and all of the state, in words. */
+  readonly description: string
+  match(label: string): string[]
+}
+
+const MOST_LISTED = 200
+
+export function current<T extends Timed & { readonly end: number }>(
+  intervals: Intervals<T> | undefined,
+  prefix: number,
+): T[] {
+  const records = Math.max(1, prefix)
+  return intervals?.overlapping(records, records, MOST_LISTED) ?? []
+}
+
+export function rowText({ row, chips, total }: RowView): string {
+  const earlier = total > chips.length ? `(${total - chips.length} earlier) ` : ''
+  return `${row.label} ${earlier}${chips.map(chipText).join(' ') || '–'}`
+}
+
+const marksOf = (memberships: readonly Membership[]): string =>
+  [...new Set(memberships.map(({ mark }) => mark))].join('')
+const groupsOf = (memberships: readonly Membership[]): string[] => [
+  ...new Set(memberships.map(({ group }) => `in group ${group}`)),
+]
+
+export function cardView({ model, prefix, highlights }: Moment, node: LessonNode): CardView {
+  const { name } = node
+  const match = (label: string): string[] => highlights.of(label, name)
+  const role = latest(node.roles, prefix)?.text ?? ''
+  const status = latest(node.statuses, prefix)
+  const rows = node.rows.flatMap((row) => {
+    // A row that appeared early would give away what is going to happen.
+    const state = latest(row.history, prefix)
+    if (!state) return []
+    return [{ ...state, row, matches: [row.label, ...state.chips.map(chipText)].flatMap(match) }]
+  })
+  const memberships = current(node.memberships, prefix)
+  const present = current(node.chips?.all, prefix)
+  const chips = present.map(({ text, tone, entity, hasState }): ChipView => {
+    const own = memberships.filter((each) => each.entity === entity && entity !== NONE)
+    const [state, stateTone] = hasState ? chipStatus(model.trace, entity, prefix) : []
+    return {
+      text: `${marksOf(own)} ${text}`.trim(),
+      tone: stateTone ?? (own.length > 0 && tone === 'plain' ? 'group' : tone),
+      state,
+      description: [text, state, ...groupsOf(own)].filter(Boolean).join(', '),
+      entity: entity === NONE ? undefined : model.trace.nameOf(entity),
+      matches: [text, ...own.map(({ group }) => group)].flatMap(match),
+    }
+  })
+  const loose = memberships.filter(
+    ({ entity }) => entity === NONE || !present.some((chip) => chip.entity === entity),
+  )
+  const title = role.toLowerCase() === name.toLowerCase() ? name : `${capital(role)} ${name}`.trim()
+  const state = [...rows.map(rowText), ...chips.map(({ description }) => description)]
+  return {
+    node,
+    title,
+    marks: marksOf(loose),
+    status,
+    rows,
+    chips,
+    match,
+    matches: [
+      ...highlights.ofName(name),
+      ...[role, ...loose.map(({ group }) => group)].flatMap(match),
+    ],
+    description: [title, status?.text, ...groupsOf(loose), ...state].filter(Boolean).join(', '),
+  }
+}

@@ -1,0 +1,263 @@
+/** The frame that has the cable, the signals on it, and the messages that wait at their machines. */
+import {
+  type CableSignal,
+  type Fate,
+  signalsAt,
+  trafficAt,
+  type Waiting,
+} from '../../../analysis/lesson/cable.ts'
+import { describeItem } from '../../../analysis/lesson/events.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
+import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
+import { pushTo } from '../../../analysis/lesson/sorted.ts'
+import { type Moment, progressOf } from '../moment.ts'
+import { along, type Box, boxAround, centreOf, clamp, grown, type Sketch } from '../sketch.ts'
+import { fits, textWidth } from '../text.ts'
+import { inkOf } from '../tones.ts'
+import type { PlacedCard } from './placement.ts'
+
+export interface Cable {
+  readonly cards: readonly PlacedCard[]
+  readonly bus: Box
+}
+
+/** Each has a sign, a word and a colour of its own. */
+export const FATES: Readonly<Record<Fate, { readonly sign: string; readonly tone: Tone }>> = {
+  lost: { sign: '×', tone: 'loss' },
+  refused: { sign: 'ø', tone: 'timer' },
+  'cut off': { sign: '||', tone: 'pending' },
+}
+
+/** Places near x on the bus, nearest first. */
+export function placesOn(bus: Box, x: number, text: string): Box[] {
+  const width = Math.min(bus.width, textWidth(text, 14) + 22)
+  const [least, most] = [bus.x + width / 2, bus.x + bus.width - width / 2]
+  return [0, 0.3, -0.3, 0.6, -0.6, 1.2, -1.2, 2.2, -2.2].map((shift) =>
+    boxAround([clamp(x + shift * width, least, most), centreOf(bus)[1]], width, 22),
+  )
+}
+
+const cardOf = ({ cards }: Cable, node: LessonNode): PlacedCard | undefined =>
+  cards.find((card) => card.node === node)
+
+function drawPill(
+  sketch: Sketch,
+  { bus }: Cable,
+  x: number,
+  text: string,
+  tone: Tone,
+): Box | undefined {
+  const box = sketch.firstFree(placesOn(bus, x, text))
+  if (!box) return undefined
+  sketch.rect(box, { fill: inkOf(tone), stroke: 'surface' }, 11)
+  sketch.text(centreOf(box), text, {
+    size: 14,
+    bold: true,
+    anchor: 'middle',
+    ink: 'on-ink',
+    room: box.width - 12,
+  })
+  return box
+}
+
+function addTarget(
+  sketch: Sketch,
+  { model, prefix }: Moment,
+  item: Item,
+  place: string,
+  box: Box,
+): void {
+  sketch.targets.push({
+    type: 'message',
+    entity: model.trace.nameOf(item.entity),
+    record: item.at,
+    label: item.label,
+    description: `${place}: ${describeItem(item, prefix)}`,
+    box,
+  })
+}
+
+function drawFrame(sketch: Sketch, moment: Moment, cable: Cable, item: Item): void {
+  const from = cardOf(cable, item.node)
+  if (!from) return
+  const targets = item.arrivals.flatMap(({ to }) => cardOf(cable, to) ?? [])
+  const distance = ({ tap }: PlacedCard): number => Math.abs(tap[0] - from.tap[0])
+  const [to = from] = targets.toSorted((a, b) => distance(b) - distance(a))
+  const receivers = new Set(targets).size > 1 ? `${new Set(targets).size} machines` : to.node.name
+  const [x] = along(from.tap, to.tap, progressOf(moment, item.at, item.end))
+  const box = drawPill(sketch, cable, x, `${item.label} → ${receivers}`, item.tone)
+  if (!box) return
+  sketch.highlight(box, moment.highlights.of(item.label, item.node.name), {}, 11)
+  addTarget(sketch, moment, item, 'On the network', box)
+}
+
+const isFate = (state: Waiting['state']): state is Fate => state in FATES
+
+/** One note for each drop cable. A failure comes first; the rest are counted, and can be opened. */
+function drawWaiting(sketch: Sketch, moment: Moment, cable: Cable, all: readonly Waiting[]): void {
+  const byDrop = new Map<string, (Waiting & { card: PlacedCard })[]>()
+  for (const each of all.toSorted((a, b) => Number(isFate(b.state)) - Number(isFate(a.state)))) {
+    const card = cardOf(cable, each.node)
+    if (card) pushTo(byDrop, String(card.port), { ...each, card })
+  }
+  const ports = [...byDrop.values()].flatMap(([first]) => (first ? [first.card] : []))
+  const [, middle] = centreOf(cable.bus)
+  for (const [key, waiting] of byDrop) {
+    const { item, node, state, card } = waiting[0] as (typeof waiting)[number]
+    const [x] = card.tap
+    const isAbove = card.port[1] < middle
+    const gaps = ports
+      .filter((other) => other !== card && other.port[1] < middle === isAbove)
+      .map(({ tap }) => Math.abs(tap[0] - x) - 3)
+    const room = Math.min(2 * x - 4, 2 * (sketch.width - x) - 4, ...gaps)
+    const items = new Set(waiting.map((each) => each.item))
+    const more = items.size > 1 ? ` +${items.size - 1}` : ''
+    const fate = isFate(state) ? FATES[state] : undefined
+    const texts = fate
+      ? [`${fate.sign} ${item.label} ${state}${more}`, `${fate.sign} ${state}${more}`, fate.sign]
+      : [`${item.label}${more}`, `${items.size}`]
+    const text = texts.find((each) => fits(each, room - 8)) ?? ''
+    const y = isAbove ? cable.bus.y - 16.5 : cable.bus.y + cable.bus.height + 16.5
+    const box = boxAround([x, y], Math.min(room, textWidth(text, 11) + 12), 17)
+    sketch.chip(
+      box,
+      text,
+      fate?.tone ?? item.tone,
+      moment.highlights.of(item.label, item.node.name),
+      8,
+    )
+    const placeOf = (each: Waiting): string =>
+      `${{ waiting: 'Waiting at', arrived: 'Arrived at', lost: 'Lost on its way to', refused: 'Refused by', 'cut off': 'Cut off from' }[each.state]} ${each.node.name}`
+    if (items.size === 1) addTarget(sketch, moment, item, placeOf({ item, node, state }), box)
+    else {
+      const list = waiting.map((each) => ({
+        text: `${placeOf(each)}: ${describeItem(each.item, moment.prefix)}`,
+        entity: moment.model.trace.nameOf(each.item.entity),
+      }))
+      const label = `${items.size} messages`
+      sketch.targets.push({
+        type: 'more',
+        entity: key,
+        label,
+        description: `Show ${label}. ${list[0]?.text}`,
+        box,
+        list,
+      })
+    }
+  }
+}
+
+/** Through the taps if they stand in the cable's order, so that a signal reaches a machine where it is drawn. */
+export function metreScale({ cards, bus }: Cable, metres: number): (metre: number) => number {
+  const ends = [
+    [0, bus.x],
+    [metres, bus.x + bus.width],
+  ] as const
+  const taps = cards
+    .map(({ node, tap }) => [node.metre, tap[0]] as const)
+    .sort((a, b) => a[0] - b[0] || a[1] - b[1])
+  const isOrdered =
+    new Set(taps.map(([, x]) => x)).size > 1 &&
+    taps.every(([, x], i) => x >= (taps[i - 1]?.[1] ?? 0))
+  const points = isOrdered ? [ends[0], ...taps, ends[1]] : ends
+  return (metre) => {
+    const exact = isOrdered && taps.find(([at]) => at === metre)
+    if (exact) return exact[1]
+    const next = Math.max(
+      1,
+      points.findIndex(([at]) => at >= metre),
+    )
+    const [[m0, x0], [m1, x1]] = [points[next - 1] ?? ends[0], points[next] ?? ends[1]]
+    return clamp(
+      x0 + ((x1 - x0) * (metre - m0)) / Math.max(1e-6, m1 - m0),
+      bus.x,
+      bus.x + bus.width,
+    )
+  }
+}
+
+/** Each signal has a stripe of the cable, so that two that overlap are both seen. A jam is red and dashed. */
+function drawSignals(
+  sketch: Sketch,
+  { model }: Moment,
+  cable: Cable,
+  signals: readonly CableSignal[],
+): void {
+  const xOf = metreScale(cable, model.setup.cable.metres)
+  const stripes = Math.min(3, signals.length)
+  const bus = grown(cable.bus, 2)
+  for (const [i, { stretches, host }] of signals.entries()) {
+    const stripe = {
+      y: bus.y + ((i % stripes) * bus.height) / stripes,
+      height: bus.height / stripes,
+    }
+    const sender = cable.cards.find(({ node }) => node.host === host)
+    if (sender) sketch.line(sender.port, sender.tap, { stroke: 'request', weight: 4 })
+    for (const { from, to, jam } of stretches) {
+      const box = { ...stripe, x: xOf(from) - 1, width: xOf(to) - xOf(from) + 2 }
+      sketch.rect(
+        box,
+        jam
+          ? { fill: 'loss-tint', stroke: 'loss', dashed: true }
+          : { fill: i % 2 ? 'reply' : 'request' },
+        1,
+      )
+    }
+  }
+}
+
+/** Names signals that no message stands for. */
+function nameSignals(
+  sketch: Sketch,
+  { model: { trace }, highlights }: Moment,
+  cable: Cable,
+  signals: readonly CableSignal[],
+): void {
+  const [first] = signals
+  if (!first) return
+  const senders = [...new Set(signals.map(({ host }) => trace.localName(host)))]
+  const meet = (a: CableSignal, b: CableSignal): boolean =>
+    a !== b && a.stretches.some((p) => b.stretches.some((q) => p.from <= q.to && q.from <= p.to))
+  const collides = signals.some(
+    (a) => a.stretches.some(({ jam }) => jam) || signals.some((b) => meet(a, b)),
+  )
+  const who = senders.length > 3 ? `${senders.length} stations` : senders.join(', ')
+  const text = collides ? `collision: ${who}` : `${who} ${senders.length > 1 ? 'send' : 'sends'}`
+  const xs = cable.cards
+    .filter(({ node }) => signals.some(({ host }) => host === node.host))
+    .map(({ tap }) => tap[0])
+  const x = xs.reduce((sum, each) => sum + each, 0) / xs.length || centreOf(cable.bus)[0]
+  const box = sketch.firstFree(
+    placesOn(cable.bus, x, text).map((place) => ({ ...place, y: cable.bus.y - 23, height: 18 })),
+  )
+  if (!box) return
+  sketch.chip(
+    box,
+    text,
+    collides ? 'loss' : 'request',
+    collides ? highlights.of('collision') : [],
+    9,
+  )
+  const entity = trace.nameOf(first.frame)
+  sketch.targets.push({
+    type: 'message',
+    entity,
+    record: first.open,
+    label: text,
+    description: `On the network: ${text}`,
+    box,
+  })
+}
+
+export function drawTraffic(sketch: Sketch, moment: Moment, cable: Cable): void {
+  const { model, prefix, time } = moment
+  // Stations send frames that are not messages, and Details shows every signal.
+  const isExact = model.isDetailed || model.setup.hosts.some(({ station }) => station)
+  const signals = isExact ? signalsAt(model, prefix, time) : []
+  const { onCable, atMachines } = trafficAt(model, prefix, time, isExact)
+  drawSignals(sketch, moment, cable, signals)
+  drawWaiting(sketch, moment, cable, atMachines)
+  for (const item of onCable) drawFrame(sketch, moment, cable, item)
+  if (signals.some(({ frame }) => !onCable.some(({ entity }) => entity === frame)))
+    nameSignals(sketch, moment, cable, signals)
+}
