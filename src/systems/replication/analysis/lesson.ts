@@ -34,6 +34,7 @@ function anomaliesOf(lesson: Lesson): Map<number, string> {
   const files = new Map(
     lesson
       .processes('copy-client', 'copy-writer')
+      .filter((each) => setup.programs?.[trace.nameOf(each)])
       .map((each) => [hostName(trace, each), setup.programs?.[trace.nameOf(each)]?.args.replicas]),
   )
   const newest = new Map<unknown, Newest>()

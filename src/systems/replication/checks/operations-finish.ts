@@ -12,8 +12,11 @@ export const operationsFinish = livenessCheck({
     for (const { what, program, begins, ends, refused } of [READS, WRITES]) {
       const processOn = new Map<EntityId, EntityId>()
       context.on('processCreated', (at) => {
-        if (at.program === program) processOn.set(context.parentOf(at.entity), at.entity)
+        const host = context.parentOf(at.entity)
+        // Later processes of the program are the threads of its parallel calls.
+        if (at.program === program && !processOn.has(host)) processOn.set(host, at.entity)
       })
+      context.on('reboot', ({ entity }) => void processOn.delete(entity))
       context.on(begins, (at) => {
         const host = context.parentOf(at.entity)
         operations.begin([at.entity, what], at, { what, client: processOn.get(host) ?? host })

@@ -5,6 +5,7 @@ import {
   Delay,
   defineProgram,
   Emit,
+  FAN_OUT,
   fromMs,
   message,
   NO_PROCESS,
@@ -28,6 +29,7 @@ const QUORUM_ARGS = {
   ...SCHEME,
   r: arg.number('copies that must answer a read, with a quorum', 1),
   w: arg.number('copies that must store a write, with a quorum', 1),
+  fanOut: FAN_OUT,
   whenShort: arg.oneOf(
     ['refuses', 'goes-on'],
     'what happens if too few replicas answer',
@@ -99,7 +101,13 @@ export const copyCourierProgram = defineProgram({
 export const copyWriterProgram = defineProgram({
   name: 'copy-writer',
   args: { ...QUORUM_ARGS, replicas: REPLICAS },
-  create: (args) => writer({ ...quorumOptions(args), replicas: args.replicas, fromTheLast: false }),
+  create: (args) =>
+    writer({
+      ...quorumOptions(args),
+      replicas: args.replicas,
+      fanOut: args.fanOut,
+      fromTheLast: false,
+    }),
 })
 
 interface Workload extends Reading {
@@ -158,6 +166,7 @@ export const copyClientProgram = defineProgram({
     client({
       ...quorumOptions(args),
       replicas: args.replicas,
+      fanOut: args.fanOut,
       fromTheLast: args.order === 'last-to-first',
       writer: args.writer,
       writesBack: args.writeBack,

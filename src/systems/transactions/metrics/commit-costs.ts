@@ -1,16 +1,26 @@
 /** Latency and throughput of a commit protocol. */
 
-import type { Metric } from '../../../trace/fold.ts'
+import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { counting } from '../../storage/metrics/counting.ts'
 
 export const meanMs = (nanos: readonly number[]): number | null =>
   nanos.length === 0 ? null : nanos.reduce((a, b) => a + b) / nanos.length / 1e6
 
-/** From a transaction's begin until its last lock is released: the mean. */
+/** Returns the names of the transactions that some site has joined and not ended. */
+function unfinished(context: FoldContext): () => Set<string> {
+  const open = new Set<EntityId>()
+  context.on('change:branchState', ({ entity, after }) =>
+    open[after === 'active' || after === 'prepared' ? 'add' : 'delete'](entity),
+  )
+  return () => new Set([...open].map((branch) => context.localName(branch)))
+}
+
+/** From a transaction's begin until its last lock is released: the mean of those that ended at every site. */
 const criticalPathMs: Metric = {
   name: 'criticalPathMs',
   start(context) {
+    const open = unfinished(context)
     const begun = new Map<string, number>()
     const lengths = new Map<string, number>()
     context.on('change:branchState', ({ entity, time }) => {
@@ -23,11 +33,14 @@ const criticalPathMs: Metric = {
           time - (begun.get(context.localName(before)) ?? time),
         )
     })
-    return () => meanMs([...lengths.values()])
+    return () => {
+      for (const name of open()) lengths.delete(name)
+      return meanMs([...lengths.values()])
+    }
   },
 }
 
-/** The mean time for which a lock is held; one never released counts until the end. */
+/** The mean time for which a lock is held; null if one is never released. */
 const lockHoldMs: Metric = {
   name: 'lockHoldMs',
   start(context) {
@@ -39,7 +52,7 @@ const lockHoldMs: Metric = {
       if (after >= 0) since.set(entity, time)
       else since.delete(entity)
     })
-    return (endNs) => meanMs([...held, ...[...since.values()].map((from) => endNs - from)])
+    return () => (since.size > 0 ? null : meanMs(held))
   },
 }
 

@@ -158,7 +158,7 @@ export const decisionsDiffering: Metric = {
   },
 }
 
-/** The longest of a set of intervals. An open one lasts until the end of the run. */
+/** The longest of a set of intervals. It is unknown while one is open. */
 class Longest {
   private readonly open = new Map<EntityId, number>()
   private nanos = -1
@@ -172,13 +172,11 @@ class Longest {
     this.open.delete(entity)
     this.nanos = Math.max(this.nanos, time - since)
   }
-  readonly inMs = (endNs: number): number | null => {
-    for (const since of this.open.values()) this.nanos = Math.max(this.nanos, endNs - since)
-    return this.nanos < 0 ? null : this.nanos / NS_PER_MS
-  }
+  readonly inMs = (): number | null =>
+    this.open.size > 0 || this.nanos < 0 ? null : this.nanos / NS_PER_MS
 }
 
-/** The longest time in doubt. */
+/** The longest time in doubt; null if a site is still in doubt at the end. */
 export const inDoubtMs: Metric = {
   name: 'inDoubtMs',
   start(context) {
@@ -191,7 +189,7 @@ export const inDoubtMs: Metric = {
   },
 }
 
-/** The longest wait for a lock. */
+/** The longest wait for a lock; null if one is never granted. */
 export const lockWaitMs: Metric = {
   name: 'lockWaitMs',
   start(context) {

@@ -34,14 +34,16 @@ const childAborts = aborts('childAborts', true)
 /** Top-level transactions that aborted. */
 const topAborts = aborts('topAborts', false)
 
-/** The mean time to finish a trip, retries included. */
+/** The mean time to book a trip, retries included. */
 const bookingMs: Metric = {
   name: 'bookingMs',
   start(context) {
     const since = new Map<EntityId, number>()
     const times: number[] = []
     context.on('tripBegun', ({ entity, time }) => since.set(entity, time))
-    context.on('tripEnded', ({ entity, time }) => times.push(time - (since.get(entity) ?? time)))
+    context.on('tripEnded', ({ entity, outcome, time }) => {
+      if (outcome === 'committed') times.push(time - (since.get(entity) ?? time))
+    })
     return () => meanMs(times)
   },
 }

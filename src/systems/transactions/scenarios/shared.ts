@@ -1,6 +1,17 @@
-/** What a lesson says when a fault breaks an assumption of atomic commit. */
-import type { Outcome } from '../../../document/shorthand.ts'
+/** What the scenarios of atomic commit share. */
+import type { Parameter } from '../../../document/document.ts'
+import { choiceParameter, type Outcome } from '../../../document/shorthand.ts'
 
+export const fanOutParameter = (
+  description = 'Whether the coordinator waits for each participant’s reply before it calls the next.',
+): Parameter =>
+  choiceParameter('fanOut', 'Participants are called', {
+    description,
+    values: { sequential: 'one after another', parallel: 'in parallel' },
+    added: ['fanOut'],
+  })
+
+/** What a lesson says when a fault breaks an assumption. */
 const LIMITS: Readonly<Record<string, readonly [title: string, text: string]>> = {
   'log-record-lost': [
     'A log record is lost',

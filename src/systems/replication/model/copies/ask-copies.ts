@@ -1,5 +1,14 @@
-/** Sends a request to replicas in turn until enough have answered. */
-import { type Message, type Pid, Result, Send, Show, type Step } from '../../../../kernel/api.ts'
+/** Sends a request to replicas until enough have answered. */
+import {
+  type FanOut,
+  inParallel,
+  type Message,
+  type Pid,
+  Result,
+  Send,
+  Show,
+  type Step,
+} from '../../../../kernel/api.ts'
 import { type Copy, inMessage, ORIGINAL } from './copy.ts'
 
 export interface Asking {
@@ -7,6 +16,8 @@ export interface Asking {
   readonly replicas: readonly Pid[]
   /** Whether to start with the last replica. */
   readonly fromTheLast: boolean
+  /** In parallel, it calls as many replicas as it needs at once, and the next one for each that fails. */
+  readonly fanOut: FanOut
 }
 
 export interface CopyAnswers {
@@ -18,24 +29,32 @@ export interface CopyAnswers {
 
 /** Skips silent and recovering replicas. `set` names the variable that shows which ones answered. */
 export function* askCopies(
-  { replicas, fromTheLast }: Asking,
+  { replicas, fromTheLast, fanOut }: Asking,
   request: Message,
   enough: number,
   set: string,
 ): Step<CopyAnswers> {
-  const indexes = replicas.map((_, index) => index)
+  const unasked = [...replicas.entries()]
+  if (fromTheLast) unasked.reverse()
   const answered: number[] = []
   let newest = ORIGINAL
   const versions: number[] = []
+  function* collectOne(): Step {
+    for (let next = unasked.shift(); next; next = unasked.shift()) {
+      const [index, replica] = next
+      const { message: reply } = yield* Send(replica, request)
+      if (reply?.code !== Result.ok) continue
+      answered.push(index + 1)
+      versions.push(reply.value)
+      if (reply.value > newest.version) newest = inMessage(reply)
+      return
+    }
+  }
   yield* Show(set, '')
-  for (const index of fromTheLast ? indexes.reverse() : indexes) {
-    if (answered.length >= enough) break
-    const { message: reply } = yield* Send(replicas[index] as Pid, request)
-    if (reply?.code !== Result.ok) continue
-    answered.push(index + 1)
-    versions.push(reply.value)
-    yield* Show(set, answered.join(' '))
-    if (reply.value > newest.version) newest = inMessage(reply)
+  while (answered.length < enough && unasked.length > 0) {
+    const before = answered.length
+    yield* fanOut === 'parallel' ? inParallel(unasked.slice(0, enough), collectOne) : collectOne()
+    if (answered.length > before) yield* Show(set, answered.join(' '))
   }
   return {
     count: answered.length,

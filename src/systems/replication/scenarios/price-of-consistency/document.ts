@@ -27,7 +27,7 @@ const fault = (
 const ALL = { processes: 'copy' } as const
 const COURIERS = { processes: 'courier' } as const
 const WRITER = { process: 'writer' } as const
-const QUORUM_ARGS = { ...bound('scheme', 'r', 'w'), replicas: ALL } as const
+const QUORUM_ARGS = { ...bound('scheme', 'r', 'w', 'fanOut'), replicas: ALL } as const
 
 const INTERSECTING_QUORUMS = [
   is('scheme', 'quorum'),

@@ -145,6 +145,7 @@ export const lesson: Lesson = {
         w: 2,
         happens: 'nothing',
         readPercent: 80,
+        fanOut: 'sequential',
         writeBack: 'off',
       },
       premise: [
@@ -183,6 +184,7 @@ export const lesson: Lesson = {
         w: 3,
         happens: 'nothing',
         readPercent: 80,
+        fanOut: 'sequential',
         writeBack: 'off',
       },
       interventions: [
@@ -226,6 +228,7 @@ export const lesson: Lesson = {
         w: 3,
         happens: 'nothing',
         readPercent: 80,
+        fanOut: 'sequential',
         writeBack: 'on',
       },
       interventions: [
@@ -287,8 +290,7 @@ export const lesson: Lesson = {
   takeaway: {
     text: 'With R + W > N every read sees the last committed write. Linearizability needs more: a read must write its result back to a quorum.',
     today: 'Cassandra and other Dynamo-style stores let you choose R and W, and use read repair.',
-    omits:
-      'Concurrent writers, weighted votes and parallel requests. One writer orders all writes.',
+    omits: 'Concurrent writers and weighted votes. One writer orders all writes.',
     next: 'immutable-versions',
   },
   challenges: [

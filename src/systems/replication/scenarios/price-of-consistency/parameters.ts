@@ -44,4 +44,10 @@ export const parameters: readonly Parameter[] = [
     fix: 'on',
     added: ['writeBack'],
   }),
+  choiceParameter('fanOut', 'Replicas are called', {
+    description:
+      'In parallel, a whole quorum is called at once, and a replica that fails is replaced by the next.',
+    values: { sequential: 'one after another', parallel: 'in parallel' },
+    added: ['fanOut'],
+  }),
 ]

@@ -85,7 +85,7 @@ function* globalAbort(coordinator: Coordinator, client: Pid, tid: Tid, sites: Si
 /** Phase 2. */
 function* sendDecision(coordinator: Coordinator, tid: Tid, isCommit: boolean, sites: Sites): Step {
   const decision = message(isCommit ? GLOBAL_COMMIT : GLOBAL_ABORT, tid, String(sites))
-  const replies = yield* askAll(coordinator.options, decision, sites, null)
+  const replies = yield* askAll(coordinator.decisionRecipients, decision, sites, null)
   yield* coordinator.acknowledge(tid, replies.of(isCommit ? ACK.committed : ACK.aborted))
 }
 
@@ -149,6 +149,9 @@ export class Coordinator {
     this.log = log
   }
 
+  get decisionRecipients(): Recipients {
+    return this.options
+  }
   collectVotes(tid: Tid, sites: Sites): Step<Answers> {
     return sendVoteRequest(this.options, tid, sites)
   }

@@ -81,7 +81,11 @@ export class LoggingSite extends Site {
   }
 
   override *abort(tid: Tid, by: DecidedHow): Step {
-    for (const item of this.branches.get(tid)?.writes.keys() ?? [])
+    const branch = this.branches.get(tid)
+    // Without a presumption, even a site that has not prepared forces its abort.
+    if (branch && !branch.prepared && this.options.variant.presumes === 'nothing')
+      yield* write(this.log, 'force', CommitRecord.abort, tid)
+    for (const item of branch?.writes.keys() ?? [])
       this.pool.put(pageOf(item), this.items.get(item) ?? 0)
     yield* super.abort(tid, by)
     // Rejects an update that arrives after its transaction's abort.

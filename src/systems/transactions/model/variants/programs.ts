@@ -5,6 +5,7 @@ import {
   arg,
   defineProgram,
   Emit,
+  FAN_OUT,
   fromMs,
   message,
   NO_PROCESS,
@@ -66,6 +67,7 @@ const PARTIES = {
 const MANAGER = {
   ...PARTIES,
   variant: arg.keyOf(VARIANTS, 'the commit protocol', 'presumed-abort'),
+  fanOut: FAN_OUT,
   groupCommitMs: arg.number('how long a force waits for others; 0 turns group commit off', 0),
 }
 const COORDINATOR = arg.process('the coordinator')
@@ -81,6 +83,7 @@ function managerOptions(
     participants: args.participants,
     group: NO_PROCESS,
     repliesNs: 0,
+    fanOut: args.fanOut,
     logBlocks: USUAL_PLACE.blocks,
     variant: VARIANTS[args.variant],
     // A client's next transaction overlaps phase 2 of its last.

@@ -4,7 +4,7 @@ import type { Program, Step } from '../../../../kernel/api.ts'
 import { Delay, Emit, Fork, Note, ReceiveDatagram } from '../../../../kernel/api.ts'
 import { Log } from '../../../storage/model/log/log.ts'
 import { CommitRecord, DecidedBy } from '../../records.ts'
-import { Answers } from '../commitment/ask-all.ts'
+import { Answers, type Recipients } from '../commitment/ask-all.ts'
 import { Coordinator, type CoordinatorOptions } from '../commitment/coordinator.ts'
 import {
   branchOf,
@@ -100,6 +100,11 @@ class VariantCoordinator extends Coordinator {
     if (this.settings.variant.presumes === 'nothing')
       yield* write(this.log, 'force', CommitRecord.abort, tid, String(sites))
     yield* this.decide(tid, false, DecidedBy.votes, sites)
+  }
+
+  /** As in R*, no participant waits for another's ACK. Otherwise the variants without an ACK would look faster. */
+  override get decisionRecipients(): Recipients {
+    return { ...this.options, fanOut: 'parallel' }
   }
 
   override *announce(tid: Tid, isCommit: boolean, sites: Sites): Step {

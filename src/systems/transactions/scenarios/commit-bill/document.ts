@@ -6,7 +6,7 @@ import { parameters } from './parameters.ts'
 const disk = { preset: 'constant', accessMs: parameter('forceMs') }
 const machine = { role: 'server', processor: 'camelot', buffers: 64 } as const
 const parties = { participants: { processes: 'participant' }, clients: { processes: 'client' } }
-const manager = { ...parties, ...bound('variant', 'groupCommitMs') }
+const manager = { ...parties, ...bound('variant', 'groupCommitMs', 'fanOut') }
 const coordinator = { process: 'coordinator' }
 
 const count = (metric: string, variant: string, value: number, formula: string): Figure =>
@@ -21,7 +21,7 @@ const count = (metric: string, variant: string, value: number, formula: string):
 export const commitBill: ScenarioDocument = {
   format: 1,
   id: 'commit-bill',
-  revision: 1,
+  revision: 2,
   title: 'Commit protocol costs: Camelot',
   subtitle: 'What each guarantee costs',
   section: 'Fault tolerance',

@@ -23,6 +23,7 @@ const ONE_COMMIT = {
   groupCommitMs: 0,
   forceMs: 15,
   logBeforePage: 'on',
+  fanOut: 'sequential',
 }
 const C_DECIDES = { kind: 'decided', entity: 'C/T*' }
 const LAST_DECISION = { kind: 'decided', nth: -1 }
@@ -229,8 +230,7 @@ export const lesson: Lesson = {
   takeaway: {
     text: 'The presumed outcome needs no acknowledgement, and a record that recovery can ask for again needs no force. Avoiding blocking costs an extra round.',
     today: 'XA uses presumed abort and read-only votes. PostgreSQL and MySQL use group commit.',
-    omits:
-      'Parallel PREPARE messages, piggybacked ACKs and checkpoints. Camelot’s timings are recalled.',
+    omits: 'Piggybacked ACKs and checkpoints. Camelot’s timings are recalled.',
     next: 'sweep-after-crash',
   },
 }

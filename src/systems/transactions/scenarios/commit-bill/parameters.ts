@@ -1,5 +1,6 @@
 import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
+import { fanOutParameter } from '../shared.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('variant', 'Commit protocol', {
@@ -45,4 +46,7 @@ export const parameters: readonly Parameter[] = [
     values: { on: 'on', off: 'off' },
     fix: 'on',
   }),
+  fanOutParameter(
+    'Applies to PREPARE, PRECOMMIT and the termination protocol. The decision always goes to all at once.',
+  ),
 ]

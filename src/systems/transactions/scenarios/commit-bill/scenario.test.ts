@@ -14,6 +14,7 @@ function run(parameters, ...interventions) {
   }
 }
 
+const FAN_OUTS = ['sequential', 'parallel']
 const COSTS = {
   'presumed-nothing': (n) => [4 * n, 2 * n + 1],
   'presumed-abort': (n) => [4 * n, 2 * n + 1],
@@ -29,7 +30,8 @@ function cost(parameters) {
 
 test.each(Object.keys(COSTS))('%s commits with the textbook messages and forces', (variant) => {
   for (const participants of [1, 3, 8])
-    expect(cost({ variant, participants })).toEqual(COSTS[variant](participants))
+    for (const fanOut of FAN_OUTS)
+      expect(cost({ variant, participants, fanOut })).toEqual(COSTS[variant](participants))
 })
 
 test('only presumed abort saves on an abort', () => {
@@ -38,10 +40,17 @@ test('only presumed abort saves on an abort', () => {
       cost({ variant, outcome: 'abort' }),
     ),
   ).toEqual([
-    [10, 5],
+    [10, 6],
     [8, 2],
     [10, 5],
   ])
+})
+
+test.each(FAN_OUTS)('with %s votes, presumed commit saves no latency', (fanOut) => {
+  const [abort, commit] = ['presumed-abort', 'presumed-commit'].map(
+    (variant) => run({ variant, fanOut, participants: 8 }).criticalPathMs,
+  )
+  expect(Math.abs(commit / abort - 1)).toBeLessThan(0.05)
 })
 
 test('readers cost two messages and no force', () => {
@@ -56,8 +65,12 @@ test('group commit helps concurrent clients and delays a single one', () => {
 })
 
 test.each(Object.keys(COSTS))('%s recovers from a crash after any log record', (variant) => {
-  for (const outcome of ['commit', 'abort']) {
-    const parameters = { variant, outcome, participants: 2 }
+  for (const [outcome, fanOut] of [
+    ['commit', 'sequential'],
+    ['abort', 'sequential'],
+    ['commit', 'parallel'],
+  ]) {
+    const parameters = { variant, outcome, fanOut, participants: 2 }
     const { trace } = run(parameters)
     for (const ms of records(trace, Kind.recordOf).map((i) => Math.ceil(trace.time(i) / 1e6)))
       for (const host of ['C', 'P1'])

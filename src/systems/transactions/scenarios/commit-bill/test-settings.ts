@@ -5,6 +5,10 @@ export const settings: TestSettings = {
   otherAnswers: [
     { prediction: 'presumed-commit', parameters: { variant: 'presumed-abort' }, answer: /^None/ },
     { prediction: 'delayed-commit', parameters: { variant: 'presumed-abort' }, answer: /own log/ },
-    { prediction: 'three-phase', parameters: { variant: 'presumed-abort' }, answer: /block/ },
+    {
+      prediction: 'three-phase',
+      parameters: { variant: 'presumed-abort', forceMs: 30 },
+      answer: /block/,
+    },
   ],
 }

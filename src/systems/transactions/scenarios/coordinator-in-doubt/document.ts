@@ -5,19 +5,27 @@ import { parameters } from './parameters.ts'
 
 /** Crash points, ms. The run has no randomness, so they are fixed. */
 const POINTS = {
-  'first-vote': 154,
-  'after-votes': 235,
-  'after-force': 244,
-  'after-one-decision': 249.5,
-} as const
+  sequential: {
+    'first-vote': 154,
+    'after-votes': 235,
+    'after-force': 244,
+    'after-one-decision': 249.5,
+  },
+  parallel: {
+    'first-vote': 158,
+    'after-votes': 180,
+    'after-force': 190,
+    'after-one-decision': 200,
+  },
+}
 /** Between C and all others. */
 const PARTITION_METRE = 90
 
-function struck(point: keyof typeof POINTS): readonly PlacedFault[] {
-  const at = POINTS[point]
+function faultsAt(fanOut: string, point: string, at: number): readonly PlacedFault[] {
+  const chosen = [is('fanOut', fanOut), is('crashPoint', point)]
   const again = { sum: [at, parameter('rebootMs')] }
-  const crash = [is('crashPoint', point), is('fault', 'crash')]
-  const partition = [is('crashPoint', point), is('fault', 'partition')]
+  const crash = [...chosen, is('fault', 'crash')]
+  const partition = [...chosen, is('fault', 'partition')]
   return [
     { timeMs: at, action: 'crash', target: 'C', when: crash },
     { timeMs: again, action: 'reboot', target: 'C', when: crash },
@@ -33,7 +41,7 @@ const watchers = { processes: 'watcher' }
 export const coordinatorInDoubt: ScenarioDocument = {
   format: 1,
   id: 'coordinator-in-doubt',
-  revision: 3,
+  revision: 4,
   title: 'Blocking in two-phase commit',
   subtitle: 'The vote that blocks',
   section: 'Fault tolerance',
@@ -57,7 +65,7 @@ export const coordinatorInDoubt: ScenarioDocument = {
       host: 'C',
       program: 'commit-coordinator',
       restarts: true,
-      args: { participants },
+      args: { participants, fanOut: parameter('fanOut') },
     },
     {
       name: 'client',
@@ -94,12 +102,9 @@ export const coordinatorInDoubt: ScenarioDocument = {
       args: { participant: { process: 'P2.participant' } },
     })),
   ],
-  interventions: [
-    ...struck('first-vote'),
-    ...struck('after-votes'),
-    ...struck('after-force'),
-    ...struck('after-one-decision'),
-  ],
+  interventions: Object.entries(POINTS).flatMap(([fanOut, points]) =>
+    Object.entries(points).flatMap(([point, at]) => faultsAt(fanOut, point, at)),
+  ),
   // Bounds the run if the coordinator never returns.
   until: { quiescent: true, atMostMs: 120_000 },
   checks: [

@@ -29,16 +29,22 @@ export const lesson: Lesson = {
       look: ['C'],
     }),
     step('promised', 'A YES vote starts the uncertainty period', {
-      at: { kind: 'sendClose', entity: 'C.coordinator/send1' },
+      at: { kind: 'sendClose', entity: 'C.coordinator*/send1' },
       text: 'P1 has logged PREPARED and voted YES. It is now **in doubt**: it keeps x locked and may neither commit nor abort on its own.',
       highlight: ['YES', 'P1: in doubt'],
       look: ['P1.participant'],
     }),
     step('dark-early', 'C crashes after the first vote', {
       at: { kind: 'crash', entity: 'C' },
-      when: [CRASH, is('crashPoint', 'first-vote')],
+      when: [CRASH, is('crashPoint', 'first-vote'), is('fanOut', 'sequential')],
       text: 'Only P1 is in doubt. A participant that has not voted may still abort on its own.',
       highlight: ['C', 'P1: in doubt'],
+    }),
+    step('dark-parallel', 'C crashes after the first vote arrives', {
+      at: { kind: 'crash', entity: 'C' },
+      when: [CRASH, is('crashPoint', 'first-vote'), is('fanOut', 'parallel')],
+      text: 'C sent PREPARE to all three at once, so all are in doubt, although C has counted only one vote.',
+      highlight: ['C', 'P*: in doubt'],
     }),
     step('dark', 'C crashes before the commit point', {
       at: { kind: 'crash', entity: 'C' },

@@ -1,5 +1,6 @@
 import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
+import { fanOutParameter } from '../shared.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('participant', 'A participant in doubt', {
@@ -34,4 +35,5 @@ export const parameters: readonly Parameter[] = [
     unit: 'ms',
     step: 100,
   }),
+  fanOutParameter(),
 ]

@@ -17,7 +17,7 @@ const PROVISIONAL = [is('childCommit', 'with-top')]
 export const nestedTransactions: ScenarioDocument = {
   format: 1,
   id: 'nested-transactions',
-  revision: 1,
+  revision: 2,
   title: 'Nested transactions',
   subtitle: 'Failing in part',
   section: 'Fault tolerance',
@@ -46,7 +46,7 @@ export const nestedTransactions: ScenarioDocument = {
       host: 'W',
       program: 'commit-coordinator',
       restarts: true,
-      args: { participants },
+      args: { participants, fanOut: parameter('fanOut') },
     },
     {
       name: 'client',

@@ -1,5 +1,6 @@
 import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
+import { fanOutParameter } from '../shared.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('nesting', 'Nesting', {
@@ -34,4 +35,5 @@ export const parameters: readonly Parameter[] = [
   numberParameter('trips', 'Trips per client', [1, 1, 10], {
     description: 'Booked one after the other.',
   }),
+  fanOutParameter(),
 ]

@@ -3,16 +3,21 @@ import { is, metric, parameter, referenceValue } from '../../../../document/shor
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
 
-const CRASHES = is('happens', 'participant-crashes')
-/** Just after P1 sends its vote, ms: the updates (2.3 ms each) plus one forced write. */
-const voted = (later: number): Term => ({
-  sum: [
-    55.5 + later,
-    { product: [2.31, parameter('participants')] },
-    { product: [1, parameter('forceMs')] },
-  ],
-})
-const P1: Omit<PlacedFault, 'timeMs' | 'action'> = { target: 'P1', when: [CRASHES] }
+/** P1 crashes just after it sends its vote: after the calls to each participant and one forced write. */
+function crashAfterVote(fanOut: string, msPerParticipant: number): PlacedFault[] {
+  const voted = (later: number): Term => ({
+    sum: [
+      55.5 + later,
+      { product: [msPerParticipant, parameter('participants')] },
+      { product: [1, parameter('forceMs')] },
+    ],
+  })
+  const when = [is('happens', 'participant-crashes'), is('fanOut', fanOut)]
+  return [
+    { timeMs: voted(0), action: 'crash', target: 'P1', when },
+    { timeMs: voted(1000), action: 'reboot', target: 'P1', when },
+  ]
+}
 
 const exact = { tag: '[MEM✓]', tolerancePercent: 0 } as const
 const CAMELOT = 'Presumed abort, all participants update (Camelot; Lampson and Lomet)'
@@ -69,6 +74,7 @@ export const twoPhaseCommit: ScenarioDocument = {
         participants: { processes: 'participant' },
         transport: parameter('transport'),
         group: { process: 'sites' },
+        fanOut: parameter('fanOut'),
       },
     },
     {
@@ -127,13 +133,20 @@ export const twoPhaseCommit: ScenarioDocument = {
     },
   ],
   interventions: [
-    { timeMs: voted(0), action: 'crash', ...P1 },
-    { timeMs: voted(1000), action: 'reboot', ...P1 },
+    ...crashAfterVote('sequential', 2.31),
+    ...crashAfterVote('parallel', 3.06),
     {
       timeMs: 0,
       action: 'lose',
       target: 'C.coordinator/send1/REPLY.1',
-      when: [is('happens', 'vote-lost')],
+      when: [is('happens', 'vote-lost'), is('fanOut', 'sequential')],
+    },
+    {
+      timeMs: 0,
+      action: 'lose',
+      // Each parallel call is made by a thread.
+      target: 'C.coordinator*/send1/REPLY.1',
+      when: [is('happens', 'vote-lost'), is('fanOut', 'parallel')],
     },
   ],
   until: { quiescent: true },

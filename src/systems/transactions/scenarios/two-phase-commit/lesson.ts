@@ -18,7 +18,7 @@ const ALL_YES = is('noVotes', 0)
 const SOME_NO = atLeast('noVotes', 1)
 const ALL_UPDATE = is('readOnly', 0)
 const SOME_READ = atLeast('readOnly', 1)
-const ONE_BY_ONE = is('transport', 'unicast')
+const UNICAST = is('transport', 'unicast')
 const GROUP = is('transport', 'group')
 const P3_VOTES_YES = { kind: 'voted', entity: 'P3/T*', where: { vote: 'yes' } }
 const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } }
@@ -30,6 +30,7 @@ const DEFAULT_RUN = {
   readOnly: 0,
   participants: 3,
   transport: 'unicast',
+  fanOut: 'sequential',
   happens: 'nothing',
   forceMs: 15,
 }
@@ -85,8 +86,8 @@ export const lesson: Lesson = {
       look: ['P1.participant'],
     }),
     step('yes', 'A YES vote is binding', {
-      at: { kind: 'sendClose', entity: 'C.coordinator/send1' },
-      when: [ALL_YES, ALL_UPDATE, NOTHING, ONE_BY_ONE],
+      at: { kind: 'sendClose', entity: 'C.coordinator*/send1' },
+      when: [ALL_YES, ALL_UPDATE, NOTHING, UNICAST],
       text: 'P1 votes YES and gives up the right to decide alone.\n\nUntil it learns the decision it is **in doubt**: it keeps x locked and may neither commit nor abort.',
       highlight: ['YES', 'P1: in doubt'],
       look: ['P1.participant'],
@@ -99,8 +100,8 @@ export const lesson: Lesson = {
       look: ['P1'],
     }),
     step('again', 'The vote is lost', {
-      at: { kind: 'duplicate', entity: 'C.coordinator/send1/SEND.2' },
-      when: [LOST, ALL_YES, ALL_UPDATE, ONE_BY_ONE],
+      at: { kind: 'duplicate', entity: 'C.coordinator*/send1/SEND.2' },
+      when: [LOST, ALL_YES, ALL_UPDATE, UNICAST],
       text: 'C times out and **retransmits** PREPARE. P1 recognises the duplicate and will repeat its cached reply instead of preparing again.',
       highlight: ['PREPARE*'],
       look: ['C.coordinator'],
@@ -127,7 +128,7 @@ export const lesson: Lesson = {
       highlight: ['YES', 'C: Log', 'log COMMIT'],
       suggestions: [
         { label: 'Crash the coordinator now', action: 'crash', target: 'C' },
-        { label: 'Drop the next COMMIT message', action: 'lose', target: 'C.coordinator/*/SEND.1' },
+        { label: 'Drop the next COMMIT message', action: 'lose', target: 'C.coordinator*/SEND.1' },
       ],
       look: ['C.coordinator'],
     }),

@@ -1,5 +1,6 @@
 import type { Parameter } from '../../../../document/document.ts'
 import { choiceParameter, numberParameter } from '../../../../document/shorthand.ts'
+import { fanOutParameter } from '../shared.ts'
 
 export const parameters: readonly Parameter[] = [
   numberParameter('participants', 'Participants', [1, 3, 8], {
@@ -7,7 +8,7 @@ export const parameters: readonly Parameter[] = [
   }),
   choiceParameter('transport', 'PREPARE and COMMIT are sent by', {
     description:
-      'With one message to each participant, one after the other, or with one message to all of them as a group.',
+      'With one message to each participant, or with one message to all of them as a group.',
     values: { unicast: 'unicast', group: 'multicast' },
   }),
   choiceParameter('happens', 'Failure', {
@@ -31,4 +32,5 @@ export const parameters: readonly Parameter[] = [
     unit: 'ms',
     step: 5,
   }),
+  fanOutParameter(),
 ]
