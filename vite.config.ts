@@ -11,7 +11,6 @@ import { editorData } from './scripts/vite/editor-data.ts'
 import { scenarioLibrary } from './scripts/vite/library.ts'
 import { manual } from './scripts/vite/manual.ts'
 import { offline } from './scripts/vite/offline.ts'
-import { withoutRecordProse } from './scripts/vite/record-prose.ts'
 import { registry } from './scripts/vite/registry.ts'
 import { singleFile } from './scripts/vite/single-file.ts'
 
@@ -46,7 +45,7 @@ function page(plugins: PluginOption[] = []): UserConfig {
   return {
     // Relative, so that dist/ works from any path of any static host.
     base: './',
-    plugins: [withoutRecordProse, react(), signs(), library, editor, plugins],
+    plugins: [react(), signs(), library, editor, plugins],
     build: {
       target: 'es2022',
       modulePreload: { polyfill: false },

@@ -8,12 +8,13 @@ const LESSON_ENTRIES = [
 ]
 
 /**
- * One file for the gallery and one for the lesson screen, each with all that it imports. Automatic splitting makes
- * dozens of tiny files, and requests the last of them only when the run has finished.
+ * One file each for the gallery, the runtime and the lesson screen, with all that it imports. Automatic splitting
+ * makes dozens of tiny files, and requests the last of them only when the run has finished.
  */
 export const codeSplitting: Rolldown.CodeSplittingOptions = {
   groups: [
-    { name: 'gallery', tags: ['$initial'], priority: 1 },
+    { name: 'gallery', tags: ['$initial'], priority: 2 },
+    { name: 'runtime', test: (id) => id.endsWith('/src/ui/runtime.ts'), priority: 1 },
     { name: 'scenario', test: (id) => LESSON_ENTRIES.some((entry) => id.endsWith(entry)) },
   ],
 }

@@ -8,6 +8,7 @@ import type { Carrier } from './carrier.ts'
 import { CHECKSUM, checksum } from './letters.ts'
 import { formatPreset, parsePreset } from './preset.ts'
 import { fromRaw, isPacked, type Raw, toRaw } from './raw.ts'
+import { signed } from './signed.ts'
 import type { LinkState } from './state.ts'
 import { upgrade, VERSION } from './upgraders.ts'
 
@@ -30,9 +31,7 @@ export function encodeWith(carrier: Carrier | null, state: LinkState): string {
   const packs = isPacked(state)
   if (packs && !carrier) throw new Error('No encoder is available for a packed link.')
   const raw = toRaw(state)
-  const payload = packs && carrier ? `d.${carrier.format(raw)}` : `p.${formatPreset(raw)}`
-  const body = `${VERSION}${payload}`
-  return `#s=${body}.${checksum(body)}`
+  return signed(packs && carrier ? `d.${carrier.format(raw)}` : `p.${formatPreset(raw)}`)
 }
 
 /** Null where it carries a document and there is no carrier yet. */
@@ -108,11 +107,11 @@ function openBody(body: string): Opened | Refusal {
     return new Refusal('', `it uses an unknown encoding (${codec})`)
   const dot = body.lastIndexOf('.')
   const sum = body.slice(dot + 1)
-  const signed = body.slice(0, dot)
-  if (!CHECKSUM.test(sum) || signed.length <= head[0].length) return cutShort()
-  const right = checksum(signed)
+  const summed = body.slice(0, dot)
+  if (!CHECKSUM.test(sum) || summed.length <= head[0].length) return cutShort()
+  const right = checksum(summed)
   if (right !== sum) return right.slice(4) === sum.slice(4) ? altered() : cutShort()
-  return { version, codec: codec as keyof typeof CODECS, payload: signed.slice(head[0].length) }
+  return { version, codec: codec as keyof typeof CODECS, payload: summed.slice(head[0].length) }
 }
 
 // Made when wanted: an error looks at the stack, for which all of the page's code would be parsed once more as it loads.

@@ -3,13 +3,12 @@ import { type ReactElement, useEffect } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { DialogFailure, LoadFailure } from './boundary.tsx'
 import { Gallery } from './gallery/gallery.tsx'
+import { Home } from './home.tsx'
 import { NoticeBar } from './notice.tsx'
 import { part } from './part.tsx'
-import { loadDialogs, loadLab, loadScenario } from './parts.ts'
-import { Spoken } from './spoken.tsx'
+import { loadDialogs, loadLab, loadRuntime, loadScenario } from './parts.ts'
 import type { Store } from './store/app-state.ts'
 import { StoreContext, useApp } from './store/context.ts'
-import { Home } from './top-bar.tsx'
 
 const opening = <div className="opening" />
 const failed = (
@@ -23,6 +22,7 @@ const failed = (
 const Scenario = part(() => loadScenario().then((its) => its.Scenario), opening, failed)
 const Lab = part(() => loadLab().then((its) => its.Lab), opening, failed)
 const Editor = part(() => import('./editor/editor.tsx').then((its) => its.Editor), opening, failed)
+const Spoken = part(() => loadRuntime().then((its) => its.Spoken), null, null)
 const Dialogs = part(() => loadDialogs().then((its) => its.Dialogs), null, <DialogFailure />)
 
 /** A failure is reported when the screen is shown. */

@@ -1,4 +1,5 @@
 /** Modules that load on demand. */
+export const loadRuntime = (): Promise<typeof import('./runtime.ts')> => import('./runtime.ts')
 export const loadScenario = (): Promise<typeof import('./screens/scenario.tsx')> =>
   import('./screens/scenario.tsx')
 export const loadLab = (): Promise<typeof import('./lab/lab.tsx')> => import('./lab/lab.tsx')

@@ -1,12 +1,12 @@
 /** The bar above a scenario. */
 import { type ReactElement, useEffect, useRef } from 'react'
 import { Button } from './button.tsx'
+import { Home } from './home.tsx'
 import { finishDraft, startAnnotating } from './store/annotating.ts'
 import { draftOf } from './store/asking.ts'
 import { useApp, useAppStore } from './store/context.ts'
 import { linkOf } from './store/link.ts'
 import { Glyph } from './theme/glyphs.tsx'
-import './top-bar.css'
 
 export function TopBar(): ReactElement {
   const document = useApp((s) => s.document)
@@ -119,24 +119,6 @@ function ViewSwitch(): ReactElement {
         </Button>
       ))}
     </div>
-  )
-}
-
-export function Home(): ReactElement {
-  const store = useAppStore()
-  return (
-    <a
-      className="mark"
-      href={location.pathname}
-      aria-label="One Machine, all scenarios"
-      onClick={(event) => {
-        event.preventDefault()
-        store.getState().gallery()
-      }}
-    >
-      <Glyph name="i-mark" size={24} />
-      <span>One Machine</span>
-    </a>
   )
 }
 

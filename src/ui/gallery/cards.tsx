@@ -3,7 +3,7 @@ import type { ReactElement, ReactNode } from 'react'
 import type { GalleryEntry } from '../../registry/catalogue.ts'
 import { cardsOf, fetchAhead } from '../library.ts'
 import { useAppStore } from '../store/context.ts'
-import { linkTo } from '../store/link.ts'
+import { linkTo } from '../store/plain-links.ts'
 import { Thumb } from '../thumbs/thumb.tsx'
 import { leaveBy } from './state.ts'
 

@@ -1,8 +1,19 @@
 /** Opening the user's own files from the gallery. */
 import { type ReactElement, useEffect } from 'react'
+import type { StoreApi } from 'zustand/vanilla'
 import { findScenario } from '../library.ts'
+import { withRuntime } from '../page-store.ts'
+import type { Store } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
-import { openFile } from '../store/open-file.ts'
+import { type Input, readChosen, readDropped } from '../store/read-files.ts'
+
+/** Reading starts at once, because a drop's files are available only during its event. */
+function open(store: StoreApi<Store>, reading: Promise<Input>): void {
+  reading.then(
+    (input) => withRuntime(store, ({ openFile }) => openFile(store, findScenario, input)),
+    (error: Error) => store.getState().say({ sentence: error.message }),
+  )
+}
 
 /** A scenario's file, or a makefile, may be dropped anywhere on the gallery. */
 export function useDrop(): void {
@@ -11,7 +22,7 @@ export function useDrop(): void {
     const over = (event: DragEvent): void => event.preventDefault()
     const drop = (event: DragEvent): void => {
       event.preventDefault()
-      if (event.dataTransfer?.files.length) openFile(store, findScenario, event.dataTransfer)
+      if (event.dataTransfer?.files.length) open(store, readDropped(event.dataTransfer))
     }
     addEventListener('dragover', over)
     addEventListener('drop', drop)
@@ -34,7 +45,7 @@ export function OpenFile(): ReactElement {
         className="aside"
         onChange={(event) => {
           const file = event.target.files?.[0]
-          if (file) openFile(store, findScenario, file)
+          if (file) open(store, readChosen([file]))
           event.target.value = ''
         }}
       />

@@ -1,9 +1,9 @@
 /** The lab: plots, reference values and parameter sweeps. */
 import { type ReactElement, useEffect } from 'react'
 import { Button } from '../button.tsx'
+import { Home } from '../home.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { labLink } from '../store/link.ts'
-import { Home } from '../top-bar.tsx'
+import { labLink } from '../store/plain-links.ts'
 import { Curves } from './curves.tsx'
 import { Figures } from './figures.tsx'
 import { labRuns } from './lab-runs.ts'

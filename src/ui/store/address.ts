@@ -4,16 +4,9 @@ import { TAKEAWAY } from '../../document/pictures.ts'
 import type { AppState, FindScenario, Store } from './app-state.ts'
 import { currentStep } from './asking.ts'
 import { openedRun, opensOnFirstStep, pinnedBy } from './compared-runs.ts'
-import {
-  EDITOR_LINK,
-  labQueryIn,
-  linkOf,
-  plainPrint,
-  type Read,
-  readLink,
-  sameRun,
-} from './link.ts'
+import { linkOf, plainPrint, type Read, readLink, sameRun } from './link.ts'
 import { rememberUnwritten, takeUnwritten } from './memory.ts'
+import { EDITOR_LINK, labQueryIn } from './plain-links.ts'
 
 /** Browsers refuse more than a hundred replacements in half a minute. */
 const REST_MS = 600

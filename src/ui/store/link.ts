@@ -2,8 +2,6 @@
 
 import type { Annotation } from '../../document/annotation-schema.ts'
 import { bindDocument } from '../../document/bind.ts'
-import type { Challenge } from '../../document/challenge-schema.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { changedParameters } from '../../document/parameters.ts'
 import { isComposed, TAKEAWAY } from '../../document/pictures.ts'
@@ -15,6 +13,7 @@ import type { LinkState } from '../../share/state.ts'
 import { loadFailure, notLoaded } from '../load-failure.ts'
 import type { AppState, FindScenario, Mark, Notice, Opening, Source } from './app-state.ts'
 import { currentStep, storyOf } from './asking.ts'
+import { EDITOR_LINK, labLink } from './plain-links.ts'
 
 /** Loaded with the user's first own document. */
 let carrier: Carrier | null = null
@@ -64,18 +63,6 @@ function stepOf(state: AppState): Pick<LinkState, 'step'> {
   return !step || replay || index === currentStep({ storySteps, cursor, document }) ? {} : { step }
 }
 
-export const EDITOR_LINK = '#editor'
-
-const LAB = '#lab'
-export function labLink(query = ''): string {
-  return query === '' ? LAB : `${LAB}?${query}`
-}
-/** What the address says of the lab; null when it is a link to something else. */
-export function labQueryIn(hash: string): string | null {
-  if (hash === LAB) return ''
-  return hash.startsWith(`${LAB}?`) ? hash.slice(LAB.length + 1) : null
-}
-
 /** A link writes the dot between the two parts of a fingerprint plainly. */
 export function plainPrint(fingerprint: string): string {
   return fingerprint.replace('·', '.')
@@ -91,20 +78,6 @@ function compareOf({ other, awaited, document }: AppState): LinkState['view']['c
   if (!inputs || !document) return null
   const { parameters, interventions } = inputs
   return { parameters: changedParameters(document, parameters), interventions }
-}
-
-/** The plain link of a scenario, for its card in the gallery. */
-export function linkTo(
-  scenario: Pick<ScenarioDocument, 'id' | 'revision'>,
-  challenge?: Pick<Challenge, 'id' | 'set'>,
-): string {
-  return encodeWith(null, {
-    inputs: { ...defaultInputs(scenario), parameters: challenge?.set ?? {} },
-    ...(challenge ? { challenge: challenge.id } : {}),
-    cursor: { time: 0, ordinal: -1 },
-    selection: null,
-    view: { layer: 'message', pacing: 'broken', compare: null },
-  })
 }
 
 export type Read =

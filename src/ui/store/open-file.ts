@@ -8,7 +8,7 @@ import { loadFailure, notLoaded } from '../load-failure.ts'
 import { loadOwnDocument } from '../parts.ts'
 import type { FindScenario, Store } from './app-state.ts'
 import { editText } from './edit-text.ts'
-import { readChosen, readDropped } from './read-files.ts'
+import type { Input } from './read-files.ts'
 import { afterRun } from './when-ready.ts'
 
 /** Whose dialog takes a makefile. */
@@ -17,13 +17,8 @@ const MAKES = 'parallel-make'
 export async function openFile(
   store: StoreApi<Store>,
   find: FindScenario,
-  source: File | DataTransfer,
+  input: Input,
 ): Promise<void> {
-  const reading = 'items' in source ? readDropped(source) : readChosen([source])
-  const input = await reading.catch((error: Error) =>
-    store.getState().say({ sentence: error.message }),
-  )
-  if (!input) return
   const problem = formatProblem(input.name, input.text)
   if (problem) store.getState().say({ sentence: `${input.name} cannot be opened. ${problem}` })
   else if (isMakefile(input.name, input.text))

@@ -3,84 +3,18 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { askedOf } from '../../analysis/asked.ts'
 import { SPEEDS } from '../../analysis/pacing.ts'
-import { BEGIN } from '../../analysis/steps.ts'
 import { whyChain } from '../../analysis/why.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { invalidate } from '../frame.ts'
-import { firstTheme } from '../theme/first-theme.ts'
 import type { AppActions, AppState, FindScenario, Mark, Store } from './app-state.ts'
 import { predictionOf, questionHere, syncQuestion } from './asking.ts'
 import { comparedRuns } from './compared-runs.ts'
+import { initialState } from './initial-state.ts'
 import { withLesson } from './lesson-actions.ts'
-import { recall, remember, rememberPresenting } from './memory.ts'
+import { remember, rememberPresenting } from './memory.ts'
 import { moves, stopsOf } from './moves.ts'
 import { runOf, runsOnScreen } from './on-screen.ts'
 import { Runs } from './runs.ts'
-
-function initialState(): AppState {
-  return {
-    screen: 'gallery',
-    labQuery: '',
-    document: null,
-    authored: false,
-    annotation: null,
-    base: null,
-    challenge: null,
-    lecture: null,
-    inputs: null,
-    refused: null,
-    run: null,
-    other: null,
-    named: null,
-    main: null,
-    prepared: new Map(),
-    needed: null,
-    trial: null,
-    awaited: null,
-    apart: null,
-    grown: 0,
-    storySteps: [],
-    placed: false,
-    landing: false,
-    bound: null,
-    approach: null,
-    view: 'lesson',
-    replay: null,
-    pinned: 0,
-    finished: false,
-    waiting: [],
-    scale: null,
-    successor: null,
-    rate: 1,
-    cursor: BEGIN,
-    played: false,
-    playing: false,
-    pacing: 'broken',
-    speed: 500_000,
-    layer: 'message',
-    wire: false,
-    selection: null,
-    hover: null,
-    veilFrom: null,
-    chain: [],
-    link: null,
-    asking: null,
-    answers: {},
-    companions: {},
-    theme: firstTheme(),
-    presenting: false,
-    blank: false,
-    singleKeys: recall('single-keys') !== 'off',
-    notice: null,
-    dialog: null,
-    makefile: null,
-    pane: 'story',
-    sheet: false,
-    embed: false,
-    spoken: '',
-    spokenOf: null,
-  }
-}
 
 /** The chain of the record that the inspector asks about. */
 export function chainOf(state: AppState, mark: Mark | null): readonly RecordIndex[] {
@@ -211,29 +145,29 @@ export function createAppStore(
   find: FindScenario,
   change: Partial<AppState> = {},
 ): StoreApi<Store> {
-  let runs: Runs | null = null
-  const store: StoreApi<Store> = createStore<Store>((_set, _get, api) => {
-    runs = new Runs(api)
-    return {
-      ...initialState(),
-      ...change,
-      ...withLesson(api, runs, {
-        ...comparedRuns(api, runs, find),
-        ...moves(api),
-        ...looks(api),
-        ...predicting(api, runs),
-      }),
-    }
-  })
+  const store = createStore(() => ({ ...initialState(), ...change }) as Store)
+  addActions(store, find)
+  return store
+}
+
+export function addActions(store: StoreApi<Store>, find: FindScenario): void {
+  const runs = new Runs(store)
+  store.setState(
+    withLesson(store, runs, {
+      ...comparedRuns(store, runs, find),
+      ...moves(store),
+      ...looks(store),
+      ...predicting(store, runs),
+    }),
+  )
   // A question's companion run is begun when it is asked, so that its answer is there when it is wanted.
   store.subscribe((state) => {
     const question = state.run ? questionHere(state) : null
-    if (question) runs?.ask(question)
-    if (state.placed && state.screen === 'scenario') runs?.prepare()
+    if (question) runs.ask(question)
+    if (state.placed && state.screen === 'scenario') runs.prepare()
   })
   store.subscribe((state, before) => {
     if (state.other !== before.other) syncQuestion(store)
   })
   store.subscribe(invalidate)
-  return store
 }

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react'
 import type { SweepPart } from '../../document/document.ts'
 import { Button } from '../button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { labLink } from '../store/link.ts'
+import { labLink } from '../store/plain-links.ts'
 
 export function Plots(): ReactElement | null {
   const store = useAppStore()

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react'
 import { gallery } from '../library.ts'
 import { useApp } from '../store/context.ts'
-import { linkTo } from '../store/link.ts'
+import { linkTo } from '../store/plain-links.ts'
 import { Prose } from './prose.tsx'
 import { Results } from './results.tsx'
 

@@ -4,7 +4,7 @@ import { type ReactElement, useMemo } from 'react'
 import { gallery } from '../../../ui/library.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useAppStore } from '../../../ui/store/context.ts'
-import { linkTo } from '../../../ui/store/link.ts'
+import { linkTo } from '../../../ui/store/plain-links.ts'
 import { commandEffects } from '../analysis/effects.ts'
 
 export function Effects({
