@@ -12,7 +12,8 @@ export type Tone =
   | 'loss'
   | 'timer'
 
-export type Chip = string | { readonly text: string; readonly tone?: Tone }
+/** A cell of slots with an `id` slides to its new place when it moves. */
+export type Chip = string | { readonly text: string; readonly tone?: Tone; readonly id?: string }
 
 export interface Now {
   /** Records with a lower index have happened. */
@@ -36,6 +37,11 @@ export type Figure = { readonly title: string } & (
   | Plot
   | Graph
   | SpaceTime
+  | Slots
+  | Sets
+  | Layers
+  | Message
+  | Code
 )
 
 /** If it is too large, the highlighted and the last rows and columns are shown. */
@@ -59,6 +65,13 @@ export interface Gantt {
   readonly from: number
   readonly to: number
   readonly rows: readonly { readonly label: string; readonly bars: readonly GanttBar[] }[]
+  readonly markers?: readonly Marker[]
+}
+/** A labelled line across a chart: a deadline or a limit. */
+export interface Marker {
+  readonly at: number
+  readonly label: string
+  readonly tone?: Tone
 }
 export interface GanttBar {
   readonly from: number
@@ -72,6 +85,7 @@ export interface Bars {
   readonly type: 'bars'
   readonly unit: string
   readonly max?: number
+  readonly markers?: readonly Marker[]
   readonly rows: readonly {
     readonly label: string
     readonly parts: readonly {
@@ -86,6 +100,7 @@ export interface Axis {
   readonly label: string
   readonly min?: number
   readonly max?: number
+  readonly markers?: readonly Marker[]
 }
 export interface Plot {
   readonly type: 'plot'
@@ -99,22 +114,135 @@ export interface Plot {
   }[]
 }
 
-/** Layered along its edges (a tree or DAG), or a ring (wait-for cycles). */
+export interface Edge {
+  readonly from: string
+  readonly to: string
+  readonly label?: string
+  readonly tone?: Tone
+  readonly undirected?: boolean
+  /** It ends in a cross. */
+  readonly lost?: boolean
+  /** 1 curves to the left of its direction, -1 to the right. A loop with -1 hangs below its node. */
+  readonly bend?: number
+}
+
+/** Across and down, in any units: the places are spread over the panel. */
+export type Place = readonly [x: number, y: number]
+
+/** In fixed places if the nodes have `at`. Otherwise layered along its edges, a ring or a torus. */
 export interface Graph {
   readonly type: 'graph'
-  readonly layout?: 'down' | 'right' | 'ring'
+  readonly layout?: 'down' | 'right' | 'ring' | 'torus'
+  /** Of a torus. */
+  readonly columns?: number
   readonly nodes: readonly {
     readonly id: string
     readonly label?: string
     readonly note?: string
     readonly tone?: Tone
+    readonly at?: Place
+    /** The machines in this state. Give an empty list too, so that the nodes stay in place. */
+    readonly who?: readonly string[]
   }[]
-  readonly edges: readonly {
-    readonly from: string
-    readonly to: string
+  readonly edges: readonly Edge[]
+  readonly captions?: readonly { readonly at: Place; readonly text: string; readonly tone?: Tone }[]
+}
+
+/** Cells `from` to `to`, both included and counted from 0. */
+export interface CellRange {
+  readonly from: number
+  readonly to: number
+  readonly label?: string
+  readonly tone?: Tone
+}
+
+/** Windows, logs, page maps, buffers and queues. */
+export interface Slots {
+  readonly type: 'slots'
+  readonly columns?: readonly string[]
+  /** Cells per line. By default a row wraps only if it must. */
+  readonly wrap?: number
+  readonly rows: readonly {
     readonly label?: string
+    /** An empty text is an empty slot; null is a gap. */
+    readonly cells: readonly (Chip | null)[]
+    readonly outlines?: readonly CellRange[]
+    readonly captions?: readonly CellRange[]
+    readonly pointers?: readonly Marker[]
+  }[]
+}
+
+/** Quorums and groups: outlines around machines, which a set lists by their labels. */
+export interface Sets {
+  readonly type: 'sets'
+  readonly members: readonly {
+    readonly label: string
+    readonly text?: string
     readonly tone?: Tone
   }[]
+  readonly sets: readonly {
+    readonly label: string
+    readonly members: readonly string[]
+    readonly tone?: Tone
+  }[]
+}
+
+export interface Layer {
+  readonly label: string
+  /** What arrows call it; by default its label. */
+  readonly id?: string
+  readonly note?: string
+  readonly tone?: Tone
+  /** The number of columns that it covers. */
+  readonly span?: number
+}
+
+/** Stubs, kernels and protocol stacks. Boxes are listed from the top; null is a gap. */
+export interface Layers {
+  readonly type: 'layers'
+  readonly columns: readonly {
+    readonly label?: string
+    readonly boxes: readonly (Layer | null)[]
+  }[]
+  /** A dashed line below a row, across all columns or from a first to a last. */
+  readonly boundaries?: readonly {
+    readonly below: number
+    readonly label: string
+    readonly columns?: readonly [number, number]
+  }[]
+  readonly arrows?: readonly Edge[]
+  /** Joins the lowest boxes. An arrow between two of them runs along it. */
+  readonly cable?: boolean
+}
+
+/** With `fields` it is an envelope; with `bytes`, a row of bytes in hexadecimal above its text. */
+export interface Field {
+  readonly text: string
+  readonly note?: string
+  readonly tone?: Tone
+  readonly fields?: readonly Field[]
+  readonly bytes?: readonly number[]
+}
+
+/** Tickets, capabilities and headers. */
+export interface Message {
+  readonly type: 'message'
+  readonly fields: readonly Field[]
+  /** Each outer field has its own row, as for several messages. */
+  readonly stacked?: boolean
+}
+
+export interface Code {
+  readonly type: 'code'
+  readonly lines: readonly Chip[]
+  /** Lines count from 0. A `muted` or `pending` marker does not shade its line. */
+  readonly markers?: readonly {
+    readonly line: number
+    readonly label: string
+    readonly tone?: Tone
+    readonly id?: string
+  }[]
+  readonly variables?: readonly Chip[]
 }
 
 /** Signals on a cable: time (ns) across, position (m) down. */

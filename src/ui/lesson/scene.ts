@@ -3,7 +3,7 @@
 import type { Figure, FigureSource } from '../../analysis/lesson/figure.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { countWhile } from '../../trace/search.ts'
-import { drawFigure } from './figures/figure.ts'
+import { fitFigure } from './figures/figure.ts'
 import { heightOf, type Section, sectionsOf } from './machines/sections.ts'
 import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
 import { drawSequence, LANE_PITCH } from './sequence/diagram.ts'
@@ -123,8 +123,12 @@ function machinesOf(
 function panelsOf(content: Content, box: Box, comparedRun: 1 | 2, view: View): Panel[] {
   const { title, moment, figures } = content
   const panels: Panel[] = []
-  const add = (name: string, { x, y, width, height }: Box, scale = 1): Sketch => {
-    const sketch = new Sketch(width / scale, height / scale)
+  const add = (
+    name: string,
+    { x, y, width, height }: Box,
+    scale = 1,
+    sketch = new Sketch(width / scale, height / scale),
+  ): Sketch => {
     if (x > 0) sketch.line([0, 0], [0, sketch.height], { stroke: 'line', weight: 1 })
     panels.push({
       name: [title, name].filter(Boolean).join(': '),
@@ -161,8 +165,10 @@ function panelsOf(content: Content, box: Box, comparedRun: 1 | 2, view: View): P
     const mostScale = part.height / (DIAGRAM_CHROME + 2 * LANE_PITCH)
     const isRoomy = part.width > 800 && part.height > 150 * moment.model.lanes.length
     const scale = Math.min(2, view.zoom * (isRoomy ? 1.15 : 1), mostScale)
-    if (figure) drawFigure(add(figure.title, part, Math.min(1, scale)), moment, figure)
-    else
+    if (figure) {
+      const fitted = fitFigure(moment, figure, part, Math.min(1, scale))
+      add(figure.title, part, fitted.scale, fitted.sketch)
+    } else
       drawSequence(
         add('Sequence diagram', part, scale),
         moment,

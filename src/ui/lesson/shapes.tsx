@@ -3,7 +3,7 @@
 import type { ReactElement } from 'react'
 import { isolated } from '../../trace/text-direction.ts'
 import type { Shape, Sketch } from './sketch.ts'
-import { FONT } from './text.ts'
+import { FONT, MONO } from './text.ts'
 
 const colour = (token: string | undefined): string => (token ? `var(--${token})` : 'none')
 
@@ -16,6 +16,7 @@ function element(shape: Shape, key: number): ReactElement {
         x={at[0]}
         y={at[1] + 0.35 * size}
         fontSize={size}
+        fontFamily={shape.mono ? MONO : undefined}
         fontWeight={bold ? 700 : 400}
         textAnchor={anchor}
         fill={colour(ink)}

@@ -1,6 +1,6 @@
 /** A display list. Layout code draws into it without a DOM; shapes.tsx turns it into SVG. */
 import type { Tone } from '../../analysis/lesson/figure.ts'
-import { fitText, textWidth } from './text.ts'
+import { fitText, monoWidth, textWidth } from './text.ts'
 import { inkOf, TONES } from './tones.ts'
 
 export type Point = readonly [x: number, y: number]
@@ -26,9 +26,11 @@ interface TextStyle {
   readonly bold?: boolean
   readonly anchor?: 'start' | 'middle' | 'end'
   readonly room?: number
+  /** Code is never shortened. */
+  readonly mono?: boolean
 }
 
-export type Shape =
+export type Shape = { readonly id?: string } & (
   | ({ readonly type: 'rect'; readonly box: Box; readonly radius: number } & Paint)
   | ({ readonly type: 'path'; readonly d: string } & Paint)
   | ({
@@ -39,6 +41,7 @@ export type Shape =
       readonly full: string
       readonly size: number
     } & TextStyle)
+)
 
 /** A line of the list that a target of type `more` opens. */
 export interface Listed {
@@ -99,6 +102,13 @@ export class Sketch {
     this.height = height
   }
 
+  /** What `draw` adds moves smoothly to wherever the next sketch has the same id. */
+  keyed(id: string, draw: () => void): void {
+    const first = this.shapes.length
+    draw()
+    this.shapes.push(...this.shapes.splice(first).map((shape) => ({ id, ...shape })))
+  }
+
   rect(box: Box, paint: Paint, radius = 4): void {
     if (box.width > 0 && box.height > 0) this.shapes.push({ type: 'rect', box, radius, ...paint })
   }
@@ -114,8 +124,9 @@ export class Sketch {
   /** `at` is the middle of the line of text. */
   text(at: Point, full: string, style: TextStyle = {}): void {
     if (full === '') return
-    const { text, size } = fitText(full, style.size ?? 13, style.room ?? this.width)
-    const width = textWidth(text, size)
+    const room = style.mono ? Number.POSITIVE_INFINITY : (style.room ?? this.width)
+    const { text, size } = fitText(full, style.size ?? 13, room)
+    const width = (style.mono ? monoWidth : textWidth)(text, size)
     const x = at[0] - width * { start: 0, middle: 0.5, end: 1 }[style.anchor ?? 'start']
     this.shapes.push({
       ...style,

@@ -3,6 +3,9 @@
 /** Fonts that share these metrics. */
 export const FONT = 'Helvetica, Arial, "Liberation Sans", Arimo, sans-serif'
 
+export const MONO = '"Liberation Mono", Menlo, "Courier New", monospace'
+export const monoWidth = (text: string, size: number): number => [...text].length * 0.602 * size
+
 /** Bold advance widths of ASCII 32 to 126, in hundredths of the font size. */
 const WIDTHS = (
   '28 33 47 56 56 89 72 24 33 33 39 58 28 33 28 28 56 56 56 56 56 56 56 56 56 56 33 33 58 58 58 61 ' +

@@ -1,15 +1,18 @@
 /** Bar charts and line plots. */
 import { type ScaleLinear, scaleLinear } from 'd3-scale'
 import { curveLinear, curveStepAfter, line } from 'd3-shape'
-import type { Axis, Bars, Plot } from '../../../analysis/lesson/figure.ts'
+import type { Bars, Marker, Plot } from '../../../analysis/lesson/figure.ts'
 import { brief, figure } from '../../../analysis/numbers.ts'
 import { boxAround, type Point } from '../sketch.ts'
 import { fits, textWidth, widest } from '../text.ts'
 import { seriesTone, TONES } from '../tones.ts'
+import { sum } from './boxes.ts'
 import {
   AXIS_HEIGHT,
+  belowMarkers,
   type Canvas,
-  drawRowLabel,
+  drawMarker,
+  drawRowLabels,
   drawXAxis,
   keep,
   labelColumn,
@@ -19,92 +22,104 @@ import {
 
 const short = (value: number): string => figure(brief(value))
 
+type Row = Bars['rows'][number]
+
+export const totalOf = ({ parts }: Row): number => sum(parts.map(({ value }) => value))
+
 export function drawBars(whole: Canvas, bars: Bars): void {
+  const { markers = [], unit } = bars
   const named = new Map(
     bars.rows.flatMap(({ parts }) =>
       parts.flatMap(({ label, tone }) => (label ? [[label, tone] as const] : [])),
     ),
   )
   const legend = [...named].map(([text, tone], i) => ({ text, tone: tone ?? seriesTone(i) }))
-  const canvas = withLegend(whole, legend)
+  const canvas = belowMarkers(withLegend(whole, legend), markers)
   const { sketch, box, highlights } = canvas
-  const rows = keep(
-    bars.rows,
-    box.height / 13,
-    ({ label }) => highlights.ofName(label).length > 0,
-  ).map((row) => {
-    const total = row.parts.reduce((sum, { value }) => sum + value, 0)
-    return { ...row, total, text: `${short(total)} ${bars.unit}` }
-  })
-  const left = labelColumn(
-    canvas,
-    rows.map(({ label }) => label),
-  )
-  const most = Math.max(bars.max ?? 0, ...rows.map(({ total }) => total)) || 1
-  const length = scaleLinear(
-    [0, most],
-    [
-      0,
-      box.width -
-        left -
-        widest(
-          rows.map(({ text }) => text),
-          14,
-        ) -
-        8,
-    ],
-  )
+  const labels = bars.rows.map(({ label }) => label)
+  const height = whole.box.height - box.height + 30 * labels.length
+  if (whole.lacks(Math.max(400, (widest(labels, 14) + 16) / 0.35), height)) return
+  const rows = keep(bars.rows, box.height / 13, ({ label }) => highlights.ofName(label).length > 0)
+  const textOf = (row: Row): string => `${short(totalOf(row))} ${unit}`
+  const left = labelColumn(canvas, labels)
+  const most = Math.max(bars.max ?? 0, ...rows.map(totalOf), ...markers.map(({ at }) => at)) || 1
+  // The margin depends on the axis alone, so that two runs with one axis have one scale.
+  const margin = widest([`${short(most)} ${unit}`, `0.000 ${unit}`, ...rows.map(textOf)], 14) + 8
+  const length = scaleLinear([0, most], [0, box.width - left - margin])
   const pitch = Math.min(64, box.height / rows.length)
+  const y = (row: number): number =>
+    box.y + (box.height - pitch * rows.length) / 3 + (row + 0.5) * pitch
+  drawRowLabels(canvas, rows, bars.rows, y, left, pitch)
   rows.forEach((row, i) => {
-    const y = box.y + (i + 0.5) * pitch
-    drawRowLabel(canvas, row.label, y, left, pitch)
     let x = box.x + left
     for (const { value, label = '', tone } of row.parts) {
-      const width = length(value)
-      const text =
-        label && pitch >= 20
-          ? [`${label} ${short(value)}`, label, short(value)].find((each) => fits(each, width - 8))
-          : ''
-      sketch.chip(
-        { x, y: y - pitch * 0.35, width, height: pitch * 0.7 },
-        text ?? '',
-        tone ?? legend.find((entry) => entry.text === label)?.tone ?? 'strong',
-        highlights.of(label, row.label),
-        2,
+      const place = { x, y: y(i) - pitch * 0.35, width: length(value), height: pitch * 0.7 }
+      const texts = label && pitch >= 20 ? [`${label} ${short(value)}`, label, short(value)] : []
+      const text = texts.find((each) => fits(each, place.width - 8)) ?? ''
+      const colour = tone ?? legend.find((entry) => entry.text === label)?.tone ?? 'strong'
+      sketch.keyed(`bar ${row.label} ${label}`, () =>
+        sketch.chip(place, text, colour, highlights.of(label, row.label), 2),
       )
-      x += width
+      x += place.width
     }
-    sketch.text([x + 6, y], row.text, { size: Math.min(14, pitch - 2), bold: true })
-  })
-  noteOmitted(canvas, rows.length, bars.rows.length, 'rows')
-  sketch.description = rows
-    .map(({ label, text, parts }) =>
-      [
-        `${label}: ${text}`,
-        ...parts.filter((part) => part.label).map((part) => `${part.label} ${short(part.value)}`),
-      ].join(', '),
+    sketch.keyed(`total ${row.label}`, () =>
+      sketch.text([x + 6, y(i)], textOf(row), { size: Math.min(14, pitch - 2), bold: true }),
     )
-    .join('. ')
+  })
+  for (const marker of markers) {
+    const x = box.x + left + length(marker.at)
+    drawMarker(canvas, marker, [x, y(rows.length - 0.5)], [x, y(-0.5)])
+  }
+  noteOmitted(canvas, rows.length, bars.rows.length, 'rows')
+  const partsOf = ({ parts }: Row): string[] =>
+    parts.flatMap(({ label, value }) => (label ? [`${label} ${short(value)}`] : []))
+  sketch.description = [
+    ...rows.map((row) => [`${row.label}: ${textOf(row)}`, ...partsOf(row)].join(', ')),
+    ...markers.map(describe),
+  ].join('. ')
 }
 
-function scaleOf(axis: Axis, values: readonly number[], range: Point): ScaleLinear<number, number> {
-  const min = axis.min ?? values.reduce((a, b) => Math.min(a, b), 0)
-  const max = axis.max ?? values.reduce((a, b) => Math.max(a, b), min)
+const describe = ({ label, at }: Marker): string => `${label} at ${short(at)}`
+
+/** The least and greatest value that an axis has to show. */
+export function extentOf(plot: Plot, name: 'x' | 'y'): Point {
+  const { min, max, markers = [] } = plot[name]
+  const values = [
+    ...plot.series.flatMap(({ points }) => points.map((point) => point[name === 'x' ? 0 : 1])),
+    ...markers.map(({ at }) => at),
+  ]
+  const low = min ?? values.reduce((a, b) => Math.min(a, b), 0)
+  return [low, max ?? values.reduce((a, b) => Math.max(a, b), low)]
+}
+
+type Scale = ScaleLinear<number, number>
+
+function scaleOf([min, max]: Point, range: Point): Scale {
   return scaleLinear([min, max > min ? max : min + 1], range)
     .nice()
     .clamp(true)
 }
 
 export function drawPlot(whole: Canvas, plot: Plot): void {
-  const { sketch, highlights } = whole
-  const box = { ...whole.box, y: whole.box.y + 24, height: whole.box.height - 24 }
-  const points = plot.series.flatMap((series) => series.points)
-  const bottom = box.y + box.height - AXIS_HEIGHT - 16
-  const y = scaleOf(
-    plot.y,
-    points.map((point) => point[1]),
-    [bottom, box.y],
+  const { sketch } = whole
+  if (
+    whole.lacks(
+      Math.max(
+        440,
+        (widest(
+          plot.series.map(({ label }) => label),
+          14,
+        ) +
+          8) /
+          0.3,
+      ),
+      230,
+    )
   )
+    return
+  const box = { ...whole.box, y: whole.box.y + 24, height: whole.box.height - 24 }
+  const bottom = box.y + box.height - AXIS_HEIGHT - 16
+  const y = scaleOf(extentOf(plot, 'y'), [bottom, box.y])
   const ticks = y.ticks(Math.max(2, (bottom - box.y) / 55))
   const left = box.x + widest(ticks.map(figure), 12) + 8
   const labelRoom = Math.min(
@@ -115,11 +130,7 @@ export function drawPlot(whole: Canvas, plot: Plot): void {
     ) + 8,
   )
   const right = box.x + box.width - labelRoom - 6
-  const x = scaleOf(
-    plot.x,
-    points.map((point) => point[0]),
-    [left, right],
-  )
+  const x = scaleOf(extentOf(plot, 'x'), [left, right])
   sketch.text([box.x, box.y - 18], plot.y.label, { ink: 'ink-2' })
   sketch.text([(left + right) / 2, bottom + AXIS_HEIGHT + 9], plot.x.label, {
     ink: 'ink-2',
@@ -130,6 +141,20 @@ export function drawPlot(whole: Canvas, plot: Plot): void {
     sketch.text([left - 6, y(tick)], figure(tick), { size: 12, ink: 'ink-2', anchor: 'end' })
   }
   drawXAxis({ ...whole, box }, x, bottom, figure)
+  drawSeries(whole, plot, x, y, labelRoom)
+  const [{ markers: upright = [] }, { markers: level = [] }] = [plot.x, plot.y]
+  for (const each of upright) drawMarker(whole, each, [x(each.at), bottom], [x(each.at), box.y])
+  for (const each of level) drawMarker(whole, each, [left, y(each.at)], [right, y(each.at)])
+  sketch.description += [...upright, ...level].map(describe).join('. ')
+}
+
+function drawSeries(
+  { sketch, highlights }: Canvas,
+  plot: Plot,
+  x: Scale,
+  y: Scale,
+  labelRoom: number,
+): void {
   const series = plot.series.map((each, i) => ({
     ...each,
     tone: each.tone ?? seriesTone(i),

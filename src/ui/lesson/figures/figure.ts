@@ -1,21 +1,107 @@
-/** Draws a figure under its title. */
+/** Draws a figure under its title, as large as its panel allows. */
 import type { Figure } from '../../../analysis/lesson/figure.ts'
 import type { Moment } from '../moment.ts'
-import type { Sketch } from '../sketch.ts'
+import { type Box, Sketch } from '../sketch.ts'
+import { textWidth } from '../text.ts'
 import { drawBars, drawPlot } from './charts.ts'
-import { drawGraph } from './graph.ts'
+import { drawCode } from './code.ts'
+import { drawGraph, hasFixedPlaces } from './graph.ts'
+import { drawLayers } from './layers.ts'
+import { drawMessage } from './message.ts'
+import type { Canvas } from './parts.ts'
+import { drawSets } from './sets.ts'
+import { drawSlots } from './slots.ts'
 import { drawGrid, drawTable } from './tables.ts'
 import { drawGantt, drawSpaceTime } from './timed.ts'
 
-export function drawFigure(sketch: Sketch, { highlights, time }: Moment, figure: Figure): void {
-  const box = { x: 14, y: 36, width: sketch.width - 28, height: sketch.height - 44 }
-  const canvas = { sketch, box, highlights, time }
-  sketch.text([box.x, 18], figure.title, { size: 15, bold: true, room: box.width - 110 })
-  if (figure.type === 'table') drawTable(canvas, figure)
-  else if (figure.type === 'grid') drawGrid(canvas, figure)
-  else if (figure.type === 'gantt') drawGantt(canvas, figure)
-  else if (figure.type === 'bars') drawBars(canvas, figure)
-  else if (figure.type === 'plot') drawPlot(canvas, figure)
-  else if (figure.type === 'graph') drawGraph(canvas, figure)
-  else drawSpaceTime(canvas, figure)
+const KINDS: {
+  readonly [T in Figure['type']]: (canvas: Canvas, figure: Figure & { type: T }) => void
+} = {
+  table: drawTable,
+  grid: drawGrid,
+  gantt: drawGantt,
+  bars: drawBars,
+  plot: drawPlot,
+  graph: drawGraph,
+  'space-time': drawSpaceTime,
+  slots: drawSlots,
+  sets: drawSets,
+  layers: drawLayers,
+  message: drawMessage,
+  code: drawCode,
 }
+
+/** Few steps, so that a figure keeps its size while its contents change a little. */
+const SCALES = [2, 1.75, 1.5, 1.3, 1.15, 1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4]
+const SMALLEST_LEGIBLE = 0.7
+
+/** A structure is always drawn whole. The other kinds squeeze their rows or leave some out. */
+const isStructure = (figure: Figure): boolean =>
+  figure.type === 'graph'
+    ? hasFixedPlaces(figure)
+    : ['slots', 'sets', 'layers', 'message', 'code'].includes(figure.type)
+
+function attempt(
+  { highlights, time }: Moment,
+  figure: Figure,
+  panel: Box,
+  scale: number,
+  isLast: boolean,
+): Sketch | undefined {
+  const sketch = new Sketch(panel.width / scale, panel.height / scale)
+  const [margin, top] = [14 / scale, 40 / scale]
+  const box = {
+    x: margin,
+    y: top,
+    width: sketch.width - 2 * margin,
+    height: sketch.height - top - 8 / scale,
+  }
+  let isCramped = false
+  const omitted: string[] = []
+  const lacks = (width: number, height: number): boolean => {
+    isCramped = !isLast && (width > box.width + 0.5 || height > box.height + 0.5)
+    return isCramped
+  }
+  const drawTitle = (room: number): void =>
+    sketch.text([margin, top / 2], figure.title, {
+      size: (panel.width > 600 ? 21 : 18) / scale,
+      bold: true,
+      room,
+    })
+  // The title is drawn first so that labels avoid it, and again in the room that is left.
+  drawTitle(box.width)
+  const titles = sketch.shapes.length
+  const draw = KINDS[figure.type] as (canvas: Canvas, figure: Figure) => void
+  draw({ sketch, box, highlights, time, scale, lacks, omitted }, figure)
+  if (isCramped) return undefined
+  sketch.shapes.splice(0, titles)
+  const [note, size] = [omitted.slice(0, panel.width > 600 ? 2 : 1).join(', '), 13 / scale]
+  sketch.text([margin + box.width, top / 2], note, { size, ink: 'ink-2', anchor: 'end' })
+  drawTitle(box.width - (note ? textWidth(note, size) + 8 : 0))
+  if (note) sketch.description += ` Shown: ${omitted.join(', ')}.`
+  return sketch
+}
+
+/** `least` is the scale below which charts and tables do not shrink. */
+export function fitFigure(
+  moment: Moment,
+  figure: Figure,
+  panel: Box,
+  least = 1,
+): { readonly sketch: Sketch; readonly scale: number } {
+  const isWhole = isStructure(figure)
+  const last = isWhole ? 0.3 : least
+  for (const scale of SCALES.filter(
+    (each) => each > last && each <= Math.max(1, panel.width / 230),
+  )) {
+    const sketch = attempt(moment, figure, panel, scale, false)
+    if (!sketch) continue
+    if (isWhole && scale < SMALLEST_LEGIBLE) sketch.problems.push(tooLarge(figure))
+    return { sketch, scale }
+  }
+  const sketch = attempt(moment, figure, panel, last, true) as Sketch
+  if (isWhole) sketch.problems.push(tooLarge(figure))
+  return { sketch, scale: last }
+}
+
+const tooLarge = ({ title }: Figure): string => `figure too large for its panel: "${title}"`

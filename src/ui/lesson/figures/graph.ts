@@ -1,8 +1,16 @@
-/** Small trees and graphs, in layers or on a ring. */
+/** Small graphs: in fixed places, in layers, on a ring or on a torus. */
 import type { Graph } from '../../../analysis/lesson/figure.ts'
-import { along, type Box, boxAround, centreOf, type Point } from '../sketch.ts'
-import { fits, textWidth, widest } from '../text.ts'
-import { TONES } from '../tones.ts'
+import { type Box, boxAround, centreOf, grown, overlap, type Point } from '../sketch.ts'
+import {
+  captionBox,
+  captionWidth,
+  drawBox,
+  drawCaption,
+  LINE,
+  matchesFor,
+  widthOf,
+} from './boxes.ts'
+import { describeRoutes, drawRoutes, LOOP, labelRoutes, routesOf } from './edges.ts'
 import type { Canvas } from './parts.ts'
 
 type Node = Graph['nodes'][number]
@@ -31,121 +39,167 @@ function layersOf({ nodes, edges }: Graph): Node[][] {
   })
 }
 
-function placeNodes(graph: Graph, box: Box): Map<string, Box> {
-  const sized = (
-    { id, label = id, note = '' }: Node,
-    [x, y]: Point,
-    width: number,
-    height: number,
-  ): [string, Box] => [
-    id,
-    boxAround(
-      [box.x + x * box.width, box.y + y * box.height],
-      Math.min(width, widest([label, note], 14) + 28),
-      Math.min(height, note ? 44 : 32),
-    ),
-  ]
-  if (graph.layout === 'ring') {
-    const turn = (2 * Math.PI) / graph.nodes.length
-    const share = Math.min(0.28, turn / 4.2)
-    return new Map(
-      graph.nodes.map((node, i) =>
-        sized(
-          node,
-          [0.5 - 0.35 * Math.cos(i * turn), 0.5 - 0.36 * Math.sin(i * turn)],
-          box.width * share,
-          box.height * share,
-        ),
-      ),
-    )
+export const hasFixedPlaces = ({ nodes, layout }: Graph): boolean =>
+  layout === 'torus' || nodes.some(({ at }) => at)
+
+/** Places in any units, and the share of the figure's width and height that one node may take. */
+function arrange(graph: Graph): { places: Map<Node, Point>; share: Point } {
+  const { nodes, layout, columns = Math.ceil(Math.sqrt(nodes.length)) } = graph
+  const each = (at: (node: Node, i: number) => Point): Map<Node, Point> =>
+    new Map(nodes.map((node, i) => [node, at(node, i)]))
+  if (hasFixedPlaces(graph))
+    return {
+      places: each(({ at }, i) => at ?? [i % columns, Math.floor(i / columns)]),
+      share: [1, 1],
+    }
+  if (layout === 'ring') {
+    const turn = (2 * Math.PI) / nodes.length
+    const share = Math.min(0.3, turn / 4.2)
+    return {
+      places: each((_, i) => [-Math.cos(i * turn), -Math.sin(i * turn)]),
+      share: [share, share],
+    }
   }
-  return new Map(
-    layersOf(graph).flatMap((layer, depth, { length }) =>
-      layer.map((node, i) => {
-        const [across, onward] = [(i + 0.5) / layer.length, (depth + 0.5) / length]
-        return graph.layout === 'right'
-          ? sized(
-              node,
-              [onward, across],
-              (0.75 * box.width) / length,
-              (0.9 * box.height) / layer.length,
-            )
-          : sized(
-              node,
-              [across, onward],
-              (0.94 * box.width) / layer.length,
-              (0.65 * box.height) / length,
-            )
-      }),
-    ),
+  const layers = layersOf(graph)
+  const broadest = Math.max(...layers.map(({ length }) => length))
+  const places = layers.flatMap((layer, depth) =>
+    layer.map((node, i): [Node, Point] => {
+      const across = (i + 0.5) / layer.length
+      return [node, layout === 'right' ? [depth, across] : [across, depth]]
+    }),
   )
+  return {
+    places: new Map(places),
+    share:
+      layout === 'right'
+        ? [0.75 / layers.length, 0.9 / broadest]
+        : [0.94 / broadest, 0.65 / layers.length],
+  }
 }
 
-/** Where the line from a box's centre towards a point leaves the box, moved sideways by `aside`. */
-function border(box: Box, towards: Point, aside: number): Point {
-  const centre = centreOf(box)
-  const [dx, dy] = [towards[0] - centre[0], towards[1] - centre[1]]
-  const [x, y] = along(
-    centre,
-    towards,
-    Math.min((box.width / 2 + 2) / Math.abs(dx), (box.height / 2 + 2) / Math.abs(dy)),
-  )
-  return [x - (aside * dy) / Math.hypot(dx, dy), y + (aside * dx) / Math.hypot(dx, dy)]
+const contentOf = ({ id, label = id, note, tone }: Node) => ({ text: label, note, tone })
+
+/** Short names get circles. */
+function sizeOf(node: Node): Point {
+  const width = widthOf(contentOf(node))
+  return node.note ? [width + 6, 46] : width <= 44 ? [42, 42] : [width + 14, 36]
 }
 
-export function drawGraph({ sketch, box, highlights }: Canvas, graph: Graph): void {
-  const places = placeNodes(graph, box)
-  const names = new Map(graph.nodes.map(({ id, label = id }) => [id, label]))
-  const edges = graph.edges.flatMap(({ from, to, label = '', tone = 'plain' }) => {
-    const [a, b] = [places.get(from), places.get(to)]
-    if (!a || !b || a === b) return []
-    const aside = graph.edges.some((other) => other.from === to && other.to === from) ? 11 : 0
-    sketch.description += `${names.get(from)} ${label || 'to'} ${names.get(to)}. `
-    return [
-      {
-        start: border(a, centreOf(b), aside),
-        end: border(b, centreOf(a), -aside),
-        label,
-        tone,
-        matches: highlights.of(label, names.get(from)),
-      },
-    ]
+/** Spreads the places over the box, leaving room for what hangs on the outer nodes. */
+function placeNodes({ box }: Canvas, graph: Graph) {
+  const { places, share } = arrange(graph)
+  const { edges, captions = [] } = graph
+  const loops = edges.filter(({ from, to }) => from === to)
+  const sizes = new Map(
+    graph.nodes.map((node) => {
+      const [width, height] = sizeOf(node)
+      return [
+        node,
+        [Math.min(width, share[0] * box.width), Math.min(height, share[1] * box.height)] as Point,
+      ]
+    }),
+  )
+  const points = [...places.values(), ...captions.map(({ at }) => at)]
+  const detour = graph.layout === 'torus' ? 22 : 0
+  const above = loops.some(({ bend = 1 }) => bend >= 0) ? LOOP + LINE : 0
+  const below = loops.some(({ bend = 1 }) => bend < 0)
+    ? LOOP + LINE
+    : graph.nodes.some(({ who }) => who !== undefined)
+      ? LINE + 4
+      : 0
+  const axis = (i: 0 | 1, start: number, length: number, longest: number) => {
+    const values = points.map((point) => point[i])
+    const [low, high] = [Math.min(...values), Math.max(...values)]
+    const margin = (end: number): number =>
+      Math.max(
+        10,
+        ...[...places].map(([node, at]) => (at[i] === end ? (sizes.get(node)?.[i] ?? 0) / 2 : 0)),
+      ) +
+      5 +
+      detour
+    const room = length - margin(low) - margin(high)
+    const used = Math.min(room, longest * (new Set(values).size - 1))
+    return (value: number): number =>
+      start + margin(low) + (room - used) / 2 + (used * (value - low)) / (high - low || 1)
+  }
+  const width =
+    graph.layout === 'ring' && share[0] < 0.3 ? Math.min(box.width, 1.7 * box.height) : box.width
+  const x = axis(0, box.x + (box.width - width) / 2, width, 300)
+  const y = axis(1, box.y + above, box.height - above - below, 170)
+  const nodes = [...places].map(([node, at]) => {
+    const [width, height] = sizes.get(node) as Point
+    const isSqueezed = width < sizeOf(node)[0] || height < sizeOf(node)[1]
+    const radius = Math.min(node.note ? 9 : 21, width / 2, height / 2)
+    return {
+      ...node,
+      name: node.label ?? node.id,
+      box: boxAround([x(at[0]), y(at[1])], width, height),
+      radius,
+      isSqueezed,
+    }
   })
-  for (const { start, end, tone, matches } of edges)
-    sketch.arrow(start, end, tone, {
-      dashed: TONES[tone].dashed,
-      weight: matches.length > 0 ? 3 : 1.75,
-    })
-  for (const { id, label = id, note = '', tone = 'plain' } of graph.nodes) {
-    const place = places.get(id) as Box
-    const matches = [...highlights.ofName(label), ...highlights.of(note, label)]
-    const hasNote = note !== '' && place.height >= 32
-    sketch.chip(
-      place,
-      hasNote || place.height < 13 || !fits('M…', place.width) ? '' : label,
-      tone,
-      matches,
-      7,
-    )
-    sketch.description += note ? `${label}: ${note}. ` : `${label}. `
-    if (!hasNote) continue
-    const [x, y] = centreOf(place)
-    const style = {
-      anchor: 'middle',
-      room: place.width - 8,
-      ink: matches.length > 0 ? 'ink' : TONES[tone].ink,
-    } as const
-    sketch.text([x, y - 8], label, { ...style, size: 14, bold: true })
-    sketch.text([x, y + 9], note, { ...style, size: 12 })
-  }
-  for (const { start, end, label, tone, matches } of edges) {
-    const place =
-      label &&
-      sketch.firstFree(
-        [0.5, 0.35, 0.65, 0.2].map((part) =>
-          boxAround(along(start, end, part), textWidth(label, 13) + 8, 18),
-        ),
-      )
-    if (place) sketch.label(place, label, tone, matches)
+  return {
+    nodes,
+    captions: captions.map((each) => ({ ...each, at: [x(each.at[0]), y(each.at[1])] as Point })),
   }
 }
+
+export function drawGraph(canvas: Canvas, graph: Graph): void {
+  const { sketch, box, highlights } = canvas
+  const { nodes, captions } = placeNodes(canvas, graph)
+  const notes = [
+    ...nodes.flatMap(({ id, who, tone, box }) =>
+      who?.length
+        ? [
+            {
+              id: `who ${id}`,
+              who,
+              text: who.join(', '),
+              tone,
+              at: [centreOf(box)[0], box.y + box.height + 15] as Point,
+            },
+          ]
+        : [],
+    ),
+    ...captions.map((each, i) => ({ ...each, id: `caption ${i}`, who: [] })),
+  ].map((note) => ({ ...note, place: captionBox(canvas, note.at, note.text) }))
+  const boxes = [...nodes.map((node) => node.box), ...notes.map(({ place }) => place)]
+  const byId = new Map(nodes.map((node) => [node.id, node]))
+  const isCrowded =
+    nodes.some(({ isSqueezed, box: own }) => isSqueezed || own.y < box.y || own.x < box.x) ||
+    boxes.some((a, i) =>
+      boxes.slice(0, i).some((b) => overlap(grown(a, i < nodes.length ? 6 : 0), b)),
+    ) ||
+    graph.edges.some(
+      ({ from, to }) => from !== to && isNear(byId.get(from)?.box, byId.get(to)?.box),
+    )
+  if (
+    canvas.lacks(
+      isCrowded
+        ? Number.POSITIVE_INFINITY
+        : Math.max(0, ...notes.map(({ text }) => captionWidth(text))),
+      0,
+    )
+  )
+    return
+  const routes = routesOf(canvas, byId, graph.edges)
+  drawRoutes(canvas, routes)
+  for (const node of nodes) {
+    const content = contentOf(node)
+    const matches = [
+      ...matchesFor(canvas, content),
+      ...(node.who ?? []).flatMap((name) => [
+        ...highlights.ofName(name),
+        ...highlights.of(node.name, name),
+      ]),
+    ]
+    drawBox(canvas, `node ${node.id}`, node.box, content, [...new Set(matches)], node.radius)
+    sketch.description += `${[node.name, node.note, node.who?.join(', ')].filter(Boolean).join(': ')}. `
+  }
+  for (const note of notes) drawCaption(canvas, note.id, note.place, note)
+  if (!labelRoutes(canvas, routes, boxes)) canvas.lacks(Number.POSITIVE_INFINITY, 0)
+  sketch.description += describeRoutes(routes, byId) + captions.map(({ text }) => text).join('. ')
+}
+
+/** Whether there is too little room for an arrow between two boxes. */
+const isNear = (a?: Box, b?: Box): boolean => Boolean(a && b && overlap(grown(a, 28), b))

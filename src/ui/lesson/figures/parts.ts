@@ -1,9 +1,10 @@
 /** What the figures share: row labels, axes and legends. */
 import type { ScaleLinear } from 'd3-scale'
-import { type Chip, chipText, chipTone } from '../../../analysis/lesson/figure.ts'
+import { type Chip, chipText, chipTone, type Marker } from '../../../analysis/lesson/figure.ts'
 import type { Highlights } from '../../../analysis/lesson/highlights.ts'
-import { type Box, boxAround, type Sketch } from '../sketch.ts'
+import { type Box, boxAround, type Point, type Sketch } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
+import { TONES } from '../tones.ts'
 
 export interface Canvas {
   readonly sketch: Sketch
@@ -12,6 +13,15 @@ export interface Canvas {
   readonly highlights: Highlights
   /** The cursor, ns. */
   readonly time: number
+  readonly scale: number
+  /** Whether the figure needs more room than this attempt has. It is then drawn again, smaller. */
+  lacks(width: number, height: number): boolean
+  /** What is shown of how much, if anything is left out. */
+  readonly omitted: string[]
+}
+
+interface Row {
+  readonly label: string
 }
 
 export const AXIS_HEIGHT = 22
@@ -35,6 +45,51 @@ export function drawRowLabel(
   sketch.text([box.x, y], label, { size: Math.min(14, pitch - 2), bold: true, room: width - 12 })
 }
 
+/** A dashed line marks each place where rows are left out. */
+export function drawRowLabels(
+  canvas: Canvas,
+  shown: readonly Row[],
+  all: readonly Row[],
+  y: (row: number) => number,
+  width: number,
+  pitch: number,
+): void {
+  const { sketch, box } = canvas
+  const markGap = (level: number): void =>
+    sketch.line([box.x, level], [box.x + box.width, level], { stroke: 'ink-2', dashed: true })
+  shown.forEach((row, i) => {
+    if (all[all.indexOf(row) - 1] !== shown[i - 1]) markGap(y(i) - pitch / 2)
+    drawRowLabel(canvas, row.label, y(i), width, pitch)
+  })
+  if (shown.at(-1) !== all.at(-1)) markGap(y(shown.length) - pitch / 2)
+}
+
+/** Room for the labels of upright markers, above a chart. */
+export function belowMarkers(canvas: Canvas, markers: readonly Marker[]): Canvas {
+  const { box } = canvas
+  return markers.length > 0
+    ? { ...canvas, box: { ...box, y: box.y + 22, height: box.height - 22 } }
+    : canvas
+}
+
+/** A dashed line, labelled near its end. */
+export function drawMarker(
+  { sketch, highlights }: Canvas,
+  { label, tone = 'loss' }: Marker,
+  start: Point,
+  [x, y]: Point,
+): void {
+  const width = textWidth(label, 14) + 8
+  const shifts = start[1] === y ? [-1] : [0, -1, 1]
+  const place = sketch.firstFree(
+    [-11, 11, 31].flatMap((dy) =>
+      shifts.map((dx) => boxAround([x + (dx * width) / 2, y + dy], width, 19)),
+    ),
+  )
+  sketch.line(start, [x, y], { stroke: TONES[tone].stroke, weight: 2, dashed: true })
+  if (place) sketch.label(place, label, tone, highlights.of(label))
+}
+
 /** The wanted elements and then the last ones, in their original order. */
 export function keep<T>(
   all: readonly T[],
@@ -51,18 +106,8 @@ export function keep<T>(
   return all.filter((element) => kept.has(element))
 }
 
-export function noteOmitted(
-  { sketch, box }: Canvas,
-  shown: number,
-  all: number,
-  what: string,
-): void {
-  if (shown < all)
-    sketch.text([box.x + box.width, 18], `${shown} of ${all} ${what}`, {
-      size: 12,
-      ink: 'ink-3',
-      anchor: 'end',
-    })
+export function noteOmitted({ omitted }: Canvas, shown: number, all: number, what: string): void {
+  if (shown < all) omitted.push(`${shown} of ${all} ${what}`)
 }
 
 export function drawXAxis(

@@ -9,11 +9,13 @@ import {
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { boxAround, grown } from '../sketch.ts'
 import { fits, widest } from '../text.ts'
-import { type Canvas, drawRowLabel, keep, labelColumn, noteOmitted, withLegend } from './parts.ts'
+import { sum } from './boxes.ts'
+import { type Canvas, drawRowLabels, keep, labelColumn, noteOmitted, withLegend } from './parts.ts'
 
 export function drawTable(canvas: Canvas, table: Table): void {
   const { sketch, box, highlights } = canvas
   const header = table.columns ? 24 : 0
+  if (lacksRoom(canvas, table, header)) return
   const heading = (column: number): string => table.columns?.[column] ?? ''
   const match = (row: string, cell: Chip = ''): string[] => highlights.of(chipText(cell), row)
   const rows = keep(
@@ -49,14 +51,15 @@ export function drawTable(canvas: Canvas, table: Table): void {
     columns = columns.map((column) => ({ ...column, width: even }))
   const stretch = Math.min(2.4, (box.width - left) / needed())
   const pitch = Math.min(52, (box.height - header) / rows.length)
-  const y = (row: number): number => box.y + header + (row + 0.5) * pitch
-  for (const [i, { label }] of rows.entries()) drawRowLabel(canvas, label, y(i), left, pitch)
+  const top = box.y + (box.height - header - pitch * rows.length) / 3
+  const y = (row: number): number => top + header + (row + 0.5) * pitch
+  drawRowLabels(canvas, rows, table.rows, y, left, pitch)
   let x = box.x + left
   for (const column of columns) {
     const width = column.width * stretch
     if (header)
       sketch.label(
-        boxAround([x + width / 2, box.y + 10], width - 4, 18),
+        boxAround([x + width / 2, top + 10], width - 4, 18),
         heading(column.index),
         'muted',
         highlights.ofName(heading(column.index)),
@@ -69,14 +72,13 @@ export function drawTable(canvas: Canvas, table: Table): void {
     })
     x += width
   }
-  if (rows.length < table.rows.length) noteOmitted(canvas, rows.length, table.rows.length, 'rows')
-  else noteOmitted(canvas, columns.length, all.length, 'columns')
-  sketch.description = rows
-    .map(
-      ({ label, cells }) =>
-        `${label}: ${columns.map(({ index }) => `${heading(index)} ${chipText(cells[index] || 'empty')}`.trim()).join(', ')}.`,
-    )
-    .join(' ')
+  noteOmitted(canvas, rows.length, table.rows.length, 'rows')
+  noteOmitted(canvas, columns.length, all.length, 'columns')
+  sketch.description = describe(
+    rows,
+    columns.map(({ index }) => index),
+    heading,
+  )
 }
 
 const SHADES = 16
@@ -85,6 +87,15 @@ export function drawGrid(whole: Canvas, { columns, cells, legend = [] }: Grid): 
   const { sketch, box, highlights } = withLegend(whole, legend)
   const chips = cells.filter((cell) => typeof cell !== 'number')
   const texts = chips.map(chipText).filter(Boolean)
+  if (
+    whole.lacks(
+      Math.max(300, columns * (widest(texts, 14) + 14)),
+      whole.box.height -
+        box.height +
+        Math.ceil(cells.length / columns) * (texts.length > 0 ? 28 : 2),
+    )
+  )
+    return
   const height = Math.min(
     52,
     box.height / Math.ceil(cells.length / columns),
@@ -95,12 +106,13 @@ export function drawGrid(whole: Canvas, { columns, cells, legend = [] }: Grid): 
     texts.length > 0 ? Math.max(height, widest(texts, 15) + 20) : height,
   )
   const left = box.x + (box.width - columns * width) / 2
+  const top = box.y + (box.height - Math.ceil(cells.length / columns) * height) / 2
   // One path for each shade keeps an image of thousands of pixels cheap.
   const pixels = new Map<number, string[]>()
   cells.forEach((cell, i) => {
     const place = {
       x: left + (i % columns) * width,
-      y: box.y + Math.floor(i / columns) * height,
+      y: top + Math.floor(i / columns) * height,
       width,
       height,
     }
@@ -123,9 +135,46 @@ export function drawGrid(whole: Canvas, { columns, cells, legend = [] }: Grid): 
   })
   for (const [shade, squares] of pixels)
     sketch.path(squares.join(''), { fill: 'ink', opacity: shade / SHADES })
+  sketch.description = describeGrid(cells.length, chips, legend)
+}
+
+function lacksRoom(canvas: Canvas, table: Table, header: number): boolean {
+  const count = Math.max(table.columns?.length ?? 0, ...table.rows.map(({ cells }) => cells.length))
+  if (canvas.lacks(32 * count, header + 32 * table.rows.length)) return true
+  const natural = Array.from(
+    { length: count },
+    (_, i) =>
+      widest(
+        [table.columns?.[i] ?? '', ...table.rows.map(({ cells }) => chipText(cells[i] ?? ''))],
+        14,
+      ) + 18,
+  )
+  const labels =
+    widest(
+      table.rows.map(({ label }) => label),
+      14,
+    ) + 16
+  return canvas.lacks(Math.max(labels / 0.35, labels + sum(natural)), 0)
+}
+
+const describe = (
+  rows: Table['rows'],
+  columns: readonly number[],
+  heading: (column: number) => string,
+): string =>
+  rows
+    .map(
+      ({ label, cells }) =>
+        `${label}: ${columns.map((index) => `${heading(index)} ${chipText(cells[index] || 'empty')}`.trim()).join(', ')}.`,
+    )
+    .join(' ')
+
+function describeGrid(count: number, chips: readonly Chip[], legend: readonly Chip[]): string {
   const counts = legend.map(
     (entry) =>
       `${chips.filter((chip) => chipTone(chip) === chipTone(entry)).length} ${chipText(entry)}`,
   )
-  sketch.description = [`${cells.length} cells`, ...counts, ...texts.slice(0, 64)].join(', ')
+  return [`${count} cells`, ...counts, ...chips.map(chipText).filter(Boolean).slice(0, 64)].join(
+    ', ',
+  )
 }

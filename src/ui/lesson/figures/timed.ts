@@ -5,13 +5,16 @@ import { moment } from '../../../analysis/numbers.ts'
 import { areaOf, between } from '../../../analysis/wire/polygons.ts'
 import { rangeName } from '../alike.ts'
 import { type Box, boxAround, centreOf, grown, type Point, pathThrough } from '../sketch.ts'
-import { fits, textWidth } from '../text.ts'
+import { fits, textWidth, widest } from '../text.ts'
 import { TONES } from '../tones.ts'
 import { labelPoint, type Region } from './label-point.ts'
 import {
   AXIS_HEIGHT,
+  belowMarkers,
   type Canvas,
+  drawMarker,
   drawRowLabel,
+  drawRowLabels,
   drawXAxis,
   keep,
   labelColumn,
@@ -80,8 +83,16 @@ function caption({ sketch }: Canvas, bar: Box, text: string, tone: Tone): void {
   if (place && text) sketch.label(place, text, tone)
 }
 
-export function drawGantt(canvas: Canvas, gantt: Gantt): void {
+export function drawGantt(whole: Canvas, gantt: Gantt): void {
+  const markers = (gantt.markers ?? []).filter(({ at }) => at >= gantt.from && at <= gantt.to)
+  const canvas = belowMarkers(whole, markers)
   const { sketch, box, highlights } = canvas
+  const labels =
+    widest(
+      gantt.rows.map(({ label }) => label),
+      14,
+    ) + 16
+  if (canvas.lacks(Math.max(540, labels / 0.25), AXIS_HEIGHT + 52 * gantt.rows.length)) return
   const now = Math.min(canvas.time, gantt.to)
   const height = box.height - AXIS_HEIGHT
   const rows = keep(
@@ -97,11 +108,10 @@ export function drawGantt(canvas: Canvas, gantt: Gantt): void {
   )
   const pitch = Math.min(WIDEST_PITCH, height / rows.length)
   const thickness = Math.min(THICKEST_BAR, pitch * 0.72)
-  const hasCaptions = pitch - thickness >= 2 * CAPTION
   const x = drawTimeAxis(canvas, gantt.from, gantt.to, left)
+  drawRowLabels(canvas, rows, gantt.rows, (i) => box.y + (i + 0.5) * pitch, left, pitch)
   const bars = rows.flatMap((row, i) => {
     const y = box.y + (i + 0.5) * pitch
-    drawRowLabel(canvas, row.label, y, left, pitch)
     sketch.line([box.x + left, y], [box.x + box.width, y], { stroke: 'line' })
     const visible = row.bars.filter(({ from, to }) => from <= now && to >= gantt.from)
     sketch.description += `${row.label}: ${
@@ -123,19 +133,10 @@ export function drawGantt(canvas: Canvas, gantt: Gantt): void {
       },
     }))
   })
-  for (const { place, tone, matches } of bars) sketch.chip(place, '', tone, matches, 3)
-  for (const { place, label, tone, matches, isNew } of bars.reverse()) {
-    const room = place.width - 8
-    if (pitch >= 16 && fits(label, room) && sketch.firstFree([grown(place, -3)]))
-      sketch.text([place.x + 4, centreOf(place)[1]], label, {
-        size: Math.min(14, place.height - 1),
-        bold: true,
-        room,
-        ink: matches.length > 0 ? 'ink' : TONES[tone].ink,
-      })
-    else if (hasCaptions) caption(canvas, place, label, tone)
-    else if (isNew || tone === 'loss' || matches.length > 0)
-      labelNear(canvas, centreOf(place), label, tone, [], SIDES.slice(0, 2))
+  drawGanttBars(canvas, bars, pitch)
+  for (const marker of markers) {
+    drawMarker(canvas, marker, [x(marker.at), box.y + height], [x(marker.at), box.y])
+    sketch.description += `${marker.label} at ${moment(marker.at)}. `
   }
   noteOmitted(canvas, rows.length, gantt.rows.length, 'rows')
 }
@@ -159,6 +160,7 @@ export function drawSpaceTime(
   { from, to, metres, stations, signals, marks }: SpaceTime,
 ): void {
   const { sketch, box, highlights } = canvas
+  if (canvas.lacks(620, 280)) return
   const now = Math.min(canvas.time, to)
   const y = scaleLinear([0, metres], [box.y + 12, box.y + box.height - AXIS_HEIGHT - 12])
   const clusters = clustersOf(stations, y)
@@ -211,5 +213,32 @@ export function drawSpaceTime(
       [0, -1],
       ...SIDES,
     ])
+  }
+}
+
+interface PlacedBar {
+  readonly place: Box
+  readonly label: string
+  readonly tone: Tone
+  readonly matches: readonly string[]
+  readonly isNew: boolean
+}
+
+function drawGanttBars(canvas: Canvas, bars: PlacedBar[], pitch: number): void {
+  const { sketch } = canvas
+  const hasCaptions = pitch - THICKEST_BAR >= 2 * CAPTION
+  for (const { place, tone, matches } of bars) sketch.chip(place, '', tone, matches, 3)
+  for (const { place, label, tone, matches, isNew } of bars.reverse()) {
+    const room = place.width - 8
+    if (pitch >= 16 && fits(label, room) && sketch.firstFree([grown(place, -3)]))
+      sketch.text([place.x + 4, centreOf(place)[1]], label, {
+        size: Math.min(14, place.height - 1),
+        bold: true,
+        room,
+        ink: TONES[tone].ink,
+      })
+    else if (hasCaptions) caption(canvas, place, label, tone)
+    else if (isNew || tone === 'loss' || matches.length > 0)
+      labelNear(canvas, centreOf(place), label, tone, [], SIDES.slice(0, 2))
   }
 }

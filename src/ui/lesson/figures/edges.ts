@@ -1,0 +1,185 @@
+/** Labelled arrows between boxes. They curve around other boxes and around each other. */
+import type { Edge } from '../../../analysis/lesson/figure.ts'
+import {
+  along,
+  type Box,
+  boxAround,
+  centreOf,
+  grown,
+  overlap,
+  type Point,
+  pathThrough,
+} from '../sketch.ts'
+import { TONES } from '../tones.ts'
+import { captionWidth, lineColour, NOTE } from './boxes.ts'
+import type { Canvas } from './parts.ts'
+
+export interface Placed {
+  readonly name: string
+  readonly box: Box
+  readonly radius: number
+}
+
+export interface Route {
+  readonly edge: Edge
+  readonly owner: string
+  readonly points: readonly Point[]
+}
+
+/** Every route has this many points, so that one can turn smoothly into another. */
+const POINTS = 17
+export const LOOP = 34
+
+const sampled = (at: (t: number) => Point, from = 0, to = 1): Point[] =>
+  Array.from({ length: POINTS }, (_, i) => at(from + ((to - from) * i) / (POINTS - 1)))
+
+export const straight = (from: Point, to: Point): Point[] => sampled((t) => along(from, to, t))
+
+function covers({ box, radius }: Placed, [x, y]: Point, margin: number): boolean {
+  const dx = Math.max(0, box.x + radius - x, x - (box.x + box.width - radius))
+  const dy = Math.max(0, box.y + radius - y, y - (box.y + box.height - radius))
+  return Math.hypot(dx, dy) < radius + margin
+}
+
+/** The part of a curve from one box's border to the other's. */
+function between(a: Placed, b: Placed, at: (t: number) => Point): Point[] {
+  const border = (node: Placed, end: number): number => {
+    let t = end
+    while (t >= 0 && t <= 1 && covers(node, at(t), 3)) t += end ? -0.004 : 0.004
+    return t
+  }
+  return sampled(at, border(a, 0), border(b, 1))
+}
+
+/** `bend` and `shift` move the middle and the whole of the curve to the left of its direction. */
+function curve(a: Placed, b: Placed, bend: number, shift: number): Point[] {
+  const [from, to] = [centreOf(a.box), centreOf(b.box)]
+  const length = Math.hypot(to[0] - from[0], to[1] - from[1]) || 1
+  return between(a, b, (t) => {
+    const [x, y] = along(from, to, t)
+    const aside = (shift + 4 * bend * t * (1 - t)) / length
+    return [x + aside * (to[1] - from[1]), y - aside * (to[0] - from[0])]
+  })
+}
+
+function loop(node: Placed, side: number): Point[] {
+  const [x, y] = centreOf(node.box)
+  const reach = (node.box.height / 2 + LOOP - 8) / 2
+  return between(node, node, (t) => [
+    x - 17 * Math.sin(2 * Math.PI * t),
+    y + side * reach * (1 - Math.cos(2 * Math.PI * t)),
+  ])
+}
+
+export function routesOf(
+  { box }: Canvas,
+  nodes: ReadonlyMap<string, Placed>,
+  edges: readonly Edge[],
+): Route[] {
+  const all = [...nodes.values()]
+  const frame = { name: '', box, radius: 0 }
+  return edges.flatMap((edge, i) => {
+    const [a, b] = [nodes.get(edge.from), nodes.get(edge.to)]
+    if (!a || !b) return []
+    if (a === b) return [{ edge, owner: a.name, points: loop(a, (edge.bend ?? 1) < 0 ? 1 : -1) }]
+    const isOpposed = edges.some(({ from, to }) => from === edge.to && to === edge.from)
+    const twins = edges.slice(0, i).filter(({ from, to }) => from === edge.from && to === edge.to)
+    const first = twins.length * 26 + (isOpposed ? 6 : 0)
+    const route = (bend: number): Point[] => curve(a, b, bend, isOpposed ? 8 : 0)
+    const isClear = (bend: number): boolean =>
+      route(bend).every(
+        (point) =>
+          covers(frame, point, 6) &&
+          all.every((node) => node === a || node === b || !covers(node, point, 7)),
+      )
+    const detours =
+      all.length > 40
+        ? []
+        : isOpposed
+          ? [0, 36, 56, 80, 110]
+          : [0, 36, -36, 56, -56, 80, -80, 110, -110]
+    const bend =
+      edge.bend === undefined
+        ? (detours.map((each) => first + each).find(isClear) ?? first)
+        : edge.bend * 40
+    return [{ edge, owner: a.name, points: route(bend) }]
+  })
+}
+
+const idOf = ({ edge }: Route): string => `edge ${edge.from} ${edge.to}`
+
+export function drawRoutes({ sketch, highlights }: Canvas, routes: readonly Route[]): void {
+  for (const route of routes) {
+    const { points, owner } = route
+    const { label = '', tone = 'plain', undirected } = route.edge
+    const stroke = tone === 'plain' ? 'ink-2' : lineColour(tone)
+    const isBold = tone === 'strong' || highlights.of(label, owner).length > 0
+    const tip = points.at(-1) as Point
+    const far = ([x, y]: Point): number => Math.hypot(tip[0] - x, tip[1] - y)
+    const before = points.findLast((point) => far(point) > 11) ?? (points[0] as Point)
+    const base = along(tip, before, Math.min(1, 11 / (far(before) || 1)))
+    const [dx, dy] = [(tip[1] - base[1]) * 0.42, (base[0] - tip[0]) * 0.42]
+    const shaft = undirected ? points : points.map((point) => (far(point) < 11 ? base : point))
+    sketch.keyed(idOf(route), () => {
+      sketch.path(pathThrough(...shaft), {
+        stroke,
+        weight: isBold ? 3 : 2,
+        dashed: TONES[tone].dashed,
+      })
+      if (route.edge.lost) sketch.cross(base)
+      else if (!undirected)
+        sketch.path(
+          `${pathThrough(tip, [base[0] + dx, base[1] + dy], [base[0] - dx, base[1] - dy])}Z`,
+          { stroke, fill: tone === 'reply' ? 'surface' : stroke },
+        )
+    })
+  }
+}
+
+/** Labels go on or beside their arrows, clear of boxes and text. Returns whether all found a place. */
+export function labelRoutes(
+  { sketch, highlights }: Canvas,
+  routes: readonly Route[],
+  boxes: readonly Box[],
+): boolean {
+  const dot = (point: Point): Box => boxAround(point, 2, 2)
+  const heads = routes.map(({ points }) => boxAround(points.at(-1) as Point, 14, 14))
+  const placed = routes.map((route) => {
+    const { label = '', tone = 'plain' } = route.edge
+    if (label === '') return true
+    const [width, height] = [captionWidth(label) - 4, NOTE + 5]
+    const candidates = [8, 6, 10, 4, 12].flatMap((i) => {
+      const [x, y] = route.points[i] as Point
+      const [[x0, y0], [x1, y1]] = [route.points[i - 1] as Point, route.points[i + 1] as Point]
+      const length = Math.hypot(x1 - x0, y1 - y0) || 1
+      const [nx, ny] = [(y1 - y0) / length, (x0 - x1) / length]
+      const away = (Math.abs(nx) * width + Math.abs(ny) * height) / 2 + 3
+      const isSlanted = Math.min(Math.abs(nx), Math.abs(ny)) > 0.25
+      return (isSlanted ? [0, 1, -1] : [1, -1, 0]).map((side) =>
+        boxAround([x + side * away * nx, y + side * away * ny], width, height),
+      )
+    })
+    const free = candidates.filter((box) => !boxes.some((other) => overlap(box, other)))
+    const clear = free.filter((box) => !heads.some((head) => overlap(box, head)))
+    const others = routes.flatMap((other) => (other === route ? [] : other.points.map(dot)))
+    const best = clear.filter((box) => !others.some((other) => overlap(grown(box, 3), other)))
+    const place = sketch.firstFree([...best, ...clear, ...free])
+    if (place)
+      sketch.keyed(`${idOf(route)} label`, () =>
+        sketch.label(place, label, tone, highlights.of(label, route.owner)),
+      )
+    return place !== undefined
+  })
+  return placed.every(Boolean)
+}
+
+export const describeRoutes = (
+  routes: readonly Route[],
+  nodes: ReadonlyMap<string, Placed>,
+): string =>
+  routes
+    .map(
+      ({ owner, edge }) =>
+        `${owner} to ${nodes.get(edge.to)?.name}${edge.label ? `: ${edge.label}` : ''}${edge.lost ? ' (lost)' : ''}. `,
+    )
+    .join('')

@@ -1,0 +1,202 @@
+/** Rows of cells, with outlines above them and pointers and captions below. */
+import { chipText, chipTone, type Slots } from '../../../analysis/lesson/figure.ts'
+import { type Box, boxAround, clamp, type Point } from '../sketch.ts'
+import { widest } from '../text.ts'
+import {
+  type Content,
+  captionBox,
+  captionWidth,
+  drawBox,
+  drawCaption,
+  LINE,
+  levelsOf,
+  lineColour,
+  matchesFor,
+  NOTE,
+  sum,
+  TEXT,
+} from './boxes.ts'
+import type { Canvas } from './parts.ts'
+
+type Row = Slots['rows'][number]
+type Note = Content & { readonly id: string; readonly from: number; readonly to: number }
+type Placed = Note & { readonly place: Box; readonly level: number }
+
+const CELL = 38
+const GAP = 7
+const POINTER = 16
+
+interface Columns {
+  readonly left: number
+  readonly pitch: number
+  readonly count: number
+}
+
+/** One line of a row: the cells from `first` on. */
+function lineOf(canvas: Canvas, row: Row, first: number, { left, pitch, count }: Columns) {
+  const within = (notes: readonly Note[]): Note[] =>
+    notes
+      .filter(
+        ({ from, to }) =>
+          from <= to && to >= first && (from < first + count || first + count >= row.cells.length),
+      )
+      .map((note) => ({
+        ...note,
+        text: note.from < first ? '' : note.text,
+        from: clamp(note.from - first, 0, count - 0.5),
+        to: Math.min(
+          note.to - first,
+          Math.max(count - 1, Math.min(note.from - first, count - 0.5)),
+        ),
+      }))
+  const placed = (notes: readonly Note[]): Placed[] => {
+    const places = notes.map(({ from, to, text }) =>
+      captionBox(canvas, [left + ((from + to + 1) / 2) * pitch, 0], text),
+    )
+    const levels = levelsOf(places.map(({ x, width }) => [x, x + width]))
+    return notes.map((note, i) => ({ ...note, place: places[i] as Box, level: levels[i] ?? 0 }))
+  }
+  const notesOf = (kind: string, ranges: Row['outlines'] = []): Note[] =>
+    within(ranges.map((range, i) => ({ ...range, text: range.label ?? '', id: `${kind} ${i}` })))
+  const pointers = notesOf(
+    'pointer',
+    row.pointers?.map((each) => ({ ...each, from: each.at, to: each.at })),
+  )
+  const above = placed(notesOf('outline', row.outlines))
+  const below = placed([...pointers, ...notesOf('caption', row.captions)])
+  const depth = (notes: readonly Placed[]): number =>
+    Math.max(0, ...notes.map(({ level, text }) => (text ? level + 1 : 0))) * LINE
+  const ring = above.length > 0 ? 4 + 4 * above.length : 0
+  const drop = pointers.length > 0 ? POINTER : below.length > 0 ? 7 : 0
+  const top = depth(above) + ring
+  return {
+    row,
+    first,
+    above,
+    below,
+    top,
+    ring,
+    drop,
+    height: top + CELL + ring + drop + depth(below) + 9,
+  }
+}
+
+function drawLine(
+  canvas: Canvas,
+  line: ReturnType<typeof lineOf>,
+  id: string,
+  y: number,
+  { left, pitch, count }: Columns,
+): void {
+  const { sketch } = canvas
+  const { row, first, ring, drop } = line
+  const x = (cell: number): number => left + cell * pitch
+  row.cells.slice(first, first + count).forEach((cell, i) => {
+    const place = { x: x(i) + GAP / 2, y, width: pitch - GAP, height: CELL }
+    if (cell === null) return
+    const content = { text: chipText(cell), tone: chipTone(cell) }
+    const own = typeof cell === 'string' ? undefined : cell.id
+    drawBox(canvas, own ?? `${id} ${i}`, place, content, matchesFor(canvas, content, row.label))
+  })
+  line.above.forEach((note, i) => {
+    const { from, to, tone = 'plain', place, level } = note
+    const pad = 7 + 4 * i
+    const box = { x: x(from), y: y - pad, width: x(to + 1) - x(from), height: CELL + 2 * pad }
+    sketch.keyed(`${id} ${note.id} ring`, () =>
+      sketch.rect(box, { stroke: lineColour(tone), weight: 2.5, dashed: i % 2 === 1 }, 8),
+    )
+    drawCaption(
+      canvas,
+      `${id} ${note.id}`,
+      { ...place, y: y - ring - (level + 1) * LINE },
+      note,
+      row.label,
+    )
+  })
+  const bottom = y + CELL + ring
+  const topOf = ({ level }: Placed): number => bottom + drop + level * LINE + 1
+  for (const note of line.below)
+    sketch.keyed(`${id} ${note.id} mark`, () => {
+      const { from, to, tone = 'plain' } = note
+      const stroke = lineColour(tone)
+      if (note.id.startsWith('pointer'))
+        sketch.path(`M${x(from + 0.5)} ${topOf(note)}V${bottom + 12}h-5l5 -8l5 8h-5`, {
+          stroke,
+          fill: stroke,
+          weight: 2,
+        })
+      else if (to > from)
+        sketch.path(`M${x(from) + GAP} ${bottom + 3}v4H${x(to + 1) - GAP}v-4`, { stroke })
+    })
+  for (const note of line.below)
+    drawCaption(canvas, `${id} ${note.id}`, { ...note.place, y: topOf(note) }, note, row.label)
+}
+
+export function drawSlots(canvas: Canvas, { rows, columns: headings = [], wrap }: Slots): void {
+  const { sketch, box } = canvas
+  const labels = rows.map(({ label = '' }) => label)
+  const labelWidth = labels.some(Boolean) ? widest(labels, TEXT) + 14 : 0
+  const texts = rows.flatMap(({ cells }) => cells.map((cell) => chipText(cell ?? '')))
+  const least = Math.max(22, widest(texts, TEXT) + 10, widest(headings, NOTE)) + GAP
+  const longest = Math.max(1, headings.length, ...rows.map(({ cells }) => cells.length))
+  const room = box.width - labelWidth
+  // A line is easier to read whole, so only long rows wrap before the type has to shrink.
+  const isTooLong = canvas.scale <= 1.15 && 0.8 * longest * least > room * canvas.scale
+  const mayWrap = headings.length === 0 && (longest > 20 || isTooLong)
+  const lineCount = mayWrap ? Math.ceil(longest / Math.max(1, Math.floor(room / least))) : 1
+  const count = Math.min(longest, Math.max(1, wrap ?? Math.ceil(longest / lineCount)))
+  const pitch = Math.min(room / count, Math.max(least + 16, CELL + GAP))
+  const columns = { left: box.x + labelWidth + (room - count * pitch) / 2, pitch, count }
+  const lines = rows.flatMap((row) =>
+    Array.from({ length: Math.max(1, Math.ceil(row.cells.length / count)) }, (_, i) =>
+      lineOf(canvas, row, i * count, columns),
+    ),
+  )
+  const header = headings.length > 0 ? LINE + 2 : 0
+  const height = header + sum(lines.map((line) => line.height))
+  const notes = lines.flatMap(({ above, below }) => [...above, ...below])
+  if (
+    canvas.lacks(
+      Math.max(labelWidth + count * least, ...notes.map(({ text }) => captionWidth(text))),
+      height,
+    )
+  )
+    return
+  const spare = clamp((box.height - height) / (lines.length + 1), 0, 14)
+  let y = box.y + (box.height - height - spare * (lines.length - 1)) / 2 + header
+  headings.slice(0, count).forEach((text, i) => {
+    const at: Point = [columns.left + (i + 0.5) * pitch, y - LINE / 2 - 2]
+    sketch.label(
+      boxAround(at, pitch, NOTE + 5),
+      text,
+      'muted',
+      canvas.highlights.ofName(text),
+      false,
+    )
+  })
+  for (const line of lines) {
+    const { label = '' } = line.row
+    const place = {
+      x: columns.left - labelWidth,
+      y: y + line.top + 8,
+      width: labelWidth - 4,
+      height: TEXT + 5,
+    }
+    if (label && line.first === 0)
+      sketch.label(place, label, 'plain', canvas.highlights.ofName(label))
+    drawLine(canvas, line, `slot ${rows.indexOf(line.row)} ${line.first}`, y + line.top, columns)
+    y += line.height + spare
+  }
+  sketch.description = rows.map(describe).join(' ')
+}
+
+function describe({ label, cells, outlines = [], captions = [], pointers = [] }: Row): string {
+  const parts = [
+    cells.map((cell) => chipText(cell ?? '') || 'empty').join(', ') || 'empty',
+    ...[...outlines, ...captions]
+      .filter(({ from, to }) => from <= to)
+      .map((each) => `${each.label ?? 'outlined'}: cells ${each.from + 1} to ${each.to + 1}`),
+    ...pointers.map((each) => `${each.label}: cell ${each.at + 1}`),
+  ]
+  return `${label ? `${label}: ` : ''}${parts.join('; ')}.`
+}
