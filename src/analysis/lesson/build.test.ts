@@ -48,8 +48,8 @@ test('a process with its own lane shows local messages', () => {
 test('repeats collapse and count only what has happened', () => {
   const { all } = buildLessonModel(trial(exchange(20)), []).items
   expect(all).toHaveLength(2)
-  expect(labelAt(all[1], NONE)).toBe('OK ×20')
-  expect(labelAt(all[1], all[1].repeats[6].at)).toBe('OK ×6')
+  expect(labelAt(all[1], NONE)).toBe('OK × 20')
+  expect(labelAt(all[1], all[1].repeats[6].at)).toBe('OK × 6')
 })
 
 test('a crash ends spans and clears rows unless they are durable', () => {

@@ -5,10 +5,11 @@ import { addDefaults, partitionsOf, splitLocalLanes } from './defaults.ts'
 import type { Lesson, LessonDescription, LessonRun } from './description.ts'
 import { Draft, type DraftItem, lessonFor } from './draft.ts'
 import { eventSentences } from './events.ts'
+import { withRequests, withWaits } from './exchanges.ts'
 import { ganttOf } from './gantt.ts'
 import type { Group, Item, LessonModel, LessonNode } from './model.ts'
 import { Nodes } from './nodes.ts'
-import { collapseRepeats } from './repeats.ts'
+import { foldRepeats } from './repeats.ts'
 import { byRecord, Intervals } from './sorted.ts'
 import { spaceTimeOf } from './space-time.ts'
 
@@ -152,14 +153,12 @@ export function buildLessonModel(
   const cards = nodes.all.filter((node) => nodes.has(node, 'card'))
   const described = resolve(run, draft.items, (where) => nodes.find(where, 'lane'), outages)
   const lanes = lanesOf(nodes, described, outages)
-  const all = [...described, ...outageItems(lanes, outages)].sort(byRecord)
+  const takes = draft.takes.map((take) => ({ ...take, node: nodes.find(take.where, 'lane') }))
+  const sorted = [...described, ...outageItems(lanes, outages)].sort(byRecord)
+  const all = withWaits(run.trace, withRequests(run.trace, sorted), takes.sort(byRecord))
   const phases = draft.phases.sort(byRecord)
-  const items = draft.omitted.has('repeats')
-    ? all
-    : collapseRepeats(
-        all,
-        phases.map(({ at }) => at),
-      )
+  const items = draft.omitted.has('repeats') ? all : foldRepeats(all, { barriers: phases })
+  const unfolded = new Intervals(all)
   const messages = draft.items.filter(({ type }) => type === 'message')
   const traffic = resolve(run, messages, (where) => nodes.find(where, 'card'), outages)
   const sentences = eventSentences(run.trace, items, cards, draft.events)
@@ -172,7 +171,8 @@ export function buildLessonModel(
     partitions,
     sentences,
     groups: groupsOf(draft, nodes),
-    items: new Intervals(items),
+    items: items === all ? unfolded : new Intervals(items),
+    unfolded,
     traffic: new Intervals(
       traffic.filter(({ node, arrivals }) => arrivals.some(({ to }) => to.host !== node.host)),
     ),

@@ -105,6 +105,8 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
   const { trace } = lesson
   const { omitted } = draft
   const shown = addMessages(lesson, draft)
+  for (const record of lesson.records('received'))
+    lesson.taken(record, record.entity, record.receiver)
   if (!omitted.has('groups')) addGroups(lesson, draft)
   if (!omitted.has('states') && draft.statuses.length === 0) addStates(lesson)
   if (!omitted.has('variables'))

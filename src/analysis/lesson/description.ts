@@ -62,7 +62,7 @@ export interface MessageStyle {
   readonly tone?: Tone
   /** Drawn dashed, as retransmissions are by default. */
   readonly dashed?: boolean
-  /** Lets differently labelled messages collapse: `DATA #1` … `DATA #64` become `DATA ×64`. */
+  /** Lets differently labelled messages collapse: `DATA #1` … `DATA #64` become `DATA × 64`. */
   readonly train?: string
 }
 
@@ -142,6 +142,8 @@ export interface Lesson extends LessonRun {
     arrivals: readonly Arrival<Where>[],
     style: string | MessageStyle,
   ): void
+  /** The receiver takes the exchange's message, which may have arrived earlier. A Receive counts by default. */
+  taken(at: When, exchange: EntityId, by: Where): void
   mark(at: When, where: Where, label: string, tone?: Tone): void
   /** A bar on a lane. Without an end (undefined or NONE) it lasts until a crash or the end of the run. */
   span(

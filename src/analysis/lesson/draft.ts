@@ -40,6 +40,7 @@ export class Draft {
     Pick<Group, 'label' | 'membership'> & { readonly members: readonly Where[] })[] = []
   readonly occupants = new ChipDraft()
   readonly items: DraftItem[] = []
+  readonly takes: Placed<{ readonly at: RecordIndex; readonly exchange: EntityId }>[] = []
   readonly phases: Status[] = []
   readonly events = new Map<RecordIndex, string>()
   readonly rules: Parameters<Lesson['nameMessages']>[0][] = []
@@ -99,6 +100,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
         tone: 'request',
         ...styleOf(style),
       }),
+    taken: (at, exchange, where) => draft.takes.push({ at: indexOf(at), exchange, where }),
     mark: (at, where, label, tone = 'plain') =>
       items.push({ type: 'mark', at: indexOf(at), where, label, tone }),
     span: (from, to, where, label, options) =>

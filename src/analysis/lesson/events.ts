@@ -50,6 +50,8 @@ export function eventSentences(
   for (const item of items) {
     add(item.at, describeItem(item, item.at + 1))
     if (item.type === 'message') add(item.end, outcome(item, NONE))
+    for (const { to, taken } of item.arrivals)
+      if (taken) add(taken, `${to.name} takes ${item.label}.`)
     const last = item.repeats?.at(-1)
     if (!last) continue
     add(last.end, describeItem(item, NONE))

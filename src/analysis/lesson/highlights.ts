@@ -19,6 +19,7 @@ interface Matcher {
 const plain = (text: string): string => withoutIsolates(text).replaceAll(', ', ',')
 
 export class Highlights {
+  readonly patterns: readonly string[]
   private readonly all: readonly Matcher[]
   /** The patterns that name no machine: `P*` means P1 and P2, not PREPARE. */
   private readonly ofLabels: readonly Matcher[]
@@ -26,6 +27,7 @@ export class Highlights {
   private readonly numbers: ReadonlyMap<string, string>
 
   constructor(patterns: readonly string[], { cards, lanes, setup }: LessonModel) {
+    this.patterns = patterns
     this.all = patterns.map((pattern) => {
       const matches = identityMatcher(plain(pattern))
       return { pattern, test: (text) => matches(plain(text)) }
@@ -60,6 +62,22 @@ export class Highlights {
       .map(({ pattern }) => pattern)
   }
 
+  /** A message that a partition cuts off is also lost. */
+  ofLoss(reason: string): string[] {
+    return [...this.of(reason), ...(reason === 'cut off' ? this.of('lost') : [])]
+  }
+
+  /** The patterns that match an item's label, its train, or a loss within the first `prefix` records. */
+  ofItem({ label, train, node, arrivals }: Item, prefix: number): string[] {
+    if (this.ofLabels.length === 0) return []
+    const losses = arrivals.flatMap(({ lost, at }) =>
+      lost && at < prefix ? this.ofLoss(lost) : [],
+    )
+    return [
+      ...new Set([...this.of(label, node.name), ...losses, ...this.of(train ?? '', node.name)]),
+    ]
+  }
+
   /** For each pattern, newest first: its items between two prefixes, or else the last one before. */
   items(model: LessonModel, from: number, to: number): Map<string, Item[]> {
     const found = new Map<string, Item[]>()
@@ -68,16 +86,11 @@ export class Highlights {
     const end = countWhile(all, ({ at }) => at < to)
     if (this.ofLabels.length === 0) return found
     for (const item of all.slice(Math.max(0, end - ITEMS_SEARCHED), end).reverse()) {
-      const { label, train, node, repeats } = item
       if (found.size === this.ofLabels.length && item.at < from && ++older > OLDER_SEARCHED) break
-      for (const pattern of new Set([
-        ...this.of(label, node.name),
-        ...item.arrivals.flatMap(({ lost, at }) => (lost && at < to ? this.of(lost) : [])),
-        ...(train ? this.of(train, node.name) : []),
-      ])) {
+      for (const pattern of this.ofItem(item, to)) {
         const matches = found.get(pattern)
         if (!matches) found.set(pattern, [item])
-        else if ((repeats?.at(-1) ?? item).end >= from && matches.length < MATCHES_KEPT)
+        else if ((item.repeats?.at(-1) ?? item).end >= from && matches.length < MATCHES_KEPT)
           matches.push(item)
       }
     }

@@ -71,11 +71,21 @@ export interface Item extends Timed {
   readonly label: string
   readonly tone: Tone
   readonly entity: EntityId
-  readonly arrivals: readonly Arrival<LessonNode>[]
+  /** `taken` is set if the message waits while something else happens on its receiver's lane. */
+  readonly arrivals: readonly (Arrival<LessonNode> & { readonly taken?: RecordIndex })[]
   readonly dashed?: boolean
   readonly train?: string
   /** All the items that this one stands for, if it is a collapsed repeat. */
   readonly repeats?: readonly Item[]
+  /** Shared by the items of a folded round. */
+  readonly cycle?: Cycle | undefined
+  /** For a reply: when its request was sent. */
+  readonly request?: RecordIndex
+}
+
+export interface Cycle {
+  /** Where each round begins. */
+  readonly rounds: readonly RecordIndex[]
 }
 
 export interface Partition extends Timed {
@@ -90,6 +100,9 @@ export interface LessonModel extends LessonRun {
   readonly groups: readonly Group[]
   /** What the sequence diagram draws, with repeats collapsed. */
   readonly items: Intervals<Item>
+  readonly unfolded: Intervals<Item>
+  /** What a step's subject leaves out: lanes, and whether any items on the other lanes. */
+  readonly hidden?: { readonly lanes: readonly LessonNode[]; readonly items: boolean }
   /** Messages between cards. */
   readonly traffic: Intervals<Item>
   readonly phases: readonly Status[]

@@ -54,6 +54,7 @@ const OUTCOMES = ['accepted', 'packetIn', 'ignored', 'overrun', 'damaged', 'lost
 const OUTCOME_KINDS: ReadonlySet<number> = new Set(OUTCOMES.map((type) => Kind[type]))
 
 function lossOf(record: RecordOf<(typeof OUTCOMES)[number]>): string | undefined {
+  if (record.type === 'lost' && record.reason === 'cut') return 'cut off'
   if (record.type === 'lost') return record.reason === 'powerOff' ? 'host down' : 'lost'
   return record.type === 'overrun' || record.type === 'damaged' ? record.type : undefined
 }

@@ -1,49 +1,83 @@
-/** Collapses packet trains and other consecutive repeats into their first round. */
+/** Folds a burst into its first item, and a cycle into its first round. */
 
+import { NONE } from '../../trace/record.ts'
 import { countWhile } from '../../trace/search.ts'
-import type { Item } from './model.ts'
+import type { Cycle, Item } from './model.ts'
 
-const LONGEST_ROUND = 8
-const FEWEST_ROUNDS = 4
-
-function signature(item: Item): string {
-  if (item.type === 'span') return `${item.at} ${item.node.id}`
-  const arrivals = item.arrivals.map(({ to, lost }) => `${to.id} ${lost}`).sort()
-  return [item.node.id, item.train ?? item.label, item.tone, item.dashed, ...arrivals].join()
+export interface Folding {
+  /** No repeat crosses one of these records, such as the start of a phase. */
+  readonly barriers: readonly { readonly at: number }[]
+  readonly fewest?: number
+  /** Whether a round may contain bars. */
+  readonly spans?: boolean
+  /** Items for which this differs are not repeats of each other. */
+  readonly keyOf?: (item: Item) => string
 }
 
-/** `barriers` are records that no repeat may cross, such as the start of a phase. */
-export function collapseRepeats(items: readonly Item[], barriers: readonly number[]): Item[] {
-  const signatures = items.map(
-    (item) => `${countWhile(barriers, (at) => at <= item.at)} ${signature(item)}`,
-  )
+const LONGEST_ROUND = 16
+
+const membersOf = (item: Item): readonly Item[] => item.repeats ?? [item]
+
+function signature(item: Item, { barriers, spans, keyOf }: Folding): string {
+  if (item.type === 'span' && (!spans || item.end === NONE)) return `${item.at} ${item.node.id}`
+  return [
+    countWhile(barriers, ({ at }) => at <= item.at),
+    keyOf?.(item),
+    item.node.id,
+    item.train ?? item.label,
+    item.tone,
+    item.dashed,
+    membersOf(item).length,
+    ...item.arrivals.map(({ to, lost }) => `${to.id} ${lost}`).sort(),
+  ].join()
+}
+
+/** A round must not begin between a request and its reply, if a later start avoids that. */
+function offsetOfRound(items: readonly Item[], first: number, length: number): number {
+  for (let offset = 0; offset < length; offset++) {
+    const round = items.slice(first + offset, first + offset + length)
+    const start = round[0]?.at ?? 0
+    if (round.every(({ request }) => request === undefined || request >= start)) return offset
+  }
+  return 0
+}
+
+function foldRounds(items: readonly Item[], folding: Folding, lengths: number[]): Item[] {
+  const signatures = items.map((item) => signature(item, folding))
   const repeatAt = (first: number): [number, number] => {
-    for (let length = 1; length <= LONGEST_ROUND; length++) {
+    for (const length of lengths) {
       let end = first + length
       while (end < items.length && signatures[end] === signatures[end - length]) end++
       const rounds = Math.floor((end - first) / length)
-      if (rounds >= FEWEST_ROUNDS) return [length, rounds]
+      if (rounds < (folding.fewest ?? 4)) continue
+      return offsetOfRound(items, first, length) === 0 ? [length, rounds] : [1, 1]
     }
     return [1, 1]
   }
-  const collapsed: Item[] = []
+  const folded: Item[] = []
   for (let first = 0; first < items.length; ) {
     const [length, rounds] = repeatAt(first)
-    for (let i = first; i < first + length; i++) {
-      const item = items[i] as Item
-      const repeats = Array.from(
-        { length: rounds },
-        (_, round) => items[i + round * length] as Item,
-      )
-      collapsed.push(rounds === 1 ? item : { ...item, repeats })
-    }
+    const column = (i: number): Item[] =>
+      Array.from({ length: rounds }, (_, round) => items[first + i + round * length] as Item)
+    const cycle: Cycle | undefined =
+      length > 1 ? { rounds: column(0).map(({ at }) => at) } : undefined
+    for (const [i, item] of items.slice(first, first + length).entries())
+      folded.push(rounds === 1 ? item : { ...item, cycle, repeats: column(i).flatMap(membersOf) })
     first += length * rounds
   }
-  return collapsed
+  return folded
 }
 
-/** A collapsed item counts only the repeats that have happened. */
-export function labelAt(item: Item, prefix: number): string {
-  const count = countWhile(item.repeats ?? [], ({ at }) => at < prefix)
-  return count > 1 ? `${item.train ?? item.label} ×${count}` : item.label
+export function foldRepeats(items: readonly Item[], folding: Folding): Item[] {
+  const lengths = Array.from({ length: LONGEST_ROUND - 1 }, (_, i) => i + 2)
+  return foldRounds(foldRounds(items, folding, [1]), folding, lengths)
 }
+
+/** `DATA × 64`. It counts only the items that have begun. */
+export function countedLabel(items: readonly Item[], prefix: number): string {
+  const [first] = items
+  const count = countWhile(items, ({ at }) => at < prefix)
+  return count > 1 ? `${first?.train ?? first?.label} × ${count}` : (first?.label ?? '')
+}
+
+export const labelAt = (item: Item, prefix: number): string => countedLabel(membersOf(item), prefix)

@@ -1,6 +1,8 @@
 /** Reduces a run's model to the machines and messages that a step is about. */
 import { identityMatcher } from '../matching.ts'
+import { Highlights } from './highlights.ts'
 import type { Item, LessonModel, LessonNode } from './model.ts'
+import { foldRepeats } from './repeats.ts'
 import { Intervals } from './sorted.ts'
 
 /** A step's `show` field; see src/document/story-schema.ts. */
@@ -20,29 +22,56 @@ function matcherOf(patterns: readonly string[] | undefined): (text: string) => b
   return (text) => matchers?.some((matches) => matches(text)) ?? true
 }
 
+/** The items on these nodes, each with only its arrivals there. */
+function among(items: readonly Item[], keeps: (node: LessonNode) => boolean): Item[] {
+  return items.flatMap((item) => {
+    const arrivals = item.arrivals.filter(({ to }) => keeps(to))
+    const hasNoReceiver = arrivals.length === 0 && item.arrivals.length > 0
+    return keeps(item.node) && !hasNoReceiver ? [{ ...item, arrivals }] : []
+  })
+}
+
+/** A request that is kept keeps its replies. */
+function namedBy(model: LessonModel, patterns: Subject['messages']): (item: Item) => boolean {
+  if (!patterns) return () => true
+  // Without machines, `P*` can mean PREPARE.
+  const names = new Highlights(patterns, { ...model, cards: [], lanes: [] })
+  const isNamed = (item: Item): boolean => names.ofItem(item, 0).length > 0
+  const kept = new Set<number>()
+  for (const item of model.unfolded.all)
+    if (item.type === 'message' && (isNamed(item) || kept.has(item.request ?? -1)))
+      kept.add(item.at)
+  // A silent lane would be a mystery if its crash were hidden.
+  return (item) =>
+    (item.type === 'message' ? kept.has(item.at) : item.label === 'crashed') || isNamed(item)
+}
+
 function reduce(model: LessonModel, { machines, lanes, messages }: Subject): LessonModel {
-  const [isMachine, isLane, isMessage] = [matcherOf(machines), matcherOf(lanes), matcherOf(messages)]
+  const [isMachine, isLane] = [matcherOf(machines), matcherOf(lanes)]
   const hosts = new Set(model.cards.filter(({ name }) => isMachine(name)).map(({ host }) => host))
-  const isShown = ({ name, host }: LessonNode): boolean => isMachine(name) || hosts.has(host)
-  const among = (items: Intervals<Item>, keeps: (node: LessonNode) => boolean): Intervals<Item> =>
-    new Intervals(
-      items.all.flatMap((item) => {
-        const arrivals = item.arrivals.filter(({ to }) => keeps(to))
-        const isCutOff = arrivals.length === 0 && item.arrivals.length > 0
-        const isNamed = isMessage(item.label) || (item.train !== undefined && isMessage(item.train))
-        return keeps(item.node) && isNamed && !isCutOff ? [{ ...item, arrivals }] : []
-      }),
-    )
-  const hasLane = (node: LessonNode): boolean => isShown(node) && isLane(node.name)
+  const shown = new Set(
+    [...model.cards, ...model.lanes].filter(({ name, host }) => isMachine(name) || hosts.has(host)),
+  )
+  const isShown = (node: LessonNode): boolean => shown.has(node)
+  const withLanes = new Set(model.lanes.filter((node) => isShown(node) && isLane(node.name)))
+  const isNamed = namedBy(model, messages)
+  const onLanes = among(model.unfolded.all, (node) => withLanes.has(node))
+  const items = onLanes.filter(isNamed)
+  const folds = model.items !== model.unfolded
   return {
     ...model,
     cards: model.cards.filter(isShown),
-    lanes: model.lanes.filter(hasLane),
+    lanes: [...withLanes],
     groups: model.groups
       .map((group) => ({ ...group, members: group.members.filter(isShown) }))
       .filter(({ members }) => members.length > 0),
-    items: among(model.items, hasLane),
-    traffic: among(model.traffic, isShown),
+    unfolded: new Intervals(items),
+    items: new Intervals(folds ? foldRepeats(items, { barriers: model.phases }) : items),
+    traffic: new Intervals(among(model.traffic.all, isShown).filter(isNamed)),
+    hidden: {
+      lanes: model.lanes.filter((node) => !withLanes.has(node)),
+      items: items.length < onLanes.length,
+    },
   }
 }
 

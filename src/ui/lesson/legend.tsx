@@ -1,6 +1,8 @@
 /** The Lesson view's symbols, drawn by the code that draws them in the picture. */
 import type { ReactElement } from 'react'
 import type { Tone } from '../../analysis/lesson/figure.ts'
+import { drawFailure } from './sequence/arrows.ts'
+import { drawBracket } from './sequence/items.ts'
 import { Shapes } from './shapes.tsx'
 import { Sketch } from './sketch.ts'
 import './legend.css'
@@ -16,6 +18,12 @@ const chip =
   (text: string, tone: Tone): Draw =>
   (sketch) =>
     sketch.chip(BOX, text, tone)
+const failure =
+  (reason: string): Draw =>
+  (sketch) => {
+    sketch.line([24, 2], [44, 18], { stroke: 'request', weight: 2 })
+    drawFailure(sketch, [44, 18], reason)
+  }
 
 const ENTRIES: Readonly<Record<string, Draw>> = {
   'Request or one-way message': arrow('request'),
@@ -24,9 +32,18 @@ const ENTRIES: Readonly<Record<string, Draw>> = {
     for (const y of [6, 22]) sketch.arrow([4, 14], [80, y], 'group')
   },
   Retransmission: arrow('request', { dashed: true }),
-  'Lost message': arrow('request', { lost: true }),
-  'Repeated messages, drawn once': (sketch) =>
-    sketch.label({ ...BOX, height: 19 }, 'DATA ×8', 'request'),
+  'Lost message': failure('lost'),
+  'Message refused by its receiver': failure('refused'),
+  'Message cut off by a partition': failure('cut off'),
+  'Message waiting to be taken': (sketch) => {
+    sketch.line([12, 6], [72, 6], { stroke: 'request', dashed: true })
+    sketch.rect({ x: 8, y: 2.5, width: 7, height: 7 }, { stroke: 'request', fill: 'surface' })
+    sketch.arrow([72, 6], [72, 26], 'request')
+  },
+  'Several messages with one label': (sketch) =>
+    sketch.label({ ...BOX, height: 19 }, 'DATA × 8', 'request'),
+  'One round of a cycle that repeats': (sketch) =>
+    drawBracket(sketch, { ...BOX, width: 48 }, 8, 14),
   'What this step is about': (sketch) => sketch.chip(BOX, 'COMMIT', 'plain', ['COMMIT']),
   'Busy or decided': chip('running', 'strong'),
   'Waiting or tentative': chip('in doubt', 'pending'),

@@ -54,6 +54,8 @@ export interface Moment {
   readonly show: Subject
   /** The ns that a time axis covers, if two runs share it. */
   readonly duration?: number | undefined
+  /** The run that this one is compared with. */
+  readonly peer?: Moment | undefined
   readonly highlights: Highlights
   readonly highlighted: ReadonlyMap<string, readonly Item[]>
 }

@@ -6,7 +6,8 @@ import { countWhile } from '../../trace/search.ts'
 import { fitFigure } from './figures/figure.ts'
 import { heightOf, type Section, sectionsOf } from './machines/sections.ts'
 import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
-import { drawSequence, LANE_PITCH } from './sequence/diagram.ts'
+import { drawSequence } from './sequence/diagram.ts'
+import { LANE_PITCH } from './sequence/lanes.ts'
 import { type Box, clamp, Sketch } from './sketch.ts'
 
 export interface Size {
@@ -207,7 +208,9 @@ export function sceneOf(
       ? { x: 0, y: (i * height) / runs.length, width, height: height / runs.length }
       : { x: (i * width) / runs.length, y: 0, width: width / runs.length, height }
     const moment =
-      runs.length > 1 && duration > 0 ? { ...content.moment, duration } : content.moment
+      runs.length > 1 && duration > 0
+        ? { ...content.moment, duration, peer: contents[1 - i]?.moment }
+        : content.moment
     return panelsOf({ ...content, moment }, box, i === 0 ? 1 : 2, view)
   })
 }

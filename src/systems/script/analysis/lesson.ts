@@ -29,10 +29,11 @@ function describeMessages(lesson: Lesson, writer: ValueWriter): void {
     const label = posted.get(exchange)?.message
     return label && writer.message(label)
   })
-  // A message within one machine has no frame.
   for (const { entity, index, recipient: to, message } of lesson.records('messageTaken')) {
+    lesson.taken(index, entity, to)
     const sent = posted.get(entity)
     const from = lesson.trace.parentOf(entity)
+    // A message within one machine has no frame.
     if (!sent || lesson.trace.parentOf(from) !== lesson.trace.parentOf(to)) continue
     lesson.node(from)
     lesson.node(to)

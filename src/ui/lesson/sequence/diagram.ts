@@ -1,35 +1,20 @@
 /** The sequence diagram: lanes, phases, partitions and the playhead around the items in view. */
 import { scaleLinear } from 'd3-scale'
-import type { LessonNode } from '../../../analysis/lesson/model.ts'
-import { labelAt } from '../../../analysis/lesson/repeats.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { rangeName } from '../alike.ts'
 import type { Moment } from '../moment.ts'
-import { clamp, type Sketch } from '../sketch.ts'
-import { fits, textWidth, widest } from '../text.ts'
-import { drawItems, type Frame } from './items.ts'
-import { foldLanes, type Lane } from './lanes.ts'
-import type { Grid } from './spacing.ts'
-import { chooseWindow, type SequenceWindow } from './window.ts'
+import type { Sketch } from '../sketch.ts'
+import { fits, textWidth } from '../text.ts'
+import type { Grid } from './grid.ts'
+import { drawItems } from './items.ts'
+import type { Lane } from './lanes.ts'
+import { FOOTER, type Layout, layoutOf, MARGIN } from './layout.ts'
+import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
 
-export const LANE_PITCH = 36
-const WIDEST_PITCH = 150
-const MARGIN = 12
-const PHASE_BAR = 32
-const FOOTER = 18
-const LANE_END = 22
-
-function lanesFor({ model, highlights, highlighted }: Moment, height: number): Lane[] {
-  const involved = new Set(
-    [...highlighted.values()]
-      .flat()
-      .flatMap(({ node, arrivals }) => (arrivals.length === 1 ? [node, arrivals[0]?.to] : [node])),
-  )
-  const isWanted = (node: LessonNode): boolean =>
-    involved.has(node) || highlights.ofName(node.name).length > 0
-  return foldLanes(model, Math.max(2, Math.floor(height / LANE_PITCH) + 1), isWanted)
+interface Frame extends Layout {
+  readonly playhead: number
 }
 
 /** `client`, or for a shared lane `5 clients`. */
@@ -41,48 +26,41 @@ function roleOf(lane: Lane, prefix: number, room: number): string {
   return isRegular && fits(counted, room) ? counted : count(lane.length, 'lane')
 }
 
-function drawLanes(
-  sketch: Sketch,
-  { model, prefix, highlights }: Moment,
-  frame: Frame,
-  lanes: readonly Lane[],
-): void {
-  const room = frame.x(0) - MARGIN - 6
-  lanes.forEach((lane, i) => {
-    const y = frame.y(2 * i)
+function drawLanes(sketch: Sketch, { model, prefix, highlights, show }: Moment, grid: Grid): void {
+  const room = grid.left - MARGIN - 6
+  grid.all.forEach((lane, i) => {
+    const y = grid.y(2 * i)
+    const isThin = grid.thin.has(lane)
     for (const dy of lane.length > 1 ? [-2, 2] : [0])
-      sketch.line([frame.x(0), y + dy], [sketch.width - MARGIN, y + dy], { stroke: 'line-strong' })
-    const role = roleOf(lane, prefix, room)
+      sketch.line([grid.left, y + dy], [sketch.width - MARGIN, y + dy], {
+        stroke: isThin ? 'line' : 'line-strong',
+      })
+    const role = isThin ? '' : roleOf(lane, prefix, room)
     const hasRole = role !== '' && fits(role, room)
     const matches = lane
-      .filter((node) => !model.cards.includes(node))
+      .filter((node) => show.cards === false || !model.cards.includes(node))
       .flatMap(({ name }) => highlights.ofName(name))
     sketch.highlight({ x: MARGIN - 4, y: y - 17, width: room + 7, height: 34 }, matches)
-    sketch.text([MARGIN, hasRole ? y - 7 : y], rangeName(lane), { size: 16, bold: true, room })
+    const style = isThin ? { size: 12, ink: 'ink-3' } : { size: 16, bold: true }
+    sketch.text([MARGIN, hasRole ? y - 7 : y], rangeName(lane), { ...style, room })
     if (hasRole) sketch.text([MARGIN, y + 9], role, { size: 13, ink: 'ink-2', room })
   })
 }
 
 /** Where a record falls among the events in view. */
-function xOf({ ticks }: SequenceWindow, frame: Frame, record: number): number {
+function xOf({ ticks, grid, axis, playhead }: Frame, record: number): number {
+  if (axis) return xAtTime(axis, grid, grid.timeOf(record))
   const passed = countWhile(ticks, ({ at }) => at < record)
   const next = ticks[passed]
-  return passed === 0
-    ? frame.x(0)
-    : Math.min(frame.playhead, next ? frame.x(next.x) - 4 : frame.playhead)
+  return passed === 0 ? grid.left : Math.min(playhead, next ? next.x - 4 : playhead)
 }
 
-function drawPhases(
-  sketch: Sketch,
-  { model, prefix, highlights }: Moment,
-  frame: Frame,
-  window: SequenceWindow,
-): void {
+function drawPhases(sketch: Sketch, { model, prefix, highlights }: Moment, frame: Frame): void {
   const begun = countWhile(
     model.phases,
-    ({ at }) => at < Math.min(Math.max(1, prefix), window.until),
+    ({ at }) => at < Math.min(Math.max(1, prefix), frame.until),
   )
-  let right = sketch.width - MARGIN
+  let right = frame.axis ? frame.playhead : sketch.width - MARGIN
   for (const [i, { at, text }] of model.phases
     .slice(Math.max(0, begun - 24), begun)
     .reverse()
@@ -90,32 +68,27 @@ function drawPhases(
     const matches = highlights.of(text)
     // The current phase is always named, even if it has only just begun.
     const least = text && (i === 0 || matches.length > 0) ? textWidth(text, 12) + 10 : 0
-    const x = Math.max(MARGIN, Math.min(xOf(window, frame, at), right - least))
+    const x = Math.max(MARGIN, Math.min(xOf(frame, at), right - least))
     const label = [text, text.split(':')[0] ?? ''].find((each) => fits(each, right - x - 8)) ?? ''
     if (label) sketch.chip({ x, y: 8, width: right - x, height: 24 }, label, 'muted', matches)
     if (i === 0) sketch.description = text
     right = x - 4
-    if (right < frame.x(0)) return
+    if (right < frame.grid.left + (frame.axis ? 8 : 0)) return
   }
 }
 
-function drawPartitions(
-  sketch: Sketch,
-  { model, prefix }: Moment,
-  frame: Frame,
-  window: SequenceWindow,
-  lanes: readonly Lane[],
-): void {
+function drawPartitions(sketch: Sketch, { model, prefix }: Moment, frame: Frame): void {
+  const lanes = frame.grid.all
   // Only on a single bus does a cut divide the lanes in two.
   if (model.setup.networks) return
   for (const { at, end, metre } of model.partitions) {
-    if (at >= Math.min(prefix, window.until)) continue
+    if (at >= Math.min(prefix, frame.until)) continue
     const sides = lanes.map((lane) => lane.every((node) => node.metre < metre))
-    const right = end < prefix ? xOf(window, frame, end) : sketch.width - MARGIN
+    const right = end < prefix ? xOf(frame, end) : sketch.width - MARGIN
     for (let i = 1; i < lanes.length; i++) {
-      const y = frame.y(2 * i - 1)
+      const y = frame.grid.y(2 * i - 1)
       if (sides[i] !== sides[i - 1])
-        sketch.line([xOf(window, frame, at), y], [right, y], {
+        sketch.line([xOf(frame, at), y], [right, y], {
           stroke: 'loss',
           weight: 3,
           dashed: true,
@@ -124,83 +97,73 @@ function drawPartitions(
   }
 }
 
-function drawFooter(
-  sketch: Sketch,
-  { model, prefix }: Moment,
-  frame: Frame,
-  window: SequenceWindow,
-): void {
-  const y = sketch.height - FOOTER / 2 - 2
-  const firstAt = model.items.all[window.first]?.at ?? window.until
-  const older = window.slots.filter(({ item }) => item.at < firstAt)
-  const omitted = window.first - older.length
-  const style = { size: 12, ink: 'ink-3', room: sketch.width / 2 - MARGIN }
-  if (omitted > 0) sketch.text([MARGIN, y], `‹ ${count(omitted, 'earlier event')}`, style)
-  sketch.text(
-    [sketch.width - MARGIN, y],
-    window.until < prefix ? 'later events ›' : 'in order, not to scale',
-    { ...style, anchor: 'end' },
-  )
-  // A break on every lane shows that events are left out after an older, highlighted one.
-  if (omitted === 0 || older.every(({ item }) => item.end >= firstAt)) return
-  const x = xOf(window, frame, firstAt) - 6
-  for (let lane = 0; lane < frame.lanes; lane++)
-    sketch.path(`M${x - 5} ${frame.y(2 * lane) + 7}l5 -14m0 14l5 -14`, { stroke: 'ink-3' })
+/** `3 more machines are not shown`. */
+function hiddenNote({ model }: Moment, { dropped }: Grid): string {
+  const lanes = [...(model.hidden?.lanes ?? []), ...dropped]
+  const noun = lanes.every(({ id }) => !/[./]/.test(id)) ? 'more machine' : 'more lane'
+  const hidden = [
+    ...(lanes.length > 0 ? [count(lanes.length, noun)] : []),
+    ...(model.hidden?.items ? ['other events'] : []),
+  ].join(' and ')
+  const verb = lanes.length === 1 && !model.hidden?.items ? 'is' : 'are'
+  return hidden && `${hidden} ${verb} not shown`
 }
 
-function playheadOf({ model, prefix, position }: Moment, { ticks, width }: SequenceWindow): number {
+function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
+  const { grid, window, until, slots } = frame
+  const y = sketch.height - FOOTER / 2 - 2
+  const order = frame.axis ? '' : 'in order, not to scale'
+  const right = until < moment.prefix ? 'later events ›' : order
+  const earlier = window?.omitted ? `‹ ${count(window.omitted, 'earlier event')}` : ''
+  const note = hiddenNote(moment, grid)
+  const left = [earlier, note].filter(Boolean).join(' · ')
+  const room = sketch.width - 2 * MARGIN
+  const style = { size: 12, ink: 'ink-3', room }
+  sketch.text([MARGIN, y], fits(left, room) ? left : fits(note, room) ? note : earlier, style)
+  if (textWidth(`${left}   ${right}`, 12) < room)
+    sketch.text([sketch.width - MARGIN, y], right, { ...style, anchor: 'end' })
+  if (!window?.omitted) return
+  // A break on every lane shows that events are left out after an older one.
+  const firstAt = moment.model.items.all[window.first]?.at ?? until
+  if (firstAt >= moment.prefix || slots.every(({ item }) => item.end >= firstAt)) return
+  const x = xOf(frame, firstAt) - 6
+  for (let lane = 0; lane < grid.all.length; lane++)
+    sketch.path(`M${x - 5} ${grid.y(2 * lane) + 7}l5 -14m0 14l5 -14`, { stroke: 'ink-3' })
+}
+
+function playheadOf({ model, prefix, position, time }: Moment, layout: Layout): number {
+  const { ticks, width, grid, axis } = layout
+  if (axis) return Math.min(xAtTime(axis, grid, time), grid.left + grid.width)
   const passed = countWhile(ticks, ({ at }) => at < prefix)
   const [last, next] = [ticks[passed - 1], ticks[passed]]
-  if (!last || !next) return last ? width : 0
+  if (!last || !next) return grid.left + (last ? width : 0) + 4
   const positions = [last, next].map(
     ({ at }) => countWhile(model.events, (event) => event < at) + 1,
   )
-  return scaleLinear(positions, [last.reach, Math.max(last.reach, next.x)]).clamp(true)(position)
+  const x = scaleLinear(positions, [last.reach, Math.max(last.reach, next.x)]).clamp(true)
+  return x(position) + 4
 }
 
 export function drawSequence(sketch: Sketch, moment: Moment, back: number): void {
-  const top = (moment.model.phases.length > 0 ? PHASE_BAR : 0) + LANE_END
-  const height = sketch.height - top - FOOTER - LANE_END
-  const lanes = lanesFor(moment, height)
-  const pitch = clamp(height / Math.max(1, lanes.length - 0.8), LANE_PITCH, WIDEST_PITCH)
-  const firstY = top + (height - pitch * (lanes.length - 1)) / 2
-  const isNarrow = sketch.width < 600
-  const roles = isNarrow ? [] : lanes.flatMap(([node]) => node?.roles.map(({ text }) => text) ?? [])
-  const left =
-    MARGIN +
-    8 +
-    Math.min(
-      sketch.width / 4,
-      Math.max(widest(lanes.map(rangeName), isNarrow ? 13 : 16), widest(roles, 12)),
-    )
-  const index = new Map(lanes.flatMap((lane, i) => lane.map((node) => [node, i] as const)))
-  const shared = new Set(lanes.filter((lane) => lane.length > 1).flat())
-  const grid: Grid = {
-    lanes: lanes.length,
-    width: sketch.width - left - MARGIN - 8,
-    textSize: isNarrow || pitch < 42 ? 12 : 14,
-    laneOf: (node) => index.get(node) ?? 0,
-    timeOf: (record) => moment.model.trace.time(record),
-    labelOf: (item, prefix) =>
-      `${item.type !== 'message' && shared.has(item.node) ? `${item.node.name}: ` : ''}${labelAt(item, prefix)}`,
-  }
-  const window = chooseWindow(moment, grid, back)
-  const x = scaleLinear([0, Math.max(window.width, grid.width / 1.7)], [left, left + grid.width])
-  const frame: Frame = {
-    ...grid,
-    pitch,
-    x,
-    y: (band) => firstY + (band * pitch) / 2,
-    playhead: x(playheadOf(moment, window)) + 4,
-  }
-  drawLanes(sketch, moment, frame, lanes)
-  drawPhases(sketch, moment, frame, window)
-  drawPartitions(sketch, moment, frame, window, lanes)
-  drawFooter(sketch, moment, frame, window)
-  if (window.until >= moment.prefix)
-    sketch.line([frame.playhead, top - 16], [frame.playhead, top + height + 16], {
+  const layout = layoutOf(moment, sketch, back)
+  const { grid, axis, problem } = layout
+  const frame = { ...layout, playhead: playheadOf(moment, layout) }
+  const { playhead } = frame
+  if (problem) sketch.problems.push(problem)
+  drawLanes(sketch, moment, grid)
+  drawPhases(sketch, moment, frame)
+  drawPartitions(sketch, moment, frame)
+  drawFooter(sketch, moment, frame)
+  if (frame.until >= moment.prefix)
+    sketch.line([playhead, grid.top + (axis ? -12 : 6)], [playhead, grid.bottom - 6], {
       stroke: 'ink',
       weight: 2,
     })
-  drawItems(sketch, moment, frame, window.slots)
+  if (axis) {
+    drawTimeAxis(sketch, axis, grid)
+    const elapsed = timeText(axis, Math.max(0, moment.time - axis.from))
+    const x = Math.max(playhead - 6, MARGIN + textWidth(elapsed, 17))
+    sketch.text([x, grid.top - 9], elapsed, { size: 17, bold: true, anchor: 'end' })
+  }
+  drawItems(sketch, moment, layout, playhead)
 }

@@ -1,10 +1,40 @@
-/** Gives every participant a lane; machines that are alike share one if there is no room. */
-import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
+/** Gives every participant a lane. If room is short, idle lanes shrink, then go, and then similar machines share one. */
+import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { alikeSets } from '../alike.ts'
+import type { Moment } from '../moment.ts'
+import { clamp } from '../sketch.ts'
 
 export type Lane = readonly LessonNode[]
 
-export function foldLanes(
+export interface Lanes {
+  readonly all: readonly Lane[]
+  /** Drawn thin, because nothing in view happens on them. */
+  readonly thin: ReadonlySet<Lane>
+  readonly dropped: readonly LessonNode[]
+  /** Between two busy lanes. */
+  readonly pitch: number
+  readonly top: number
+  readonly bottom: number
+  /** Lane n is band 2n; the gap below it is band 2n + 1. */
+  y(band: number): number
+  laneOf(node: LessonNode): number
+}
+
+export const LANE_PITCH = 36
+const WIDEST_PITCH = 170
+/** Idle lanes take no room that the others need to be this far apart. */
+const GOOD_PITCH = 64
+const THIN = 20
+const LANE_END = 22
+/** With room for a label beyond the first and the last lane. */
+const WIDE_END = 38
+
+export const nodesOf = ({ node, arrivals }: Item): LessonNode[] => [
+  node,
+  ...arrivals.map(({ to }) => to),
+]
+
+function foldLanes(
   model: LessonModel,
   most: number,
   isWanted: (node: LessonNode) => boolean,
@@ -36,4 +66,58 @@ export function foldLanes(
     )
       merge(set.slice(-count))
   return lanes
+}
+
+/** Without any `items`, every lane counts as busy. */
+export function arrangeLanes(
+  { model, highlights, highlighted, show }: Moment,
+  items: readonly Item[],
+  top: number,
+  bottom: number,
+): Lanes {
+  const involved = new Set(
+    [...highlighted.values()]
+      .flat()
+      .flatMap((item) => (item.arrivals.length === 1 ? nodesOf(item) : [item.node])),
+  )
+  const isNamed = ({ name }: LessonNode): boolean => highlights.ofName(name).length > 0
+  const isWanted = (node: LessonNode): boolean => involved.has(node) || isNamed(node)
+  const used = new Set(items.flatMap(nodesOf))
+  const isBusy = (node: LessonNode): boolean =>
+    used.size === 0 || show.lanes !== undefined || used.has(node) || isNamed(node)
+  const height = bottom - top
+  const pitchOf = (wide: number, thin: number, end = LANE_END): number =>
+    (height - 2 * end - thin * THIN) / Math.max(1, wide - 1)
+  const most = Math.max(2, Math.floor(pitchOf(2, 0) / LANE_PITCH) + 1)
+  const every = foldLanes(model, model.lanes.length, isWanted)
+  const idle = every.filter((lane) => !lane.some(isBusy))
+  const isRoomy = pitchOf(every.length, 0) >= GOOD_PITCH * 1.25
+  const keepsIdle =
+    isRoomy ||
+    (idle.length > 0 && pitchOf(every.length - idle.length + 1, idle.length) >= GOOD_PITCH)
+  const dropped = keepsIdle ? [] : idle.flat()
+  const lanes = model.lanes.filter((node) => !dropped.includes(node))
+  const all = keepsIdle ? every : foldLanes({ ...model, lanes }, most, isWanted)
+  const thin = new Set(keepsIdle && !isRoomy ? idle : [])
+  const wide = all.length - thin.size
+  const end = pitchOf(wide, thin.size, WIDE_END) >= GOOD_PITCH ? WIDE_END : LANE_END
+  const pitch = clamp(pitchOf(wide, thin.size, end), LANE_PITCH, WIDEST_PITCH)
+  const heights = all.map((lane) => (thin.has(lane) ? THIN : pitch))
+  const gaps = heights.slice(1).map((each, i) => (each + (heights[i] ?? 0)) / 2)
+  const wanted = gaps.reduce((sum, gap) => sum + gap, 0)
+  const scale = thin.size > 0 ? Math.min(1, (height - 2 * end) / wanted) : 1
+  const sized = gaps.map((gap) => Math.max(THIN * 0.75, gap * scale))
+  const ys = [top + (height - sized.reduce((sum, gap) => sum + gap, 0)) / 2]
+  for (const gap of sized) ys.push((ys.at(-1) ?? 0) + gap)
+  const index = new Map(all.flatMap((lane, i) => lane.map((node) => [node, i] as const)))
+  return {
+    all,
+    thin,
+    dropped,
+    top,
+    bottom,
+    pitch: Math.min(pitch, ...sized.filter((_, i) => gaps[i] !== THIN)),
+    y: (band) => ((ys[Math.floor(band / 2)] ?? 0) + (ys[Math.ceil(band / 2)] ?? 0)) / 2,
+    laneOf: (node) => index.get(node) ?? 0,
+  }
 }

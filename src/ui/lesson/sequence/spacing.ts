@@ -1,72 +1,60 @@
 /**
  * Spaces events by order. Lanes and the gaps between them are horizontal bands; each event goes to
  * the first x at which its label clears everything already in its band, so labels cannot overlap.
+ * Lane n is band 2n, and the gap below it is band 2n + 1.
  */
-import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
+import type { Cycle } from '../../../analysis/lesson/model.ts'
+import { byRecord } from '../../../analysis/lesson/sorted.ts'
+import { countWhile } from '../../../trace/search.ts'
+import { boxAround } from '../sketch.ts'
+import {
+  type Bracket,
+  type Grid,
+  labelSize,
+  laneY,
+  roundsWidth,
+  type Slot,
+  type Spacing,
+  type Tick,
+} from './grid.ts'
+import type { Entry, Group } from './groups.ts'
 
-import { NONE } from '../../../trace/record.ts'
-import { textWidth } from '../text.ts'
-
-export interface Grid {
-  readonly lanes: number
-  readonly width: number
-  readonly textSize: number
-  laneOf(node: LessonNode): number
-  timeOf(record: number): number
-  /** On a shared lane a label also names its machine. */
-  labelOf(item: Item, prefix: number): string
+export interface Style {
+  readonly size: number
+  /** How far an arrow advances at least. */
+  readonly slant: number
+  readonly wraps?: boolean
 }
 
-export interface Slot {
-  readonly item: Item
-  /** Lane n is band 2n; the gap below it is band 2n + 1. */
-  readonly band: number
-  readonly x: number
-  readonly labelX: number
-  readonly labelWidth: number
-  /** For each of the item's arrivals. */
-  readonly arrivalXs: number[]
-}
-
-export interface Tick {
-  readonly at: number
-  readonly x: number
-  /** The right edge of what has been drawn by then. */
-  readonly reach: number
-}
-
-export interface Spacing {
-  readonly slots: readonly Slot[]
-  readonly ticks: readonly Tick[]
-  readonly width: number
-}
-
-const STEP = 4
-const SLANT = 26
 const CLEARANCE = 3
 /** Half the width of an arrowhead. */
 const HEAD = 4
-
-function labelWidthOf(item: Item, grid: Grid): number {
-  const text = Math.max(
-    textWidth(grid.labelOf(item, NONE), grid.textSize),
-    textWidth(grid.labelOf(item, 0), grid.textSize),
-  )
-  return Math.min(text + (item.type === 'message' ? 8 : 10), grid.width * 0.7)
-}
+const BRACKET = 9
 
 class Bands {
-  readonly slots = new Map<Item, Slot>()
+  readonly slots = new Map<Entry, Slot>()
   readonly ticks: Tick[] = []
-  readonly edges: number[]
+  readonly brackets: Bracket[] = []
+  private readonly edges: number[]
   private readonly grid: Grid
+  private readonly style: Style
+  private readonly step: number
   /** Arrows may start on a span's label; arrowheads and other labels must stay clear of it. */
   private readonly spanLabels = new Map<number, number>()
-  private x = 0
+  private readonly lastOf = new Map<Group, Slot>()
+  private opened = 0
+  private x: number
 
-  constructor(grid: Grid) {
+  constructor(grid: Grid, style: Style) {
     this.grid = grid
-    this.edges = new Array<number>(2 * grid.lanes).fill(0)
+    this.style = style
+    this.step = style.slant / 6
+    this.x = grid.left
+    this.edges = new Array<number>(2 * grid.all.length).fill(grid.left)
+  }
+
+  get right(): number {
+    return Math.max(...this.edges, this.ticks.at(-1)?.reach ?? 0)
   }
 
   private free(band: number): number {
@@ -76,106 +64,183 @@ class Bands {
     this.edges[band] = Math.max(this.edges[band] ?? 0, x)
   }
   private tick(at: number, x: number, reach = x): void {
-    this.x = x
-    this.ticks.push({ at, x, reach: Math.max(reach, this.ticks.at(-1)?.reach ?? 0) })
+    this.x = Math.max(this.x, x)
+    this.ticks.push({ at, x: this.x, reach: Math.max(reach, this.ticks.at(-1)?.reach ?? 0) })
+  }
+  private add(entry: Entry, x: number, box?: Slot['box']): void {
+    const slot = { ...entry, x, box, endXs: [], takenXs: [] }
+    this.slots.set(entry, slot)
+    this.lastOf.set(entry.group, slot)
   }
 
   /** A mark, the start of a span, or a message that stays within a shared lane. */
-  private place(item: Item, band: number, labelWidth: number): void {
-    const x = Math.max(this.x + STEP, this.free(band))
-    const labelX = x + labelWidth / 2
-    this.slots.set(item, { item, band, x, labelX, labelWidth, arrivalXs: [] })
-    if (item.type !== 'span') this.take(band, x + labelWidth)
-    else this.spanLabels.set(band, x + labelWidth)
-    this.tick(item.at, x, x + labelWidth)
+  private place(entry: Entry, band: number): void {
+    const [width, height] = labelSize(entry, this.grid, this.style.size, this.style.wraps)
+    const x = Math.max(
+      this.x + this.step,
+      this.free(band),
+      (this.spanLabels.get(band) ?? 0) + CLEARANCE,
+    )
+    if (this.lastOf.has(entry.group)) {
+      this.add(entry, this.x)
+      return
+    }
+    this.add(entry, x, boxAround([x + width / 2, this.grid.y(band)], width, height))
+    if (entry.item.type !== 'span') this.take(band, x + width)
+    else this.spanLabels.set(band, x + width)
+    this.tick(entry.item.at, x, x + width)
   }
 
-  start(item: Item): void {
+  start(entry: Entry): void {
+    const { item, group } = entry
+    const { size, slant, wraps } = this.style
     const own = 2 * this.grid.laneOf(item.node)
     const others = item.arrivals
       .map(({ to }) => 2 * this.grid.laneOf(to))
       .filter((band) => band !== own)
-    const labelWidth = labelWidthOf(item, this.grid)
     if (others.length === 0) {
-      this.take(own, this.spanLabels.get(own) ?? 0)
-      this.place(item, own, labelWidth)
+      this.place(entry, own)
       return
     }
     const gaps: number[] = []
     for (let gap = Math.min(own, ...others) + 1; gap < Math.max(own, ...others); gap += 2)
       gaps.push(gap)
-    const earliest = Math.max(
-      this.x + STEP,
+    const farthest = Math.max(...others.map((band) => Math.abs(band - own)))
+    const advance = (gap: number): number => (slant * Math.abs(gap - own)) / farthest
+    const previous = this.lastOf.get(group)
+    let x = Math.max(
+      this.x + this.step,
       this.free(own),
-      ...gaps.map((gap) => this.free(gap) - SLANT / 4),
+      ...gaps.map((gap) => this.free(gap) - advance(gap) / 2),
     )
-    const xWith = (gap: number): number =>
-      Math.max(earliest, this.free(gap) + labelWidth / 2 - SLANT / 2)
-    const band = gaps.toSorted(
-      (a, b) => Math.abs(a - own) - Math.abs(b - own) || xWith(a) - xWith(b),
-    )[0] as number
-    const x = xWith(band)
-    const labelX = x + SLANT / 2
-    for (const gap of gaps) this.take(gap, labelX)
-    this.take(band, labelX + labelWidth / 2)
+    if (previous && group.type === 'fan') x = previous.x
+    if (previous && group.type === 'sheaf') x = this.free(own) + 2 * HEAD + this.step
+    if (previous) this.add(entry, x)
+    else {
+      const [width, height] = labelSize(entry, this.grid, size, wraps)
+      const xWith = (gap: number): number => Math.max(x, this.free(gap) + width / 2 - advance(gap))
+      const [band = 0] = gaps.toSorted(
+        (a, b) => Math.abs(a - own) - Math.abs(b - own) || xWith(a) - xWith(b),
+      )
+      x = xWith(band)
+      this.add(entry, x, boxAround([x + advance(band), this.grid.y(band)], width, height))
+      this.take(band, x + advance(band) + width / 2)
+    }
+    for (const gap of gaps) this.take(gap, x + advance(gap))
     this.take(own, x)
-    this.slots.set(item, { item, band, x, labelX, labelWidth, arrivalXs: [] })
-    this.tick(item.at, x, labelX)
+    this.tick(item.at, x, x + slant / 2)
   }
 
   /** A span encloses the marks made during it, but not one made at the instant of its end. */
   private enclosed(band: number, end: number): number {
-    const { timeOf } = this.grid
-    const last = [...this.slots.values()].findLast(
-      (slot) =>
-        slot.band === band && slot.item.type !== 'span' && timeOf(slot.item.at) < timeOf(end),
-    )
-    return last ? last.x + last.labelWidth : 0
+    const { timeOf, laneOf } = this.grid
+    const box = [...this.slots.values()].findLast(
+      ({ item }) =>
+        item.type === 'mark' && 2 * laneOf(item.node) === band && timeOf(item.at) < timeOf(end),
+    )?.box
+    return box ? box.x + box.width : 0
+  }
+
+  private headOn(band: number): number {
+    return Math.max(this.free(band), this.spanLabels.get(band) ?? 0) + HEAD
   }
 
   /** An arrival of a message, or the end of a span. */
-  finish(item: Item, at: number, arrival: number): void {
-    const slot = this.slots.get(item) as Slot
-    const band = 2 * this.grid.laneOf(item.arrivals[arrival]?.to ?? item.node)
+  finish(entry: Entry, at: number, arrival: number): void {
+    const { item, x: start, box, endXs } = this.slots.get(entry) as Slot
+    const receiver = item.arrivals[arrival]?.to ?? item.node
+    const band = 2 * this.grid.laneOf(receiver)
     // A multicast to a shared lane is one arrow, however many machines receive it.
     const twin = item.arrivals.findIndex(
-      ({ to }, i) =>
-        slot.arrivalXs[i] !== undefined &&
-        to !== item.arrivals[arrival]?.to &&
-        2 * this.grid.laneOf(to) === band,
+      ({ to }, i) => endXs[i] !== undefined && to !== receiver && 2 * this.grid.laneOf(to) === band,
     )
     if (twin >= 0) {
-      slot.arrivalXs[arrival] = slot.arrivalXs[twin] as number
+      endXs[arrival] = endXs[twin] as number
       return
     }
     const x = Math.max(
       this.x,
-      slot.x + (item.type === 'span' ? slot.labelWidth : SLANT),
-      band === slot.band
-        ? this.enclosed(band, at)
-        : Math.max(this.free(band), this.spanLabels.get(band) ?? 0) + HEAD,
+      start + (item.type === 'span' ? (box?.width ?? 0) + this.step : this.style.slant),
+      band === 2 * this.grid.laneOf(item.node) ? this.enclosed(band, at) : this.headOn(band),
     )
-    slot.arrivalXs[arrival] = x
+    endXs[arrival] = x
     this.take(band, x + HEAD)
     this.tick(at, x)
   }
+
+  endWait(entry: Entry, at: number, arrival: number): void {
+    const { item, endXs, takenXs } = this.slots.get(entry) as Slot
+    const band = 2 * this.grid.laneOf(item.arrivals[arrival]?.to ?? item.node)
+    const x = Math.max(this.x, this.headOn(band), (endXs[arrival] ?? 0) + 3 * HEAD)
+    takenXs[arrival] = x
+    this.take(band, x + HEAD)
+    this.tick(at, x)
+  }
+
+  open(): void {
+    this.opened = this.right + BRACKET / 2
+    this.x = this.opened + BRACKET
+    this.edges.fill(this.x)
+  }
+
+  close(cycle: Cycle, round: readonly Entry[], at: number, rounds: number): void {
+    const ys = round
+      .flatMap(({ item }) => [item.node, ...item.arrivals.map(({ to }) => to)])
+      .map((node) => laneY(this.grid, node))
+    const [x, y, right] = [this.opened, Math.min(...ys) - 18, this.right + BRACKET]
+    this.brackets.push({ cycle, box: { x, y, width: right - x, height: Math.max(...ys) + 18 - y } })
+    const end = right + roundsWidth(rounds, this.style.size + 2) + CLEARANCE
+    this.edges.fill(end)
+    this.tick(at, end)
+  }
 }
 
-export function spaceItems(items: readonly Item[], until: number, grid: Grid): Spacing {
-  const bands = new Bands(grid)
-  const ends = (item: Item): number[] =>
-    item.type === 'span' ? (item.end < until ? [item.end] : []) : item.arrivals.map(({ at }) => at)
-  const points = items.flatMap((item) => [
-    { item, at: item.at, arrival: -1 },
-    ...ends(item).map((at, arrival) => ({ item, at: Math.max(at, item.at), arrival })),
-  ])
-  for (const { item, at, arrival } of points.sort((a, b) => a.at - b.at)) {
-    if (arrival < 0) bands.start(item)
-    else bands.finish(item, at, arrival)
+interface Happening {
+  readonly at: number
+  place(bands: Bands): void
+}
+
+function happeningsOf(entry: Entry, until: number): Happening[] {
+  const { type, at, end, arrivals } = entry.item
+  const ends = type === 'span' ? (end < until ? [end] : []) : arrivals.map((each) => each.at)
+  return [
+    { at, place: (bands) => bands.start(entry) },
+    ...ends
+      .map((each) => Math.max(at, each))
+      .map((at, i): Happening => ({ at, place: (bands) => bands.finish(entry, at, i) })),
+    ...arrivals.flatMap(({ taken }, i): Happening[] =>
+      taken && taken < until
+        ? [{ at: taken, place: (bands) => bands.endWait(entry, taken, i) }]
+        : [],
+    ),
+  ]
+}
+
+export function spaceByOrder(
+  entries: readonly Entry[],
+  until: number,
+  grid: Grid,
+  style: Style,
+): Spacing {
+  const happenings = entries.flatMap((entry) => happeningsOf(entry, until))
+  for (const cycle of new Set(entries.map(({ source }) => source.cycle))) {
+    const rounds = countWhile(cycle?.rounds ?? [], (at) => at < until)
+    if (!cycle || rounds < 2) continue
+    const round = entries.filter(({ source }) => source.cycle === cycle)
+    const [first = 0, second = 0] = cycle.rounds
+    const ends = round.flatMap((entry) => happeningsOf(entry, until).map(({ at }) => at))
+    const at = Math.min(Math.max(second, ...ends), cycle.rounds[rounds - 1] ?? second)
+    happenings.unshift({ at: first, place: (bands) => bands.open() })
+    happenings.push({ at, place: (bands) => bands.close(cycle, round, at, rounds) })
   }
+  const bands = new Bands(grid, style)
+  for (const { place } of happenings.sort(byRecord)) place(bands)
+  const { slots, ticks, brackets, right } = bands
   return {
-    slots: [...bands.slots.values()],
-    ticks: bands.ticks,
-    width: Math.max(...bands.edges, bands.ticks.at(-1)?.reach ?? 0),
+    slots: [...slots.values()],
+    ticks,
+    brackets,
+    width: right - grid.left,
+    textSize: style.size,
   }
 }

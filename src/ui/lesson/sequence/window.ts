@@ -1,79 +1,108 @@
-/** Chooses what is in view: the highlighted items first, then as many recent ones as fit. */
-import type { Item } from '../../../analysis/lesson/model.ts'
+/** Chooses what is in view without a range: the highlighted items and their causes first, in whole exchanges. */
+import { withExchanges } from '../../../analysis/lesson/exchanges.ts'
+import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { NONE } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
-import type { Moment } from '../moment.ts'
-import { type Grid, type Spacing, spaceItems } from './spacing.ts'
+import { type Moment, matchesOf } from '../moment.ts'
+import { type Density, fitsIn, ROOMY, TIGHT } from './fit.ts'
+import type { Grid } from './grid.ts'
+import type { Selection } from './groups.ts'
+import { nodesOf } from './lanes.ts'
 
 const MOST_ITEMS = 64
-/** Outside a step the window moves on by this many items at a time, if they fit. */
-const PAGES = [8, 4, 2]
+const CAUSES = 4
 
-export interface SequenceWindow extends Spacing {
-  /** The index of the first item from which none is left out. */
-  readonly first: number
-  /** Items that begin at this record or later are beyond the right edge. */
-  readonly until: number
+/** One span per lane that began before a record and lasts beyond it. */
+export function openSpans(items: LessonModel['items'], record: number): Item[] {
+  const open = items.overlapping(record + 1, record, 4 * MOST_ITEMS)
+  const spans = open.filter(({ type }) => type === 'span')
+  return [...new Map(spans.map((span) => [span.node, span])).values()]
 }
 
-function windowEndingAt(
-  { model, highlighted }: Moment,
-  grid: Grid,
-  end: number,
-  limit = NONE,
-): SequenceWindow {
-  const { all } = model.items
-  const until = Math.min(limit, all[end]?.at ?? NONE)
-  const space = (items: readonly Item[]): Spacing =>
-    spaceItems([...new Set(items)].sort(byRecord), until, grid)
-  const hasRoom = (items: readonly Item[]): boolean => space(items).width <= grid.width
-  const matches = [...highlighted.values()].map((items) => items.filter(({ at }) => at < until))
-  const recent = all.slice(Math.max(0, end - MOST_ITEMS), end)
-  const unfinished = model.items.overlapping(recent.at(-1)?.at ?? 0, until, 2 * grid.lanes)
-  const pinned: Item[] = []
-  for (const item of new Set([
-    ...matches.flatMap((items) => items.slice(0, 1)),
-    ...recent.slice(-1),
-    ...matches.flat(),
-  ]))
-    if (hasRoom([...pinned, item])) pinned.push(item)
-  const since = (item: Item): Item[] => {
-    // One span per lane that began earlier is carried in at the left edge.
-    const open = model.items
-      .overlapping(item.at + 1, item.at, MOST_ITEMS)
-      .filter(({ type }) => type === 'span')
-    const carried = new Map(open.map((span) => [grid.laneOf(span.node), span]))
-    const delayed = unfinished.filter(({ type }) => type === 'message').slice(0, 2)
-    return [...carried.values(), ...delayed, ...recent.slice(recent.indexOf(item)), ...pinned]
-  }
-  const least = countWhile(recent, (item) => !hasRoom(since(item)))
-  // Begin with a phase rather than with the last few items of the one before.
-  const phase = model.phases[countWhile(model.phases, ({ at }) => at < (recent[least]?.at ?? NONE))]
-  const before = countWhile(recent, ({ at }) => at < (phase?.at ?? NONE))
-  const dropped = least > 0 && before - least < (recent.length - least) / 3 ? before : least
-  const oldest = recent[dropped]
-  return { ...space(oldest ? since(oldest) : pinned), first: end - recent.length + dropped, until }
+/** The last message that reached the item's lane, the last that reached its sender, and so on. */
+function causesOf(item: Item | undefined, recent: readonly Item[], depth = CAUSES): Item[] {
+  if (!item || depth === 0) return []
+  const cause = recent.findLast(({ arrivals }) =>
+    arrivals.some(({ to, at, lost }) => to === item.node && at <= item.at && !lost),
+  )
+  return cause ? [cause, ...causesOf(cause, recent, depth - 1)] : []
 }
 
-/** `back` is how many items the user has panned into the past. */
-export function chooseWindow(moment: Moment, grid: Grid, back: number): SequenceWindow {
-  const { all } = moment.model.items
-  const begunBy = (prefix: number): number => countWhile(all, ({ at }) => at < prefix)
-  const begun = begunBy(moment.prefix)
-  if (back > 0) return windowEndingAt(moment, grid, Math.max(Math.min(begun, 4), begun - back))
-  if (moment.step) {
-    const end = begunBy(moment.step.prefix)
-    const window = windowEndingAt(moment, grid, end, moment.step.prefix)
-    if (end === begun || window.first < Math.max(1, begun)) return window
+class Choice {
+  items: readonly Item[] = []
+  private readonly moment: Moment
+  private readonly grid: Grid
+  private readonly until: number
+
+  constructor(moment: Moment, grid: Grid, until: number) {
+    this.moment = moment
+    this.grid = grid
+    this.until = until
   }
-  for (const page of PAGES) {
-    const window = windowEndingAt(
-      moment,
-      grid,
-      Math.min(all.length, Math.ceil(begun / page) * page),
+
+  selection(items = this.items): Selection {
+    return { items, until: this.until, matchesOf: (item) => matchesOf(this.moment, item) }
+  }
+
+  private extended(more: readonly Item[], isWhole = true): Item[] {
+    const added = more.filter((item) => !this.items.includes(item))
+    const whole = withExchanges(this.moment.model.items, added, this.until, isWhole ? 200 : 0)
+    return [...new Set([...this.items, ...whole])].sort(byRecord)
+  }
+
+  add(more: readonly Item[], density: Density, isWhole = true): boolean {
+    const items = this.extended(more, isWhole)
+    const hasRoom =
+      items.length === this.items.length || fitsIn(this.selection(items), this.grid, density)
+    if (hasRoom) this.items = items
+    return hasRoom
+  }
+
+  /** Adds the last of these items, as many as fit, with the bars that are open where they begin. */
+  addLatest(items: readonly Item[], density: Density): number {
+    const since = (item: Item): Item[] => [
+      ...openSpans(this.moment.model.items, item.at),
+      ...items.slice(items.indexOf(item)),
+    ]
+    const dropped = countWhile(
+      items,
+      (item) => !fitsIn(this.selection(this.extended(since(item))), this.grid, density),
     )
-    if (window.first <= Math.max(0, begun - page)) return window
+    const oldest = items[dropped]
+    if (oldest) this.items = this.extended(since(oldest))
+    return dropped
   }
-  return windowEndingAt(moment, grid, begun)
+}
+
+/** The view that ends with the first `end` items of the model, or at the record `limit`. */
+export function chooseItems(moment: Moment, grid: Grid, end: number, limit: number): Selection {
+  const { model, highlighted, step } = moment
+  const until = Math.min(limit, model.items.all[end]?.at ?? NONE)
+  const choice = new Choice(moment, grid, until)
+  const matches = [...highlighted.values()].map((items) => items.filter(({ at }) => at < until))
+  const recent = model.items.all.slice(Math.max(0, end - MOST_ITEMS), end)
+  const firsts = matches.flatMap((items) => items.slice(0, 1))
+  const needed = [...firsts, ...recent.slice(-1)]
+  // In a very small picture, it is better to show part of an exchange than to miss a highlight.
+  if (!choice.add(needed, TIGHT) && !choice.add(firsts, TIGHT))
+    for (const item of needed) choice.add([item], TIGHT, false)
+  for (const item of matches.flat()) choice.add([item], TIGHT)
+  const from = Math.min(step?.from || NONE, ...firsts.map(({ at }) => at))
+  const ofStep = recent.filter(({ at }) => at >= from)
+  for (const item of firsts.flatMap((first) => causesOf(first, recent)))
+    if (!choice.add([item], item.at >= from ? TIGHT : ROOMY)) break
+  const involved = new Set<LessonNode>(choice.items.flatMap(nodesOf))
+  const foreground = ofStep.filter((item) => nodesOf(item).every((node) => involved.has(node)))
+  const hasAll = (items: readonly Item[]): boolean =>
+    choice.add([...openSpans(model.items, items[0]?.at ?? 0), ...items], TIGHT)
+  if (hasAll(ofStep)) {
+    const delayed = model.items
+      .overlapping(recent.at(-1)?.at ?? 0, until, 2 * grid.all.length)
+      .filter(({ type }) => type === 'message')
+    choice.add(delayed.slice(0, 2), ROOMY)
+    choice.addLatest(recent, ROOMY)
+  } else if (firsts.length === 0 || choice.addLatest(foreground, TIGHT) === 0)
+    choice.addLatest(ofStep, firsts.length === 0 ? ROOMY : TIGHT)
+  return choice.selection()
 }

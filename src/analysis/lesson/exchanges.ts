@@ -1,0 +1,103 @@
+/** Relates messages to each other and to their receivers: which reply answers which request, and what waits. */
+import { EntityType } from '../../trace/entities.ts'
+import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import { countWhile } from '../../trace/search.ts'
+import type { Trace } from '../../trace/trace.ts'
+import type { Item, LessonNode } from './model.ts'
+import { byRecord, type Intervals, pushTo } from './sorted.ts'
+
+const exchangeOf = (trace: Trace, { entity }: Item): EntityId =>
+  entity < 0 || entity === NONE ? NONE : trace.within(entity, EntityType.exchange)
+
+/** A reply answers the last request of its exchange, or else of its receiver, that reached its sender. */
+export function withRequests(trace: Trace, items: readonly Item[]): Item[] {
+  const reached = new Map<string, { at: RecordIndex; request: RecordIndex }[]>()
+  const keys = (item: Item, client: LessonNode, server: LessonNode): string[] => [
+    ...(exchangeOf(trace, item) === NONE ? [] : [`${exchangeOf(trace, item)} ${server.id}`]),
+    `${client.id}\n${server.id}`,
+  ]
+  for (const item of items)
+    for (const { to, at, lost } of item.tone === 'reply' ? [] : item.arrivals)
+      for (const key of lost ? [] : keys(item, item.node, to))
+        pushTo(reached, key, { at, request: item.at })
+  for (const arrivals of reached.values()) arrivals.sort(byRecord)
+  return items.map((item) => {
+    const client = item.tone === 'reply' ? item.arrivals[0]?.to : undefined
+    const [key = ''] = client ? keys(item, client, item.node) : []
+    const arrivals = reached.get(key) ?? []
+    const request = arrivals[countWhile(arrivals, ({ at }) => at <= item.at) - 1]?.request
+    return request === undefined ? item : { ...item, request }
+  })
+}
+
+export interface Take {
+  readonly at: RecordIndex
+  readonly exchange: EntityId
+  readonly node: LessonNode | undefined
+}
+
+/** A message waits if something else happens on its receiver's lane before it is taken. */
+export function withWaits(trace: Trace, items: readonly Item[], takes: readonly Take[]): Item[] {
+  const firstTakes = new Map(
+    takes.toReversed().map(({ at, exchange, node }) => [`${exchange} ${node?.id}`, at]),
+  )
+  const happenings = new Map<LessonNode, RecordIndex[]>()
+  for (const { at, node } of items) pushTo(happenings, node, at)
+  const taken = items.map((item) =>
+    item.arrivals.map(({ to, at, lost }) => {
+      if (lost) return at
+      const key = `${exchangeOf(trace, item)} ${to.id}`
+      const take = item.tone === 'reply' ? at : Math.max(at, firstTakes.get(key) ?? at)
+      if (take > at) firstTakes.delete(key)
+      pushTo(happenings, to, take)
+      return take
+    }),
+  )
+  for (const records of happenings.values()) records.sort((a, b) => a - b)
+  return items.map((item, i) => {
+    const arrivals = item.arrivals.map((arrival, j) => {
+      const take = taken[i]?.[j] ?? arrival.at
+      const records = happenings.get(arrival.to) ?? []
+      const next = records[countWhile(records, (at) => at <= arrival.at)] ?? NONE
+      return next < take ? { ...arrival, taken: take } : arrival
+    })
+    return arrivals.some((arrival) => arrival.taken) ? { ...item, arrivals } : item
+  })
+}
+
+const linksOf = new WeakMap<Intervals<Item>, Map<Item, Item[]>>()
+
+function link(items: readonly Item[]): Map<Item, Item[]> {
+  const links = new Map<Item, Item[]>()
+  const messages = new Map<RecordIndex, Item>()
+  for (const [i, item] of items.entries()) {
+    const previous = items[i - 1]
+    const request = messages.get(item.request ?? NONE)
+    for (const other of [request, item.cycle && item.cycle === previous?.cycle && previous]) {
+      if (!other) continue
+      pushTo(links, item, other)
+      pushTo(links, other, item)
+    }
+    if (item.type === 'message' && item.tone !== 'reply')
+      for (const { at } of item.repeats ?? [item]) messages.set(at, item)
+  }
+  return links
+}
+
+/** Adds what belongs with these items: requests, replies, and the rest of a folded round. */
+export function withExchanges(
+  all: Intervals<Item>,
+  items: readonly Item[],
+  until: RecordIndex,
+  most: number,
+): Item[] {
+  const links = linksOf.get(all) ?? link(all.all)
+  linksOf.set(all, links)
+  const found = new Set(items)
+  for (const item of found)
+    for (const other of links.get(item) ?? []) {
+      if (other.at >= until || found.size > most) break
+      found.add(other)
+    }
+  return [...found].sort(byRecord)
+}

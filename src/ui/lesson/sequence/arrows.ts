@@ -1,0 +1,128 @@
+/** Draws the arrows of one message: in flight, waiting, delivered, lost, refused or cut off. */
+import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
+import { type Moment, progressOf } from '../moment.ts'
+import { along, boxAround, overlap, type Point, pathThrough, type Sketch } from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import { TONES } from '../tones.ts'
+import { crosses, type Grid, type Line, laneY, type Slot } from './grid.ts'
+import { touches } from './labels.ts'
+import type { Layout } from './layout.ts'
+
+export interface Ray {
+  readonly line: Line
+  readonly tip: Point
+  readonly lost: string | undefined
+  /** From the tip, beside the receiver's lane, and onto it once the message is taken. */
+  readonly wait: readonly Point[]
+}
+
+const WAIT_OFFSET = 19
+/** The message reached its receiver, which did not want it. */
+const REFUSALS = ['ignored', 'discarded', 'refused']
+
+/** The lane just beyond a partition that stops a message on its way to `to`. */
+function laneBeyondPartition(
+  { model }: Moment,
+  grid: Grid,
+  { node, at: sent }: Item,
+  to: LessonNode,
+  arrives: number,
+): number | undefined {
+  if (model.setup.networks) return undefined
+  const partitions = model.partitions.filter(({ at, end }) => at < arrives && end > sent)
+  const isBeyond = (other: LessonNode): boolean =>
+    partitions.some(({ metre }) => node.metre < metre !== other.metre < metre)
+  if (!isBeyond(to)) return undefined
+  const own = grid.laneOf(node)
+  const direction = Math.sign(grid.laneOf(to) - own)
+  const distances = grid.all
+    .flat()
+    .filter(isBeyond)
+    .map((other) => (grid.laneOf(other) - own) * direction)
+    .filter((distance) => distance > 0)
+  return own + direction * Math.min(...distances)
+}
+
+export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: number): Ray[] {
+  const { grid, axis } = layout
+  const { item, x, endXs, takenXs } = slot
+  const { prefix } = moment
+  const own = grid.laneOf(item.node)
+  const from: Point = [x, laneY(grid, item.node)]
+  const rays = new Map<string, Ray>()
+  item.arrivals.forEach(({ to: node, at, taken, lost: fate }, i) => {
+    if (grid.laneOf(node) === own) return
+    const beyond = fate ? laneBeyondPartition(moment, grid, item, node, at) : undefined
+    const lane = beyond ?? grid.laneOf(node)
+    const side = Math.sign(own - lane)
+    const to: Point = [endXs[i] ?? x, grid.y(2 * lane)]
+    const lost = at < prefix ? fate && (beyond === undefined ? fate : 'cut off') : undefined
+    const height = Math.abs(to[1] - from[1])
+    const lastGap = Math.abs(to[1] - grid.y(2 * lane + side))
+    // The sign is on the partition's line, unless the label is there.
+    const isAtPartition = beyond !== undefined && Math.abs(lane - own) > 1
+    const short = isAtPartition ? lastGap : REFUSALS.includes(lost ?? '') ? 6 : 0.4 * lastGap
+    // The tip must show beyond the label, which is in the first gap.
+    const firstGap = Math.abs(grid.y(2 * own - side) - from[1])
+    const least = Math.min(1.8 * firstGap, firstGap + 24) / height
+    const flown = axis
+      ? Math.min(1, at < prefix ? 1 : (playhead - x) / Math.max(1, to[0] - x))
+      : least + ((1 - least) * (progressOf(moment, item.at, at) - 0.3)) / 0.7
+    const end: Point = taken ? [to[0], to[1] + side * Math.min(WAIT_OFFSET, lastGap)] : to
+    const tip = lost ? along(from, to, 1 - short / height) : along(from, end, flown)
+    const takenX = taken && taken < prefix ? takenXs[i] : undefined
+    const wait: Point[] =
+      takenX === undefined
+        ? [[Math.max(playhead, end[0]), end[1]]]
+        : [
+            [takenX, end[1]],
+            [takenX, to[1]],
+          ]
+    const copy = item.arrivals.slice(0, i).filter((other) => other.to === node).length
+    const ray = { line: [from, end] as const, tip, lost, wait: taken && at < prefix ? wait : [] }
+    rays.set(`${lane} ${lost} ${copy}`, ray)
+  })
+  return [...rays.values()]
+}
+
+export const pathOf = ({ line, tip, wait }: Ray): string => pathThrough(line[0], tip, ...wait)
+
+export function drawRay(sketch: Sketch, { tone, dashed }: Item, ray: Ray, weight: number): void {
+  const { line, tip, lost, wait } = ray
+  const stroke = tone === 'muted' ? 'edge' : TONES[tone].stroke
+  const [corner, end] = wait
+  if (!lost && !corner) sketch.arrow(line[0], tip, tone, { weight, dashed })
+  else sketch.line(line[0], tip, { stroke, weight, dashed })
+  if (!corner) return
+  sketch.line(tip, corner, { stroke, weight: 1.5, dashed: true })
+  sketch.rect(boxAround(tip, 7, 7), { stroke, fill: 'surface' }, 4)
+  if (end) sketch.arrow(corner, end, tone, { weight })
+}
+
+/** A cross for a loss, a bar for a refusal, and two strokes where a partition cuts the path. */
+export function drawFailure(sketch: Sketch, [x, y]: Point, reason: string): void {
+  const paint = { stroke: 'loss', weight: 3 }
+  if (reason === 'cut off') sketch.path(`M${x - 9} ${y + 1}l18 -9m-18 16l18 -9`, paint)
+  else if (REFUSALS.includes(reason)) sketch.path(`M${x - 9} ${y}h18`, { ...paint, weight: 5 })
+  else sketch.cross([x, y])
+}
+
+export function drawFailures(sketch: Sketch, { highlights }: Moment, rays: readonly Ray[]): void {
+  const signs = rays.filter(({ lost }) => lost).map(({ tip }) => boxAround(tip, 14, 14))
+  for (const { tip, lost } of rays) {
+    if (!lost) continue
+    const [x, y] = tip
+    const width = textWidth(lost, 13) + 6
+    const places = [1, -1].map((side) => boxAround([x + side * (width / 2 + 11), y], width, 18))
+    // On a delivered message's arrow, the label would seem to be about that message.
+    const clear = places.filter(
+      (place) =>
+        !signs.some((sign) => overlap(sign, place)) &&
+        !rays.some((ray) => !ray.lost && crosses(ray.line, y) && touches(place, ray.line)),
+    )
+    const box = sketch.firstFree(clear)
+    if (box) sketch.label(box, lost, 'loss', highlights.ofLoss(lost))
+    else sketch.highlight(boxAround(tip, 18, 18), highlights.ofLoss(lost), {})
+    drawFailure(sketch, tip, lost)
+  }
+}

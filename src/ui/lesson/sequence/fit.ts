@@ -1,0 +1,54 @@
+/** Compresses or stretches a selection of items until it fills the width. */
+import type { Grid, Spacing } from './grid.ts'
+import { entriesOf, type Selection, type Sharing } from './groups.ts'
+import { settleLabels } from './labels.ts'
+import { type Style, spaceByOrder } from './spacing.ts'
+
+export interface Density extends Style {
+  readonly sharing?: Sharing
+}
+
+export const ROOMY: Density = { size: 14, slant: 26 }
+export const TIGHT: Density = { size: 12, slant: 12 }
+/** From the most legible. */
+export const PLAIN: readonly Density[] = [{ size: 16, slant: 26 }, { size: 14, slant: 16 }, TIGHT]
+export const COMPRESSED: readonly Density[] = [
+  ...PLAIN.slice(0, 2),
+  { size: 14, slant: 14, wraps: true },
+  { size: 13, slant: 12 },
+  { size: 13, slant: 12, wraps: true },
+  { size: 14, slant: 14, wraps: true, sharing: 'labels' },
+  { size: 12, slant: 10, wraps: true },
+  { size: 12, slant: 10, wraps: true, sharing: 'labels' },
+]
+export const FLOOR: Density = { size: 11, slant: 8, wraps: true, sharing: 'labels' }
+
+const WIDEST_SLANT = 240
+
+export function space(selection: Selection, grid: Grid, density: Density): Spacing {
+  const { pitch, width } = grid
+  const size = Math.min(density.size, width < 400 || pitch < 42 ? 12 : pitch < 54 ? 14 : 16)
+  const wraps = density.wraps === true && pitch >= 4 * size + 12
+  const entries = entriesOf(selection, density.sharing ?? 'neighbours')
+  return spaceByOrder(entries, selection.until, grid, { size, wraps, slant: density.slant })
+}
+
+export const fitsIn = (selection: Selection, grid: Grid, density: Density): boolean =>
+  space(selection, grid, density).width <= grid.width
+
+/** The same density with the widest gaps that fit. */
+export function stretched(selection: Selection, grid: Grid, density: Density): Density {
+  let [slant, tooWide] = [density.slant, WIDEST_SLANT]
+  for (let i = 0; i < 8; i++) {
+    const middle = (slant + tooWide) / 2
+    if (fitsIn(selection, grid, { ...density, slant: middle })) slant = middle
+    else tooWide = middle
+  }
+  return { ...density, slant }
+}
+
+export function settled(selection: Selection, grid: Grid, density: Density): Spacing {
+  const spacing = space(selection, grid, density)
+  settleLabels(spacing.slots, grid)
+  return spacing
+}

@@ -1,0 +1,91 @@
+/** The geometry that both axes produce: where every arrow, mark, bar and label is. */
+import type { Cycle, LessonNode } from '../../../analysis/lesson/model.ts'
+import { NONE } from '../../../trace/record.ts'
+import { along, type Box, type Point } from '../sketch.ts'
+import { textWidth, widest } from '../text.ts'
+import { type Entry, labelOf } from './groups.ts'
+import type { Lanes } from './lanes.ts'
+
+export interface Grid extends Lanes {
+  readonly left: number
+  readonly width: number
+  timeOf(record: number): number
+}
+
+export interface Slot extends Entry {
+  readonly x: number
+  /** For each of the item's arrivals, or for the end of a span. */
+  readonly endXs: number[]
+  /** For each arrival that waits: where it is taken. */
+  readonly takenXs: number[]
+  /** Of the label. */
+  box?: Box | undefined
+}
+
+export interface Tick {
+  readonly at: number
+  readonly x: number
+  /** The right edge of what has been drawn by then. */
+  readonly reach: number
+}
+
+export interface Bracket {
+  readonly cycle: Cycle
+  readonly box: Box
+}
+
+export interface Spacing {
+  readonly slots: readonly Slot[]
+  readonly ticks: readonly Tick[]
+  readonly brackets: readonly Bracket[]
+  readonly width: number
+  readonly textSize: number
+}
+
+/** On a shared lane a label also names its machine. */
+export function textOf({ item, group }: Entry, grid: Grid, prefix: number): string {
+  const isShared = (grid.all[grid.laneOf(item.node)]?.length ?? 0) > 1
+  return `${item.type !== 'message' && isShared ? `${item.node.name}: ` : ''}${labelOf(group, prefix)}`
+}
+
+/** Two lines that are as equal as possible. */
+export function wrapped(text: string): string[] {
+  const breaks = [...text.matchAll(/(?<!×) |(?<=\w)(?=\()/g)].map(({ index }) => [
+    text.slice(0, index),
+    text.slice(index).trim(),
+  ])
+  return breaks.sort((a, b) => widest(a, 1) - widest(b, 1))[0] ?? [text]
+}
+
+export function labelSize(entry: Entry, grid: Grid, size: number, wraps = false): Point {
+  const { type } = entry.item
+  const texts = [textOf(entry, grid, 0), textOf(entry, grid, NONE)]
+  const lines = wraps && type !== 'span' ? texts.flatMap(wrapped) : texts
+  const isWrapped = widest(lines, size) < widest(texts, size) - size
+  const text = widest(isWrapped ? lines : texts, size)
+  const height = type === 'message' ? size + 5 : Math.min(size + 10, grid.pitch / 2)
+  return [
+    Math.min(text + (type === 'message' ? 8 : 10), grid.width * 0.7),
+    isWrapped ? 2 * size + 7 : height,
+  ]
+}
+
+export const roundsWidth = (rounds: number, size: number): number =>
+  textWidth(`× ${rounds}`, size) + 8
+
+export const laneY = (grid: Grid, node: LessonNode): number => grid.y(2 * grid.laneOf(node))
+
+export type Line = readonly [from: Point, to: Point]
+
+/** The arrows of a message that leave its lane. */
+export function linesOf({ item, x, endXs }: Slot, grid: Grid): Line[] {
+  const from: Point = [x, laneY(grid, item.node)]
+  return item.arrivals
+    .map(({ to }, i): Line => [from, [endXs[i] ?? x, laneY(grid, to)]])
+    .filter(([, to]) => to[1] !== from[1])
+}
+
+export const pointAt = ([from, to]: Line, y: number): Point =>
+  along(from, to, (y - from[1]) / (to[1] - from[1]))
+
+export const crosses = ([from, to]: Line, y: number): boolean => (from[1] - y) * (to[1] - y) < 0

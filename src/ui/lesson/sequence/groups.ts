@@ -1,0 +1,107 @@
+/** Decides which arrows share a label: a fan, the equal replies to it, and the sheaf of a burst. */
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { countedLabel } from '../../../analysis/lesson/repeats.ts'
+import { byRecord } from '../../../analysis/lesson/sorted.ts'
+import { NONE } from '../../../trace/record.ts'
+import { countWhile } from '../../../trace/search.ts'
+
+export interface Group {
+  type: 'single' | 'fan' | 'replies' | 'sheaf' | 'alike'
+  /** What the label counts. */
+  readonly members: Item[]
+  readonly matches: readonly string[]
+}
+
+/** One arrow, mark or bar. The first entry of a group carries its label. */
+export interface Entry {
+  readonly item: Item
+  /** The possibly folded item that it is drawn for. */
+  readonly source: Item
+  readonly group: Group
+}
+
+export interface Selection {
+  readonly items: readonly Item[]
+  /** Nothing that begins at this record or later is in view. */
+  readonly until: number
+  matchesOf(item: Item): readonly string[]
+}
+
+/** Besides neighbours, all messages with one label may share it, or all those of one train. */
+export type Sharing = 'neighbours' | 'labels' | 'trains'
+
+const SHEAF = 7
+
+export const labelOf = ({ type, members }: Group, prefix: number): string =>
+  countedLabel(members, type === 'fan' ? 0 : prefix)
+
+/** A few real messages, from the first to the last, stand for a burst. */
+function samplesOf(members: readonly Item[]): Item[] {
+  const [first] = members
+  const most = first?.type !== 'message' ? 1 : first.arrivals.length > 1 ? 3 : SHEAF
+  const count = Math.min(most, members.length)
+  const step = (members.length - 1) / Math.max(1, count - 1)
+  return Array.from({ length: count }, (_, i) => members[Math.round(i * step)] as Item)
+}
+
+const receiverOf = ({ arrivals }: Item): unknown => arrivals.length === 1 && arrivals[0]?.to
+
+/** How `item` continues a group, given the items since the group's first. */
+function joining(
+  { type, members }: Group,
+  item: Item,
+  earlier: readonly Item[],
+): Group['type'] | undefined {
+  const [first] = members
+  const to = receiverOf(item)
+  if (!first || !to || !receiverOf(first)) return undefined
+  const others = earlier.filter((other) => !members.includes(other))
+  const may = (wanted: Group['type']): boolean => type === 'single' || type === wanted
+  const sends = (node: unknown): boolean =>
+    others.some((other) => other.at > first.at && other.node === node)
+  if (first.node !== item.node) {
+    const isNew = members.every(({ node }) => node !== item.node)
+    return may('replies') && isNew && receiverOf(first) === to && !sends(to) ? 'replies' : undefined
+  }
+  const isBetween = (at: number): boolean => first.at < at && at <= item.at
+  const isInterrupted = others.some(
+    ({ node, type, end, arrivals }) =>
+      (type === 'span' && node === item.node && isBetween(end)) ||
+      arrivals.some(({ to, at, taken = at }) => to === item.node && [at, taken].some(isBetween)),
+  )
+  if (isInterrupted || sends(item.node)) return undefined
+  if (may('fan') && members.every((other) => receiverOf(other) !== to)) return 'fan'
+  return may('sheaf') && receiverOf(first) === to && !sends(to) ? 'sheaf' : undefined
+}
+
+export function entriesOf({ items, until, matchesOf }: Selection, sharing: Sharing): Entry[] {
+  const entries: Entry[] = []
+  // An arrow without a label has the last label of its colour, so only that group can be joined.
+  const open = new Map<string, { readonly key: string; readonly group: Group }>()
+  for (const [i, source] of items.entries()) {
+    const limit = Math.min(until, source.cycle?.rounds[1] ?? NONE)
+    const repeats = source.repeats ?? [source]
+    const begun = countWhile(repeats, ({ at }) => at < limit)
+    const members = repeats.slice(0, Math.max(1, begun))
+    const matches = matchesOf(source)
+    const name = (sharing === 'trains' && source.train) || source.label
+    const key = [name, source.dashed, source.cycle?.rounds[0], ...matches].join()
+    const last = source.type === 'message' ? open.get(source.tone) : undefined
+    const type =
+      last?.key === key && members.length === 1
+        ? (joining(last.group, source, items.slice(Math.max(0, i - 96), i)) ??
+          (sharing === 'neighbours' ? undefined : 'alike'))
+        : undefined
+    if (last && type) {
+      last.group.type = type
+      last.group.members.push(source)
+      entries.push({ item: source, source, group: last.group })
+      continue
+    }
+    const group: Group = { type: members.length > 1 ? 'sheaf' : 'single', members, matches }
+    if (source.type === 'message')
+      open.set(source.tone, { key: members.length > 1 ? '' : key, group })
+    for (const item of samplesOf(members)) entries.push({ item, source, group })
+  }
+  return entries.sort((a, b) => byRecord(a.item, b.item))
+}

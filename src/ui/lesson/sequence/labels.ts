@@ -1,0 +1,63 @@
+/** Finds places for the labels of arrows. */
+import { type Box, boxAround, centreOf, clamp, overlap, type Point } from '../sketch.ts'
+import { crosses, type Grid, type Line, linesOf, pointAt, type Slot } from './grid.ts'
+
+const OUTSIDE = 14
+
+export const touches = (box: Box, line: Line): boolean =>
+  Math.abs(pointAt(line, centreOf(box)[1])[0] - centreOf(box)[0]) <= box.width / 2
+
+export function isFree(box: Box, slot: Slot, slots: readonly Slot[], grid: Grid): boolean {
+  return (
+    box.x >= grid.left - 2 &&
+    box.x + box.width <= grid.left + grid.width + 10 &&
+    box.y >= grid.top &&
+    box.y + box.height <= grid.bottom &&
+    !slots.some((other) => other !== slot && other.box && overlap(other.box, box))
+  )
+}
+
+/** Beyond the first or last lane, where the group's arrows meet it. There a label hides no arrow. */
+export function outerPlaces(slot: Slot, slots: readonly Slot[], grid: Grid, size: Point): Box[] {
+  const lines = slots
+    .filter(({ group }) => group === slot.group)
+    .flatMap((each) => linesOf(each, grid))
+  const [width, height] = size
+  return [0, 1].flatMap((end) =>
+    [-1, 1].flatMap((side) => {
+      const y = grid.y(side < 0 ? 0 : 2 * grid.all.length - 2)
+      const points = lines.map((line) => line[end] as Point)
+      if (points.length === 0 || points.some((point) => point[1] !== y)) return []
+      const middle = ((points[0]?.[0] ?? 0) + (points.at(-1)?.[0] ?? 0)) / 2
+      const x = clamp(middle, grid.left + width / 2, grid.left + grid.width - width / 2)
+      return [boxAround([x, y + side * (OUTSIDE + height / 2)], width, height)]
+    }),
+  )
+}
+
+/** Places on the arrow: mid-gap, then nearer the sender. */
+function placesOn(line: Line, box: Box): Box[] {
+  const y = centreOf(box)[1]
+  const toSender = line[0][1] - y
+  const shifts = Math.max(0, Math.abs(toSender) - box.height - 4) / 4
+  return Array.from({ length: Math.floor(shifts) + 1 }, (_, i) =>
+    boxAround(pointAt(line, y + Math.sign(toSender) * 4 * i), box.width, box.height),
+  )
+}
+
+/** Moves labels from their reserved places to better ones that are free. */
+export function settleLabels(slots: readonly Slot[], grid: Grid): void {
+  // Labels move to the right, so the later ones must make room first.
+  for (const slot of slots.toReversed()) {
+    const { box, group, source } = slot
+    const lines = linesOf(slot, grid)
+    const line = box && lines.find((each) => crosses(each, centreOf(box)[1]))
+    if (!box || !line) continue
+    const isBundle = (group.type !== 'single' || lines.length > 1) && group.type !== 'alike'
+    const places = [
+      ...(isBundle && !source.cycle ? outerPlaces(slot, slots, grid, [box.width, box.height]) : []),
+      ...placesOn(line, box).slice(0, touches(box, line) ? 1 : undefined),
+    ]
+    slot.box = places.find((place) => isFree(place, slot, slots, grid)) ?? box
+  }
+}

@@ -1,0 +1,186 @@
+/** Lays out the sequence diagram. A layout does not depend on the cursor, so it is kept from frame to frame. */
+import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
+import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
+import { byRecord } from '../../../analysis/lesson/sorted.ts'
+import { count } from '../../../analysis/numbers.ts'
+import { NONE } from '../../../trace/record.ts'
+import { countWhile } from '../../../trace/search.ts'
+import { rangeName } from '../alike.ts'
+import type { Moment, Range } from '../moment.ts'
+import type { Size } from '../scene.ts'
+import { widest } from '../text.ts'
+import { COMPRESSED, type Density, FLOOR, fitsIn, PLAIN, settled, stretched } from './fit.ts'
+import type { Grid, Spacing } from './grid.ts'
+import type { Selection } from './groups.ts'
+import { arrangeLanes } from './lanes.ts'
+import { AXIS_HEIGHT, spaceByTime, type TimeAxis } from './time-axis.ts'
+import { chooseItems, openSpans } from './window.ts'
+
+export interface Layout extends Spacing {
+  readonly grid: Grid
+  /** Items that begin at this record or later are beyond the right edge. */
+  readonly until: number
+  /** Without a range: the index of the first item from which none is left out, and how many are. */
+  readonly window?: { readonly first: number; readonly omitted: number }
+  readonly axis?: TimeAxis
+  readonly problem?: string | undefined
+}
+
+export const MARGIN = 12
+export const PHASE_BAR = 32
+export const FOOTER = 18
+const ELAPSED = 20
+/** Outside a step the window moves on by this many items at a time, if they fit. */
+const PAGES = [8, 4, 2]
+const MOST_ITEMS = 160
+const MOST_TO_SCALE = 400
+const LAYOUTS_KEPT = 32
+
+const kept = new WeakMap<LessonModel, Map<string, unknown>>()
+
+function remembered<T>(moment: Moment, size: Size, what: unknown, compute: () => T): T {
+  const { model, highlights, show } = moment
+  const known = kept.get(model) ?? new Map<string, unknown>()
+  const key = JSON.stringify([what, size.width, size.height, highlights.patterns, show])
+  const found = known.has(key) ? (known.get(key) as T) : compute()
+  known.delete(key)
+  kept.set(model, known.set(key, found))
+  if (known.size > LAYOUTS_KEPT) known.delete(known.keys().next().value as string)
+  return found
+}
+
+/** Without `items`, every lane counts as busy. */
+function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeAxis): Grid {
+  const { model, show } = moment
+  const top = (model.phases.length > 0 ? PHASE_BAR : 0) + (axis ? ELAPSED : 0)
+  const hasNote = !axis || show.machines || show.lanes || show.messages || model.lanes.length > 2
+  const bottom = size.height - (hasNote ? FOOTER : 0) - (axis ? AXIS_HEIGHT : 0)
+  const lanes = arrangeLanes(moment, items, top, bottom)
+  const isNarrow = size.width < 600
+  const roles = isNarrow
+    ? []
+    : lanes.all.flatMap(([node]) => node?.roles.slice(0, 24).map(({ text }) => text) ?? [])
+  const names = Math.max(widest(lanes.all.map(rangeName), isNarrow ? 13 : 16), widest(roles, 12))
+  const left = MARGIN + 8 + Math.min(size.width / 4, names)
+  const timeOf = (record: number): number => model.trace.time(record)
+  return { ...lanes, left, width: size.width - left - MARGIN - 8, timeOf }
+}
+
+function windowEndingAt(moment: Moment, size: Size, end: number, limit = NONE): Layout {
+  const marked = [...moment.highlighted.values()].map((items) => items.map(({ at }) => at))
+  return remembered(moment, size, [end, limit, moment.step?.from, marked], () => {
+    const full = gridOf(moment, size, [])
+    const selection = chooseItems(moment, full, end, limit)
+    const { items, until } = selection
+    const compact = gridOf(moment, size, items)
+    const grid = PLAIN.some((each) => fitsIn(selection, compact, each)) ? compact : full
+    const density = PLAIN.find((each) => fitsIn(selection, grid, each)) ?? FLOOR
+    let first = end
+    while (items.includes(moment.model.items.all[first - 1] as Item)) first--
+    const window = { first, omitted: end - items.length }
+    return { ...settled(selection, grid, stretched(selection, grid, density)), grid, until, window }
+  })
+}
+
+function windowOf(moment: Moment, size: Size, back: number): Layout {
+  const { all } = moment.model.items
+  const begunBy = (prefix: number): number => countWhile(all, ({ at }) => at < prefix)
+  const begun = begunBy(moment.prefix)
+  if (back > 0) return windowEndingAt(moment, size, Math.max(Math.min(begun, 4), begun - back))
+  if (moment.step) {
+    const end = begunBy(moment.step.prefix)
+    const layout = windowEndingAt(moment, size, end, moment.step.prefix)
+    if (end === begun || (layout.window?.first ?? 0) < Math.max(1, begun)) return layout
+  }
+  for (const page of PAGES) {
+    const end = Math.min(all.length, Math.ceil(begun / page) * page)
+    const layout = windowEndingAt(moment, size, end)
+    if ((layout.window?.first ?? 0) <= Math.max(0, begun - page)) return layout
+  }
+  return windowEndingAt(moment, size, begun)
+}
+
+function selectionOf({ model, highlights }: Moment, range: Range): Selection {
+  const { all } = model.unfolded
+  const indexOf = (record: number): number => countWhile(all, ({ at }) => at < record)
+  const open = openSpans(model.unfolded, range.first)
+  const matches = new Map<Item, string[]>()
+  return {
+    items: [...open.sort(byRecord), ...all.slice(indexOf(range.first), indexOf(range.prefix))],
+    until: range.prefix,
+    matchesOf: (item) => {
+      if (!matches.has(item)) matches.set(item, highlights.ofItem(item, range.prefix))
+      return matches.get(item) ?? []
+    },
+  }
+}
+
+interface Fit {
+  readonly selection: Selection
+  readonly grid: Grid
+  readonly density: Density
+}
+
+/** A range is folded only if it does not fit otherwise. */
+function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
+  return remembered(moment, size, ['fit', range], () => {
+    const whole = selectionOf(moment, range)
+    const grid = gridOf(moment, size, whole.items)
+    const folded = (fewest: number): Selection => {
+      const keyOf = (item: Item): string => whole.matchesOf(item).join()
+      const folding = { barriers: moment.model.phases, spans: true, fewest, keyOf }
+      return { ...whole, items: fewest ? foldRepeats(whole.items, folding) : whole.items }
+    }
+    for (const densities of [COMPRESSED, [FLOOR]])
+      for (const fewest of [0, 4, 2]) {
+        const selection = folded(fewest)
+        if (selection.items.length > MOST_ITEMS) continue
+        const density = densities.find((each) => fitsIn(selection, grid, each))
+        if (density) return { selection, grid, density: stretched(selection, grid, density) }
+      }
+    return undefined
+  })
+}
+
+function rangeByOrder(moment: Moment, size: Size, range: Range): Layout | undefined {
+  const fit = fitOf(moment, size, range)
+  if (!fit) return undefined
+  const { selection, grid } = fit
+  const { peer } = moment
+  const other = peer?.range && fitOf(peer, size, peer.range)?.density
+  return remembered(moment, size, [range, other], () => {
+    // Compared runs take the closer of their two spacings, so that the longer run looks longer.
+    const shared = other && {
+      ...fit.density,
+      size: Math.min(other.size, fit.density.size),
+      slant: Math.min(other.slant, fit.density.slant),
+    }
+    const density = shared && fitsIn(selection, grid, shared) ? shared : fit.density
+    return { ...settled(selection, grid, density), grid, until: range.prefix }
+  })
+}
+
+function rangeByTime(moment: Moment, size: Size, range: Range): Layout | undefined {
+  const axis = { from: range.from, duration: Math.max(1, moment.duration ?? range.to - range.from) }
+  return remembered(moment, size, [range, axis], () => {
+    const selection = selectionOf(moment, range)
+    if (selection.items.length > MOST_TO_SCALE) return undefined
+    const grid = gridOf(moment, size, selection.items, axis)
+    const { unlabelled, ...spacing } = spaceByTime(selection, grid, axis)
+    const labels = [...new Set(unlabelled.map(({ item }) => `"${item.label}"`))].slice(0, 4)
+    const problem = labels[0] && `the time axis has no room for ${labels.join(', ')}`
+    return { ...spacing, grid, axis, problem, until: range.prefix }
+  })
+}
+
+/** `back` is how many items the user has panned into the past. */
+export function layoutOf(moment: Moment, size: Size, back: number): Layout {
+  const { range, show, model } = moment
+  if (!range || back > 0) return windowOf(moment, size, back)
+  const layout = (show.axis === 'time' ? rangeByTime : rangeByOrder)(moment, size, range)
+  if (layout) return layout
+  const begun = (record: number): number => countWhile(model.unfolded.all, ({ at }) => at < record)
+  const events = count(begun(range.prefix) - begun(range.first), 'event')
+  const problem = `the range of ${events} does not fit: shorten it, or show fewer messages`
+  return { ...windowOf(moment, size, 0), problem }
+}

@@ -1,0 +1,113 @@
+/** Spaces events by simulated time. Their places are given, so the labels must find room around them. */
+import { scaleLinear } from 'd3-scale'
+import { brief } from '../../../analysis/numbers.ts'
+import { type Box, boxAround, clamp, type Sketch } from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import { type Grid, labelSize, laneY, linesOf, pointAt, type Slot, type Spacing } from './grid.ts'
+import { entriesOf, type Selection, type Sharing } from './groups.ts'
+import { isFree, outerPlaces } from './labels.ts'
+
+export interface TimeAxis {
+  readonly from: number
+  readonly duration: number
+}
+
+export const AXIS_HEIGHT = 26
+const INSET = 8
+const ATTEMPTS: readonly (readonly [number, Sharing])[] = [
+  [15, 'neighbours'],
+  [13, 'neighbours'],
+  [15, 'labels'],
+  [12, 'labels'],
+  [15, 'trains'],
+  [12, 'trains'],
+]
+
+export const xAtTime = ({ from, duration }: TimeAxis, grid: Grid, time: number): number =>
+  grid.left + INSET + (Math.max(0, time - from) / duration) * (grid.width - 2 * INSET)
+
+function placesOf(slot: Slot, slots: readonly Slot[], grid: Grid, textSize: number): Box[] {
+  const size = labelSize(slot, grid, textSize)
+  const [width, height] = size
+  const right = grid.left + grid.width
+  const at = (x: number, y: number): Box =>
+    boxAround([clamp(x, grid.left + width / 2, right - width / 2), y], width, height)
+  const [line] = linesOf(slot, grid)
+  if (line) {
+    const [[, from], [, to]] = line
+    const gap = grid.y(2 * grid.laneOf(slot.item.node) + Math.sign(to - from)) - from
+    const onArrow = [0, -1, 1]
+      .filter((row) => row === 0 || Math.abs(gap) > 1.5 * height + 12)
+      .map((row) => at(...pointAt(line, from + gap + row * height * Math.sign(gap))))
+    const outer = outerPlaces(slot, slots, grid, size)
+    return slot.group.type === 'single' ? [...onArrow, ...outer] : [...outer, ...onArrow]
+  }
+  const { x, item, endXs } = slot
+  const y = laneY(grid, item.node)
+  const end = item.type === 'span' ? Math.min(right, endXs[0] ?? right) : x
+  const isInside = item.type !== 'span' || end - x >= width
+  const beside = [-1, 1].flatMap((side) =>
+    [(x + end) / 2, x + width / 2, end - width / 2].map((x) => at(x, y + side * (height + 2))),
+  )
+  return [...(isInside ? [at(x + width / 2, y)] : []), ...beside]
+}
+
+function attempt(
+  selection: Selection,
+  grid: Grid,
+  axis: TimeAxis,
+  [textSize, sharing]: (typeof ATTEMPTS)[number],
+): Spacing & { readonly unlabelled: Slot[] } {
+  const xOf = (record: number): number => xAtTime(axis, grid, grid.timeOf(record))
+  const slots = entriesOf(selection, sharing).map((entry): Slot => {
+    const { type, at, end, arrivals } = entry.item
+    const ends = type === 'span' && end < selection.until ? [end] : arrivals.map(({ at }) => at)
+    const takenXs = arrivals.map(({ at, taken = at }) => xOf(taken))
+    return { ...entry, x: xOf(at), endXs: ends.map(xOf), takenXs }
+  })
+  const rank = ({ item, group }: Slot): number =>
+    (group.matches.length > 0 ? 0 : 2) + (item.type === 'message' ? 1 : 0)
+  const leads = [...new Map(slots.toReversed().map((slot) => [slot.group, slot])).values()]
+  const placed: Slot[] = []
+  const unlabelled: Slot[] = []
+  for (const slot of leads.reverse().sort((a, b) => rank(a) - rank(b) || a.x - b.x)) {
+    slot.box = placesOf(slot, slots, grid, textSize).find((box) => isFree(box, slot, placed, grid))
+    const isLike = ({ item }: Slot): boolean =>
+      sharing !== 'neighbours' && item.label === slot.item.label
+    if (slot.box) placed.push(slot)
+    else if (!placed.some(isLike)) unlabelled.push(slot)
+  }
+  return { slots, unlabelled, textSize, ticks: [], brackets: [], width: grid.width }
+}
+
+export function spaceByTime(
+  selection: Selection,
+  grid: Grid,
+  axis: TimeAxis,
+): ReturnType<typeof attempt> {
+  let best = attempt(selection, grid, axis, ATTEMPTS[0] as (typeof ATTEMPTS)[number])
+  for (const each of ATTEMPTS.slice(1)) {
+    if (best.unlabelled.length === 0) break
+    const next = attempt(selection, grid, axis, each)
+    if (next.unlabelled.length < best.unlabelled.length) best = next
+  }
+  return best
+}
+
+/** All times of one axis have the same unit. */
+export function timeText({ duration }: TimeAxis, ns: number): string {
+  const [size, unit] = duration >= 2e9 ? [1e9, 's'] : duration >= 1e6 ? [1e6, 'ms'] : [1e3, 'µs']
+  return `${brief(ns / size)} ${unit}`
+}
+
+export function drawTimeAxis(sketch: Sketch, axis: TimeAxis, grid: Grid): void {
+  const y = grid.bottom + 3
+  sketch.line([grid.left, y], [grid.left + grid.width, y], { stroke: 'edge' })
+  for (const time of scaleLinear([0, axis.duration], [0, 1]).ticks(grid.width / 120)) {
+    const x = xAtTime(axis, grid, axis.from + time)
+    const text = timeText(axis, time)
+    sketch.line([x, y], [x, y + 5], { stroke: 'edge' })
+    const middle = Math.min(x, sketch.width - textWidth(text, 13) / 2 - 2)
+    sketch.text([middle, y + 13], text, { size: 13, ink: 'ink-2', anchor: 'middle' })
+  }
+}
