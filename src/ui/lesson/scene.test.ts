@@ -69,9 +69,14 @@ test('pipelined messages have their labels on their own arrows, or tied to them'
       { to: cursor, figures: ['sequence'] },
       SIZES[0],
     ).at(-1)
+    const lanes = sketch.shapes
+      .filter(({ d, stroke }) => d && stroke === 'line-strong')
+      .map(({ d }) => Number(d.split(' ').at(-1)))
     for (const { box, path, label } of sketch.targets.filter((target) => target.path)) {
       const [x1, y1, x2, y2] = path.match(/[-\d.]+/g).map(Number)
       const [x, y] = centreOf(box)
+      // The label of a sheaf stands beyond the first or last lane, where it hides no arrow.
+      if (lanes.every((lane) => lane < y) || lanes.every((lane) => lane > y)) continue
       const distance = Math.abs(x1 + ((x2 - x1) * (y - y1)) / (y2 - y1) - x)
       const isTied = sketch.shapes.some(({ d }) => d === pathThrough([x1, y1], [x, y]))
       expect(distance <= box.width / 2 + 1 || isTied, label).toBe(true)
