@@ -55,7 +55,7 @@ test('a partition must be within the cable', async ({ app }) => {
   await app.scenario(/Send, Receive, Reply/)
   const dialog = await app.whatIf()
   const metre = dialog.getByRole('textbox', { name: 'The cable, at metre' })
-  const cut = dialog.getByRole('button', { name: 'Partition' })
+  const cut = dialog.getByRole('button', { name: 'Cut', exact: true })
   for (const typed of ['', 'here', '-1', 'NaN', '1e400', '999999']) {
     await metre.fill(typed)
     await expect(dialog.getByText(/^Write a number from 0 to \d+\.$/)).toBeVisible()

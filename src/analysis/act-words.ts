@@ -1,8 +1,11 @@
 /** Describes interventions, such as injected faults. */
 import type { ActionName } from '../trace/kinds.ts'
-import { NONE } from '../trace/record.ts'
-import type { Intervention } from '../trace/run-inputs.ts'
+import { matcher } from '../trace/name-pattern.ts'
+import { type EntityId, NONE } from '../trace/record.ts'
+import { type Intervention, machinesIn } from '../trace/run-inputs.ts'
+import { countBelow } from '../trace/search.ts'
 import type { Trace } from '../trace/trace.ts'
+import { indexesOf } from './lesson/records.ts'
 import { entityTitle } from './names.ts'
 import { count, length } from './numbers.ts'
 
@@ -21,7 +24,8 @@ export const ACTS: Readonly<Record<ActionName, Act>> = {
     n > 100 ? ['speed', `${t} up to **${n} %**`] : ['slow', `${t} down to **${n} %**`],
   pause: (t, n) => ['pause', `${t}${n > 0 ? ` for ${length(n * 1000)}` : ''}`],
   cut: (t, n) => ['cut', isOtherNetwork(t) ? t : `the cable at ${n} m`],
-  heal: (t) => ['reconnect', isOtherNetwork(t) ? t : 'the cable'],
+  isolate: (t) => ['isolate', t],
+  heal: (t) => ['reconnect', isOtherNetwork(t) ? t : 'the network'],
   destroy: (t) => ['kill', t],
   pin: (t, n) => ['choose', `**${count(n, 'slot')}** for ${t}’s next backoff`],
   decay: (t, n) => ['corrupt', `block ${n} of ${t}`],
@@ -41,11 +45,33 @@ export function acting(
     : `the scenario **${verb}${verb.endsWith('sh') ? 'es' : 's'}** ${rest}`
 }
 
+/** `F1, F2 and F3`. */
+export const listed = (names: readonly string[]): string =>
+  names.join(', ').replace(/, (?=[^,]*$)/, ' and ')
+
+/** More transmissions than this are rarely in flight at once. */
+const IN_FLIGHT_MAX = 16
+
+/** The frame that a pattern means at a time: the first match that has not yet reached all its receivers. */
+function struckFrame(trace: Trace, pattern: string, time: number): EntityId {
+  const matches = matcher(pattern)
+  const opens = indexesOf(trace, 'transmitOpen')
+  const first = Math.max(0, countBelow(opens, trace.firstAt(time)) - IN_FLIGHT_MAX)
+  for (const open of opens.slice(first)) {
+    const attempt = trace.entity(open)
+    const isOver = trace.time(trace.recordsOf(attempt).at(-1) ?? open) <= time
+    if (!isOver && matches(trace.nameOf(trace.parentOf(attempt)))) return trace.parentOf(attempt)
+  }
+  return NONE
+}
+
 /** The display name of an intervention's target, or its identifier if the run has no such entity. */
-export function targetName(trace: Trace, target: string): string {
+export function targetName(trace: Trace, { target, time, action }: Intervention): string {
+  if (action === 'isolate') return listed(machinesIn(target))
   const [name = '', tap] = target.split('@')
-  const entity = trace.find(name)
-  const object = entity === NONE ? name : entityTitle(trace, entity)
+  const entity = name.includes('*') ? struckFrame(trace, name, time) : trace.find(name)
+  const unknown = name === '*' ? 'the next message' : name
+  const object = entity === NONE ? unknown : entityTitle(trace, entity)
   return tap ? `${object} at ${tap}` : object
 }
 
@@ -57,5 +83,9 @@ export function actWords(
 ): string {
   const act = ACTS[what.action as ActionName]
   if (!act) return `${who} ${what.action} ${what.target}`
-  return acting(who, act(targetName(trace, what.target), what.amount ?? 0))
+  return acting(who, act(targetName(trace, what), what.amount ?? 0))
+}
+
+export function isolationWords(machines: string): string {
+  return `A partition **cuts off** ${listed(machinesIn(machines)) || 'some machines'}.`
 }

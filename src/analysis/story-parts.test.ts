@@ -240,6 +240,7 @@ describe('what if', () => {
       'Reboot S',
       'Slow S down',
       'Pause S',
+      'Isolate S',
     ])
   })
   test('what cannot be acted on has no menu', () => {

@@ -8,6 +8,7 @@ import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
+import { listed } from './act-words.ts'
 import { entityTitle, frameName } from './names.ts'
 import { acrossNs } from './signal.ts'
 import { diskMenu } from './what-if-disks.ts'
@@ -38,6 +39,8 @@ export interface ChosenAmount {
 export interface WhatIfMenu {
   readonly title: string
   readonly choices: readonly WhatIf[]
+  /** For a frame with several receivers: dropping it at each one, labelled with the receiver's name. */
+  readonly atOneReceiver?: readonly WhatIf[]
 }
 
 /** The program that starts and terminates guest programs on behalf of other hosts. */
@@ -95,6 +98,51 @@ function frameMenu({ trace, prefix, time, setup }: Place, frame: EntityId): What
       { ...choice('Delay it', 'delay', 5000), amount: millis('by', 5) },
       choice('Duplicate it', 'duplicate'),
     ],
+    atOneReceiver: vain ? [] : dropsAtOneReceiver(trace, frame, time),
+  }
+}
+
+function dropsAtOneReceiver(trace: Trace, frame: EntityId, time: number): WhatIf[] {
+  const fates = new Map<EntityId, string | null>()
+  for (const index of trace.recordsOf(frame)) {
+    const record = trace.read(index)
+    if (record.type === 'accepted')
+      fates.set(record.receiver, record.time <= time ? 'it has already arrived there' : null)
+    else if (record.type === 'lost' || record.type === 'overrun')
+      fates.set(record.receiver, 'it is already lost there')
+  }
+  if (fates.size < 2) return []
+  return [...fates]
+    .sort(([one], [other]) => one - other)
+    .map(([host, vain]) => {
+      const label = trace.localName(host)
+      const target = `${trace.nameOf(frame)}@${label}`
+      return { label, vain, intervention: { time, action: 'lose', target } }
+    })
+}
+
+/** The sides that `isolate` faults have split off, and that are not yet reconnected. */
+function isolatedAt({ trace, prefix, setup }: Place): string[] {
+  let sides: string[] = []
+  for (const index of trace.recordsOf(setup.cable.entity, 0, prefix)) {
+    if (trace.kind(index) === Kind.isolated) sides.push(trace.field(index, 'isolated', 'machines'))
+    if (trace.kind(index) === Kind.isolationEnded) sides = []
+  }
+  return sides
+}
+
+/** Separates these machines from all the others. */
+export function isolateChoice(place: Place, names: readonly string[]): WhatIf {
+  const target = names.join()
+  const isWhole = names.length === 0 || names.length === place.setup.hosts.length
+  return {
+    label: `Isolate ${listed(names)}`,
+    vain: isWhole
+      ? 'each side needs a machine'
+      : isolatedAt(place).includes(target)
+        ? 'this partition exists already'
+        : null,
+    intervention: { time: place.time, action: 'isolate', target },
   }
 }
 
@@ -229,6 +277,7 @@ function hostMenu(place: Place, host: EntityId, it = 'it'): WhatIfMenu {
       ...powerChoices(place, host, it),
       { ...choice(`Slow ${it} down`, idle, 'slow', 10), amount: percent },
       { ...choice(`Pause ${it}`, idle, 'pause', 10_000), amount: millis('for', 10) },
+      ...(setup.hosts.length > 1 ? [isolateChoice(place, [name])] : []),
     ],
   }
 }
@@ -258,10 +307,11 @@ function wardOf(trace: Trace, process: EntityId, prefix: number): string | null 
 }
 
 export function cableMenu(
-  { trace, prefix, time, setup }: Place,
+  place: Place,
   metre: number,
-  network: EntityId = setup.cable.entity,
+  network: EntityId = place.setup.cable.entity,
 ): WhatIfMenu {
+  const { trace, prefix, time, setup } = place
   const records = trace.recordsOf(network, 0, prefix)
   const last = records.findLast((i) => {
     const kind = trace.kind(i)
@@ -280,7 +330,7 @@ export function cableMenu(
       },
       {
         label: 'Reconnect it',
-        vain: isPartitioned ? null : 'it is not cut',
+        vain: isPartitioned || isolatedAt(place).length > 0 ? null : 'it is not cut',
         intervention: { time, action: 'heal', target },
       },
     ],

@@ -24,7 +24,7 @@ import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
-import { ACTS, acting, targetName } from './act-words.ts'
+import { ACTS, acting, isolationWords, targetName } from './act-words.ts'
 import { changeWords } from './change-words.ts'
 import type { Described, Wording } from './descriptions.ts'
 import { DISK_SENTENCES } from './disk-words.ts'
@@ -158,7 +158,7 @@ const LOST: Wording<typeof LossReason> = {
   intervention: 'an injected fault dropped it',
   rate: 'random packet loss',
   powerOff: 'the machine is down',
-  cut: 'the cable is cut',
+  cut: 'the network is partitioned',
 }
 
 function intervention({
@@ -172,11 +172,7 @@ function intervention({
   const number = Number(/@(\d+)$/.exec(trace.localName(entity))?.[1] ?? 0)
   const what = interventions?.[number - 1]
   const isTarget = trace.typeOf(entity) !== EntityType.intervention
-  const target = what
-    ? targetName(trace, what.target)
-    : isTarget
-      ? entityTitle(trace, entity)
-      : 'it'
+  const target = what ? targetName(trace, what) : isTarget ? entityTitle(trace, entity) : 'it'
   const act = ACTS[action]?.(target, what?.amount ?? amount)
   const who = number > 0 && number <= given ? 'the scenario' : 'you'
   return act ? `${acting(who, act)}.` : 'you injected a fault.'
@@ -223,6 +219,8 @@ const SENTENCES: { readonly [K in KindName]: (record: InRun<K>) => string } = {
     `${hostName(trace, entity)} now runs at **${percent} %** of its speed.`,
   cableCut: (partition) =>
     `${networkName(partition.trace, partition.entity)} is **cut** at ${partitionMetre(partition)} m.`,
+  isolated: ({ machines }) => isolationWords(machines),
+  isolationEnded: () => 'The partition **heals**.',
   cableHealed: (partition) =>
     `${networkName(partition.trace, partition.entity)} is **reconnected** at ${partitionMetre(partition)} m.`,
   onNetwork: ({ trace, entity, network }) =>

@@ -5,14 +5,18 @@ import type { FoldContext, KnownLimit } from '../trace/fold.ts'
 import { type NetworkSetup, networksOf } from '../trace/networks.ts'
 import { partitionMetre } from '../trace/partition-place.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
+import { machinesIn } from '../trace/run-inputs.ts'
 
 interface Outage {
-  /** A host, or the position of a cable cut in metres. */
+  /** A host, the position of a cable cut in metres, or the record of an isolation. */
   readonly place: number
   untilNs: number
 }
 interface Partition extends Outage {
   readonly network: EntityId
+}
+interface Isolation extends Outage {
+  readonly machines: readonly string[]
 }
 const ONGOING = Number.POSITIVE_INFINITY
 
@@ -27,6 +31,7 @@ export class Faults {
   private readonly context: FoldContext
   private readonly crashes: Outage[] = []
   private readonly partitions: Partition[] = []
+  private readonly isolations: Isolation[] = []
   private readonly killed = new Set<EntityId>()
   private readonly latest = new Map<string, EntityId>()
   private readonly lostDisks = new Set<EntityId>()
@@ -51,6 +56,10 @@ export class Faults {
         partition.time,
       ),
     )
+    context.on('isolated', ({ index, machines }) =>
+      this.isolations.push({ place: index, machines: machinesIn(machines), untilNs: ONGOING }),
+    )
+    context.on('isolationEnded', ({ because, time }) => repair(this.isolations, because, time))
     context.on('diskLost', ({ entity }) => this.lostDisks.add(entity))
     context.on('diskReplaced', ({ entity }) => this.lostDisks.delete(entity))
     context.on('slow', ({ entity, percent }) => this.speeds.set(entity, percent))
@@ -85,8 +94,20 @@ export class Faults {
   arePartitioned(one: EntityId, other: EntityId, sinceNs: number = ONGOING): boolean {
     const [from, to] = [this.hostOf(one), this.hostOf(other)]
     const partitions = this.partitions.filter(({ untilNs }) => untilNs >= sinceNs)
-    if (from === NONE || to === NONE || partitions.length === 0) return false
-    return !reachable(networksOf(this.context.setup), partitions, from).has(to)
+    if (from === NONE || to === NONE || partitions.length + this.isolations.length === 0)
+      return false
+    const isOnSameSide = (host: EntityId): boolean => !this.areIsolated(from, host, sinceNs)
+    return !reachable(networksOf(this.context.setup), partitions, from, isOnSameSide).has(to)
+  }
+
+  /** Whether an `isolate` fault has these hosts on different sides, now or at any time from `sinceNs` on. */
+  areIsolated(one: EntityId, other: EntityId, sinceNs: number = ONGOING): boolean {
+    return this.isolations.some(
+      ({ machines, untilNs }) =>
+        untilNs >= sinceNs &&
+        machines.includes(this.context.nameOf(one)) !==
+          machines.includes(this.context.nameOf(other)),
+    )
   }
 
   /** Crashed or destroyed, as opposed to having exited, migrated or thrown. */
@@ -136,6 +157,7 @@ function reachable(
   networks: readonly NetworkSetup[],
   partitions: readonly Partition[],
   from: EntityId,
+  isOnSameSide: (host: EntityId) => boolean,
 ): ReadonlySet<EntityId> {
   const reached = new Set([from])
   for (const at of reached) {
@@ -145,7 +167,7 @@ function reachable(
       for (const { host, metre } of attachments) {
         const separates = ({ network, place }: Partition): boolean =>
           network === entity && (kind !== 'bus' || (place - own.metre) * (place - metre) <= 0)
-        if (!partitions.some(separates)) reached.add(host)
+        if (!partitions.some(separates) && isOnSameSide(host)) reached.add(host)
       }
     }
     if (networks.length === 1) break

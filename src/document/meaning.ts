@@ -1,5 +1,6 @@
 /** What one part of a document says about another: names that must exist, once, and values in their range. */
 
+import { machinesIn } from '../trace/run-inputs.ts'
 import { checkChallenges } from './challenge-meaning.ts'
 import { checkChoices } from './choices-meaning.ts'
 import { checkCrashPoints } from './crash-points-meaning.ts'
@@ -232,7 +233,7 @@ function checkStory(document: ScenarioDocument): void {
   })
 }
 
-const ON_HOSTS = ['crash', 'reboot', 'slow', 'pause', 'pin', 'type']
+const ON_HOSTS = ['crash', 'reboot', 'slow', 'pause', 'pin', 'type', 'isolate']
 
 const ON_CABLE = ['cut', 'heal']
 
@@ -240,7 +241,7 @@ const ON_CABLE = ['cut', 'heal']
 function cableProblem(document: ScenarioDocument, target: string): string | null {
   if (isNetworkName(document, target) || target === 'ether') return null
   if (document.networks) return `there is no network ${shown(target)}`
-  return 'only the cable can be cut and healed: target is "cable", and amount the metre of a cut'
+  return 'only the cable can be cut and healed: target is "cable", and amount the metre of a cut; the action "isolate" cuts off machines'
 }
 
 /** A fault that the document places itself must find its machine, and its process. */
@@ -250,7 +251,7 @@ function checkFaults(document: ScenarioDocument): void {
     faults.forEach(({ action, target }, i) => {
       const at = target.lastIndexOf('@')
       const host = ON_HOSTS.includes(action)
-        ? target
+        ? (machinesIn(target).find((name) => !isHost(name)) ?? machinesIn(target)[0] ?? null)
         : action === 'destroy'
           ? (target.split('.')[0] as string)
           : at > 0
@@ -259,7 +260,7 @@ function checkFaults(document: ScenarioDocument): void {
       const problem = ON_CABLE.includes(action)
         ? cableProblem(document, target)
         : host === null || isHost(host) || (at > 0 && isNetworkName(document, host))
-          ? identityProblem(document, at > 0 ? target.slice(0, at) : target)
+          ? identityProblem(document, target.replace(/[@,].*/, ''))
           : `there is no machine ${shown(host)} to ${action}`
       if (problem !== null) throw new Refusal(`${place}interventions[${i}]`, problem)
     })

@@ -6,6 +6,7 @@ import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import { LINE_LENGTH_MAX, lineProblem } from '../trace/terminal.ts'
 import { LIMITS } from './limits.ts'
 import { isReservedName } from './plain.ts'
+import { shown } from './refusal.ts'
 
 export type Schema<T> = v.GenericSchema<unknown, T>
 
@@ -111,6 +112,16 @@ export const processPath = named(
 export const IDENTITY = /^[A-Za-z0-9*][A-Za-z0-9._/*#-]{0,119}(?:@[A-Za-z][A-Za-z0-9-]{0,30})?$/
 export const identity = named(IDENTITY, 'an entity identifier, such as A.client/send1')
 
+/** `F3` or `F2,F3`. */
+const MACHINES = /^(?=.{1,260}$)[A-Za-z][A-Za-z0-9-]*(?:,[A-Za-z][A-Za-z0-9-]*)*$/
+
+/** Why this text cannot be the target of this action; null if it can. */
+export function targetProblem(action: string, target: string): string | null {
+  if ((action === 'isolate' ? MACHINES : IDENTITY).test(target)) return null
+  const example = action === 'isolate' ? 'F3, or F2,F3 for two sides' : 'F or A.client/send1'
+  return `${shown(target)} is not a valid target for ${action}; write one such as ${example}`
+}
+
 export function number(min: number, max: number): Schema<number> {
   const range = `must be ${min} to ${max}`
   return v.pipe(v.number('must be a number'), v.minValue(min, range), v.maxValue(max, range))
@@ -181,21 +192,27 @@ export function amountProblem(action: ActionName, amount: number | undefined): s
 /** What is done, to what, and how much of it. */
 export const deed = {
   action: oneOf<string>(ACTIONS),
-  target: identity,
+  target: named(
+    new RegExp(`${IDENTITY.source}|${MACHINES.source}`),
+    'an entity identifier, such as A.client/send1',
+  ),
   amount: v.exactOptional(number(0, 1e9)),
   text: v.exactOptional(text(LINE_LENGTH_MAX, 0)),
 }
 export function withAmount<
   T extends {
     readonly action: string
+    readonly target: string
     readonly amount?: number | undefined
     readonly text?: string
   },
 >(shape: Schema<T>): Schema<T> {
-  const problem = ({ action, amount, text: line }: T) =>
+  const problem = ({ action, target, amount, text: line }: T) =>
     (action === 'type') === (line === undefined)
       ? 'type needs a text, and no other action takes one'
-      : (lineProblem(line ?? '') ?? amountProblem(action as ActionName, amount))
+      : (lineProblem(line ?? '') ??
+        targetProblem(action, target) ??
+        amountProblem(action as ActionName, amount))
   return v.pipe(
     shape,
     v.check(

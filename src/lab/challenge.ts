@@ -42,6 +42,7 @@ export const ACTION_LABELS: Readonly<Record<string, string>> = {
   slow: 'slow a processor',
   pause: 'pause a processor',
   cut: 'partition the network',
+  isolate: 'isolate machines',
   heal: 'reconnect the network',
   destroy: 'kill a process',
   pin: 'fix a backoff',
@@ -53,7 +54,7 @@ export const ACTION_LABELS: Readonly<Record<string, string>> = {
 }
 
 export const FRAME_ACTIONS: readonly string[] = ['lose', 'corrupt', 'delay', 'duplicate']
-const NETWORK_ACTIONS: readonly string[] = [...FRAME_ACTIONS, 'cut', 'heal']
+const NETWORK_ACTIONS: readonly string[] = [...FRAME_ACTIONS, 'cut', 'isolate', 'heal']
 /** For each repair, the faults that it ends. */
 const REPAIRS: Readonly<Record<string, readonly string[]>> = {
   reboot: ['crash', 'halt'],
@@ -72,16 +73,25 @@ export const needsTrace = ({ metWhen = [] }: Challenge): boolean =>
 export function faultsUsed(faults: readonly Intervention[]): number {
   const latest = new Map<string, string>()
   let used = 0
+  let isIsolated = false
   for (const { action, target } of [...faults].sort((a, b) => a.time - b.time)) {
-    if (!REPAIRS[action]?.includes(latest.get(target) ?? '')) used++
-    latest.set(target, action)
+    const endsIsolation = action === 'heal' && isIsolated
+    if (!endsIsolation && !REPAIRS[action]?.includes(latest.get(target) ?? '')) used++
+    if (action === 'isolate' || action === 'heal') isIsolated = action === 'isolate'
+    if (action !== 'isolate') latest.set(target, action)
   }
   return used
 }
 
+/** A budget that allows a cut allows a partition by machines too. */
+export const allows = (
+  { actions }: Pick<Challenge['budget'], 'actions'>,
+  action: string,
+): boolean => actions.includes(action) || (action === 'isolate' && actions.includes('cut'))
+
 export function budgetProblems({ budget }: Challenge, faults: readonly Intervention[]): string[] {
   const problems = faults.flatMap(({ action, target }) => {
-    if (!budget.actions.includes(action))
+    if (!allows(budget, action))
       return `This challenge does not allow you to ${ACTION_LABELS[action] ?? action}.`
     if (budget.at && !NETWORK_ACTIONS.includes(action) && !budget.at.includes(machineOf(target)))
       return `Only ${either(budget.at)} may fail, not ${machineOf(target)}.`

@@ -111,6 +111,7 @@ export class ChallengeSearch {
       const allowed = ['crash', 'reboot'].filter((action) =>
         this.isAllowed([{ time: 0, action, target }]),
       )
+      if (this.challenge.budget.actions.includes('isolate')) allowed.push('isolate')
       if (allowed.length === 0) return []
       return crashPoints(this.document, this.start, target).flatMap((instant) =>
         allowed.map((action) => ({ ...instant, action, target })),

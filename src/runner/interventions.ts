@@ -11,10 +11,11 @@ import { destroyProcess } from '../kernel/process/destroy.ts'
 import { typeLine } from '../kernel/process/keyboard.ts'
 import { EntityType } from '../trace/entities.ts'
 import { Action, type ActionName, DestroyReason, Kind } from '../trace/kinds.ts'
+import { matcher } from '../trace/name-pattern.ts'
 import { MAIN_NETWORK } from '../trace/networks.ts'
 import type { EntityId, RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
-import { isTyped } from '../trace/run-inputs.ts'
+import { isTyped, machinesIn } from '../trace/run-inputs.ts'
 import { SHELL_PROGRAM, TYPED_LINES_MAX, TYPING_TIME_MAX } from '../trace/terminal.ts'
 import { diskFault, isDiskFault } from './disk-faults.ts'
 import { type Machine, type MachineRoom, powerOf } from './machine-room.ts'
@@ -137,10 +138,10 @@ function actionOf(
     }
     case 'cut':
       return partitionNetwork(networkOf(room, what), what)
-    case 'heal': {
-      const network = networkOf(room, what)
-      return () => unless(network.heal(), () => {})
-    }
+    case 'isolate':
+      return isolate(sim, room, what)
+    case 'heal':
+      return heal(sim, room, what, unless)
     case 'destroy':
       return destroyTarget(room, what, unless)
     default:
@@ -203,6 +204,39 @@ function partitionNetwork(network: Channel, what: Intervention): Act {
   return () => void network.partition(metre)
 }
 
+function isolate(sim: Simulation, room: MachineRoom, what: Intervention): Act {
+  const names = machinesIn(what.target).map((target) => machineOf(room, { ...what, target }).name)
+  const machines = new Set(names)
+  if (machines.size === room.machineOf.size)
+    throw new BadInput('“isolate” names every machine, so none is left on the other side.')
+  return () => {
+    const record = sim.emit(Kind.isolated, room.cable.entity, sim.string([...machines].join()))
+    const isolation = { machines, record, until: Number.POSITIVE_INFINITY }
+    for (const network of room.networks.values()) network.isolations.push(isolation)
+  }
+}
+
+/** Repairs the cuts of the named network, and ends every isolation. */
+function heal(
+  sim: Simulation,
+  room: MachineRoom,
+  what: Intervention,
+  unless: (applies: boolean, act: () => void) => void,
+): Act {
+  const { networks, machineOf: machines, cable } = room
+  const namesMachine = networks.size > 1 && !networks.has(what.target) && machines.has(what.target)
+  const network = namesMachine ? null : networkOf(room, what)
+  return () => {
+    const open = cable.isolations.filter(({ until }) => until > sim.now)
+    unless(network?.heal() === true || open.length > 0, () => {
+      for (const isolation of open) {
+        isolation.until = sim.now
+        sim.emit(Kind.isolationEnded, cable.entity, 0, 0, isolation.record)
+      }
+    })
+  }
+}
+
 function percentOf(what: Intervention): number {
   const percent = Math.round(what.amount ?? 10)
   if (percent < 1 || percent > 1000)
@@ -236,25 +270,6 @@ function armTrap(
       taken: () => void missing.delete(index),
     }
     for (const channel of network ? [network] : room.networks.values()) channel.arm(trap)
-  }
-}
-
-/** `*` stands for any run of characters; everything else for itself. */
-export function matcher(pattern: string): (name: string) => boolean {
-  const parts = pattern.split('*')
-  return (name) => {
-    const first = parts[0] as string
-    const last = parts[parts.length - 1] as string
-    if (parts.length === 1) return name === pattern
-    if (!name.startsWith(first) || !name.endsWith(last) || name.length < first.length + last.length)
-      return false
-    let from = first.length
-    for (const part of parts.slice(1, -1)) {
-      const found = name.indexOf(part, from)
-      if (found < 0) return false
-      from = found + part.length
-    }
-    return from <= name.length - last.length
   }
 }
 

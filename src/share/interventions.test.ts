@@ -72,6 +72,7 @@ test('what is written can be read', () => {
     })
     .map(({ time, cut, action, target, part, text }): Intervention => {
       if (action === 'type') return { time, action, target, text }
+      if (action === 'isolate') return { time, action, target: target.replace(/[./]/g, ',M') }
       const rule = AMOUNTS[action]
       const amount = rule ? { amount: rule.min + Math.round(part * (rule.max - rule.min)) } : {}
       return { time, ...(cut === undefined ? {} : { cut }), action, target, ...amount }

@@ -1,7 +1,7 @@
 /** `TIME:ACTION:TARGET=AMOUNT`, as a link, the command line and the menu of a mark write an intervention. */
 
 import { either, shown } from '../document/refusal.ts'
-import { ACTIONS, AMOUNTS, amountProblem, IDENTITY } from '../document/words.ts'
+import { ACTIONS, AMOUNTS, amountProblem, IDENTITY, targetProblem } from '../document/words.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import { lineProblem } from '../trace/terminal.ts'
@@ -96,10 +96,8 @@ export function parseIntervention(text: string): ParsedIntervention {
     return no(
       `${shown(action)} is not an action; the actions are ${either(ACTIONS).replace(/ or /, ' and ')}`,
     )
-  if (!IDENTITY.test(target))
-    return no(
-      `${shown(target)} is not a valid target for ${action}; write one such as F or A.client/send1`,
-    )
+  const wrongTarget = targetProblem(action, target)
+  if (wrongTarget !== null) return no(wrongTarget)
   const amount = written === undefined ? undefined : parseAmount(written, action as ActionName)
   if (typeof amount === 'string') return no(amount)
   const problem = amountProblem(action as ActionName, amount)

@@ -72,6 +72,10 @@ export const records = {
     rotationUs: number('the longest rotation while it waited'),
   }),
   frameDropped: point(17, 'message', 'frame', { receiver: entity('a host'), reason: text() }),
+  isolated: point(18, 'transaction', 'the main network', {
+    machines: text('the names on one side, with commas between them'),
+  }),
+  isolationEnded: point(19, 'transaction', 'the main network; `because` is the `isolated` record'),
   // Processes
   blockedOn: point(25, 'message', 'process', { awaited: stored(text('what it waits for'), 'b') }),
   processCreated: point(20, 'message', 'process', { user: number('0 for none'), program: text() }),

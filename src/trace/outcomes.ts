@@ -22,6 +22,8 @@ export const Action = {
   tear: 24,
   /** A line on a workstation's keyboard. */
   type: 30,
+  /** Some machines, from all the others. */
+  isolate: 31,
 } as const
 export type ActionName = keyof typeof Action
 export const EndReason = {

@@ -29,6 +29,9 @@ export interface RunInputs {
   readonly interventions: readonly Intervention[]
 }
 
+/** The target of `isolate`, and the `isolated` record, list machines with commas between them. */
+export const machinesIn = (list: string): string[] => list.split(',')
+
 export const isTyped = ({ action }: Pick<Intervention, 'action'>): boolean => action === 'type'
 
 /** A scenario that types its own commands stops its script, faults included, at the user's first line. */

@@ -18,7 +18,9 @@ export const partitionsAt = ({ partitions }: LessonModel, prefix: number): Parti
 
 /** Machines have the same side if no partition separates them. */
 export const sideOf = (partitions: readonly Partition[], node: LessonNode): string =>
-  partitions.map(({ metre }) => Number(node.metre >= metre)).join('')
+  partitions
+    .map(({ metre, isolated }) => Number(isolated?.includes(node.host) ?? node.metre >= metre))
+    .join('')
 
 export type Fate = 'lost' | 'refused' | 'cut off'
 
@@ -75,7 +77,8 @@ export function trafficAt(
   const from = trace.firstAt(time)
   const transmissions = indexesOf(trace, 'transmitOpen')
   const begun = countBelow(transmissions, prefix)
-  const cuts = partitionsAt(model, prefix)
+  // The sides of an isolation still share the cable.
+  const cuts = partitionsAt(model, prefix).filter(({ isolated }) => !isolated)
   const messages = model.traffic.overlapping(from, prefix, MESSAGES_SEARCHED).map((item) => {
     const own = transmissionsOf(trace, item)
     const current = own.findLast((open) => open < prefix)
@@ -134,7 +137,9 @@ export function signalsAt(model: LessonModel, prefix: number, time: number): Cab
     record !== undefined && record < prefix ? trace.time(record) : Number.POSITIVE_INFINITY
   const line = lineOf(
     cable,
-    model.partitions.map(({ metre, at, end }) => ({ metre, from: timeOf(at), to: timeOf(end) })),
+    model.partitions
+      .filter(({ isolated }) => !isolated)
+      .map(({ metre, at, end }) => ({ metre, from: timeOf(at), to: timeOf(end) })),
   )
   const [opens, closes] = [indexesOf(trace, 'transmitOpen'), indexesOf(trace, 'transmitClose')]
   const oldest = time - (longestBits(trace) + cable.jamBits) * cable.bitNs - 2 * acrossNs(cable)

@@ -1,7 +1,11 @@
 /** What every run shows, with or without a description. */
+
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
+import { networksOf } from '../../trace/networks.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
+import { machinesIn } from '../../trace/run-inputs.ts'
+import { isolationWords } from '../act-words.ts'
 import { groupName } from '../names.ts'
 import { processStatus } from './chips.ts'
 import type { Lesson, LessonRecord, MessageStyle, Packet } from './description.ts'
@@ -133,6 +137,32 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
 }
 
 export function partitionsOf(lesson: Lesson): Partition[] {
+  return [...cutsOf(lesson), ...isolationsOf(lesson)]
+}
+
+function isolationsOf(lesson: Lesson): Partition[] {
+  const repairs = lesson.records('isolationEnded')
+  return lesson.records('isolated').flatMap((record) => {
+    const repair = repairs.find(({ index }) => index > record.index)
+    lesson.event(record, isolationWords(record.machines).replaceAll('**', ''))
+    if (repair) lesson.event(repair, 'The partition heals.')
+    const isolated = machinesIn(record.machines).map((name) => lesson.trace.find(name))
+    return networksOf(lesson.setup)
+      .filter(
+        ({ attachments }) =>
+          new Set(attachments.map(({ host }) => isolated.includes(host))).size > 1,
+      )
+      .map(({ entity: network }) => ({
+        network,
+        at: record.index,
+        end: repair?.index ?? NONE,
+        metre: Number.NaN,
+        isolated,
+      }))
+  })
+}
+
+function cutsOf(lesson: Lesson): Partition[] {
   const repairs = lesson.records('cableHealed')
   return lesson.records('cableCut').map((partition) => {
     const repair = repairs.find(

@@ -91,7 +91,10 @@ export interface Cycle {
 export interface Partition extends Timed {
   readonly network: EntityId
   readonly end: RecordIndex
+  /** NaN for an isolation, which has no position. */
   readonly metre: number
+  /** The hosts that an isolation separates from the others. It has an entry for each network that it divides. */
+  readonly isolated?: readonly EntityId[]
 }
 
 export interface LessonModel extends LessonRun {

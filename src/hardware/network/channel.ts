@@ -50,6 +50,14 @@ export interface Reception {
   readonly delayedBy?: RecordIndex
 }
 
+/** No frame passes between these machines and the others. Both sides still share the medium. */
+export interface Isolation {
+  readonly machines: ReadonlySet<string>
+  readonly record: RecordIndex
+  /** When it ended, ns; Infinity while it lasts. */
+  until: number
+}
+
 const ETHERNET_PAYLOAD_MAX = 1500
 
 export abstract class Channel {
@@ -62,6 +70,7 @@ export abstract class Channel {
   readonly entity: EntityId
   readonly stations: NetDevice[] = []
   readonly recipients = new Recipients(this.stations)
+  readonly isolations: Isolation[] = []
   readonly isLossless: boolean
   private readonly lossPercent: number
   private readonly bitErrorRate: number
@@ -124,9 +133,14 @@ export abstract class Channel {
     return true
   }
 
-  /** The signal arrived intact: applies bit errors, injected faults and random loss. */
+  /** The signal arrived intact: applies isolations, bit errors, injected faults and random loss. */
   protected deliver(reception: Reception): void {
     const { transmission: sent, station } = reception
+    for (const { machines, record, until } of this.isolations) {
+      const sender = this.stations[sent.station] as NetDevice
+      if (until > sent.begin && machines.has(sender.name) !== machines.has(station.name))
+        return this.lose(sent, station, LossReason.cut, record)
+    }
     if (this.hasBitError(reception))
       return this.damage(sent, station, DamageReason.bitError, sent.openRecord)
     let late = reception

@@ -157,6 +157,8 @@ const SAYINGS: ReadonlyMap<number, Say> = new Map<number, Say>([
     Kind.cableHealed,
     (t, cut) => ['cable', `joined again at ${partitionMetre(t.read(cut.index))} m`],
   ],
+  [Kind.isolated, (t, { a }) => [t.string(a), 'isolated']],
+  [Kind.isolationEnded, () => ['network', 'isolation ends']],
   [Kind.processCreated, (t, { entity, b }) => [name(t, entity), `created: ${t.string(b)}`]],
   [
     Kind.processDestroyed,

@@ -15,6 +15,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { ActWithAmount, readAmount } from './act-with-amount.tsx'
 import { Dialog } from './dialog.tsx'
 import { sidesOfPartition } from './partition-sides.ts'
+import { TwoSides } from './two-sides.tsx'
 
 function placeOf(run: RunView, { cursor }: Pick<Store, 'cursor'>): Parameters<typeof whatIf>[0] {
   const { trace, setup } = run
@@ -62,7 +63,13 @@ export function WhatIfDialog(): ReactElement | null {
         <p>The selection is in run 2, but the fault is injected into run 1.</p>
       ) : null}
       {menu ? <Acts choices={menu.choices} /> : <Targets />}
-      {state.run.setup.hosts.length > 1 && !sentAt ? <CableActs /> : null}
+      <AtOneReceiver choices={menu?.atOneReceiver ?? []} />
+      {state.run.setup.hosts.length > 1 && !sentAt ? (
+        <>
+          <TwoSides place={placeOf(state.run, state)} />
+          {state.view === 'details' ? <CableActs /> : null}
+        </>
+      ) : null}
       {menu && isLesson(state) ? (
         <div className="row">
           <Button look="line" onClick={() => state.setPane('why')}>
@@ -110,6 +117,28 @@ function Act({ choice }: { readonly choice: WhatIf }): ReactElement {
   )
 }
 
+function AtOneReceiver({ choices }: { readonly choices: readonly WhatIf[] }): ReactElement | null {
+  const { intervene } = useAppStore().getState()
+  if (choices.length === 0) return null
+  return (
+    <fieldset className="machine-choices">
+      <legend>Drop it at one receiver</legend>
+      {choices.map(({ label, vain, intervention }) => (
+        <Button
+          key={label}
+          look="line"
+          aria-label={`Drop it at ${label}${vain ? `: no effect, ${vain}` : ''}`}
+          title={vain ?? undefined}
+          disabled={vain !== null}
+          onClick={() => intervene(intervention)}
+        >
+          {label}
+        </Button>
+      ))}
+    </fieldset>
+  )
+}
+
 function Targets(): ReactElement {
   const store = useAppStore()
   const hosts = useApp((s) => s.run?.setup.hosts)
@@ -151,7 +180,7 @@ function CableActs(): ReactElement | null {
   if (selected && (selected !== networks?.[0] || selected.kind !== 'bus')) return null
   const { value, problem } = readAmount(metre, 'cut', onCable(metres))
   const { choices } = cableMenu(placeOf(state.run, state), value ?? 0)
-  const [cut, heal] = choices
+  const [cut] = choices
   const submit = (event: FormEvent): void => {
     event.preventDefault()
     if (cut && cut.vain === null && value !== null) store.getState().intervene(cut.intervention)
@@ -170,14 +199,7 @@ function CableActs(): ReactElement | null {
         />
       </label>
       <Button look="line" type="submit" disabled={cut?.vain !== null || value === null}>
-        Partition
-      </Button>
-      <Button
-        look="line"
-        disabled={heal?.vain !== null}
-        onClick={() => heal && store.getState().intervene(heal.intervention)}
-      >
-        Reconnect
+        Cut
       </Button>
       <p id={id} role="status">
         {problem ?? sidesOfPartition(state.run, value ?? 0)}

@@ -18,6 +18,7 @@ const DONE: Readonly<Record<ActionName, (amount: number) => string>> = {
   slow: (percent) => `runs at ${percent} %`,
   pause: (us) => `pauses${us > 0 ? ` for ${length(us * 1000)}` : ''}`,
   cut: (metre) => `is cut at ${metre} m`,
+  isolate: () => 'is isolated',
   heal: () => 'is reconnected',
   destroy: () => 'is killed',
   pin: (slots) => `waits ${count(slots, 'slot')}`,

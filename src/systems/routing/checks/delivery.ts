@@ -36,7 +36,8 @@ function watchPaths(
           const isPartitioned = partitions
             .get(entity)
             ?.some((metre) => kind !== 'bus' || (metre - own.metre) * (metre - other.metre) <= 0)
-          if (!isPartitioned && forwards(other.host)) reached.add(other.host)
+          if (!isPartitioned && !faults.areIsolated(at, other.host) && forwards(other.host))
+            reached.add(other.host)
         }
       }
     return reached.has(faults.hostOf(to))

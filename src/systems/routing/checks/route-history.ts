@@ -41,6 +41,10 @@ export class RouteHistory {
       const hosts = attachments.map(({ host }) => host)
       this.outages.push({ hosts, period: [time, time], says: `${name} was cut` })
     })
+    context.on(['isolated', 'isolationEnded'], ({ time }) => {
+      const hosts = context.setup.hosts.map(({ entity }) => entity)
+      this.outages.push({ hosts, period: [time, time], says: 'the network was partitioned' })
+    })
     const stopped = (entity: EntityId, period: Period, how: string): void => {
       const host = faults.hostOf(entity)
       this.outages.push({ hosts: [host], period, says: `${context.nameOf(host)} ${how}` })

@@ -54,8 +54,8 @@ function transactionsOf(lesson: Lesson): Activity[] {
 }
 
 function outagesOf(lesson: Lesson): Activity[] {
-  const repairs = lesson.records('reboot', 'cableHealed')
-  return lesson.records('crash', 'cableCut').map((fault) => {
+  const repairs = lesson.records('reboot', 'cableHealed', 'isolationEnded')
+  return lesson.records('crash', 'cableCut', 'isolated').map((fault) => {
     const { entity, host, index } = fault
     const isCrash = fault.type === 'crash'
     const repair = repairs.find(
@@ -63,7 +63,9 @@ function outagesOf(lesson: Lesson): Activity[] {
         each.index > index &&
         (isCrash
           ? each.host === host
-          : each.entity === entity && each.type === 'cableHealed' && each.metre === fault.metre),
+          : fault.type === 'isolated'
+            ? each.type === 'isolationEnded'
+            : each.entity === entity && each.type === 'cableHealed' && each.metre === fault.metre),
     )
     return {
       host: isCrash ? host : NETWORK,

@@ -20,7 +20,7 @@ const cleanupMs: Metric = {
     const held = heldResources(context)
     let failedNs: number | undefined
     let result: number | null = null
-    context.on(['crash', 'cableCut', 'processDestroyed'], (record) => {
+    context.on(['crash', 'cableCut', 'isolated', 'processDestroyed'], (record) => {
       const isFailure = record.type !== 'processDestroyed' || record.reason === 'destroyed'
       if (isFailure && held() > 0) failedNs ??= record.time
     })

@@ -63,14 +63,14 @@ function drawPartitions(
   const [, ...smaller] = [...sides.values()].sort((a, b) => b.length - a.length)
   const between = sides.size > 1 ? ` between ${[...sides.values()].map(namesOf).join(' and ')}` : ''
   const [, y] = centreOf(bus)
-  for (const { metre } of cuts) {
+  for (const { metre, isolated } of cuts) {
     const taps = (isNear: boolean): number[] =>
       cards.filter(({ node }) => node.metre < metre === isNear).map(({ tap }) => tap[0])
     const [left, right] = [
       Math.max(bus.x, ...taps(true)),
       Math.min(bus.x + bus.width, ...taps(false)),
     ]
-    const isClean = left < right
+    const isClean = !isolated && left < right
     if (!isClean)
       for (const { box, port, tap } of cards.filter(({ node }) =>
         smaller.some((side) => side.includes(node)),

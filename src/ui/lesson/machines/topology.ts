@@ -242,7 +242,9 @@ function drawWires(sketch: Sketch, moment: Moment, { network, box, drops }: Plac
   const state = !partition
     ? ''
     : kind === 'bus'
-      ? `, cut at ${Math.round(partition.metre)} m`
+      ? partition.isolated
+        ? ', partitioned'
+        : `, cut at ${Math.round(partition.metre)} m`
       : ', cut'
   const description = `Network ${name} (${label}) connects ${hosts}${state}`
   sketch.targets.push({

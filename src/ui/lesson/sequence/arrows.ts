@@ -1,4 +1,5 @@
 /** Draws the arrows of one message: in flight, waiting, delivered, lost, refused or cut off. */
+import { sideOf } from '../../../analysis/lesson/cable.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
 import { type Moment, progressOf } from '../moment.ts'
 import { along, boxAround, overlap, type Point, pathThrough, type Sketch } from '../sketch.ts'
@@ -31,7 +32,7 @@ function laneBeyondPartition(
   if (model.setup.networks) return undefined
   const partitions = model.partitions.filter(({ at, end }) => at < arrives && end > sent)
   const isBeyond = (other: LessonNode): boolean =>
-    partitions.some(({ metre }) => node.metre < metre !== other.metre < metre)
+    sideOf(partitions, node) !== sideOf(partitions, other)
   if (!isBeyond(to)) return undefined
   const own = grid.laneOf(node)
   const direction = Math.sign(grid.laneOf(to) - own)

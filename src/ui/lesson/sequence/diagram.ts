@@ -1,5 +1,7 @@
 /** The sequence diagram: lanes, phases, partitions and the playhead around the items in view. */
+
 import { scaleLinear } from 'd3-scale'
+import { sideOf } from '../../../analysis/lesson/cable.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { countWhile } from '../../../trace/search.ts'
@@ -81,9 +83,10 @@ function drawPartitions(sketch: Sketch, { model, prefix }: Moment, frame: Frame)
   const lanes = frame.grid.all
   // Only on a single bus does a cut divide the lanes in two.
   if (model.setup.networks) return
-  for (const { at, end, metre } of model.partitions) {
+  for (const partition of model.partitions) {
+    const { at, end } = partition
     if (at >= Math.min(prefix, frame.until)) continue
-    const sides = lanes.map((lane) => lane.every((node) => node.metre < metre))
+    const sides = lanes.map((lane) => lane.every((node) => sideOf([partition], node) === '0'))
     const right = end < prefix ? xOf(frame, end) : sketch.width - MARGIN
     for (let i = 1; i < lanes.length; i++) {
       const y = frame.grid.y(2 * i - 1)
