@@ -111,6 +111,8 @@ export interface Plot {
     readonly points: readonly (readonly [number, number])[]
     readonly tone?: Tone
     readonly stepped?: boolean
+    /** Marks every point, not only the last. */
+    readonly dots?: boolean
   }[]
 }
 

@@ -20,7 +20,7 @@ import type { PictureRun } from '../../ui/lesson/moment.ts'
 import type { Panel } from '../../ui/lesson/scene.ts'
 import { overlap } from '../../ui/lesson/sketch.ts'
 import type { Trial } from '../trial.ts'
-import { cachedTrial } from './cached-runs.ts'
+import { cachedPlots, cachedTrial } from './cached-runs.ts'
 
 export interface Slide {
   readonly name: string
@@ -85,7 +85,10 @@ async function slideOf(
     ...words,
     text: words.text.replace(/.+/g, (paragraph) => filled(paragraph, values)),
     run,
-    runs: withSecondRun(document, picture, { model, cursor: to, step }, other),
+    runs: withSecondRun(document, picture, { model, cursor: to, step }, other).map((each) => ({
+      ...each,
+      plots: cachedPlots(document, each.step?.figures),
+    })),
   }
 }
 

@@ -4,6 +4,7 @@ import type { Figure, FigureSource } from '../../analysis/lesson/figure.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { countWhile } from '../../trace/search.ts'
 import { fitFigure } from './figures/figure.ts'
+import { onSharedAxes } from './figures/shared-axes.ts'
 import { heightOf, type Section, sectionsOf } from './machines/sections.ts'
 import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
 import { drawSequence } from './sequence/diagram.ts'
@@ -211,6 +212,9 @@ export function sceneOf(
       runs.length > 1 && duration > 0
         ? { ...content.moment, duration, peer: contents[1 - i]?.moment }
         : content.moment
-    return panelsOf({ ...content, moment }, box, i === 0 ? 1 : 2, view)
+    const figures = content.figures.map((each, n) =>
+      onSharedAxes(each, contents[1 - i]?.figures[n]),
+    )
+    return panelsOf({ ...content, moment, figures }, box, i === 0 ? 1 : 2, view)
   })
 }

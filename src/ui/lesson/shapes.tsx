@@ -7,14 +7,17 @@ import { FONT, MONO } from './text.ts'
 
 const colour = (token: string | undefined): string => (token ? `var(--${token})` : 'none')
 
-function element(shape: Shape, key: number): ReactElement {
+function element(shape: Shape, key: number | string): ReactElement {
+  const className = shape.id === undefined ? undefined : 'moving'
   if (shape.type === 'text') {
     const { at, text, full, size, bold, anchor, ink = 'ink' } = shape
+    const [x, y] = [at[0], at[1] + 0.35 * size]
+    // The x and y of a text cannot have a CSS transition; its transform can.
+    const place = className ? { className, transform: `translate(${x} ${y})` } : { x, y }
     return (
       <text
         key={key}
-        x={at[0]}
-        y={at[1] + 0.35 * size}
+        {...place}
         fontSize={size}
         fontFamily={shape.mono ? MONO : undefined}
         fontWeight={bold ? 700 : 400}
@@ -27,6 +30,7 @@ function element(shape: Shape, key: number): ReactElement {
     )
   }
   const paint = {
+    className,
     fill: colour(shape.fill),
     stroke: colour(shape.stroke),
     strokeWidth: shape.weight ?? 1.5,
@@ -40,6 +44,17 @@ function element(shape: Shape, key: number): ReactElement {
   )
 }
 
+/** Shapes with one id are told apart by their type and order. */
+function elements(shapes: readonly Shape[]): ReactElement[] {
+  const counts = new Map<string, number>()
+  return shapes.map((shape, i) => {
+    if (shape.id === undefined) return element(shape, i)
+    const name = `${shape.id} ${shape.type}`
+    counts.set(name, (counts.get(name) ?? 0) + 1)
+    return element(shape, `${name} ${counts.get(name)}`)
+  })
+}
+
 export function Shapes({ sketch }: { readonly sketch: Sketch }): ReactElement {
   const marker = ({ box, matches }: Sketch['highlights'][number], key: number): ReactElement => (
     <rect key={key} {...box} fill="none" data-highlight={JSON.stringify(matches)} />
@@ -47,12 +62,14 @@ export function Shapes({ sketch }: { readonly sketch: Sketch }): ReactElement {
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: an SVG group is not focusable
     <g
+      // Shapes do not travel between two scales.
+      key={sketch.width}
       aria-hidden="true"
       fontFamily={FONT}
       strokeLinejoin="round"
       textRendering="geometricPrecision"
     >
-      {sketch.shapes.map(element)}
+      {elements(sketch.shapes)}
       {sketch.highlights.map(marker)}
     </g>
   )

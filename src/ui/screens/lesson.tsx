@@ -10,6 +10,7 @@ import { LessonPanel } from '../story/lesson-panel.tsx'
 import { TopBar } from '../top-bar.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { pictureRuns, secondRunOf } from './step-focus.ts'
+import { usePlots } from './use-plots.ts'
 import { usePresentation } from './use-presentation.ts'
 import './lesson-screen.css'
 
@@ -38,6 +39,7 @@ export function Picture(): ReactElement {
   if (latest && latest !== kept) keep(latest)
   const model = latest ?? (hasTyped(state) && state.apart?.trace === kept?.trace ? kept : null)
   useLessonModel(secondRunOf(state))
+  usePlots()
   useEffect(() => {
     if (model) store.setState({ scale: eventScale(model) })
   }, [model, store])

@@ -11,6 +11,7 @@ import { comparedRunTitle } from '../stage/compared-run-title.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { currentStep, draftOf, pictureHere, storyOf } from '../store/asking.ts'
 import { preparedRun } from '../store/step-runs.ts'
+import { plotsOf } from './sweep-plots.ts'
 
 /** The step being written looks as it will when it is shown. */
 function draftFocus(state: AppState): PictureStep | null {
@@ -67,8 +68,24 @@ export function secondRunOf(state: AppState): RunView | null {
     : preparedRun(state, second.run)
 }
 
+/** The names of the figures of both runs. */
+export function figuresHere(state: AppState): string[] {
+  const picture = pictureHere(state)
+  const second = picture && comparedPicture(picture)
+  const others = second && state.document ? figuresOf(state.document, second) : []
+  return [...(stepFocus(state).figures ?? []), ...others]
+}
+
 /** The models must have been loaded; a second run is left out until its model is. */
 export function pictureRuns(state: AppState, model = lessonModelOf(state.run)): PictureRun[] {
+  const { document } = state
+  const runs = runsOf(state, model)
+  return document?.sweeps
+    ? runs.map((run) => ({ ...run, plots: plotsOf(document, run.step?.figures) }))
+    : runs
+}
+
+function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): PictureRun[] {
   const { run, other, cursor, document } = state
   if (!model || !document) return []
   const first = { model, cursor, step: stepFocus(state) }

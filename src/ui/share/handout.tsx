@@ -10,7 +10,8 @@ import { panelText } from '../../registry/handout.ts'
 import { directionOf } from '../../trace/text-direction.ts'
 import { Bold } from '../bold.tsx'
 import { LessonSvg } from '../lesson/lesson-svg.tsx'
-import { pictureRuns } from '../screens/step-focus.ts'
+import { figuresHere, pictureRuns } from '../screens/step-focus.ts'
+import { loadPlots } from '../screens/sweep-plots.ts'
 import type { AppState } from '../store/app-state.ts'
 import { questionHere, runAnswer, stepHere } from '../store/asking.ts'
 import { linkOf } from '../store/link.ts'
@@ -41,6 +42,12 @@ export async function printHandout(
     inputs: { ...inputs, interventions: [] },
   }
   const lesson = await walkLesson(opening, answers, signal)
+  const shown = [
+    lesson.end,
+    ...lesson.steps.flatMap(({ state, answer }) => [state, answer ?? state]),
+  ]
+  await loadPlots(state.document, shown.flatMap(figuresHere))
+  signal.throwIfAborted()
   const holder = document.body.appendChild(document.createElement('article'))
   holder.className = 'handout'
   holder.dataset.theme = 'light'

@@ -3,7 +3,8 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { LessonSvg } from '../lesson/lesson-svg.tsx'
 import { loadLessonModel } from '../lesson/load-model.ts'
-import { pictureRuns, secondRunOf } from '../screens/step-focus.ts'
+import { figuresHere, pictureRuns, secondRunOf } from '../screens/step-focus.ts'
+import { loadPlots } from '../screens/sweep-plots.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 
 const SIZE = { width: 1000, height: 660 }
@@ -11,6 +12,7 @@ const PNG_SCALE = 2
 
 export async function pictureSvg(state: AppState, run: RunView): Promise<Blob> {
   for (const each of [run, secondRunOf(state)]) if (each) await loadLessonModel(each)
+  if (state.document) await loadPlots(state.document, figuresHere(state))
   const runs = pictureRuns(state)
   const size = { ...SIZE, height: SIZE.height * (state.other ? 2 : 1) }
   const holder = document.createElement('div')

@@ -4,6 +4,7 @@ import { type ReactElement, useEffect, useRef } from 'react'
 import { Button } from '../button.tsx'
 import { nextLesson, placeInPath } from '../gallery/path.ts'
 import { part } from '../part.tsx'
+import { usePlots } from '../screens/use-plots.ts'
 import type { AppState, Pane, Store } from '../store/app-state.ts'
 import { currentStep, hasBegun, hasStory, isChangedHere, questionHere } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -50,7 +51,8 @@ function isBusy(state: Store): boolean {
 export function LessonPanel(): ReactElement {
   const pane = useApp((s) => s.pane)
   const setPane = useApp((s) => s.setPane)
-  const busy = useApp(isBusy)
+  const hasPlots = usePlots()
+  const busy = useApp(isBusy) || !hasPlots
   const told = useApp(hasStory)
   const playing = useApp((s) => s.playing)
   const finished = useApp((s) => s.finished)

@@ -3,7 +3,7 @@ import { type ScaleLinear, scaleLinear } from 'd3-scale'
 import { curveLinear, curveStepAfter, line } from 'd3-shape'
 import type { Bars, Marker, Plot } from '../../../analysis/lesson/figure.ts'
 import { brief, figure } from '../../../analysis/numbers.ts'
-import { boxAround, type Point } from '../sketch.ts'
+import { boxAround, centreOf, type Point } from '../sketch.ts'
 import { fits, textWidth, widest } from '../text.ts'
 import { seriesTone, TONES } from '../tones.ts'
 import { sum } from './boxes.ts'
@@ -92,6 +92,16 @@ export function extentOf(plot: Plot, name: 'x' | 'y'): Point {
   return [low, max ?? values.reduce((a, b) => Math.max(a, b), low)]
 }
 
+/** A circle, a square, two triangles and a diamond, so that lines differ in more than colour. */
+const SYMBOLS = [
+  'm-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0',
+  'm-4 -4h8v8h-8z',
+  'm0 -5l5 9h-10z',
+  'm0 5l5 -9h-10z',
+  'm0 -5l5 5l-5 5l-5 -5z',
+]
+const SYMBOL_ROOM = 12
+
 type Scale = ScaleLinear<number, number>
 
 function scaleOf([min, max]: Point, range: Point): Scale {
@@ -123,11 +133,13 @@ export function drawPlot(whole: Canvas, plot: Plot): void {
   const ticks = y.ticks(Math.max(2, (bottom - box.y) / 55))
   const left = box.x + widest(ticks.map(figure), 12) + 8
   const labelRoom = Math.min(
-    box.width * 0.35,
+    box.width * 0.45,
     widest(
       plot.series.map(({ label }) => label),
       14,
-    ) + 8,
+    ) +
+      8 +
+      SYMBOL_ROOM,
   )
   const right = box.x + box.width - labelRoom - 6
   const x = scaleOf(extentOf(plot, 'x'), [left, right])
@@ -171,17 +183,28 @@ function drawSeries(
       weight: matches.length > 0 ? 4 : 2.25,
     })
   }
-  for (const { points, label, tone, matches } of series) {
+  const lastOf = ({ points }: Plot['series'][number]): number => points.at(-1)?.[1] ?? 0
+  for (const [i, each] of [...series.entries()].sort(([, a], [, b]) => lastOf(b) - lastOf(a))) {
+    const { points, label, tone, matches, dots } = each
     const last = points.at(-1)
     if (!last) continue
-    sketch.rect(boxAround([x(last[0]), y(last[1])], 7, 7), { fill: TONES[tone].stroke })
-    const width = Math.min(labelRoom, textWidth(label, 14) + 8)
+    const mark = (at: Point): void =>
+      sketch.path(`M${at.join(' ')}${SYMBOLS[i % SYMBOLS.length]}`, { fill: TONES[tone].stroke })
+    for (const point of dots ? points : [last]) mark([x(point[0]), y(point[1])])
+    const width = Math.min(labelRoom - SYMBOL_ROOM, textWidth(label, 14) + 8)
     const place = sketch.firstFree(
-      [0, -1, 1, -2, 2, -3, 3, -4, 4].map((row) =>
-        boxAround([x(last[0]) + 6 + width / 2, y(last[1]) + 20 * row], width, 19),
+      [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6].map((row) =>
+        boxAround([x(last[0]) + 6 + SYMBOL_ROOM + width / 2, y(last[1]) + 20 * row], width, 19),
       ),
     )
-    if (place) sketch.label(place, label, tone, matches)
-    sketch.description += `${label}: ${plot.y.label} ${short(last[1])} at ${plot.x.label} ${short(last[0])}. `
+    if (place && label) {
+      sketch.label(place, label, tone, matches)
+      // A label that had to move repeats the symbol of its line.
+      if (Math.abs(centreOf(place)[1] - y(last[1])) > 1) mark([place.x - 6, centreOf(place)[1]])
+    }
+    const values = (dots ? points : [last]).map(
+      (point) => `${short(point[1])} at ${plot.x.label} ${short(point[0])}`,
+    )
+    sketch.description += `${label ? `${label}: ` : ''}${plot.y.label} ${values.join(', ')}. `
   }
 }

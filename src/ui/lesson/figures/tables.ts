@@ -67,8 +67,10 @@ export function drawTable(canvas: Canvas, table: Table): void {
     rows.forEach(({ label, cells }, i) => {
       const cell = cells[column.index]
       const place = boxAround([x + width / 2, y(i)], width - 5, pitch * 0.82)
-      if (cell) sketch.chip(place, chipText(cell), chipTone(cell), match(label, cell))
-      else sketch.rect(place, { stroke: 'line', weight: 1 })
+      sketch.keyed(`cell ${label} ${column.index}`, () => {
+        if (cell) sketch.chip(place, chipText(cell), chipTone(cell), match(label, cell))
+        else sketch.rect(place, { stroke: 'line', weight: 1 })
+      })
     })
     x += width
   }

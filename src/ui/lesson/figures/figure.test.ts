@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest'
+import { buildLessonModel } from '../../../analysis/lesson/build.ts'
+import { cursorAt } from '../../../analysis/lesson/position.ts'
+import { planPlot, plotRequests } from '../../../lab/plot-plan.ts'
+import { keyOf } from '../../../lab/run-request.ts'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { FIGURES } from '../../../testing/lesson-figures.ts'
+import { slideProblems } from '../../../testing/library/slides.ts'
+import { exchange, trial } from '../../../testing/trial.ts'
+import { sceneOf } from '../scene.ts'
+import { onSharedAxes } from './shared-axes.ts'
+import { sweepFigure } from './sweep-figure.ts'
+
+const model = buildLessonModel(trial(exchange(1)), [])
+const cursor = cursorAt(model, model.events.length)
+const step = { to: cursor, figures: ['sample'], show: { cards: false } }
+const runOf = (figure) => ({ model, cursor, step, plots: new Map([['sample', figure]]) })
+const sceneWith = (figures, width = 840, height = 600) =>
+  sceneOf(figures.map(runOf), undefined, { width, height })
+const sample = (name) => FIGURES.find(({ title }) => title === name)
+
+test.each(FIGURES)(
+  '$title: fits alone, in a third of the width, at half height and on a phone',
+  (figure) => {
+    for (const [width, height] of [
+      [840, 600],
+      [290, 420],
+      [840, 270],
+      [420, 270],
+    ])
+      expect(
+        slideProblems({ runs: [] }, sceneWith([figure], width, height)),
+        `${width} × ${height}`,
+      ).toEqual([])
+  },
+)
+
+test('a small figure is magnified, and one that cannot be read is reported', () => {
+  expect(sceneWith([sample('Quorums')])[0].scale).toBe(2)
+  const [{ sketch }] = sceneWith([{ type: 'code', title: 'Long', lines: Array(60).fill('skip') }])
+  expect(sketch.problems).toEqual(['figure too large for its panel: "Long"'])
+})
+
+test('a table says how many rows it leaves out', () => {
+  const [{ sketch }] = sceneWith([sample('Table')])
+  expect(sketch.shapes.map(({ text }) => text).join()).toMatch(/\d+ of 40 rows/)
+})
+
+test('a cell keeps its identity as it moves through a queue', () => {
+  const [a, b] = ['a', 'b'].map((id) => ({ id, text: id }))
+  const placeOfB = (cells) =>
+    sceneWith([{ type: 'slots', title: 'Queue', rows: [{ cells }] }])[0].sketch.shapes.find(
+      ({ id }) => id === 'b',
+    ).box.x
+  expect(placeOfB([b, ''])).toBeLessThan(placeOfB([a, b]))
+})
+
+test('the bars of two runs have one scale', () => {
+  const bars = (value) => ({
+    type: 'bars',
+    title: 'Cost',
+    unit: 'ms',
+    rows: [{ label: 'A', parts: [{ value }] }],
+  })
+  const [short, long] = sceneWith([bars(10), bars(40)]).map(
+    ({ sketch, scale }) => scale * sketch.shapes.find(({ id }) => id?.startsWith('bar')).box.width,
+  )
+  expect(long / short).toBeCloseTo(4)
+})
+
+test('plots and Gantt charts take the extent of the larger run', () => {
+  const [plot, gantt] = [sample('Plot'), sample('Gantt chart')]
+  const larger = { ...plot, series: [{ label: 'A', points: [[30, 50]] }] }
+  expect(onSharedAxes(plot, larger)).toMatchObject({ x: { max: 30 }, y: { max: 50 } })
+  expect(onSharedAxes(gantt, { ...gantt, from: 1e6, to: 6e6 })).toMatchObject({ from: 0, to: 5e6 })
+})
+
+test('a sweep is drawn as the means of its first metric, or else says why it failed', () => {
+  const plan = planPlot(libraryDocument('pipeline'), 'buffers', 3)
+  const resultsOf = (result) =>
+    new Map(plotRequests(plan).map((each) => [keyOf(each), result(each)]))
+  const { series } = sweepFigure(
+    plan,
+    resultsOf(({ seed }) => ({ metrics: { [plan.metrics[0].name]: seed } })),
+  )
+  expect(series[0].points).toEqual(plan.lines[0].sweeps[0].values.map((x) => [x, 2]))
+  expect(
+    sweepFigure(
+      plan,
+      resultsOf(() => ({ sentence: 'It failed.' })),
+    ).fields[0].text,
+  ).toBe('It failed.')
+})

@@ -1,0 +1,56 @@
+/** The first metric of a scenario's sweep, as a figure. */
+import type { Figure, Plot } from '../../../analysis/lesson/figure.ts'
+import { boundPoints, type PlotPlan, plotSeries, unitOfMetric } from '../../../lab/plot-plan.ts'
+import type { RunResults } from '../../../lab/run-request.ts'
+import { seriesTone } from '../tones.ts'
+
+const withUnit = (label: string, unit: string): string => (unit ? `${label} (${unit})` : label)
+
+/** Each point is the mean over the seeds. A sweep over choices gives bars. */
+export function sweepFigure(plan: PlotPlan, results: RunResults): Figure {
+  const { title, parameter, lines, seeds } = plan
+  const metric = plan.metrics[0] as PlotPlan['metrics'][number]
+  const unit = unitOfMetric(metric)
+  const all = lines.map((line) => ({
+    name: lines.length > 1 ? line.name : '',
+    points: plotSeries(line, 0, results),
+  }))
+  const points = all.flatMap((line) => line.points)
+  const measured = points.filter(({ spread }) => spread)
+  if (measured.length === 0) {
+    const text = points.find(({ sentence }) => sentence)?.sentence ?? 'No run gave a result.'
+    return { type: 'message', title, fields: [{ text, tone: 'loss' }] }
+  }
+  if (parameter.kind === 'choice') {
+    const rows = all.flatMap(({ name, points }, i) =>
+      points.flatMap(({ x, spread }) => {
+        const choice = parameter.values.find(({ value }) => value === x)?.label ?? String(x)
+        const label = name ? `${choice}, ${name}` : choice
+        return spread ? [{ label, parts: [{ value: spread.mean, tone: seriesTone(i) }] }] : []
+      }),
+    )
+    return { type: 'bars', title, unit, rows }
+  }
+  const series: Plot['series'] = all.map(({ name, points }) => ({
+    label: name,
+    dots: true,
+    points: points.flatMap(({ x, spread }) => (spread ? [[Number(x), spread.mean] as const] : [])),
+  }))
+  // A bound far above the results would flatten them.
+  const most = 2 * Math.max(...measured.map(({ spread }) => spread?.mean ?? 0))
+  const xs = (all[0]?.points ?? []).map(({ x }) => Number(x))
+  const bounds = plan.bounds.map((bound) => ({
+    label: bound.name,
+    tone: 'pending' as const,
+    points: boundPoints(bound, xs, seeds[0] ?? 1, results).flatMap(({ x, y }) =>
+      y <= most ? [[x, y] as const] : [],
+    ),
+  }))
+  return {
+    type: 'plot',
+    title,
+    x: { label: withUnit(parameter.label, parameter.unit) },
+    y: { label: withUnit(metric.label, unit) },
+    series: [...series, ...bounds.filter(({ points }) => points.length > 0)],
+  }
+}
