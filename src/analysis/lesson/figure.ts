@@ -212,6 +212,7 @@ export interface Layers {
     readonly label: string
     readonly columns?: readonly [number, number]
   }[]
+  /** Give an empty list too, so that the boxes stay in place. */
   readonly arrows?: readonly Edge[]
   /** Joins the lowest boxes. An arrow between two of them runs along it. */
   readonly cable?: boolean

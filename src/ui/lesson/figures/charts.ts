@@ -121,7 +121,7 @@ export function drawPlot(whole: Canvas, plot: Plot): void {
           14,
         ) +
           8) /
-          0.3,
+          0.36,
       ),
       230,
     )

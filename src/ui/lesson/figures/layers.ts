@@ -32,7 +32,7 @@ export function drawLayers(canvas: Canvas, layers: Layers): void {
   const header = columns.some(({ label }) => label) ? LINE + 6 : 0
   const height = all.some(({ note }) => note) ? 46 : 36
   const gapBelow = (row: number): number =>
-    (arrows.length > 0 ? 32 : 10) + (boundaries.some(({ below }) => below === row) ? 20 : 0)
+    (layers.arrows ? 32 : 10) + (boundaries.some(({ below }) => below === row) ? 20 : 0)
   const gaps = Array.from({ length: rows - 1 }, (_, row) => gapBelow(row))
   const total = header + rows * height + sum(gaps) + (cable ? CABLE : 0) + 8
   const headings = columns.map(({ label = '' }) => captionWidth(label))

@@ -4,7 +4,19 @@ import { boundPoints, type PlotPlan, plotSeries, unitOfMetric } from '../../../l
 import type { RunResults } from '../../../lab/run-request.ts'
 import { seriesTone } from '../tones.ts'
 
-const withUnit = (label: string, unit: string): string => (unit ? `${label} (${unit})` : label)
+/** Some labels state their own unit. */
+const withUnit = (label: string, unit: string): string =>
+  unit && !/[/)]/.test(label) ? `${label} (${unit})` : label
+
+/** A choice is clear without the name of its parameter, unless it is only on or off. */
+function lineName({ axes: [axis], lines }: PlotPlan, name: string): string {
+  if (lines.length === 1) return ''
+  const prefix = `${axis?.label} `
+  const rest = name.slice(prefix.length)
+  return axis?.kind === 'choice' && name.startsWith(prefix) && !/^(on|off|yes|no)(,|$)/i.test(rest)
+    ? rest
+    : name
+}
 
 /** Each point is the mean over the seeds. A sweep over choices gives bars. */
 export function sweepFigure(plan: PlotPlan, results: RunResults): Figure {
@@ -12,7 +24,7 @@ export function sweepFigure(plan: PlotPlan, results: RunResults): Figure {
   const metric = plan.metrics[0] as PlotPlan['metrics'][number]
   const unit = unitOfMetric(metric)
   const all = lines.map((line) => ({
-    name: lines.length > 1 ? line.name : '',
+    name: lineName(plan, line.name),
     points: plotSeries(line, 0, results),
   }))
   const points = all.flatMap((line) => line.points)
