@@ -103,6 +103,8 @@ export class Process {
   /** Suspending or freezing leaves this unchanged, although the trace shows `suspended` or `frozen`. */
   state: ProcessState = 'none'
   suspended = false
+  /** Linked into the kernel, so that running it needs no context switch. */
+  isInKernel = false
   /** Its environment is migrating, so it does not run and incoming requests are deferred. */
   frozen = false
   /** The result of a Send that completed while it was frozen. */

@@ -17,6 +17,7 @@ export function wake(kernel: Kernel, process: Process, result: unknown): void {
 /** Charges a context switch to a ready process, then calls `onward`. Both wait while the process is suspended. */
 export function switchTo(kernel: Kernel, process: Process, onward: () => void): void {
   if (process.suspended) process.held = onward
+  else if (process.isInKernel) kernel.cpu.kernel(0, 'call', switched, { kernel, process, onward })
   else {
     const nanos = kernel.switchNs(kernel.lastScheduled, process)
     kernel.lastScheduled = process

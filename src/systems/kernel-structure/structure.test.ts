@@ -14,5 +14,8 @@ test('each removed layer saves time, down to the microkernel; a monolithic kerne
   )
   for (let i = 1; i < times.length; i++) expect(times[i]).toBeLessThan(times[i - 1])
   expect(metricsOf(document, { build: 'microkernel' }).invocationMs).toBe(times[4])
-  expect(metricsOf(document, { build: 'monolithic' }).invocationMs).toBeCloseTo(times[4] - 0.25)
+  expect(metricsOf(document, { build: 'monolithic' })).toMatchObject({
+    invocationMs: expect.closeTo(times[4] - 0.25),
+    contextSwitches: 1,
+  })
 })

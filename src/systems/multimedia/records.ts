@@ -5,7 +5,7 @@ export const records = {
   videoResent: point(3501, 'message', 'camera', { frame: number(), packet: number() }),
   videoDelivered: point(3502, 'message', 'player', {
     frame: number(),
-    latencyUs: number('since its capture'),
+    latencyUs: number('from capture to arrival; with reliable delivery, to delivery in order'),
   }),
   videoDecoding: point(3503, 'message', 'decoder', { frame: number() }),
   videoDecoded: point(3504, 'message', 'decoder', { frame: number(), isKeyFrame: flag() }),

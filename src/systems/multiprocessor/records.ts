@@ -5,8 +5,14 @@ export const records = {
     processor: number(),
     lineBytes: number('size of a cache line'),
   }),
-  cpuLoaded: point(3401, 'message', 'thread', { address: number(), value: number() }),
-  cpuStored: point(3402, 'message', 'thread', { address: number(), value: number() }),
+  cpuLoaded: point(3401, 'message', 'thread', {
+    address: number('unsigned, stored as its 32 bits'),
+    value: number(),
+  }),
+  cpuStored: point(3402, 'message', 'thread', {
+    address: number('unsigned, stored as its 32 bits'),
+    value: number(),
+  }),
   busTransaction: point(3403, 'message', 'thread that caused it', {
     line: number('cache line'),
     operation: text(),

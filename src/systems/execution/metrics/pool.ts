@@ -38,16 +38,16 @@ function responses(context: FoldContext): (endNs: number) => Responses {
   })
 }
 
-/** Omitting unfinished jobs would drop the slowest ones. */
+/** Omitting unfinished jobs would drop the slowest ones, but their ages alone measure nothing. */
 function atLeast(context: FoldContext): (endNs: number) => readonly number[] {
   const all = responses(context)
   return (endNs) => {
     const { ended, open } = all(endNs)
-    return [...ended, ...open]
+    return ended.length === 0 ? [] : [...ended, ...open]
   }
 }
 
-/** Mean response time; a lower bound if jobs are unfinished. */
+/** Mean response time of the jobs that were not rejected; a lower bound if some are unfinished, and no value if all are. */
 const responseSeconds: Metric = {
   name: 'responseSeconds',
   start(context) {

@@ -1,15 +1,17 @@
-import { countOf, lastOf, meanOf } from '../../../metrics/reducers.ts'
+import { MEAN, recordMetrics } from '../../../metrics/record-metrics.ts'
+import { countOf } from '../../../metrics/reducers.ts'
 import type { Metric } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const programs = ['layered-client']
 
-/** Mean time until a read returns its result or an error. */
-const invocationMs: Metric = {
-  name: 'invocationMs',
-  programs,
-  start: meanOf('lookupEnded', ({ durationUs }) => durationUs / 1000),
-}
+/** Mean time of the successful reads. */
+const invocationMs = recordMetrics('layered-client')(
+  'invocationMs',
+  'lookupEnded',
+  ({ durationUs, word }) => (word < 0 ? null : durationUs / 1000),
+  MEAN,
+)
 
 /** Times a process is scheduled, from the first read on. */
 const contextSwitches: Metric = {
@@ -24,19 +26,23 @@ const contextSwitches: Metric = {
   },
 }
 
-/** Share of the reads' time spent in the host system's copies, system calls and process switches. */
+/** Share of the successful reads' time spent in the host system's copies, system calls and process switches. */
 const hostSharePercent: Metric = {
   name: 'hostSharePercent',
   programs,
   start(context) {
-    let [host, total] = [0, 0]
+    let [current, host, total] = [0, 0, 0]
     context.on('layerCrossed', ({ durationUs, activity }) => {
-      if (!['file service', 'slow daemon'].includes(activity)) host += durationUs
+      if (!['file service', 'slow daemon'].includes(activity)) current += durationUs
     })
-    return lastOf('lookupEnded', ({ durationUs }) => {
-      total += durationUs
-      return (100 * host) / total
-    })(context)
+    context.on('lookupEnded', ({ durationUs, word }) => {
+      if (word >= 0) {
+        host += current
+        total += durationUs
+      }
+      current = 0
+    })
+    return () => (total > 0 ? (100 * host) / total : null)
   },
 }
 

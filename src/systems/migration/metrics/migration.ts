@@ -85,19 +85,24 @@ const copiedKB: Metric = {
   },
 }
 
-/** The client's longest response time. */
+/** The client's longest response time; no value if a request got no answer. */
 const sendDelayMs: Metric = {
   name: 'sendDelayMs',
   start(context) {
-    const opened = new Map<EntityId, number>()
-    let longest: number | null = null
-    context.on('sendOpen', ({ entity, time }) => {
-      opened.set(context.parentOf(entity), time)
+    const unanswered = new Map<EntityId, number>()
+    const clients = new Set<EntityId>()
+    let longest = 0
+    context.on('sendOpen', ({ entity, time }) => unanswered.set(context.parentOf(entity), time))
+    context.on('countHeard', ({ entity, time, count }) => {
+      clients.add(entity)
+      if (count < 0) return
+      longest = Math.max(longest, time - (unanswered.get(entity) ?? time))
+      unanswered.delete(entity)
     })
-    context.on('countHeard', ({ entity, time }) => {
-      longest = Math.max(longest ?? 0, time - (opened.get(entity) ?? time))
-    })
-    return () => (longest === null ? null : longest / NS_PER_MS)
+    return () =>
+      clients.size === 0 || [...clients].some((client) => unanswered.has(client))
+        ? null
+        : longest / NS_PER_MS
   },
 }
 

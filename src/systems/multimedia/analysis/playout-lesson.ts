@@ -21,12 +21,16 @@ export function describeLesson(lesson: Lesson): void {
 function describeScreen(lesson: Lesson): void {
   const buffer = new Map<number, number[]>()
   const screens = [{ index: -1, frame: 0, title: 'blank', cells: pixelsOf(0) }]
-  let [decoded, shown, lastDue] = [pixelsOf(0), pixelsOf(0), 0]
+  // Frames may be decoded out of order, so each builds on the nearest earlier one.
+  const pictures: number[][] = [pixelsOf(0)]
+  let [shown, lastDue] = [pixelsOf(0), 0]
   for (const player of lesson.processes('media-player')) lesson.row(0, player, 'Playout buffer', [])
   for (const record of lesson.records('videoDecoded', 'videoDue')) {
     const { index, host, frame } = record
     if (record.type === 'videoDecoded') {
-      decoded = decodeOnto(decoded, frame, record.isKeyFrame)
+      const previous = pictures.slice(0, frame).filter(Boolean).at(-1) ?? []
+      const decoded = decodeOnto(previous, frame, record.isKeyFrame)
+      pictures[frame] = decoded
       if (frame > lastDue) buffer.set(frame, decoded)
     } else {
       const { outcome } = record
@@ -46,7 +50,7 @@ function describeScreen(lesson: Lesson): void {
       record,
       host,
       'Playout buffer',
-      [...buffer.keys()].map((frame) => `#${frame}`),
+      [...buffer.keys()].sort((x, y) => x - y).map((frame) => `#${frame}`),
     )
   }
   lesson.figure('screen', (now) => {

@@ -1,12 +1,51 @@
 import { LARGEST, MEAN, recordMetrics } from '../../../metrics/record-metrics.ts'
 import type { Metric } from '../../../trace/fold.ts'
 import type { RecordOf } from '../../../trace/named-record.ts'
+import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 
 const video = recordMetrics('media-player')
 const film = recordMetrics('film-server')
 const missed = ({ outcome }: RecordOf<'videoDue'>): number => Number(outcome === 'missed')
+
+/** Has no value unless every display reached its last frame. */
+function ofWholeFilm(metric: Metric): Metric {
+  return {
+    ...metric,
+    start(context) {
+      let remaining: number | null = null
+      context.on(['playoutStarted', 'videoDue'], (record) => {
+        remaining = (remaining ?? 0) + (record.type === 'videoDue' ? -1 : record.frames)
+      })
+      const value = metric.start(context)
+      return (endNs) => (remaining === 0 ? value(endNs) : null)
+    },
+  }
+}
+
+/** For each viewer that starved or failed, the blocks that came late or never. */
+function lateBlocks(name: string, summary: (blocks: Set<number>[]) => number): Metric {
+  return {
+    name,
+    programs: ['film-server'],
+    start(context) {
+      const late = new Map<EntityId, Set<number>>()
+      const buffered = new Map<EntityId, number>()
+      const add = (viewer: EntityId, block: number) =>
+        late.set(viewer, (late.get(viewer) ?? new Set<number>()).add(block))
+      context.on('filmStarved', ({ entity, block }) => add(entity, block))
+      context.on('filmBuffered', ({ entity, block }) => buffered.set(entity, block))
+      context.on('filmClosed', ({ entity, outcome }) => {
+        if (outcome !== 'failed') return
+        const blocks = Number(programOf(context, entity)?.args.blocks ?? 1)
+        for (let block = (buffered.get(entity) ?? 0) + 1; block <= blocks; block++)
+          add(entity, block)
+      })
+      return () => summary([...late.values()])
+    },
+  }
+}
 
 /** Share of frames that were late or missing at their playout time. */
 const lateBlocksPercent = video(
@@ -44,15 +83,12 @@ const framesSpoiled = video('framesSpoiled', 'videoDue', ({ outcome }) =>
 const retransmissions = video('retransmissions', 'videoResent')
 /** Streams that the server accepted. */
 const streamsAdmitted = film('streamsAdmitted', 'filmAdmitted')
-/** Viewers that starved at least once. */
-const streamsGlitched = film(
-  'streamsGlitched',
-  'filmStarved',
-  ({ entity }) => entity,
-  (viewers) => new Set(viewers).size,
+/** Viewers that starved at least once, or whose stream failed. */
+const streamsGlitched = lateBlocks('streamsGlitched', (viewers) => viewers.length)
+/** Blocks that were late, or never came because their stream failed. */
+const glitches = lateBlocks('glitches', (viewers) =>
+  viewers.reduce((sum, { size }) => sum + size, 0),
 )
-/** Blocks that were late. */
-const glitches = film('glitches', 'filmStarved')
 /** Memory of the viewers' double buffers that was used. */
 const bufferKB = film('bufferKB', 'filmBuffered', ({ block, sizeKB }) =>
   block <= 2 ? sizeKB : null,
@@ -73,10 +109,7 @@ const seekMs: Metric = {
 }
 
 export const metrics: readonly Metric[] = [
-  lateBlocksPercent,
-  gapMaxMs,
-  jitterP95Ms,
-  framesSpoiled,
+  ...[lateBlocksPercent, gapMaxMs, jitterP95Ms, framesSpoiled].map(ofWholeFilm),
   retransmissions,
   streamsAdmitted,
   streamsGlitched,

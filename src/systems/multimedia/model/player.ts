@@ -1,5 +1,5 @@
 /** Reassembly, decoding and playout, as three threads. Only the decoder competes with batch work. */
-import type { Arguments, Pid, PortPacket, Program } from '../../../kernel/api.ts'
+import type { Arguments, FramePort, Pid, Program, Step } from '../../../kernel/api.ts'
 import {
   arg,
   Compute,
@@ -23,17 +23,19 @@ const DECODE_NS = 10e6
 const SLACK_NS = 2e6
 const DRIVER_PRIORITY = 100
 
+const dueNs = (args: Arguments<typeof PLAYER_ARGS>, frame: number): number =>
+  frame * VIDEO_FRAME_NS + Math.round(args.playoutMs) * 1e6
+
 /** `buffer` says of each decoded frame whether it is intact. */
 function* display(
   args: Arguments<typeof PLAYER_ARGS>,
   buffer: ReadonlyMap<number, boolean>,
 ): Program {
   yield* SetPriority(DRIVER_PRIORITY + 1)
-  const delayNs = Math.round(args.playoutMs) * 1e6
   const waits = args.lateFrames === 'awaited'
-  yield* Emit('playoutStarted', { frames: args.frames, dueMs: (VIDEO_FRAME_NS + delayNs) / 1e6 })
+  yield* Emit('playoutStarted', { frames: args.frames, dueMs: dueNs(args, 1) / 1e6 })
   for (let frame = 1; frame <= args.frames; frame++) {
-    const due = frame * VIDEO_FRAME_NS + delayNs
+    const due = dueNs(args, frame)
     yield* sleepUntil(due)
     while (waits && !buffer.has(frame)) yield* Delay(VIDEO_FRAME_NS)
     const onTime = buffer.has(frame) && (waits || (yield* GetTime()) <= due + SLACK_NS)
@@ -61,26 +63,47 @@ function* run(args: Arguments<typeof PLAYER_ARGS>, self: Pid): Program {
       yield* Emit('videoDecoded', { frame, isKeyFrame: key })
     }
   })
+  yield* reassemble(args, port, function* (frame, latencyNs) {
+    queue.push(frame)
+    queue.sort((x, y) => x - y)
+    yield* Emit('videoDelivered', { frame, latencyUs: Math.round(latencyNs / 1000) })
+    yield* V(queued)
+  })
+}
+
+/** Delivers complete frames. A difference frame waits for the frame before it until that one is due. */
+function* reassemble(
+  args: Arguments<typeof PLAYER_ARGS>,
+  port: FramePort,
+  deliver: (frame: number, latencyNs: number) => Step,
+): Program {
   const reliable = args.delivery === 'reliable'
-  const partial = new Map<number, Set<number>>()
-  const complete = new Set<number>()
-  for (let next = 1; ; ) {
-    const { from, sequence, offset, value } = (yield* port.receive()) as PortPacket
-    if (reliable) yield* port.send(from, 'ACK', sequence, { offset })
-    if (sequence < next) continue
-    const packets = (partial.get(sequence) ?? new Set<number>()).add(offset)
-    partial.set(sequence, packets)
-    if (packets.size < value) continue
-    complete.add(sequence)
-    if (!reliable) next = sequence
-    for (; complete.delete(next); next++) {
-      partial.delete(next)
-      queue.push(next)
-      yield* Emit('videoDelivered', {
-        frame: next,
-        latencyUs: Math.round(((yield* GetTime()) - next * VIDEO_FRAME_NS) / 1000),
-      })
-      yield* V(queued)
+  const packets = new Map<number, Set<number>>()
+  /** The arrival time of each complete frame that waits. */
+  const held = new Map<number, number>()
+  const delivered = new Set([0])
+  const heldUntil = (frame: number): number => {
+    if (delivered.has(frame - 1)) return 0
+    if (reliable) return Infinity
+    return isKeyFrame(args, frame) ? 0 : dueNs(args, frame - 1)
+  }
+  for (;;) {
+    const packet = yield* port.receive(Math.min(...[...held.keys()].map(heldUntil)))
+    if (packet) {
+      const { from, sequence, offset, value } = packet
+      if (reliable) yield* port.send(from, 'ACK', sequence, { offset })
+      if (delivered.has(sequence) || held.has(sequence)) continue
+      packets.set(sequence, (packets.get(sequence) ?? new Set<number>()).add(offset))
+      if (packets.get(sequence)?.size !== value) continue
+      packets.delete(sequence)
+      held.set(sequence, yield* GetTime())
+    }
+    for (const [frame, arrival] of [...held].sort(([x], [y]) => x - y)) {
+      const now = yield* GetTime()
+      if (now < heldUntil(frame)) continue
+      held.delete(frame)
+      delivered.add(frame)
+      yield* deliver(frame, (reliable ? now : arrival) - frame * VIDEO_FRAME_NS)
     }
   }
 }

@@ -73,10 +73,10 @@ function describeCaches(lesson: Lesson): void {
     if (record.host !== host) return
     if (type === 'busTransaction') bus.push(record.operation)
     else if ('processor' in record)
-      states.set(`${record.line} ${record.processor}`, STATES[record.type])
+      states.set(`${record.line >>> 0} ${record.processor}`, STATES[record.type])
     // The load of an atomic increment shares the row of its store.
     else if (next?.type !== 'cpuStored' || next.entity !== entity || next.time !== record.time) {
-      const { address, value } = record
+      const [address, value] = [record.address >>> 0, record.value]
       const line = Math.floor(address / Number(lineBytes))
       const label = `${threads.get(entity) ?? ''}${type === 'cpuStored' ? 'writes' : 'reads'}`
       if (type === 'cpuStored') latest.set(address, value)

@@ -11,7 +11,7 @@ const singleWriter: Checker = {
     context.on(
       ['lineInvalid', 'lineShared', 'lineModified'],
       ({ type, entity, line, processor, index }) => {
-        const key = `${line} of ${context.nameOf(context.parentOf(entity))}`
+        const key = `${line >>> 0} of ${context.nameOf(context.parentOf(entity))}`
         const copies = lines.get(key) ?? new Map<number, string>()
         lines.set(key, copies.set(processor, type))
         if (type === 'lineInvalid') copies.delete(processor)
@@ -38,7 +38,7 @@ const lastStoreLoaded: Checker = {
       verdict.exercised()
       if (value !== latest)
         verdict.broken(
-          `${context.nameOf(entity)} loads ${value} from address ${address}, but ${latest} was stored.`,
+          `${context.nameOf(entity)} loads ${value} from address ${address >>> 0}, but ${latest} was stored.`,
           index,
         )
     })

@@ -31,15 +31,17 @@ function timedBus(lineBytes: number, coherent: boolean): Perform {
   const caches = new SnoopingCaches(lineBytes, coherent)
   let freeAt = 0
   return function* (access) {
-    const { line, before, after, bus, changes } = caches.access(access)
+    const { before, after, bus, changes, ...result } = caches.access(access)
+    // Records hold signed numbers.
+    const [line, address] = [result.line | 0, access.address | 0]
     const now = yield* GetTime()
     for (const type of bus) {
       freeAt = Math.max(freeAt, now) + ADDRESS_NS + (type === 'BusUpgr' ? 0 : lineBytes * BYTE_NS)
       yield* Emit('busTransaction', { line, operation: type })
     }
     for (const [cpu, state] of changes) yield* Emit(STATE_KINDS[state], { line, processor: cpu })
-    if (access.op !== 'write') yield* Emit('cpuLoaded', { address: access.address, value: before })
-    if (access.op !== 'read') yield* Emit('cpuStored', { address: access.address, value: after })
+    if (access.op !== 'write') yield* Emit('cpuLoaded', { address, value: before })
+    if (access.op !== 'read') yield* Emit('cpuStored', { address, value: after })
     yield* Compute(HIT_NS + (bus.length > 0 ? freeAt - now : 0))
     return after
   }
@@ -76,17 +78,11 @@ function* increment(
 
 function parseAccess(item: unknown, position: number, processors: number): MemoryAccess {
   const { cpu, op, address, value = 1 } = (item ?? {}) as MemoryAccess
-  const whole = [cpu, address, value].every((each) => each === (each | 0))
-  if (
-    whole &&
-    cpu >= 1 &&
-    cpu <= processors &&
-    address >= 0 &&
-    ['read', 'write', 'add'].includes(op)
-  )
+  const whole = cpu === (cpu | 0) && address === address >>> 0 && value === (value | 0)
+  if (whole && cpu >= 1 && cpu <= processors && ['read', 'write', 'add'].includes(op))
     return { cpu, op, address, value }
   throw new BadInput(
-    `Access ${position} needs a cpu from 1 to ${processors}, an op (read, write or add), and 32-bit whole numbers as address and value.`,
+    `Access ${position} needs a cpu from 1 to ${processors}, an op (read, write or add), a whole address from 0 to 4294967295, and a signed 32-bit whole number as value.`,
     'accesses',
   )
 }

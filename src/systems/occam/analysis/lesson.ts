@@ -55,7 +55,8 @@ export function describeLesson(lesson: Lesson): void {
   })
   for (const record of lesson.records('occamFinished'))
     lesson.status(record, record.host, isRing ? 'done' : `result ${record.result}`, 'strong')
-  const cycle = graph.inCycle()
+  const stopped = new Set(lesson.records('processDestroyed').map(({ entity }) => entity))
+  const cycle = graph.inCycle().filter((process) => !stopped.has(process))
   const stuckAt = history.at(-1)?.index ?? 0
   for (const process of cycle) lesson.status(stuckAt + 1, process, 'deadlocked', 'loss')
   lesson.figure('wait-for', (now) => {

@@ -1,24 +1,39 @@
-import { LARGEST, recordMetrics } from '../../../metrics/record-metrics.ts'
+import { recordMetrics } from '../../../metrics/record-metrics.ts'
 import type { Metric } from '../../../trace/fold.ts'
 import { networksOf } from '../../../trace/networks.ts'
+import type { EntityId } from '../../../trace/record.ts'
 import { CHANNEL_KINDS, WaitForGraph } from '../../../trace/wait-for.ts'
 
 const metric = recordMetrics('occam-node')
 
-/** Transputers on a cycle of the wait-for graph when the run ends. */
+/** Live Transputers on a cycle of the wait-for graph when the run ends. */
 const processesDeadlocked: Metric = {
   name: 'processesDeadlocked',
   programs: ['occam-node'],
   start(context) {
     const graph = new WaitForGraph()
     context.on(CHANNEL_KINDS, (at) => graph.apply(at))
-    return () => graph.inCycle().length
+    const stopped = new Set<EntityId>()
+    context.on('processDestroyed', ({ entity }) => stopped.add(entity))
+    return () => graph.inCycle().filter((process) => !stopped.has(process)).length
   },
 }
 /** Outputs completed over links. */
 const exchangesDone = metric('exchangesDone', 'occamOutput')
-/** When the last process finished. */
-const makespanMs = metric('makespanMs', 'occamFinished', ({ time }) => time / 1e6, LARGEST)
+/** When the last process finished, if all of them did. */
+const makespanMs: Metric = {
+  name: 'makespanMs',
+  programs: ['occam-node'],
+  start(context) {
+    const programs = Object.values(context.setup.programs ?? {})
+    let unfinished = programs.filter(({ program }) => program === 'occam-node').length
+    let ms: number | null = null
+    context.on('occamFinished', ({ time }) => {
+      if (--unfinished === 0) ms = time / 1e6
+    })
+    return () => ms
+  },
+}
 /** Mean utilisation of the links, over both directions. */
 const linkBusyPercent: Metric = {
   name: 'linkBusyPercent',

@@ -51,8 +51,10 @@ function ofStream(
   }
 }
 
-/** Time until the last stage reaches the end of the stream. */
-export const makespanMs = ofStream('makespanMs', (_, nanos) => nanos / NS_PER_MS)
+/** Time until the last stage reaches the end of the stream; no value if records were lost. */
+export const makespanMs = ofStream('makespanMs', ({ sent, printed }, nanos) =>
+  printed < sent ? null : nanos / NS_PER_MS,
+)
 /** Records output by the last stage per second. */
 export const throughputPerSecond = ofStream(
   'throughputPerSecond',
@@ -77,17 +79,19 @@ export const stageBusyPercent: Metric = {
   name: 'stageBusyPercent',
   start(context) {
     const stream = streamOf(context)
-    const stages = new Set<EntityId>()
+    // By position, because a restarted stage is a new process.
+    const stages = new Map<EntityId, number>()
     const since = new Map<EntityId, number>()
-    const busy = new Map<EntityId, number>()
-    context.on('stageKnown', ({ entity, time }) => {
-      stages.add(entity)
+    const busy = new Map<number, number>()
+    context.on('stageKnown', ({ entity, position, time }) => {
+      stages.set(entity, position)
       since.set(entity, time)
     })
     context.on('change:state', ({ entity, after, time }) => {
-      if (!stages.has(entity)) return
+      const stage = stages.get(entity)
+      if (stage === undefined) return
       const from = since.get(entity)
-      if (from !== undefined) busy.set(entity, (busy.get(entity) ?? 0) + time - from)
+      if (from !== undefined) busy.set(stage, (busy.get(stage) ?? 0) + time - from)
       if (after === 'running') since.set(entity, time)
       else since.delete(entity)
     })

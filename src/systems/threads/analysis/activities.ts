@@ -64,7 +64,7 @@ export function drawActivities(
     'slotChosen',
     'threadSignalled',
     'processDestroyed',
-    'executed',
+    'replied',
     'burstOpen',
     'burstClose',
   )) {
@@ -72,7 +72,7 @@ export function drawActivities(
       followProcessor(record)
       continue
     }
-    const thread = record.type === 'executed' ? record.server : record.entity
+    const thread = record.type === 'replied' ? record.replier : record.entity
     if (!threads.has(thread)) continue
     close(thread, record)
     if (record.type === 'threadActivity') open.set(thread, record)

@@ -18,20 +18,24 @@ const contextSwitches: Metric = {
   start: countOf('burstOpen', ({ stage }) => stage === 'switch'),
 }
 
-/** Total duration of the threads' completed waits on locks, conditions, semaphores and entries. */
+/** Total duration of the threads' waits on locks, conditions, semaphores and entries, if the program finishes. */
 const waitMs: Metric = {
   name: 'waitMs',
   programs,
   start(context) {
     const since = new Map<EntityId, number>()
     let total = 0
+    let hasFinished = false
+    context.on(['parallelBegun', 'parallelEnded'], ({ type }) => {
+      hasFinished = type === 'parallelEnded'
+    })
     context.on(['threadActivity', 'processDestroyed'], (record) => {
       const { entity, time } = record
       total += time - (since.get(entity) ?? time)
       if (record.type === 'threadActivity' && record.activity === 'waiting') since.set(entity, time)
       else since.delete(entity)
     })
-    return () => total / 1e6
+    return () => (hasFinished ? total / 1e6 : null)
   },
 }
 

@@ -1,24 +1,55 @@
 import { countOf, lastOf, meanOf } from '../../../metrics/reducers.ts'
-import type { Metric } from '../../../trace/fold.ts'
+import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const programs = ['threaded-server']
 
-/** Replies per second, from the first request to the last reply. */
+/** Open requests after this long without a reply mean that the server has stalled. */
+const STALL_NS = 1e9
+
+/** A request is served if its block was read and the reply arrived; an error reply is a failure. */
+function serviceOf(context: FoldContext) {
+  const executed = new Set<EntityId>()
+  let [first, last, open, served, failed] = [0, 0, 0, 0, 0]
+  context.on('sendOpen', ({ time }) => {
+    first ||= time
+    open++
+  })
+  context.on('executed', ({ entity }) => executed.add(entity))
+  context.on('sendClose', ({ entity, time, result }) => {
+    last = time
+    open--
+    if (executed.delete(entity) && result === 'replied') served++
+    else if (result !== 'crashed' && result !== 'destroyed') failed++
+  })
+  return (endNs: number) => ({
+    served,
+    durationNs: (open > 0 ? endNs : last) - first,
+    hasFailed: failed > 0 || (open > 0 && endNs - last > STALL_NS),
+  })
+}
+
+/** Has no value if a request failed or the server stalled. */
+function unlessFailed(metric: Metric): Metric {
+  return {
+    ...metric,
+    start(context) {
+      const [service, value] = [serviceOf(context), metric.start(context)]
+      return (endNs) => (service(endNs).hasFailed ? null : value(endNs))
+    },
+  }
+}
+
+/** Successful reads per second, from the first request until the last one ends. */
 const requestsPerSecond: Metric = {
   name: 'requestsPerSecond',
   programs,
   start(context) {
-    let [first, last, replies] = [0, 0, 0]
-    context.on('sendOpen', ({ time }) => {
-      first ||= time
-    })
-    context.on('sendClose', ({ time, result }) => {
-      if (result !== 'replied') return
-      last = time
-      replies++
-    })
-    return () => (replies > 0 ? (replies * 1e9) / (last - first) : 0)
+    const service = serviceOf(context)
+    return (endNs) => {
+      const { served, durationNs } = service(endNs)
+      return served > 0 ? (served * 1e9) / durationNs : 0
+    }
   },
 }
 
@@ -89,7 +120,7 @@ const queueMs: Metric = {
 export const SERVER_METRICS = [
   requestsPerSecond,
   requestsAfterFault,
-  cpuIdlePercent,
+  unlessFailed(cpuIdlePercent),
   lostUpdates,
-  queueMs,
+  unlessFailed(queueMs),
 ]

@@ -80,7 +80,7 @@ export function* threadedServer(args: Arguments<typeof SERVER_ARGS>, self: Pid):
       } = yield* Receive()
       yield* work('look up', cpuMs * (1 - UPDATE_SHARE))
       const found = table.includes(block) || (yield* fetchBlock(block))
-      yield* Executed(from)
+      if (found) yield* Executed(from)
       yield* Reply(message(found ? Result.ok : Result.unreadable, block), from)
     }
   }

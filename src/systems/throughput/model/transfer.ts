@@ -30,6 +30,8 @@ export const SENDER_ARGS = {
   hardwareMicros: arg.number('interface time per 10,000 bytes', 800),
   overlap: arg.flag('whether the stages are pipelined', 'off'),
   timeout: arg.flag('whether a missing ACK causes a retransmission', 'on'),
+  periods: arg.number('if above 0, no round begins after this many periods', 0),
+  periodMs: arg.number('length of such a period', 1000),
 }
 
 export const RECEIVER_ARGS = {
@@ -104,8 +106,10 @@ export function* sendFile(args: Arguments<typeof SENDER_ARGS>, self: Pid): Progr
   const sizeOf = (packet: number): number => Math.min(size, bytes - (packet - 1) * size)
   const perRound = args.protocol === 'lean' ? BLAST_PACKETS : 1
   yield* Emit('bulkStarted', { recipient: receiver, bytes })
+  const stopAt = args.periods > 0 ? (yield* GetTime()) + args.periods * args.periodMs * 1e6 : null
   let next = 1
   for (let round = 1, failures = 0; next <= packets && failures < ATTEMPTS; round++) {
+    if (stopAt !== null && (yield* GetTime()) >= stopAt) break
     const last = Math.min(packets, next + perRound - 1)
     yield* sendRound({ args, port, receiver, sizeOf }, next, last, round)
     const deadline = args.timeout ? (yield* GetTime()) + TIMEOUT_NS : Infinity

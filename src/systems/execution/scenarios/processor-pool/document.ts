@@ -111,7 +111,7 @@ const servers: readonly ProcessPart[] = [
 export const processorPool: ScenarioDocument = {
   format: 1,
   id: 'processor-pool',
-  revision: 4,
+  revision: 5,
   title: 'The processor pool',
   subtitle: 'Mine or ours',
   section: 'Parallelism',

@@ -130,7 +130,7 @@ export const lesson: Lesson = {
     }),
     step('end', 'How well were the processors used?', {
       at: { kind: 'runEnd' },
-      text: 'For **{metric:idleWhileQueuedPercent}** of the time, a job was waiting although a processor was idle.\n\nThe mean **response time**, from submission to completion, was {metric:responseSeconds}. Unfinished jobs count up to the end of the run.',
+      text: 'For **{metric:idleWhileQueuedPercent}** of the time, a job was waiting although a processor was idle.\n\nMean **response time**, from submission to completion: {metric:responseSeconds}. Unfinished jobs count up to the end of the run; rejected jobs do not count.',
       figure: 'waiting',
       highlight: ['waiting jobs', 'idle processors'],
     }),
@@ -262,7 +262,7 @@ export const lesson: Lesson = {
     }),
     outcome('No job was rejected', {
       when: [metricIs('jobsRefused', '=', 0)],
-      text: 'The mean response time was at least {metric:responseSeconds}.',
+      text: 'Lower bound on the mean response time: {metric:responseSeconds}.',
     }),
   ],
   takeaway: {

@@ -1,13 +1,5 @@
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import {
-  atLeast,
-  below,
-  bound,
-  is,
-  isNot,
-  metric,
-  parameter,
-} from '../../../../document/shorthand.ts'
+import { atLeast, below, bound, is, isNot, metric } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
 
@@ -30,7 +22,7 @@ const ROUTE = {
 export const document: ScenarioDocument = {
   format: 1,
   id: 'hosted-or-bare',
-  revision: 1,
+  revision: 2,
   title: 'Kernel structure: hosted, monolithic, microkernel',
   subtitle: 'Where the time goes',
   section: 'Structure',
@@ -42,16 +34,7 @@ export const document: ScenarioDocument = {
   network: { preset: 'eth10', metres: 200 },
   hosts: [
     { name: 'A', role: 'workstation', metre: 50, processor: 'survey' },
-    // A service in the kernel runs without a switch of address space.
-    {
-      name: 'S',
-      role: 'server',
-      metre: 150,
-      processor: 'survey',
-      options: {
-        threadSwitchMicros: parameter('build', { hosted: 250, microkernel: 250, monolithic: 0 }),
-      },
-    },
+    { name: 'S', role: 'server', metre: 150, processor: 'survey' },
   ],
   processes: [
     {

@@ -11,6 +11,7 @@ import {
 } from '../../../../document/shorthand.ts'
 
 const DONE = { kind: 'lookupEnded' }
+const SUCCEEDED = { ...DONE, where: { word: 1001 } }
 const DAEMONS = [is('build', 'hosted'), atMost('layersRemoved', 3), atLeast('legsPerInvocation', 4)]
 const CRASH = {
   interventions: [{ time: 3_500_000, action: 'destroy', target: 'S.files' }],
@@ -34,12 +35,12 @@ export const lesson: Lesson = {
       highlight: ['READ*'],
     }),
     step('reply', 'The reply takes the same route', {
-      at: DONE,
+      at: SUCCEEDED,
       text: 'The DATA returns the way the request came. The read took {metric:invocationMs}, of which the file service needed 1 ms.',
       highlight: ['DATA*'],
     }),
     step('costs', 'Where the time goes', {
-      at: DONE,
+      at: SUCCEEDED,
       figure: 'costs',
       text: 'On Unix, every message costs two pipe copies, two system calls and a process switch.\n\nIn this run they take {metric:hostSharePercent} of the time.',
     }),

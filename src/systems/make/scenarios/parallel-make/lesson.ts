@@ -94,10 +94,10 @@ export const lesson: Lesson = {
       highlight: ['big.o'],
       look: ['*'],
     }),
-    step('link', 'The serial part limits the speedup', {
+    step('link', 'Idle workers limit the speedup', {
       at: { kind: 'makeEnded' },
       when: [is('answers', 'when-done')],
-      text: 'The gaps in the chart are idle workers: {metric:processorsIdlePercent} of the pool’s time.\n\nMore workers do not shorten the part that cannot run in parallel. This is **Amdahl’s law**.',
+      text: 'The gaps in the chart are idle workers: {metric:processorsIdlePercent} of the pool’s time.\n\nSome jobs, such as the final link, must run alone. But waiting for a long job that started late is a **scheduling loss**, which a better order avoids.',
       highlight: ['Workers'],
       look: ['*'],
     }),
@@ -171,7 +171,7 @@ export const lesson: Lesson = {
         answer('More than twice the critical path', '>', 26),
       ],
       because:
-        'The critical path is now the larger bound. The rest is file I/O: all workers queue at F at the same time.',
+        'More workers cannot shorten the critical path: this is **Amdahl’s law**. The rest is file I/O, because all workers queue at F at the same time.',
     },
     {
       id: 'crash',

@@ -78,7 +78,7 @@ const asks = is('inDoubt', 'asks')
 export const processMigration: ScenarioDocument = {
   format: 1,
   id: 'process-migration',
-  revision: 6,
+  revision: 7,
   title: 'Process migration',
   subtitle: 'Move without a blink',
   section: 'Parallelism',

@@ -5,11 +5,13 @@ import { parameters } from './parameters.ts'
 
 const STREAM = bound('frames', 'delivery', 'compressionRatio', 'keyframeEvery')
 const HOST = { role: 'workstation', processor: 'survey', buffers: 16 }
+/** A file that no network can carry in time, sent for as long as the film lasts. */
+const LOAD = { fileKB: 1_000_000, periods: parameter('frames'), periodMs: 40 }
 
 export const lateIsLost: ScenarioDocument = {
   format: 1,
   id: 'late-is-lost',
-  revision: 1,
+  revision: 2,
   title: 'Real-time voice and video',
   subtitle: 'Speech will not wait',
   section: 'Wide area and future',
@@ -76,7 +78,7 @@ export const lateIsLost: ScenarioDocument = {
       host: 'S',
       program: 'bulk-sender',
       startMs: 100,
-      args: { overlap: 'on', protocolMicros: 100 },
+      args: { overlap: 'on', protocolMicros: 100, ...LOAD },
       when: [atLeast('bulk', 1)],
     },
   ],

@@ -44,13 +44,13 @@ export const lesson: Lesson = {
     step('contention', 'Ethernet reserves nothing', {
       at: due(10),
       when: [atLeast('bulk', 1), is('network', 'eth10')],
-      text: 'A competes with the bulk senders and backs off after each collision, so its delay varies: the jitter is **{metric:jitterP95Ms}**. Choose FDDI under Parameters to compare.',
+      text: 'A competes with the bulk senders and backs off after each collision, so its delay varies. Jitter in this run: **{metric:jitterP95Ms}**. Choose FDDI under Parameters to compare.',
       highlight: ['A', 'not ready'],
     }),
     step('reserved', 'The timed token reserves time', {
       at: due(10),
       when: [atLeast('bulk', 1), is('network', 'fddi')],
-      text: 'A may send video for 0.5 ms on every visit of the token, however much bulk data is waiting. The jitter is **{metric:jitterP95Ms}**.',
+      text: 'A may send video for 0.5 ms on every visit of the token, however much bulk data is waiting. Jitter in this run: **{metric:jitterP95Ms}**.',
       highlight: ['A', 'not ready'],
     }),
     step('missed', 'Real-time delivery skips a frame', {
@@ -63,7 +63,7 @@ export const lesson: Lesson = {
       at: MISSED,
       when: LOSSY,
       figure: 'screen',
-      text: 'The film shows one moving ball. B has nothing new to display, so its picture freezes and falls behind the camera’s. The longest freeze in this run is **{metric:gapMaxMs}**.',
+      text: 'The film shows one moving ball. B has nothing new to display, so its picture freezes and falls behind the camera’s. Longest freeze in this run: **{metric:gapMaxMs}**.',
       highlight: ['B'],
     }),
     step('reliable', 'Reliable delivery waits', {
@@ -153,7 +153,7 @@ export const lesson: Lesson = {
     }),
     outcome('Playout does not wait', {
       when: [{ occurs: MISSED }],
-      text: 'Frames spoiled in this run: {metric:framesSpoiled}. The longest freeze is {metric:gapMaxMs}.',
+      text: 'Frames spoiled in this run: {metric:framesSpoiled}. Longest freeze: {metric:gapMaxMs}.',
     }),
   ],
   takeaway: {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { trialDoubled } from '../../../../testing/doubled.ts'
 import { failingExtremes } from '../../../../testing/extremes.ts'
+import { runVariant } from '../../../../testing/library/variant.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { lateIsLost } from './document.ts'
 
@@ -21,9 +22,29 @@ test('compression fits a 13 Mb/s film onto an Ethernet', () => {
 })
 
 test('the timed token bounds the jitter that bulk traffic causes', () => {
-  expect(run({ bulk: 4, network: 'fddi' }).jitterP95Ms).toBeLessThan(16)
+  const { jitterP95Ms } = run({ bulk: 4, network: 'fddi' })
+  expect(jitterP95Ms).toBeGreaterThan(4)
+  expect(jitterP95Ms).toBeLessThan(16)
   expect(run({ bulk: 4 }).jitterP95Ms).toBeGreaterThan(16)
 })
+
+test.each([1, 10])(
+  'an overtaken frame plays if it is in time, with compression %d',
+  (compressionRatio) => {
+    const parameters = { lossPercent: 0, playoutMs: 500, compressionRatio }
+    const spoiled = (micros) =>
+      runVariant('late-is-lost', {
+        parameters,
+        faults: [`0ms:delay:A.camera/frame11/DATA.1=${micros}`],
+      }).metrics.framesSpoiled
+    expect([45_000, 450_000, 600_000].map(spoiled)).toEqual([0, 0, compressionRatio])
+  },
+)
+
+test('the bulk load lasts as long as the film', () =>
+  expect(run({ bulk: 4, frames: 100 }).framesSent).toBeGreaterThan(
+    1.8 * run({ bulk: 4, frames: 50 }).framesSent,
+  ))
 
 test('two streams are checked separately', () =>
   expect(trialDoubled(lateIsLost, {}, { offsetMs: 5 }).summary.violations).toEqual([]))

@@ -8,7 +8,7 @@ const STREAM = bound('streamKbps', 'blockKB', 'blocks')
 export const streamFromDisk: ScenarioDocument = {
   format: 1,
   id: 'stream-from-disk',
-  revision: 1,
+  revision: 2,
   title: 'Real-time disk scheduling',
   subtitle: 'One film too many',
   section: 'Wide area and future',

@@ -59,7 +59,7 @@ export const lesson: Lesson = {
     step('edf', 'Earliest deadline first', {
       at: buffered(3),
       when: [is('scheduler', 'edf')],
-      text: 'The disk always serves the viewer whose buffer will run out first. Work without a deadline gets only the time that is left.',
+      text: 'The disk always serves the viewer whose buffer will run out first. With equal periods, that is the order of the requests. It differs from FIFO only in putting work without a deadline last.',
       highlight: ['disk'],
     }),
     step('bulk', 'FIFO ignores deadlines', {
@@ -111,7 +111,7 @@ export const lesson: Lesson = {
         answer('Everyone’s', '=', 4),
       ],
       because:
-        'Four reads take longer than a period, and each late read delays the next. Under overload, earliest deadline first makes everyone late.',
+        'Four reads take longer than a period, and each late read delays the next. The cause is overload, not the scheduler: FIFO makes everyone late too.',
       reveal: { to: { kind: 'filmReadEnded', nth: 26 }, highlight: ['frozen'] },
     },
   ],

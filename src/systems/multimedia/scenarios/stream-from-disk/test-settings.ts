@@ -7,4 +7,49 @@ export const settings: TestSettings = {
     { prediction: 'admitted', parameters: { blockKB: 128 }, answer: /^Three/ },
     { prediction: 'overload', parameters: { streams: 3 }, answer: /^Nobody/ },
   ],
+  outage: [
+    {
+      faults: ['0ms:crash:F'],
+      expected: {
+        streamsAdmitted: 0,
+        streamsGlitched: 4,
+        glitches: 16,
+        seekMs: { notHealth: 'work done' },
+        bufferKB: 0,
+      },
+    },
+    {
+      faults: ['500ms:crash:F'],
+      expected: {
+        streamsAdmitted: { notHealth: 'they were admitted before the crash' },
+        streamsGlitched: 4,
+        glitches: 10,
+        seekMs: { notHealth: 'work done' },
+        bufferKB: 'lower',
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'admission control protects the admitted viewers',
+      metric: 'glitches',
+      effect: 'lowers',
+      with: { parameters: { streamKbps: 3400, blocks: 8 } },
+      without: { parameters: { admission: 'off' } },
+    },
+    {
+      claim: 'deadlines keep bulk reads from delaying viewers',
+      metric: 'glitches',
+      effect: 'lowers',
+      with: { parameters: { bulk: 'on' } },
+      without: { parameters: { scheduler: 'fifo' } },
+    },
+    {
+      claim: 'overload makes viewers late under FIFO too',
+      metric: 'streamsGlitched',
+      effect: 'raises',
+      with: { parameters: { streamKbps: 3400, blocks: 8, admission: 'off', scheduler: 'fifo' } },
+      without: { parameters: { streams: 3 } },
+    },
+  ],
 }

@@ -36,6 +36,21 @@ test('a list of accesses gives the MSI transactions', () => {
   expect(records(trace, Kind.cpuLoaded).map((i) => trace.b(i))).toEqual([0, 0, 7, 7])
 })
 
+test('addresses have 32 bits without a sign', () => {
+  const address = 0xa1663dc4
+  const trace = replay([
+    { cpu: 1, op: 'write', address, value: 7 },
+    { cpu: 2, op: 'read', address },
+    { cpu: 2, op: 'read', address: address - 2 ** 31 },
+  ])
+  expect(records(trace, Kind.cpuLoaded).map((i) => [trace.a(i) >>> 0, trace.b(i)])).toEqual([
+    [address, 7],
+    [address - 2 ** 31, 0],
+  ])
+  for (const address of [-1, 2 ** 32, 0.5, '4'])
+    expect(() => replay([{ cpu: 1, op: 'read', address }])).toThrow(/Access 1 needs/)
+})
+
 test('a malformed access is refused by its position', () =>
   expect(() => replay([{ cpu: 4, op: 'read', address: 0 }])).toThrow(/Access 1 needs/))
 

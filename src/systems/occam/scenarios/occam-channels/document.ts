@@ -32,7 +32,7 @@ function links(
 export const occamChannels: ScenarioDocument = {
   format: 1,
   id: 'occam-channels',
-  revision: 1,
+  revision: 2,
   title: 'Occam channels and deadlock',
   subtitle: 'Both speak first',
   section: 'Parallelism',

@@ -52,7 +52,7 @@ const toOneStage = (happens: string): readonly Condition[] => [
 export const pipeline: ScenarioDocument = {
   format: 1,
   id: 'pipeline',
-  revision: 7,
+  revision: 8,
   title: 'Pipelines',
   subtitle: 'The slowest stage sets the pace',
   section: 'Parallelism',

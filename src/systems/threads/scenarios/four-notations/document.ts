@@ -8,7 +8,7 @@ const RECHECKS = [is('waitingTest', 'while')]
 export const document: ScenarioDocument = {
   format: 1,
   id: 'four-notations',
-  revision: 1,
+  revision: 2,
   title: 'Rendezvous, monitors and semaphores',
   subtitle: 'Four notations for parallelism',
   section: 'Parallelism',

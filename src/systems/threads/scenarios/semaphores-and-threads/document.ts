@@ -6,7 +6,7 @@ import { parameters } from './parameters.ts'
 export const document: ScenarioDocument = {
   format: 1,
   id: 'semaphores-and-threads',
-  revision: 1,
+  revision: 2,
   title: 'Threads and semaphores',
   subtitle: 'A server that may block',
   section: 'Structure',
