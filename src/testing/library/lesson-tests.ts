@@ -60,7 +60,7 @@ export function testLesson(document) {
         const where = `with ${JSON.stringify(change)}`
         expect(bindDocument(document, parameters).sentence, where).toBeUndefined()
         const run = needsRun
-          ? finishedRun(asked, { parameters, interventions }, level)
+          ? finishedRun(asked, { parameters, interventions: interventions ?? [] }, level)
           : { parameters: valuesOf(document, parameters) }
         expect
           .soft(
