@@ -31,7 +31,7 @@ export function fateOf(
   { to, at, lost }: Arrival<LessonNode>,
 ): Fate | undefined {
   if (!lost) return undefined
-  if (['ignored', 'overrun', 'refused'].includes(lost)) return 'refused'
+  if (['ignored', 'overrun', 'refused', 'discarded'].includes(lost)) return 'refused'
   const { trace } = model
   const cuts = model.setup.networks ? [] : partitionsAt(model, at)
   const isCut =

@@ -34,6 +34,8 @@ function signature(item: Item, { barriers, spans, keyOf }: Folding): string {
 
 /** A round must not begin between a request and its reply, if a later start avoids that. */
 function offsetOfRound(items: readonly Item[], first: number, length: number): number {
+  const asks = ({ tone }: Item): boolean => tone === 'request' || tone === 'group'
+  if (!items.slice(first, first + length).some(asks)) return 0
   for (let offset = 0; offset < length; offset++) {
     const round = items.slice(first + offset, first + offset + length)
     const start = round[0]?.at ?? 0

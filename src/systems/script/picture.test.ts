@@ -29,6 +29,18 @@ const rowsOf = ({ cards }, name) =>
 const labelsIn = ({ items }) => items.all.map(({ label }) => label)
 const post = (message, fields) => ({ post: { to: 'S1', message, with: fields } })
 
+test('a message waits until the script takes it, if the script posts first', () => {
+  const reply = { post: { to: 'client', message: 'SECOND' } }
+  const model = modelOf(
+    [post('FIRST'), { take: true }],
+    [{ sleep: { ms: 5 } }, reply, { take: { timeoutMs: 9 } }],
+  )
+  const [first] = model.items.all
+  const second = model.items.all.find(({ node }) => node.name === 'S1')
+  expect(first.arrivals[0].at).toBeLessThan(second.at)
+  expect(first.arrivals[0].taken).toBeGreaterThan(second.at)
+})
+
 test.each([
   ['x = S1', 'S1'],
   ['x = 0; x = max(x, S2)', 'S2'],

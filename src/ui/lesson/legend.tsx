@@ -1,5 +1,6 @@
 /** The Lesson view's symbols, drawn by the code that draws them in the picture. */
 import type { ReactElement } from 'react'
+import type { Fate } from '../../analysis/lesson/cable.ts'
 import type { Tone } from '../../analysis/lesson/figure.ts'
 import { drawFailure } from './sequence/arrows.ts'
 import { drawBracket } from './sequence/items.ts'
@@ -19,10 +20,10 @@ const chip =
   (sketch) =>
     sketch.chip(BOX, text, tone)
 const failure =
-  (reason: string): Draw =>
+  (fate: Fate): Draw =>
   (sketch) => {
     sketch.line([24, 2], [44, 18], { stroke: 'request', weight: 2 })
-    drawFailure(sketch, [44, 18], reason)
+    drawFailure(sketch, [44, 18], fate)
   }
 
 const ENTRIES: Readonly<Record<string, Draw>> = {

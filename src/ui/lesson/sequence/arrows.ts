@@ -1,5 +1,5 @@
 /** Draws the arrows of one message: in flight, waiting, delivered, lost, refused or cut off. */
-import { sideOf } from '../../../analysis/lesson/cable.ts'
+import { type Fate, fateOf, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
 import { type Moment, progressOf } from '../moment.ts'
 import { along, boxAround, overlap, type Point, pathThrough, type Sketch } from '../sketch.ts'
@@ -12,25 +12,25 @@ import type { Layout } from './layout.ts'
 export interface Ray {
   readonly line: Line
   readonly tip: Point
+  readonly fate: Fate | undefined
+  /** The word beside the sign of its fate. */
   readonly lost: string | undefined
   /** From the tip, beside the receiver's lane, and onto it once the message is taken. */
   readonly wait: readonly Point[]
 }
 
 const WAIT_OFFSET = 19
-/** The message reached its receiver, which did not want it. */
-const REFUSALS = ['ignored', 'discarded', 'refused']
 
 /** The lane just beyond a partition that stops a message on its way to `to`. */
 function laneBeyondPartition(
   { model }: Moment,
   grid: Grid,
-  { node, at: sent }: Item,
+  { node }: Item,
   to: LessonNode,
   arrives: number,
 ): number | undefined {
   if (model.setup.networks) return undefined
-  const partitions = model.partitions.filter(({ at, end }) => at < arrives && end > sent)
+  const partitions = partitionsAt(model, arrives)
   const isBeyond = (other: LessonNode): boolean =>
     sideOf(partitions, node) !== sideOf(partitions, other)
   if (!isBeyond(to)) return undefined
@@ -40,8 +40,10 @@ function laneBeyondPartition(
     .flat()
     .filter(isBeyond)
     .map((other) => (grid.laneOf(other) - own) * direction)
-    .filter((distance) => distance > 0)
-  return own + direction * Math.min(...distances)
+  // The arrow passes isolated machines on its way, and stops at the last boundary.
+  let distance = Math.abs(grid.laneOf(to) - own)
+  while (distance > 1 && distances.includes(distance - 1)) distance--
+  return own + direction * distance
 }
 
 export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: number): Ray[] {
@@ -51,18 +53,21 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
   const own = grid.laneOf(item.node)
   const from: Point = [x, laneY(grid, item.node)]
   const rays = new Map<string, Ray>()
-  item.arrivals.forEach(({ to: node, at, taken, lost: fate }, i) => {
+  item.arrivals.forEach((arrival, i) => {
+    const { to: node, at, taken } = arrival
     if (grid.laneOf(node) === own) return
-    const beyond = fate ? laneBeyondPartition(moment, grid, item, node, at) : undefined
+    const fate = at < prefix ? fateOf(moment.model, item, arrival) : undefined
+    const beyond =
+      fate === 'cut off' ? laneBeyondPartition(moment, grid, item, node, at) : undefined
     const lane = beyond ?? grid.laneOf(node)
     const side = Math.sign(own - lane)
     const to: Point = [endXs[i] ?? x, grid.y(2 * lane)]
-    const lost = at < prefix ? fate && (beyond === undefined ? fate : 'cut off') : undefined
+    const lost = fate === 'cut off' ? fate : fate && arrival.lost
     const height = Math.abs(to[1] - from[1])
     const lastGap = Math.abs(to[1] - grid.y(2 * lane + side))
     // The sign is on the partition's line, unless the label is there.
     const isAtPartition = beyond !== undefined && Math.abs(lane - own) > 1
-    const short = isAtPartition ? lastGap : REFUSALS.includes(lost ?? '') ? 6 : 0.4 * lastGap
+    const short = isAtPartition ? lastGap : fate === 'refused' ? 8 : 0.4 * lastGap
     // The tip must show beyond the label, which is in the first gap.
     const firstGap = Math.abs(grid.y(2 * own - side) - from[1])
     const least = Math.min(1.8 * firstGap, firstGap + 24) / height
@@ -80,7 +85,13 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
             [takenX, to[1]],
           ]
     const copy = item.arrivals.slice(0, i).filter((other) => other.to === node).length
-    const ray = { line: [from, end] as const, tip, lost, wait: taken && at < prefix ? wait : [] }
+    const ray = {
+      line: [from, end] as const,
+      tip,
+      fate,
+      lost,
+      wait: taken && at < prefix ? wait : [],
+    }
     rays.set(`${lane} ${lost} ${copy}`, ray)
   })
   return [...rays.values()]
@@ -100,18 +111,21 @@ export function drawRay(sketch: Sketch, { tone, dashed }: Item, ray: Ray, weight
   if (end) sketch.arrow(corner, end, tone, { weight })
 }
 
-/** A cross for a loss, a bar for a refusal, and two strokes where a partition cuts the path. */
-export function drawFailure(sketch: Sketch, [x, y]: Point, reason: string): void {
-  const paint = { stroke: 'loss', weight: 3 }
-  if (reason === 'cut off') sketch.path(`M${x - 9} ${y + 1}l18 -9m-18 16l18 -9`, paint)
-  else if (REFUSALS.includes(reason)) sketch.path(`M${x - 9} ${y}h18`, { ...paint, weight: 5 })
-  else sketch.cross([x, y])
+/** The same signs as on the cable: a cross, a struck circle and two bars. */
+export function drawFailure(sketch: Sketch, [x, y]: Point, fate: Fate): void {
+  if (fate === 'lost') sketch.cross([x, y])
+  else if (fate === 'cut off')
+    sketch.path(`M${x - 9} ${y - 3}h18m-18 6h18`, { stroke: 'loss', weight: 3 })
+  else {
+    const struck = `M${x - 6} ${y}a6 6 0 1 0 12 0a6 6 0 1 0 -12 0m-1 7l14 -14`
+    sketch.path(struck, { stroke: 'timer', fill: 'surface', weight: 2.5 })
+  }
 }
 
 export function drawFailures(sketch: Sketch, { highlights }: Moment, rays: readonly Ray[]): void {
   const signs = rays.filter(({ lost }) => lost).map(({ tip }) => boxAround(tip, 14, 14))
-  for (const { tip, lost } of rays) {
-    if (!lost) continue
+  for (const { tip, fate, lost } of rays) {
+    if (!fate || !lost) continue
     const [x, y] = tip
     const width = textWidth(lost, 13) + 6
     const places = [1, -1].map((side) => boxAround([x + side * (width / 2 + 11), y], width, 18))
@@ -122,8 +136,8 @@ export function drawFailures(sketch: Sketch, { highlights }: Moment, rays: reado
         !rays.some((ray) => !ray.lost && crosses(ray.line, y) && touches(place, ray.line)),
     )
     const box = sketch.firstFree(clear)
-    if (box) sketch.label(box, lost, 'loss', highlights.ofLoss(lost))
+    if (box) sketch.label(box, lost, fate === 'refused' ? 'timer' : 'loss', highlights.ofLoss(lost))
     else sketch.highlight(boxAround(tip, 18, 18), highlights.ofLoss(lost), {})
-    drawFailure(sketch, tip, lost)
+    drawFailure(sketch, tip, fate)
   }
 }

@@ -43,9 +43,12 @@ export interface Spacing {
 }
 
 /** On a shared lane a label also names its machine. */
-export function textOf({ item, group }: Entry, grid: Grid, prefix: number): string {
+export function textOf({ item, source, group, text }: Entry, grid: Grid, prefix: number): string {
   const isShared = (grid.all[grid.laneOf(item.node)]?.length ?? 0) > 1
-  return `${item.type !== 'message' && isShared ? `${item.node.name}: ` : ''}${labelOf(group, prefix)}`
+  // In a bracket, `DATA #1` stands for every round's DATA.
+  const isRepeated = group.type === 'single' && (source.cycle?.rounds[1] ?? NONE) < prefix
+  const label = text ?? ((isRepeated && item.train) || labelOf(group, prefix))
+  return item.type !== 'message' && isShared ? `${item.node.name}: ${label}` : label
 }
 
 /** Two lines that are as equal as possible. */

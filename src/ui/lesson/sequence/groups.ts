@@ -18,6 +18,8 @@ export interface Entry {
   /** The possibly folded item that it is drawn for. */
   readonly source: Item
   readonly group: Group
+  /** Replaces the group's label. */
+  readonly text?: string | undefined
 }
 
 export interface Selection {

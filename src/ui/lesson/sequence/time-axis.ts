@@ -1,7 +1,7 @@
 /** Spaces events by simulated time. Their places are given, so the labels must find room around them. */
 import { scaleLinear } from 'd3-scale'
 import { brief } from '../../../analysis/numbers.ts'
-import { type Box, boxAround, clamp, type Sketch } from '../sketch.ts'
+import { type Box, boxAround, clamp, type Point, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { type Grid, labelSize, laneY, linesOf, pointAt, type Slot, type Spacing } from './grid.ts'
 import { entriesOf, type Selection, type Sharing } from './groups.ts'
@@ -40,12 +40,19 @@ function placesOf(slot: Slot, slots: readonly Slot[], grid: Grid, textSize: numb
       .filter((row) => row === 0 || Math.abs(gap) > 1.5 * height + 12)
       .map((row) => at(...pointAt(line, from + gap + row * height * Math.sign(gap))))
     const outer = outerPlaces(slot, slots, grid, size)
-    return slot.group.type === 'single' ? [...onArrow, ...outer] : [...outer, ...onArrow]
+    return slot.group.type === 'single' && !slot.text
+      ? [...onArrow, ...outer]
+      : [...outer, ...onArrow]
   }
   const { x, item, endXs } = slot
   const y = laneY(grid, item.node)
   const end = item.type === 'span' ? Math.min(right, endXs[0] ?? right) : x
-  const isInside = item.type !== 'span' || end - x >= width
+  // A chip on the lane would hide where later arrows begin and end.
+  const isCovered = ([atX, atY]: Point): boolean => atY === y && x + 1 < atX && atX < x + width
+  const isInside =
+    item.type === 'span'
+      ? end - x >= width
+      : !slots.some((other) => other.x < x + width && linesOf(other, grid).flat().some(isCovered))
   const beside = [-1, 1].flatMap((side) =>
     [(x + end) / 2, x + width / 2, end - width / 2].map((x) => at(x, y + side * (height + 2))),
   )
@@ -59,11 +66,17 @@ function attempt(
   [textSize, sharing]: (typeof ATTEMPTS)[number],
 ): Spacing & { readonly unlabelled: Slot[] } {
   const xOf = (record: number): number => xAtTime(axis, grid, grid.timeOf(record))
+  const trains = new Set<string>()
   const slots = entriesOf(selection, sharing).map((entry): Slot => {
     const { type, at, end, arrivals } = entry.item
     const ends = type === 'span' && end < selection.until ? [end] : arrivals.map(({ at }) => at)
     const takenXs = arrivals.map(({ at, taken = at }) => xOf(taken))
-    return { ...entry, x: xOf(at), endXs: ends.map(xOf), takenXs }
+    // After `DATA #1`, the numbers are enough.
+    const { train = '', label } = entry.item
+    const isNumbered = entry.group.type === 'single' && trains.has(train) && label.startsWith(train)
+    const text = (isNumbered && /^ (#?\d+)$/.exec(label.slice(train.length))?.[1]) || undefined
+    if (train) trains.add(train)
+    return { ...entry, text, x: xOf(at), endXs: ends.map(xOf), takenXs }
   })
   const rank = ({ item, group }: Slot): number =>
     (group.matches.length > 0 ? 0 : 2) + (item.type === 'message' ? 1 : 0)

@@ -5,7 +5,7 @@ import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { NONE } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { type Moment, matchesOf } from '../moment.ts'
-import { type Density, fitsIn, ROOMY, TIGHT } from './fit.ts'
+import { AMPLE, type Density, fitsIn, ROOMY, TIGHT } from './fit.ts'
 import type { Grid } from './grid.ts'
 import type { Selection } from './groups.ts'
 import { nodesOf } from './lanes.ts'
@@ -91,7 +91,7 @@ export function chooseItems(moment: Moment, grid: Grid, end: number, limit: numb
   const from = Math.min(step?.from || NONE, ...firsts.map(({ at }) => at))
   const ofStep = recent.filter(({ at }) => at >= from)
   for (const item of firsts.flatMap((first) => causesOf(first, recent)))
-    if (!choice.add([item], item.at >= from ? TIGHT : ROOMY)) break
+    if (!choice.add([item], item.at >= from ? TIGHT : AMPLE)) break
   const involved = new Set<LessonNode>(choice.items.flatMap(nodesOf))
   const foreground = ofStep.filter((item) => nodesOf(item).every((node) => involved.has(node)))
   const hasAll = (items: readonly Item[]): boolean =>
@@ -101,7 +101,7 @@ export function chooseItems(moment: Moment, grid: Grid, end: number, limit: numb
       .overlapping(recent.at(-1)?.at ?? 0, until, 2 * grid.all.length)
       .filter(({ type }) => type === 'message')
     choice.add(delayed.slice(0, 2), ROOMY)
-    choice.addLatest(recent, ROOMY)
+    choice.addLatest(recent, firsts.length > 0 ? AMPLE : ROOMY)
   } else if (firsts.length === 0 || choice.addLatest(foreground, TIGHT) === 0)
     choice.addLatest(ofStep, firsts.length === 0 ? ROOMY : TIGHT)
   return choice.selection()

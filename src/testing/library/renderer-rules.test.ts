@@ -1,0 +1,50 @@
+// The rules of docs/lesson-view.md hold in every lesson, also after random faults. A run is shared by all rules.
+import { expect, test } from 'vitest'
+import { library } from '../../registry/catalogue.ts'
+import { sampledRuns } from './sampled-runs.ts'
+import {
+  causesGoLast,
+  exchangesAreWhole,
+  failureSigns,
+  highlightsKeepColour,
+  orderIsTrue,
+  rangeIsDrawn,
+  repeatsFold,
+} from './sequence-rules.ts'
+
+const fatesBySign = new Map<string, string>()
+
+function failuresDiffer(picture) {
+  return failureSigns(picture).flatMap(([fate, sign]) => {
+    // Where signs lie on top of each other, it is not known which belongs to this arrow.
+    if (sign === 'several') return []
+    if (sign === 'none') return [`a message that is ${fate} has no sign`]
+    const other = fatesBySign.get(sign) ?? fate
+    fatesBySign.set(sign, other)
+    return other === fate ? [] : [`${fate} looks like ${other}`]
+  })
+}
+
+/** Each takes a sampled picture, and lists what is wrong with it. */
+const RULES = {
+  orderIsTrue,
+  exchangesAreWhole,
+  causesGoLast,
+  repeatsFold,
+  failuresDiffer,
+  highlightsKeepColour,
+  rangeIsDrawn,
+}
+
+test.each(library.map((document) => [document.id, document]))(
+  '%s: the renderer keeps its rules',
+  async (_, document) => {
+    const pictures = (await sampledRuns(document)).flatMap((run) => run.pictures)
+    const violations = pictures.flatMap((picture) =>
+      Object.entries(RULES).flatMap(([name, rule]) =>
+        rule(picture).map((wrong) => `${name}: ${wrong} (${picture.name})`),
+      ),
+    )
+    expect(violations).toEqual([])
+  },
+)

@@ -1,0 +1,251 @@
+/** The rules of the sequence diagram. Each lists what a picture does wrong, judged by its shapes and the trace. */
+import { fateOf } from '../../analysis/lesson/cable.ts'
+import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
+import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
+import { recordsOf } from '../../analysis/lesson/records.ts'
+import { pushTo } from '../../analysis/lesson/sorted.ts'
+import { perTrace } from '../../analysis/per-trace.ts'
+import { EntityType } from '../../trace/entities.ts'
+import { NONE } from '../../trace/record.ts'
+import { momentOf } from '../../ui/lesson/moment.ts'
+import { sceneOf } from '../../ui/lesson/scene.ts'
+import type { Slot } from '../../ui/lesson/sequence/grid.ts'
+import { type Layout, layoutOf } from '../../ui/lesson/sequence/layout.ts'
+import type { Point, Sketch, Target } from '../../ui/lesson/sketch.ts'
+import { TONES } from '../../ui/lesson/tones.ts'
+import { PICTURE_SIZE, type SampledPicture } from './sampled-runs.ts'
+
+interface Drawn extends Slot {
+  readonly target: Target
+  /** The points of each arrow. */
+  readonly rays: readonly (readonly Point[])[]
+}
+
+interface Diagram {
+  readonly model: LessonModel
+  readonly prefix: number
+  readonly sketch: Sketch
+  readonly layout: Layout
+  readonly drawn: readonly Drawn[]
+  /** With those that a folded item stands for. */
+  readonly records: ReadonlySet<number>
+  readonly texts: string
+}
+
+const pointsOf = (path: string): Point[] =>
+  path.split('L').map((point) => point.split(' ').map(Number) as [number, number])
+
+function readDiagram({ model, cursor, step, panels }: SampledPicture): Diagram {
+  const sketch = panels.find(({ name }) => name === 'Sequence diagram')?.sketch as Sketch
+  const moment = momentOf({ model, cursor }, step)
+  const layout = layoutOf(moment, sketch, 0)
+  const drawn = sketch.targets.map((target, i) => ({
+    ...(layout.slots[i] as Slot),
+    target,
+    rays: (target.path ?? '').split('M').slice(1).map(pointsOf),
+  }))
+  const records = new Set(
+    drawn.flatMap(({ source }) => source.repeats ?? [source]).map(({ at }) => at),
+  )
+  const texts = sketch.shapes.flatMap((shape) => (shape.type === 'text' ? [shape.full] : []))
+  return {
+    model,
+    prefix: moment.prefix,
+    sketch,
+    layout,
+    drawn,
+    records,
+    texts: `${texts.join(' ')} `,
+  }
+}
+
+const diagrams = new WeakMap<SampledPicture, Diagram>()
+
+function diagramOf(picture: SampledPicture): Diagram {
+  const diagram = diagrams.get(picture) ?? readDiagram(picture)
+  diagrams.set(picture, diagram)
+  return diagram
+}
+
+const exchangeOf = ({ trace }: LessonModel, { entity, type }: Item): number =>
+  type === 'message' && entity >= 0 && entity !== NONE
+    ? trace.within(entity, EntityType.exchange)
+    : NONE
+
+/** When a host first takes an exchange's message. */
+const takesOf = perTrace((trace) => {
+  const takes = new Map<string, number>()
+  for (const record of recordsOf(trace, ['received']).toReversed())
+    takes.set(`${record.entity} ${trace.within(record.receiver, EntityType.host)}`, record.index)
+  return takes
+})
+
+function takenAt(
+  model: LessonModel,
+  item: Item,
+  { to, at, taken }: Item['arrivals'][number],
+): number {
+  const isOnlyLane = model.lanes.filter(({ host }) => host === to.host).length === 1
+  if (item.tone === 'reply' || item.dashed || !isOnlyLane) return taken ?? at
+  return Math.max(at, takesOf(model.trace).get(`${exchangeOf(model, item)} ${to.host}`) ?? at)
+}
+
+/** Rule 1: on each lane, things stand in the order in which they happened, and no arrow points back. */
+export function orderIsTrue(picture: SampledPicture): string[] {
+  const { model, prefix, layout, drawn } = diagramOf(picture)
+  const { grid } = layout
+  const lanes = new Map<LessonNode, { at: number; x: number; what: string }[]>()
+  const isAlone = (node: LessonNode): boolean => grid.all[grid.laneOf(node)]?.length === 1
+  const wrong: string[] = []
+  for (const { item, rays, target } of drawn) {
+    const x = rays[0]?.[0]?.[0] ?? target.box.x
+    if (isAlone(item.node)) pushTo(lanes, item.node, { at: item.at, x, what: item.label })
+    if (rays.some((ray) => ray.some(([each]) => each < x))) wrong.push(`${item.label} points back`)
+    for (const arrival of item.arrivals) {
+      const { to, lost } = arrival
+      const at = takenAt(model, item, arrival)
+      const isOnce = item.arrivals.filter((other) => other.to === to).length === 1
+      if (lost || at >= prefix || !isAlone(to) || !isOnce) continue
+      const y = grid.y(2 * grid.laneOf(to))
+      const end = rays.map((ray) => ray.at(-1) as Point).find((end) => Math.abs(end[1] - y) < 0.2)
+      if (end) pushTo(lanes, to, { at, x: end[0], what: `the arrival of ${item.label}` })
+      else wrong.push(`${item.label} does not end at ${to.name}`)
+    }
+  }
+  for (const [{ name }, points] of lanes)
+    for (const later of points) {
+      const earlier = points.find(({ at, x }) => at < later.at && x > later.x + 0.2)
+      if (earlier) wrong.push(`${name}: ${later.what} is drawn before ${earlier.what}`)
+    }
+  return wrong
+}
+
+/** Rule 2, for exchanges with one request. Only a range may begin between a request and its reply. */
+export function exchangesAreWhole(picture: SampledPicture): string[] {
+  const { model, prefix, layout, records } = diagramOf(picture)
+  const exchanges = new Map<number, Item[]>()
+  for (const item of model.unfolded.all) pushTo(exchanges, exchangeOf(model, item), item)
+  exchanges.delete(NONE)
+  return [...exchanges.values()].flatMap(([request, ...replies]) => {
+    if (!request || request.tone === 'reply' || replies.some(({ tone }) => tone !== 'reply'))
+      return []
+    return replies.flatMap(({ at, label, node, arrivals }) => {
+      const isAnswer =
+        arrivals.length > 0 &&
+        request.arrivals.some((each) => each.to === node && !each.lost && each.at <= at)
+      if (at >= prefix || !isAnswer || records.has(at) === records.has(request.at)) return []
+      if (!records.has(at)) return [`${request.label} has lost its reply ${label}`]
+      return layout.window ? [`${label} has lost its request ${request.label}`] : []
+    })
+  })
+}
+
+/** Rule 2: within a step, the message that led to the highlighted item outlasts the traffic on other lanes. */
+export function causesGoLast(picture: SampledPicture): string[] {
+  const { model, drawn, records } = diagramOf(picture)
+  const { from } = picture.step
+  const marked = drawn.findLast(({ group }) => group.matches.length > 0)?.source
+  if (!from || !marked) return []
+  const cause = model.items.all.findLast(({ arrivals }) =>
+    arrivals.some(({ to, at, lost }) => to === marked.node && at <= marked.at && !lost),
+  )
+  if (!cause || cause.at < model.trace.prefix(from) || records.has(cause.at)) return []
+  const isBackground = ({ item, group }: Drawn): boolean =>
+    item.type === 'message' &&
+    item.at < marked.at &&
+    item.node !== marked.node &&
+    group.matches.length === 0
+  return drawn.filter(isBackground).length > 1
+    ? [`${cause.label}, which leads to ${marked.label}, is left out`]
+    : []
+}
+
+/** Rule 3. */
+export function repeatsFold(picture: SampledPicture): string[] {
+  const { prefix, layout, drawn, texts } = diagramOf(picture)
+  return drawn.flatMap(({ item, source, rays, group }) => {
+    const { cycle, label } = source
+    const wrong: string[] = []
+    if (new Set(rays.map(([start]) => String(start))).size > 1) wrong.push(`${label} is no fan`)
+    const begun = (source.repeats ?? []).filter(({ at }) => at < prefix)
+    const rounds = cycle?.rounds.filter((at) => at < prefix).length ?? 0
+    const count = cycle ? rounds : begun.length
+    if (count < 2) return wrong
+    if (!texts.includes(`× ${count} `)) wrong.push(`${label} is not counted ${count} times`)
+    const arrows = drawn.filter((other) => other.group === group).length
+    if (!cycle) return rays.length > 0 && arrows < 2 ? [...wrong, `${label} is no sheaf`] : wrong
+    const box = layout.brackets.find((each) => each.cycle === cycle)?.box
+    const x = rays[0]?.[0]?.[0]
+    if (!box || (x !== undefined && (x < box.x || x > box.x + box.width)))
+      wrong.push(`${label} is outside its bracket`)
+    const answersLaterItem = drawn.some(
+      ({ source: other }) =>
+        other.cycle === cycle &&
+        other.at > item.at &&
+        other.tone === 'request' &&
+        other.at === begun[1]?.request,
+    )
+    return answersLaterItem ? [...wrong, `the round begins with the reply ${label}`] : wrong
+  })
+}
+
+/** Rule 5: the sign at the end of every failed arrow, by its fate, without its position. */
+export function failureSigns(picture: SampledPicture): [fate: string, sign: string][] {
+  const { model, prefix, sketch, drawn } = diagramOf(picture)
+  return drawn.flatMap(({ item, rays }): [string, string][] => {
+    const fates = new Set(
+      item.arrivals.map((each) => each.at < prefix && fateOf(model, item, each)),
+    )
+    const [fate] = fates
+    const tip = rays[0]?.at(-1)
+    if (!fate || fates.size > 1 || !tip) return []
+    const signs = sketch.shapes.flatMap((shape) => {
+      const [, x, y, rest] =
+        (shape.type === 'path' && /^M([\d.]+) ([\d.]+)([a-z].*)/.exec(shape.d)) || []
+      const distance = Math.hypot(Number(x) - tip[0], Number(y) - tip[1])
+      return rest && distance < 10 && shape.type === 'path' && shape.weight
+        ? [{ rest, distance }]
+        : []
+    })
+    return [
+      [fate, signs.length === 1 ? (signs[0]?.rest ?? '') : signs.length === 0 ? 'none' : 'several'],
+    ]
+  })
+}
+
+/** Rule 5: a highlighted mark has a halo, and the fill of its tone. */
+export function highlightsKeepColour(picture: SampledPicture): string[] {
+  const { sketch, drawn } = diagramOf(picture)
+  return drawn.flatMap(({ item, group, box }) => {
+    if (item.type !== 'mark' || group.matches.length === 0) return []
+    const fill = sketch.shapes.find((shape) => shape.type === 'rect' && shape.box === box)
+    const isKept = fill?.type === 'rect' && fill.fill === TONES[item.tone].fill
+    return isKept && sketch.highlights.some((each) => each.box === box)
+      ? []
+      : [`${item.label} has no halo of its own`]
+  })
+}
+
+/** All of a range is drawn, nothing else is but open bars, and nothing moves or appears early as it plays. */
+export function rangeIsDrawn(picture: SampledPicture): string[] {
+  const { model, step } = picture
+  const { prefix, sketch, drawn, records } = diagramOf(picture)
+  if (!step.first || sketch.problems.length > 0) return []
+  const first = model.trace.prefix(step.first)
+  const cursor = cursorAt(model, (positionAt(model, step.first) + positionAt(model, step.to)) / 2)
+  const panels = sceneOf([{ model, cursor }], step, PICTURE_SIZE)
+  const halfway = diagramOf({ ...picture, cursor, panels })
+  const startOf = ({ rays, target }: Drawn): string => String(rays[0]?.[0] ?? target.box.x)
+  return [
+    ...model.unfolded.all
+      .filter(({ at }) => first <= at && at < prefix && !records.has(at))
+      .map(({ label }) => `${label} is missing`),
+    ...drawn
+      .filter(({ item }) => item.at < first && !(item.type === 'span' && item.end > first))
+      .map(({ item }) => `${item.label} is from before the range`),
+    ...halfway.drawn.flatMap((each, i) => [
+      ...(startOf(each) === startOf(drawn[i] as Drawn) ? [] : [`${each.item.label} moves`]),
+      ...(each.item.at < Math.max(1, halfway.prefix) ? [] : [`${each.item.label} appears early`]),
+    ]),
+  ]
+}

@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest'
+import { buildLessonModel } from '../../../analysis/lesson/build.ts'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { exchange, trial } from '../../../testing/trial.ts'
+import { loadLessonModel } from '../load-model.ts'
+import { sceneOf } from '../scene.ts'
+
+const SIZE = { width: 930, height: 610 }
+const commit = await loadLessonModel(
+  trial(libraryDocument('two-phase-commit'), { parameters: { fanOut: 'parallel' } }),
+)
+const calls = buildLessonModel(trial(exchange(60)), [])
+
+/** The run from the start of one item to the end of another. */
+function rangeOf(model, from, last, show = {}) {
+  const { time, ordinal } = model.trace.cursorAfter(from.at)
+  const to = model.trace.cursorAfter(last.end)
+  const first = { time, ordinal: ordinal - 1 }
+  const step = { first, to, show: { cards: false, ...show }, figures: ['sequence'], place: 'below' }
+  return { model, cursor: to, step }
+}
+const callsOf = (from, to, show) =>
+  rangeOf(calls, calls.unfolded.all[2 * from], calls.unfolded.all[2 * to - 1], show)
+const votingOf = (show) => {
+  const { all } = commit.unfolded
+  const from = all.find(({ label }) => label === 'PREPARE')
+  return rangeOf(
+    commit,
+    from,
+    all.findLast(({ label }) => label === 'YES'),
+    show,
+  )
+}
+const diagramsOf = (runs, size = SIZE) => sceneOf(runs, undefined, size).map(({ sketch }) => sketch)
+const textsOf = ({ shapes }) => shapes.flatMap(({ text }) => text ?? [])
+const startsOf = ({ targets }) => targets.map(({ path }) => Number.parseFloat(path.slice(1)))
+
+test('requests to all are a fan, and their equal replies share a label', () => {
+  const [sketch] = diagramsOf([votingOf()])
+  expect(textsOf(sketch).filter((text) => /^(PREPARE|YES)/.test(text))).toEqual([
+    'PREPARE',
+    'YES × 3',
+  ])
+  const targets = sketch.targets.filter(({ label }) => label === 'PREPARE')
+  expect(targets).toHaveLength(3)
+  expect(new Set(startsOf({ targets })).size).toBe(1)
+})
+
+test('a subject keeps the replies to its requests, and says what it hides', () => {
+  const [sketch] = diagramsOf([votingOf({ lanes: ['C', 'P1'], messages: ['PREPARE'] })])
+  expect(sketch.targets.map(({ label }) => label)).toEqual(['PREPARE', 'YES'])
+  expect(textsOf(sketch)).toContain('2 more machines and other events are not shown')
+})
+
+test('idle lanes go before busy ones lose room', () => {
+  const prepare = commit.unfolded.all.find(({ label }) => label === 'PREPARE')
+  const run = rangeOf(commit, prepare, { end: prepare.at })
+  const [sketch] = diagramsOf([run], { width: 930, height: 170 })
+  expect(textsOf(sketch)).toContain('2 more machines are not shown')
+})
+
+test('a range inside a cycle unfolds it, and a long one folds into a bracket', () => {
+  const [short] = diagramsOf([callsOf(10, 15)])
+  expect(short.targets).toHaveLength(10)
+  const [long] = diagramsOf([callsOf(5, 55)])
+  expect(long.targets).toHaveLength(2)
+  expect(textsOf(long)).toContain('× 50')
+})
+
+test('a range that cannot fit is reported', () => {
+  expect(diagramsOf([votingOf()])[0].problems).toEqual([])
+  const [sketch] = diagramsOf([votingOf()], { width: 170, height: 600 })
+  expect(sketch.problems.join()).toContain('does not fit')
+})
+
+test.each(['events', 'time'])('compared runs share the scale of the %s axis', (axis) => {
+  const [long, short] = diagramsOf([callsOf(10, 14, { axis }), callsOf(10, 12, { axis })])
+  expect(startsOf(short)).toEqual(startsOf(long).slice(0, 4))
+  expect(startsOf(long).at(-1)).toBeGreaterThan(0.75 * SIZE.width)
+})
+
+test('a time axis begins with the range and ends with the elapsed time', () => {
+  const run = callsOf(10, 14, { axis: 'time' })
+  const elapsed = Number(((run.cursor.time - run.step.first.time) / 1e6).toPrecision(3))
+  expect(textsOf(diagramsOf([run])[0])).toEqual(expect.arrayContaining(['0 ms', `${elapsed} ms`]))
+})
