@@ -20,6 +20,7 @@ export const LOAD_KINDS = [
 export class ServerLoad {
   readonly totals: Totals = { processor: 0, disk: 0, network: 0, requests: 0, response: 0 }
   readonly servers: number
+  private readonly hasOneThread: boolean
   fromNs: number
   private readonly resources = new Map<EntityId, Resource>()
   private readonly since = new Map<EntityId, number>()
@@ -27,6 +28,9 @@ export class ServerLoad {
   constructor(setup: RunSetup, fromNs: number) {
     const hosts = setup.hosts.filter(({ role }) => role === 'file-server')
     this.servers = hosts.length
+    this.hasOneThread = Object.values(setup.programs ?? {}).some(
+      ({ program, args }) => program === 'file-server' && Number(args.threads ?? 1) <= 1,
+    )
     this.fromNs = fromNs
     for (const { processor, disks = [] } of hosts) {
       this.resources.set(processor, 'processor')
@@ -50,16 +54,15 @@ export class ServerLoad {
       this.totals.response += time - since
     }
   }
-}
 
-/** The service demand per request of each queue. */
-export function demandsOf(
-  { processor, disk, network, requests }: Totals,
-  servers: number,
-): number[] {
-  return [network, ...Array.from({ length: servers }, () => [processor, disk]).flat()].map(
-    (busy) => busy / requests,
-  )
+  /** The service demand per request of each queue. A single thread is one queue, since it waits for each resource. */
+  demands({ processor, disk, network, requests }: Totals = this.totals): number[] {
+    const each = (busy: number[]) => Array.from({ length: this.servers }, () => busy).flat()
+    const queues = this.hasOneThread
+      ? each([processor + disk + network / this.servers])
+      : [network, ...each([processor, disk])]
+    return queues.map((busy) => busy / requests)
+  }
 }
 
 export interface MeanValues {

@@ -17,5 +17,5 @@ export function runVariant(
     interventions: faults.map(parseFault),
   }
   const mutation = overrides && { mutate: (bound) => mutated(bound, overrides) }
-  return runScenario(document, inputs, { level: 'nothing', ...mutation })
+  return runScenario(document, inputs, { level: 'nothing', checks: true, ...mutation })
 }

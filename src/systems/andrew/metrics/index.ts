@@ -1,3 +1,4 @@
+import { MEAN } from '../../../metrics/record-metrics.ts'
 import type { Metric } from '../../../trace/fold.ts'
 import { metricPerInstance, programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
@@ -80,6 +81,22 @@ const staleReads = metricPerInstance(
   },
 )
 
+/** Mean time of a successful write of the shared file, callback breaks included. */
+const storeMs: Metric = {
+  name: 'storeMs',
+  programs,
+  start(context) {
+    const since = new Map<EntityId, number>()
+    const times: number[] = []
+    context.on(['contentsWriting', 'contentsWritten'], ({ type, entity, time }) => {
+      if (programOf(context, entity)?.program !== 'file-sharer') return
+      if (type === 'contentsWriting') since.set(entity, time)
+      else times.push((time - (since.get(entity) ?? time)) / 1e6)
+    })
+    return () => MEAN(times)
+  },
+}
+
 /** Found by a sweep over the load units. */
 const crossoverLoad: Metric = { name: 'crossoverLoad', programs, start: () => () => null }
 
@@ -90,4 +107,5 @@ export const metrics: readonly Metric[] = [
   validationPercent,
   serverCpuPercent,
   staleReads,
+  storeMs,
 ]

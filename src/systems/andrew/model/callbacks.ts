@@ -1,6 +1,6 @@
 /** The server's callback table. A break that cannot be delivered is retried until the callback expires. */
-import type { Pid, Program, Step } from '../../../kernel/api.ts'
-import { Delay, Emit, Fork, GetTime, message, Send } from '../../../kernel/api.ts'
+import type { FanOut, Pid, Program, Step } from '../../../kernel/api.ts'
+import { Delay, Emit, Fork, GetTime, inParallel, message, Send } from '../../../kernel/api.ts'
 import { Request } from './protocol.ts'
 import type { Vnode } from './volume.ts'
 
@@ -17,8 +17,10 @@ export class Callbacks {
   private readonly byFile = new Map<number, Map<Pid, Callback>>()
   private readonly lifetimeNs: number
   private readonly retries: boolean
+  private readonly fanOut: FanOut
 
-  constructor(lifetimeNs: number, retries: boolean) {
+  constructor(lifetimeNs: number, retries: boolean, fanOut: FanOut) {
+    this.fanOut = fanOut
     this.lifetimeNs = lifetimeNs
     this.retries = retries
   }
@@ -39,13 +41,18 @@ export class Callbacks {
 
   /** An entry stays until its break is acknowledged, so that a concurrent store waits for it too. */
   *breakOthers(writer: Pid, vnode: Vnode): Step {
-    for (const callback of [...(this.byFile.get(vnode.fid)?.values() ?? [])]) {
-      if (callback.client === writer || callback.version >= vnode.version) continue
-      if ((yield* this.deliver(callback, vnode)) || callback.isDelayed) continue
-      callback.isDelayed = true
-      yield* Emit('callbackDelayed', { client: callback.client, path: vnode.path || '/' })
-      if (this.retries) yield* Fork('retry', () => this.retry(callback, vnode))
-    }
+    const others = [...(this.byFile.get(vnode.fid)?.values() ?? [])].filter(
+      ({ client, version }) => client !== writer && version < vnode.version,
+    )
+    if (this.fanOut === 'parallel') yield* inParallel(others, (each) => this.breakOne(each, vnode))
+    else for (const each of others) yield* this.breakOne(each, vnode)
+  }
+
+  private *breakOne(callback: Callback, vnode: Vnode): Step {
+    if ((yield* this.deliver(callback, vnode)) || callback.isDelayed) return
+    callback.isDelayed = true
+    yield* Emit('callbackDelayed', { client: callback.client, path: vnode.path || '/' })
+    if (this.retries) yield* Fork('retry', () => this.retry(callback, vnode))
   }
 
   private *retry(callback: Callback, vnode: Vnode): Program {

@@ -4,6 +4,7 @@ import {
   arg,
   BadInput,
   defineProgram,
+  FAN_OUT,
   fromMs,
   Note,
   Random,
@@ -52,6 +53,7 @@ const server = defineProgram({
     callMs: arg.number('processor time per call, ms', 0),
     perClientMs: arg.number('more for each active client, ms', 0),
     speedup: arg.number('divides both times; at least 1', 1),
+    fanOut: FAN_OUT,
     omit: arg.oneOf(
       ['nothing', 'break', 'retry', 'store-reply', 'last-byte', 'transfer'],
       'for mutation tests: a step to leave out',
@@ -69,6 +71,7 @@ const server = defineProgram({
       callNs: args.callMs * ns,
       perClientNs: args.perClientMs * ns,
       initial: sourceTree(bounded(args.files, 'files', 70), homes),
+      fanOut: args.fanOut,
       omit: args.omit,
     })
   },

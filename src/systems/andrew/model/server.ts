@@ -1,5 +1,5 @@
 /** One threaded server for the AFS and NFS requests, so that the designs are compared on the same storage. */
-import type { Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
+import type { FanOut, Message, Pid, Program, Segment, Step } from '../../../kernel/api.ts'
 import {
   Allocate,
   Compute,
@@ -28,6 +28,7 @@ export interface ServerOptions {
   readonly cacheBytes: number
   /** 0: the server grants no callbacks. */
   readonly callbackNs: number
+  readonly fanOut: FanOut
   readonly callNs: number
   /** Added to each call for every active client: the cost of a server process per client. */
   readonly perClientNs: number
@@ -49,7 +50,9 @@ class Server {
     this.options = options
     this.volume = volume
     this.callbacks =
-      options.callbackNs > 0 ? new Callbacks(options.callbackNs, options.omit !== 'retry') : null
+      options.callbackNs > 0
+        ? new Callbacks(options.callbackNs, options.omit !== 'retry', options.fanOut)
+        : null
   }
 
   *work(epoch: number): Program {

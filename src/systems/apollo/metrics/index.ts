@@ -1,5 +1,6 @@
 import { MEAN, recordMetrics } from '../../../metrics/record-metrics.ts'
 import type { Metric } from '../../../trace/fold.ts'
+import { ownerOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 const metric = recordMetrics('object-home')
@@ -15,13 +16,30 @@ const remoteFaultMs = metric(
 )
 /** Page-outs refused because they were based on an old version. */
 const clashesReported = metric('clashesReported', 'homeClash')
-/** The counter last written at the home node. */
-const storedCounter = metric(
-  'storedCounter',
-  'homeUpdated',
-  ({ value }) => value,
-  (values) => values.at(-1) ?? 0,
-)
+/** The counter last written at the home node; none once the disk has lost it. */
+const storedCounter: Metric = {
+  name: 'storedCounter',
+  programs: ['object-home'],
+  start(context) {
+    const homes = new Set(
+      Object.entries(context.setup.programs ?? {})
+        .filter(([, { program }]) => program === 'object-home')
+        .map(([identity]) => identity.replace(/\..*/, '')),
+    )
+    let counter: number | null = 0
+    let block = 0
+    context.on('homeUpdated', ({ page, value }) => {
+      counter = value
+      block = page
+    })
+    context.on(['diskLost', 'diskReplaced', 'blockDecayed', 'blockTorn'], (record) => {
+      const isWhole = record.type === 'diskLost' || record.type === 'diskReplaced'
+      if (homes.has(ownerOf(context, record.entity)) && (isWhole || record.block === block))
+        counter = null
+    })
+    return () => counter
+  },
+}
 /** Loads that differ from the home node's page. */
 const staleReads: Metric = {
   name: 'staleReads',

@@ -12,67 +12,66 @@ const TYPES: ReadonlySet<string> = new Set(DATAGRAM_TYPES.map((type) => type.rep
 /** Bytes of a packet with a message’s name and none of the message. */
 const SHORT_BYTES = 60
 
-function broadcasts(context: FoldContext): () => number {
-  let count = 0
-  context.on('broadcast', () => void count++)
-  return () => count
+/** The multicasts that some member delivered, in the order of sending. */
+function deliveredMulticasts(context: FoldContext): () => { entity: EntityId; bytes: number }[] {
+  const sent: { entity: EntityId; bytes: number; message: string }[] = []
+  const delivered = new Set<string>()
+  context.on('broadcast', ({ entity, bytes, message }) => sent.push({ entity, bytes, message }))
+  context.on('logged', ({ message }) => delivered.add(message))
+  return () => sent.filter(({ message }) => delivered.has(message))
 }
 
 /**
- * Mean frames per multicast, including NACKs. The last message is left out, because no later one piggybacks its
+ * Mean frames per delivered multicast, including NACKs. The last message is left out, because no later one piggybacks its
  * confirmation.
  */
 export const framesPerBroadcast: Metric = {
   name: 'framesPerBroadcast',
   start(context) {
     const frames = new Map<EntityId, number>()
-    const messages = new Set<EntityId>()
-    let last: EntityId = NONE
-    context.on('broadcast', ({ entity }) => {
-      messages.add(entity)
-      last = entity
-    })
+    const delivered = deliveredMulticasts(context)
     context.on('packetOut', ({ entity, packetType }) => {
       const about = context.parentOf(entity)
       if (TYPES.has(packetType) && /^(letter|gap)/.test(context.localName(about)))
         frames.set(about, (frames.get(about) ?? 0) + 1)
     })
     return () => {
-      if (messages.size === 0) return null
-      if (messages.size > 1) frames.delete(last)
+      const messages = delivered()
+      if (messages.length === 0) return null
+      if (messages.length > 1) frames.delete(messages.at(-1)?.entity ?? NONE)
       const all = [...frames.values()].reduce((sum, each) => sum + each, 0)
-      return all / Math.max(1, messages.size - 1)
+      return all / Math.max(1, messages.length - 1)
     }
   },
 }
-/** Mean frames per multicast, including idle-time overhead. */
+/** Mean frames per delivered multicast, including idle-time overhead. */
 export const framesInAllPerBroadcast: Metric = {
   name: 'framesInAllPerBroadcast',
   start(context) {
     let frames = 0
-    const sent = broadcasts(context)
+    const delivered = deliveredMulticasts(context)
     context.on('packetOut', ({ packetType }) => {
       if (TYPES.has(packetType)) frames++
     })
-    return () => (sent() === 0 ? null : frames / sent())
+    return () => (delivered().length === 0 ? null : frames / delivered().length)
   },
 }
 
-/** How often a message’s bytes are put on the cable. */
+/** The message bytes put on the cable, over those delivered. */
 export const payloadCopies: Metric = {
   name: 'payloadCopies',
   start(context) {
     const multicasts = new Set<EntityId>()
-    let total = 0
+    const delivered = deliveredMulticasts(context)
     let carried = 0
-    context.on('broadcast', ({ entity, bytes }) => {
-      multicasts.add(entity)
-      total += bytes
-    })
+    context.on('broadcast', ({ entity }) => multicasts.add(entity))
     context.on('frameQueued', ({ entity, bytes }) => {
       if (multicasts.has(context.parentOf(entity))) carried += Math.max(0, bytes - SHORT_BYTES)
     })
-    return () => (total === 0 ? null : carried / total)
+    return () => {
+      const total = delivered().reduce((sum, { bytes }) => sum + bytes, 0)
+      return total === 0 ? null : carried / total
+    }
   },
 }
 
@@ -103,47 +102,42 @@ export const retransmitRequests: Metric = {
   start: countOf('packetOut', ({ packetType }) => packetType === 'RETRANS'),
 }
 
-interface Logs {
-  readonly logs: ReadonlyMap<EntityId, readonly string[]>
-  readonly ended: ReadonlySet<EntityId>
-}
-function memberLogs(context: FoldContext): Logs {
-  const logs = new Map<EntityId, string[]>()
-  const ended = new Set<EntityId>()
-  context.on('joined', ({ member }) => void logs.set(member, []))
-  context.on('logged', ({ entity, message }) => void logs.get(entity)?.push(message))
-  context.on('processDestroyed', ({ entity }) => void ended.add(entity))
-  return { logs, ended }
+type Log = readonly string[]
+
+/** Compares the members' logs. There is no value if no member is running or nothing was delivered. */
+function ofLogs(name: string, read: (running: Log[], delivered: Log) => number): Metric {
+  return {
+    name,
+    start(context) {
+      const logs = new Map<EntityId, string[]>()
+      const ended = new Set<EntityId>()
+      context.on('joined', ({ member }) => void logs.set(member, []))
+      context.on('logged', ({ entity, message }) => void logs.get(entity)?.push(message))
+      context.on('processDestroyed', ({ entity }) => void ended.add(entity))
+      return () => {
+        const running = [...logs].filter(([process]) => !ended.has(process)).map(([, log]) => log)
+        const delivered = [...new Set([...logs.values()].flat())]
+        return running.length > 0 && delivered.length > 0 ? read(running, delivered) : null
+      }
+    },
+  }
 }
 
 /** Log positions at which two running members differ. */
-export const orderViolations: Metric = {
-  name: 'orderViolations',
-  start(context) {
-    const { logs, ended } = memberLogs(context)
-    return () => {
-      const alive = [...logs].filter(([process]) => !ended.has(process)).map(([, log]) => log)
-      const longest = Math.max(0, ...alive.map((log) => log.length))
-      let count = 0
-      for (let i = 0; i < longest; i++)
-        if (new Set(alive.flatMap((log) => log[i] ?? [])).size > 1) count++
-      return count
-    }
-  },
-}
+export const orderViolations = ofLogs('orderViolations', (running) => {
+  const longest = Math.max(...running.map((log) => log.length))
+  let count = 0
+  for (let i = 0; i < longest; i++)
+    if (new Set(running.flatMap((log) => log[i] ?? [])).size > 1) count++
+  return count
+})
 
 /** Delivered messages that some running member lacks. */
-export const messagesLost: Metric = {
-  name: 'messagesLost',
-  start(context) {
-    const { logs, ended } = memberLogs(context)
-    return () => {
-      const delivered = new Set([...logs.values()].flat())
-      const alive = [...logs].filter(([process]) => !ended.has(process)).map(([, log]) => log)
-      return [...delivered].filter((text) => alive.some((log) => !log.includes(text))).length
-    }
-  },
-}
+export const messagesLost = ofLogs(
+  'messagesLost',
+  (running, delivered) =>
+    delivered.filter((text) => running.some((log) => !log.includes(text))).length,
+)
 
 export const ORDERING_METRICS: readonly Metric[] = [
   metricPerInstance(BY_GROUP, 'mean', framesPerBroadcast),

@@ -1,7 +1,7 @@
 import { countOf, lastOf, maxOf } from '../../../metrics/reducers.ts'
-import type { Metric } from '../../../trace/fold.ts'
+import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { type EntityId, NONE } from '../../../trace/record.ts'
 
 const programs = ['eden-node']
 const messagesIn = (contents: string): number[] => contents.split(',').filter(Boolean).map(Number)
@@ -13,19 +13,60 @@ const lettersRecovered: Metric = {
   start: lastOf('ejectActivated', ({ contents }) => messagesIn(contents).length),
 }
 
-/** Acknowledged messages that were missing at the latest activation. */
+/** The mailbox that the checksite could hand out, from its memory or after a reboot from its disk. */
+function checkpointed(context: FoldContext): () => string {
+  const blocks = new Map<number, string>()
+  const opened = new Map<EntityId, number>()
+  let hasFailed = false
+  let checksite: EntityId = NONE
+  let host: EntityId = NONE
+  let inMemory: string | null = null
+  context.on('diskOpen', ({ entity, block }) => opened.set(context.parentOf(entity), block))
+  context.on('ejectStored', ({ entity, contents }) => {
+    checksite = entity
+    host = context.parentOf(entity)
+    inMemory = contents
+    blocks.set(opened.get(host) ?? 0, contents)
+  })
+  context.on('processDestroyed', ({ entity }) => {
+    if (entity === checksite) inMemory = null
+  })
+  context.on(['diskLost', 'diskReplaced', 'blockDecayed', 'blockTorn'], (record) => {
+    if (context.parentOf(record.entity) !== host) return
+    if (record.type === 'blockDecayed' || record.type === 'blockTorn') blocks.delete(record.block)
+    else blocks.clear()
+    if (record.type === 'diskLost') hasFailed = true
+    if (record.type === 'diskReplaced') hasFailed = false
+  })
+  // A mailbox only grows, so the union of the blocks is the newer one.
+  return () => (hasFailed ? '' : (inMemory ?? [...blocks.values()].join()))
+}
+
+/** Acknowledged messages that, at the end, neither the current activation nor a usable checkpoint holds. */
 const lettersLost: Metric = {
   name: 'lettersLost',
   programs,
   start(context) {
     const acknowledged: number[] = []
+    const saved = checkpointed(context)
+    const active = new Map<EntityId, { epoch: number; contents: string }>()
+    let current = 0
     context.on('ejectReturned', ({ message }) => {
       if (message > 0) acknowledged.push(message)
     })
-    return lastOf('ejectActivated', ({ contents }) => {
-      const restored = new Set(messagesIn(contents))
-      return acknowledged.filter((id) => !restored.has(id)).length
-    })(context)
+    context.on('ejectAssigned', ({ epoch }) => {
+      current = epoch
+    })
+    context.on(['ejectActivated', 'ejectChanged'], ({ entity, epoch, contents }) =>
+      active.set(entity, { epoch, contents }),
+    )
+    context.on(['ejectDeactivated', 'processDestroyed'], ({ entity }) => active.delete(entity))
+    return () => {
+      if (acknowledged.length === 0) return null
+      const holder = [...active.values()].find(({ epoch }) => epoch === current)
+      const kept = new Set(messagesIn(holder?.contents ?? saved()))
+      return acknowledged.filter((id) => !kept.has(id)).length
+    }
   },
 }
 
@@ -72,7 +113,7 @@ export const metrics: readonly Metric[] = [
   checkpoints,
 ].map((metric) =>
   metricPerInstance(
-    { 'eden-node': 'nodes', 'eden-client': 'nodes' },
+    { 'eden-node': 'nodes', 'eden-client': 'nodes', 'eden-checksite': 'nodes' },
     [incarnations, reactivationMs].includes(metric) ? 'max' : 'sum',
     metric,
   ),

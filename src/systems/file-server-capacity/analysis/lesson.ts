@@ -3,7 +3,6 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import {
-  demandsOf,
   LOAD_KINDS,
   meanValueAnalysis,
   populationOf,
@@ -47,9 +46,7 @@ function describeFigures(lesson: Lesson): void {
   const { clients, thinkNs } = populationOf(setup)
   lesson.figure('throughput', (now) => {
     const [last] = now.past(samples, 1)
-    const curve = last
-      ? meanValueAnalysis(demandsOf(last, load.servers), thinkNs, Math.max(100, clients))
-      : []
+    const curve = last ? meanValueAnalysis(load.demands(last), thinkNs, Math.max(100, clients)) : []
     return {
       type: 'plot',
       title: 'Throughput: this run and mean-value analysis (MVA)',

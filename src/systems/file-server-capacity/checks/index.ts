@@ -3,6 +3,7 @@ import { pauses } from '../../../checks/pauses.ts'
 import type { Checker } from '../../../trace/fold.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { ServerLoad } from '../../../trace/server-load.ts'
 import { report } from '../../files/checks/limits.ts'
 
 const PAUSED = {
@@ -10,31 +11,41 @@ const PAUSED = {
   says: 'A paused workstation neither thinks nor waits for the server.',
 }
 
-/** Summed over whole cycles, the law says that elapsed time equals think time plus response time. */
+/**
+ * Uses the X and R that the metrics show. N is the workstations' time from one reply to the next, which leaves out
+ * the cycles that the ends of the measurement cut, and those that fail.
+ */
 const responseTimeLaw: Checker = {
   id: 'response-time-law',
   label: 'Little’s law: N = X (R + Z)',
   says: 'The number of workstations equals throughput times the sum of response time and think time, within 2%.',
   start(context, verdict) {
     const wasPaused = pauses(context)
-    const cycles = new Map<EntityId, { begun: number; think: number; sent: number }>()
-    let [elapsed, explained, anyPaused] = [0, 0, false]
+    const load = new ServerLoad(context.setup, context.warmUpNs)
+    const cycles = new Map<EntityId, { begun: number; think: number }>()
+    let [elapsed, thought, anyPaused] = [0, 0, false]
     context.on('thinkBegun', ({ entity, time, durationUs }) =>
-      cycles.set(entity, { begun: time, think: durationUs * 1000, sent: time }),
+      cycles.set(entity, { begun: cycles.get(entity)?.begun ?? time, think: durationUs * 1000 }),
     )
-    context.on(['loadRequested', 'loadAnswered'], ({ type, entity, time }) => {
+    context.on(['loadRequested', 'loadAnswered'], (record) => {
+      const { type, entity, time } = record
+      load.add(record)
       const cycle = cycles.get(entity)
       if (!cycle) return
-      if (type === 'loadRequested') cycle.sent = time
-      else {
-        verdict.exercised()
-        elapsed += time - cycle.begun
-        explained += cycle.think + time - cycle.sent
-        anyPaused ||= wasPaused(context.parentOf(entity), cycle.begun, cycle.sent)
+      if (type === 'loadRequested') {
+        anyPaused ||= wasPaused(context.parentOf(entity), cycle.begun, time)
+        return
       }
+      verdict.exercised()
+      if (record.isSuccess && time >= context.warmUpNs) {
+        elapsed += time - cycle.begun
+        thought += cycle.think
+      }
+      cycle.begun = time
     })
     return {
       end() {
+        const explained = load.totals.response + thought
         if (Math.abs(explained - elapsed) > 0.02 * elapsed)
           report(
             verdict,
@@ -52,6 +63,17 @@ const bottleneckLaw: Checker = {
   says: 'A server completes no more requests than the processor time per request allows.',
   start(context, verdict) {
     const demanded = new Map<EntityId, number>()
+    // The program's demand is taken from its arguments; what the kernel adds is measured.
+    const kernelNs = new Map<EntityId, number>()
+    const begun = new Map<EntityId, number>()
+    context.on('burstOpen', ({ entity, time, stage }) => {
+      if (stage !== 'compute') begun.set(entity, time)
+    })
+    context.on('burstClose', ({ entity, time }) => {
+      const host = context.parentOf(entity)
+      kernelNs.set(host, (kernelNs.get(host) ?? 0) + time - (begun.get(entity) ?? time))
+      begun.delete(entity)
+    })
     const speedup = Number(context.parameters.serverSpeedup ?? 1)
     context.on('loadAnswered', ({ server, isSuccess, time, index }) => {
       if (!isSuccess || server < 0) return
@@ -61,7 +83,7 @@ const bottleneckLaw: Checker = {
         (Number(args?.serviceMicros ?? args?.pageMicros ?? 0) * 1000) / speedup
       demanded.set(server, total)
       verdict.exercised()
-      if (total > time)
+      if (total + (kernelNs.get(context.parentOf(server)) ?? 0) > time)
         verdict.broken(
           `${context.nameOf(server)} completed more work than fits in the elapsed time.`,
           index,

@@ -1,6 +1,5 @@
 import type { Metric } from '../../../trace/fold.ts'
 import {
-  demandsOf,
   LOAD_KINDS,
   type MeanValues,
   meanValueAnalysis,
@@ -21,11 +20,7 @@ function ofLoad(
       context.on(LOAD_KINDS, (record) => load.add(record))
       return (endNs) => {
         const { clients, thinkNs } = populationOf(context.setup)
-        const predicted = meanValueAnalysis(
-          demandsOf(load.totals, load.servers),
-          thinkNs,
-          clients,
-        ).at(-1)
+        const predicted = meanValueAnalysis(load.demands(), thinkNs, clients).at(-1)
         const value = read(load.totals, Math.max(0, endNs - context.warmUpNs), predicted)
         return value !== undefined && Number.isFinite(value) ? value : null
       }

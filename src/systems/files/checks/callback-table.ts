@@ -22,15 +22,25 @@ export class CallbackTable {
   constructor(context: FoldContext) {
     const { entries, lost } = this
     this.key = (client, file) => `${hostOf(context, client)} ${file}`
-    const lastSend = new Map<EntityId, string>()
-    context.on('sendClose', ({ entity, result }) => lastSend.set(context.parentOf(entity), result))
+    // Keyed by the sender's host, because a thread of the server may send the invalidation.
+    const route = (from: EntityId, to: EntityId) => `${hostOf(context, from)} ${to}`
+    const routes = new Map<EntityId, string>()
+    const lastSend = new Map<string | undefined, string>()
+    context.on('sendOpen', ({ entity, destination }) =>
+      routes.set(entity, route(context.parentOf(entity), destination)),
+    )
+    context.on('sendClose', ({ entity, result }) => {
+      lastSend.set(routes.get(entity), result)
+      routes.delete(entity)
+    })
     context.on('promiseGiven', ({ entity, holder, file }) => {
       entries.set(this.key(holder, file), entity)
       lost.delete(this.key(holder, file))
     })
     context.on('promiseBroken', ({ entity, holder, file }) => {
       entries.delete(this.key(holder, file))
-      if (lastSend.get(entity) !== 'replied') lost.set(this.key(holder, file), UNDELIVERED)
+      if (lastSend.get(route(entity, holder)) !== 'replied')
+        lost.set(this.key(holder, file), UNDELIVERED)
     })
     context.on('processDestroyed', ({ entity }) => {
       for (const [key, server] of entries) {

@@ -1,9 +1,10 @@
-/** File server utilization, service demands and data loss. */
+/** File server utilization and service demands. */
 
 import { Bursts } from '../../../metrics/busy.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
+import { bytesLost } from './bytes-lost.ts'
 import { FileSpan, fileServerHosts } from './file-span.ts'
 
 /** Collects a resource’s busy intervals. */
@@ -76,51 +77,6 @@ export const requestDiskMs = gathered('requestDiskMs', disks, eachRequest)
 export const requestCpuMs = gathered('requestCpuMs', processors, eachRequest)
 /** Network time per request. */
 export const requestWireMs = gathered('requestWireMs', wire, eachRequest)
-
-/** The hashes of a host’s disk blocks. */
-function surfaces(context: FoldContext): (host: EntityId) => ReadonlySet<number> {
-  const opened = new Map<EntityId, number>()
-  const blocks = new Map<EntityId, Map<string, number>>()
-  context.on('diskOpen', ({ entity, block }) => void opened.set(entity, block))
-  context.on('diskClose', ({ entity, hash }) => {
-    const host = context.parentOf(entity)
-    const its = blocks.get(host) ?? new Map<string, number>()
-    blocks.set(host, its)
-    its.set(`${entity} ${opened.get(entity)}`, hash)
-  })
-  return (host) => new Set(blocks.get(host)?.values())
-}
-
-/** Acknowledged bytes that were not on disk when the server crashed. */
-export const bytesLost: Metric = {
-  name: 'bytesLost',
-  start(context) {
-    const onDisk = surfaces(context)
-    const hosts = fileServerHosts(context)
-    const serving = new Map<EntityId, EntityId>()
-    /** The last acknowledged hash of each page, by host. */
-    const answered = new Map<EntityId, Map<string, number>>()
-    let bytes = 0
-    context.on('sendOpen', ({ entity, destination }) => {
-      if (destination >= 0) serving.set(context.parentOf(entity), context.parentOf(destination))
-    })
-    context.on('writeDone', ({ entity, file, page, digest }) => {
-      const host = serving.get(entity)
-      if (host === undefined) return
-      const pages = answered.get(host) ?? new Map<string, number>()
-      answered.set(host, pages.set(`${file} ${page}`, digest))
-    })
-    context.on('crash', ({ entity }) => {
-      if (!hosts.has(entity)) return
-      const disk = context.setup.hosts.find((host) => host.entity === entity)?.disks?.[0]
-      const there = onDisk(entity)
-      for (const hash of answered.get(entity)?.values() ?? [])
-        if (!there.has(hash)) bytes += disk?.blockBytes ?? 0
-      answered.delete(entity)
-    })
-    return () => bytes
-  },
-}
 
 export const FILE_SERVER_METRICS: readonly Metric[] = [
   diskBusyPercent,

@@ -13,7 +13,7 @@ interface Pass {
   local: boolean
 }
 
-/** Each reader’s last pass. */
+/** Each reader’s last pass, unless it ended in an error or a crash. */
 function passes(context: FoldContext): ReadonlyMap<EntityId, Pass> {
   const found = new Map<EntityId, Pass>()
   context.on('passBegun', ({ entity }) => {
@@ -23,6 +23,9 @@ function passes(context: FoldContext): ReadonlyMap<EntityId, Pass> {
     const pass = found.get(context.parentOf(entity))
     if (pass && destination >= 0)
       pass.local = context.parentOf(destination) === context.parentOf(context.parentOf(entity))
+  })
+  context.on(['note', 'processDestroyed'], (record) => {
+    if (record.type === 'note' || record.reason !== 'exit') found.delete(record.entity)
   })
   context.on('readDone', ({ entity, time }) => {
     const pass = found.get(entity)

@@ -2,12 +2,13 @@ import type { Metric } from '../../../trace/fold.ts'
 import { CLIENT_CACHE_METRICS } from './client-caches.ts'
 import { FILE_SERVER_METRICS } from './file-servers.ts'
 import { FILE_METRICS } from './files.ts'
-import { readMs, writeMs } from './reads-and-writes.ts'
+import { readMs, storeMs, writeMs } from './reads-and-writes.ts'
 
 export const metrics: readonly Metric[] = [
   ...FILE_METRICS,
   readMs,
   writeMs,
+  storeMs,
   ...FILE_SERVER_METRICS,
   ...CLIENT_CACHE_METRICS,
 ]

@@ -1,5 +1,6 @@
 /** The latency of reads and writes, at one server or at several replicas. */
 
+import { meanOf } from '../../../metrics/reducers.ts'
 import type { Metric } from '../../../trace/fold.ts'
 import type { RecordName } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
@@ -52,6 +53,18 @@ export const readMs: Metric = {
     const page = ofPages.start(context)
     const version = wholeReadMs(context)
     return (endNs) => page(endNs) ?? version()
+  },
+}
+/** Mean time until the store of a whole file is acknowledged, invalidations included. */
+export const storeMs: Metric = {
+  name: 'storeMs',
+  start(context) {
+    const since = new Map<EntityId, number>()
+    context.on('fileSaving', ({ entity, time }) => since.set(entity, time))
+    return meanOf(
+      'fileSaved',
+      ({ entity, time }) => (time - (since.get(entity) ?? time)) / NS_PER_MS,
+    )(context)
   },
 }
 /**

@@ -5,6 +5,7 @@ import {
   arg,
   Delay,
   defineProgram,
+  FAN_OUT,
   GetTime,
   NO_PROCESS,
   Note,
@@ -136,12 +137,14 @@ export const cacheServerProgram = defineProgram({
       'whole',
     ),
     cacheKB: arg.number('its memory for files, KB', 64),
+    fanOut: FAN_OUT,
     fileKB: arg.number('size of each file, KB', 4),
   },
   create: (args) => {
     const group = args.group
     return cacheServer({
       announceTo: args.restart === 'announced' && group !== NO_PROCESS ? group : null,
+      fanOut: args.fanOut,
       storesHalf: args.transfer === 'half',
       cacheBlocks: Math.floor(args.cacheKB / args.fileKB),
     })

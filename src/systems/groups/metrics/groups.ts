@@ -4,30 +4,44 @@ import { Bursts } from '../../../metrics/busy.ts'
 import { countOf } from '../../../metrics/reducers.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { FoldContext, Metric } from '../../../trace/fold.ts'
+import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { memberships, shownBy } from './members.ts'
 import { type Query, queriesOf } from './queries.ts'
 
-function overQueries(name: string, of: (query: Query) => number | null): Metric {
+function overQueries(
+  name: string,
+  of: (query: Query, context: FoldContext) => number | null,
+): Metric {
   return {
     name,
     start(context) {
       const queries = queriesOf(context)
-      return () => queries.mean(of)
+      return () => queries.mean((query) => of(query, context))
     },
   }
 }
+const argumentsOf = ({ setup }: FoldContext, program: string) =>
+  Object.values(setup.programs ?? {}).find((each) => each.program === program)?.args
 const since = (time: number, { begun }: Query) => (time < 0 ? null : (time - begun) / NS_PER_MS)
 
-/** Mean frames per query, including replies. */
-export const framesPerQuery = overQueries('framesPerQuery', ({ frames }) => frames)
+/** Mean frames per answered query, including replies. */
+export const framesPerQuery = overQueries('framesPerQuery', ({ frames, repliers }) =>
+  repliers.size > 0 ? frames : null,
+)
 /** Mean time from a query to its first reply. */
 export const firstReplyMs = overQueries('firstReplyMs', (query) => since(query.firstReply, query))
-/** Mean time from a query to the last reply collected. */
-export const allRepliesMs = overQueries('allRepliesMs', (query) => since(query.lastReply, query))
-/** Mean number of members whose reply was collected. */
-export const repliesCollected = overQueries('repliesCollected', ({ repliers }) => repliers.size)
+/** Mean time from a query to the last reply collected. A `questioner` needs every reply. */
+export const allRepliesMs = overQueries('allRepliesMs', (query, context) =>
+  query.isIncomplete && argumentsOf(context, 'questioner') ? null : since(query.lastReply, query),
+)
+/** Mean number of members whose reply was collected. The local `echo` only ends the Send. */
+export const repliesCollected = overQueries(
+  'repliesCollected',
+  ({ repliers }, context) =>
+    [...repliers].filter((each) => each < 0 || programOf(context, each)?.program !== 'echo').length,
+)
 
 /** CPU time per query on each host that is neither a client nor a member. */
 export const bystanderCpuMs: Metric = {
@@ -69,7 +83,7 @@ export const softwareFiltered: Metric = {
   },
 }
 
-/** Percentage of intended deliveries that never happened. */
+/** Percentage of intended deliveries that never happened. A Send to an empty group misses one. */
 export const membersMissedPercent: Metric = {
   name: 'membersMissedPercent',
   start(context) {
@@ -82,7 +96,7 @@ export const membersMissedPercent: Metric = {
       if (destination < 0 || context.typeOf(destination) !== EntityType.group) return
       const now = new Set(members.get(destination))
       sends.set(entity, now)
-      meant += now.size
+      meant += Math.max(1, now.size)
     })
     const handed = new Set<string>()
     context.on('queued', ({ entity, receiver }) => {
@@ -186,6 +200,8 @@ export const clockErrorMs: Metric = {
     })
     const announced = shownBy(context, 'micros-fast')
     return () => {
+      const isAsking = (argumentsOf(context, 'updater')?.sureOf ?? '0') !== '0'
+      if (isAsking && asked.length === 0) return null
       const [micros] =
         asked.length > 0 ? [mean(asked)] : [...announced.values()].map(size).sort(falling)
       return micros === undefined ? null : micros / 1000
@@ -230,16 +246,18 @@ export const repliesLost: Metric = {
   start: countOf('overrun', ({ entity }, context) => isReply(context, entity)),
 }
 
-/** Of the replies that were sent, those that found no free buffer. */
+/** Of the replies that were sent, those that found no free buffer; none if no query was answered. */
 export const repliesLostPercent: Metric = {
   name: 'repliesLostPercent',
   start(context) {
     const lost = repliesLost.start(context)
+    const queries = queriesOf(context)
     let sent = 0
     context.on('packetOut', ({ entity }) => {
       if (isReply(context, entity)) sent++
     })
-    return (endNs) => (sent === 0 ? null : (100 * Number(lost(endNs))) / sent)
+    const isUnanswered = () => queries.mean(({ repliers }) => repliers.size) === 0
+    return (endNs) => (sent === 0 || isUnanswered() ? null : (100 * Number(lost(endNs))) / sent)
   },
 }
 

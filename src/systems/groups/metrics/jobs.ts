@@ -87,7 +87,7 @@ export const processesAlive: Metric = {
   },
 }
 
-/** From the Destroy of a group to the end of the last of its processes that has ended, ms; null without one. */
+/** From the Destroy of a group to the end of its last process, ms; null while one is alive. */
 export const stopMs: Metric = {
   name: 'stopMs',
   start(context) {
@@ -99,9 +99,10 @@ export const stopMs: Metric = {
       if (operation === 'destroy') asked ??= time
     })
     context.on('processDestroyed', ({ entity, time }) => {
-      if (asked !== null && members.has(entity)) last = time
+      if (members.delete(entity) && asked !== null) last = time
     })
-    return () => (asked === null || last === null ? null : (last - asked) / NS_PER_MS)
+    return () =>
+      asked === null || last === null || members.size > 0 ? null : (last - asked) / NS_PER_MS
   },
 }
 

@@ -39,7 +39,7 @@ export const deniedJoins: Metric = {
   start: countOf('joinRefused'),
 }
 
-/** Entries of the founders’ own lists for which there is no member any more. */
+/** Entries of the founders’ own lists for which there is no member any more; none if every list is lost. */
 export const staleListEntries: Metric = {
   name: 'staleListEntries',
   start(context) {
@@ -47,9 +47,13 @@ export const staleListEntries: Metric = {
     const members = memberships(context)
     const groups = new Map<EntityId, EntityId>()
     context.on('groupCreated', ({ entity, creator }) => groups.set(creator, entity))
+    const ended = new Set<EntityId>()
+    context.on('processDestroyed', ({ entity }) => ended.add(entity))
     return () => {
+      const kept = [...lists].filter(([founder]) => !ended.has(founder))
+      if (kept.length === 0 && lists.size > 0) return null
       let stale = 0
-      for (const [founder, entries] of lists) {
+      for (const [founder, entries] of kept) {
         const now = members.get(groups.get(founder) ?? -1) ?? new Set<EntityId>()
         stale += Math.max(0, entries - [...now].filter((each) => each !== founder).length)
       }

@@ -17,6 +17,8 @@ export interface Query {
   readonly repliers: Set<EntityId>
   /** When it got each of these, ns. */
   readonly taken: number[]
+  /** Whether a Send failed or the program gave up waiting for a reply. */
+  isIncomplete: boolean
 }
 
 const EXCHANGE_PACKETS = ['SEND', 'REPLY', 'REPLY-PENDING', 'NACK']
@@ -58,9 +60,11 @@ export class Queries {
     context.on('sendClose', ({ entity, time, result }) => {
       if (result === 'replied')
         this.took(entity, time, this.first.get(entity) ?? (asked.get(entity) as EntityId))
+      else this.missed(entity)
     })
     context.on('gotReply', ({ entity, time, replier }) => {
       if (replier >= 0) this.took(entity, time, replier)
+      else this.missed(entity)
     })
   }
 
@@ -72,6 +76,7 @@ export class Queries {
       lastReply: -1,
       repliers: new Set<EntityId>(),
       taken: [],
+      isIncomplete: false,
     }
     this.all.push(query)
     return query
@@ -85,6 +90,11 @@ export class Queries {
     if (query.repliers.has(replier)) return
     query.repliers.add(replier)
     query.taken.push(time)
+  }
+
+  private missed(exchange: EntityId): void {
+    const query = this.byExchange.get(exchange)
+    if (query) query.isIncomplete = true
   }
 
   has(exchange: EntityId): boolean {

@@ -84,15 +84,17 @@ export const hintHits: Metric = {
   },
 }
 
-/** The most extra frames that a stale hint added to a successful open. */
+/** The most extra frames that a stale hint added to a successful open; none if opens failed and none recovered. */
 export const staleHintExtraFrames: Metric = {
   name: 'staleHintExtraFrames',
   start(context) {
-    let most = 0
+    let most: number | null = null
+    let anyFailed = false
     opens(context, ({ stale, frames }, result) => {
-      if (stale && result === 'opened') most = Math.max(most, frames - 2)
+      if (result !== 'opened') anyFailed = true
+      else if (stale) most = Math.max(most ?? 0, frames - 2)
     })
-    return () => most
+    return () => most ?? (anyFailed ? null : 0)
   },
 }
 

@@ -42,7 +42,7 @@ function ofSessions(name: string, read: (sessions: Sessions) => number): Metric 
         else if (type === 'fileServerCalled') session.bytes += record.bytes
         else done.push({ ...session, totalMs: ms })
       })
-      return () => (Number.isFinite(read(done)) ? read(done) : null)
+      return () => (done.length > 0 && Number.isFinite(read(done)) ? read(done) : null)
     },
   }
 }
@@ -74,14 +74,19 @@ const pagesToBulletRatio = ofSessions(
   (all) => meanMs(all, 'pages') / meanMs(all, 'immutable'),
 )
 
-/** The edited file at each server in use: `old`, `new` or `mixed`, joined by hyphens. */
+/** The edited file at each server in use: `old`, `new`, `mixed` or `unreadable`, joined by hyphens. */
 const recoveredState: Metric = {
   name: 'recoveredState',
   programs,
   start(context) {
-    const states: string[] = []
-    context.on('sampleFound', ({ state }) => states.push(state))
-    return () => states.join('-') || null
+    const states = new Map<string, string>()
+    const serviceOf = (label: string) => label.replace(/[^a-z-].*/, '')
+    context.on('sampleInstalled', ({ path }) => states.set(serviceOf(path), 'unreadable'))
+    context.on('sampleFound', ({ path, state }) => states.set(serviceOf(path), state))
+    return () => {
+      const all = [...states.values()]
+      return all.some((state) => state !== 'unreadable') ? all.join('-') : null
+    }
   },
 }
 

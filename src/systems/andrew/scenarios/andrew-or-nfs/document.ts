@@ -61,6 +61,14 @@ export const andrewOrNfs: ScenarioDocument = {
       spacing: 10,
       options: { speedup: parameter('machine', { sun3: 1, rt: 0.63, sun2: 0.457 }) },
     },
+    {
+      ...MACHINE,
+      name: 'Q',
+      count: parameter('otherReaders'),
+      role: 'reader',
+      metre: 30,
+      spacing: 5,
+    },
   ],
   groups: [{ name: 'clients', number: 7 }],
   processes: [
@@ -72,6 +80,7 @@ export const andrewOrNfs: ScenarioDocument = {
       args: {
         ...SHARED,
         files: parameter('files'),
+        fanOut: parameter('fanOut'),
         homes: parameter('loadUnits'),
         speedup: parameter('serverSpeedup'),
         callMs: parameter('design', { 'afs-1': 44, 'afs-2': 85, nfs: 40 }),
@@ -103,6 +112,12 @@ export const andrewOrNfs: ScenarioDocument = {
         callMs: parameter('design', { 'afs-1': 190, 'afs-2': 112, nfs: 22 }),
       },
     },
+    {
+      name: 'other',
+      host: 'Q',
+      program: 'file-sharer',
+      args: { ...CLIENT, does: 'read', at: [11, 18, 51] },
+    },
   ],
   interventions: [
     { ...PARTITION, timeMs: 20_000, action: 'cut', amount: 60 },
@@ -117,13 +132,14 @@ export const andrewOrNfs: ScenarioDocument = {
     { fault: 'reboot' },
     { fault: 'cut' },
   ],
-  swept: { files: [2] },
+  swept: { files: [2], otherReaders: [0, 2], fanOut: ['sequential', 'parallel'] },
   metrics: [
     metric('benchmarkSeconds', 'Benchmark time', 's'),
     metric('serverCalls', 'Server calls'),
     metric('validationPercent', 'Calls that only validate', '%'),
     metric('serverCpuPercent', 'Server processor utilization', '%'),
     metric('staleReads', 'Stale reads'),
+    metric('storeMs', 'Mean time to write the shared file', 'ms'),
     {
       name: 'slowdownRatio',
       kind: 'pair',

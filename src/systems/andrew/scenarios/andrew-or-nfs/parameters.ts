@@ -48,4 +48,15 @@ export const parameters: readonly Parameter[] = [
       'The hardware sets the processor speeds of the server and the benchmark workstations.',
     values: { sun3: 'Sun-3', rt: 'IBM RT, Sun-2 server', sun2: 'Sun-2' },
   }),
+  numberParameter('otherReaders', 'Other readers', [0, 0, 4], {
+    description:
+      'These workstations also cache the shared file, so a store must break their callbacks too.',
+    added: [],
+  }),
+  choiceParameter('fanOut', 'Callback breaks', {
+    description:
+      'Whether the server notifies the holders of callbacks one after another, or all at once.',
+    values: { sequential: 'one after another', parallel: 'in parallel' },
+    added: ['fanOut'],
+  }),
 ]

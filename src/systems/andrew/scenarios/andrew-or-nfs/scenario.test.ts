@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { trialDoubled } from '../../../../testing/doubled.ts'
+import { runVariant } from '../../../../testing/library/variant.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { andrewOrNfs } from './document.ts'
@@ -46,4 +47,17 @@ test('a restart notice prevents stale reads', () => {
 
 test('two instances give no false violation', () => {
   expect(trialDoubled(andrewOrNfs, {}, { offsetMs: 1 }).summary.violations).toEqual([])
+})
+
+test.each([
+  '13s:crash:Q1',
+  '14150ms:reboot:Q2',
+  '13s:cut:cable=60',
+  '14150ms:reboot:S',
+  '14s:lose:S.*/SEND.1',
+])('with parallel invalidations, %s violates no invariant', (fault) => {
+  const parameters = { files: 1, otherReaders: 3, fanOut: 'parallel' }
+  const { violations, exercised } = runVariant('andrew-or-nfs', { parameters, faults: [fault] })
+  expect(violations).toEqual([])
+  expect(exercised).toContain('file-calls-finish')
 })

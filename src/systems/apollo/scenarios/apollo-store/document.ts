@@ -8,7 +8,7 @@ const NODES = ['A', 'B', 'C']
 export const apolloStore: ScenarioDocument = {
   format: 1,
   id: 'apollo-store',
-  revision: 1,
+  revision: 2,
   title: 'Single-level store: Apollo Domain',
   subtitle: 'Files as memory',
   section: 'Structure',

@@ -32,7 +32,7 @@ const SEQUENCED = 'Amoeba’s group communication (flgroup.c), 1989 and later'
 export const orderedMulticast: ScenarioDocument = {
   format: 1,
   id: 'ordered-multicast',
-  revision: 2,
+  revision: 3,
   title: 'Totally ordered multicast',
   subtitle: 'Same messages, same order',
   section: 'Process groups',

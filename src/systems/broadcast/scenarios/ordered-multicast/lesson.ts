@@ -244,6 +244,10 @@ export const lesson: Lesson = {
       text: 'A member that cannot reach a majority must not order messages: the others may be doing so too. After repeated attempts it left the group.',
       lesson: 'price-of-consistency',
     }),
+    outcome('The group has failed', {
+      when: [metricIs('messagesLost', '=', 'none')],
+      text: 'No running member has delivered a message, so there are no logs to compare.',
+    }),
     outcome('The group formed a new view', {
       when: [{ occurs: { kind: 'installed' } }, metricIs('messagesLost', '=', 0)],
       text: 'After repeated timeouts the members agreed on a new membership and continued from the most complete history. Every running member has all the messages that were delivered.',

@@ -23,7 +23,7 @@ const ALL = [GUARDED, RESILIENT, MAJORITY]
 export const tokenSite: ScenarioDocument = {
   format: 1,
   id: 'token-site',
-  revision: 3,
+  revision: 4,
   title: 'Reliable broadcast: Chang–Maxemchuk',
   subtitle: 'One acknowledgement for all',
   section: 'Process groups',

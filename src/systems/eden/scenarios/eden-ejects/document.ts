@@ -8,7 +8,7 @@ const nodes = { processes: 'node' }
 export const document: ScenarioDocument = {
   format: 1,
   id: 'eden-ejects',
-  revision: 1,
+  revision: 2,
   title: 'Distributed objects: Eden',
   subtitle: 'Checkpoint and reactivation',
   section: 'Structure',

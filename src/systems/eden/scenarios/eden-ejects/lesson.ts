@@ -135,7 +135,7 @@ export const lesson: Lesson = {
   outcomes: [
     outcome('The object is unavailable', {
       when: [{ occurs: { kind: 'ejectUnavailable' } }],
-      text: 'A client gives up. Activation and checkpoints need both a reachable node and the checksite’s disk.',
+      text: 'A client gives up. Activation and checkpoints need both a reachable node and the checksite’s disk. Acknowledged messages lost: {metric:lettersLost}.',
     }),
     outcome('Two copies are active', {
       when: [metricIs('incarnations', '>', 1)],

@@ -8,4 +8,102 @@ export const settings: TestSettings = {
     { prediction: 'race', parameters: { failure: 'partition' }, answer: /^Two/ },
     { prediction: 'partition', parameters: { failure: 'none' }, answer: /^One/ },
   ],
+  outage: [
+    {
+      faults: ['0ms:crash:K'],
+      expected: {
+        lettersRecovered: null,
+        lettersLost: null,
+        incarnations: null,
+        reactivationMs: null,
+        checkpoints: 0,
+      },
+    },
+    {
+      parameters: { checkpoint: 'each' },
+      faults: ['2s:wreck:K/disk'],
+      expected: {
+        lettersRecovered: 0,
+        lettersLost: 3,
+        incarnations: 1,
+        reactivationMs: null,
+        checkpoints: 3,
+      },
+    },
+    {
+      parameters: { checkpoint: 'never' },
+      faults: ['2999ms:crash:K'],
+      expected: {
+        lettersRecovered: 0,
+        lettersLost: 3,
+        incarnations: 1,
+        reactivationMs: null,
+        checkpoints: 0,
+      },
+    },
+    {
+      faults: ['2999ms:crash:K'],
+      expected: {
+        lettersRecovered: 0,
+        lettersLost: 1,
+        incarnations: 1,
+        reactivationMs: null,
+        checkpoints: 1,
+      },
+    },
+    {
+      parameters: { failure: 'none' },
+      faults: ['5s:crash:H1'],
+      expected: {
+        lettersRecovered: 0,
+        lettersLost: 1,
+        incarnations: 1,
+        reactivationMs: null,
+        checkpoints: 1,
+      },
+    },
+    {
+      parameters: { checkpoint: 'each' },
+      faults: ['2s:decay:K/disk=0', '2500ms:crash:K'],
+      expected: {
+        lettersRecovered: 0,
+        lettersLost: 1,
+        incarnations: 1,
+        reactivationMs: null,
+        checkpoints: 3,
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'a checkpoint before each reply loses nothing',
+      metric: 'lettersLost',
+      effect: 'lowers',
+      with: { parameters: { checkpoint: 'each' } },
+      without: { parameters: { checkpoint: 'every' } },
+    },
+    {
+      claim: 'the state comes from the checkpoint',
+      metric: 'lettersRecovered',
+      effect: 'raises',
+      with: {},
+      without: { parameters: { checkpoint: 'never' } },
+    },
+    {
+      claim: 'naming the replaced activation decides the race',
+      metric: 'incarnations',
+      effect: 'lowers',
+      factor: 2,
+      with: {},
+      without: { overrides: { args: { 'eden-checksite': { omit: 'epoch-test' } } } },
+    },
+    {
+      claim: 'a partition is mistaken for a crash',
+      metric: 'incarnations',
+      effect: 'raises',
+      factor: 2,
+      with: { parameters: { failure: 'partition' } },
+      without: { parameters: { failure: 'crash' } },
+    },
+  ],
 }

@@ -22,7 +22,7 @@ const SATURATED = {
 export const hundredWorkstations: ScenarioDocument = {
   format: 1,
   id: 'hundred-workstations',
-  revision: 1,
+  revision: 2,
   title: 'File server scalability',
   subtitle: 'What breaks first',
   section: 'Structure',

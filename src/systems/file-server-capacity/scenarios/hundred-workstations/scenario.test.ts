@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { runVariant } from '../../../../testing/library/variant.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { meanValueAnalysis } from '../../../../trace/server-load.ts'
 import { hundredWorkstations } from './document.ts'
@@ -29,4 +30,22 @@ test('a paused workstation is a named limit of the response time law', () => {
     interventions: [{ time: 25_675_314_167, action: 'pause', target: 'W2', amount: 5_456_687 }],
   })
   expect(summary).toMatchObject({ violations: [], limits: [{ limit: 'client-paused' }] })
+})
+
+test.each([1, 2])('with one thread, each of %i servers is a single queue', (servers) => {
+  const parameters = { workstations: 40 * servers, servers, threads: 1, seconds: 15 }
+  const { metrics } = trial(hundredWorkstations, { parameters }, 'nothing').summary
+  expect(metrics.requestsPerSecond / servers).toBeCloseTo(16.2, 1)
+  expect(metrics.mvaRequestsPerSecond / metrics.requestsPerSecond).toBeCloseTo(1, 1)
+  expect(metrics.mvaResponseMs / metrics.responseMs).toBeCloseTo(1, 1)
+})
+
+test('the bottleneck law counts the kernel’s share of the demand', () => {
+  // Without its 27.4 ms the server completes 30 requests a second: fewer than 1 / 27.4 ms, but more than 1 / 40 ms.
+  const { metrics, violations } = runVariant('hundred-workstations', {
+    parameters: { workstations: 30, seconds: 10 },
+    overrides: { args: { 'file-server': { omit: 'service' } } },
+  })
+  expect(metrics.requestsPerSecond).toBeLessThan(1000 / 27.4)
+  expect(JSON.stringify(violations)).toContain('bottleneck-law')
 })

@@ -6,4 +6,50 @@ export const settings: TestSettings = {
     { prediction: 'forty', parameters: { threads: 1 }, answer: /16/ },
     { prediction: 'upgrade', parameters: { serverSpeedup: 2 }, answer: /fraction/ },
   ],
+  outage: [
+    {
+      parameters: { seconds: 15 },
+      faults: ['1s:wreck:F1/disk'],
+      expected: {
+        requestsPerSecond: 0,
+        responseMs: null,
+        serverCpuPercent: { notHealth: 'refusals take time too' },
+        diskBusyPercent: 0,
+        wireBusyPercent: 'lower',
+        mvaRequestsPerSecond: null,
+        mvaResponseMs: null,
+      },
+    },
+    {
+      parameters: { seconds: 15 },
+      faults: ['8s:crash:F1'],
+      expected: {
+        requestsPerSecond: 'lower',
+        responseMs: { notHealth: 'of the successful requests' },
+        serverCpuPercent: 'lower',
+        diskBusyPercent: 'lower',
+        wireBusyPercent: 'lower',
+        mvaRequestsPerSecond: { notHealth: 'a prediction' },
+        mvaResponseMs: { notHealth: 'a prediction' },
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'threads overlap the resources',
+      metric: 'requestsPerSecond',
+      effect: 'raises',
+      factor: 1.5,
+      with: { parameters: { workstations: 40, seconds: 10 } },
+      without: { parameters: { threads: 1 } },
+    },
+    {
+      claim: 'requests queue for the server’s processor',
+      metric: 'responseMs',
+      effect: 'raises',
+      factor: 5,
+      with: { parameters: { workstations: 40, seconds: 10 } },
+      without: { parameters: { serverSpeedup: 2 } },
+    },
+  ],
 }

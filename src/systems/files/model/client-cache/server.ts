@@ -1,10 +1,11 @@
 /** Serves whole files. A store is acknowledged once it is on disk and every invalidation is acknowledged or timed out. */
-import type { Message, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
+import type { FanOut, Message, Pid, Program, Segment, Step } from '../../../../kernel/api.ts'
 import {
   Allocate,
   Emit,
   Executed,
   GetReply,
+  inParallel,
   MoveFrom,
   MoveTo,
   message,
@@ -25,6 +26,7 @@ export interface CacheServerOptions {
   readonly announceTo: Pid | null
   readonly cacheBlocks: number
   readonly storesHalf?: boolean
+  readonly fanOut?: FanOut
 }
 
 /** Multicast is unreliable, so the restart notice is repeated. */
@@ -35,10 +37,12 @@ class CacheServer {
   private readonly files: Files
   private readonly storeBytes: number
   private readonly buffer: Segment
+  private readonly isParallel: boolean
   /** The callback table, which a crash erases. */
   private readonly holders = new Map<number, Set<Pid>>()
 
-  constructor(files: Files, buffer: Segment, storesHalf: boolean) {
+  constructor(files: Files, buffer: Segment, { storesHalf, fanOut }: CacheServerOptions) {
+    this.isParallel = fanOut === 'parallel'
     this.storeBytes = storesHalf ? buffer.length >> 1 : buffer.length
     this.files = files
     this.buffer = buffer
@@ -98,9 +102,13 @@ class CacheServer {
 
   /** A client that does not respond is presumed dead. */
   private *breakCallbacks(file: number, version: number, saver: string): Step<void> {
-    for (const client of [...(this.holders.get(file) ?? [])]) {
-      if (String(client) === saver) continue
+    const clients = [...(this.holders.get(file) ?? [])].filter((each) => String(each) !== saver)
+    function* invalidate(client: Pid): Step<void> {
       yield* Send(client, message(Request.breakCallback, fileAndVersion(file, version)))
+    }
+    if (this.isParallel) yield* inParallel(clients, invalidate)
+    for (const client of clients) {
+      if (!this.isParallel) yield* invalidate(client)
       this.holders.get(file)?.delete(client)
       yield* Emit('promiseBroken', { holder: client, file })
       yield* this.showCount()
@@ -125,14 +133,11 @@ class CacheServer {
   }
 }
 
-export function* cacheServer({
-  announceTo,
-  cacheBlocks,
-  storesHalf = false,
-}: CacheServerOptions): Program {
+export function* cacheServer(options: CacheServerOptions): Program {
+  const { announceTo, cacheBlocks } = options
   const files = yield* Files.mount(0, { cacheBlocks, writes: 'through', delayNs: 0 })
   if (typeof files === 'string') return yield* Note(files)
-  const server = new CacheServer(files, yield* Allocate(files.pageBytes), storesHalf)
+  const server = new CacheServer(files, yield* Allocate(files.pageBytes), options)
   for (let n = 0; announceTo !== null && n < ANNOUNCEMENTS; n++) {
     yield* Send(announceTo, message(Request.serverRestarted))
     let heard = yield* GetReply(ANSWERS_NS)

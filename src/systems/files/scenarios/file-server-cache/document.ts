@@ -31,7 +31,7 @@ const POWER_MS = SAVED_MS + 5100
 export const fileServerCache: ScenarioDocument = {
   format: 1,
   id: 'file-server-cache',
-  revision: 3,
+  revision: 4,
   title: 'File server caching',
   subtitle: 'Cheap memory, slow disk',
   section: 'Structure',

@@ -159,7 +159,7 @@ export const lesson: Lesson = {
     }),
     outcome('Acknowledged writes are lost', {
       when: [metricIs('bytesLost', '>', 0)],
-      text: 'When F crashed, **{metric:bytesLost}** of acknowledged data were not intact on its disk.',
+      text: '**{metric:bytesLost}** of acknowledged data are not intact on F’s disk.',
       lesson: 'stable-storage',
     }),
     outcome('The crash loses no acknowledged write', {

@@ -20,7 +20,7 @@ const reading = {
 export const remoteDiskBeatsLocal: ScenarioDocument = {
   format: 1,
   id: 'remote-disk-beats-local',
-  revision: 3,
+  revision: 4,
   title: 'Diskless workstations',
   subtitle: 'The faster disk is down the hall',
   section: 'Communication',

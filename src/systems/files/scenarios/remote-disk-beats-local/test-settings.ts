@@ -39,4 +39,30 @@ export const settings: TestSettings = {
       answer: /^D/,
     },
   ],
+  outage: [
+    {
+      faults: ['0ms:crash:F'],
+      expected: {
+        pageMs: null,
+        localPageMs: { notHealth: 'W has its own disk' },
+        remoteToLocalRatio: null,
+        diskBusyPercent: null,
+        readAheadHits: 'lower',
+        cacheHitPercent: null,
+        exchangeMs: { notHealth: 'includes the requests of W' },
+      },
+    },
+    {
+      faults: ['1s:wreck:F/disk'],
+      expected: {
+        pageMs: null,
+        localPageMs: { notHealth: 'W has its own disk' },
+        remoteToLocalRatio: null,
+        diskBusyPercent: { notHealth: 'until the last page that was read' },
+        readAheadHits: 'lower',
+        cacheHitPercent: 'lower',
+        exchangeMs: { notHealth: 'includes the requests of W' },
+      },
+    },
+  ],
 }

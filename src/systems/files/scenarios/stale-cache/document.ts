@@ -60,6 +60,7 @@ export const staleCache: ScenarioDocument = {
       args: {
         group: { process: 'caches' },
         restart: parameter('restart', { none: 'silent', silent: 'silent', announced: 'announced' }),
+        fanOut: parameter('fanOut'),
         fileKB: FILE_KB,
       },
       restarts: true,
@@ -108,7 +109,10 @@ export const staleCache: ScenarioDocument = {
     { fault: 'crash', at: ['W'] },
     { fault: 'reboot', at: ['W'] },
   ],
-  swept: { policy: ['callback', 'callback', 'check-on-open', 'time-out'] },
+  swept: {
+    policy: ['callback', 'callback', 'check-on-open', 'time-out'],
+    fanOut: ['sequential', 'parallel'],
+  },
   phases: [
     { name: 'opening', begins: { kind: 'fileOpening' } },
     { name: 'opened', begins: { kind: 'fileOpened' } },
@@ -122,6 +126,7 @@ export const staleCache: ScenarioDocument = {
     metric('callbacksBroken', 'Invalidations'),
     metric('openMs', 'Mean open time', 'ms'),
     metric('filesOpened', 'Opens'),
+    metric('storeMs', 'Mean store time', 'ms'),
   ],
   figures: [
     referenceValue('validationFrames', 198, '', {

@@ -42,4 +42,10 @@ export const parameters: readonly Parameter[] = [
     description: 'Opens after which the file is changed and saved.',
     unit: '%',
   }),
+  choiceParameter('fanOut', 'Invalidations', {
+    description:
+      'Whether the server notifies the holders of callbacks one after another, or all at once.',
+    values: { sequential: 'one after another', parallel: 'in parallel' },
+    added: ['fanOut'],
+  }),
 ]

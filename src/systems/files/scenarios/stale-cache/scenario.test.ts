@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { isTrue } from '../../../../analysis/facts.ts'
+import { runVariant } from '../../../../testing/library/variant.ts'
 import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
@@ -135,4 +136,17 @@ test('after a partition the lesson says that the invalidation did not arrive', (
     when.every((fact) => isTrue(fact, { trace, ...summary, parameters: {} })),
   )
   expect(outcome.title).toBe('An invalidation does not arrive')
+})
+
+test.each([
+  '2003ms:crash:W2',
+  '2020ms:reboot:W3',
+  '1500ms:cut:cable=125',
+  '2s:lose:F.*/SEND.1',
+  '2015ms:lose:*/REPLY.1',
+])('with parallel invalidations, %s violates no invariant', (fault) => {
+  const parameters = { workstations: 5, opens: 3, fanOut: 'parallel' }
+  const { violations, exercised } = runVariant('stale-cache', { parameters, faults: [fault] })
+  expect(violations).toEqual([])
+  expect(exercised).toContain('file-requests-finish')
 })

@@ -8,7 +8,7 @@ export const UPDATES = 20
 export const firstReply: ScenarioDocument = {
   format: 1,
   id: 'first-reply',
-  revision: 3,
+  revision: 4,
   title: 'Group Send and the first reply',
   subtitle: 'Best-effort delivery',
   section: 'Process groups',
@@ -44,7 +44,11 @@ export const firstReply: ScenarioDocument = {
       name: 'server',
       host: 'S',
       program: 'replica',
-      args: { group: { process: 'file-servers' }, spreadMs: parameter('serviceSpreadMs') },
+      args: {
+        group: { process: 'file-servers' },
+        spreadMs: parameter('serviceSpreadMs'),
+        resend: 'not',
+      },
     },
     {
       name: 'client',

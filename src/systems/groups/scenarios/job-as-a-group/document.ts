@@ -14,7 +14,7 @@ const calm = { lossPercent: 0 }
 export const jobAsAGroup: ScenarioDocument = {
   format: 1,
   id: 'job-as-a-group',
-  revision: 2,
+  revision: 3,
   title: 'Job control with process groups',
   subtitle: 'Suspend, resume and destroy by multicast',
   section: 'Process groups',

@@ -6,4 +6,47 @@ export const settings: TestSettings = {
     { prediction: 'missed', parameters: { destroy: 'all-reliable' }, answer: /^None/ },
     { prediction: 'listed', parameters: { destroy: '1-reliable' }, answer: /^The master/ },
   ],
+  outage: [
+    {
+      faults: ['60ms:crash:W1'],
+      expected: {
+        nodesExpanded: 'lower',
+        speedupRatio: null,
+        searchMs: null,
+        boundFrames: { notHealth: 'work done' },
+        processesAlive: 0,
+        stopMs: null,
+      },
+    },
+    {
+      faults: ['0ms:lose:O.operator/end*/DESTROY.1@W1'],
+      expected: {
+        nodesExpanded: { notHealth: 'the search is over' },
+        speedupRatio: { notHealth: 'the search is over' },
+        searchMs: { notHealth: 'the search is over' },
+        boundFrames: { notHealth: 'work done' },
+        processesAlive: 2,
+        stopMs: null,
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'shared bounds prune the search',
+      metric: 'nodesExpanded',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { share: 'never' } },
+    },
+    {
+      claim: 'the list makes DESTROY reliable',
+      metric: 'processesAlive',
+      effect: 'lowers',
+      with: {
+        parameters: { destroy: 'all-reliable' },
+        faults: ['0ms:lose:O.operator/end*/DESTROY.1@W1'],
+      },
+      without: { parameters: { destroy: '1-reliable' } },
+    },
+  ],
 }

@@ -8,7 +8,7 @@ const noLoss = { lossPercent: 0 }
 export const kOfNReplies: ScenarioDocument = {
   format: 1,
   id: 'k-of-n-replies',
-  revision: 3,
+  revision: 4,
   title: 'Multicast reliability: k of n replies',
   subtitle: 'Waiting for zero, one, k or all',
   section: 'Process groups',

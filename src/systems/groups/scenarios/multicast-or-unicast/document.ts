@@ -40,7 +40,7 @@ const twins: readonly ProcessPart[] = TWINS.map((host) => ({
 export const multicastOrUnicast: ScenarioDocument = {
   format: 1,
   id: 'multicast-or-unicast',
-  revision: 4,
+  revision: 5,
   title: 'Multicast and unicast',
   subtitle: 'One frame instead of n',
   section: 'Process groups',

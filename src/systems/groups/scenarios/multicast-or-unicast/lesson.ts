@@ -149,6 +149,11 @@ export const lesson: Lesson = {
       text: 'A times out while it waits for a further REPLY. Its kernel does not retransmit a multicast once any member has replied.',
       lesson: 'first-reply',
     }),
+    outcome('A member does not reply', {
+      when: [metricIs('allRepliesMs', '=', 'none')],
+      text: 'A’s Send to at least one member fails, so the query remains incomplete.',
+      lesson: 'slow-or-dead',
+    }),
     outcome('The query is answered', {
       when: [],
       text: 'The first reply arrives after {metric:firstReplyMs} and the last after {metric:allRepliesMs}. The query takes {metric:framesPerQuery} frames.',

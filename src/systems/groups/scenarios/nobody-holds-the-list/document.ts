@@ -9,7 +9,7 @@ const founder = { process: 'founder' }
 export const nobodyHoldsTheList: ScenarioDocument = {
   format: 1,
   id: 'nobody-holds-the-list',
-  revision: 3,
+  revision: 4,
   title: 'Group membership',
   subtitle: 'Joining and leaving without a central list',
   section: 'Process groups',

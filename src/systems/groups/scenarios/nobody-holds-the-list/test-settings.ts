@@ -6,4 +6,51 @@ export const settings: TestSettings = {
     { prediction: 'crash', parameters: { joinRate: 5 }, answer: /^Probes/ },
     { prediction: 'partition', parameters: { numbers: 16_000 }, answer: /^Each/ },
   ],
+  outage: [
+    {
+      faults: ['0ms:crash:A', '0ms:crash:D'],
+      expected: { membershipFrames: 0, groupsPerId: 0, deniedJoins: 0, staleListEntries: 0 },
+    },
+    {
+      faults: ['950ms:crash:A'],
+      expected: {
+        membershipFrames: { notHealth: 'D creates its group later' },
+        groupsPerId: 1,
+        deniedJoins: 1,
+        staleListEntries: null,
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'the restriction refuses the guest',
+      metric: 'deniedJoins',
+      effect: 'raises',
+      with: {},
+      without: { parameters: { group: 'open' } },
+    },
+    {
+      claim: 'only the application’s list goes stale',
+      metric: 'staleListEntries',
+      effect: 'raises',
+      with: {},
+      without: { parameters: { list: 'no' } },
+    },
+    {
+      claim: 'a partition looks like an unused identifier',
+      metric: 'groupsPerId',
+      effect: 'raises',
+      factor: 2,
+      with: { parameters: { numbers: 1 }, faults: ['950ms:cut:cable=300'] },
+      without: { faults: [] },
+    },
+    {
+      claim: 'a large identifier space makes a clash unlikely',
+      metric: 'groupsPerId',
+      effect: 'lowers',
+      factor: 2,
+      with: { faults: ['950ms:cut:cable=300'] },
+      without: { parameters: { numbers: 1 } },
+    },
+  ],
 }

@@ -19,7 +19,7 @@ const drains = (value: number, members: number) =>
 export const replyImplosion: ScenarioDocument = {
   format: 1,
   id: 'reply-implosion',
-  revision: 4,
+  revision: 5,
   title: 'Reply implosion',
   subtitle: 'Receive buffer overflow',
   section: 'Process groups',

@@ -13,7 +13,7 @@ const dies = (value: string, target: string): PlacedFault => ({
 export const nameLookup: ScenarioDocument = {
   format: 1,
   id: 'name-lookup',
-  revision: 2,
+  revision: 3,
   title: 'Name resolution by multicast',
   subtitle: 'Lookups, caches and stale hints',
   section: 'Process groups',

@@ -21,7 +21,7 @@ const WORKLOAD = {
 export const wholeFileOrPages: ScenarioDocument = {
   format: 1,
   id: 'whole-file-or-pages',
-  revision: 1,
+  revision: 2,
   title: 'Whole-file and page transfer',
   subtitle: 'Designed for which files?',
   section: 'Structure',

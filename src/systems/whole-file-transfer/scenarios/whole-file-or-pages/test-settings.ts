@@ -6,4 +6,63 @@ export const settings: TestSettings = {
     { prediction: 'part', parameters: { readPercent: 100 }, answer: /^Fetching/ },
     { prediction: 'crash', parameters: { happens: 'nothing' }, answer: /^The new/ },
   ],
+  outage: [
+    {
+      faults: ['0ms:cut:cable=50'],
+      expected: {
+        openMs: null,
+        readMs: null,
+        dataBytesMoved: null,
+        diskOps: null,
+        pagesToWholeRatio: null,
+        pagesToBulletRatio: null,
+        recoveredState: { text: 'old-old-old' },
+      },
+    },
+    {
+      faults: ['220s:crash:P'],
+      expected: {
+        openMs: { notHealth: 'the reads came earlier' },
+        readMs: { notHealth: 'the reads came earlier' },
+        dataBytesMoved: { notHealth: 'the reads came earlier' },
+        diskOps: { notHealth: 'the reads came earlier' },
+        pagesToWholeRatio: { notHealth: 'the reads came earlier' },
+        pagesToBulletRatio: { notHealth: 'the reads came earlier' },
+        recoveredState: { text: 'unreadable-new-new' },
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'pages pay a fixed cost for each request',
+      metric: 'readMs',
+      effect: 'raises',
+      factor: 2,
+      with: { parameters: { service: 'pages' } },
+      without: { overrides: { args: { 'volume-server': { callMs: 0 } } } },
+    },
+    {
+      claim: 'a cached file is read again without a request',
+      metric: 'dataBytesMoved',
+      effect: 'lowers',
+      factor: 2,
+      with: { parameters: { service: 'whole-file' } },
+      without: { overrides: { args: { 'sample-client': { cache: 'off' } } } },
+    },
+    {
+      claim: 'pages win when little of the file is read',
+      metric: 'pagesToWholeRatio',
+      effect: 'lowers',
+      factor: 5,
+      with: { parameters: { fileKB: 256, opens: 1, readPercent: 1 } },
+      without: { parameters: { readPercent: 100 } },
+    },
+    {
+      claim: 'a crash before the close leaves a mixture',
+      metric: 'recoveredState',
+      effect: 'changes',
+      with: { parameters: { service: 'pages', happens: 'client-crashes' } },
+      without: { parameters: { service: 'whole-file' } },
+    },
+  ],
 }
