@@ -8,8 +8,8 @@ test('a station says what it tries, and has no processor', async ({ app }) => {
   await expect(page.getByRole('region', { name: 'Wire' })).toBeVisible()
   expect(await app.playTo('S1’s frame has arrived')).toBe(2)
   await page.keyboard.press('End')
-  await expect(app.stage).not.toContainText('idle')
   await expect(app.stage.getByText('1 sent, 0 abandoned').first()).toBeVisible()
+  await expect(app.stage).not.toContainText('CPU')
 })
 
 test('a chosen backoff changes the run and appears as the root cause', async ({ app }) => {
@@ -37,7 +37,7 @@ test('a chosen backoff changes the run and appears as the root cause', async ({ 
     .toMatchObject([{ action: 'pin', target: 'S1' }])
   // On to the backoff of S1, and why it was so long.
   await app.stage
-    .getByRole('button', { name: /S1, station/ })
+    .getByRole('button', { name: /^Station S1/ })
     .first()
     .click()
   const told = page.getByRole('region', { name: 'Inspector' })
@@ -81,13 +81,17 @@ test.describe('many stations', () => {
       await app.openLesson('ethernet-under-load')
       await app.details()
       await page.keyboard.press('ArrowRight')
-      await expect(app.stage.getByText('S24', { exact: true })).toBeVisible()
-      const boxes = await app.stage.locator('.small > rect.nic').evaluateAll((nodes) =>
-        nodes.map((node) => {
-          const { left, right, top, bottom } = node.getBoundingClientRect()
-          return { left, right, top, bottom }
-        }),
-      )
+      await expect(app.stage.getByText(/^(Station )?S24$/)).toBeVisible()
+      const boxes = await app.stage
+        .getByRole('button', { name: /^Station S\d+, \w+/ })
+        .locator('rect')
+        .evaluateAll((nodes) =>
+          nodes.map((node) => {
+            const { left, right, top, bottom } = node.getBoundingClientRect()
+            // A target reaches 3 px beyond its box.
+            return { left: left + 3, right: right - 3, top: top + 3, bottom: bottom - 3 }
+          }),
+        )
       expect(boxes).toHaveLength(24)
       boxes.forEach((one, i) => {
         for (const other of boxes.slice(i + 1))

@@ -2,18 +2,19 @@ import type { Page } from '@playwright/test'
 import { expect, test } from './page.ts'
 
 const matrix = (page: Page) => page.getByRole('grid', { name: 'Members by messages' })
-test('two groups are outlined over their members, and told apart by dash and name', async ({
+test('two groups are marked on their members, and told apart by number and name', async ({
   app,
 }) => {
   const { page } = app
   await app.open()
   await app.file('e2e/fixtures/group.scenario.json')
   await page.keyboard.press('End')
-  const outlines = app.stage.locator('.thing.group')
-  await expect(outlines).toHaveCount(2)
-  await expect(outlines.locator('.group-outer.d0')).toHaveCount(1)
-  await expect(outlines.locator('.group-outer.d1')).toHaveCount(1)
-  await outlines.first().focus()
+  const groups = app.stage.getByRole('button', { name: /^Group / })
+  await expect(groups).toHaveCount(2)
+  await expect(groups.nth(0)).toHaveAccessibleName(/^Group ① fs: F1/)
+  await expect(groups.nth(1)).toHaveAccessibleName(/^Group ② /)
+  await expect(app.stage.getByRole('button', { name: /^On F1: .*in group fs/ })).toBeAttached()
+  await groups.first().focus()
   await page.keyboard.press('Enter')
   const inspector = page.getByRole('region', { name: 'Inspector' })
   await expect(inspector.getByRole('heading', { name: 'The group fs' })).toBeVisible()
@@ -26,7 +27,7 @@ test('the matrix fills as the run goes; a cell selects what made it so', async (
   await app.file('e2e/fixtures/group.scenario.json')
   await page.keyboard.press('End')
   const missed = matrix(page).getByRole('button', {
-    name: /F2’s fs2 process, Send 2 .*: missed it/,
+    name: /F2’s fs2 process, [A-Z]+ of .*: missed it/,
   })
   await expect(missed).toHaveText('×')
   await expect(matrix(page).locator('button')).toHaveCount(12)

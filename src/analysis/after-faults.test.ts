@@ -7,7 +7,7 @@ import { CHANGE, Field } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'
 import { inspect } from './inspect.ts'
 import { copyOf } from './names.ts'
-import { stageAt } from './stage/stage-at.ts'
+import { machinesInDetails } from '../testing/details-picture.ts'
 import { firstDifference } from './timeline/first-difference.ts'
 import { whatIf } from './what-if.ts'
 import { recordWords } from './words.ts'
@@ -35,12 +35,12 @@ test('a count of retries that begins anew does not deny them', () => {
   expect(words.join()).not.toMatch(/ 0 times/)
 })
 
-test('a process that began again stays on the stage when it has ended', () => {
+test('a process that began again stays on the stage when it has ended', async () => {
   const document = exchange(3)
   const processes = document.processes.map((each) => ({ ...each, restarts: true }))
   const run = trial({ ...document, processes }, fault(1, 'reboot', 'A'))
-  const [host] = stageAt(run, run.trace.length, 1e10).hosts
-  expect(host?.processes.map(({ name }) => name)).toContain('client#2')
+  const { said } = await machinesInDetails(run, { time: 1e10, ordinal: -1 })
+  expect(said('A.client#2')).toBe('On A: client, exited')
 })
 
 test('nothing waits in the queue of a dead server', () => {

@@ -19,7 +19,7 @@ import {
   processName,
 } from './names.ts'
 import { count, grouped, length, moment } from './numbers.ts'
-import { groupAskedBy, groupOf } from './stage/sent-to.ts'
+import { groupAskedBy, groupOf } from './sent-to.ts'
 
 export const lookFrame: Look = (at, frame) => {
   const { trace, prefix } = at

@@ -4,8 +4,9 @@ import { records, room, type Trial, trial } from '../testing/trial.ts'
 import { EntityType } from '../trace/entities.ts'
 import { Kind } from '../trace/kinds.ts'
 import { meetOf, type Sent } from './meets.ts'
-import { stageAt } from './stage/stage-at.ts'
-import { isAt, stretchAt, stripsOf } from './strips.ts'
+import { buildLessonModel } from './lesson/build.ts'
+import { signalsAt } from './lesson/cable.ts'
+import { isAt, stripsOf } from './strips.ts'
 import { WireIndex } from './wire/wire-index.ts'
 import { type WireWave, type WireWindow, WireWindows } from './wire/wire-window.ts'
 import { windowWords } from './wire/wire-words.ts'
@@ -69,19 +70,17 @@ describe('on a cable with repeaters', () => {
     expect(windowWords(index, window)).toMatch(/ Repeaters at 300 m, 600 m\.$/)
   })
 
-  test('stage and wire name the same meetings', () => {
-    const isOn = (time: number, { strips }: Sent) =>
-      strips.some((strip) => stretchAt(strip, nsPerMetre, time))
+  test('stage and wire have the same signals on the same stretches of cable', () => {
+    const model = buildLessonModel(run, [])
     let most = 0
-    for (let time = 0; time < 600_000; time += 1109) {
-      const stage = stageAt(run, trace.prefix({ time, ordinal: -1 }), time).meets
-      const wire = meets.filter(
-        (its) => its.time <= time && isOn(time, its.left) && isOn(time, its.right),
-      )
-      expect(stage.map(({ metre, time }) => [metre, time])).toEqual(
-        wire.map(({ metre, time }) => [metre, time]),
-      )
-      most = Math.max(most, stage.length)
+    for (let time = 1; time < 600_000; time += 1109) {
+      const stage = signalsAt(model, trace.prefix({ time, ordinal: -1 }), time)
+      for (let metre = 12.5; metre < 1000; metre += 125) {
+        const here = stage.filter(({ stretches }) => stretches.some(({ from, to }) => from < metre && metre < to))
+        const wire = waves.filter(({ strips }) => isAt(strips, nsPerMetre, time, metre))
+        expect(here.map(({ frame }) => frame).sort()).toEqual(wire.map(({ frame }) => frame).sort())
+        most = Math.max(most, here.length)
+      }
     }
     expect(most).toBeGreaterThan(1)
   })

@@ -4,8 +4,9 @@ import { DATAGRAM_TYPES, Kind, PACKET_NAMES, PacketType } from '../trace/kinds.t
 import { MAIN_NETWORK } from '../trace/networks.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
+import { messageLabel } from './message-labels.ts'
 import { perTrace } from './per-trace.ts'
-import { groupOf } from './stage/sent-to.ts'
+import { groupOf } from './sent-to.ts'
 
 export function hostName(trace: Trace, entity: EntityId): string {
   const host = entity < 0 ? NONE : trace.within(entity, EntityType.host)
@@ -51,7 +52,7 @@ export function exchangeName(trace: Trace, entity: EntityId): string {
   const local = trace.localName(exchange)
   const number = exchangeNumber(trace, exchange)
   const word = local.replace(/\d+$/, '')
-  const what = `${WORDS[word] ?? capital(word)} ${number}`.trim()
+  const what = messageLabel(trace, exchange) ?? `${WORDS[word] ?? capital(word)} ${number}`.trim()
   return `${what} of ${processName(trace, exchange)}`
 }
 
@@ -117,7 +118,7 @@ function senderOf(trace: Trace, frame: EntityId): EntityId {
 }
 
 /** Whether a frame travels to the process that began its exchange, as replies and MoveTo data do. */
-export function goesBack(trace: Trace, frame: EntityId): boolean {
+function goesBack(trace: Trace, frame: EntityId): boolean {
   const type = packetType(trace, frame)
   if (type !== PacketType.DATA) return isAnswer(type)
   const sender = senderOf(trace, frame)
@@ -131,20 +132,24 @@ function loadName(trace: Trace, frame: EntityId, number: string): string {
   return `${hostName(trace, frame)}’s frame${alone ? '' : ` ${number}`}`
 }
 
-/** `SEND 3`, `SEND 3, copy 2`, `M7’s REPLY 3`. */
-export function frameShort(trace: Trace, entity: EntityId): string {
-  const frame = trace.within(entity, EntityType.frame)
-  if (frame === NONE) return 'a frame'
+function frameParts(trace: Trace, frame: EntityId): [name: string, copy?: string] {
   const local = trace.localName(frame)
   const load = /^frame(\d+)$/.exec(local)
-  if (load) return loadName(trace, frame, load[1] as string)
+  if (load) return [loadName(trace, frame, load[1] as string)]
   const kind = local.replace(/\.\d+$/, '')
   const { sender, copy } = copyOf(trace, frame)
   const whose = sender === NONE ? '' : `${hostName(trace, sender)}’s `
   const number = exchangeNumber(trace, frame)
   // A move has many packets, so a later one is not a copy of the first.
   const word = kind === 'DATA' ? 'packet' : 'copy'
-  return `${whose}${kind}${number === '' ? '' : ` ${number}`}${copy > 1 ? `, ${word} ${copy}` : ''}`
+  const name = `${whose}${messageLabel(trace, frame) ?? `${kind} ${number}`.trim()}`
+  return copy > 1 ? [name, `${word} ${copy}`] : [name]
+}
+
+/** `SEND 3`, `SEND 3, copy 2`, `M7’s REPLY 3`. */
+export function frameShort(trace: Trace, entity: EntityId): string {
+  const frame = trace.within(entity, EntityType.frame)
+  return frame === NONE ? 'a frame' : frameParts(trace, frame).join(', ')
 }
 
 /** `SEND 3 from A’s client`, `REPLY 3 to A’s client, copy 2`. */
@@ -152,7 +157,7 @@ export function frameName(trace: Trace, entity: EntityId): string {
   const frame = trace.within(entity, EntityType.frame)
   if (frame === NONE) return 'a frame'
   if (trace.typeOf(trace.parentOf(frame)) === EntityType.host) return frameShort(trace, frame)
-  const [kind, copy] = frameShort(trace, frame).split(', ')
+  const [kind, copy] = frameParts(trace, frame)
   const process = trace.within(frame, EntityType.process)
   const type = packetType(trace, frame)
   // A multicast’s packets come from several machines.

@@ -13,7 +13,6 @@ import { inspect } from './inspect.ts'
 import { invariantsAt } from './invariants.ts'
 import { findRecord, identityMatcher } from './matching.ts'
 import { figureRows, metricRows } from './metrics-view.ts'
-import { stageAt } from './stage/stage-at.ts'
 import { BEGIN, nextStop, previousStop } from './steps.ts'
 import { StepSearch, stepCursors, storyStepAt } from './story-steps.ts'
 import { whatIf } from './what-if.ts'
@@ -287,12 +286,11 @@ describe('the inspector', () => {
     const sent = inspect(at, frame)?.facts.find(({ term }) => term === 'sent')
     expect(sent?.value).toMatch(/^(\d,\d{3}) of \1 bits$/)
   })
-  test('and the stage count the copies of a reply alike', () => {
+  test('counts the copies of a reply', () => {
     const { trace, setup } = lost
     const open = findRecord(trace, { kind: 'transmitOpen', entity: 'A.client/send1/REPLY.2/try1' })
     const at = { trace, setup, prefix: open + 1, time: trace.time(open) }
     expect(inspect(at, 'A.client/send1/REPLY.2')?.title).toMatch(/, copy 2$/)
-    expect(stageAt(lost, at.prefix, at.time).waves[0]?.title).toMatch(/, copy 2$/)
   })
   test('has a view of every entity at every tenth record', () => {
     const { trace, setup } = lost

@@ -2,7 +2,7 @@
 const NUMBERS = 0x10000
 
 /** `1·3fa2` is version 3fa2 of server 1. */
-export function versionShort(version: number): string {
+function versionShort(version: number): string {
   const number = (version % NUMBERS).toString(16).padStart(4, '0')
   return `${Math.floor(version / NUMBERS)}·${number}`
 }

@@ -41,7 +41,7 @@ import {
   timerName,
 } from './names.ts'
 import { count, length } from './numbers.ts'
-import { groupOf } from './stage/sent-to.ts'
+import { groupOf } from './sent-to.ts'
 
 export interface WordsRun {
   readonly trace: Trace

@@ -1,4 +1,4 @@
-/** What the systems add to the inspector and the stage. */
+/** What the systems add to the inspector. */
 import type { SystemAnalysis } from '../analysis/system-analysis.ts'
 import { analysis } from './generated/analysis.ts'
 

@@ -5,7 +5,10 @@ import { trial } from '../../testing/trial.ts'
 import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
 import { inspect } from '../inspect.ts'
 import { whatIf } from '../what-if.ts'
-import { blockSays, memoryOf, rackAt, rackRows } from './rack.ts'
+import { memoryOf, rackAt } from './rack.ts'
+
+const blockSays = (disk, { label, words, writing }) =>
+  `${label} on ${disk.name}: ${words}${writing ? ', being written' : ''}`
 
 function at(
   ms: number,
@@ -36,8 +39,6 @@ const act = (ms: number, action: string, target: string, amount?: number): Inter
 
 test('before a program has named a block there is nothing to show', () => {
   expect(at(0.1).rack).toBeNull()
-  const { trace, host } = at(0.1)
-  expect(rackRows(trace, host)).toBe(1)
 })
 
 describe('one after the other', () => {

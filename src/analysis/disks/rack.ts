@@ -29,7 +29,7 @@ export interface RackBlock {
   readonly changedAt: RecordIndex
 }
 
-export interface RackDisk {
+interface RackDisk {
   readonly entity: EntityId
   /** For example, `Disk 1`. */
   readonly name: string
@@ -74,13 +74,6 @@ export function rackAt(trace: Trace, host: HostSetup, prefix: number): Rack | nu
     memory: on,
     disks: disks.map(({ entity, name }) => diskAt(trace, { entity, name }, prefix)),
   }
-}
-
-/** Returns the largest number of rows that any of the machine's disks needs in the trace so far. */
-export function rackRows(trace: Trace, host: HostSetup): number {
-  if (!host.disks) return 0
-  const index = diskIndexOf(trace, trace.length)
-  return Math.max(0, ...host.disks.map(({ entity }) => index.blocksOf(entity).length))
 }
 
 function diskAt(
@@ -136,12 +129,6 @@ function blockAt(
     writing,
     changedAt: Math.max(-1, ...changes),
   }
-}
-
-/** Returns text such as `account on Disk 1: torn`, and mentions a write in progress. */
-export function blockSays(disk: RackDisk, block: RackBlock): string {
-  const writing = block.writing ? ', being written' : ''
-  return `${block.label} on ${disk.name}: ${block.words}${writing}`
 }
 
 /** Returns the variables that a machine's programs expose, which exist only in memory. */

@@ -18,6 +18,8 @@ export class ChipDraft {
   readonly chips: Placed<CardChip>[] = []
   readonly members: Placed<Membership>[] = []
   readonly layers = new Set<ChipLayer>()
+  /** The names of processes whose chips stay after they have exited. */
+  readonly lasting = new Set<string>()
   private readonly marks = new Map<string, string>()
 
   /** Returns the group's mark. Unicode has twenty circled numbers in a row; then they repeat. */
@@ -50,8 +52,11 @@ const STATES: Readonly<Record<string, readonly [string, Tone]>> = {
 export const processStatus = (state: string): readonly [text: string, tone: Tone] =>
   STATES[state] ?? ['running', 'strong']
 
+export const isProcessStatus = (status: string): boolean =>
+  status === 'running' || Object.values(STATES).some(([text]) => text === status)
+
 /** Unlike a machine's status, a chip tells a process that is ready or blocked from one that runs. */
-export function chipStatus(
+function chipStatus(
   trace: Trace,
   process: EntityId,
   prefix: number,
@@ -62,10 +67,19 @@ export function chipStatus(
   return state === 'ready' ? [state, 'plain'] : processStatus(state)
 }
 
-function addProcesses(trace: Trace, { chips }: ChipDraft): void {
-  for (const { index, entity, name } of recordsOf(trace, ['processCreated'])) {
+function addProcesses(trace: Trace, { chips, lasting }: ChipDraft): void {
+  const crashes = recordsOf(trace, ['crash'])
+  for (const { index, entity, name, host } of recordsOf(trace, ['processCreated'])) {
     const text = name.replace(/#\d+$/, '')
-    chips.push({ at: index, end: NONE, where: entity, text, tone: 'plain', hasState: true })
+    chips.push({
+      at: index,
+      end: crashes.find((crash) => crash.host === host && crash.index > index)?.index ?? NONE,
+      where: entity,
+      text,
+      tone: 'plain',
+      durable: lasting.has(`${host}.${text}`),
+      stateAt: (prefix) => chipStatus(trace, entity, prefix),
+    })
   }
 }
 

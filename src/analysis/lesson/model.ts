@@ -25,8 +25,8 @@ export interface CardChip extends Timed {
   readonly tone: Tone
   /** The process or other part of the machine that it stands for, or NONE. */
   readonly entity: EntityId
-  /** It takes its tone from the state of its process. */
-  readonly hasState?: boolean
+  /** A state that changes too often for a chip each time. Its tone replaces the chip's. */
+  readonly stateAt?: (prefix: number) => readonly [text: string, tone: Tone]
 }
 
 export interface Membership extends Timed {

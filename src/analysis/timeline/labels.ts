@@ -4,6 +4,7 @@ import { DiskEnd, Kind, PACKET_NAMES } from '../../trace/kinds.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { blockName } from '../disk-words.ts'
 import { pageName } from '../disks/page-name.ts'
+import { messageLabel } from '../message-labels.ts'
 import { copyOf, frameShort, operationShort, stageName } from '../names.ts'
 import { count } from '../numbers.ts'
 import { BRANCH_SHORT } from '../state-labels.ts'
@@ -16,8 +17,10 @@ import { durationWords } from './ticks.ts'
 /** The names of calls that cannot be derived by capitalising their name in the trace. */
 const CALLS: Readonly<Record<string, string>> = { getpid: 'GetPid' }
 
-/** Turns `send3` into "Send 3" and `get2` into "Get 2". */
+/** The message's label, or else "Send 3" for `send3` and "Get 2" for `get2`. */
 function operation(trace: Trace, exchange: number): string {
+  const label = messageLabel(trace, exchange)
+  if (label) return label
   const local = trace.localName(exchange)
   const match = /^([a-z]+)(\d+)$/.exec(local)
   if (!match) return local
@@ -64,7 +67,7 @@ export function spanTexts(
     return [`serves ${client}, ${operation(trace, entity)}`, `serves ${client}`]
   }
   if (kind === SpanKind.request || kind === SpanKind.reply) {
-    const name = PACKET_NAMES[index.frames.typeOf(entity)] || frameShort(trace, entity)
+    const name = messageLabel(trace, entity) || PACKET_NAMES[index.frames.typeOf(entity)] || frameShort(trace, entity)
     const { copy } = copyOf(trace, entity)
     return copy > 1 ? [`${name}, copy ${copy}`, name] : [name]
   }

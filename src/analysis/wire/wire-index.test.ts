@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { Fixture } from '../../testing/stage-fixture.ts'
+import { Fixture } from '../../testing/handwritten-trace.ts'
 import { CHANGE, Field, NIC_STATES } from '../../trace/fields.ts'
 import { DamageReason, FrameOutcome, Kind, PacketType } from '../../trace/kinds.ts'
 import { SpanKind } from '../timeline/spans.ts'

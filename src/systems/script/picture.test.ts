@@ -109,3 +109,11 @@ test.each([
   const step = { to: { time: 5e6, ordinal: -1 }, highlight: labelsOf(typed) }
   expect(highlightProblem(model, step)).toEqual(unmatched && expect.stringContaining(unmatched))
 })
+
+test('rows stand in the order in which show lists them', () => {
+  const model = modelOf([
+    { show: { rows: ['term', 'vote', 'log'] } },
+    { let: 'log = 1; vote = 2; term = 3' },
+  ])
+  expect(Object.keys(rowsOf(model, 'C'))).toEqual(['term', 'vote', 'log'])
+})

@@ -23,6 +23,7 @@ import type { Trace } from '../../trace/trace.ts'
 import { type Trial, trial } from '../trial.ts'
 import { cachedDerivedMetrics, cachedTrial } from './cached-runs.ts'
 import { testLesson } from './lesson-tests.ts'
+import { testMachines } from './machine-tests.ts'
 import { OTHER_ANSWERS } from './settings.ts'
 import { askedInputsOf, inputsOf } from './slides.ts'
 
@@ -266,4 +267,5 @@ describe.each(library.map((document) => [document.id, document] as const))('%s',
   })
 
   testLesson(document)
+  testMachines(document)
 })

@@ -1,5 +1,5 @@
 /** The machines and messages of a panel as buttons: one tab stop, with arrow keys inside it. */
-import { type KeyboardEvent, type ReactElement, useState } from 'react'
+import { type KeyboardEvent, type MouseEvent, type ReactElement, useState } from 'react'
 import { HiddenList } from './hidden-list.tsx'
 import type { Panel } from './scene.ts'
 import { type Box, boxAround, centreOf, type Target } from './sketch.ts'
@@ -13,6 +13,8 @@ export interface PictureSelection {
 export interface Picked extends Pick<Target, 'type' | 'entity' | 'record' | 'label'> {
   readonly comparedRun: 1 | 2
   readonly anchor: DOMRect
+  /** It was picked with the secondary button or the menu key. */
+  readonly wantsMenu?: boolean
 }
 
 interface Props {
@@ -66,10 +68,10 @@ export function Targets(props: Props): ReactElement {
   const button = (target: Target, i: number): ReactElement => {
     const { box, path, description, list, ...identity } = target
     const area = areaOf(target)
-    const pick = (element: SVGElement): void => {
+    const pick = (element: SVGElement, wantsMenu = false): void => {
       const anchor = (element.lastElementChild ?? element).getBoundingClientRect()
       if (list) setOpened({ entity: target.entity, element, anchor })
-      else onPick?.({ ...identity, comparedRun: panel.comparedRun, anchor })
+      else onPick?.({ ...identity, comparedRun: panel.comparedRun, anchor, wantsMenu })
     }
     const selected = isSelected(target, props)
     const behaviour = onPick && {
@@ -77,6 +79,10 @@ export function Targets(props: Props): ReactElement {
       tabIndex: i === 0 ? 0 : -1,
       'aria-current': selected,
       onClick: (event: { currentTarget: SVGElement }) => pick(event.currentTarget),
+      onContextMenu: (event: MouseEvent<SVGGElement>) => {
+        event.preventDefault()
+        pick(event.currentTarget, true)
+      },
       // After a click the arrow keys must still step through the run.
       onMouseDown: (event: { preventDefault(): void }) => event.preventDefault(),
       onKeyDown: (event: KeyboardEvent<SVGGElement>) => onKey(event, pick),

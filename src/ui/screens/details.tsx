@@ -6,7 +6,6 @@ import { Inspector } from '../inspector/inspector.tsx'
 import { part } from '../part.tsx'
 import { loadTimeline, loadWire } from '../parts.ts'
 import { Stage } from '../stage/stage.tsx'
-import { TopologyStage } from '../stage/topology-stage.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { useMedia } from '../store/use-media.ts'
 import { Story } from '../story/story.tsx'
@@ -24,12 +23,10 @@ export function Details(): ReactElement {
 }
 
 function StagePlace(): ReactElement {
-  const store = useAppStore()
-  const hasTopology = useApp((s) => Boolean(s.run?.setup.networks ?? s.other?.setup.networks))
   return (
     <div className="place-stage">
       <InvariantBar />
-      {hasTopology ? <TopologyStage /> : <Stage store={store} />}
+      <Stage />
     </div>
   )
 }

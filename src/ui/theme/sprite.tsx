@@ -10,51 +10,6 @@ export function GlyphSprite(): ReactElement {
     <svg className="sprite" width="0" height="0" aria-hidden="true" focusable="false">
       <defs>
         {/* process states */}
-        <symbol id="p-running" viewBox="0 0 16 16">
-          <path d="M4 2.5v11l9-5.5z" fill="currentColor" />
-        </symbol>
-        <symbol id="p-ready" viewBox="0 0 16 16">
-          <path
-            d="M4.5 3.3v9.4l7.6-4.7z"
-            fill="none"
-            stroke="currentColor"
-            strokeWidth="1.6"
-            strokeLinejoin="round"
-          />
-        </symbol>
-        <symbol id="p-send" viewBox="0 0 16 16">
-          <path
-            d="M1.5 8h8.5M6.8 4.6 10.2 8l-3.4 3.4M13.6 2.5v11"
-            fill="none"
-            stroke="currentColor"
-            strokeWidth="1.8"
-            strokeLinecap="round"
-            strokeLinejoin="round"
-          />
-        </symbol>
-        <symbol id="p-reply" viewBox="0 0 16 16">
-          <path
-            d="M2.4 2.5v11M14.5 8H6M9.2 4.6 5.8 8l3.4 3.4"
-            fill="none"
-            stroke="currentColor"
-            strokeWidth="1.8"
-            strokeLinecap="round"
-            strokeLinejoin="round"
-          />
-        </symbol>
-        <symbol id="p-receive" viewBox="0 0 16 16">
-          <path
-            d="M2.5 8.5v4.8h11V8.5M8 1.8v6.4M5.4 5.8 8 8.4l2.6-2.6"
-            fill="none"
-            stroke="currentColor"
-            strokeWidth="1.6"
-            strokeLinecap="round"
-            strokeLinejoin="round"
-          />
-        </symbol>
-        <symbol id="p-suspended" viewBox="0 0 16 16">
-          <path d="M5.2 3v10M10.8 3v10" fill="none" stroke="currentColor" strokeWidth="2.6" />
-        </symbol>
         {/* happenings */}
         <symbol id="e-drop" viewBox="0 0 20 20">
           <circle cx="10" cy="10" r="9" fill="var(--loss)" />
@@ -126,48 +81,6 @@ export function GlyphSprite(): ReactElement {
           />
         </symbol>
         {/* machines */}
-        <symbol id="h-station" viewBox="0 0 20 20">
-          <path d="M2.5 3h15v10h-15zM7 17h6M10 13v4" className="glyph" />
-        </symbol>
-        <symbol id="h-server" viewBox="0 0 20 20">
-          <ellipse cx="10" cy="4.6" rx="7" ry="2.6" className="glyph" />
-          <path
-            d="M3 4.6v10.6c0 1.4 3.1 2.6 7 2.6s7-1.2 7-2.6V4.6M3 10c0 1.4 3.1 2.6 7 2.6s7-1.2 7-2.6"
-            className="glyph"
-          />
-        </symbol>
-        <symbol id="h-pool" viewBox="0 0 20 20">
-          <path
-            d="M3 3h5.5v5.5H3zM11.5 3H17v5.5h-5.5zM3 11.5h5.5V17H3zM11.5 11.5H17V17h-5.5z"
-            className="glyph"
-          />
-        </symbol>
-        <symbol id="h-load" viewBox="0 0 20 20">
-          <path d="M4 2.5h12v8H4zM10 10.5v6M1.5 16.5h17M7 6.5h6" className="glyph" />
-        </symbol>
-        <symbol id="h-gate" viewBox="0 0 20 20">
-          <path
-            d="M10 2.5v15M1.5 7H7M5 4.8 7.3 7 5 9.2M18.5 13H13M15 10.8 12.7 13 15 15.2"
-            className="glyph"
-          />
-        </symbol>
-        <symbol id="cpu" viewBox="0 0 14 14">
-          <rect
-            x="2.2"
-            y="2.2"
-            width="9.6"
-            height="9.6"
-            rx="1.5"
-            fill="var(--cpu-fill, none)"
-            stroke="var(--ink-2)"
-            strokeWidth="1.3"
-          />
-          <path
-            d="M5 .3v1.4M9 .3v1.4M5 12.3v1.4M9 12.3v1.4M.3 5h1.4M.3 9h1.4M12.3 5h1.4M12.3 9h1.4"
-            stroke="var(--ink-2)"
-            strokeWidth="1.3"
-          />
-        </symbol>
         {/* chrome */}
         <symbol id="i-mark" viewBox="0 0 24 24">
           <circle cx="12" cy="12" r="10.5" fill="none" stroke="currentColor" strokeWidth="2" />

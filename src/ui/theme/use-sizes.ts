@@ -1,6 +1,6 @@
 /** The sizes of type as the theme has them, for what is laid out by them. */
 import { useEffect, useState } from 'react'
-import { readSizes, type Sizes } from '../stage/sizes.ts'
+import { readSizes, type Sizes } from './sizes.ts'
 import { watchStyle } from './watch-style.ts'
 
 const readHere = (): Sizes => readSizes(document.body)

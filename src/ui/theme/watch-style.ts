@@ -26,7 +26,7 @@ export function watchStyle(element: Element, changed: () => void): () => void {
   }
 }
 
-export function watchPixelRatio(changed: () => void): () => void {
+function watchPixelRatio(changed: () => void): () => void {
   // A query matches one ratio, so each change needs a new one.
   const currentRatio = (): MediaQueryList => matchMedia(`(resolution: ${devicePixelRatio}dppx)`)
   let ratio = currentRatio()

@@ -3,6 +3,7 @@
  * reader can go where a pointer can. One stop for each lane; arrows move inside it. Rebuilt when the window rests.
  */
 import type { StoreApi } from 'zustand/vanilla'
+import { hasMessageLabels } from '../../analysis/message-labels.ts'
 import { POINT_WORDS, spanWords } from '../../analysis/timeline/labels.ts'
 import type { PointKind } from '../../analysis/timeline/points.ts'
 import type { Row } from '../../analysis/timeline/rows.ts'
@@ -33,7 +34,7 @@ export class MarksLayer {
   /** Asked after every picture; works when the picture has come to rest. */
   rest(scene: Scene): void {
     if (scene.state.playing || isGrowing(scene)) return
-    const key = `${scene.from} ${scene.to} ${scene.width} ${scene.until} ${scene.state.layer} ${scene.layout.height} ${scene.layout.rows.length} ${scene.indexes.map((i) => i.done)}`
+    const key = `${scene.from} ${scene.to} ${scene.width} ${scene.until} ${scene.state.layer} ${scene.layout.height} ${scene.layout.rows.length} ${scene.indexes.map((i) => [i.done, hasMessageLabels(i.trace)])}`
     if (key === this.key) return
     this.key = key
     clearTimeout(this.timer)

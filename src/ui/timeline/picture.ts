@@ -162,6 +162,7 @@ export class Picture {
       s.veilFrom,
       s.run,
       s.other,
+      s.grown,
       ...scene.indexes.map((i) => i.done),
     ]
     const same = isSame(now, this.drawn)

@@ -1,5 +1,5 @@
 /** The line under the clock. What it names is where a step on leads to. */
-import { duration } from '../../analysis/stage/durations.ts'
+import { duration } from '../../analysis/durations.ts'
 import { recordWords } from '../../analysis/words.ts'
 import type { Store } from '../store/app-state.ts'
 import { askBetween, type Found, isSame, stopsOf } from '../store/moves.ts'

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { records, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { processorPool } from '../scenarios/processor-pool/document.ts'
-import { isStale, jobWords, memorySummary, queuesAt, queuesText, tableText } from './queues.ts'
+import { isStale, memorySummary, queuesAt, queuesText, tableText } from './queues.ts'
 
 const { trace } = trial(
   { ...processorPool, until: { timeMs: 70_000 }, metrics: [], checks: [] },
@@ -118,12 +118,4 @@ describe('a run server’s table', () => {
     expect(now.flatMap(({ programs }) => programs)).toHaveLength(loaded - dropped)
     expect(memorySummary(now)).toMatch(/^\d+ programs are cached\. P\d+ has the least/)
   })
-})
-
-test('summarises a processor’s state', () => {
-  const its = { host: 'P1', process: 0, estimate: null, freeKB: null, programs: [] }
-  expect(jobWords({ ...its, running: null, waiting: [], idle: true })).toEqual(['idle'])
-  expect(jobWords({ ...its, running: 7, waiting: [], idle: false })).toEqual(['job 7'])
-  const words = jobWords({ ...its, running: 7, waiting: [8, 9], idle: false })
-  expect(words).toEqual(['job 7, 2 wait', '2 wait'])
 })

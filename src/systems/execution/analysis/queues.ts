@@ -83,26 +83,6 @@ export function queuesAt(trace: Trace, prefix: RecordIndex): readonly QueueNow[]
     .map(([host, machine]) => ({ host: trace.localName(host), ...machine }))
 }
 
-let last: { trace: Trace; prefix: RecordIndex; jobs: ReadonlyMap<string, QueueNow> } | null = null
-
-/** Cached, because the stage asks once per host. */
-export function jobsAt(trace: Trace, prefix: RecordIndex): ReadonlyMap<string, QueueNow> {
-  if (last?.trace !== trace || last.prefix !== prefix) {
-    const jobs = new Map(queuesAt(trace, prefix).map((queue) => [queue.host, queue]))
-    last = { trace, prefix, jobs }
-  }
-  return last.jobs
-}
-
-/** Alternative captions, longest first. */
-export function jobWords({ running, waiting, idle }: QueueNow): readonly string[] {
-  const wait = waiting.length
-  const waits = wait === 0 ? '' : wait === 1 ? '1 waits' : `${wait} wait`
-  if (running === null) return [waits || (idle ? 'idle' : '')]
-  const job = `job ${running}`
-  return waits ? [`${job}, ${waits}`, waits] : [job]
-}
-
 class Pool {
   readonly machines = new Map<EntityId, Machine>()
   private readonly trace: Trace

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { inspect } from '../../../analysis/inspect.ts'
-import { stageAt } from '../../../analysis/stage/stage-at.ts'
+import { machinesInDetails } from '../../../testing/details-picture.ts'
 import { whyChain } from '../../../analysis/why.ts'
 import { recordSentence } from '../../../analysis/words.ts'
 import { type Room, records, room, type Trial, trial } from '../../../testing/trial.ts'
@@ -128,9 +128,7 @@ describe('delivery by member', () => {
       'Group team: 3 members, 2 messages. Received 6 times; delivered 6 times.',
     )
     const held = (records(t.trace, CHANGE + Field.tokenHeld, /R2/)[0] as number) + 1
-    const tokens = stageAt(t, held, t.trace.time(held - 1)).hosts.map(
-      ({ processes }) => processes[0]?.token,
-    )
+    const tokens = [1, 2, 3].map((n) => t.trace.value(t.trace.entity(records(t.trace, Kind.processCreated, new RegExp(`^R${n}`))[0]), Field.tokenHeld, held) === 1)
     expect(tokens).toEqual([false, true, false])
   })
   test('who joins later was no member of what was sent before', () => {
@@ -167,21 +165,16 @@ describe('delivery by member', () => {
 })
 
 describe('membership on the stage', () => {
-  test('follows the cursor and is cleared by a crash', () => {
+  test('follows the cursor and is cleared by a crash', async () => {
     const t = trial(query(3, {}), {
       interventions: [{ time: 200_000_000, action: 'crash', target: 'S2' }],
     })
-    const at = (prefix: number) => stageAt(t, prefix, t.trace.time(prefix - 1)).groups[0]
-    expect(at(1)?.members).toEqual([])
-    const joined = records(t.trace, CHANGE + Field.memberOf)
-    expect(at((joined[1] as number) + 1)?.members.map((id) => t.trace.nameOf(id))).toEqual([
-      'S1.member',
-      'S2.member',
-    ])
-    expect(at(t.trace.length)?.members).toHaveLength(2)
-    expect(at(t.trace.length)?.address).toBe('09-00-56-FF-80-2A')
+    const at = async (record) => (await machinesInDetails(t, t.trace.cursorAfter(record))).said('fs')
+    expect(await at(0)).toBeUndefined()
+    expect(await at(records(t.trace, Kind.joined)[1])).toBe('Group ① fs: S1, S2')
+    expect(await at(t.trace.length - 1)).toBe('Group ① fs: S1, S3')
   })
-  test('a multicast is labelled, and non-members do not accept it', () => {
+  test('a multicast is labelled, and non-members do not accept it', async () => {
     const t = trial(
       query(
         2,
@@ -197,11 +190,9 @@ describe('membership on the stage', () => {
     )
     const open = records(t.trace, Kind.transmitOpen)[0] as number
     const time = t.trace.time(open) + 20_000
-    const model = stageAt(t, t.trace.firstAt(time), time)
-    expect(model.waves[0]?.many).toBe(true)
-    expect(model.waves[0]?.title).toBe('SEND from A.client to group fs')
-    const words = Object.fromEntries(model.hosts.map((h) => [h.name, h.interface.word]))
-    expect(words).toEqual({ A: 'sending', S1: 'receiving', S2: 'receiving', Z: 'not for me' })
+    const { texts, said } = await machinesInDetails(t, { time, ordinal: -1 })
+    expect(texts).toContainEqual(expect.stringMatching(/ → 2 machines$/))
+    expect(said('A.client/send1/SEND.1')).toMatch(/^On the network: A sends .* to S1, S2\.$/)
   })
   test('an interface says how many groups it lets through, and forgets them after a crash', () => {
     const t = trial(query(1, {}), {

@@ -3,7 +3,7 @@
 import type { LessonRecord, LessonRun } from '../../../analysis/lesson/description.ts'
 import { packetsOf } from '../../../analysis/lesson/packets.ts'
 import { programsOf, recordsOf } from '../../../analysis/lesson/records.ts'
-import { sentTo } from '../../../analysis/stage/sent-to.ts'
+import { sentTo } from '../../../analysis/sent-to.ts'
 import type { RecordName } from '../../../trace/named-record.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
 import type { Trace } from '../../../trace/trace.ts'

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { branchAt, locksAt } from '../../../analysis/stage/branches.ts'
-import { indexOf } from '../../../analysis/stage/stage-index.ts'
+import { machinesInDetails } from '../../../testing/details-picture.ts'
 import { TimelineIndex } from '../../../analysis/timeline/index.ts'
 import { records, type Trial, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
@@ -40,23 +39,17 @@ test('a crash loses volatile records', () => {
   expect(logs(run, prefix).P1).toEqual(['T53 prepared: forced, on the disk'])
 })
 
-test('a crashed machine shows its prepared state', () => {
+test('a crashed machine shows its prepared state', async () => {
   const crashed = trial(twoPhaseCommit, { parameters: { happens: 'participant-crashes' } })
   const { trace } = crashed
   const prefix = after(crashed, Kind.crash, /^P1$/) + 40
-  const p1 = trace.find('P1')
-  expect(branchAt(trace, indexOf(trace, prefix), p1, prefix)).toMatchObject({
-    name: 'T50',
-    state: 'prepared',
-    holds: [],
-  })
+  const down = await machinesInDetails(crashed, trace.cursorAfter(prefix))
+  expect(down.said('P1')).toMatch(/crashed, Log PREPARED T50, Lock x –/)
   const doubt = trial(coordinatorInDoubt)
   const waiting = after(doubt, Kind.lockAwaited, /^P2/, 1) + 1
-  const index = indexOf(doubt.trace, waiting)
-  expect(locksAt(doubt.trace, index, doubt.trace.find('P2'), waiting)).toMatchObject([
-    { blocks: true, word: 'locked for T53, 2 requests wait', short: '2 wait for x' },
-  ])
-  expect(locksAt(doubt.trace, index, doubt.trace.find('P1'), waiting)[0]?.blocks).toBe(false)
+  const { said } = await machinesInDetails(doubt, doubt.trace.cursorAfter(waiting))
+  expect(said('P2')).toMatch(/Lock x held by T53, Waiting A B.*T53 prepared/)
+  expect(said('P1')).not.toMatch(/Waiting/)
 })
 
 test('the timeline has a span for each state, and a mark where it ends', () => {

@@ -14,7 +14,7 @@ export const CHIP_LINE = 24
 export const WRAP = 13
 export const TILE = 41
 export const LOWEST_CARD = TITLE + LINE + 2
-const MOST_CHIPS = 6
+const MOST_CHIPS = 8
 
 /** One line if the text fits, otherwise its most even split at a space. */
 export function wrap(text: string, room: number): string[] {

@@ -1,9 +1,15 @@
 /** What a machine has to show at one instant, whatever the room. */
-import { chipStatus } from '../../../analysis/lesson/chips.ts'
 import { type Chip, chipText, type Tone } from '../../../analysis/lesson/figure.ts'
-import type { LessonNode, Membership, Row, Status } from '../../../analysis/lesson/model.ts'
+import type {
+  CardChip,
+  LessonNode,
+  Membership,
+  Row,
+  Status,
+} from '../../../analysis/lesson/model.ts'
 import { type Intervals, latest, type Timed } from '../../../analysis/lesson/sorted.ts'
 import { capital } from '../../../analysis/names.ts'
+import { EntityType } from '../../../trace/entities.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Moment } from '../moment.ts'
 
@@ -29,6 +35,7 @@ export interface CardView {
   readonly title: string
   /** The marks of groups whose member has no chip. */
   readonly marks: string
+  readonly allMarks: string
   readonly status: Status | undefined
   readonly rows: readonly RowView[]
   readonly chips: readonly ChipView[]
@@ -40,6 +47,7 @@ export interface CardView {
 }
 
 const MOST_LISTED = 200
+const HARDWARE: readonly EntityType[] = [EntityType.processor, EntityType.interface]
 
 export function current<T extends Timed & { readonly end: number }>(
   intervals: Intervals<T> | undefined,
@@ -73,18 +81,23 @@ export function cardView({ model, prefix, highlights }: Moment, node: LessonNode
   })
   const memberships = current(node.memberships, prefix)
   const present = current(node.chips?.all, prefix)
-  const chips = present.map(({ text, tone, entity, hasState }): ChipView => {
-    const own = memberships.filter((each) => each.entity === entity && entity !== NONE)
-    const [state, stateTone] = hasState ? chipStatus(model.trace, entity, prefix) : []
-    return {
-      text: `${marksOf(own)} ${text}`.trim(),
-      tone: stateTone ?? (own.length > 0 && tone === 'plain' ? 'group' : tone),
-      state,
-      description: [text, state, ...groupsOf(own)].filter(Boolean).join(', '),
-      entity: entity === NONE ? undefined : model.trace.nameOf(entity),
-      matches: [text, ...own.map(({ group }) => group)].flatMap(match),
-    }
-  })
+  // Hardware comes last, so that it is the first to be left out.
+  const isHardware = ({ entity }: CardChip): number =>
+    Number(entity !== NONE && HARDWARE.includes(model.trace.typeOf(entity)))
+  const chips = present
+    .toSorted((a, b) => isHardware(a) - isHardware(b))
+    .map(({ text, tone, entity, stateAt }): ChipView => {
+      const own = memberships.filter((each) => each.entity === entity && entity !== NONE)
+      const [state, stateTone] = stateAt?.(prefix) ?? []
+      return {
+        text: `${marksOf(own)} ${text}`.trim(),
+        tone: stateTone ?? (own.length > 0 && tone === 'plain' ? 'group' : tone),
+        state,
+        description: [text, state, ...groupsOf(own)].filter(Boolean).join(', '),
+        entity: entity === NONE ? undefined : model.trace.nameOf(entity),
+        matches: [text, ...own.map(({ group }) => group)].flatMap(match),
+      }
+    })
   const loose = memberships.filter(
     ({ entity }) => entity === NONE || !present.some((chip) => chip.entity === entity),
   )
@@ -94,6 +107,7 @@ export function cardView({ model, prefix, highlights }: Moment, node: LessonNode
     node,
     title,
     marks: marksOf(loose),
+    allMarks: marksOf(memberships),
     status,
     rows,
     chips,

@@ -114,15 +114,15 @@ function linesOf(sketch: Sketch, view: CardView, room: number): Line[] {
   }
   return [
     ...(hasStatus(node) ? [first] : []),
-    ...view.rows.map((row) => ({
-      height: rowHeight(row.row, room),
-      isHighlighted: row.matches.length > 0,
-      draw: (box: Box) => drawRow(sketch, box, row, view),
-    })),
     ...view.chips.map((chip) => ({
       height: chipHeight(node, room),
       isHighlighted: chip.matches.length > 0,
       draw: (box: Box) => drawOccupant(sketch, box, chip, view),
+    })),
+    ...view.rows.map((row) => ({
+      height: rowHeight(row.row, room),
+      isHighlighted: row.matches.length > 0,
+      draw: (box: Box) => drawRow(sketch, box, row, view),
     })),
   ]
 }
@@ -197,23 +197,28 @@ function drawFull(sketch: Sketch, box: Box, view: CardView): void {
 
 /** Returns whether all of the state is shown. */
 function drawSmall(sketch: Sketch, { box, form }: Card, view: CardView): boolean {
-  const { node, status, rows, chips, marks } = view
+  const { node, status, rows, chips, allMarks: marks } = view
   const room = box.width - 10
   const isHigh = box.height >= TILE + WRAP
   const isLegible = (text: string): boolean =>
     (isHigh ? wrap(text, room) : [text]).every((line) => fits(line, room))
+  // A process that only waits says less about the machine than its rows do.
+  const isWaiting = ({ state, tone }: ChipView): boolean => state !== undefined && tone !== 'strong'
+  const active = chips.filter((chip) => !isWaiting(chip))
+  const partOf = (chip: ChipView) => ({ ...chip, forms: [chip.text] })
   const parts = [
     ...(status?.text
       ? [{ ...status, forms: [status.text], matches: view.match(status.text) }]
       : []),
+    ...active.map(partOf),
     ...rows.map((row) => {
       const last = chipText(row.chips.at(-1) ?? '–')
       return { ...row, forms: [rowText(row), `${row.row.label} … ${last}`, last] }
     }),
-    ...chips.map((chip) => ({ ...chip, forms: [chip.text] })),
+    ...chips.filter(isWaiting).map(partOf),
   ]
   const part = parts.find(({ matches }) => matches.length > 0) ?? parts[0]
-  const tone = status?.text ? status.tone : (chips[0]?.tone ?? 'plain')
+  const tone = status?.text ? status.tone : (active[0]?.tone ?? 'plain')
   const name = fits(`${marks} ${node.name}`.trim(), room)
     ? `${marks} ${node.name}`.trim()
     : node.name

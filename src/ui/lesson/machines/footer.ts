@@ -29,7 +29,7 @@ function groupsAt(
   const first = new Map<string, { group: string; groupEntity?: number | undefined }>()
   for (const node of cards)
     for (const membership of current(node.memberships, prefix)) {
-      const label = `${membership.mark} ${membership.group}`
+      const label = `${membership.mark} ${membership.group.replace(/^\d+$/, 'group $&')}`
       pushTo(members, label, node.name)
       first.set(label, membership)
     }

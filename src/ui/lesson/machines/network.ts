@@ -1,15 +1,15 @@
 /** The machines along one Ethernet or ring. */
 import { partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
-import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import type { Partition } from '../../../analysis/lesson/model.ts'
 import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { NetworkSetup } from '../../../trace/networks.ts'
 import type { Moment } from '../moment.ts'
-import { boxAround, centreOf, grown, overlap, type Sketch } from '../sketch.ts'
+import { type Box, boxAround, centreOf, clamp, grown, overlap, type Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
 import { drawCards } from './card.ts'
 import { drawFooter } from './footer.ts'
-import type { Placement } from './placement.ts'
+import type { PlacedCard, Placement } from './placement.ts'
 import { networkTitle, patternsOf, rateOf } from './topology.ts'
 import { type Cable, drawTraffic } from './traffic.ts'
 
@@ -45,68 +45,71 @@ function drawOutlines(
   }
 }
 
-const namesOf = (nodes: readonly LessonNode[]): string =>
-  nodes.length > 5 ? `${nodes.length} machines` : nodes.map(({ name }) => name).join(', ')
+const namesOf = (cards: readonly PlacedCard[]): string =>
+  cards.length > 5 ? `${cards.length} machines` : cards.map(({ node }) => node.name).join(', ')
 
-/** A gap in the cable between the two sides. If the cards are not in the cable's order, the smaller side is ringed. */
-function drawPartitions(
-  sketch: Sketch,
-  moment: Moment,
-  { cards, bus }: Cable,
-  network: NetworkSetup,
-): void {
+/** Where the cable divides the two sides of a cut, if their cards stand apart. */
+function gapOf({ cards, bus }: Cable, cut: Partition): readonly [number, number] | undefined {
+  const taps = (side: string): number[] =>
+    cards.filter(({ node }) => sideOf([cut], node) === side).map(({ tap }) => tap[0])
+  const between = (left: string, right: string): readonly [number, number] => [
+    Math.max(bus.x, ...taps(left)),
+    Math.min(bus.x + bus.width, ...taps(right)),
+  ]
+  return [between('0', '1'), between('1', '0')].find(([left, right]) => left < right)
+}
+
+function drawBreak(sketch: Sketch, bus: Box, x: number, text: string): Box {
+  const width = text === '' ? 14 : Math.min(bus.width, textWidth(text, 12) + 26)
+  const middle = clamp(x, bus.x + width / 2, bus.x + bus.width - width / 2)
+  const box = boxAround([middle, centreOf(bus)[1]], width, bus.height + 14)
+  const third = box.height / 3
+  if (sketch.firstFree([box])) {
+    sketch.rect(box, { fill: 'surface' }, 0)
+    sketch.text(centreOf(box), text, {
+      size: 12,
+      bold: true,
+      anchor: 'middle',
+      ink: 'loss-ink',
+      room: width - 12,
+    })
+  }
+  for (const edge of [box.x, box.x + box.width])
+    sketch.path(`M${edge} ${box.y}l3 ${third}l-6 ${third}l3 ${third}`, {
+      stroke: 'loss',
+      weight: 3,
+    })
+  return box
+}
+
+/** A gap in the cable between the two sides. If their cards are mixed, the smaller side is ringed and named. */
+function drawPartitions(sketch: Sketch, moment: Moment, cable: Cable, network: NetworkSetup): void {
   const { model, prefix, highlights } = moment
   const cuts = partitionsAt(model, prefix).filter((each) => each.network === network.entity)
   if (cuts.length === 0) return
-  const sides = new Map<string, LessonNode[]>()
-  for (const { node } of cards) pushTo(sides, sideOf(cuts, node), node)
-  const [, ...smaller] = [...sides.values()].sort((a, b) => b.length - a.length)
+  const sides = new Map<string, PlacedCard[]>()
+  for (const card of cable.cards) pushTo(sides, sideOf(cuts, card.node), card)
+  const smaller = [...sides.values()]
+    .sort((a, b) => b.length - a.length)
+    .slice(1)
+    .flat()
   const between = sides.size > 1 ? ` between ${[...sides.values()].map(namesOf).join(' and ')}` : ''
-  const [, y] = centreOf(bus)
-  for (const { metre, isolated } of cuts) {
-    const taps = (isNear: boolean): number[] =>
-      cards.filter(({ node }) => node.metre < metre === isNear).map(({ tap }) => tap[0])
-    const [left, right] = [
-      Math.max(bus.x, ...taps(true)),
-      Math.min(bus.x + bus.width, ...taps(false)),
-    ]
-    const isClean = !isolated && left < right
-    if (!isClean)
-      for (const { box, port, tap } of cards.filter(({ node }) =>
-        smaller.some((side) => side.includes(node)),
-      )) {
-        sketch.rect(grown(box, 2), { stroke: 'loss', weight: 2, dashed: true }, 9)
-        sketch.line(port, tap, { stroke: 'loss', weight: 3, dashed: true })
-      }
-    const text = isClean ? 'partition' : `partition: ${namesOf(smaller.flat())} cut off`
-    const width = Math.min(bus.width - 24, textWidth(text, 12) + 10)
-    const isRoomy = !isClean || right - left > width + 30
-    const middle = Math.min(
-      Math.max((left + right) / 2, bus.x + (isRoomy ? width / 2 + 10 : 0)),
-      bus.x + bus.width - (isRoomy ? width / 2 + 10 : 0),
-    )
-    const box = boxAround([middle, y], isRoomy ? width + 16 : 14, bus.height + 14)
-    const isFree = sketch.firstFree([box]) !== undefined
-    if (isFree) sketch.rect(box, { fill: 'surface' }, 0)
-    for (const x of [box.x, box.x + box.width])
-      sketch.path(`M${x} ${box.y}l3 ${box.height / 3}l-6 ${box.height / 3}l3 ${box.height / 3}`, {
-        stroke: 'loss',
-        weight: 3,
-      })
-    if (isRoomy && isFree)
-      sketch.text([middle, y], text, {
-        size: 12,
-        bold: true,
-        anchor: 'middle',
-        ink: 'loss-ink',
-        room: width,
-      })
+  for (const cut of cuts) {
+    const gap = gapOf(cable, cut)
+    for (const { box, port, tap } of gap ? [] : smaller) {
+      sketch.rect(grown(box, 2), { stroke: 'loss', weight: 2, dashed: true }, 9)
+      sketch.line(port, tap, { stroke: 'loss', weight: 3, dashed: true })
+    }
+    const box = gap
+      ? drawBreak(sketch, cable.bus, (gap[0] + gap[1]) / 2, gap[1] - gap[0] > 90 ? 'partition' : '')
+      : drawBreak(sketch, cable.bus, smaller[0]?.tap[0] ?? 0, `${namesOf(smaller)} cut off`)
     sketch.highlight(grown(box, 2), highlights.of('partition'))
+    const description = `Heal the partition${between}`
     sketch.targets.push({
       type: 'partition',
       entity: network.name,
       label: 'partition',
-      description: `Heal the partition${between}`,
+      description,
       box,
     })
   }

@@ -49,6 +49,7 @@ function restrict(model: LessonModel, networks: readonly NetworkSetup[]): Lesson
 }
 
 function magnified<T extends Pick<Topology, 'cards' | 'height' | 'isWhole'>>(
+  { isDetailed }: LessonModel,
   space: Space,
   place: (space: Space) => T,
 ): { layout: T; scale: number; height: number } {
@@ -59,14 +60,14 @@ function magnified<T extends Pick<Topology, 'cards' | 'height' | 'isWhole'>>(
       .cards.map(({ form }) => form)
       .join()
   const scale =
-    (space.fills && SCALES.find((each) => at(each).isWhole && forms(each) === forms(1))) || 1
+    (space.fills && !isDetailed && SCALES.find((each) => at(each).isWhole && forms(each) === forms(1))) || 1
   const layout = at(scale)
   return { layout, scale, height: layout.height * scale }
 }
 
 function row(model: LessonModel, space: Space, network: NetworkSetup, isDrawn = true): Section {
   const kind = !isDrawn ? 'none' : network.kind === 'ring' ? 'ring' : 'bus'
-  const { layout, ...size } = magnified(space, (each) =>
+  const { layout, ...size } = magnified(model, space, (each) =>
     placeOnBus(model, { ...each, network: kind }),
   )
   return {
@@ -77,7 +78,7 @@ function row(model: LessonModel, space: Space, network: NetworkSetup, isDrawn = 
 }
 
 function graph(name: string, model: LessonModel, space: Space): Section {
-  const { layout, ...size } = magnified(space, (each) => placeTopology(model, each))
+  const { layout, ...size } = magnified(model, space, (each) => placeTopology(model, each))
   return { ...size, name, draw: (sketch, moment) => drawTopology(sketch, moment, layout) }
 }
 

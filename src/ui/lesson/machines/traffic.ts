@@ -10,6 +10,8 @@ import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Tone } from '../../../analysis/lesson/figure.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
+import { packetType } from '../../../analysis/names.ts'
+import { PACKET_NAMES } from '../../../trace/kinds.ts'
 import { type Moment, progressOf } from '../moment.ts'
 import { along, type Box, boxAround, centreOf, clamp, grown, type Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
@@ -77,18 +79,22 @@ function addTarget(
   })
 }
 
-function drawFrame(sketch: Sketch, moment: Moment, cable: Cable, item: Item): void {
+/** Returns false if the cable has no room for its label. */
+function drawFrame(sketch: Sketch, moment: Moment, cable: Cable, item: Item): boolean {
   const from = cardOf(cable, item.node)
-  if (!from) return
+  if (!from) return true
   const targets = item.arrivals.flatMap(({ to }) => cardOf(cable, to) ?? [])
   const distance = ({ tap }: PlacedCard): number => Math.abs(tap[0] - from.tap[0])
   const [to = from] = targets.toSorted((a, b) => distance(b) - distance(a))
   const receivers = new Set(targets).size > 1 ? `${new Set(targets).size} machines` : to.node.name
   const [x] = along(from.tap, to.tap, progressOf(moment, item.at, item.end))
-  const box = drawPill(sketch, cable, x, `${item.label} → ${receivers}`, item.tone)
-  if (!box) return
+  const box =
+    drawPill(sketch, cable, x, `${item.label} → ${receivers}`, item.tone) ??
+    drawPill(sketch, cable, x, item.label, item.tone)
+  if (!box) return false
   sketch.highlight(box, moment.highlights.of(item.label, item.node.name), {}, 11)
   addTarget(sketch, moment, item, 'On the network', box)
+  return true
 }
 
 const isFate = (state: Waiting['state']): state is Fate => state in FATES
@@ -222,7 +228,10 @@ function nameSignals(
     (a) => a.stretches.some(({ jam }) => jam) || signals.some((b) => meet(a, b)),
   )
   const who = senders.length > 3 ? `${senders.length} stations` : senders.join(', ')
-  const text = collides ? `collision: ${who}` : `${who} ${senders.length > 1 ? 'send' : 'sends'}`
+  const type = PACKET_NAMES[packetType(trace, first.frame)] || 'frame'
+  const text = collides
+    ? `collision: ${who}`
+    : `${senders.length > 1 ? 'frames' : type} from ${who}`
   const xs = cable.cards
     .filter(({ node }) => signals.some(({ host }) => host === node.host))
     .map(({ tap }) => tap[0])
@@ -256,8 +265,11 @@ export function drawTraffic(sketch: Sketch, moment: Moment, cable: Cable): void 
   const signals = isExact ? signalsAt(model, prefix, time) : []
   const { onCable, atMachines } = trafficAt(model, prefix, time, isExact)
   drawSignals(sketch, moment, cable, signals)
-  drawWaiting(sketch, moment, cable, atMachines)
-  for (const item of onCable) drawFrame(sketch, moment, cable, item)
-  if (signals.some(({ frame }) => !onCable.some(({ entity }) => entity === frame)))
+  const crowdedOut = onCable
+    .filter((item) => !drawFrame(sketch, moment, cable, item))
+    .map((item): Waiting => ({ item, node: item.node, state: 'waiting' }))
+  drawWaiting(sketch, moment, cable, [...crowdedOut, ...atMachines])
+  const named = [...onCable, ...atMachines.map(({ item }) => item)].map(({ entity }) => entity)
+  if (signals.length > 1 || signals.some(({ frame }) => !named.includes(frame)))
     nameSignals(sketch, moment, cable, signals)
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { stageAt } from '../../../../analysis/stage/stage-at.ts'
+import { machinesInDetails } from '../../../../testing/details-picture.ts'
 import { bindDocument } from '../../../../document/bind.ts'
 import { parseFault } from '../../../../runner/mutants.ts'
 import { records, trial } from '../../../../testing/trial.ts'
@@ -83,21 +83,13 @@ test('of two sides the smaller refuses with quorums, and reads old copies withou
   ])
 })
 
-test('the Details view shows the version and last reader of each replica', () => {
-  const { trace, setup } = run()
-  const [stored] = records(trace, Kind.copyWriteCommitted)
-  const read = records(trace, Kind.copyReadEnded, /^B/).find((i) => i > (stored ?? 0)) as number
-  const { hosts } = stageAt({ trace, setup }, read + 1, trace.time(read))
-  const shown = hosts.flatMap(({ name, branch }) =>
-    branch ? [[name, branch.state, branch.words?.[0]]] : [],
-  )
-  expect(shown).toEqual([
-    ['S1', 'committed', 'v1'],
-    ['S2', 'committed', 'v1'],
-    ['S3', 'committed', 'v1, read by B'],
-    ['S4', 'active', 'v0, read by B'],
-    ['S5', 'active', 'v0, read by B'],
-  ])
+test('the Details view shows the version of each replica', async () => {
+  const its = run()
+  const [stored] = records(its.trace, Kind.copyWriteCommitted)
+  const read = records(its.trace, Kind.copyReadEnded, /^B/).find((i) => i > stored)
+  const { said } = await machinesInDetails(its, its.trace.cursorAfter(read))
+  const versions = ['S1', 'S2', 'S3', 'S4', 'S5'].map((name) => /v\d/.exec(said(name))?.[0])
+  expect(versions).toEqual(['v1', 'v1', 'v1', 'v0', 'v0'])
 })
 
 test.each([

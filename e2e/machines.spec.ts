@@ -1,0 +1,63 @@
+import { expect, test } from './page.ts'
+import { decodeLink, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
+
+function link(scenario, time, interventions = []) {
+  const { revision } = libraryDocument(scenario)
+  return encodeLink({
+    inputs: { scenario, revision, parameters: {}, seed: 1, interventions },
+    cursor: { time, ordinal: -1 },
+    selection: null,
+    view: USUAL_VIEW,
+  }).replace(/^(#?s=)?/, 's=')
+}
+
+test('Enter on a partition heals it', async ({ app, page }) => {
+  await app.open(
+    link('ordered-multicast', 5e6, [{ time: 0, action: 'cut', target: 'cable', amount: 115 }]),
+  )
+  await app.settled()
+  await page
+    .getByRole('button', { name: /^Heal the partition between R1, R2 and R3/ })
+    .press('Enter')
+  await expect
+    .poll(() => decodeLink(new URL(page.url()).hash).state?.inputs.interventions)
+    .toMatchObject([{ action: 'cut' }, { action: 'heal' }])
+})
+
+test('hidden state opens from the keyboard, and a process in it can be selected', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('processor-pool')
+  await app.details()
+  const marker = app.stage.getByRole('button', { name: /^Show more about/ })
+  await marker.press('Enter')
+  const list = page.getByRole('dialog', { name: /^more about/ })
+  await expect(list).toBeFocused()
+  expect(await app.findings()).toEqual([])
+  await page.keyboard.press('Escape')
+  await expect(list).toBeHidden()
+  await expect(marker).toBeFocused()
+  await page.keyboard.press('Enter')
+  await list.getByRole('button', { name: / P3,/ }).press('Enter')
+  await expect(
+    page.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'P3, processor' }),
+  ).toBeVisible()
+})
+
+test('Details names messages as the Lesson does, and offers faults on a right click', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('two-phase-commit')
+  await app.details()
+  await page.keyboard.press('End')
+  await expect(
+    page
+      .getByRole('region', { name: 'Timeline' })
+      .getByRole('button', { name: /COMMIT to P3/ })
+      .first(),
+  ).toBeAttached()
+  await app.stage.getByRole('button', { name: /^On P1: participant/ }).click({ button: 'right' })
+  await expect(page.getByRole('dialog', { name: 'What if' })).toContainText('Kill this process')
+})
