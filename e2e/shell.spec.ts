@@ -1,12 +1,23 @@
 import { AppPage, expect, test } from './page.ts'
 
-const output = (page) => page.getByRole('log', { name: 'Terminal output' })
-const prompt = (page) => page.getByRole('textbox', { name: /^Command on/ })
+const terminal = (page, host) => page.getByRole('region', { name: `Terminal on ${host}` })
+const output = (page, host = 'W1') => terminal(page, host).getByRole('log')
+const prompt = (page, host = 'W1') => terminal(page, host).getByRole('textbox')
+const picture = (page) => page.locator('svg[data-highlights]')
 
-async function type(app, line) {
-  await prompt(app.page).fill(line)
-  await prompt(app.page).press('Enter')
-  await expect(output(app.page)).toContainText(`$ ${line}`)
+async function type(app, line, host = 'W1') {
+  await prompt(app.page, host).fill(line)
+  await prompt(app.page, host).press('Enter')
+  await expect(output(app.page, host)).toContainText(`$ ${line}`)
+}
+
+async function openInFreshWindow(page, browser, baseURL) {
+  await page.getByRole('button', { name: 'Share' }).click()
+  const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue()
+  await page.keyboard.press('Escape')
+  const fresh = new AppPage(await browser.newPage(), baseURL)
+  await fresh.page.goto(link)
+  return fresh
 }
 
 test.beforeEach(async ({ app, page }) => {
@@ -23,6 +34,66 @@ test.beforeEach(async ({ app, page }) => {
     }
   })
   await app.openLesson('whole-system')
+})
+
+test('a build plays as packets, a group and votes, and survives a typed crash', async ({
+  app,
+  page,
+  browser,
+  baseURL,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  // Pauses on the frame that shows the votes, however slow this computer is.
+  await page.evaluate(() => {
+    window.seen = { places: new Set(), hasVotes: false }
+    const watch = () => {
+      const machines = document.querySelector('g[aria-label="Machines"]')
+      for (const text of machines?.querySelectorAll('text') ?? [])
+        if (/READ|WRITE|PREPARE/.test(text.textContent))
+          window.seen.places.add(text.getBoundingClientRect().x)
+      window.seen.hasVotes = /YES/.test(
+        document.querySelector('g[aria-label="Sequence diagram"]')?.textContent,
+      )
+      if (window.seen.hasVotes) document.querySelector('.playback .solid').click()
+      else requestAnimationFrame(watch)
+    }
+    watch()
+  })
+  await type(app, 'make')
+  await page.waitForFunction(() => window.seen.hasVotes)
+  expect(await page.evaluate(() => window.seen.places.size)).toBeGreaterThan(3)
+  await expect(picture(page)).toContainText(/① job “make”/)
+  await expect(picture(page)).toContainText(/T\d+: write \w+\.o/)
+  await expect(output(page)).not.toContainText('done')
+
+  await type(app, 'crash F1', 'W2')
+  await expect(picture(page)).toContainText('crashed')
+  await prompt(page).press('Enter')
+  await expect(output(page)).toContainText("'calc' done")
+  await page.getByRole('button', { name: 'Files' }).click()
+  await expect(picture(page)).toContainText('missing')
+
+  const fresh = await openInFreshWindow(page, browser, baseURL)
+  for (const host of ['W1', 'W2'])
+    await expect(output(fresh.page, host)).toHaveText(await output(page, host).textContent())
+  await fresh.page.close()
+})
+
+test('a scene replaces the session, and a selected transaction is shown alone', async ({
+  app,
+  page,
+}) => {
+  await type(app, 'pwd')
+  await page.getByRole('button', { name: 'Conflict' }).click()
+  await expect(output(page, 'W2')).toContainText('Conflict with another transaction')
+  await output(page)
+    .getByRole('button', { name: /committed/ })
+    .click()
+  await page.getByRole('button', { name: /^T\d+ note: committed/ }).click()
+  await expect(page.getByRole('button', { name: /^F\d YES/ })).toHaveCount(3)
+  await expect(picture(page)).not.toContainText('READ')
+  await page.getByRole('button', { name: 'Restore it' }).click()
+  await expect(output(page)).toHaveText('$ pwd /src')
 })
 
 test('make survives two crashes, and its link replays the session', async ({
@@ -54,12 +125,7 @@ test('make survives two crashes, and its link replays the session', async ({
   expect(await page.evaluate(() => window.resumedRuns)).toBe(1)
   expect(await app.findings()).toEqual([])
   const text = await output(page).textContent()
-  await page.getByRole('button', { name: 'Share' }).click()
-  const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue()
-  await page.keyboard.press('Escape')
-
-  const fresh = new AppPage(await browser.newPage(), baseURL)
-  await fresh.page.goto(link)
+  const fresh = await openInFreshWindow(page, browser, baseURL)
   await expect(output(fresh.page)).toHaveText(text)
   await app.details()
   await fresh.details()
@@ -72,16 +138,14 @@ test('history, completion, a second terminal, Undo and Ctrl-C', async ({ app, pa
   await type(app, 'echo "<b>hi</b>" > greeting')
   await prompt(page).press('ArrowUp')
   await expect(prompt(page)).toHaveValue('echo "<b>hi</b>" > greeting')
-  await page
-    .getByRole('region', { name: /^Terminal/ })
-    .getByRole('button', { name: 'W2' })
-    .click()
-  await prompt(page).fill('cat gr')
+  await prompt(page).fill('')
+  await prompt(page, 'W2').fill('cat gr')
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
-  await expect(output(page)).toHaveText('$ cat greeting <b>hi</b>')
-  await expect(prompt(page)).toBeFocused()
+  await expect(output(page, 'W2')).toHaveText('$ cat greeting <b>hi</b>')
+  await expect(prompt(page, 'W2')).toBeFocused()
   await page.getByRole('button', { name: 'Undo' }).click()
+  await expect(output(page, 'W2')).toBeEmpty()
   await expect(output(page)).toHaveText(/^\$ echo/)
 
   await page.emulateMedia({ reducedMotion: 'no-preference' })
@@ -105,7 +169,7 @@ test('a saved session opens at its end and can be continued', async ({ app, page
   await type(app, 'cat a')
   await expect(output(page)).toContainText('$ cat a one two')
   await expect(prompt(page)).toHaveAttribute('placeholder', '')
-  await page.getByRole('region', { name: 'Story' }).getByRole('heading').first().click()
+  await page.getByRole('region', { name: 'Story' }).focus()
   await page.keyboard.press('Home')
   await expect(prompt(page)).toHaveAttribute('placeholder', 'goes before your later lines')
 })

@@ -43,6 +43,7 @@ export function checkLesson(document: ScenarioDocument, checks?: readonly string
 function checkSuggestion(document: ScenarioDocument, suggestion: Suggestion): void {
   const place = `suggestions ${shown(suggestion.label)}`
   for (const condition of suggestion.when ?? []) checkCondition(document, condition, place)
+  if ('scene' in suggestion) return
   if ('set' in suggestion) {
     valuesOf(document, suggestion.set, place)
     return

@@ -363,7 +363,7 @@ export const documentSchema = part({
   view: v.exactOptional(view),
   /** The checks that the Lesson view always lists. */
   invariants: v.exactOptional(list(kebab, 4)),
-  suggestions: v.exactOptional(list(suggestion, 6)),
+  suggestions: v.exactOptional(list(suggestion, 12)),
   outcomes: v.exactOptional(list(outcome, 16)),
   takeaway: v.exactOptional(takeaway),
   challenges: v.exactOptional(challenges),

@@ -103,7 +103,14 @@ export const fact = variant(
 const suggestionBase = { label, when: v.exactOptional(list(condition, 8, 1)) }
 /** A "Try it" button: a change of parameters, or a fault. */
 export const suggestion = variant(
-  [[hasKey('set'), part({ ...suggestionBase, set: table(camel, parameterValue) })]],
+  [
+    [hasKey('set'), part({ ...suggestionBase, set: table(camel, parameterValue) })],
+    // A scene starts the run again with these typed lines and faults.
+    [
+      hasKey('scene'),
+      part({ ...suggestionBase, scene: list(intervention, LIMITS.interventions, 1) }),
+    ],
+  ],
   withAmount(
     part({
       ...suggestionBase,
@@ -143,6 +150,8 @@ export const subject = part({
   lanes: v.exactOptional(list(label, 16, 1)),
   /** The messages, marks and bars that the sequence diagram draws. */
   messages: v.exactOptional(list(label, 24, 1)),
+  /** Only what belongs to this command or transaction, such as `command 2`. */
+  topic: v.exactOptional(label),
   cards: v.exactOptional(yesOrNo),
   network: v.exactOptional(yesOrNo),
   /** Whether the sequence diagram spaces its events evenly or by their times. */

@@ -170,6 +170,7 @@ export function buildLessonModel(
     phases,
     partitions,
     sentences,
+    topics: draft.topics,
     groups: groupsOf(draft, nodes),
     items: items === all ? unfolded : new Intervals(items),
     unfolded,

@@ -80,6 +80,8 @@ export interface NodeOptions {
 export interface GroupOptions {
   /** Small tiles with a name and a status, as for a processor pool. */
   readonly pool?: boolean
+  /** A pool whose members stay tiles even if they have chips. */
+  readonly tiles?: boolean
   /** One shared lane, even if there is room for more. */
   readonly fold?: boolean
 }
@@ -153,6 +155,8 @@ export interface Lesson extends LessonRun {
     label: string,
     options?: Durability & { readonly tone?: Tone },
   ): void
+  /** Names what the items that begin at a record belong to, so that a step or the user can show that alone. */
+  topic(at: When, ...topics: readonly string[]): void
   /** A heading over all lanes until the next phase; '' ends it. */
   phase(from: When, label: string): void
   /** A stop for stepping and playback where only a figure changes. */

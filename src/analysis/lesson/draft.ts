@@ -43,6 +43,7 @@ export class Draft {
   readonly takes: Placed<{ readonly at: RecordIndex; readonly exchange: EntityId }>[] = []
   readonly phases: Status[] = []
   readonly events = new Map<RecordIndex, string>()
+  readonly topics = new Map<RecordIndex, readonly string[]>()
   readonly rules: Parameters<Lesson['nameMessages']>[0][] = []
   readonly figures = new Map<string, FigureSource>()
   readonly omitted = new Set<DefaultLayer>()
@@ -113,6 +114,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
         tone: 'strong',
         ...options,
       }),
+    topic: (at, ...topics) => draft.topics.set(indexOf(at), topics),
     phase: (from, text) => draft.phases.push({ at: indexOf(from), text, tone: 'muted' }),
     event: (at, sentence) => draft.events.set(indexOf(at), sentence),
     figure: (name, source) => draft.figures.set(name, source),

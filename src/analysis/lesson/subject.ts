@@ -10,6 +10,7 @@ export interface Subject {
   readonly machines?: readonly string[]
   readonly lanes?: readonly string[]
   readonly messages?: readonly string[]
+  readonly topic?: string
   readonly cards?: boolean
   readonly network?: boolean
   readonly axis?: 'events' | 'time'
@@ -46,7 +47,7 @@ function namedBy(model: LessonModel, patterns: Subject['messages']): (item: Item
     (item.type === 'message' ? kept.has(item.at) : item.label === 'crashed') || isNamed(item)
 }
 
-function reduce(model: LessonModel, { machines, lanes, messages }: Subject): LessonModel {
+function reduce(model: LessonModel, { machines, lanes, messages, topic }: Subject): LessonModel {
   const [isMachine, isLane] = [matcherOf(machines), matcherOf(lanes)]
   const hosts = new Set(model.cards.filter(({ name }) => isMachine(name)).map(({ host }) => host))
   const shown = new Set(
@@ -54,7 +55,10 @@ function reduce(model: LessonModel, { machines, lanes, messages }: Subject): Les
   )
   const isShown = (node: LessonNode): boolean => shown.has(node)
   const withLanes = new Set(model.lanes.filter((node) => isShown(node) && isLane(node.name)))
-  const isNamed = namedBy(model, messages)
+  const isListed = namedBy(model, messages)
+  const isNamed = (item: Item): boolean =>
+    isListed(item) &&
+    (!topic || item.label === 'crashed' || (model.topics.get(item.at)?.includes(topic) ?? false))
   const onLanes = among(model.unfolded.all, (node) => withLanes.has(node))
   const items = onLanes.filter(isNamed)
   const folds = model.items !== model.unfolded
@@ -76,10 +80,10 @@ function reduce(model: LessonModel, { machines, lanes, messages }: Subject): Les
 }
 
 export function withSubject(model: LessonModel, subject: Subject | undefined): LessonModel {
-  const { machines, lanes, messages } = subject ?? {}
-  if (!subject || !(machines || lanes || messages)) return model
+  const { machines, lanes, messages, topic } = subject ?? {}
+  if (!subject || !(machines || lanes || messages || topic)) return model
   const known = reduced.get(model) ?? new Map<string, LessonModel>()
-  const key = JSON.stringify([machines, lanes, messages])
+  const key = JSON.stringify([machines, lanes, messages, topic])
   const found = known.get(key) ?? reduce(model, subject)
   reduced.set(model, known.set(key, found))
   return found

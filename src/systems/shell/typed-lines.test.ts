@@ -12,7 +12,7 @@ import { at, typed } from '../../testing/shell/session.ts'
 import { trial } from '../../testing/trial.ts'
 import { USAGE } from '../../trace/shell-commands.ts'
 import { Trace } from '../../trace/trace.ts'
-import { commandEffects } from './analysis/effects.ts'
+import { effectsOf } from './analysis/effects.ts'
 import { describeLesson } from './analysis/lesson.ts'
 import { complete, terminalRecords, terminalState } from './analysis/screen.ts'
 import { BUILTINS } from './model/builtins.ts'
@@ -91,7 +91,7 @@ test('a command’s effects, and completion', () => {
   const shown = trial(wholeSystem, {
     interventions: [typed(0, 'echo a | sort > mango'), typed(0, 'ps', 'W2')],
   })
-  const { sections, lessons } = commandEffects(shown, 1)
+  const { sections, lessons } = effectsOf(shown, 'command 1')
   const labels = sections.flatMap(({ items }) => items.map(({ label }) => label)).join('\n')
   expect(labels).toMatch(/PREPARE ×3.*file-servers.*job on W1 P\d P\d.*mango: committed/s)
   expect(labels).not.toContain('PS')

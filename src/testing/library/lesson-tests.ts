@@ -109,7 +109,7 @@ export function testLesson(document) {
         run: runOfStep(document, step),
       })),
     )
-    for (const { label, when = [], set, at, restartMs, run: named, ...fault } of offered) {
+    for (const { label, when = [], set, scene, at, restartMs, run: named, ...fault } of offered) {
       const inputs = inputsOf(document, named)
       const usual = finishedRun(document, inputs)
       if (!when.every((condition) => isTrue(condition, usual))) continue
@@ -117,7 +117,9 @@ export function testLesson(document) {
         bindDocument(document, { ...inputs.parameters, ...set }).sentence,
         label,
       ).toBeUndefined()
-      if (set) continue
+      if (scene)
+        expect(finishedRun(document, { interventions: scene }).didNotApply, label).toEqual([])
+      if (set || scene) continue
       const [cursor] = stepCursors(usual.trace, [{ at }])
       expect(cursor, label).not.toBeNull()
       const faults = [{ ...fault, time: cursor.time }]

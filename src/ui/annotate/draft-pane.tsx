@@ -15,7 +15,6 @@ import { MoveButtons, PickList } from '../ordered-list.tsx'
 import { draftOf } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { Done } from '../story/done.tsx'
-import { SystemPanels } from '../story/system-panels.tsx'
 import { ChallengeForm, newChallenge } from './challenge-form.tsx'
 import { showDraftStep } from './draft-runs.ts'
 import { useMetrics } from './metrics.ts'
@@ -73,7 +72,6 @@ export function DraftPane(): ReactElement | null {
       ) : (
         <Steps draft={draft} edit={edit} />
       )}
-      <SystemPanels />
       <Done />
       <div className="form-row">
         <Button look="line" onClick={parameterKind}>

@@ -4,9 +4,11 @@ import { type ReactElement, useEffect, useState } from 'react'
 import { eventScale } from '../lesson/event-scale.ts'
 import { LessonPicture } from '../lesson/lesson-picture.tsx'
 import { useLessonModel } from '../lesson/use-lesson-model.ts'
+import { hasStory, isChangedHere } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { hasTyped } from '../store/typing.ts'
 import { LessonPanel } from '../story/lesson-panel.tsx'
+import { SystemPanels } from '../story/system-panels.tsx'
 import { TopBar } from '../top-bar.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { pictureRuns, secondRunOf } from './step-focus.ts'
@@ -16,13 +18,18 @@ import './lesson-screen.css'
 
 export function Lesson(): ReactElement {
   const mode = useApp((s) => (s.presenting ? 'presentation' : s.embed ? 'embed' : 'page'))
+  // A typed session has no story to tell, so its picture gets the whole width.
+  const isSession = useApp(
+    (s) => hasStory(s) && hasTyped(s) && isChangedHere(s) && s.pane === 'story',
+  )
   usePresentation()
   return (
-    <main className="lesson-screen" data-mode={mode}>
+    <main className="lesson-screen" data-mode={mode} data-session={isSession}>
       <TopBar />
       <div className="picture-place">
         <Picture />
       </div>
+      <SystemPanels />
       <LessonPanel />
       <LessonBar />
     </main>
@@ -51,6 +58,8 @@ export function Picture(): ReactElement {
       onPick={({ type, entity, record, comparedRun }) => {
         if (type === 'partition' && comparedRun === 1)
           return state.intervene({ time: state.cursor.time, action: 'heal', target: entity })
+        const topic = type === 'event' && model.topics.get(record ?? -1)?.at(-1)
+        if (topic) return store.setState({ topic })
         state.select({
           entity,
           ...(record === undefined ? {} : { record }),

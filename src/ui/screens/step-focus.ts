@@ -3,14 +3,14 @@
 import { compareCursors } from '../../analysis/steps.ts'
 import { pictureOfStep } from '../../document/annotated-runs.ts'
 import { comparedPicture, figuresOf, isComposed, type Picture } from '../../document/pictures.ts'
-import { isTyped } from '../../trace/run-inputs.ts'
 import { stepOfPicture, withSecondRun } from '../lesson/composition.ts'
 import { lessonModelOf } from '../lesson/load-model.ts'
 import type { PictureRun, PictureStep } from '../lesson/moment.ts'
 import { comparedRunTitle } from '../stage/compared-run-title.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
-import { currentStep, draftOf, pictureHere, storyOf } from '../store/asking.ts'
+import { currentStep, draftOf, isChangedHere, pictureHere, storyOf } from '../store/asking.ts'
 import { preparedRun } from '../store/step-runs.ts'
+import { hasTyped } from '../store/typing.ts'
 import { plotsOf } from './sweep-plots.ts'
 
 /** The step being written looks as it will when it is shown. */
@@ -25,16 +25,19 @@ function draftFocus(state: AppState): PictureStep | null {
 }
 
 export function stepFocus(state: AppState): PictureStep {
-  return draftFocus(state) ?? storyFocus(state)
+  const { figure, topic } = state
+  const focus = draftFocus(state) ?? storyFocus(state)
+  if (topic !== null) return { to: focus.to, figures: [figure ?? 'sequence'], show: { topic } }
+  return figure === null || figure === focus.figures?.[0]
+    ? focus
+    : { to: focus.to, figures: [figure] }
 }
 
 function storyFocus(state: AppState): PictureStep {
   const { replay, storySteps, document, finished, run, cursor } = state
   const to = state.approach?.to ?? cursor
   if (!document || !run) return { to }
-  // In a shell session, a selected message or transaction is shown among its neighbours.
-  if (state.selection?.record !== undefined && run.interventions?.some(isTyped))
-    return { to, figures: ['sequence'] }
+  if (hasTyped(state) && isChangedHere(state)) return { to: cursor, figures: ['sequence'] }
   const picture = pictureHere(state)
   if (!picture) {
     // A changed run keeps the figures of the step at which it was changed.

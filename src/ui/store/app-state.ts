@@ -35,7 +35,7 @@ export interface Mark {
 
 /** Playback that stops at a given instant. */
 export interface Approach {
-  /** Played in real time instead of event by event. */
+  /** What a typed line causes, at the pace of live-pace.ts. */
   readonly isLive?: boolean
   readonly from: Cursor
   readonly to: Cursor
@@ -137,6 +137,10 @@ export interface AppState {
   readonly approach: Approach | null
   readonly view: View
   readonly replay: Replay | null
+  /** The figure that the user has chosen in place of the step's. */
+  readonly figure: string | null
+  /** The command or transaction that the picture shows alone. */
+  readonly topic: string | null
   /** Which step is shown where several share an instant. */
   readonly pinned: number
   /** Whether the takeaway is shown. */

@@ -69,6 +69,8 @@ const NEW_SCENARIO: Partial<AppState> = {
   other: null,
   awaited: null,
   apart: null,
+  figure: null,
+  topic: null,
   main: null,
   prepared: new Map(),
   needed: null,

@@ -31,6 +31,8 @@ export function initialState(): AppState {
     approach: null,
     view: 'lesson',
     replay: null,
+    figure: null,
+    topic: null,
     pinned: 0,
     finished: false,
     waiting: [],

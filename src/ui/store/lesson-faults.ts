@@ -12,7 +12,7 @@ import { endOf, finishApproach, jump, playTo, scaleOf } from './lesson-playback.
 import { NOTHING_SELECTED } from './on-screen.ts'
 import { cursorOf, endReplay } from './replay.ts'
 import { showStep } from './step-runs.ts'
-import { hasTyped, playLive, typeAtCursor } from './typing.ts'
+import { hasTyped, playLive, playScene, typeAtCursor } from './typing.ts'
 import { afterRun } from './when-ready.ts'
 
 /** Few enough that the fault is still in the diagram when playback stops. */
@@ -92,6 +92,7 @@ export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion):
   store.setState({ pane: 'story' })
   const state = store.getState()
   if ('set' in suggestion) return tryParameters(store, suggestion.set)
+  if ('scene' in suggestion) return playScene(store, suggestion.scene)
   const { label: _label, when: _when, at, restartMs, ...fault } = suggestion
   if (fault.text !== undefined) return typeAtCursor(store, fault.target, fault.text)
   const time = Math.round((cursorOf(state, at) ?? state.cursor).time)

@@ -4,6 +4,7 @@ import { compareCursors } from '../../analysis/steps.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { AppState, EventScale, Store } from './app-state.ts'
 import { isLesson, nextAsk, storyOf, syncQuestion } from './asking.ts'
+import { livePace } from './live-pace.ts'
 import { endOnScreen } from './on-screen.ts'
 
 export const RATES: readonly number[] = [0.5, 1, 2, 4, 16]
@@ -34,6 +35,9 @@ export function jump(
   syncQuestion(store)
 }
 
+export const prefersStill = (state: AppState): boolean =>
+  !isLesson(state) || (globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false)
+
 /** Plays up to `to`; jumps if the user prefers reduced motion. */
 export function playTo(
   store: StoreApi<Store>,
@@ -42,9 +46,7 @@ export function playTo(
   from = store.getState().cursor,
 ): void {
   const state = store.getState()
-  const still =
-    !isLesson(state) || globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches
-  if (still || compareCursors(from, to) >= 0) jump(store, to, storyStep)
+  if (prefersStill(state) || compareCursors(from, to) >= 0) jump(store, to, storyStep)
   else
     store.setState({
       cursor: from,
@@ -69,15 +71,19 @@ export function playLesson(store: StoreApi<Store>, seconds: number): void {
   if (!scale) return
   const { approach } = state
   const to = approach?.to ?? nextAsk(state) ?? endOf(state)
-  if (approach?.isLive) {
-    const time = Math.round(state.cursor.time + seconds * state.rate * 1e9)
-    return time < to.time ? store.setState({ cursor: { time, ordinal: -1 } }) : jump(store, to)
-  }
   const last = scale.positionAt(to)
   const distance = approach ? last - scale.positionAt(approach.from) : 0
-  const speed = Math.max(EVENTS_PER_SECOND, distance / LONGEST_APPROACH_S) * state.rate
-  const position =
-    (exactPositions.get(state.cursor) ?? scale.positionAt(state.cursor)) + speed * seconds
+  const pace = approach?.isLive
+    ? livePace(scale, approach)
+    : () => Math.max(EVENTS_PER_SECOND, distance / LONGEST_APPROACH_S)
+  let position = exactPositions.get(state.cursor) ?? scale.positionAt(state.cursor)
+  // The pace may change at every event.
+  for (let left = seconds * state.rate; left > 1e-9 && position < last; ) {
+    const speed = pace(position)
+    const ahead = Math.min(left * speed, Math.floor(position) + 1 - position)
+    position += ahead
+    left -= ahead / speed
+  }
   if (position >= last) {
     const first = state.storySteps.findIndex((begin) => begin && compareCursors(begin, to) === 0)
     return jump(store, to, approach ? approach.storyStep : first < 0 ? null : first)

@@ -87,6 +87,7 @@ export function inRunOfStep(
 ): void {
   const { document } = store.getState()
   const step = storyOf(store.getState())[index]
+  store.setState({ figure: null, topic: null })
   if (document && step) inRun(store, runOfStep(document, step), () => move(step))
 }
 

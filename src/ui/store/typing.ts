@@ -1,18 +1,21 @@
-/** A typed line is an intervention at the cursor. What it causes plays in real time, as on a real terminal. */
+/** A typed line is an intervention at the cursor. What it causes plays message by message. */
 
 import type { StoreApi } from 'zustand'
+import { defaultInputs } from '../../document/default-inputs.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { Kind } from '../../trace/kinds.ts'
-import { isTyped } from '../../trace/run-inputs.ts'
+import { type Intervention, isTyped, type RunInputs } from '../../trace/run-inputs.ts'
 import { TYPED_LINES_MAX } from '../../trace/terminal.ts'
 import type { AppState, Store } from './app-state.ts'
+import { givenFaults } from './asking.ts'
 import { inOrder } from './compared-runs.ts'
-import { endOf, jump, playTo, scaleOf } from './lesson-playback.ts'
+import { endOf, jump, prefersStill, scaleOf } from './lesson-playback.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 import { afterRun } from './when-ready.ts'
 
-export const hasTyped = ({ inputs }: AppState): boolean =>
-  inputs?.interventions.some(isTyped) ?? false
+export const hasTyped = (state: AppState): boolean =>
+  state.inputs?.interventions.some((each) => isTyped(each) && !givenFaults(state).includes(each)) ??
+  false
 
 /** After the last event of the picture only timers remain. */
 function restingPoint(state: AppState): Cursor {
@@ -37,20 +40,59 @@ function promptDuringJob(state: AppState, host: string): Cursor | undefined {
   return undefined
 }
 
+/** It stops short of the end of a background job, which the user may want to list or kill. */
+export function skipToResult(store: StoreApi<Store>, host: string): void {
+  const state = store.getState()
+  const rest = restingPoint(state)
+  if (rest.time > state.cursor.time) jump(store, promptDuringJob(state, host) ?? rest)
+}
+
 export function playLive(store: StoreApi<Store>, host = ''): void {
   const state = store.getState()
   const rest = restingPoint(state)
   if (rest.time <= state.cursor.time) return
-  playTo(store, rest)
-  const { approach } = store.getState()
-  if (approach) store.setState({ approach: { ...approach, isLive: true } })
-  // With reduced motion playTo has jumped, which must not skip the chance to ps or kill a background job.
-  else jump(store, promptDuringJob(state, host) ?? rest)
+  if (prefersStill(state)) return skipToResult(store, host)
+  store.setState({
+    approach: { from: state.cursor, to: rest, storyStep: null, isLive: true },
+    playing: true,
+    asking: null,
+  })
+}
+
+/** Starts the run again with a suggested scene. */
+export function playScene(store: StoreApi<Store>, scene: readonly Intervention[]): void {
+  const state = store.getState()
+  const { document, inputs, cursor, say } = state
+  if (!document || !inputs) return
+  const show = (changes: Partial<RunInputs>, at: Cursor): void => {
+    store.setState({ named: null, trial: null })
+    state.change(changes)
+    store.setState({ ...NOTHING_SELECTED, cursor: at, played: true, topic: null, notice: null })
+  }
+  // The scene was written for the defaults.
+  show(
+    { ...defaultInputs(document), interventions: scene },
+    { time: scene[0]?.time ?? 0, ordinal: -1 },
+  )
+  const isOwn =
+    hasTyped(state) &&
+    !document.suggestions?.some((each) => 'scene' in each && each.scene === inputs.interventions)
+  if (isOwn)
+    say({
+      sentence: 'The scene replaces your session.',
+      action: { label: 'Restore it', run: () => show(inputs, cursor) },
+    })
+  afterRun(store, () => playLive(store))
 }
 
 export function typeAtCursor(store: StoreApi<Store>, target: string, text: string): void {
   const state = store.getState()
-  const before = state.inputs?.interventions ?? []
+  // Typing takes over from a named run, as it does from the tour.
+  const given = givenFaults(state)
+  const before =
+    state.inputs?.interventions.filter(
+      (each) => each.time <= state.cursor.time || !given.includes(each),
+    ) ?? []
   if (before.filter(isTyped).length >= TYPED_LINES_MAX)
     return state.say({
       sentence: `A run has at most ${TYPED_LINES_MAX} typed lines. Save it under Share, or undo a line.`,
@@ -58,6 +100,7 @@ export function typeAtCursor(store: StoreApi<Store>, target: string, text: strin
   // From the end of the run the worker can continue instead of starting over.
   const isIdle = state.cursor.time >= restingPoint(state).time
   const time = Math.ceil(Math.max(state.cursor.time, isIdle ? endOf(state).time : 0) / 1e6) * 1e6
+  store.setState({ named: null, trial: null, topic: null })
   state.change({ interventions: inOrder([...before, { time, action: 'type', target, text }]) })
   store.setState({
     ...NOTHING_SELECTED,

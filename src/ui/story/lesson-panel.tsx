@@ -18,7 +18,6 @@ import { InvariantList } from './invariant-list.tsx'
 import { Makefiles } from './makefiles.tsx'
 import { Results } from './results.tsx'
 import { progressLabel, Step } from './step.tsx'
-import { SystemPanels } from './system-panels.tsx'
 import { TryIt } from './try-it.tsx'
 import { useFittedText } from './use-fitted-text.ts'
 
@@ -174,7 +173,6 @@ function StoryPane(): ReactElement {
           {isLast ? 'Finished' : next}
         </Button>
       </div>
-      {asking ? null : <SystemPanels />}
       {replaying ? null : <Done />}
       {asking || replaying || (changed && !typing) || finished ? null : (
         <>

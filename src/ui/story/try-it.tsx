@@ -18,7 +18,7 @@ export function TryIt(): ReactElement | null {
       (each) =>
         !('set' in each) || Object.entries(each.set).some(([key, value]) => values[key] !== value),
     )
-    .slice(0, 3)
+    .filter((each, i) => i < 3 || 'scene' in each)
   return (
     <div className="try-it">
       <h3>

@@ -1,21 +1,28 @@
-/** What one command causes: its messages, groups and transactions. */
-
-import type { LessonRecord, LessonRun } from '../../../analysis/lesson/description.ts'
+/** What a selected command or transaction consists of. */
+import type { LessonRun } from '../../../analysis/lesson/description.ts'
 import { packetsOf } from '../../../analysis/lesson/packets.ts'
-import { programsOf, recordsOf } from '../../../analysis/lesson/records.ts'
 import { sentTo } from '../../../analysis/sent-to.ts'
-import type { RecordName } from '../../../trace/named-record.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
-import type { Trace } from '../../../trace/trace.ts'
+import { NONE, type RecordIndex } from '../../../trace/record.ts'
 import { messageNamer } from './message-names.ts'
+import {
+  commandTopic,
+  decisionOf,
+  inDoubt,
+  jobsOf,
+  packetTopics,
+  type Transaction,
+  transactionsOf,
+} from './work.ts'
 
 export interface Effect {
   readonly label: string
   /** Where to look. */
   readonly record: RecordIndex
+  /** What selecting it shows alone. */
+  readonly topic?: string
 }
 
-export interface CommandEffects {
+export interface Effects {
   readonly sections: readonly { readonly title: string; readonly items: readonly Effect[] }[]
   /** Ids of the scenarios that explain them. */
   readonly lessons: readonly string[]
@@ -36,78 +43,68 @@ const LESSONS: Readonly<Record<string, string>> = {
   PS: 'k-of-n-replies',
 }
 
-/** Tests whether an entity was working for the command at a record. */
-function ownership(trace: Trace, command: number): (process: EntityId, at: RecordIndex) => boolean {
-  const processes = new Set<EntityId>()
-  const images = new Set<number>()
-  for (const record of recordsOf(trace, ['commandJoined', 'guestFrozen', 'guestThawed'])) {
-    const { type, entity } = record
-    if (type === 'guestFrozen' && processes.has(entity)) images.add(record.digest)
-    else if (type === 'commandJoined' ? record.command === command : images.has(record.digest))
-      processes.add(entity)
-  }
-  const [begun, ended] = recordsOf(trace, ['commandBegun', 'commandEnded']).filter(
-    (record) => record.command === command,
-  )
-  return (process, at) => {
-    const isShell =
-      process === begun?.entity ||
-      (programsOf(trace).get(process) === 'shell-transactions' &&
-        trace.localName(trace.parentOf(process)) === begun?.host)
-    return (
-      processes.has(process) ||
-      (isShell && at > (begun?.index ?? NONE) && at < (ended?.index ?? NONE))
-    )
+const endOf = ({ decisions, votes, from }: Transaction): RecordIndex =>
+  (decisions.at(-1) ?? votes.at(-1))?.index ?? from
+
+function summaryOf(transaction: Transaction): Effect {
+  const { name, writes } = transaction
+  const decision = decisionOf(transaction)
+  const label = `${name} ${writes.join(' ')}: ${decision ? OUTCOMES[decision.decision] : 'undecided'}`
+  return { label, record: endOf(transaction), topic: name }
+}
+
+function transactionEffects(transaction: Transaction): Effects {
+  const { reads, writes, votes, from } = transaction
+  const at = (labels: readonly string[], record: RecordIndex): Effect[] =>
+    labels.map((label) => ({ label, record }))
+  return {
+    sections: [
+      { title: 'Transaction', items: [summaryOf(transaction)] },
+      { title: 'Read', items: at(reads, from) },
+      { title: 'Wrote', items: at(writes, from) },
+      {
+        title: 'Votes',
+        items: votes.map(({ host, vote, index }) => ({
+          label: `${host} ${vote.toUpperCase()}`,
+          record: index,
+        })),
+      },
+      { title: 'Left in doubt', items: at(inDoubt(transaction, NONE), endOf(transaction)) },
+    ],
+    lessons: ['two-phase-commit'],
   }
 }
 
-export function commandEffects(run: LessonRun, command: number): CommandEffects {
+export function effectsOf(run: LessonRun, topic: string): Effects {
   const { trace } = run
-  const owns = ownership(trace, command)
-  const own = <K extends RecordName>(type: K): LessonRecord<K>[] =>
-    recordsOf(trace, [type]).filter(({ entity, index }) => owns(entity, index))
-  const proposals = own('changeProposed')
-  const writes = own('changeWrites')
-  const decisions = recordsOf(trace, ['decided'])
-  const transactions = proposals.map(({ transaction, index }, i) => {
-    const decision = decisions.find(({ name }) => name === `T${transaction}`)
-    const paths = writes
-      .filter((write) => write.index > index && write.index < (proposals[i + 1]?.index ?? NONE))
-      .map(({ path }) => path)
-    return {
-      label: `T${transaction} ${paths.join(' ')}: ${decision ? OUTCOMES[decision.decision] : 'undecided'}`,
-      record: decision?.index ?? index,
-    }
-  })
+  const transaction = transactionsOf(trace).get(topic)
+  if (transaction) return transactionEffects(transaction)
+  const isOwn = ({ command }: { readonly command: number }): boolean =>
+    commandTopic(command) === topic
   const packets = packetsOf(run).filter(
     ({ type, isRetransmission }) => (type === 'SEND' || type === 'DESTROY') && !isRetransmission,
   )
-  const nameOf = messageNamer(trace, packets)
+  const [nameOf, topicsOf] = [messageNamer(trace, packets), packetTopics(trace, packets)]
   const messages = new Map<string, { count: number; record: RecordIndex }>()
-  const groups = new Map<string, RecordIndex>()
+  const addressed = new Map<string, RecordIndex>()
   for (const packet of packets) {
-    const isOwn =
-      packet.program === 'file-coordinator'
-        ? proposals.some(({ transaction }) => transaction === packet.value)
-        : owns(trace.parentOf(packet.exchange), packet.sent)
-    const name = isOwn && nameOf({ ...packet, text: '' })
+    const name = topicsOf(packet).includes(topic) && nameOf({ ...packet, text: '' })
     if (!name) continue
-    const record = packet.arrivals[0]?.at ?? packet.sent
-    messages.set(name, {
-      record,
-      ...messages.get(name),
-      count: (messages.get(name)?.count ?? 0) + 1,
-    })
+    const { count = 0, record = packet.arrivals[0]?.at ?? packet.sent } = messages.get(name) ?? {}
+    messages.set(name, { record, count: count + 1 })
     if (packet.isMulticast && packet.type === 'SEND')
-      groups.set(trace.localName(sentTo(trace, packet.exchange)), record)
+      addressed.set(trace.localName(sentTo(trace, packet.exchange)), record)
   }
-  const members = own('commandJoined')
-  if (members[0])
-    groups.set(
-      `job on ${[...new Set(members.map(({ host }) => host))].join(' ')}`,
-      members[0].index,
-    )
-  const tasks = own('taskBegun')
+  const jobs = jobsOf(trace).filter(isOwn)
+  const groups = jobs.map(({ members }) => {
+    // The instant at which the job has the most members.
+    const sizeAt = (at: RecordIndex): number =>
+      members.filter(({ from, to }) => from <= at && at < to).length
+    const record = members
+      .map(({ from }) => from)
+      .reduce((best, at) => (sizeAt(at) > sizeAt(best) ? at : best))
+    return { label: `job on ${[...new Set(members.map(({ host }) => host))].join(' ')}`, record }
+  })
   return {
     sections: [
       {
@@ -117,11 +114,17 @@ export function commandEffects(run: LessonRun, command: number): CommandEffects 
           record,
         })),
       },
-      { title: 'Groups', items: [...groups].map(([label, record]) => ({ label, record })) },
-      { title: 'Transactions', items: transactions },
+      {
+        title: 'Groups',
+        items: [...[...addressed].map(([label, record]) => ({ label, record })), ...groups],
+      },
+      {
+        title: 'Transactions',
+        items: [...transactionsOf(trace).values()].filter(isOwn).map(summaryOf),
+      },
     ],
     lessons: [
-      ...(tasks.some(({ line }) => line.startsWith('make')) ? ['parallel-make'] : []),
+      ...(jobs.some(({ line }) => line.startsWith('make')) ? ['parallel-make'] : []),
       ...[...messages.keys()].flatMap((name) => LESSONS[name] ?? []),
       'terminal-as-server',
     ],

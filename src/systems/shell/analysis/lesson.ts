@@ -4,22 +4,19 @@ import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.
 import type { Chip, FigureSource } from '../../../analysis/lesson/figure.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { type Activity, activityFigure } from './activity.ts'
+import { commandTable } from './command-table.ts'
 import { messageNamer } from './message-names.ts'
+import { describeTracks } from './tracks.ts'
+import { commandOf, commandTopic, packetTopics, shortLabel } from './work.ts'
 
 /** Longer text would widen every tile, and rearrange the picture in the middle of a session. */
-const TILE_CHARACTERS = 10
-
-const shortLabel = (line: string): string =>
-  line
-    .replace(/^cc -c /, 'cc ')
-    .replace(/^(cc -o \S+)[^(]*/, '$1 ')
-    .replace(/\w+:/g, '')
-    .trim()
+const CHIP_CHARACTERS = 10
+const MOST_CARDS = 9
 
 /** Whole words only: a number or a name that is cut short would be wrong. */
-const tileLabel = (label: string): string =>
+const chipLabel = (label: string): string =>
   [label.replace(' (retry)', ''), label.replace(/ .*/, '')].find(
-    ({ length }) => length <= TILE_CHARACTERS,
+    ({ length }) => length <= CHIP_CHARACTERS,
   ) ?? 'busy'
 
 function describeMachines(lesson: Lesson): void {
@@ -27,32 +24,35 @@ function describeMachines(lesson: Lesson): void {
     lesson.setup.hosts
       .filter((host) => host.role === role && host.roleLabel.startsWith('remote') === isRemote)
       .map(({ name }) => name)
-  lesson.group('Workstations', withRole('workstation'), { pool: true })
-  lesson.group('Processor pool', withRole('pool'), { pool: true })
-  lesson.group('File servers', withRole('file-server'), { pool: true })
-  lesson.group('Second site', withRole('file-server', true), { pool: true })
-  for (const { name, role } of lesson.setup.hosts)
-    lesson.status(0, name, role === 'gateway' ? 'forwarding' : 'idle', 'muted')
+  const { hosts } = lesson.setup
+  // Machines without state get no card, so a large system would be rearranged by every command.
+  const options = { pool: true, tiles: hosts.length > MOST_CARDS }
+  lesson.group('Workstations', withRole('workstation'), options)
+  lesson.group('Processor pool', withRole('pool'), options)
+  lesson.group('File servers', withRole('file-server'), options)
+  lesson.group('Second site', withRole('file-server', true), options)
+  for (const label of options.tiles ? ['Run server', 'Printer'] : []) {
+    const members = hosts.filter(({ roleLabel }) => roleLabel === label.toLowerCase())
+    lesson.group(
+      label,
+      members.map(({ name }) => name),
+      options,
+    )
+  }
   const [runServer] = lesson.processes('run-server')
   const loads = new Map<EntityId, number>()
   for (const record of lesson.records('loadReported')) {
     loads.set(lesson.trace.parentOf(record.manager), record.load)
     const up = [...loads.values()].filter((load) => load >= 0)
     const busy = up.filter((load) => load > 0).length
-    if (runServer !== undefined)
-      lesson.status(
-        record,
-        runServer,
-        busy > 0 ? `${busy} of ${up.length} busy` : 'idle',
-        busy > 0 ? 'plain' : 'muted',
-      )
+    if (runServer !== undefined) lesson.status(record, runServer, busy > 0 ? `${busy} busy` : '')
   }
 }
 
 function describePrograms(lesson: Lesson): Activity[] {
-  const all: Activity[] = []
+  const all: (Activity & { readonly process: EntityId })[] = []
   const running = new Map<EntityId, Activity>()
-  const frozen = new Map<number, string | undefined>()
+  const frozen = new Map<number, Activity | undefined>()
   for (const record of lesson.records(
     'taskBegun',
     'printBegun',
@@ -66,48 +66,68 @@ function describePrograms(lesson: Lesson): Activity[] {
     const current = running.get(entity)
     const label =
       type === 'guestThawed'
-        ? frozen.get(record.digest)
+        ? frozen.get(record.digest)?.label
         : type === 'taskBegun' || type === 'printBegun'
           ? shortLabel(type === 'taskBegun' ? record.line : record.file)
           : undefined
-    if (type === 'guestFrozen') frozen.set(record.digest, current?.label)
+    if (type === 'guestFrozen') frozen.set(record.digest, current)
+    const source = type === 'guestThawed' && frozen.get(record.digest)
+    if (source && source.host !== host)
+      lesson.message(source.to, source.host, [{ to: host, at: index }], {
+        label: `MOVE ${chipLabel(source.label)}`,
+        tone: 'group',
+      })
     if (current) {
       current.to = index
+      if (type === 'processDestroyed')
+        current.ending = { label: `${current.label}: killed`, tone: 'loss' }
       running.delete(entity)
     } else if (label !== undefined) {
-      const activity: Activity = { host, label, from: index, to: NONE, tone: 'strong' }
+      const activity = {
+        host,
+        label,
+        from: index,
+        to: NONE,
+        tone: 'strong',
+        process: entity,
+      } as const
       running.set(entity, activity)
       all.push(activity)
-    } else continue
-    const here = [...running.values()].findLast((each) => each.host === host)
-    lesson.status(record, host, here ? tileLabel(here.label) : 'idle', here ? 'strong' : 'muted')
+    }
+  }
+  for (const { from, to, process, host, label, ending } of all) {
+    const topic = commandTopic(commandOf(lesson.trace, process, from))
+    lesson.chip(from, to, process, chipLabel(label), { tone: 'group' })
+    lesson.span(from, to, host, chipLabel(label), { tone: 'muted' })
+    lesson.topic(from, topic)
+    if (!ending) continue
+    lesson.mark(to, host, 'killed', 'loss')
+    lesson.topic(to, topic)
   }
   return all
 }
 
-function describeServers(lesson: Lesson, servers: readonly string[]): void {
+function describeServers(lesson: Lesson): void {
+  const isScarce = lesson.records('replicaAssigned').some(({ replica }) => replica === 0)
   for (const record of lesson.records('replicaAssigned'))
     lesson.status(
       record,
       record.host,
       record.machine !== record.host
         ? `now ${record.machine}`
-        : record.replica > 0
-          ? 'has files'
-          : 'no files',
+        : record.replica === 0
+          ? 'no files'
+          : isScarce
+            ? 'has files'
+            : '',
       record.replica > 0 ? 'plain' : 'muted',
     )
   for (const record of lesson.records('replicaDamaged'))
     lesson.status(record, record.host, 'damaged', 'loss')
-  for (const record of lesson.records('replicaCaughtUp', 'replicaRejoined'))
-    lesson.status(record, record.host, 'caught up', 'strong')
-  for (const record of lesson.records('voted'))
-    if (record.vote === 'yes') lesson.status(record, record.host, 'prepared', 'pending')
-  for (const record of lesson.records('decided'))
-    if (servers.includes(record.host))
-      lesson.status(record, record.host, record.decision === 'commit' ? 'committed' : 'aborted')
-    else
-      lesson.mark(record, record.host, record.decision === 'commit' ? 'commit' : 'abort', 'strong')
+  for (const record of lesson.records('replicaCaughtUp', 'replicaRejoined')) {
+    lesson.status(record, record.host, '')
+    lesson.mark(record, record.host, 'caught up', 'strong')
+  }
   for (const record of lesson.records('hintFailed'))
     lesson.mark(record, record.host, 'stale hint', 'timer')
 }
@@ -131,6 +151,7 @@ function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource
     .filter(
       (record) => !record.path.endsWith('/') && (!record.name.includes('#') || isServing(record)),
     )
+  const changes = stored.filter(isServing)
   const isRemote = servers.map((server) =>
     lesson.setup.hosts.some(
       ({ name, roleLabel }) => name === server && roleLabel.startsWith('remote'),
@@ -143,21 +164,33 @@ function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource
         path,
         (files.get(path) ?? servers.map(() => 0)).with(servers.indexOf(host), version),
       )
-    const rows = [...files].map(([label, versions]) => ({
-      label,
-      cells: versions.map(
-        (version, i): Chip =>
-          isRemote[i] !== isRemote[versions.findIndex(Boolean)]
-            ? { text: 'other site', tone: 'muted' }
-            : {
-                text: version > 0 ? `v${version}` : version < 0 ? 'deleted' : 'missing',
-                tone: versions.some((other) => Math.abs(other) > Math.abs(version))
-                  ? 'loss'
-                  : 'plain',
-              },
-      ),
-    }))
-    return { type: 'table', title: 'Versions on each file server’s disk', columns: servers, rows }
+    // The files that the session has written matter more than those that it began with.
+    const written = new Set(now.past(changes).map(({ path }) => path))
+    const rows = [...files]
+      .filter(([path]) => written.size === 0 || written.has(path))
+      .map(([label, versions]) => ({
+        label,
+        cells: versions.map(
+          (version, i): Chip =>
+            isRemote[i] !== isRemote[versions.findIndex(Boolean)]
+              ? { text: 'other site', tone: 'muted' }
+              : {
+                  text: version > 0 ? `v${version}` : version < 0 ? 'deleted' : 'missing',
+                  tone: versions.some((other) => Math.abs(other) > Math.abs(version))
+                    ? 'loss'
+                    : 'plain',
+                },
+        ),
+      }))
+    return {
+      type: 'table',
+      title:
+        written.size > 0
+          ? 'Versions of the changed files on each server'
+          : 'Versions on each file server',
+      columns: servers,
+      rows,
+    }
   }
 }
 
@@ -171,16 +204,16 @@ export function describeLesson(lesson: Lesson): void {
       lesson.processes('file-replica').map((process) => trace.localName(trace.parentOf(process))),
     ),
   ]
-  describeServers(lesson, servers)
+  describeServers(lesson)
+  describeTracks(lesson)
+  const topicsOf = packetTopics(trace, lesson.packets)
+  for (const packet of lesson.packets) lesson.topic(packet.sent, ...topicsOf(packet))
   const replicas = replicaFigure(lesson, servers)
   const written = lesson.records('replicaStored').filter(whileServing(lesson))
   const activity = activityFigure(lesson, describePrograms(lesson), servers, written)
-  const tasks = lesson.records('taskBegun')
   lesson.figure('replicas', replicas)
-  // A typed session has no story step to choose the figure, so `where` does.
-  lesson.figure('activity', (now) =>
-    (now.past(tasks, 1)[0]?.line.startsWith('where ') ? replicas : activity)(now),
-  )
+  lesson.figure('activity', activity)
+  lesson.figure('commands', commandTable(lesson))
   for (const record of lesson.records('commandBegun', 'textShown'))
     lesson.event(
       record,

@@ -69,6 +69,7 @@ export function messageNamer(
         ? 'TOO LARGE'
         : (names[1] ?? (text || packet.code.toUpperCase()))
     }
+    if (request === 126 && packet.isRetransmission) return null
     // A waiting client keeps repeating its request; that matters only when it is lost.
     if (
       type !== 'SEND' ||

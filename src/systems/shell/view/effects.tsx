@@ -1,54 +1,53 @@
-/** What the selected command caused, with links into the sequence diagram and to the lessons. */
+/** What the selected command or transaction consists of, with links into the sequence diagram and to the lessons. */
 
 import { type ReactElement, useMemo } from 'react'
-import { gallery } from '../../../ui/library.ts'
+import { cardsOf } from '../../../ui/library.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useAppStore } from '../../../ui/store/context.ts'
 import { linkTo } from '../../../ui/store/plain-links.ts'
-import { commandEffects } from '../analysis/effects.ts'
+import { type Effect, effectsOf } from '../analysis/effects.ts'
 
 export function Effects({
   run,
-  command,
+  topic,
 }: {
   readonly run: RunView
-  readonly command: number
+  readonly topic: string
 }): ReactElement {
   const store = useAppStore()
   const { trace } = run
-  const { sections, lessons } = useMemo(() => commandEffects(run, command), [run, command])
-  const show = (record: number): void => {
+  const { sections, lessons } = useMemo(() => effectsOf(run, topic), [run, topic])
+  const show = ({ record, topic: own = topic }: Effect): void => {
     store.getState().seek(trace.cursorAfter(record))
     store.getState().select({ entity: trace.nameOf(trace.entity(record)), record })
+    store.setState({ topic: own })
   }
   return (
     <dl className="terminal-effects">
+      {sections
+        .filter(({ items }) => items.length > 0)
+        .map(({ title, items }) => (
+          <div key={title}>
+            <dt>{title}</dt>
+            <dd>
+              {items.map((item) => (
+                <button key={item.label} type="button" onClick={() => show(item)}>
+                  {item.label}
+                </button>
+              ))}
+            </dd>
+          </div>
+        ))}
       <div>
         <dt>Lessons</dt>
         <dd>
-          {gallery
-            .filter(({ id }) => lessons.includes(id))
-            .map((card) => (
-              <a key={card.id} href={linkTo(card)}>
-                {card.title}
-              </a>
-            ))}
+          {cardsOf([...new Set(lessons)]).map((card) => (
+            <a key={card.id} href={linkTo(card)}>
+              {card.title}
+            </a>
+          ))}
         </dd>
       </div>
-      {sections.map(({ title, items }) => (
-        <div key={title}>
-          <dt>{title}</dt>
-          <dd>
-            {items.length === 0
-              ? 'none'
-              : items.map(({ label, record }) => (
-                  <button key={label} type="button" onClick={() => show(record)}>
-                    {label}
-                  </button>
-                ))}
-          </dd>
-        </div>
-      ))}
     </dl>
   )
 }

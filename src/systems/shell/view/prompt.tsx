@@ -5,13 +5,13 @@ import { isTyped } from '../../../trace/run-inputs.ts'
 import { INTERRUPT, lineProblem, TYPED_LINES_MAX } from '../../../trace/terminal.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
+import { skipToResult } from '../../../ui/store/typing.ts'
 import { complete, type TerminalState, terminalRecords } from '../analysis/screen.ts'
 
 interface PromptProps {
   readonly run: RunView
   readonly host: string
   readonly state: TerminalState
-  readonly onType: () => void
 }
 
 interface LineEditor {
@@ -22,7 +22,7 @@ interface LineEditor {
   onPaste(event: ClipboardEvent<HTMLInputElement>): void
 }
 
-function useLineEditor({ run, host, state, onType }: PromptProps): LineEditor {
+function useLineEditor({ run, host, state }: PromptProps): LineEditor {
   const store = useAppStore()
   const [{ line, note }, show] = useState({ line: '', note: '' })
   const recalled = useRef({ back: 0, draft: '' })
@@ -38,10 +38,14 @@ function useLineEditor({ run, host, state, onType }: PromptProps): LineEditor {
           ? `a run has at most ${TYPED_LINES_MAX} typed lines`
           : lines.map(lineProblem).find(Boolean)
     if (problem) return edit(line, `Not sent: ${problem}.`)
+    // A command does not wait for the previous one's animation. Ctrl-C and faults are meant for the instant on screen.
+    const isUrgent =
+      lines[0] === INTERRUPT || /^\s*(crash|reboot|partition|heal)\b/.test(lines[0] ?? '')
+    if (state.status === 'busy' && !isUrgent && store.getState().approach?.isLive)
+      skipToResult(store, host)
     for (const text of lines) store.getState().typeLine(host, text)
     recalled.current.back = 0
     edit(rest)
-    onType()
   }
   const recall = (by: number): void => {
     const { current } = recalled
@@ -70,7 +74,9 @@ function useLineEditor({ run, host, state, onType }: PromptProps): LineEditor {
     onKeyDown(event) {
       const { key, currentTarget: input } = event
       if (event.nativeEvent.isComposing) return
-      if (key === 'Enter') submit([line])
+      if (key === 'Enter' && line === '' && store.getState().approach?.isLive)
+        skipToResult(store, host)
+      else if (key === 'Enter') submit([line])
       else if (key === 'ArrowUp' || key === 'ArrowDown') recall(key === 'ArrowUp' ? 1 : -1)
       else if (key === 'c' && event.ctrlKey && input.selectionStart === input.selectionEnd)
         submit([INTERRUPT])
@@ -97,7 +103,7 @@ export function Prompt(props: PromptProps): ReactElement {
   const invitation = state.lines.length === 0 ? 'type a command' : ''
   const hints = {
     ready: isPast ? 'goes before your later lines' : invitation,
-    busy: 'running; Ctrl-C stops it',
+    busy: 'Enter skips, Ctrl-C stops',
     down: 'down',
   }
   return (

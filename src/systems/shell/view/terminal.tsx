@@ -1,4 +1,4 @@
-/** A workstation's terminal at the cursor. Its text comes from the trace, so it follows stepping and faults. */
+/** The workstations' terminals at the cursor. Their text comes from the trace, so it follows stepping and faults. */
 
 import {
   type KeyboardEvent,
@@ -11,9 +11,10 @@ import {
 } from 'react'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
-import { useApp } from '../../../ui/store/context.ts'
+import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { type ScreenLine, terminalRecords, terminalState } from '../analysis/screen.ts'
-import { Effects } from './effects.tsx'
+import { commandTopic } from '../analysis/work.ts'
+import { CaptionBar } from './caption-bar.tsx'
 import { Prompt } from './prompt.tsx'
 import './terminal.css'
 import { countWhile } from '../../../trace/search.ts'
@@ -31,86 +32,99 @@ function useFinishedRun(isOther: boolean): RunView | null {
 export function Terminal(): ReactElement | null {
   const comparing = useApp((s) => s.other !== null)
   const [isOther, setOther] = useState(false)
-  const run = useFinishedRun(isOther)
-  if (!run) return null
-  return (
-    <RunTerminal run={run} readOnly={comparing && isOther}>
-      {comparing ? (
-        <button type="button" aria-pressed={isOther} onClick={() => setOther(!isOther)}>
-          Run 2
-        </button>
-      ) : null}
-    </RunTerminal>
-  )
-}
-
-function RunTerminal({
-  run,
-  readOnly,
-  children,
-}: {
-  readonly run: RunView
-  readonly readOnly: boolean
-  readonly children: ReactElement | null
-}): ReactElement {
-  const { trace, setup } = run
-  const records = terminalRecords(trace)
-  const count = useApp((s) => {
-    const prefix = trace.prefix(s.cursor)
-    return countWhile(records, ({ index }) => index < prefix)
-  })
-  const hosts = Object.entries(setup.programs ?? {})
-    .filter(([, { program }]) => program === SHELL_PROGRAM)
-    .map(([identity]) => identity.split('.')[0] as string)
-  const lastTyped = records.findLast(({ type }, i) => i < count && type === 'lineTyped')
   const [chosen, choose] = useState('')
-  const [command, select] = useState(0)
-  const [typedOn, typedAt] = [lastTyped?.host, lastTyped?.time]
+  const run = useFinishedRun(isOther)
+  const count = useApp((s) => {
+    const prefix = run?.trace.prefix(s.cursor) ?? 0
+    return run ? countWhile(terminalRecords(run.trace), ({ index }) => index < prefix) : 0
+  })
+  const records = useMemo(
+    () => (run ? terminalRecords(run.trace).slice(0, count) : []),
+    [run, count],
+  )
+  const { host: typedOn, time: typedAt } =
+    records.findLast(({ type }) => type === 'lineTyped') ?? {}
   useEffect(() => {
     if (typedOn && typedAt !== undefined) choose(typedOn)
   }, [typedOn, typedAt])
-  const host = hosts.includes(chosen) ? chosen : (hosts[0] ?? '')
-  const state = useMemo(() => terminalState(records.slice(0, count), host), [records, count, host])
-  const screen = useRef<HTMLDivElement>(null)
-  useLayoutEffect(() => {
-    if (state.lines.length > 0 && command === 0)
-      screen.current?.scrollTo({ top: screen.current.scrollHeight })
-  }, [state, command])
-  // The list of effects takes room from the screen, which could hide the selected line.
-  useLayoutEffect(() => {
-    const selected = screen.current?.querySelector<HTMLElement>('[aria-pressed="true"]')
-    if (command > 0 && selected) screen.current?.scrollTo({ top: selected.offsetTop })
-  }, [command])
-  const isSelected = command > 0 && state.lines.some((line) => line.command === command)
+  if (!run) return null
+  const hosts = Object.entries(run.setup.programs ?? {})
+    .filter(([, { program }]) => program === SHELL_PROGRAM)
+    .map(([identity]) => identity.split('.')[0] as string)
+  const current = Math.max(0, hosts.indexOf(chosen))
+  // Two are shown side by side; where there is room for only one, the style sheet hides the other.
+  const shown = hosts.filter((_, i) => i === 0 || i === Math.max(1, current))
   return (
-    <section className="terminal" aria-label={`Terminal on ${host}`}>
-      <div className="terminal-bar">
-        <h3>Terminal</h3>
-        {hosts.map((name) => (
+    <div className="terminals">
+      <CaptionBar run={run} />
+      <div className="terminal-tabs" data-needed={comparing || hosts.length > 2}>
+        {hosts.map((name, i) => (
           <button
             key={name}
             type="button"
-            aria-pressed={name === host}
+            aria-pressed={i === current}
             onClick={() => choose(name)}
           >
             {name}
           </button>
         ))}
-        {children}
-        <small>{state.depth > 0 ? `in transaction (depth ${state.depth})` : state.directory}</small>
+        {comparing ? (
+          <button type="button" aria-pressed={isOther} onClick={() => setOther(!isOther)}>
+            Run 2
+          </button>
+        ) : null}
       </div>
+      {shown.map((host) => (
+        <Screen
+          key={host}
+          run={run}
+          host={host}
+          records={records}
+          isCurrent={host === hosts[current]}
+          readOnly={comparing && isOther}
+        />
+      ))}
+    </div>
+  )
+}
+
+interface ScreenProps {
+  readonly run: RunView
+  readonly host: string
+  readonly records: ReturnType<typeof terminalRecords>
+  readonly isCurrent: boolean
+  readonly readOnly: boolean
+}
+
+function Screen({ run, host, records, isCurrent, readOnly }: ScreenProps): ReactElement {
+  const store = useAppStore()
+  const topic = useApp((s) => s.topic)
+  const state = useMemo(() => terminalState(records, host), [records, host])
+  const screen = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    const element = screen.current
+    if (!element || state.lines.length === 0 || topic !== null) return undefined
+    // The last lines stay in view when the window changes, too.
+    const observer = new ResizeObserver(() => element.scrollTo({ top: element.scrollHeight }))
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [state, topic])
+  const select = (command: number): void => {
+    const chosen = command > 0 && commandTopic(command) !== topic ? commandTopic(command) : null
+    store.setState({ topic: chosen })
+  }
+  return (
+    <section className="terminal" aria-label={`Terminal on ${host}`} data-current={isCurrent}>
+      <h3>
+        {host} {state.depth > 0 ? `in transaction (depth ${state.depth})` : state.directory}
+      </h3>
       <div className="terminal-screen" ref={screen}>
-        <Lines lines={state.lines.slice(-SCROLLBACK)} command={command} select={select} />
+        <Lines lines={state.lines.slice(-SCROLLBACK)} topic={topic} select={select} />
         {state.typedAhead.length > 0 ? (
           <p className="terminal-note">{state.typedAhead.join('\n')}</p>
         ) : null}
-        {readOnly ? null : <Prompt run={run} host={host} state={state} onType={() => select(0)} />}
+        {readOnly ? null : <Prompt run={run} host={host} state={state} />}
       </div>
-      {isSelected ? (
-        <Effects run={run} command={command} />
-      ) : (
-        <small className="terminal-hint">Select a line to see what it caused.</small>
-      )}
     </section>
   )
 }
@@ -128,11 +142,11 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 /** A command and its output form one target, since they have the same effects. */
 function Lines({
   lines,
-  command,
+  topic,
   select,
 }: {
   readonly lines: readonly ScreenLine[]
-  readonly command: number
+  readonly topic: string | null
   readonly select: (command: number) => void
 }): ReactElement {
   const blocks: ScreenLine[][] = []
@@ -149,9 +163,9 @@ function Lines({
             key={key}
             type="button"
             tabIndex={i === blocks.length - 1 ? 0 : -1}
-            aria-pressed={own > 0 && own === command}
+            aria-pressed={commandTopic(own) === topic}
             onKeyDown={moveFocus}
-            onClick={() => select(own === command ? 0 : own)}
+            onClick={() => select(own)}
           >
             {block.map((line) => (
               <span key={line.key}>{`${line.text}\n`}</span>

@@ -24,10 +24,8 @@ export function drawTable(canvas: Canvas, table: Table): void {
     ({ label, cells }) =>
       highlights.ofName(label).length > 0 || cells.some((cell) => match(label, cell).length > 0),
   )
-  const left = labelColumn(
-    canvas,
-    rows.map(({ label }) => label),
-  )
+  const labels = rows.map(({ label }) => label)
+  const left = labelColumn(canvas, labels)
   const all = Array.from(
     { length: Math.max(table.columns?.length ?? 0, ...rows.map(({ cells }) => cells.length)) },
     (_, index) => ({
@@ -49,12 +47,13 @@ export function drawTable(canvas: Canvas, table: Table): void {
   const even = Math.max(0, ...columns.map((column) => column.width))
   if (even * columns.length <= box.width - left)
     columns = columns.map((column) => ({ ...column, width: even }))
-  const stretch = Math.min(2.4, (box.width - left) / needed())
+  const stretch = Math.min(3, (box.width - left) / needed())
   const pitch = Math.min(52, (box.height - header) / rows.length)
   const top = box.y + (box.height - header - pitch * rows.length) / 3
   const y = (row: number): number => top + header + (row + 0.5) * pitch
-  drawRowLabels(canvas, rows, table.rows, y, left, pitch)
-  let x = box.x + left
+  const centred = { ...box, x: box.x + (box.width - left - stretch * needed()) / 2 }
+  drawRowLabels({ ...canvas, box: centred }, rows, table.rows, y, left, pitch)
+  let x = centred.x + left
   for (const column of columns) {
     const width = column.width * stretch
     if (header)

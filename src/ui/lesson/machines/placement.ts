@@ -170,7 +170,7 @@ function arrange(model: LessonModel, room: Room): Shelves {
     const formOf = ({ group, members }: (typeof sets)[number]): Form => {
       const form = group ? member : single
       const isSmall = group?.pool
-        ? !members.some(({ chips }) => chips)
+        ? group.tiles || !members.some(({ chips }) => chips)
         : !members.some((node) => stateful.has(node))
       return form === 'card' && isSmall ? 'tile' : form
     }

@@ -13,6 +13,7 @@ export const entry: LibraryEntry = {
     'location independence',
     'resource sharing',
   ],
+  code: ['shell/model/files/quorum-store.ts'],
   moment: { step: 'hint', says: 'The file has moved, and the same name still finds it.' },
   thumbnail: [
     ...around(24, 14, 222, 82),

@@ -1,72 +1,64 @@
-import type { Condition } from '../../../../document/document.ts'
-import { answer, atLeast, is, type Lesson, metricIs, step } from '../../../../document/shorthand.ts'
+import { answer, type Lesson, metricIs, step } from '../../../../document/shorthand.ts'
 import type { RecordPredicate } from '../../../../trace/predicate.ts'
-import { COMMAND_OUTCOMES, ON_TOUR } from '../shared.ts'
+import { COMMAND_OUTCOMES } from '../shared.ts'
 
-const DISTRIBUTED = [ON_TOUR, is('regime', 'distributed')]
-const NETWORK = [ON_TOUR, is('regime', 'network')]
-const MOVED: Condition[] = [is('change', 'move'), is('copies', 1), atLeast('fileServers', 2)]
+const USED = { machines: ['W', 'F*', 'L', 'T', 'N1'] }
 const ended = (a: number): RecordPredicate => ({ kind: 'commandEnded', where: { command: a } })
 const READ_AFTER_HINT = { kind: 'quorumReadEnded', after: { kind: 'hintFailed' } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'network', title: 'Names with hosts', overrides: { regime: 'network' } },
+    { id: 'distributed', title: 'Names without hosts' },
+    { id: 'crash', title: 'F1 crashes', overrides: { change: 'crash', fileServers: 3, copies: 3 } },
+  ],
   story: [
-    step('start', 'The single-system image', {
-      at: { ms: 0 },
-      text: 'The user at W needs files, a printer, a tape and a compute server. Must the commands say which machine has each?',
-      highlight: ['W'],
-    }),
-    step('locate', 'The system finds the file', {
-      at: { kind: 'quorumReadEnded' },
-      when: DISTRIBUTED,
-      text: 'The name **paper** says nothing about a host. W multicasts LOCATE, and a server that has the files answers.',
-      highlight: ['LOCATE', 'HERE'],
-    }),
-    step('named', 'The user finds the file', {
-      at: { kind: 'quorumReadEnded' },
-      when: NETWORK,
-      text: 'In a **network operating system** the host is part of the name: F1:paper. Only F1 may answer.',
-      highlight: ['LOCATE F1', 'HERE'],
-    }),
-    step('devices', 'Devices and processors too', {
+    step('start', 'Names that contain a host', {
+      run: 'network',
+      from: { ms: 0 },
       at: ended(5),
-      when: DISTRIBUTED,
-      text: 'The tape and a compute server are found the same way. Five commands have run without a host name.',
-      highlight: ['FIND tape', 'WHO RUNS *', 'RUN primes'],
+      text: 'In a **network operating system** the user says which machine has each file and device, as in F1:paper. All five commands work.',
+      figures: ['commands'],
+      show: USED,
     }),
-    step('moved', 'The files move', {
+    step('moved', 'The files move to F2', {
       at: { ms: 4900 },
-      when: [ON_TOUR, ...MOVED],
-      text: 'An administrator has moved the files away from F1.',
-      highlight: ['no files', 'INSTALL *'],
+      text: 'An administrator moves the files from F1 to F2.',
+      figures: ['topology'],
+      show: USED,
+      highlight: ['F1', 'F2'],
       ask: 'move',
     }),
-    step('hint', 'Location-free names still work', {
-      at: READ_AFTER_HINT,
-      when: [...DISTRIBUTED, ...MOVED, is('hints', 'on')],
-      text: 'W cached F1 as a **hint**. F1 answers NO FILE, so W asks the group again and reads from the new server.',
-      highlight: ['NO FILE', 'stale hint', 'LOCATE', 'HERE'],
+    step('locate', 'The system finds the file', {
+      run: 'distributed',
+      from: { kind: 'quorumReadBegun' },
+      at: { kind: 'quorumReadEnded' },
+      text: 'In a **distributed operating system** the name is just **paper**. W multicasts LOCATE, the server that has the files answers, and W remembers it as a **hint**.',
+      show: { machines: ['W', 'F*'] },
+      highlight: ['LOCATE', 'HERE'],
     }),
-    step('end', 'The same commands again', {
-      at: ended(10),
-      when: [ON_TOUR],
-      text: 'Commands that failed: **{metric:commandsFailed}**. Host names typed: {metric:hostNamesTyped}.',
+    step('hint', 'A stale hint is harmless', {
+      run: 'distributed',
+      from: { kind: 'commandBegun', where: { command: 6 } },
+      at: READ_AFTER_HINT,
+      text: 'After the move, F1 answers NO FILE. W drops the hint, asks the group again and reads from F2. The command has not changed.',
+      show: { machines: ['W', 'F*'] },
+      highlight: ['NO FILE', 'HERE'],
+    }),
+    step('end', 'The hinted server crashes', {
+      from: { ms: 3900 },
+      at: { kind: 'quorumReadBegun', after: { kind: 'crash' } },
+      text: 'Now three servers have copies, and W’s hint names F1.',
+      show: { machines: ['W', 'F*'], lanes: ['W', 'F*'] },
+      highlight: ['F1'],
       ask: 'dead-hint',
     }),
   ],
   predictions: [
     {
       id: 'move',
-      question:
-        'Suppose the commands named their hosts, as in F1:paper. Four of the five use a file. What happens when they run again?',
-      overrides: {
-        tour: 'on',
-        regime: 'network',
-        change: 'move',
-        fileServers: 2,
-        copies: 1,
-        hints: 'on',
-      },
+      run: 'network',
+      question: 'Four of the five commands use a file. What happens when they run again?',
       metric: 'commandsFailed',
       choices: [
         answer('All five work', '=', 0),
@@ -75,40 +67,41 @@ export const lesson: Lesson = {
       ],
       because:
         'Each name still points to F1, which no longer has the files. Every script with such a name must be edited.',
-      premise: [{ occurs: { kind: 'replicaAssigned', entity: 'F2.files', where: { replica: 1 } } }],
-      reveal: { from: { ms: 4900 }, to: ended(9), highlight: ['NO FILE'] },
+      reveal: { to: ended(10), figures: ['commands'], highlight: ['fails'] },
     },
     {
       id: 'dead-hint',
-      question:
-        'Now there are three replicas, and F1 crashes while W’s hint still names it. What does that cost?',
-      overrides: {
-        tour: 'on',
-        regime: 'distributed',
-        change: 'crash',
-        fileServers: 3,
-        copies: 3,
-        hints: 'on',
-      },
+      run: 'crash',
+      question: 'F1 has crashed. How does W’s next read go?',
       metric: 'lookupFrames',
       choices: [
-        answer('Nothing: W knows that F1 is down', '<=', 4),
-        answer('Some retransmissions, then W uses the others', '>', 4),
+        answer('It times out on F1, then uses the others', '>', 4),
+        answer('It goes straight to F2 and F3', '=', 4),
+        answer('It fails, and nothing is looked up again', '<', 4),
       ],
       because:
         'A crashed server cannot say NO FILE. W retransmits until it times out, drops the hint and reads from F2 and F3.',
-      premise: [{ occurs: { kind: 'hintFailed' } }],
-      reveal: { from: { ms: 4900 }, to: READ_AFTER_HINT, highlight: ['READ paper*', 'stale hint'] },
+      reveal: { to: READ_AFTER_HINT, highlight: ['stale hint'] },
     },
   ],
   invariants: ['no-address-in-program', 'printed-once'],
   suggestions: [
-    { label: 'Use host names', set: { regime: 'network' } },
-    { label: 'Crash the printer', action: 'crash', target: 'L' },
+    { label: 'Rename F1 instead', set: { change: 'rename' } },
+    { label: 'Crash the printer', action: 'crash', target: 'L', at: { ms: 4900 } },
   ],
   outcomes: COMMAND_OUTCOMES,
   takeaway: {
-    text: 'When names contain no location, files and services can move without breaking any command.',
+    title: 'Keep locations out of names',
+    picture: {
+      run: 'network',
+      at: ended(10),
+      figures: ['commands'],
+      show: { cards: false },
+      compare: { run: 'distributed', at: ended(10), place: 'below' },
+    },
+    sources:
+      'The distinction between network and distributed operating systems is that of Mullender’s 1988 survey. Locating a server by multicast, and caching it as a hint, follows the V system.',
+    text: 'The files have moved to F2 in both runs. When names contain no location, files and services can move without breaking any command.',
     today: 'DNS names, service discovery and object stores.',
     omits: 'All files move together, and hosts trust each other.',
     next: 'message-exchange',

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   otherAnswers: [
     { prediction: 'move', parameters: { regime: 'distributed' }, answer: /^All five/ },
-    { prediction: 'dead-hint', parameters: { change: 'none' }, answer: /^Nothing/ },
+    { prediction: 'dead-hint', parameters: { change: 'none' }, answer: /^It goes/ },
   ],
   outage: [
     {

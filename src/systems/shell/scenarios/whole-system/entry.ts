@@ -14,6 +14,7 @@ export const entry: LibraryEntry = {
     'cluster',
     'demo',
   ],
+  code: ['shell/model/files/file-coordinator.ts', 'shell/model/jobs/job.ts'],
   moment: { step: 'make', says: 'One command, four compilers on four machines.' },
   thumbnail: [
     box('box', 24, 14, 76, 48, 5),

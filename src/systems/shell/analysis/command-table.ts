@@ -1,0 +1,47 @@
+/** The latest commands, with the machines that served each and how it ended. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Chip, FigureSource } from '../../../analysis/lesson/figure.ts'
+import { pushTo } from '../../../analysis/lesson/sorted.ts'
+import { hostName } from '../../../analysis/names.ts'
+import { messageNamer } from './message-names.ts'
+import { commandTopic, packetTopics } from './work.ts'
+
+const ROWS = 5
+/** Replies that show that a machine did the work, and was not just found or asked. */
+const SERVED = /^(v\d+|ACK|DONE|EXIT|NAMES)$/
+
+export function commandTable(lesson: Lesson): FigureSource {
+  const { trace, packets } = lesson
+  const [nameOf, topicsOf] = [messageNamer(trace, packets), packetTopics(trace, packets)]
+  const servers = new Map<string, { index: number; host: string }[]>()
+  for (const packet of packets)
+    if (packet.isReply && SERVED.test(nameOf(packet) ?? ''))
+      pushTo(servers, topicsOf(packet)[0] ?? '', {
+        index: packet.sent,
+        host: hostName(trace, packet.from),
+      })
+  const begun = lesson.records('commandBegun')
+  const ends = new Map(lesson.records('commandEnded').map((record) => [record.command, record]))
+  return (now) => ({
+    type: 'table',
+    title: 'Commands, and the machines that served them',
+    columns: ['Served by', 'Result'],
+    rows: now.past(begun, ROWS).map(({ command, line }) => {
+      const hosts = new Set(
+        now.past(servers.get(commandTopic(command)) ?? []).map(({ host }) => host),
+      )
+      const end = ends.get(command)
+      const result: Chip =
+        !end || end.index >= now.prefix
+          ? { text: 'running', tone: 'pending' }
+          : end.status === 0
+            ? { text: 'works', tone: 'reply' }
+            : { text: 'fails', tone: 'loss' }
+      const served: Chip =
+        hosts.size > 0
+          ? { text: [...hosts].join(', '), tone: 'request' }
+          : { text: 'none', tone: 'muted' }
+      return { label: line, cells: [served, result] }
+    }),
+  })
+}

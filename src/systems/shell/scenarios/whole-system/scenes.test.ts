@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest'
+import { trial } from '../../../../testing/trial.ts'
+import { eventScale } from '../../../../ui/lesson/event-scale.ts'
+import { loadLessonModel } from '../../../../ui/lesson/load-model.ts'
+import { livePace } from '../../../../ui/store/live-pace.ts'
+import { captionAt } from '../../analysis/captions.ts'
+import { terminalRecords, terminalState } from '../../analysis/screen.ts'
+import { wholeSystem } from './document.ts'
+import { SCENES } from './scenes.ts'
+
+const SHOWS = {
+  'Crash in a build': [/'calc' done/, /F1 has crashed.*commits T/s, 'YES'],
+  'Lost quorum': [/No quorum/, /has failed/, 'stale hint'],
+  Conflict: [/Conflict with another/, /W1 commits.*W2 aborts/s, 'CONFLICT'],
+  'Blocked commit': [/Locked by a transaction/, /in doubt at F1, F2 and F3 until W1/, 'in doubt'],
+  'Killed job': [/Killed/, /one multicast to its process group/, 'KILL'],
+  Migration: [/moved from P1 to P3/, /continues on P3/, 'MOVE primes'],
+  'Stale replica': [/cat note\nnew/, /newest version of note that it was sent, v2/, 'INSTALL note'],
+}
+
+test.each(SCENES)('$label shows what it promises', async ({ label, scene }) => {
+  const run = trial(wholeSystem, { interventions: scene })
+  const model = await loadLessonModel(run)
+  const lines = ['W1', 'W2'].flatMap(
+    (host) => terminalState(terminalRecords(run.trace), host).lines,
+  )
+  const [output, caption, item] = SHOWS[label]
+  expect(lines.map(({ text }) => text).join('\n')).toMatch(output)
+  expect(model.events.map((at) => captionAt(run.trace, at + 1)).join('\n')).toMatch(caption)
+  expect(model.unfolded.all.map((each) => each.label)).toContain(item)
+})
+
+test.each([
+  ['echo hi > a', 3, 8],
+  ['make', 10, 30],
+])('“%s” takes from %i to %i seconds to watch', async (text, least, most) => {
+  const interventions = [{ time: 0, action: 'type', target: 'W1', text }]
+  const scale = eventScale(await loadLessonModel(trial(wholeSystem, { interventions })))
+  const pace = livePace(scale, { from: scale.cursorAt(0), to: scale.cursorAt(scale.events.length) })
+  const seconds = scale.events.reduce((sum, _, position) => sum + 1 / pace(position), 0)
+  expect(seconds).toBeGreaterThan(least)
+  expect(seconds).toBeLessThan(most)
+})
