@@ -65,11 +65,18 @@ function struckFrame(trace: Trace, pattern: string, time: number): EntityId {
   return NONE
 }
 
+/** What an intervention acts on, or NONE. */
+export function targetEntity(trace: Trace, { target, time }: Intervention): EntityId {
+  const [name = ''] = target.split('@')
+  return name.includes('*') ? struckFrame(trace, name, time) : trace.find(name)
+}
+
 /** The display name of an intervention's target, or its identifier if the run has no such entity. */
-export function targetName(trace: Trace, { target, time, action }: Intervention): string {
+export function targetName(trace: Trace, what: Intervention): string {
+  const { target, action } = what
   if (action === 'isolate') return listed(machinesIn(target))
   const [name = '', tap] = target.split('@')
-  const entity = name.includes('*') ? struckFrame(trace, name, time) : trace.find(name)
+  const entity = targetEntity(trace, what)
   const unknown = name === '*' ? 'the next message' : name
   const object = entity === NONE ? unknown : entityTitle(trace, entity)
   return tap ? `${object} at ${tap}` : object

@@ -48,5 +48,5 @@ test('an invariant that is never exercised is reported as such only at the end',
   const end = statesAt(whole.trace.length)
   expect(end).toContain(never)
   expect(end).toContain('holds')
-  expect(new Set(statesAt(0))).toEqual(new Set(['not yet exercised']))
+  expect(new Set(statesAt(0))).toEqual(new Set(['not yet exercised', 'pending']))
 })

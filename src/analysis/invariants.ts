@@ -1,12 +1,17 @@
 /** The status of a run's invariants at the cursor. */
+
 import { Kind } from '../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { CheckSetup, RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
+import { indexesOf } from './lesson/records.ts'
 
+/** Every check is a property of the whole run, so it "holds" only once the run has ended. */
 export type InvariantState =
   | 'not yet exercised'
   | 'not exercised in this run'
+  | 'not violated so far'
+  | 'pending'
   | 'holds'
   | 'assumption failed'
   | 'violated'
@@ -68,9 +73,38 @@ function statusAt(trace: Trace, check: CheckSetup, prefix: number): InvariantSta
     return { ...check, state, sentence, limit, record, times: found.length }
   }
   const record = records.find((each) => trace.kind(each) === Kind.exercised) ?? null
-  // Before the end, do not reveal what the rest of the run contains.
-  const atEnd = trace.isWhole && prefix === trace.length
-  const idle = atEnd ? 'not exercised in this run' : 'not yet exercised'
-  const state = record === null ? idle : 'holds'
+  const state = unfailedState(trace, check, prefix, record !== null)
   return { ...check, state, sentence: null, limit: null, record, times: 0 }
+}
+
+/** Before the end, this does not reveal what the rest of the run contains. */
+function unfailedState(
+  trace: Trace,
+  { kind }: CheckSetup,
+  prefix: number,
+  isExercised: boolean,
+): InvariantState {
+  if (!trace.isWhole || prefix < trace.length) {
+    if (kind === 'liveness') return 'pending'
+    return isExercised ? 'not violated so far' : 'not yet exercised'
+  }
+  if (!isExercised) return 'not exercised in this run'
+  // A run that was stopped at a limit may have left operations unfinished.
+  return kind === 'liveness' && !cameToRest(trace) ? 'not violated so far' : 'holds'
+}
+
+function cameToRest(trace: Trace): boolean {
+  const end = indexesOf(trace, 'runEnd').at(-1)
+  return end !== undefined && trace.field(end, 'runEnd', 'reason') === 'quiescent'
+}
+
+export const hasFailed = (status: InvariantStatus | null): boolean =>
+  status?.state === 'violated' || status?.state === 'assumption failed'
+
+/** The invariant that failed first, violations before failed assumptions. */
+export function firstFailure(run: Run, prefix: number): InvariantStatus | undefined {
+  const failed = invariantsAt(run, prefix)
+    .filter(hasFailed)
+    .sort((one, other) => (one.record ?? 0) - (other.record ?? 0))
+  return failed.find(({ state }) => state === 'violated') ?? failed[0]
 }

@@ -184,7 +184,8 @@ describe('why', () => {
 describe('lamps', () => {
   test('are dark, then kept, and say nothing of what is to come', () => {
     const early = invariantsAt(lost, 0)
-    expect(early.every(({ state }) => state === 'not yet exercised')).toBe(true)
+    for (const { kind, state } of early)
+      expect(state).toBe(kind === 'liveness' ? 'pending' : 'not yet exercised')
     const late = invariantsAt(lost, lost.trace.length)
     expect(late.find(({ id }) => id === 'executed-at-most-once')?.state).toBe('holds')
   })

@@ -3,12 +3,15 @@
  * action, a program's start, the setting of a timer or an injected fault. A power loss is not a root cause, but the
  * intervention behind it is.
  */
+
 import { EntityType } from '../trace/entities.ts'
 import { CHANGE, Field } from '../trace/fields.ts'
 import { Kind } from '../trace/kinds.ts'
+import { MAIN_NETWORK } from '../trace/networks.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 import { happensAt } from './happens-at.ts'
+import { indexesOf } from './lesson/records.ts'
 
 export interface Hop {
   readonly record: RecordIndex
@@ -114,10 +117,25 @@ function lossesOf(trace: Trace, record: RecordIndex, since: RecordIndex): readon
 }
 
 /** A collision is not a loss, because the sender detects it and retransmits. */
-function isLoss(trace: Trace, index: RecordIndex): boolean {
+export function isLoss(trace: Trace, index: RecordIndex): boolean {
   const kind = trace.kind(index)
   if (kind === Kind.damaged) return trace.field(index, 'damaged', 'reason') !== 'collision'
   return kind === Kind.lost || kind === Kind.overrun || kind === Kind.aliensFull
+}
+
+/** Finds the crash or the cut that a frame was lost to. The loss itself records only which of the two it was. */
+function outageBehind(trace: Trace, lost: RecordIndex): RecordIndex {
+  const { reason, receiver } = trace.read(lost, 'lost')
+  const last = (kind: 'crash' | 'cableCut', entity: number): RecordIndex =>
+    indexesOf(trace, kind).findLast((i) => i < lost && trace.entity(i) === entity) ?? NONE
+  if (reason === 'powerOff') return last('crash', receiver)
+  if (reason !== 'cut') return NONE
+  const hop = trace
+    .recordsOf(trace.entity(lost), 0, lost)
+    .findLast((i) => trace.kind(i) === Kind.onNetwork)
+  const network =
+    hop === undefined ? trace.find(MAIN_NETWORK) : trace.field(hop, 'onNetwork', 'network')
+  return last('cableCut', network)
 }
 
 /** Returns the deciding record, or NONE. A collision leads to the other frame only if the question is about it. */
@@ -131,6 +149,7 @@ function becauseOf(trace: Trace, index: RecordIndex, isAsked: boolean): RecordIn
   if (kind === Kind.timerEnd && trace.field(index, 'timerEnd', 'outcome') === 'fired')
     missed = missedBy(trace, index)
   else if (kind === Kind.resumed) missed = missingIn(trace, index)
+  else if (kind === Kind.lost && trace.because(index) === NONE) missed = outageBehind(trace, index)
   return missed === NONE ? trace.because(index) : missed
 }
 

@@ -39,5 +39,5 @@ test('a failed assumption is reported once, is no violation, and never returns t
     sentence: limit.says,
     kind: 'safety',
   })
-  expect(invariantsAt(run, status.record).at(-1).state).toBe('holds')
+  expect(invariantsAt(run, status.record).at(-1).state).toBe('not violated so far')
 })

@@ -103,6 +103,8 @@ const SIGNS = {
   'not yet exercised': 'e-none',
   'not exercised in this run': 'e-none',
   'assumption failed': 'e-none',
+  'not violated so far': 'e-none',
+  pending: 'e-none',
   holds: 'e-ok',
   violated: 'e-drop',
 } as const

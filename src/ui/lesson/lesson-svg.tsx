@@ -1,5 +1,7 @@
 /** The picture at a given size. It has no state or effects, so it can be rendered to a string. */
+
 import type { ReactElement } from 'react'
+import { CauseMarks } from './cause-marks.tsx'
 import type { PictureRun, PictureStep } from './moment.ts'
 import { type Panel, type Size, scaleFor, sceneOf, type View } from './scene.ts'
 import { Shapes } from './shapes.tsx'
@@ -43,6 +45,7 @@ export function LessonSvg({
     >
       <desc>{panel.sketch.description}</desc>
       <Shapes sketch={panel.sketch} />
+      <CauseMarks panel={panel} causes={runs[panel.comparedRun - 1]?.causes} />
       {runs[panel.comparedRun - 1]?.isReadOnly ? null : (
         <Targets panel={panel} selection={selection} onPick={onPick} />
       )}

@@ -27,6 +27,8 @@ export interface PictureRun {
   readonly title?: string | undefined
   /** Replaces the picture's step for this run. */
   readonly step?: PictureStep | undefined
+  /** The items of a chain of causes, by their first records. They are numbered in this order. */
+  readonly causes?: readonly number[] | undefined
   /** Nothing in it can be selected. */
   readonly isReadOnly?: boolean
   /** Figures that come from many runs, by name. */

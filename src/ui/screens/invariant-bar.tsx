@@ -4,13 +4,13 @@ import { type ReactElement, type RefObject, useEffect, useRef, useState } from '
 import {
   type ComparedInvariant,
   compareInvariants,
+  hasFailed,
   type InvariantState,
   type InvariantStatus,
 } from '../../analysis/invariants.ts'
 import { capital } from '../../analysis/names.ts'
 import { ComparedRunLabel } from '../compared-run-label.tsx'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
-import { hasFailed } from '../story/invariant-list.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
 import './invariant-bar.css'
 
@@ -54,7 +54,7 @@ export function InvariantBar(): ReactElement | null {
 
 const failsInAny = ({ statuses }: ComparedInvariant): boolean => statuses.some(hasFailed)
 const holdsInAll = ({ statuses }: ComparedInvariant): boolean =>
-  statuses.every((status) => status?.state === 'holds')
+  statuses.every((status) => status?.state === 'holds' || status?.state === 'not violated so far')
 const stateOf = (status: InvariantStatus | null): InvariantState | 'not checked' =>
   status?.state ?? 'not checked'
 
@@ -134,6 +134,8 @@ const SIGNS = {
   'not yet exercised': 'e-none',
   'not exercised in this run': 'e-none',
   'assumption failed': 'e-drop',
+  'not violated so far': 'e-none',
+  pending: 'e-none',
   holds: 'e-ok',
   violated: 'e-drop',
   'not checked': 'e-none',

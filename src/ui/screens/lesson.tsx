@@ -14,6 +14,7 @@ import { LessonBar } from '../transport/lesson-bar.tsx'
 import { pictureRuns, secondRunOf } from './step-focus.ts'
 import { usePlots } from './use-plots.ts'
 import { usePresentation } from './use-presentation.ts'
+import { withCauses } from './why-focus.ts'
 import './lesson-screen.css'
 
 export function Lesson(): ReactElement {
@@ -53,7 +54,7 @@ export function Picture(): ReactElement {
   if (!model) return <p className="picture-wait">{refused ?? 'Simulating…'}</p>
   return (
     <LessonPicture
-      runs={pictureRuns(state, model)}
+      runs={withCauses(state, pictureRuns(state, model))}
       selection={selection}
       onPick={({ type, entity, record, comparedRun }) => {
         if (type === 'partition' && comparedRun === 1)

@@ -1,7 +1,7 @@
 /** The user's faults, each removable. */
 
 import type { ReactElement } from 'react'
-import { actWords } from '../../analysis/act-words.ts'
+import { actWords, targetEntity } from '../../analysis/act-words.ts'
 import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
@@ -22,7 +22,7 @@ export function Done(): ReactElement | null {
   const sentence = (i: number): string => {
     const what = list[i]
     if (!what) return ''
-    const target = run.trace.find(what.target.split('@')[0] ?? '')
+    const target = targetEntity(run.trace, what)
     const words = withDiagramNames(model, target, actWords(run.trace, what))
     return `At ${moment(what.time)} ${words}`
   }

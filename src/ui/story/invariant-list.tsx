@@ -1,24 +1,30 @@
-/** The invariants that the lesson is about, and any other that has failed by now. */
+/** The invariants that have failed or that the step names; outside a presentation, also those that the lesson is about. */
 
 import type { ReactElement } from 'react'
 import {
   compareInvariants,
+  hasFailed,
   type InvariantState,
   type InvariantStatus,
 } from '../../analysis/invariants.ts'
 import { capital } from '../../analysis/names.ts'
 import { NOT_EVALUABLE } from '../../trace/script.ts'
-import { useApp, useSettledCursor } from '../store/context.ts'
+import { Button } from '../button.tsx'
+import { showWhy } from '../screens/why-focus.ts'
+import { pictureHere } from '../store/asking.ts'
+import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { runsOnScreen } from '../store/on-screen.ts'
 
 const SIGNS: Partial<Record<InvariantState, string>> = {
   holds: '✓',
+  pending: '…',
   violated: '✕',
   'assumption failed': '!',
 }
 
-export const hasFailed = (status: InvariantStatus | null): boolean =>
-  status?.state === 'violated' || status?.state === 'assumption failed'
+/** The signs alone say that an invariant holds, or has not been put to the test. */
+const needsWords = (status: InvariantStatus | null): boolean =>
+  hasFailed(status) || status?.state === 'pending' || status?.state === 'not violated so far'
 
 const stateWords = (status: InvariantStatus | null): string =>
   status?.limit === NOT_EVALUABLE ? 'cannot be evaluated' : (status?.state ?? 'not checked')
@@ -32,20 +38,27 @@ export function InvariantList({
   const run = useApp((s) => s.run)
   const other = useApp((s) => s.other)
   const cursor = useSettledCursor()
-  const featured = document?.invariants ?? document?.checks?.slice(0, 2) ?? []
+  const store = useAppStore()
+  const named = useApp((s) => pictureHere(s)?.invariants) ?? []
+  const isBrief = useApp((s) => s.presenting) || failedOnly
+  const featured = isBrief ? [] : (document?.invariants ?? document?.checks?.slice(0, 2) ?? [])
   const runs = runsOnScreen({ run, other }).map((each) => ({
     ...each,
     prefix: each.trace.prefix(cursor),
   }))
   const listed = compareInvariants(runs).filter(
-    ({ id, statuses }) => (!failedOnly && featured.includes(id)) || statuses.some(hasFailed),
+    ({ id, statuses }) => named.includes(id) || featured.includes(id) || statuses.some(hasFailed),
   )
   if (listed.length === 0) return null
   return (
     <div className="invariant-list">
       <h3>Invariants</h3>
       {listed.map(({ id, label, says, statuses }) => {
-        const status = statuses.find(hasFailed) ?? statuses[0]
+        const status =
+          statuses.find(hasFailed) ??
+          statuses.find((each) => each?.state !== 'holds') ??
+          statuses[0]
+        const failure = hasFailed(statuses[0] ?? null) ? statuses[0]?.record : null
         const states = statuses
           .map((each, i) => `${stateWords(each)}${other ? ` in run ${i + 1}` : ''}`)
           .join(', ')
@@ -55,12 +68,19 @@ export function InvariantList({
               <i aria-hidden="true">{(status && SIGNS[status.state]) ?? '○'}</i>
               <span>
                 {capital(label)}
-                <span className={statuses.some(hasFailed) ? '' : 'aside'}>: {states}</span>
+                <span className={statuses.some(needsWords) ? '' : 'aside'}>: {states}</span>
               </span>
             </summary>
             <p>
               {says} {status?.sentence ?? `${capital(states)}.`}
             </p>
+            {typeof failure === 'number' ? (
+              <p>
+                <Button look="line" onClick={() => showWhy(store, failure)}>
+                  Show where and why
+                </Button>
+              </p>
+            ) : null}
           </details>
         )
       })}

@@ -1,48 +1,49 @@
-/** The chain of causes of the selection, or of the latest event in the picture. */
+/** The chain of causes of the selection, of the failed invariant, or of the step's event. */
 
-import { type ReactElement, useMemo } from 'react'
-import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
-import { moment } from '../../analysis/numbers.ts'
-import { whyChain } from '../../analysis/why.ts'
-import { recordSentence } from '../../analysis/words.ts'
-import type { RecordIndex } from '../../trace/record.ts'
+import type { ReactElement } from 'react'
+import type { Cause } from '../../analysis/lesson/why.ts'
+import { count, moment } from '../../analysis/numbers.ts'
 import { Bold } from '../bold.tsx'
-import { lessonModelOf } from '../lesson/load-model.ts'
-import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
-import { scaleOf } from '../store/lesson-playback.ts'
+import { explanationOf } from '../screens/why-focus.ts'
+import { useApp } from '../store/context.ts'
 import { runOf } from '../store/on-screen.ts'
-import { chainOf } from '../store/store.ts'
+
+function linkWords({ omitted, isIndirect }: Cause): string {
+  if (isIndirect) return 'Event 1 would not happen without this, at'
+  return omitted ? `Through ${count(omitted, 'more event')}, because at` : 'Because at'
+}
 
 export function WhyPane(): ReactElement {
-  const { getState } = useAppStore()
-  const selection = useApp((s) => s.selection)
-  const run = useApp((s) => runOf(s, s.selection))
-  const scale = useApp(scaleOf)
-  const cursor = useSettledCursor()
-  const chain = useMemo((): readonly RecordIndex[] => {
-    if (selection) return chainOf(getState(), selection)
-    const latest = scale?.events[Math.floor(scale.positionAt(cursor)) - 1]
-    return scale && latest !== undefined
-      ? whyChain(scale.trace, latest).map(({ record }) => record)
-      : []
-  }, [selection, scale, cursor, getState])
-  if (!run || chain.length === 0) return <p className="told">Nothing has happened yet.</p>
-  const model = lessonModelOf(run)
+  const trace = useApp((s) => runOf(s, s.selection)?.trace)
+  const explanation = useApp(explanationOf)
+  if (!trace || !explanation) return <p className="told">Nothing has happened here yet.</p>
+  const { chain, otherFaults } = explanation
   return (
-    <ol className="causes">
-      {chain.map((record, i) => (
-        <li key={record}>
-          <small>
-            {i === 0 ? 'At' : 'Because at'} {moment(run.trace.time(record))}
-          </small>
-          <Bold
-            text={
-              model?.sentences.get(record) ??
-              withDiagramNames(model, run.trace.entity(record), recordSentence(run, record))
-            }
-          />
-        </li>
-      ))}
-    </ol>
+    <>
+      <ol className="causes">
+        {chain.map((cause, i) => (
+          <li key={cause.record} data-gap={cause.omitted !== undefined}>
+            <i aria-hidden="true">{i + 1}</i>
+            <small>
+              {i === 0 ? 'At' : linkWords(cause)} {moment(trace.time(cause.record))}
+            </small>
+            <Bold text={cause.sentence} />
+          </li>
+        ))}
+      </ol>
+      {chain.length === 1 && !chain[0]?.fault ? (
+        <p className="told">No other event in the picture led directly to this one.</p>
+      ) : null}
+      {otherFaults.length > 0 ? (
+        <ul className="causes" aria-label="Earlier faults">
+          {otherFaults.map(({ record, sentence }) => (
+            <li key={record}>
+              <small>Earlier fault, at {moment(trace.time(record))}</small>
+              <Bold text={sentence} />
+            </li>
+          ))}
+        </ul>
+      ) : null}
+    </>
   )
 }

@@ -6,7 +6,7 @@ import { stoppedLimit } from './group-limits.ts'
 /** Delivery at the other members is the subject of `survivors-agree`. */
 export const multicastsDelivered = livenessCheck({
   id: 'multicasts-delivered',
-  label: 'every multicast is delivered',
+  label: 'a surviving sender’s multicasts are delivered',
   says: 'A surviving sender delivers each of its own messages, or reports that it has left the group.',
   deadlineMs: 240_000,
   track(context, operations) {

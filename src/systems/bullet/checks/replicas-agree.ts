@@ -11,7 +11,7 @@ interface Server {
 
 export const replicasAgree: Checker = {
   id: 'replicas-agree',
-  label: 'directory replicas agree',
+  label: 'replicas with the same updates agree',
   says: 'Two active replicas that have applied the same number of updates agree on every name.',
   start(context, verdict) {
     const diskDamage = watchDiskDamage(context)

@@ -2,7 +2,7 @@ import type { Checker } from '../../../trace/fold.ts'
 
 export const bufferBound: Checker = {
   id: 'buffer-bound',
-  label: 'no more frames than buffers',
+  label: 'a full interface stores no further frame',
   says: 'An interface never holds more frames than it has receive buffers.',
   start(context, verdict) {
     const size = new Map(context.setup.hosts.map((host) => [host.interface, host.buffers]))
