@@ -3,8 +3,8 @@ import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.
 import type { EntityId } from '../../../trace/record.ts'
 import { describeCalls } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
+import { addMemoryFigure, addStagesFigure, PACKET_BYTES } from './transfer-figures.ts'
 
-const PACKET_BYTES = 1024
 const CLIENTS = ['page-client', 'program-loader']
 
 interface Transfer {
@@ -75,6 +75,8 @@ export function describeLesson(lesson: Lesson): void {
   describeCalls(lesson, 'program-loader', 'program-server')
   addTimingFigures(lesson)
   const styles = describeTransfers(lesson)
+  addMemoryFigure(lesson)
+  addStagesFigure(lesson, styles)
   const withData = new Set(
     lesson
       .records('carried')

@@ -27,9 +27,10 @@ export const entry: LibraryEntry = {
     'acknowledgement',
   ],
   moment: {
-    step: 'placed',
+    step: 'loaded',
     says: 'The sender transmits packets back to back, without waiting for acknowledgements.',
   },
+  code: ['ipc/model/program-loader.ts', 'ipc/model/move-image.ts'],
   thumbnail: [
     ...frames('req', 28, [30, 46, 62, 78, 94, 110, 126, 142], 14),
     ...frames('rep', 28, [164], 6),

@@ -1,7 +1,6 @@
 import {
   answer,
   answerBetween,
-  is,
   type Lesson,
   metricIs,
   outcome,
@@ -9,71 +8,96 @@ import {
 } from '../../../../document/shorthand.ts'
 import { failedSends, OTHER_OUTCOMES } from '../shared.ts'
 
-const FIRST_PACKET = { kind: 'placed', entity: 'W.loader/send1/DATA.1' }
-const ONE_TRANSFER = { transferKB: 64, unitKB: 64, lossPercent: 0 }
-const PACKET_40 = 'W.loader/send1/DATA.40'
+const CALLED = { kind: 'sendOpen' }
+const RETURNED = { kind: 'sendClose' }
+const MOVING = { kind: 'moveOpen' }
+const MOVED = { kind: 'moveClose' }
+const EIGHT_PACKETS = { transferKB: 8, network: 'eth10' }
+const SLOW_RECEIVER = [{ time: 0, action: 'slow', target: 'W', amount: 40 }]
+const TO_SCALE = { cards: false, axis: 'time' } as const
+const WITH_MEMORY = { figures: ['sequence', 'memory'], show: { cards: false } }
 
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'stop-and-wait',
+      title: 'Stop-and-wait',
+      overrides: { ...EIGHT_PACKETS, protocol: 'stop-and-wait' },
+    },
+    { id: 'blast', title: 'Blast', overrides: EIGHT_PACKETS },
+    {
+      id: 'loss',
+      title: 'Go-back-N',
+      overrides: EIGHT_PACKETS,
+      interventions: [{ time: 0, action: 'lose', target: 'W.loader/send1/DATA.5' }],
+    },
+    {
+      id: 'selective',
+      title: 'Selective retransmission',
+      overrides: { ...EIGHT_PACKETS, onError: 'selective' },
+      interventions: [{ time: 0, action: 'lose', target: 'W.loader/send1/DATA.5' }],
+    },
+    {
+      id: 'overrun',
+      title: 'Blast to a slow receiver',
+      overrides: { ...EIGHT_PACKETS, nicBuffers: 2 },
+      interventions: SLOW_RECEIVER,
+    },
+    {
+      id: 'window',
+      title: 'Window of two packets, same receiver',
+      overrides: { ...EIGHT_PACKETS, nicBuffers: 2, protocol: 'window', windowPackets: 2 },
+      interventions: SLOW_RECEIVER,
+    },
+  ],
   story: [
     step('ask', 'More data than a packet holds', {
-      at: { ms: 0 },
-      text: 'Workstation W loads a program of **{switch:transferKB}** from server F, but a packet carries only 1 KB.\n\nA **bulk transfer** protocol must split the data, deliver it quickly, and recover lost packets.',
-      highlight: ['W', 'F'],
-      look: ['W.loader', 'F.server'],
-      layer: 'message',
+      run: 'stop-and-wait',
+      from: CALLED,
+      at: { kind: 'placed', nth: 3 },
+      text: 'Workstation W loads an 8 KB program from server F, but a packet carries only 1 KB.\n\nThe simplest **bulk transfer** protocol is **stop-and-wait**: F sends one packet, and waits for its acknowledgement (ACK) before it sends the next.',
+      ...WITH_MEMORY,
+      highlight: ['ACK'],
     }),
-    step('move', 'The client reserves the memory first', {
-      at: { kind: 'moveOpen', entity: 'W.loader/send1/move1' },
-      text: 'The LOAD request grants F a **segment** for the whole program. Every packet has a place waiting for it, so W needs no reassembly buffer.',
-      highlight: ['LOAD', 'W: Segment'],
-      look: ['F.server'],
-      layer: 'message',
+    step('stages', 'Stop-and-wait does one thing at a time', {
+      run: 'stop-and-wait',
+      at: RETURNED,
+      text: 'Every packet passes three stages: F copies it to its interface, the network carries it, and W copies it into memory.\n\nWhile one stage works, the other two are idle. The load takes **{metric:loadMs}**.',
+      figures: ['stages'],
+      show: { cards: false },
     }),
     step('placed', 'Blast: send without waiting', {
-      at: { kind: 'packetOut', where: { packetType: 'DATA' }, nth: -1 },
-      when: [is('protocol', 'blast')],
-      text: 'In a **blast protocol**, F sends the DATA packets back to back, without waiting for acknowledgements.',
-      highlight: ['DATA', 'Packets received'],
-      look: ['W.loader/send1/DATA.1', 'W.loader'],
-      layer: 'packet',
-    }),
-    step('placed-window', 'Sliding window: a few at a time', {
-      at: FIRST_PACKET,
-      when: [is('protocol', 'window')],
-      text: 'With a **sliding window**, F keeps sending DATA until {switch:windowPackets} are unacknowledged.',
-      highlight: ['DATA', 'Packets received'],
-      look: ['W.loader/send1/DATA.1', 'W.loader'],
-      layer: 'packet',
-    }),
-    step('placed-one', 'Stop-and-wait: one at a time', {
-      at: FIRST_PACKET,
-      when: [is('protocol', 'stop-and-wait')],
-      text: 'With **stop-and-wait**, F sends no more DATA until W has acknowledged this packet.',
-      highlight: ['DATA', 'Packets received'],
-      look: ['W.loader/send1/DATA.1', 'W.loader'],
-      layer: 'packet',
-    }),
-    step('stages', 'Three stages for every packet', {
-      at: { kind: 'placed', nth: -1 },
-      text: 'F copies it out, the network carries it, and W copies it in. Unless F waits, both machines copy at the same time.',
-      figure: 'timing',
-      highlight: ['copy'],
-      look: ['F.server'],
-      layer: 'packet',
+      at: { kind: 'packetOut', where: { packetType: 'DATA' } },
+      text: 'In a **blast protocol**, F sends all eight packets back to back, and W acknowledges only the last.',
+      figures: ['stages'],
+      show: { cards: false },
+      compare: { run: 'stop-and-wait', at: RETURNED, place: 'below' },
       ask: 'slower',
     }),
-    step('acknowledged', 'The acknowledgement is cumulative', {
-      at: { kind: 'packetIn', entity: 'W.loader/send1/MOVE-ACK.*', nth: -1 },
-      text: 'An **ACK** confirms every packet before the first missing one.',
-      highlight: ['ACK'],
-      look: ['F.server'],
-      layer: 'packet',
+    step('acknowledged', 'A packet of the blast is lost', {
+      from: MOVING,
+      at: { kind: 'packetIn', entity: 'W.loader/send1/MOVE-ACK.1' },
+      text: 'Packet 5 is lost. W accepts packets only in order, and its ACK is **cumulative**: it names the first missing packet.',
+      figures: ['sequence', 'memory'],
+      show: TO_SCALE,
+      highlight: ['lost'],
       ask: 'resent',
     }),
-    step('loaded', 'The program is loaded', {
+    step('placed-window', 'A slow receiver needs a window', {
+      run: 'overrun',
+      from: MOVING,
+      at: MOVED,
+      text: 'A slow W has only two receive buffers. A blast overruns them (ø), and F must retransmit {metric:packetsResent} packets.\n\nA **sliding window** provides **flow control**: with at most two packets unacknowledged, none is dropped.',
+      show: TO_SCALE,
+      highlight: ['overrun'],
+      compare: { run: 'window', from: MOVING, at: MOVED, place: 'below' },
+    }),
+    step('loaded', 'A whole program', {
+      from: CALLED,
       at: { kind: 'sendClose', entity: 'W.loader/send1', where: { result: 'replied' } },
-      text: 'F’s REPLY ends the call after **{metric:loadMs}**, at {metric:throughputKBps}.\n\nData packets: {metric:packetsSent}. Acknowledgements: {metric:acksSent}.',
-      highlight: ['REPLY', 'Bytes loaded'],
+      text: 'W reserves memory for all {switch:transferKB} before it asks, so every packet goes straight to its place.\n\nThe load takes **{metric:loadMs}**, at {metric:throughputKBps}. Change the protocol or the loss rate to compare.',
+      ...WITH_MEMORY,
+      highlight: ['DATA'],
       look: ['W.loader'],
       layer: 'message',
     }),
@@ -81,37 +105,35 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'slower',
-      question:
-        'With stop-and-wait, F waits for an ACK after every packet. How long does 64 KB take, compared with a blast?',
-      overrides: { ...ONE_TRANSFER, protocol: 'stop-and-wait' },
-      premise: [metricIs('acksSent', '=', 64)],
-      reveal: { to: { kind: 'placed', nth: 3 }, figure: 'timing', highlight: ['ACK'] },
-      metric: 'slowdownRatio',
+      question: 'How long does the blast take, compared with stop-and-wait?',
+      run: 'blast',
+      reveal: { to: RETURNED, compare: { run: 'stop-and-wait', at: RETURNED, place: 'below' } },
+      metric: 'loadMs',
       choices: [
-        answer('Hardly longer', '<', 1.2),
-        answerBetween('About 1.5 times as long', 1.2, 1.65),
-        answerBetween('Nearly twice as long', 1.650001, 2),
-        answer('More than twice as long', '>', 2),
+        answerBetween('A little over half as long', 17, 26),
+        answer('About an eighth as long', '<', 17),
+        answer('Very nearly as long', '>', 26),
       ],
       because:
-        'The copies no longer overlap: F cannot start the next packet until W has copied this one and its ACK has come back.',
+        'The stages now overlap: F copies the next packet while W copies this one. Each machine must still copy all eight, so the load takes **{metric:loadMs@blast}** instead of {metric:loadMs@stop-and-wait}.',
     },
     {
       id: 'resent',
-      question:
-        'Packet 40 of a 64-packet blast is lost. F uses only the number of the first missing packet. What must it retransmit?',
-      overrides: { ...ONE_TRANSFER, protocol: 'blast', onError: 'go-back-n' },
-      interventions: [{ time: 0, action: 'lose', target: PACKET_40 }],
-      premise: [{ occurs: { kind: 'lost', entity: PACKET_40 } }, { never: { kind: 'overrun' } }],
-      reveal: { to: { kind: 'moveClose' }, highlight: ['lost', 'ACK, *'] },
+      question: 'Which packets does F retransmit?',
+      run: 'loss',
+      reveal: {
+        to: MOVED,
+        figures: ['sequence'],
+        compare: { run: 'selective', from: MOVING, at: MOVED, place: 'below' },
+      },
       metric: 'packetsResent',
       choices: [
-        answer('One packet: number 40', '=', 1),
-        answer('Packets 40 to 64', '=', 25),
-        answer('All 64 packets', '=', 64),
+        answer('Only packet 5', '=', 1),
+        answer('Packets 1 to 8', '=', 8),
+        answer('Packets 5 to 8', '=', 4),
       ],
       because:
-        'F resumes from the gap: this is **go-back-N**. With **selective retransmission**, the ACK lists what arrived and F resends only packet 40.',
+        'W has discarded 6 to 8, so F resumes from the gap. This is **go-back-N**.\n\nWith **selective retransmission**, W keeps them and lists them in its ACK, so F resends only packet 5.',
     },
   ],
   invariants: ['same-bytes', 'requests-finish'],
@@ -136,14 +158,24 @@ export const lesson: Lesson = {
     }),
     outcome('F retransmits data', {
       when: [metricIs('packetsResent', '>', 0)],
-      text: 'Some data is not acknowledged, so F sends it again. Packets retransmitted: **{metric:packetsResent}**. The load takes {metric:loadMs}.',
+      text: 'Some data is not acknowledged, so F sends it again: **{metric:packetsResent}** of its packets are retransmissions. The load takes {metric:loadMs}.',
     }),
     ...OTHER_OUTCOMES,
   ],
   takeaway: {
-    text: 'Keeping several packets in flight lets the sender and the receiver work in parallel. A blast is fastest when losses are rare and the receiver can keep up.',
+    title: 'Keep several packets in flight',
+    picture: {
+      run: 'stop-and-wait',
+      from: CALLED,
+      at: RETURNED,
+      show: TO_SCALE,
+      compare: { run: 'blast', from: CALLED, at: RETURNED, place: 'below' },
+    },
+    sources:
+      'The protocols follow Zwaenepoel, “Protocols for Large Data Transfers over Local Networks” (1985), whose copy costs the 8 KB runs use. The 64 KB load follows Cheriton and Zwaenepoel (1983). Both sets of figures are recalled, and the processor costs are fitted to them.',
+    text: 'Stop-and-wait pays for a round trip after every packet. A blast waits once, so the sender and the receiver work in parallel. It is fastest when losses are rare and the receiver can keep up.',
     today: 'TCP and QUIC combine a sliding window with selective acknowledgements.',
-    omits: 'Congestion control, routers and disk time.',
+    omits: 'The model has no congestion control, routers or disk time.',
     next: 'remote-disk-beats-local',
   },
   challenges: [

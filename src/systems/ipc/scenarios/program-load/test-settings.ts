@@ -5,13 +5,13 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'slower',
-      parameters: { network: 'eth10' },
-      answer: /twice/,
+      parameters: { protocol: 'stop-and-wait' },
+      answer: /nearly/,
     },
     {
       prediction: 'resent',
       parameters: { onError: 'selective' },
-      answer: /^One/,
+      answer: /^Only/,
     },
   ],
   outage: [

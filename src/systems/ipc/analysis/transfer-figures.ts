@@ -1,0 +1,76 @@
+/** The figures of a transfer: the receiver's memory, and the stages that each packet passes. */
+import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.ts'
+import type { Chip, GanttBar } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+import { type EntityId, NONE } from '../../../trace/record.ts'
+
+export const PACKET_BYTES = 1024
+const MOST_BARS = 120
+
+export function addMemoryFigure(lesson: Lesson): void {
+  const [grant] = lesson.records('granted')
+  if (!grant) return
+  const addresses = new Map(lesson.records('carried').map((each) => [each.entity, each.address]))
+  const placed = lesson.records('placed').map(({ index, entity }) => ({
+    index,
+    cell: Math.floor(((addresses.get(entity) ?? 0) - grant.start) / PACKET_BYTES),
+  }))
+  const length = Math.ceil(grant.bytes / PACKET_BYTES)
+  lesson.figure('memory', (now) => {
+    const filled = new Set(now.past(placed).map(({ cell }) => cell))
+    const highest = Math.max(...filled)
+    const cells = Array.from({ length }, (_, i): Chip => {
+      const number = length > 64 ? '' : String(i + 1)
+      if (filled.has(i)) return { text: number, tone: 'request' }
+      return i < highest ? { text: '?', tone: 'loss' } : ''
+    })
+    return {
+      type: 'slots',
+      title: `${grant.host}’s memory: ${filled.size} of ${length} KB`,
+      wrap: length <= 8 ? 2 : Math.ceil(Math.sqrt(length * 0.55)),
+      rows: [{ cells }],
+    }
+  })
+}
+
+export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, MessageStyle>): void {
+  const { trace } = lesson
+  const bars: (GanttBar & { readonly index: number; readonly row: string })[] = []
+  const add = (row: string, index: number, frame: EntityId): void => {
+    const [style, end] = [styles.get(frame), trace.closeOf(index)]
+    if (!style || end === NONE) return
+    const number = /^DATA #(\d+)/.exec(style.label)?.[1]
+    const [from, to] = [trace.time(index), trace.time(end)]
+    bars.push({ index, row, from, to, label: number ?? '', tone: number ? 'request' : 'reply' })
+  }
+  // A copy belongs to the next packet that leaves or enters its machine.
+  const senders = new Map(lesson.packets.map(({ entity, from }) => [entity, from]))
+  const copies = new Map<string, number>()
+  for (const record of lesson.records('burstOpen', 'packetOut', 'packetIn', 'transmitOpen')) {
+    const { type, index, entity, host } = record
+    if (type === 'transmitOpen') add('Network', index, trace.parentOf(entity))
+    else if (type === 'burstOpen') copies.set(`${host} ${record.stage}`, index)
+    else {
+      const at = hostName(
+        trace,
+        type === 'packetIn' ? record.receiver : (senders.get(entity) ?? entity),
+      )
+      const copy = copies.get(`${at} ${type === 'packetOut' ? 'to' : 'from'} interface`)
+      if (copy !== undefined) add(`${at} copies`, copy, entity)
+    }
+  }
+  bars.sort((a, b) => a.index - b.index)
+  const rows = lesson.setup.hosts.map(({ name }) => `${name} copies`).reverse()
+  lesson.figure('stages', (now) => {
+    const shown = now.past(bars, MOST_BARS)
+    return {
+      type: 'gantt',
+      title: 'Packets 1, 2, … and their ACKs (narrow bars)',
+      from: shown.length < MOST_BARS ? 0 : (shown[0]?.from ?? 0),
+      to: now.until,
+      rows: rows
+        .toSpliced(1, 0, 'Network')
+        .map((label) => ({ label, bars: shown.filter(({ row }) => row === label) })),
+    }
+  })
+}
