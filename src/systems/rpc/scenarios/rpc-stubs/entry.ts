@@ -26,9 +26,9 @@ export const entry: LibraryEntry = {
   ],
   moment: {
     step: 'garbled',
-    parameters: { conversion: 'off' },
     says: 'Without conversion, 1 arrives as 16,777,216.',
   },
+  code: ['rpc/model/stubs/stubs.ts', 'rpc/model/stubs/marshal.ts', 'rpc/model/stubs/swap-add.ts'],
   thumbnail: [
     ...page('box', 26, 28),
     ...page('box', 200, 28),

@@ -1,6 +1,5 @@
 import {
   answer,
-  atLeast,
   is,
   isNot,
   type Lesson,
@@ -10,135 +9,99 @@ import {
 } from '../../../../document/shorthand.ts'
 
 const BINDS = [is('exported', 'same'), isNot('passing', 'reference')]
-const CONVERTS = [...BINDS, is('conversion', 'on')]
-const USUAL = { conversion: 'on', passing: 'copy-restore', exported: 'same', calls: 1 }
+const RETURNED = { kind: 'rpcEnded' }
+const UNMARSHALLED = { kind: 'unmarshalled' }
+const STUBS = { figures: ['stubs'], show: { cards: false } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'call', title: 'With conversion' },
+    { id: 'unconverted', title: 'Without conversion', overrides: { conversion: 'off' } },
+    { id: 'aliased', title: 'swapAdd(x, x)', overrides: { aliased: 'yes' } },
+    {
+      id: 'reboot',
+      title: 'The server reboots',
+      interventions: [{ time: 20e6, action: 'reboot', target: 'S' }],
+    },
+  ],
   story: [
-    step('problem', 'Remote procedure call', {
-      at: { ms: 0 },
-      text: 'A program on A wants to call a procedure on S as if it were local.\n\nBut S cannot read A’s variables, and the two machines even store the bytes of an integer in opposite orders.',
-      highlight: ['*: 1 in memory'],
-    }),
-    step('signature', 'Stubs from a signature', {
-      figure: 'signature',
+    step('problem', 'The client calls a stub', {
       at: { kind: 'rpcBegun' },
-      text: 'A calls swapAdd, which swaps the integers a and b and returns their sum.\n\nIts signature says which values travel each way. Two **stubs** are generated from it: one stands in for the procedure on A, the other for the caller on S.',
-      highlight: ['A: Variables', 'S: Exports'],
+      text: 'A program on A calls swapAdd, which swaps two integers and returns their sum. But the procedure is on S, which cannot read A’s memory.\n\nSo the program really calls a **client stub**: a local procedure with the same signature.',
+      ...STUBS,
+      highlight: ['client stub'],
     }),
-    step('reference', 'A reference cannot be sent', {
-      at: { kind: 'rpcEnded' },
-      when: [is('passing', 'reference')],
-      text: 'An address in A’s memory means nothing on S. The stub refuses the signature and sends nothing.',
-      highlight: ['A'],
-    }),
-    step('mismatch', 'The interfaces differ', {
-      at: { kind: 'rpcEnded' },
-      when: [is('exported', 'changed'), isNot('passing', 'reference')],
-      text: 'BIND carries a hash of the signature. S exports a different one and refuses, instead of misreading the arguments.',
-      highlight: ['BIND', 'WRONG INTERFACE'],
-    }),
-    step('bind', 'Binding', {
-      at: { kind: 'interfaceBound' },
+    step('unmarshal', 'The call becomes a message', {
       when: BINDS,
-      text: 'First the client stub **binds**. S confirms that it exports this signature and returns its **exporter id**, which changes whenever the server restarts.\n\nEvery call will carry that id.',
-      highlight: ['BIND', 'BOUND', 'A: Bound to'],
+      at: UNMARSHALLED,
+      text: 'The client stub **marshals** the arguments: it packs their values into a CALL message.\n\nThe **server stub** unmarshals them and makes an ordinary local call. The procedure works on these copies, a and b.',
+      ...STUBS,
+      highlight: ['server stub', '*CALL*'],
     }),
-    step('marshal', 'Marshalling', {
-      at: { kind: 'marshalled' },
-      when: CONVERTS,
-      text: 'The client stub **marshals** the arguments into bytes. A is little-endian, but the stub writes the agreed **byte order**: most significant byte first.\n\nA third argument, the array data, starts with its length.',
-      figure: 'arguments',
-      highlight: ['a', 'b'],
-    }),
-    step('unmarshal', 'Unmarshalling', {
-      at: { kind: 'unmarshalled' },
-      when: CONVERTS,
-      text: 'The bytes arrive at S. The server stub **unmarshals** them onto its own stack and calls the procedure, which works on these copies.',
-      figure: 'arguments',
-      highlight: ['S: Stack', 'a', 'b'],
-    }),
-    step('garbled', '1 arrives as 16,777,216', {
-      at: { kind: 'unmarshalled' },
-      when: [...BINDS, is('conversion', 'off')],
-      text: 'A is little-endian and writes the least significant byte first. S is big-endian and takes it for the most significant.\n\nEvery byte arrived intact, but the values are wrong.',
-      figure: 'arguments',
-      highlight: ['a', 'S: Stack'],
-    }),
-    step('probe', 'A long call', {
-      at: { kind: 'packetIn', entity: '*/ALIVE.2' },
-      when: [...BINDS, atLeast('calleeMs', 400)],
-      text: 'A sends PROBE at growing intervals. As long as S answers ALIVE, A keeps waiting, as it would for a local call.',
-      highlight: ['PROBE', 'ALIVE'],
-    }),
-    step('restore', 'Copy-restore', {
-      at: { kind: 'rpcEnded' },
+    step('restore', 'The results are copied back', {
       when: [is('exported', 'same'), is('passing', 'copy-restore')],
-      text: 'RESULT brings back the sum and the final a and b. The client stub copies them into the caller’s variables and returns.\n\nThis **copy-restore** imitates passing by reference.',
-      highlight: ['CALL*', 'RESULT', 'A: Variables'],
+      at: RETURNED,
+      text: 'RESULT carries the sum and the final a and b. The client stub copies them into x and y, and returns.\n\nThis **copy-restore** imitates passing by reference, although S never touches A’s memory.',
+      ...STUBS,
+      highlight: ['client program'],
     }),
-    step('copy', 'Call by value', {
-      at: { kind: 'rpcEnded' },
-      when: [is('exported', 'same'), is('passing', 'copy')],
-      text: 'Only the sum comes back. S swapped its own copies, so x and y are unchanged.',
-      highlight: ['RESULT', 'A: Variables'],
+    step('garbled', 'The stubs must agree on a byte order', {
+      run: 'unconverted',
+      at: UNMARSHALLED,
+      text: 'A is **little-endian**: it stores the least significant byte first. S is **big-endian**. If the bytes are copied as they are, 1 arrives as 16,777,216.\n\nSo the stubs convert every integer to an agreed order, here big-endian.',
+      figures: ['arguments'],
+      show: { cards: false },
+      compare: { run: 'call', at: UNMARSHALLED, place: 'right' },
     }),
     step('alias', 'Is it the same as a local call?', {
-      at: { kind: 'rpcEnded' },
-      text: 'The swap is a = a + b; b = a − b; a = a − b.',
-      figure: 'comparison',
+      at: UNMARSHALLED,
+      text: 'The caller passes x twice. A local call by reference leaves x = 0, because its second line subtracts x from itself.',
+      figures: ['procedure', 'comparison'],
+      show: { cards: false },
       ask: 'alias',
     }),
-    step('reboot', 'What if the server reboots?', {
-      at: { kind: 'rpcEnded' },
-      text: 'A local procedure cannot crash without its caller.',
-      highlight: ['S'],
+    step('reboot', 'The server can fail on its own', {
+      from: { kind: 'rpcBegun' },
+      at: { kind: 'marshalled' },
+      text: 'Before its first call, A **binds**: it learns S’s **exporter id**, which every call will carry. Then S reboots.',
+      highlight: ['A: Bound to', 'S: Exports'],
+      suggestions: [{ label: 'Turn the binding check off', set: { bindingCheck: 'off' } }],
       ask: 'reboot',
     }),
   ],
   predictions: [
     {
       id: 'alias',
-      question:
-        'With x = 1, a local swapAdd(x, x) by reference leaves x = 0. Does the remote call, by copy-restore, do the same?',
-      overrides: { ...USUAL, aliased: 'yes' },
-      premise: [
-        {
-          occurs: {
-            kind: 'callerVariables',
-            where: { moment: 'afterLocal', values: 'x = 0; y = 255; sum = 2' },
-          },
-        },
-      ],
+      question: 'What is x after the remote call swapAdd(x, x)?',
+      run: 'aliased',
       metric: 'remoteResultState',
       choices: [
-        answer('Yes: it runs the same code', '=', 'same-as-local'),
-        answer('No: x ends with another value', '=', 'differs-from-local'),
+        answer('It is 0, as after the local call', '=', 'same-as-local'),
+        answer('The stub refuses the call', '=', 'reference-refused'),
+        answer('It is 1, as before the call', '=', 'differs-from-local'),
       ],
       because:
-        'Locally, a and b are one variable, so b = a − b sets it to 0. On S they are two separate copies, and x stays 1. Copy-restore does not preserve aliasing.',
-      reveal: { to: { kind: 'rpcEnded' }, figure: 'comparison', highlight: ['x'] },
+        'Locally, a and b are **aliases**: two names for x. On S they are separate copies, so the swap exchanges 1 with 1, and the stub restores 1. Copy-restore does not preserve aliasing.',
+      reveal: { to: RETURNED, highlight: ['x = *'] },
     },
     {
       id: 'reboot',
-      question:
-        'A binds. S reboots and exports the same interface again. Then A calls. What happens?',
-      overrides: { ...USUAL, bindingCheck: 'on' },
-      interventions: [{ time: 20e6, action: 'reboot', target: 'S' }],
-      premise: [{ occurs: { kind: 'interfaceExported', after: { kind: 'interfaceBound' } } }],
-      metric: 'executions',
-      choices: [answer('S executes the call', '=', 1), answer('S refuses the call', '=', 0)],
+      question: 'A now sends its CALL. What does S do?',
+      run: 'reboot',
+      metric: 'remoteResultState',
+      choices: [
+        answer('It executes the call', '=', 'same-as-local'),
+        answer('It returns an error', '=', 'stale-binding'),
+        answer('It never answers', '=', 'no-answer'),
+      ],
       because:
-        'The call carries the old exporter id. S cannot know whether it executed this call before the crash, so it refuses the stale binding. The caller must handle an error that no local call has.',
-      reveal: {
-        to: { kind: 'rpcEnded' },
-        highlight: ['STALE BINDING', 'A: Bound to', 'S: Exports'],
-      },
+        'The call carries the old exporter id. S cannot know whether it executed this call before the crash, so it refuses the **stale binding**. The caller must handle an error that no local call has.',
+      reveal: { to: RETURNED, highlight: ['STALE BINDING', 'A: Bound to', 'S: Exports'] },
     },
   ],
   invariants: ['round-trip', 'binding-current'],
   suggestions: [
-    { label: 'Turn byte-order conversion off', set: { conversion: 'off' } },
+    { label: 'Pass the arguments by value', set: { passing: 'copy' } },
     {
       label: 'Drop the RESULT',
       when: BINDS,
@@ -149,6 +112,14 @@ export const lesson: Lesson = {
     { label: 'Change the exported interface', set: { exported: 'changed' } },
   ],
   outcomes: [
+    outcome('The interfaces differ', {
+      when: [is('exported', 'changed'), { occurs: { kind: 'bindingRefused' } }],
+      text: 'BIND carries a hash of the signature. S exports a different one and refuses, instead of misreading the arguments.',
+    }),
+    outcome('A reference cannot be sent', {
+      when: [is('passing', 'reference')],
+      text: 'An address in A’s memory means nothing on S. The stub refuses the signature and sends nothing.',
+    }),
     outcome('The binding is stale', {
       when: [metricIs('staleBindingsRefused', '>', 0)],
       text: 'S restarted with a new **exporter id** and refuses a call that carries the old one.',
@@ -157,6 +128,19 @@ export const lesson: Lesson = {
       when: [metricIs('rpcFailures', '>', 0)],
       text: 'The stub returns an error, and the caller’s variables are unchanged.',
       lesson: 'lost-reply',
+    }),
+    outcome('The values are garbled', {
+      when: [is('conversion', 'off'), metricIs('executions', '=', 1)],
+      text: 'Every byte arrives intact, but S reads the bytes of each integer in the opposite order. The procedure computes with the wrong values, and nobody reports an error.',
+    }),
+    outcome('Only the sum comes back', {
+      when: [is('passing', 'copy'), metricIs('executions', '=', 1)],
+      text: 'With **call by value**, S swaps its own copies, and x and y are unchanged.',
+    }),
+    outcome('The caller probes during a long call', {
+      when: [{ occurs: { kind: 'packetIn', entity: '*/ALIVE.1' } }, metricIs('executions', '=', 1)],
+      text: 'A sends PROBE at growing intervals. As long as S answers ALIVE, A keeps waiting, as it would for a local call.',
+      lesson: 'slow-or-dead',
     }),
     outcome('The call still returns', {
       when: [{ occurs: { kind: 'rpcEnded' } }, metricIs('executions', '=', 1)],
@@ -170,9 +154,14 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'Stubs make a message look like a call',
+    picture: { run: 'call', at: RETURNED, ...STUBS, highlight: ['* stub'] },
+    sources:
+      'Stubs, binding and exporter ids follow Birrell and Nelson, “Implementing Remote Procedure Calls” (1984). The stubs are generated from the signature and marshal real bytes. Their cost per byte is an estimate.',
     text: 'Stubs hide the messages and the data formats. They cannot hide that caller and callee have separate memories and fail separately.',
     today: 'gRPC and Thrift generate stubs from an interface definition.',
-    omits: 'A name service for finding the server, exceptions, and linked data structures.',
+    omits:
+      'The model has no name service, exceptions or linked data structures. The pictures leave out a third argument, an array that only makes the call larger.',
     next: 'three-dialects',
   },
 }

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { calls: 10 },
   otherAnswers: [
-    { prediction: 'alias', parameters: { aliased: 'no' }, answer: /^Yes/ },
+    { prediction: 'alias', parameters: { aliased: 'no' }, answer: /is 0/ },
     { prediction: 'reboot', parameters: { bindingCheck: 'off' }, answer: /executes/ },
   ],
   outage: [
