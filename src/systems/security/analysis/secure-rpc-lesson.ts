@@ -2,11 +2,12 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { showCallStatus } from '../../rpc/analysis/calls.ts'
+import { addMessageFigure } from './secure-message.ts'
 
 const LABELS: Readonly<Record<string, string>> = {
-  KEY: 'KEY, ticket',
-  CHALLENGE: 'CHALLENGE nonce',
-  RESPONSE: 'RESPONSE, ticket',
+  KEY: 'KEY + ticket',
+  CHALLENGE: 'CHALLENGE',
+  RESPONSE: 'RESPONSE + ticket',
 }
 const ROLES = {
   'secure-client': 'client',
@@ -20,10 +21,13 @@ export function describeLesson(lesson: Lesson): void {
     for (const process of lesson.processes(program)) lesson.role(process, role)
   const attackers = lesson.processes('eavesdropper')
   const servers = lesson.processes('secure-server')
-  const forgery = lesson.records('attackTried')[0]?.attack === 'replay' ? 'replayed' : 'forged'
+  const isReplay = lesson.records('attackTried')[0]?.attack === 'replay'
   lesson.nameMessages(({ type, from, exchange }) => {
     if (attackers.includes(from))
-      return { label: `${type === 'RESPONSE' ? 'forged' : forgery} ${type}`, tone: 'loss' }
+      return {
+        label: type === 'CALL' && isReplay ? 'replayed CALL #1' : `forged ${type}`,
+        tone: 'loss',
+      }
     if (type === 'CALL') return lesson.trace.localName(exchange).replace('call', 'CALL #')
     return {
       label: LABELS[type] ?? type,
@@ -31,6 +35,7 @@ export function describeLesson(lesson: Lesson): void {
     }
   })
   showCallStatus(lesson)
+  addMessageFigure(lesson)
   const principals = new Set(
     lesson
       .processes('secure-client', 'secure-server')
@@ -47,21 +52,30 @@ export function describeLesson(lesson: Lesson): void {
     )
   for (const record of lesson.records('conversationKey'))
     lesson.row(record, record.host, 'Key', [record.key])
-  for (const record of lesson.records('overheard'))
+  for (const record of lesson.records('overheard')) {
     lesson.row(record, record.host, 'Hears', [record.message])
+    lesson.mark(record, record.host, `hears “${record.message}”`, 'muted')
+  }
   for (const record of lesson.records('secureRejected'))
-    lesson.mark(record, record.host, record.reason, 'loss')
+    lesson.mark(record, record.host, `rejects: ${record.reason}`, 'loss')
   const executed = new Map<string, Chip[]>()
   for (const record of lesson.records('secureAccepted')) {
     const { entity, host, message } = record
     if (!servers.includes(entity)) {
-      if (forgery === 'forged') lesson.mark(record, host, message)
+      if (!isReplay) lesson.mark(record, host, message)
       continue
     }
     const [number = '', ...action] = message.split(' ')
     const chips = [...(executed.get(host) ?? []), number]
     executed.set(host, chips)
-    lesson.mark(record, host, action.join(' '), 'strong')
+    const isRepeat = chips.indexOf(number) < chips.length - 1
+    lesson.mark(
+      record,
+      host,
+      action.join(' ') + (isRepeat ? ' again' : ''),
+      isRepeat ? 'loss' : 'strong',
+    )
+    lesson.row(record, host, 'Last number', [number])
     lesson.row(record, host, 'Paid', chips, { durable: true })
   }
 }

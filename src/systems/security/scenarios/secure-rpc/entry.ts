@@ -23,6 +23,11 @@ export const entry: LibraryEntry = {
     'secure channel',
   ],
   moment: { step: 'challenge', says: 'A challenge proves that the first call is fresh.' },
+  code: [
+    'security/model/secure-rpc/client.ts',
+    'security/model/secure-rpc/servers.ts',
+    'security/model/secure-rpc/eavesdropper.ts',
+  ],
   thumbnail: [
     ...coax(56),
     ...tapped(55, 56, -1),

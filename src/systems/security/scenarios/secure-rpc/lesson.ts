@@ -1,122 +1,154 @@
+import type { StoryStep } from '../../../../document/document.ts'
 import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
 
 const ENCRYPTED = is('encryption', 'on')
-const CLEAR = is('encryption', 'off')
 const END = { kind: 'runEnd' }
-const SECURE = { encryption: 'on', challenge: 'on', sequenceCheck: 'on' }
+const BEGUN = { kind: 'rpcBegun' }
+const KEY_KNOWN = { kind: 'conversationKey', entity: 'A.*' }
+const CALLED = { kind: 'secureAuthored' }
+const RETURNED = { kind: 'rpcEnded' }
+const PARTIES = { machines: ['A', 'S', 'Eve'], cards: false }
+const HONEST = { machines: ['A', 'S'], cards: false }
+const REBOOT = { time: 200e6, action: 'reboot', target: 'S' }
+const REPLAY_TWICE = { time: 200e6, action: 'duplicate', target: 'Eve.attacker/attack1/CALL.1' }
+
+/** The latest message, opened below the sequence diagram. */
+const opened = (
+  at: StoryStep['at'],
+  ...highlight: string[]
+): NonNullable<StoryStep['compare']> => ({
+  at,
+  figures: ['message'],
+  highlight,
+  place: 'below',
+})
 
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'clear',
+      title: 'Without encryption',
+      overrides: { encryption: 'off', challenge: 'off', attack: 'tamper', calls: 1 },
+    },
+    { id: 'secure', title: 'With every safeguard', overrides: { calls: 2 } },
+    {
+      id: 'unchallenged',
+      title: 'Without a challenge',
+      overrides: { challenge: 'off', calls: 1 },
+      interventions: [REBOOT, REPLAY_TWICE],
+    },
+    {
+      id: 'challenged',
+      title: 'With a challenge',
+      overrides: { calls: 1 },
+      interventions: [REBOOT],
+    },
+  ],
   story: [
-    step('problem', 'Authentication on an open network', {
-      at: { ms: 0 },
-      text: 'A asks S to make payments. Eve hears every packet and can send packets in A’s name.\n\nA and S have no key in common, but each shares a secret key with a trusted key service, K.',
-      highlight: ['Eve', '*: Secret'],
+    step('problem', 'Anyone can read and forge a call', {
+      run: 'clear',
+      from: CALLED,
+      at: { kind: 'secureAccepted', entity: 'S.*', nth: 2 },
+      text: 'A asks S to pay 10. Eve hears the call, changes the amount, and sends it in A’s name. S pays.\n\nS needs to know who wrote a call, and that the call is new.',
+      show: PARTIES,
+      highlight: ['forged CALL'],
+      suggestions: [{ label: 'Turn encryption on', set: { encryption: 'on' } }],
     }),
-    step('key', 'Key distribution', {
-      at: { kind: 'conversationKey', entity: 'A.*' },
-      text: 'K creates a **conversation key** and sends it encrypted with A’s secret key.\n\nKEY also contains a **ticket** for A to pass on: the same key and A’s name, encrypted so that only S can read them.',
-      highlight: ['KEY*', 'A: Key'],
+    step('key', 'A gets a key and a ticket', {
+      from: BEGUN,
+      at: KEY_KNOWN,
+      text: 'A and S each share a secret key with the trusted key service K. K creates a **conversation key** for them.\n\nIt also gives A a **ticket** to pass on: the same key and A’s name, encrypted so that only S can read them.',
+      show: { machines: ['K', 'A'], cards: false },
+      compare: opened(KEY_KNOWN, 'conversation key'),
     }),
     step('encrypted', 'The call is encrypted', {
+      run: 'secure',
+      from: CALLED,
       at: { kind: 'overheard' },
-      when: [ENCRYPTED],
-      text: 'A encrypts “pay 10”, a sequence number and a checksum with the conversation key. Eve hears only ciphertext.\n\nThe cipher here is a toy that stands in for DES.',
-      highlight: ['CALL #1', 'Eve: Hears'],
+      text: 'A encrypts the call, a sequence number and a checksum with the conversation key.\n\nEve hears only ciphertext. If she changes it, the checksum will be wrong.',
+      show: PARTIES,
+      highlight: ['hears *'],
+      compare: opened({ kind: 'overheard' }),
     }),
-    step('clear', 'Eve reads the call', {
-      at: { kind: 'overheard' },
-      when: [CLEAR],
-      text: 'Without encryption, Eve can read the call, and could write one just like it.',
-      highlight: ['CALL #1', 'Eve: Hears'],
+    step('challenge', 'S challenges the first call', {
+      run: 'secure',
+      from: CALLED,
+      at: RETURNED,
+      text: 'S does not know this conversation, so it sends a **nonce**: a new random number. A encrypts the nonce and adds the ticket.\n\nS takes the key from the ticket. The nonce proves that A is calling now, so S pays.',
+      show: HONEST,
+      highlight: ['RESPONSE*'],
+      compare: opened(RETURNED, 'nonce'),
     }),
-    step('challenge', 'Challenge and response', {
-      at: { kind: 'secureAccepted', entity: 'S.*' },
-      when: [ENCRYPTED, is('challenge', 'on')],
-      text: 'S does not know this conversation, so it sends a random **nonce**. A returns the ticket, and encrypts the nonce and its current sequence number.\n\nS now has the key, and proof that the call is fresh. It pays.',
-      highlight: ['CHALLENGE*', 'RESPONSE*', 'S: Key'],
-    }),
-    step('second', 'What does security cost?', {
-      at: { kind: 'rpcEnded' },
+    step('second', 'What does the next call cost?', {
+      from: CALLED,
+      at: { kind: 'rpcBegun', nth: 2 },
       text: 'S remembers the key and the last sequence number.',
-      highlight: ['S'],
+      show: { machines: ['A', 'S'] },
+      highlight: ['S: Key', 'S: Last number'],
       ask: 'packets',
     }),
-    step('replay', 'A replay attack', {
-      at: END,
-      when: [is('attack', 'replay'), is('sequenceCheck', 'on')],
-      text: 'Eve needs no key to send a recording of CALL #1. It is genuine, so encryption cannot stop this **replay attack**.\n\nIts sequence number does: S has already executed #1, so it rejects the old number and does not pay again.',
-      highlight: ['replayed CALL', 'old number', 'S: Paid'],
-    }),
-    step('paid-twice', 'The bill is paid twice', {
-      at: END,
-      when: [is('attack', 'replay'), is('sequenceCheck', 'off')],
-      text: 'Eve sends a recording of CALL #1. It is genuine and S ignores sequence numbers, so the **replay attack** succeeds.',
-      highlight: ['replayed CALL', 'S: Paid'],
-    }),
-    step('tamper', 'Tampering is detected', {
-      at: END,
-      when: [is('attack', 'tamper'), ENCRYPTED],
-      text: 'Eve flips bits in the sequence number and the amount. Without the key she cannot correct the checksum, so S rejects the call.',
-      highlight: ['forged CALL', 'bad checksum'],
-    }),
-    step('tampered', 'S pays the wrong amount', {
-      at: END,
-      when: [is('attack', 'tamper'), CLEAR],
-      text: 'Eve flips bits in the sequence number and the amount. To S this is a new call from A.',
-      highlight: ['forged CALL', 'S: Paid'],
-    }),
-    step('impostor', 'The server is authenticated too', {
-      at: END,
-      when: [is('attack', 'impersonate'), ENCRYPTED],
-      text: 'Eve answered before S could. Her result was not encrypted with the conversation key, so A rejected it.',
-      highlight: ['forged RESULT', 'bad checksum'],
-    }),
-    step('fooled', 'A believes Eve', {
-      at: END,
-      when: [is('attack', 'impersonate'), CLEAR],
-      text: 'Eve answered before S could, and A accepted her result.',
-      highlight: ['forged RESULT'],
+    step('replay', 'Sequence numbers stop a replay', {
+      run: 'secure',
+      from: CALLED,
+      at: { kind: 'secureRejected' },
+      text: 'Eve needs no key to send a recording of CALL #1. It is genuine, so encryption cannot stop this **replay attack**.\n\nIts sequence number does: S has already passed #1, and does not pay again.',
+      show: { machines: PARTIES.machines, messages: ['*CALL*', 'RESULT', 'pay*', 'rejects*'] },
+      highlight: ['replayed CALL*', 'S: Last number'],
     }),
     step('reboot', 'Is the challenge needed?', {
-      at: END,
-      text: 'A could save a round trip by sending the ticket with each call.',
-      highlight: ['S'],
+      from: CALLED,
+      at: { kind: 'attackTried' },
+      text: 'Here A sends the ticket with each call, and S checks sequence numbers but never challenges. Then S reboots.',
+      show: { machines: PARTIES.machines, lanes: PARTIES.machines },
+      highlight: ['crashed'],
+      suggestions: [{ label: 'Turn the challenge on', set: { challenge: 'on' } }],
       ask: 'reboot',
     }),
   ],
   predictions: [
     {
       id: 'packets',
-      question:
-        'With every safeguard on, the first call takes four packets between A and S. How many does the second take?',
-      overrides: { ...SECURE, calls: 2, attack: 'none' },
-      premise: [metricIs('firstCallPackets', '=', 4)],
+      question: 'The first call took four packets. How many does the second take?',
+      run: 'secure',
       metric: 'packetsPerCall',
       choices: [
-        answer('Two: just the call and its result', '=', 2),
+        answer('Two: the call and its result', '=', 2),
         answer('Four: each call is challenged', '=', 4),
         answer('Six: each call needs a new key', '=', 6),
       ],
       because:
-        'Only a key holder can encrypt a higher sequence number, so the call itself proves that it is fresh. After the first call, security costs no extra packets.',
-      reveal: {
-        from: { kind: 'rpcEnded' },
-        to: { kind: 'rpcEnded', nth: 2 },
-        highlight: ['CALL #2', 'RESULT'],
-      },
+        'Only a key holder can encrypt a higher sequence number, so the call itself proves that it is new. After the first call, security costs no extra packets.',
+      reveal: { to: { kind: 'rpcEnded', nth: 2 }, highlight: ['CALL #2', 'S: Last number'] },
     },
     {
       id: 'reboot',
       question:
-        'S checks tickets and sequence numbers, but never challenges. It reboots, and Eve replays CALL #1. What does S do?',
-      overrides: { ...SECURE, challenge: 'off', calls: 1, attack: 'replay' },
-      interventions: [{ time: 200e6, action: 'reboot', target: 'S' }],
-      premise: [{ occurs: { kind: 'attackTried', after: { kind: 'crash', entity: 'S' } } }],
+        'Eve replays CALL #1, and it reaches S twice. How many of the two copies does S pay?',
+      run: 'unchallenged',
       metric: 'replaysExecuted',
-      choices: [answer('It rejects the call', '=', 0), answer('It pays a second time', '=', 1)],
+      choices: [
+        answer('Neither of them', '=', 0),
+        answer('Both of them', '=', 2),
+        answer('Only the first', '=', 1),
+      ],
       because:
-        'The reboot erased the last sequence number, and the recorded ticket is still genuine. A challenge would have stopped the replay, because Eve cannot encrypt a new nonce.',
-      reveal: { from: { kind: 'rpcEnded' }, to: END, highlight: ['replayed CALL', 'S: Paid'] },
+        'The reboot erased the last sequence number, and the recorded ticket is still genuine. S pays once, and only then knows #1 again.\n\nA challenge stops even the first copy, because Eve cannot encrypt a new nonce.',
+      reveal: {
+        from: { kind: 'crash' },
+        to: END,
+        show: {
+          ...PARTIES,
+          messages: ['*CALL*', 'CHALLENGE*', '*RESPONSE*', 'pay*', 'S: rejects*'],
+        },
+        highlight: ['pay 10 again'],
+        compare: {
+          run: 'challenged',
+          from: { kind: 'crash' },
+          at: END,
+          highlight: ['rejects*'],
+          place: 'below',
+        },
+      },
     },
   ],
   invariants: ['only-key-holders', 'keys-stay-secret'],
@@ -147,17 +179,30 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'secureRejected', where: { reason: 'wrong nonce' } } }, ENCRYPTED],
       text: 'S does not know the conversation, so it challenges Eve’s call. Without the key Eve cannot encrypt the nonce, so S rejects her response. Nothing is paid twice.',
     }),
+    outcome('The checksum exposes the forgery', {
+      when: [{ occurs: { kind: 'secureRejected', where: { reason: 'bad checksum' } } }, ENCRYPTED],
+      text: 'Without the conversation key, Eve cannot give her packet a correct checksum, so its receiver rejects it.',
+    }),
     outcome('The conversation stays secure', {
       when: [],
       text: 'No replay or forgery is accepted.',
     }),
   ],
   takeaway: {
+    title: 'A key proves who, and a nonce proves when',
+    picture: {
+      run: 'secure',
+      from: BEGUN,
+      at: RETURNED,
+      show: { machines: ['K', 'A', 'S'], cards: false },
+      compare: opened(RETURNED),
+    },
+    sources:
+      'The protocol is written from memory of Birrell, “Secure Communication Using Remote Procedure Calls” (1985), and is not checked against the paper. A toy cipher stands in for DES.',
     text: 'A shared key shows who wrote a message, but not when. Sequence numbers stop replays within a conversation, and a challenge stops them after the server has forgotten it.',
     today:
       'Kerberos issues tickets and session keys. TLS 1.3 early data skips the challenge, and can be replayed.',
-    omits:
-      'Real cryptography (the cipher is a toy), encryption time, key expiry and denial of service.',
+    omits: 'The model has no real cryptography, encryption time, key expiry or denial of service.',
     next: 'forged-capability',
   },
 }

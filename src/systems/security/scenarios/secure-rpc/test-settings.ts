@@ -5,7 +5,7 @@ export const settings: TestSettings = {
   scale: { calls: 30 },
   otherAnswers: [
     { prediction: 'packets', parameters: { calls: 1 }, answer: /^Four/ },
-    { prediction: 'reboot', parameters: { challenge: 'on' }, answer: /rejects/ },
+    { prediction: 'reboot', parameters: { challenge: 'on' }, answer: /^Neither/ },
   ],
   outage: [
     {
