@@ -27,7 +27,7 @@ test('the matrix fills as the run goes; a cell selects what made it so', async (
   await app.file('e2e/fixtures/group.scenario.json')
   await page.keyboard.press('End')
   const missed = matrix(page).getByRole('button', {
-    name: /F2’s fs2 process, [A-Z]+ of .*: missed it/,
+    name: /F2’s fs2 process, QUERY of A’s client: missed it/,
   })
   await expect(missed).toHaveText('×')
   await expect(matrix(page).locator('button')).toHaveCount(12)

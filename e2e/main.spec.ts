@@ -94,7 +94,7 @@ test('what if: a lost frame creates a second run for comparison, and can be remo
   await app.fixture('message-exchange')
   const before = (await app.fingerprint.textContent()) ?? ''
   const inspector = app.page.getByRole('region', { name: 'Inspector' })
-  const onFrame = inspector.getByRole('heading', { name: /SEND 1/ })
+  const onFrame = inspector.getByRole('heading', { name: /^REQUEST from A/ })
   for (let i = 0; i < 6 && !(await onFrame.isVisible()); i++) {
     await app.page.keyboard.press('PageDown')
   }

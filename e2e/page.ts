@@ -113,6 +113,8 @@ export class AppPage {
     await this.page.getByRole('button', { name: 'Details', exact: true }).click()
     await expect(this.fingerprint).toBeAttached()
     await this.whole()
+    // Messages have their names once the machines are drawn.
+    await expect(this.stage.locator('svg')).toBeAttached()
   }
 
   /** From here on no key is ahead of the run. */

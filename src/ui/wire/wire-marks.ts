@@ -33,6 +33,8 @@ export class WireMarks {
   /** Told the sentence about the window. */
   private readonly say: (words: string) => void
   private timer = 0
+  /** It also changes when the labels of messages have loaded. */
+  private grown = 0
   private scene: WireScene | null = null
 
   constructor(store: StoreApi<Store>, element: HTMLElement, say: (words: string) => void) {
@@ -50,7 +52,9 @@ export class WireMarks {
     const before = this.scene
     if (scene === before) return
     this.scene = scene
-    if (before && sameView(before, scene)) return
+    const { grown } = this.store.getState()
+    if (before && sameView(before, scene) && grown === this.grown) return
+    this.grown = grown
     clearTimeout(this.timer)
     this.timer = setTimeout(() => this.build(), REST_MS) as unknown as number
   }

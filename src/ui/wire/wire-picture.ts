@@ -138,6 +138,7 @@ export class WirePicture {
       s.veilFrom,
       s.run,
       s.other,
+      s.grown,
       ...runs.map(({ index }) => index.done),
     ]
     const same = now.length === this.drawn.length && now.every((v, i) => v === this.drawn[i])

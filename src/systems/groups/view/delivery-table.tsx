@@ -1,5 +1,6 @@
 /** Members by messages, a sign for each; the arrow keys walk through it, Enter selects what made it so. */
 import { type KeyboardEvent, memo, type ReactElement, useRef, useState } from 'react'
+import { hasMessageLabels } from '../../../analysis/message-labels.ts'
 import { exchangeName } from '../../../analysis/names.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
@@ -101,6 +102,7 @@ export function DeliveryTable({ run, grid }: Props): ReactElement {
                 states={grid.cells.slice(r * width, (r + 1) * width).map(({ state }) => state)}
                 row={r}
                 first={grid.earlier}
+                isLabelled={hasMessageLabels(trace)}
                 stop={r === row ? column : -1}
                 says={(c) => cellWords(trace, grid, r, c)}
                 open={open}
@@ -136,6 +138,8 @@ interface RowProps {
   readonly row: number
   /** Which message its first cell is about. */
   readonly first: number
+  /** The names of messages change once their labels have loaded. */
+  readonly isLabelled: boolean
   /** The column that Tab stops at, -1 where it is in another row. */
   readonly stop: number
   readonly says: (column: number) => string
@@ -170,6 +174,7 @@ const Row = memo(
     before.name === now.name &&
     before.row === now.row &&
     before.first === now.first &&
+    before.isLabelled === now.isLabelled &&
     before.stop === now.stop &&
     before.states.join() === now.states.join(),
 )
