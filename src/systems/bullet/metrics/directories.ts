@@ -12,13 +12,24 @@ export const swapsRefused = counting('swapsRefused', 'swapRefused')
 /** Intentions applied. */
 export const rollForwards = counting('rollForwards', 'rolledForward')
 
-/** Versions that were once current and are no ancestors of the final one. */
+/** Returns whether every directory server that held a name has since lost its disk. */
+function allDisksLost(context: FoldContext): () => boolean {
+  const hasNames = new Map<EntityId, boolean>()
+  context.on('nameLinked', ({ entity }) => void hasNames.set(context.parentOf(entity), true))
+  context.on(['diskLost', 'diskReplaced'], ({ entity }) => {
+    if (hasNames.has(context.parentOf(entity))) hasNames.set(context.parentOf(entity), false)
+  })
+  return () => hasNames.size > 0 && ![...hasNames.values()].includes(true)
+}
+
+/** Versions that were once current and are no ancestors of the final one; all of them if no disk is left. */
 export const lostUpdates: Metric = {
   name: 'lostUpdates',
   start(context) {
     const madeFrom = new Map<number, number>()
     const denoted = new Map<number, Set<number>>()
     const last = new Map<number, number>()
+    const isLost = allDisksLost(context)
     context.on('basedOn', ({ version, base }) => void madeFrom.set(version, base))
     context.on('nameLinked', ({ entry, version }) => {
       if (version === 0) return
@@ -28,6 +39,7 @@ export const lostUpdates: Metric = {
       last.set(entry, version)
     })
     return () => {
+      if (isLost()) last.clear()
       let lost = 0
       for (const [name, versions] of denoted) {
         const kept = new Set<number>()
@@ -140,7 +152,8 @@ export function directoryState(context: FoldContext): () => string | null {
     if (host !== restarted) return
     found = mode === 'waits' ? 'waits' : stateOf(denotes.get(host) ?? 0)
   })
-  return () => (any ? (found ?? stateOf(last)) : null)
+  const isLost = allDisksLost(context)
+  return () => (any ? (found ?? stateOf(isLost() ? 0 : last)) : null)
 }
 
 export const DIRECTORY_METRICS: readonly Metric[] = [

@@ -35,13 +35,13 @@ function watchReads(context: FoldContext, ended: (read: Read) => void): void {
   })
 }
 
-/** Saves of which a reader has bytes in one file, at the worst. */
+/** Saves of which a reader has bytes in one file, at the worst; null if no read succeeded. */
 export const versionsMixed: Metric = {
   name: 'versionsMixed',
   start(context) {
-    let worst = 0
-    watchReads(context, ({ saves }) => {
-      worst = Math.max(worst, saves.size)
+    let worst: number | null = null
+    watchReads(context, ({ saves, outcome }) => {
+      if (outcome !== 'failed') worst = Math.max(worst ?? 0, saves.size)
     })
     return () => worst
   },
@@ -97,7 +97,7 @@ export const consistencyFrames: Metric = {
   },
 }
 
-/** Versions that some server has when the run ends; what a crash took from memory is not among them. */
+/** Versions that some server has when the run ends; those lost in a crash or with a disk do not count. */
 export const versionsLive: Metric = {
   name: 'versionsLive',
   start(context) {
@@ -119,9 +119,10 @@ export const versionsLive: Metric = {
     context.on('versionGone', ({ entity, version, reason }) => {
       if (reason !== 'neverCommitted') of(entity).delete(version)
     })
-    context.on('crash', ({ entity }) => {
-      for (const [version, onDisk] of has.get(entity) ?? [])
-        if (!onDisk) has.get(entity)?.delete(version)
+    context.on(['crash', 'diskLost', 'diskReplaced'], ({ type, entity }) => {
+      const isCrash = type === 'crash'
+      const its = has.get(isCrash ? entity : context.parentOf(entity))
+      for (const [version, onDisk] of its ?? []) if (onDisk !== isCrash) its?.delete(version)
     })
     return () => new Set([...has.values()].flatMap((its) => [...its.keys()])).size
   },

@@ -21,7 +21,7 @@ export const GENERAL_ARGS = {
   order: arg.oneOf(['attack', 'retreat'], 'the commander’s order'),
   commander: arg.oneOf(['loyal', 'traitor'], 'the commander’s loyalty', 'loyal'),
   traitors: arg.number('how many of the last lieutenants are traitors', 0),
-  strategy: arg.oneOf(['split', 'silent', 'random', 'conspiring'], 'what traitors send', 'split'),
+  strategy: arg.oneOf(['split', 'silent', 'random', 'conspiring', 'late'], 'what traitors send', 'split'),
   verification: arg.flag('whether signatures are checked', 'on'),
   timeout: arg.flag('whether round 1 can end without an order', 'on'),
 }
@@ -104,7 +104,10 @@ export class General {
       const path = [...order.path, this.number]
       for (const to of this.others.filter((each) => !path.includes(each))) {
         yield* this.receiveUntil(start + count++ * MESSAGE_NS)
-        const value = strategy === 'loyal' ? order.value : yield* this.lie(strategy, to)
+        let value: OrderValue | null = order.value
+        if (strategy === 'late') value = this.passSecretly(value, path, to)
+        else if (strategy !== 'loyal') value = yield* this.lie(strategy, to)
+        if (value === null) continue
         const signatures = this.isSigned ? sign({ ...order, value, path }, hasKey) : []
         const about = { of: this.self, what: 'order', number: ++this.sent }
         const words = [ORDERS.indexOf(value), path.length, ...path, ...signatures]
@@ -118,6 +121,17 @@ export class General {
         })
       }
     }
+  }
+
+  /**
+   * A traitorous commander orders an attack, but also signs a retreat. The traitors pass that among themselves for as
+   * many rounds as they can, and then reveal it to one lieutenant. Null sends nothing.
+   */
+  private passSecretly(value: OrderValue, path: readonly number[], to: number): OrderValue | null {
+    const staysSecret = path.length <= Math.min(this.args.m, this.args.traitors)
+    const isNext = to === (staysSecret ? this.generals.length + 1 - path.length : COMMANDER + 1)
+    if (this.number === COMMANDER) return isNext ? 'retreat' : 'attack'
+    return isNext && value === 'retreat' ? value : null
   }
 
   /** Conspirators reinforce a traitorous commander's split, and contradict a loyal commander. */

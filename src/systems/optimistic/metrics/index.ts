@@ -29,7 +29,7 @@ const conflictPercent: Metric = {
   },
 }
 
-/** Acknowledged increments that the final audit does not find, on pages that were never removed. */
+/** Acknowledged increments that the final audit does not find, on pages that were never removed. Null unless the audit finishes. */
 const lostUpdates = metricPerInstance(
   { 'booking-clerk': 'server', 'booking-auditor': 'server' },
   'sum',
@@ -40,7 +40,8 @@ const lostUpdates = metricPerInstance(
       const written = new Map<EntityId, number[]>()
       const sold = new Map<number, number>()
       let audit: { entity: EntityId; sold: Map<number, number> } | undefined
-      let lost: number | null = null
+      let lost = 0
+      let isAudited = false
       context.on('bookingBegun', ({ entity, round }) => {
         written.set(entity, [])
         if (round === 0) audit = { entity, sold: new Map(sold) }
@@ -49,14 +50,15 @@ const lostUpdates = metricPerInstance(
         value === 0 ? sold.set(page, Number.NEGATIVE_INFINITY) : written.get(entity)?.push(page),
       )
       context.on('bookingEnded', ({ entity, outcome }) => {
+        if (outcome === 'audited') isAudited = true
         if (outcome === 'committed')
           for (const page of written.get(entity) ?? []) sold.set(page, (sold.get(page) ?? 0) + 1)
       })
       context.on('bookingRead', ({ entity, page, value }) => {
         if (entity === audit?.entity)
-          lost = (lost ?? 0) + Math.max(0, (audit.sold.get(page) ?? 0) - value)
+          lost += Math.max(0, (audit.sold.get(page) ?? 0) - value)
       })
-      return () => lost
+      return () => (isAudited ? lost : null)
     },
   },
 )

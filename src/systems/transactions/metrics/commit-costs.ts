@@ -40,19 +40,20 @@ const criticalPathMs: Metric = {
   },
 }
 
-/** The mean time for which a lock is held; null if one is never released. */
+/** The mean time for which a lock is held; null while a transaction is unfinished. */
 const lockHoldMs: Metric = {
   name: 'lockHoldMs',
   start(context) {
-    const since = new Map<EntityId, number>()
-    const held: number[] = []
-    context.on('change:lockHolder', ({ entity, after, time }) => {
-      const from = since.get(entity)
-      if (from !== undefined) held.push(time - from)
-      if (after >= 0) since.set(entity, time)
-      else since.delete(entity)
+    const open = unfinished(context)
+    // A lock that recovery takes again counts as held throughout.
+    const since = new Map<string, number>()
+    const held = new Map<string, number>()
+    context.on('change:lockHolder', ({ entity, before, after, time }) => {
+      const [released, taken] = [`${entity} ${before}`, `${entity} ${after}`]
+      if (before >= 0) held.set(released, time - (since.get(released) ?? time))
+      if (after >= 0 && !since.has(taken)) since.set(taken, time)
     })
-    return () => (since.size > 0 ? null : meanMs(held))
+    return () => (open().size > 0 ? null : meanMs([...held.values()]))
   },
 }
 

@@ -66,7 +66,7 @@ export const recoveryMessages = messages(
 /** Log records whose writer waited for the disk. */
 export const forcedWrites = counting('forcedWrites', 'logForced')
 
-/** The mean time from the commit request to the decision. */
+/** The mean time from the commit request to the commit point, of the transactions that reach it. */
 export const commitMs: Metric = {
   name: 'commitMs',
   start(context) {
@@ -74,10 +74,16 @@ export const commitMs: Metric = {
     let count = 0
     let total = 0
     context.on(['commitBegun', 'commitAsked'], ({ entity, time }) => void open.set(entity, time))
-    context.on(['decided', 'flagSet'], ({ entity, time }) => {
+    let isStored = true
+    context.on('stablePutClose', ({ outcome }) => {
+      isStored = outcome === 'done'
+    })
+    context.on(['decided', 'flagSet'], (record) => {
+      const { entity, time } = record
       const since = open.get(entity)
       if (since === undefined) return
       open.delete(entity)
+      if (record.type === 'decided' ? record.decision !== 'commit' : !isStored) return
       total += time - since
       count++
     })

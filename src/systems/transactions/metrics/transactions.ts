@@ -47,10 +47,16 @@ function books(run: FoldContext): Books {
   let last = ''
   let committed = false
   let kept = false
+  const lostDisks = new Set<EntityId>()
   context.on('balanceIs', ({ page, balance }) => {
     kept = true
-    now.set(page, balance)
+    if (lostDisks.size < 2) now.set(page, balance)
   })
+  // Without either disk, the balances in memory are not the accounts.
+  context.on('diskLost', ({ entity }) => {
+    if (lostDisks.add(entity).size === 2) now.clear()
+  })
+  context.on('diskReplaced', ({ entity }) => void lostDisks.delete(entity))
   context.on('crash', () => now.clear())
   context.on('transactionOpen', ({ entity }) => {
     const name = context.localName(entity)
@@ -80,7 +86,7 @@ function books(run: FoldContext): Books {
   return { now, before, after, isCommitted: () => committed, isKept: () => kept }
 }
 
-/** `before`, `after`, `half` (a mixture), `wrong` (neither) or `unread` since a crash. Null without accounts. */
+/** `before`, `after`, `half` (a mixture), `wrong` (neither) or `unread` since a crash or the loss of both disks. Null without accounts. */
 export function transactionState(context: FoldContext): () => string | null {
   const { now, before, after, isKept } = books(context)
   return () => {

@@ -35,7 +35,7 @@ const file = { servers: FILES, ...bound('fileKB', 'files') }
 export const immutableVersions: ScenarioDocument = {
   format: 1,
   id: 'immutable-versions',
-  revision: 3,
+  revision: 4,
   title: 'Immutable files: the Bullet server',
   subtitle: 'The file that never changes',
   section: 'Fault tolerance',

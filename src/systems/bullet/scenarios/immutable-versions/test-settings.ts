@@ -6,4 +6,42 @@ export const settings: TestSettings = {
     { prediction: 'mixed', parameters: { files: 'immutable' }, answer: /^All old/ },
     { prediction: 'survives', parameters: { replyAfterDisk: 'on' }, answer: /^The new/ },
   ],
+  outage: [
+    {
+      faults: [
+        '4500ms:wreck:F1/disk',
+        '4500ms:wreck:F2/disk',
+        '4500ms:crash:F1',
+        '4500ms:crash:F2',
+      ],
+      expected: {
+        versionsMixed: null,
+        consistencyFrames: { notHealth: 'It measures work done.' },
+        versionsLive: 0,
+        recoveredState: { text: 'lost' },
+        readMs: null,
+        transferMs: null,
+        transferKBps: null,
+        largestMoveBytes: { notHealth: 'It covers what succeeded before the fault.' },
+        memoryAloneSeconds: null,
+        collectedAfterHours: null,
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'immutability prevents torn reads',
+      metric: 'versionsMixed',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { files: 'in-place' } },
+    },
+    {
+      claim: 'immutable copies need no validation',
+      metric: 'consistencyFrames',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { files: 'in-place' } },
+    },
+  ],
 }

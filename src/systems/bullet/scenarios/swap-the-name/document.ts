@@ -39,7 +39,7 @@ const station = { processor: 'amoeba', buffers: 32 }
 export const swapTheName: ScenarioDocument = {
   format: 1,
   id: 'swap-the-name',
-  revision: 5,
+  revision: 6,
   title: 'Atomic update by renaming',
   subtitle: 'Compare-and-swap on a directory entry',
   section: 'Fault tolerance',

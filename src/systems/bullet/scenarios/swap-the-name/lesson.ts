@@ -204,6 +204,10 @@ export const lesson: Lesson = {
       text: 'Both directory servers served alone, and the name referred to a different version at each. Two servers cannot tell a partition from a crash.',
       lesson: 'price-of-consistency',
     }),
+    outcome('The directory was lost', {
+      when: [metricIs('lostUpdates', '>', 0), metricIs('recoveredState', '=', 'nothing')],
+      text: 'No directory server has a disk that holds the name. The files may survive, but nothing refers to them.',
+    }),
     outcome('An update was lost', {
       when: [metricIs('lostUpdates', '>', 0)],
       text: 'The name once referred to an edit that the final version does not build on.',

@@ -6,4 +6,34 @@ export const settings: TestSettings = {
     { prediction: 'lost', parameters: { comparison: 'on' }, answer: /kept/ },
     { prediction: 'after-crash', parameters: { servers: 2, editors: 4 }, answer: /old/ },
   ],
+  outage: [
+    {
+      faults: ['6s:wreck:D1/disk', '6s:wreck:D2/disk'],
+      expected: {
+        lostUpdates: 4,
+        swapsRefused: { notHealth: 'It covers what succeeded before the fault.' },
+        rollForwards: { notHealth: 'It covers what succeeded before the fault.' },
+        namesForked: 0,
+        recoveredState: { text: 'nothing' },
+        updateMs: { notHealth: 'It covers what succeeded before the fault.' },
+        oneCopySeconds: null,
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'the comparison prevents lost updates',
+      metric: 'lostUpdates',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { comparison: 'off' } },
+    },
+    {
+      claim: 'a partition, unlike a crash, forks the name',
+      metric: 'namesForked',
+      effect: 'raises',
+      with: { parameters: { partner: 'cut-off' } },
+      without: { parameters: { partner: 'dies' } },
+    },
+  ],
 }

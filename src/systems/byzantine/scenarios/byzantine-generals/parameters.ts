@@ -29,6 +29,7 @@ export const parameters: readonly Parameter[] = [
       silent: 'send nothing',
       random: 'send random orders',
       conspiring: 'conspire and share keys',
+      late: 'reveal a second order late',
     },
   }),
   choiceParameter('order', 'Order', {

@@ -26,6 +26,13 @@ export const settings: TestSettings = {
     },
   ],
   causes: [
+    ...[1, 2, 3].map((m) => ({
+      claim: `round ${m + 1} spreads an order that ${m} traitors reveal late`,
+      metric: 'agreementViolations',
+      effect: 'lowers' as const,
+      with: { parameters: { algorithm: 'sm', strategy: 'late', commander: 'traitor', traitors: m - 1, n: m + 2, m } },
+      without: { parameters: { m: m - 1 } },
+    })),
     {
       claim: 'oral messages need more than 3m generals',
       metric: 'agreementViolations',

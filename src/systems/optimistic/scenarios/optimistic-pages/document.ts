@@ -13,7 +13,7 @@ const MACHINE = { processor: 'amoeba', buffers: 16 }
 export const optimisticPages: ScenarioDocument = {
   format: 1,
   id: 'optimistic-pages',
-  revision: 1,
+  revision: 2,
   title: 'Optimistic concurrency control',
   subtitle: 'Work first, compare later',
   section: 'Structure',

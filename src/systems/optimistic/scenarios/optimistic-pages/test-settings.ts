@@ -6,4 +6,32 @@ export const settings: TestSettings = {
     { prediction: 'lost', parameters: { validation: 'reads-and-writes' }, answer: /^2/ },
     { prediction: 'odds', parameters: { pagesTouched: 8, rounds: 5 }, answer: /^Most/ },
   ],
+  outage: [
+    {
+      faults: ['0ms:crash:B'],
+      expected: {
+        commits: 0,
+        aborts: 0,
+        conflictPercent: null,
+        lostUpdates: null,
+        pagesCopied: { notHealth: 'It measures work done.' },
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'validation prevents lost updates',
+      metric: 'lostUpdates',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { validation: 'off' } },
+    },
+    {
+      claim: 'larger transactions conflict more often',
+      metric: 'aborts',
+      effect: 'raises',
+      with: { parameters: { workload: 'random', rounds: 10, pagesTouched: 8 } },
+      without: { parameters: { pagesTouched: 1 } },
+    },
+  ],
 }

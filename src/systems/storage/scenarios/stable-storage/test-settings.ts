@@ -6,4 +6,43 @@ export const settings: TestSettings = {
     { prediction: 'concurrent', parameters: { copies: 'one-after-the-other' }, answer: /^100/ },
     { prediction: 'between', parameters: { cutAfter: 1 }, answer: /^100/ },
   ],
+  outage: [
+    {
+      parameters: { cutAfter: 0 },
+      faults: ['0ms:wreck:S/disk1', '0ms:wreck:S/disk2'],
+      expected: { diskOps: null, stablePutMs: null, recoveredState: { text: 'lost' } },
+    },
+    {
+      parameters: { cutAfter: 0 },
+      faults: ['250ms:wreck:S/disk1', '250ms:wreck:S/disk2'],
+      expected: {
+        diskOps: { notHealth: 'It covers what succeeded before the fault.' },
+        stablePutMs: { notHealth: 'It covers what succeeded before the fault.' },
+        recoveredState: { text: 'lost' },
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'writing in turn leaves one good copy',
+      metric: 'recoveredState',
+      effect: 'changes',
+      with: {},
+      without: { parameters: { copies: 'concurrent' } },
+    },
+    {
+      claim: 'checksums reveal the torn block',
+      metric: 'recoveredState',
+      effect: 'changes',
+      with: {},
+      without: { parameters: { checksums: 'off' } },
+    },
+    {
+      claim: 'overlapping writes are faster',
+      metric: 'stablePutMs',
+      effect: 'lowers',
+      with: { parameters: { copies: 'concurrent' } },
+      without: { parameters: { copies: 'one-after-the-other' } },
+    },
+  ],
 }

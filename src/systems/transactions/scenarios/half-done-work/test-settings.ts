@@ -6,4 +6,20 @@ export const settings: TestSettings = {
     { prediction: 'states', parameters: { failure: 'disk' }, answer: /^Two/ },
     { prediction: 'cut', parameters: { atomic: 'on' }, answer: /finished/ },
   ],
+  outage: [
+    {
+      parameters: { failAtMs: 0 },
+      faults: ['170ms:crash:F'],
+      expected: { recoveredState: { text: 'unread' }, recoveryMs: null, balanceErrorUnits: null },
+    },
+  ],
+  causes: [
+    {
+      claim: 'the transaction keeps the sum of the balances',
+      metric: 'balanceErrorUnits',
+      effect: 'changes',
+      with: {},
+      without: { parameters: { atomic: 'off' } },
+    },
+  ],
 }

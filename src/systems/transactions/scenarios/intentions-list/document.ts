@@ -35,7 +35,7 @@ const fault = (action: string, timeMs: Term, when: readonly Condition[]): Placed
 export const intentionsList: ScenarioDocument = {
   format: 1,
   id: 'intentions-list',
-  revision: 2,
+  revision: 3,
   title: 'Intentions lists',
   subtitle: 'The bit that decides',
   section: 'Fault tolerance',

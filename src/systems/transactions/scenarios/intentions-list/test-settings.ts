@@ -10,4 +10,39 @@ export const settings: TestSettings = {
     },
     { prediction: 'relative', parameters: { intentions: 'absolute' }, answer: /^None/ },
   ],
+  outage: [
+    {
+      parameters: { cutAfter: 0 },
+      faults: ['900ms:crash:F'],
+      expected: {
+        recoveredState: { text: 'unread' },
+        balanceErrorUnits: null,
+        replays: 0,
+        listsDiscarded: 0,
+        commitMs: null,
+        recoveryMs: null,
+      },
+    },
+    {
+      parameters: { cutAfter: 0 },
+      faults: ['600ms:wreck:F/disk1', '600ms:wreck:F/disk2'],
+      expected: {
+        recoveredState: { text: 'unread' },
+        balanceErrorUnits: null,
+        replays: 0,
+        listsDiscarded: 0,
+        commitMs: null,
+        recoveryMs: null,
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'idempotent entries make a redo harmless',
+      metric: 'balanceErrorUnits',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { intentions: 'relative' } },
+    },
+  ],
 }

@@ -6,4 +6,32 @@ export const settings: TestSettings = {
     { prediction: 'flat', parameters: { nesting: 'on' }, answer: /stays/ },
     { prediction: 'top-abort', parameters: { childCommit: 'at-once' }, answer: /^Yes/ },
   ],
+  outage: [
+    {
+      faults: ['0ms:crash:D'],
+      expected: {
+        actionsRedone: { notHealth: 'It measures work done.' },
+        childAborts: 'higher',
+        topAborts: 1,
+        bookingMs: null,
+        recoveredState: { text: 'free' },
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'nesting saves repeated bookings',
+      metric: 'actionsRedone',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { nesting: 'off' } },
+    },
+    {
+      claim: 'a provisional commit can be undone',
+      metric: 'recoveredState',
+      effect: 'changes',
+      with: { parameters: { end: 'abort' } },
+      without: { parameters: { childCommit: 'at-once' } },
+    },
+  ],
 }

@@ -6,4 +6,46 @@ export const settings: TestSettings = {
     { prediction: 'links', parameters: { failure: 'crash', cleanup: 'off' }, answer: /^None/ },
     { prediction: 'leak', parameters: { cleanup: 'on' }, answer: /^All are/ },
   ],
+  outage: [
+    {
+      faults: ['310ms:destroy:A.manager'],
+      expected: {
+        resourcesLeaked: 2,
+        cleanupMs: null,
+        messagesPerLink: { notHealth: 'It measures work done.' },
+        fewestLinkMessages: { notHealth: 'It measures work done.' },
+        forcedWrites: { notHealth: 'It measures work done.' },
+      },
+    },
+  ],
+  causes: [
+    {
+      claim: 'the transaction cleans up after its owner',
+      metric: 'resourcesLeaked',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { cleanup: 'off' } },
+    },
+    {
+      claim: 'probes detect the failure',
+      metric: 'cleanupMs',
+      effect: 'lowers',
+      with: {},
+      without: { parameters: { detectionSeconds: 10 } },
+    },
+    {
+      claim: 'recoverable state needs a vote',
+      metric: 'messagesPerLink',
+      effect: 'raises',
+      with: { parameters: { failure: 'none' } },
+      without: { parameters: { servers: 3 } },
+    },
+    {
+      claim: 'moving the coordinator avoids blocking',
+      metric: 'resourcesLeaked',
+      effect: 'lowers',
+      with: { parameters: { failure: 'commit', coordinator: 'moved' } },
+      without: { parameters: { coordinator: 'at-client' } },
+    },
+  ],
 }

@@ -25,7 +25,7 @@ const CAMELOT = 'Presumed abort, all participants update (Camelot; Lampson and L
 export const twoPhaseCommit: ScenarioDocument = {
   format: 1,
   id: 'two-phase-commit',
-  revision: 2,
+  revision: 3,
   title: 'Two-phase commit',
   subtitle: 'All of us or none',
   section: 'Fault tolerance',
@@ -187,7 +187,7 @@ export const twoPhaseCommit: ScenarioDocument = {
   metrics: [
     metric('messagesSent', 'Protocol messages'),
     metric('forcedWrites', 'Forced writes'),
-    metric('commitMs', 'Time from PREPARE to the decision', 'ms'),
+    metric('commitMs', 'Time from PREPARE to the commit point', 'ms'),
     metric('participantState', 'State of the participants'),
     metric('decisionsDiffering', 'Machines that decided differently'),
   ],
