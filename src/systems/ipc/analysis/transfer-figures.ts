@@ -33,6 +33,46 @@ export function addMemoryFigure(lesson: Lesson): void {
   })
 }
 
+export function addSegmentFigure(lesson: Lesson): void {
+  const grants = lesson.records('granted')
+  const closes = lesson.records('sendClose')
+  const writes = lesson.records('segmentWritten')
+  lesson.figure('segment', (now) => {
+    const [grant] = now.past(grants, 1)
+    if (!grant) return { type: 'slots', title: 'No segment has been granted', rows: [] }
+    const { host, start, bytes, rights, entity } = grant
+    const written = now.past(writes)
+    const isInside = (write: (typeof writes)[number]): boolean =>
+      write.start >= start && write.start + write.bytes <= start + bytes
+    const isFull =
+      rights === 'read' || written.some((each) => each.entity === entity && isInside(each))
+    const isOpen = now.past(closes, 1)[0]?.entity !== entity
+    const server = lesson.setup.hosts.find(({ name }) => name !== host)?.name
+    const label = `${server} may ${rights === 'read' ? 'read' : 'write'}`
+    const other: Chip = written.every(isInside)
+      ? { text: 'other data', tone: 'muted' }
+      : { text: 'overwritten', tone: 'loss' }
+    return {
+      type: 'slots',
+      title: `${host}’s memory`,
+      rows: [
+        {
+          cells: [isFull ? { text: 'page', tone: 'request' } : 'empty buffer'],
+          outlines: [
+            {
+              from: 0,
+              to: 0,
+              label: isOpen ? `segment: ${label}` : 'segment: access ended',
+              tone: isOpen ? 'request' : 'muted',
+            },
+          ],
+        },
+        { cells: [other] },
+      ],
+    }
+  })
+}
+
 export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, MessageStyle>): void {
   const { trace } = lesson
   const bars: (GanttBar & { readonly index: number; readonly row: string })[] = []

@@ -3,7 +3,12 @@ import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.
 import type { EntityId } from '../../../trace/record.ts'
 import { describeCalls } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
-import { addMemoryFigure, addStagesFigure, PACKET_BYTES } from './transfer-figures.ts'
+import {
+  addMemoryFigure,
+  addSegmentFigure,
+  addStagesFigure,
+  PACKET_BYTES,
+} from './transfer-figures.ts'
 
 const CLIENTS = ['page-client', 'program-loader']
 
@@ -17,7 +22,7 @@ interface Transfer {
 function describeSegments(lesson: Lesson): void {
   const clients = new Set(lesson.processes(...CLIENTS))
   for (const client of clients) lesson.row(0, client, 'Segment', [])
-  for (const record of lesson.records('granted', 'replied', 'sendClose')) {
+  for (const record of lesson.records('granted', 'sendClose')) {
     if (!clients.has(lesson.trace.parentOf(record.entity))) continue
     if (record.type === 'granted') {
       const { bytes, rights } = record
@@ -76,6 +81,7 @@ export function describeLesson(lesson: Lesson): void {
   addTimingFigures(lesson)
   const styles = describeTransfers(lesson)
   addMemoryFigure(lesson)
+  addSegmentFigure(lesson)
   addStagesFigure(lesson, styles)
   const withData = new Set(
     lesson
@@ -85,6 +91,7 @@ export function describeLesson(lesson: Lesson): void {
   )
   lesson.nameMessages(({ program, entity, type, code }) => {
     if (!CLIENTS.includes(program)) return undefined
+    if (program === 'page-client' && type === 'DATA') return { label: 'DATA', train: 'DATA' }
     if (type !== 'SEND' && type !== 'REPLY') return styles.get(entity)
     const name = code === 'ok' ? 'REPLY' : code.replace(/^(read|write|load) .*/, '$1').toUpperCase()
     return withData.has(entity) ? `${name} + page` : name

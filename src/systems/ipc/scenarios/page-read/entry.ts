@@ -27,6 +27,7 @@ export const entry: LibraryEntry = {
     step: 'rides',
     says: 'One packet is the data, the reply and the acknowledgement.',
   },
+  code: ['ipc/model/page-client.ts', 'ipc/model/page-server.ts', 'ipc/model/send-page.ts'],
   thumbnail: [
     LINES,
     ...arrow('req', 46, 28, 62, 82),

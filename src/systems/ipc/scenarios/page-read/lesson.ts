@@ -1,144 +1,109 @@
 import {
+  above,
   answer,
-  answerBetween,
   is,
-  isNot,
   type Lesson,
   metricIs,
+  outcome,
   step,
 } from '../../../../document/shorthand.ts'
 import { failedSends, OTHER_OUTCOMES } from '../shared.ts'
 
-const READ = is('direction', 'read')
-const WRITE = is('direction', 'write')
-const PIGGYBACKED = is('segments', 'on')
-const FAULTY_SERVER = isNot('trespass', 'none')
-const REPLIED = { kind: 'sendClose', entity: 'W.client/send1', where: { result: 'replied' } }
+const CALLED = { kind: 'sendOpen', entity: 'W.client/send1' }
 const RETURNED = { kind: 'sendClose', entity: 'W.client/send1' }
+const CALLED_AGAIN = { kind: 'sendOpen', entity: 'W.client/send2' }
+const RETURNED_AGAIN = { kind: 'sendClose', entity: 'W.client/send2' }
+const CORRECT = { trespass: 'none' }
+const WITH_SEGMENT = { figures: ['sequence', 'segment'] }
+const ONE_CALL = { from: CALLED, at: RETURNED, show: { cards: false, axis: 'time' } } as const
 
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'move',
+      title: 'Read with a separate transfer',
+      overrides: { ...CORRECT, segments: 'off' },
+    },
+    { id: 'read', title: 'Read with the page in the reply', overrides: CORRECT },
+    {
+      id: 'fetch',
+      title: 'Write with a separate transfer',
+      overrides: { ...CORRECT, segments: 'off', direction: 'write' },
+    },
+    {
+      id: 'write',
+      title: 'Write with the page in the request',
+      overrides: { ...CORRECT, direction: 'write' },
+    },
+    {
+      id: 'unchecked',
+      title: 'Without the access check',
+      overrides: { trespass: 'outside', grantCheck: 'off' },
+    },
+    { id: 'checked', title: 'With the access check', overrides: { trespass: 'outside' } },
+  ],
   story: [
-    step('ask', 'Remote file access', {
-      at: { ms: 0 },
-      text: 'Workstation W has no disk. It accesses files on server F, one page of **{switch:pageBytes}** at a time.\n\nA V message holds only 32 bytes, so the page needs another way to travel.',
-      highlight: ['W', 'F'],
-      look: ['W.client', 'F.server'],
-      layer: 'message',
-    }),
-    step('grant', 'The client grants access to a buffer', {
-      at: { kind: 'packetOut', entity: 'W.client/send1/SEND.1' },
-      text: 'The request names a **segment**: a buffer in W’s memory that the server may access until it replies.',
-      highlight: ['W: Segment'],
-      look: ['W.client'],
-      layer: 'message',
-    }),
-    step('received', 'The server receives the request', {
+    step('received', 'A page does not fit in a message', {
+      from: CALLED,
       at: { kind: 'received', entity: 'W.client/send1' },
-      text: 'F can transfer the page with **MoveTo** or MoveFrom, a reliable transfer with its own packets.',
-      highlight: ['F', 'W: Segment'],
+      text: 'Diskless workstation W keeps its files on server F. A page has {switch:pageBytes}, but a V message holds only 32.\n\nSo the request grants a **segment**: a buffer in W’s memory that F may access until it replies.',
+      ...WITH_SEGMENT,
+      highlight: ['segment: *'],
       look: ['F.server', 'W.client'],
       layer: 'message',
+    }),
+    step('moves', 'The server moves the page', {
+      from: CALLED,
+      at: { kind: 'placed' },
+      text: 'F writes the page into the segment with **MoveTo**, which returns only when F knows that the data has arrived. Then F replies.',
+      ...WITH_SEGMENT,
+      highlight: ['DATA'],
       ask: 'frames',
     }),
-    step('rides', 'The reply carries the page', {
-      at: { kind: 'packetIn', entity: 'W.client/send1/REPLY.1' },
-      when: [PIGGYBACKED, READ],
-      text: 'This run uses **piggybacking**: up to 1,024 bytes travel in the REPLY, which has to be sent anyway. One packet is the data, the reply and the acknowledgement.',
-      highlight: ['REPLY + page'],
-      look: ['F.server'],
-      layer: 'message',
+    step('rides', 'The reply can carry the page', {
+      run: 'move',
+      ...ONE_CALL,
+      text: 'With **piggybacking**, the page travels in the REPLY, which has to be sent anyway. If it is lost, W repeats its request, so no ACK is needed.\n\nTwo packets replace four, and a read takes **{metric:pageReadMs@read}** instead of {metric:pageReadMs@move}.',
+      compare: { run: 'read', ...ONE_CALL, highlight: ['REPLY + page'], place: 'below' },
     }),
-    step('rode', 'The request carried the page', {
-      at: { kind: 'replied', entity: 'W.client/send1' },
-      when: [PIGGYBACKED, WRITE],
-      text: 'This run uses **piggybacking**: up to 1,024 bytes travel in the WRITE request, which has to be sent anyway.',
-      highlight: ['WRITE + page'],
-      look: ['F.server'],
-      layer: 'message',
+    step('rode', 'For a write, the request carries it', {
+      run: 'fetch',
+      ...ONE_CALL,
+      text: 'To write a page, F would have to fetch it from the segment with **MoveFrom**.\n\nPiggybacking the page on the request again saves a round trip: **{metric:pageWriteMs@write}** instead of {metric:pageWriteMs@fetch}.',
+      compare: { run: 'write', ...ONE_CALL, highlight: ['WRITE + page'], place: 'below' },
     }),
-    step('moves', 'The page needs its own packets', {
-      at: { kind: 'moveClose', entity: 'W.client/send1/move1' },
-      when: [is('segments', 'off')],
-      text: 'Without piggybacking, the page travels as DATA before F can reply. That adds a round trip to every page.',
-      highlight: ['DATA'],
-      look: ['F.server', 'W.client'],
-      layer: 'message',
-    }),
-    step('returned', 'The read completes', {
-      at: REPLIED,
-      when: [READ],
-      text: 'A page takes **{metric:pageReadMs}**, which includes a copy by each processor.',
-      highlight: ['Pages done'],
-      look: ['W.client'],
-      layer: 'message',
-      ask: 'wire',
-    }),
-    step('written', 'The write completes', {
-      at: REPLIED,
-      when: [WRITE],
-      text: 'A page takes **{metric:pageWriteMs}**, which includes a copy by each processor.',
-      highlight: ['Pages done'],
-      look: ['W.client'],
-      layer: 'message',
-      ask: 'wire',
-    }),
-    step('refused', 'The kernel protects the client’s memory', {
-      at: { kind: 'change:text', entity: 'F.server/trespass', where: { after: 'refused' } },
-      when: [is('grantCheck', 'on'), FAULTY_SERVER],
-      text: 'On the second page, a bug makes the server call MoveTo on memory for which it has no grant. Its kernel **denies access**. Only the page that W asked for is transferred.',
-      highlight: ['access denied', 'Illegal MoveTo'],
-      look: ['F.server'],
-      layer: 'message',
-    }),
-    step('trespassed', 'The server corrupts the client’s memory', {
-      at: { kind: 'change:text', entity: 'F.server/trespass', where: { after: 'done' } },
-      when: [is('grantCheck', 'off'), FAULTY_SERVER],
-      text: 'On the second page, a bug makes the server call MoveTo on memory for which it has no grant. Nothing checks it, so the DATA **overwrites** W’s memory.',
-      highlight: ['DATA', 'Illegal MoveTo'],
-      look: ['F.server'],
-      layer: 'message',
+    step('refused', 'The segment protects the client', {
+      run: 'unchecked',
+      from: CALLED_AGAIN,
+      at: RETURNED_AGAIN,
+      text: 'A bug makes F call MoveTo with an address beyond the segment. Unchecked, the DATA overwrites W’s other data.\n\nThe kernel therefore checks every transfer against the segment, and **denies access** to the rest of W’s memory.',
+      ...WITH_SEGMENT,
+      show: { cards: false },
+      highlight: ['DATA', 'overwritten'],
+      compare: {
+        run: 'checked',
+        from: CALLED_AGAIN,
+        at: RETURNED_AGAIN,
+        highlight: ['access denied'],
+        place: 'below',
+      },
+      suggestions: [{ label: 'Turn the access check on', set: { grantCheck: 'on' } }],
     }),
   ],
   predictions: [
     {
       id: 'frames',
-      question:
-        'Suppose F sends a 512-byte page with MoveTo and then replies. How many packets does the read take?',
-      overrides: {
-        segments: 'off',
-        grantCheck: 'on',
-        trespass: 'none',
-        direction: 'read',
-        pageBytes: 512,
-      },
-      premise: [{ occurs: { kind: 'moveOpen', where: { bytes: 512 } } }],
-      reveal: { to: RETURNED, highlight: ['DATA', 'ACK'] },
+      question: 'How many packets does the whole read take?',
+      run: 'move',
+      reveal: { to: RETURNED, highlight: ['ACK', 'REPLY'] },
       metric: 'framesPerPage',
       choices: [
-        answer('Two: request, reply', '=', 2),
-        answer('Three: request, data, reply', '=', 3),
-        answer('Four: request, data, acknowledgement, reply', '=', 4),
-        answer('More than four', '>', 4),
+        answer('Four: the data is acknowledged', '=', 4),
+        answer('Three: nothing is acknowledged', '=', 3),
+        answer('Six: every packet is acknowledged', '=', 6),
       ],
       because:
-        'MoveTo waits for its own ACK before F can reply, so every page costs two round trips.',
-    },
-    {
-      id: 'wire',
-      question:
-        'The network carries about 370 bytes per ms. For how much of that time is it transmitting?',
-      premise: [metricIs('retransmissions', '=', 0)],
-      reveal: { to: RETURNED, figure: 'timing', highlight: ['Network'] },
-      metric: 'wireSharePercent',
-      unit: '%',
-      choices: [
-        answer('Under a fifth', '<', 20),
-        answerBetween('About a third', 20, 42),
-        answerBetween('About half', 42.0001, 65),
-        answer('Most of it', '>', 65),
-      ],
-      because:
-        'The sender copies every byte into its interface, and the receiver copies it out. Other kernel work takes the rest.',
+        'MoveTo waits for an ACK, and only then can F reply. The REPLY itself acknowledges the request, and ends F’s access to the segment.\n\nEvery page costs two round trips.',
     },
   ],
   invariants: ['segment-bounds', 'same-bytes'],
@@ -149,18 +114,40 @@ export const lesson: Lesson = {
       target: 'W.client/send1/REPLY.1',
       at: { ms: 0 },
     },
-    {
-      label: 'Turn the access check off',
-      set: { grantCheck: 'off' },
-      when: [is('grantCheck', 'on')],
-    },
+    { label: 'Use 4 KB pages', set: { pageBytes: 4096 } },
   ],
-  outcomes: [...failedSends('W.*/send*'), ...OTHER_OUTCOMES],
+  outcomes: [
+    ...failedSends('W.*/send*'),
+    outcome('The server corrupts the client’s memory', {
+      when: [
+        { occurs: { kind: 'change:text', entity: 'F.server/trespass', where: { after: 'done' } } },
+      ],
+      text: 'On the second page, F calls MoveTo on memory for which it has no grant. Nothing checks it, so the data overwrites W’s memory.',
+    }),
+    outcome('The page needs more than one packet', {
+      when: [above('pageBytes', 1024), metricIs('retransmissions', '=', 0)],
+      text: 'A packet carries at most 1,024 bytes, so the rest of the page needs a separate transfer. A page takes {metric:framesPerPage} packets.',
+      lesson: 'program-load',
+    }),
+    outcome('The kernel denies the illegal transfer', {
+      when: [
+        is('trespass', 'outside'),
+        metricIs('movesRefused', '>', 0),
+        metricIs('retransmissions', '=', 0),
+      ],
+      text: 'F’s MoveTo beyond the segment fails, and only the page that W asked for is transferred.',
+    }),
+    ...OTHER_OUTCOMES,
+  ],
   takeaway: {
+    title: 'Two packets instead of four',
+    picture: 'rides',
+    sources:
+      'The protocol and its timings follow Cheriton and Zwaenepoel, “The Distributed V Kernel and its Performance for Diskless Workstations” (1983). The figures are recalled or taken from lecture notes, and the processor costs are fitted to them.',
     text: '**Piggybacking** a page on the request or the reply cuts remote file access from four packets to two. Segments limit which memory a server can touch, and for how long.',
     today:
       'NFS carries data in READ replies and WRITE requests. RDMA grants access to registered memory regions.',
-    omits: 'Disks and caches: the file is in the server’s memory.',
+    omits: 'The model has no disks or caches: the file is in the server’s memory.',
     next: 'program-load',
   },
 }

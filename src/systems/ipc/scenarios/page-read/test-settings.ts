@@ -5,10 +5,9 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'frames',
-      parameters: { pageBytes: 4096 },
-      answer: /^More/,
+      parameters: { pageBytes: 3072 },
+      answer: /^Six/,
     },
-    { prediction: 'wire', parameters: { pageBytes: 4096 }, answer: /half/ },
   ],
   outage: [
     {
@@ -63,13 +62,6 @@ export const settings: TestSettings = {
       effect: 'raises',
       with: {},
       without: { parameters: { grantCheck: 'off' } },
-    },
-    {
-      claim: 'processor work leaves the network idle',
-      metric: 'wireSharePercent',
-      effect: 'lowers',
-      with: { parameters: { clock: '8' } },
-      without: { parameters: { clock: '10' } },
     },
   ],
 }

@@ -15,7 +15,7 @@ const MOVED = { kind: 'moveClose' }
 const EIGHT_PACKETS = { transferKB: 8, network: 'eth10' }
 const SLOW_RECEIVER = [{ time: 0, action: 'slow', target: 'W', amount: 40 }]
 const TO_SCALE = { cards: false, axis: 'time' } as const
-const WITH_MEMORY = { figures: ['sequence', 'memory'], show: { cards: false } }
+const WITH_MEMORY = { figures: ['sequence', 'memory'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -97,6 +97,7 @@ export const lesson: Lesson = {
       at: { kind: 'sendClose', entity: 'W.loader/send1', where: { result: 'replied' } },
       text: 'W reserves memory for all {switch:transferKB} before it asks, so every packet goes straight to its place.\n\nThe load takes **{metric:loadMs}**, at {metric:throughputKBps}. Change the protocol or the loss rate to compare.',
       ...WITH_MEMORY,
+      show: { cards: false },
       highlight: ['DATA'],
       look: ['W.loader'],
       layer: 'message',
