@@ -9,12 +9,18 @@ const NAMES: Readonly<Record<string, string>> = {
   'birrell-nelson': 'Birrell–Nelson',
 }
 
+const LOOKUP: Readonly<Record<string, string>> = {
+  GETPID: 'LOOKUP',
+  'GETPID-REPLY': 'FOUND',
+  LOCATE: 'LOCATE',
+  HEREIS: 'HEREIS',
+}
+
 interface Saved {
   readonly from: LessonRecord<'replied'>
   to?: LessonRecord
 }
 
-const duration = (ns: number): string => `${Number((ns / 1e6).toPrecision(3))} ms`
 const protocolOf = ({ setup }: Lesson, host: string): string =>
   NAMES[setup.hosts.find(({ name }) => name === host)?.dialect ?? 'v'] ?? ''
 
@@ -55,20 +61,16 @@ function addCallsFigure(lesson: Lesson, saved: ReadonlyMap<EntityId, Saved>): vo
       ),
     }))
   lesson.figure('calls', (now) => ({
-    type: 'table',
-    title: 'The first calls of each client',
-    columns: ['Packets', 'Reply saved for', 'Call time'],
-    rows: now.past(calls).map(({ entity, host, name, time, span, packets }) => {
+    type: 'bars',
+    title: 'How long the server saves each reply',
+    unit: 'ms',
+    rows: now.past(calls).map(({ entity, host, name, packets }) => {
       const { from, to } = saved.get(entity) ?? {}
-      const sent = packets.filter((packet) => packet.sent < now.prefix)
-      const locating = sent.filter(({ type }) => type === 'LOCATE' || type === 'HEREIS').length
+      const { length } = packets.filter(({ sent, type }) => sent < now.prefix && !LOOKUP[type])
+      const held = from ? Math.min(to?.time ?? now.time, now.time) - from.time : 0
       return {
-        label: `${protocolOf(lesson, host)} ${name.replace('send', '#')}`,
-        cells: [
-          locating > 0 ? `${sent.length - locating} + ${locating} to locate` : `${sent.length}`,
-          from && to && to.index < now.prefix ? duration(to.time - from.time) : '–',
-          duration(time - lesson.trace.time(span)),
-        ],
+        label: `${protocolOf(lesson, host)}, ${name.replace('send', 'call ')}: ${length} packets`,
+        parts: [{ value: held / 1e6, tone: 'request' }],
       }
     }),
   }))
@@ -82,16 +84,18 @@ export function describeLesson(lesson: Lesson): void {
       hosts.filter((host) => protocolOf(lesson, host) === protocol),
     )
   for (const server of lesson.processes('service-server')) {
-    lesson.role(server, 'server')
+    lesson.role(server, `${protocolOf(lesson, hostName(lesson.trace, server))} server`)
     lesson.row(0, server, 'Saved', [])
   }
-  for (const client of lesson.processes('service-client')) lesson.role(client, 'client')
+  for (const client of lesson.processes('service-client'))
+    lesson.role(client, `${protocolOf(lesson, hostName(lesson.trace, client))} client`)
   for (const { entity, exchange, from, isReply } of lesson.packets)
     if (entity === exchange && isReply) lesson.node(from, { role: 'server' })
   lesson.nameMessages((packet) => {
     if (packet.request === 'take over')
       return ['SEND', 'REQUEST', 'CALL'].includes(packet.type) ? 'TAKE OVER' : null
-    return packet.type === 'GETPID-REPLY' ? 'PID' : transportStyle(packet)
+    const label = LOOKUP[packet.type]
+    return label ? { label, tone: 'muted' } : transportStyle(packet)
   })
   showCallStatus(lesson)
   for (const record of lesson.records('portCached'))

@@ -20,6 +20,11 @@ export const entry: LibraryEntry = {
     'transport protocol',
   ],
   moment: { step: 'amoeba', says: 'Amoeba spends a third packet to free the server at once.' },
+  code: [
+    'rpc/model/transport/client-side.ts',
+    'rpc/model/transport/server-side.ts',
+    'rpc/model/transport/dialect.ts',
+  ],
   thumbnail: [
     LINES,
     ...[36, 104, 192].flatMap((x) => [
