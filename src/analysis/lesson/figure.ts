@@ -62,6 +62,8 @@ export interface Grid {
 /** Times are ns. Bars are cut off at the cursor; a bar without length is a mark. */
 export interface Gantt {
   readonly type: 'gantt'
+  /** The time that the axis calls 0; by default the start of the run. */
+  readonly origin?: number
   readonly from: number
   readonly to: number
   readonly rows: readonly { readonly label: string; readonly bars: readonly GanttBar[] }[]

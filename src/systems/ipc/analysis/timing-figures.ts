@@ -1,6 +1,7 @@
 /** Where a call's time goes: processors and network to scale, and the totals by activity. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { GanttBar, Now, Tone } from '../../../analysis/lesson/figure.ts'
+import { brief } from '../../../analysis/numbers.ts'
 import { NONE } from '../../../trace/record.ts'
 
 interface Activity extends GanttBar {
@@ -9,7 +10,7 @@ interface Activity extends GanttBar {
 }
 
 const ACTIVITIES_IN_VIEW = 36
-const SHORTEST_AXIS_NS = 1e6
+const SHORT_CALL_NS = 10e6
 const TONES: Readonly<Record<string, Tone>> = {
   protocol: 'request',
   copy: 'group',
@@ -81,17 +82,25 @@ export function addTimingFigures(lesson: Lesson): void {
   const sends = lesson.records('sendOpen')
   const rows = lesson.setup.hosts.map(({ name }) => `CPU of ${name}`).toSpliced(1, 0, 'Network')
   /** The next call may start at the instant at which this one returns. */
-  const ofLatestCall = ({ past, time }: Now): Activity[] => {
-    const start = past(sends, 2).findLast((send) => send.time < time)?.time ?? time
-    return past(activities, ACTIVITIES_IN_VIEW).filter(({ from }) => from >= start && from < time)
+  const latestCall = ({ past, time }: Now) => past(sends, 2).findLast((send) => send.time < time)
+  const ofLatestCall = (now: Now): Activity[] => {
+    const start = latestCall(now)?.time ?? now.time
+    return now
+      .past(activities, ACTIVITIES_IN_VIEW)
+      .filter(({ from }) => from >= start && from < now.time)
   }
   lesson.figure('timing', (now) => {
-    const shown = ofLatestCall(now)
+    const [shown, call] = [ofLatestCall(now), latestCall(now)]
+    const end = call ? lesson.trace.closeOf(call.index) : NONE
+    // The axis stays still from step to step of a short call.
+    const returned = end === NONE ? 0 : lesson.trace.time(end)
+    const to = Math.max(now.until, returned < now.until + SHORT_CALL_NS ? returned : 0)
     return {
       type: 'gantt',
       title: 'Processors and network, to scale',
+      origin: call?.time ?? 0,
       from: shown[0]?.from ?? now.time,
-      to: shown.length < ACTIVITIES_IN_VIEW - 2 ? Math.max(now.until, SHORTEST_AXIS_NS) : now.time,
+      to: shown.length < ACTIVITIES_IN_VIEW - 2 ? to : now.time,
       rows: rows.map((label) => ({
         label,
         bars: joinAdjacent(shown.filter(({ row }) => row === label)),
@@ -102,19 +111,15 @@ export function addTimingFigures(lesson: Lesson): void {
     const totals = new Map<string, number>()
     for (const { label, from, to } of ofLatestCall(now))
       totals.set(label, (totals.get(label) ?? 0) + (Math.min(to, now.time) - from) / 1000)
-    const parts = [...totals].map(([label, value]) => ({
-      label,
-      value,
-      tone: TONES[label] ?? 'reply',
-    }))
+    const total = [...totals.values()].reduce((sum, each) => sum + each, 0)
     return {
       type: 'bars',
-      title: 'Time spent on this call',
+      title: `The call’s time by activity: ${brief(total / 1000)} ms in all`,
       unit: 'µs',
-      rows: [
-        ...parts.map((part) => ({ label: part.label, parts: [part] })),
-        { label: 'total', parts },
-      ],
+      rows: [...totals].map(([label, value]) => ({
+        label,
+        parts: [{ value, tone: TONES[label] ?? 'reply' }],
+      })),
     }
   })
 }

@@ -26,6 +26,7 @@ function drawTimeAxis(
   from: number,
   to: number,
   left: number,
+  origin = 0,
 ): ScaleLinear<number, number> {
   const { sketch, box, time } = canvas
   const bottom = box.y + box.height - AXIS_HEIGHT
@@ -33,8 +34,10 @@ function drawTimeAxis(
     [from, Math.max(to, from + 1000)],
     [box.x + left, box.x + box.width - 12],
   ).clamp(true)
-  const [unit, ns] = to >= 2e9 ? ['s', 1e9] : to >= 2e6 ? ['ms', 1e6] : ['µs', 1e3]
-  drawXAxis(canvas, x, bottom, (tick) => `${tick / ns} ${unit}`)
+  const end = to - origin
+  const [unit, ns] = end >= 2e9 ? ['s', 1e9] : end >= 2e6 ? ['ms', 1e6] : ['µs', 1e3]
+  const elapsed = x.copy().domain(x.domain().map((each) => each - origin))
+  drawXAxis(canvas, elapsed, bottom, (tick) => `${tick / ns} ${unit}`)
   if (time <= to) sketch.line([x(time), box.y], [x(time), bottom], { stroke: 'ink', weight: 2 })
   return x
 }
@@ -108,7 +111,7 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
   )
   const pitch = Math.min(WIDEST_PITCH, height / rows.length)
   const thickness = Math.min(THICKEST_BAR, pitch * 0.72)
-  const x = drawTimeAxis(canvas, gantt.from, gantt.to, left)
+  const x = drawTimeAxis(canvas, gantt.from, gantt.to, left, gantt.origin)
   drawRowLabels(canvas, rows, gantt.rows, (i) => box.y + (i + 0.5) * pitch, left, pitch)
   const bars = rows.flatMap((row, i) => {
     const y = box.y + (i + 0.5) * pitch

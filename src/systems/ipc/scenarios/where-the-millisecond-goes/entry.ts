@@ -27,6 +27,7 @@ export const entry: LibraryEntry = {
     step: 'wire',
     says: 'Transmission is a small part of the latency; the rest is interfaces and software.',
   },
+  code: ['ipc/model/client.ts', 'ipc/model/server.ts'],
   thumbnail: [
     box('req', 20, 34, 32, 16),
     box('kern', 53, 34, 40, 16),

@@ -3,103 +3,94 @@ import {
   answerBetween,
   type Lesson,
   metricIs,
+  outcome,
   step,
 } from '../../../../document/shorthand.ts'
 import { failedSends, OTHER_OUTCOMES } from '../shared.ts'
 
 const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'replied' } }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
+const CALLED = { kind: 'sendOpen', entity: 'A.client/send1' }
+const TIMING = { figures: ['timing'], show: { cards: false } }
+const BASELINE = { run: 'ethernet', at: RETURNED, place: 'below' } as const
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'ethernet', title: 'Ethernet and lightweight processes' },
+    { id: 'free-wire', title: 'An infinitely fast network', overrides: { hardwareMicros: 0 } },
+    { id: 'heavyweight', title: 'Heavyweight processes', overrides: { schedulingMicros: 2500 } },
+  ],
   story: [
     step('request', 'What makes a remote call slow?', {
-      at: { ms: 0 },
-      text: 'Client A makes a **null RPC**: server S does no work and replies at once. All of its latency is therefore overhead.\n\nWe follow one 100-byte request to see where the time goes.',
-      highlight: ['A', 'S'],
+      from: CALLED,
+      at: REPLIED,
+      text: 'Client A makes a **null RPC**: server S does no work and replies at once. The call still takes **{metric:nullRpcMs}**, all of it overhead.\n\nEach packet is on the cable for only {metric:frameMicros}. Where does the rest go?',
+      show: { cards: false, axis: 'time', messages: ['REQUEST', 'REPLY', 'Re*()*'] },
       look: ['A.client'],
       layer: 'message',
     }),
-    step('protocol', 'Protocol processing', {
-      at: { kind: 'packetOut', entity: 'A.client/send1/SEND.1' },
-      text: 'A’s kernel builds the packet. The **protocol** costs {switch:protocolMicros} per message, half at each end. At {switch:mips} that is only {metric:instructionsInBudget} instructions.',
-      figure: 'timing',
-      highlight: ['protocol'],
-      look: ['A/cpu'],
-      layer: 'packet',
-    }),
-    step('wire', 'Network hardware', {
+    step('wire', 'The protocol and the hardware', {
       at: { kind: 'change:buffersUsed', entity: 'S/interface', where: { after: 0 } },
-      text: 'The **hardware** takes {switch:hardwareMicros} to carry the packet to S. Transmission accounts for {metric:frameMicros} of that, and the two network interfaces for the rest.',
-      figure: 'timing',
+      text: 'A’s kernel builds the packet. The **protocol** costs {switch:protocolMicros} per message, half at each end: only {metric:instructionsInBudget} instructions.\n\nThe **hardware**, two interfaces and the cable, then takes {switch:hardwareMicros} to carry it to S.',
+      ...TIMING,
       highlight: ['hardware'],
       look: ['cable'],
       layer: 'frame',
     }),
     step('scheduling', 'Scheduling the server', {
       at: { kind: 'received', entity: 'A.client/send1' },
-      text: 'S’s kernel runs its half of the protocol, then wakes the server process. This **scheduling**, a context switch, costs {switch:schedulingMicros}.',
-      figure: 'timing',
+      text: 'S’s kernel runs its half of the protocol, then wakes the server process. This **scheduling**, a context switch, costs {switch:schedulingMicros}.\n\nOnly now does the server see the request.',
+      ...TIMING,
       highlight: ['scheduling'],
       look: ['S.server'],
       layer: 'packet',
     }),
-    step('leg', 'The request has arrived', {
-      at: { kind: 'received', entity: 'A.client/send1' },
-      text: 'The bars add up the three costs so far.',
-      figure: 'latency',
-      highlight: ['total'],
-      look: ['S.server'],
-      layer: 'message',
-      ask: 'null-call',
-    }),
-    step('answer', 'The whole budget', {
+    step('answer', 'The reply pays the same again', {
       at: REPLIED,
-      text: 'The round trip takes **{metric:nullRpcMs}**, of which the hardware takes {metric:hardwareMs}.',
-      figure: 'latency',
-      highlight: ['hardware'],
+      text: 'The reply meets the same three costs on its way back. None of them overlap, so they add up to the **{metric:nullRpcMs}** of the call.',
+      ...TIMING,
+      compare: { at: REPLIED, figures: ['latency'], place: 'below' },
       look: ['A.client'],
       layer: 'transaction',
+    }),
+    step('leg', 'Would a faster network help?', {
+      at: { kind: 'packetOut' },
+      text: 'Replace the Ethernet with a network that takes no time at all.',
+      ...TIMING,
+      compare: BASELINE,
+      suggestions: [{ label: 'Also shorten the protocol', set: { protocolMicros: 50 } }],
       ask: 'free-wire',
+    }),
+    step('heavyweight', 'Software can cost far more', {
+      run: 'heavyweight',
+      at: RETURNED,
+      text: 'If waking a process takes ten times as long, the call takes **{metric:nullRpcMs}** on the same Ethernet.\n\nThis is why fast RPC systems use lightweight processes, or threads.',
+      figures: ['latency'],
+      show: { cards: false },
+      compare: BASELINE,
+      suggestions: [{ label: 'Make the network infinitely fast', set: { hardwareMicros: 0 } }],
     }),
   ],
   predictions: [
     {
-      id: 'null-call',
-      question: 'The server replies at once. How long does the whole call take?',
-      premise: [metricIs('retransmissions', '=', 0)],
-      reveal: { from: { kind: 'received' }, to: RETURNED, figure: 'timing' },
-      metric: 'nullRpcMs',
-      unit: 'ms',
-      choices: [
-        answer('Up to 0.8 ms', '<=', 0.8),
-        answerBetween('0.8 to 1.2 ms', 0.800001, 1.2),
-        answerBetween('1.2 to 2 ms', 1.200001, 2),
-        answer('More than 2 ms', '>', 2),
-      ],
-      because:
-        'The reply pays the same three costs on its way back, and none of them overlap. The round-trip time is twice the one-way time.',
-    },
-    {
       id: 'free-wire',
-      question:
-        'Protocol and scheduling each cost 250 µs per message, and a call takes 1.4 ms. What would an infinitely fast network do to that?',
-      overrides: { hardwareMicros: 0, protocolMicros: 250, schedulingMicros: 250 },
-      premise: [metricIs('hardwareMs', '<', 0.01)],
-      reveal: { to: RETURNED, figure: 'latency', highlight: ['total'] },
+      question: 'How much of the call’s time does that save?',
+      run: 'free-wire',
+      reveal: { to: RETURNED },
       metric: 'nullRpcMs',
       unit: 'ms',
       choices: [
-        answer('Remove nearly all of it', '<', 0.4),
-        answerBetween('Halve it', 0.4, 0.9),
-        answer('Save less than a third', '>', 0.9),
+        answer('Nearly all of it', '<', 0.4),
+        answerBetween('About half of it', 0.4, 0.9),
+        answer('Less than a third', '>', 0.9),
       ],
       because:
-        'Protocol and scheduling still take 1 ms. A faster network can save only the hardware’s share.',
+        'A faster network can save only the hardware’s share. Protocol and scheduling still take **{metric:nullRpcMs@free-wire}** of the original {metric:nullRpcMs@ethernet}.',
     },
   ],
   invariants: ['one-outstanding', 'requests-finish'],
   suggestions: [
-    { label: 'Use heavyweight processes', set: { schedulingMicros: 2500 } },
+    { label: 'Use a general-purpose protocol', set: { protocolMicros: 2000 } },
     {
       label: 'Lose the first request',
       action: 'lose',
@@ -107,12 +98,26 @@ export const lesson: Lesson = {
       at: { ms: 0 },
     },
   ],
-  outcomes: [...failedSends('A.*/send*'), ...OTHER_OUTCOMES],
+  outcomes: [
+    ...failedSends('A.*/send*'),
+    outcome('The three costs add up', {
+      when: [metricIs('retransmissions', '=', 0), metricIs('nullRpcMs', '>', 0)],
+      text: 'A call takes **{metric:nullRpcMs}**: {metric:protocolMs} in the protocol, {metric:schedulingMs} in scheduling and {metric:hardwareMs} in the hardware.',
+    }),
+    ...OTHER_OUTCOMES,
+  ],
   takeaway: {
+    title: 'Most of the time is software',
+    picture: {
+      run: 'ethernet',
+      at: RETURNED,
+      ...TIMING,
+    },
+    sources:
+      'The three costs are inputs, taken from Mullender’s 1988 survey of distributed operating systems. The cost of scheduling a heavyweight process is an assumption.',
     text: 'On a local network, **software** dominates the latency of a small RPC. Fast calls need a short protocol path and cheap context switches.',
     today: 'RDMA and DPDK bypass the kernel and poll, to avoid these two costs.',
-    omits:
-      'Marshalling, caches and queueing. The three costs are inputs, taken from Mullender’s 1988 survey.',
+    omits: 'The model has no marshalling, caches or queueing.',
     next: 'lost-reply',
   },
 }
