@@ -68,7 +68,12 @@ export function describeCalls(lesson: Lesson, client: string, server: string): v
       outcomeOf(result) !== 'nobody-waits' &&
       processes.has(lesson.trace.parentOf(record.entity))
     )
-      lesson.mark(record, record.entity, 'call fails', 'loss')
+      lesson.mark(
+        record,
+        record.entity,
+        result === 'noSuchProcess' ? 'call rejected' : 'call fails',
+        'loss',
+      )
   }
   lesson.nameMessages(({ program, type }) =>
     program === client && type.startsWith('GETPID')

@@ -22,8 +22,11 @@ function describeJobs(lesson: Lesson): void {
         first(server, 'processDestroyed'),
       )
       const abandoned = Math.max(index, first(entity, 'sendClose'))
-      if (abandoned > index) lesson.span(index, Math.min(end, abandoned), server, 'job')
-      if (abandoned < end) lesson.span(abandoned, end, server, 'orphan', { tone: 'pending' })
+      lesson.span(index, end, server, 'job')
+      lesson.span(first(entity, 'sendOpen'), first(entity, 'sendClose'), entity, 'waiting', {
+        tone: 'pending',
+      })
+      if (abandoned < end) lesson.mark(abandoned, server, 'orphaned', 'pending')
     }
   }
 }

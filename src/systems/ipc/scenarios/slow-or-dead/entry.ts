@@ -33,8 +33,9 @@ export const entry: LibraryEntry = {
   ],
   moment: {
     step: 'done-unheard',
-    says: 'The client has given up, and the job takes effect.',
+    says: 'The client has given up, and the job is still running.',
   },
+  code: ['ipc/model/job.ts'],
   thumbnail: [
     machine(56, 56, 44, 32),
     line('send', 'M46 50h20v12h-20z'),

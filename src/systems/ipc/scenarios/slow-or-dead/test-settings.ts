@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'packet' },
   otherAnswers: [
-    { prediction: 'suspected', parameters: { world: 'dead-before' }, answer: /times out/ },
+    { prediction: 'executed', parameters: { world: 'dead-before' }, answer: /^Never/ },
     { prediction: 'orphan', parameters: { orphanExtermination: 'on' }, answer: /at once/ },
   ],
   outage: [
