@@ -5,6 +5,7 @@ import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { groupName, hostName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { addTokenRing } from './token-ring.ts'
 
 const PROGRAMS = ['ordered-member', 'token-site']
 const HOUSEKEEPING = ['SYNC', 'STATUS', 'STABLE']
@@ -51,20 +52,27 @@ function describeDeliveries(lesson: Lesson, members: readonly string[]): void {
       pushTo(logs, host, record)
       pushTo(current, host, record.message)
       lesson.row(record, host, 'Delivered', current.get(host) ?? [])
-      lesson.mark(record, host, record.message)
+      lesson.mark(record, host, `deliver ${record.message}`)
     }
   }
+  const crashes = lesson.records('crash')
   lesson.figure('delivery-logs', ({ past }) => {
     const seen = [...logs].map(([label, log]) => ({
       label,
+      hasCrashed: past(crashes).some(({ host }) => host === label),
       texts: new Map(past(log, 40).map(({ position, message }) => [position, message])),
     }))
     const positions = [...new Set(seen.flatMap(({ texts }) => [...texts.keys()]))].sort(
       (a, b) => a - b,
     )
     const cell = (text: string | undefined, position: number): Chip => {
-      const first = seen.find(({ texts }) => texts.has(position))?.texts.get(position)
-      return text === undefined || text === first
+      // The odd one out differs from what most running members delivered.
+      const others = seen.flatMap(({ texts, hasCrashed }) =>
+        hasCrashed ? [] : (texts.get(position) ?? []),
+      )
+      const votes = (text: string): number => others.filter((each) => each === text).length
+      const [usual = text] = others.toSorted((a, b) => votes(b) - votes(a))
+      return text === undefined || text === usual
         ? (text ?? '')
         : { text: `${text} ≠`, tone: 'loss' }
     }
@@ -72,8 +80,8 @@ function describeDeliveries(lesson: Lesson, members: readonly string[]): void {
       type: 'table',
       title: 'Delivery order at each member',
       columns: positions.map(String),
-      rows: seen.map(({ label, texts }) => ({
-        label,
+      rows: seen.map(({ label, texts, hasCrashed }) => ({
+        label: hasCrashed ? `${label} crashed` : label,
         cells: positions.map((position) => cell(texts.get(position), position)),
       })),
     }
@@ -172,6 +180,7 @@ export function describeLesson(lesson: Lesson): void {
   for (const member of members) lesson.row(0, member, 'Delivered', [])
   for (const site of lesson.processes('token-site')) lesson.role(site, 'site')
   describeToken(lesson)
+  addTokenRing(lesson)
   for (const record of lesson.records('gapSeen'))
     lesson.mark(record, record.host, `gap at #${record.first}`, 'timer')
   for (const record of lesson.records('suspected'))

@@ -1,6 +1,28 @@
 /** Job control in the Lesson view: a master, its workers, and operations on the whole group. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+import { type EntityId, NONE } from '../../../trace/record.ts'
+
+const TONES = {
+  running: 'reply',
+  suspended: 'pending',
+  destroyed: 'muted',
+  exited: 'muted',
+  crashed: 'loss',
+  orphan: 'loss',
+} satisfies Record<string, Tone>
+
+interface Change {
+  readonly index: number
+  readonly state: keyof typeof TONES
+}
+interface Member {
+  readonly process: EntityId
+  readonly host: string
+  readonly role: string
+  readonly changes: readonly Change[]
+}
 
 function nameMessages(lesson: Lesson): void {
   lesson.nameMessages(({ program, type, request, code, value, isRetransmission, field }) => {
@@ -17,61 +39,138 @@ function nameMessages(lesson: Lesson): void {
   })
 }
 
-function describeWorkers(lesson: Lesson, workers: ReadonlySet<EntityId>): void {
-  const suspendedAt = new Map<EntityId, number>()
-  for (const record of lesson.records('processCreated', 'controlled', 'processDestroyed')) {
-    const worker = record.type === 'controlled' ? record.target : record.entity
-    if (
-      !workers.has(worker) ||
-      (record.type === 'controlled' &&
-        record.operation !== 'suspend' &&
-        record.operation !== 'resume')
-    )
-      continue
-    const since = suspendedAt.get(worker)
-    if (record.type === 'controlled' && record.operation === 'suspend') {
-      suspendedAt.set(worker, since ?? record.index)
-      lesson.status(record, worker, 'suspended', 'pending')
-      continue
+/** A process that is alive when the operator considers the job ended is an orphan. */
+function memberOf(lesson: Lesson, process: EntityId, role: string): Member {
+  const host = hostName(lesson.trace, process)
+  const changes: Change[] = []
+  const kinds = ['processCreated', 'controlled', 'processDestroyed', 'crash'] as const
+  for (const record of lesson.records(...kinds)) {
+    const { index } = record
+    if (record.type === 'controlled') {
+      if (record.target === process && record.operation === 'suspend')
+        changes.push({ index, state: 'suspended' })
+      if (record.target === process && record.operation === 'resume')
+        changes.push({ index, state: 'running' })
+    } else if (record.type === 'crash') {
+      if (record.host !== host || changes.length === 0) continue
+      return { process, host, role, changes: [...changes, { index, state: 'crashed' }] }
+    } else if (record.entity !== process) continue
+    else if (record.type === 'processCreated') changes.push({ index, state: 'running' })
+    else {
+      const state = record.reason === 'exit' ? 'exited' : 'destroyed'
+      return { process, host, role, changes: [...changes, { index, state }] }
     }
-    if (since !== undefined) lesson.span(since, record, worker, 'suspended', { tone: 'pending' })
-    suspendedAt.delete(worker)
-    if (record.type !== 'processDestroyed') lesson.status(record, worker, 'running', 'strong')
-    else lesson.status(record, worker, record.reason === 'exit' ? 'exited' : 'destroyed', 'muted')
   }
-  for (const [worker, since] of suspendedAt)
-    lesson.span(since, undefined, worker, 'suspended', { tone: 'pending' })
+  const [ended] = lesson.records('jobEnded')
+  const index = Math.max(ended?.index ?? 0, changes.at(-1)?.index ?? 0)
+  if (ended) changes.push({ index, state: 'orphan' })
+  return { process, host, role, changes }
+}
+
+function describeMember(lesson: Lesson, { host, role, changes }: Member): void {
+  for (const [i, { index, state }] of changes.entries()) {
+    const end = changes[i + 1]?.index
+    if (state === 'crashed') continue
+    lesson.chip(index, end, host, `${role} ${state}`, { tone: TONES[state] })
+    if (state === 'suspended' && role === 'worker')
+      lesson.span(index, end, host, state, { tone: 'pending' })
+    if (state === 'destroyed') lesson.mark(index, host, `${role} ends`, 'muted')
+  }
+}
+
+/** The kernels that have acknowledged the current operation, by multicast or by unicast. */
+function describeAcknowledgements(lesson: Lesson): void {
+  const { trace } = lesson
+  const asked = lesson.records('controlAsked')
+  const exchanges = new Set(asked.map(({ entity }) => entity))
+  const starts = asked
+    .filter(({ target }) => lesson.setup.groups.some(({ entity }) => entity === target))
+    .map(({ index, host }) => ({ index, host, from: '' }))
+  const replies = lesson.packets
+    .filter(({ type, exchange }) => type === 'REPLY' && exchanges.has(exchange))
+    .flatMap(({ from, arrivals }) =>
+      arrivals
+        .filter(({ lost }) => !lost)
+        .map(({ at, to }) => ({
+          index: at,
+          host: hostName(trace, to),
+          from: hostName(trace, from),
+        })),
+    )
+  const hosts = new Set<string>()
+  for (const { index, host, from } of [...starts, ...replies].sort((a, b) => a.index - b.index)) {
+    if (from) hosts.add(from)
+    else hosts.clear()
+    lesson.row(index, host, 'ACKs', [...hosts].sort())
+  }
+}
+
+function addFigures(lesson: Lesson, members: readonly Member[]): void {
+  const { trace } = lesson
+  const operations = lesson
+    .records('controlAsked')
+    .filter(({ target }) => lesson.setup.groups.some(({ entity }) => entity === target))
+  lesson.figure('job', ({ past }) => {
+    const started = members.flatMap(({ host, role, changes }) =>
+      past(changes, 1).map(({ state }) => ({
+        label: `${host} ${role}`,
+        text: state,
+        tone: TONES[state],
+      })),
+    )
+    const alive = started.filter(({ text }) => ['running', 'suspended', 'orphan'].includes(text))
+    return {
+      type: 'sets',
+      title: 'The processes of the job',
+      members: started,
+      sets: [
+        { label: 'still in the group', members: alive.map(({ label }) => label), tone: 'group' },
+      ],
+    }
+  })
+  lesson.figure('job-states', ({ past, until }) => ({
+    type: 'gantt',
+    title: 'The state of each process',
+    from: 0,
+    to: until * 1.1,
+    markers: past(operations).map(({ time, operation }) => ({
+      at: time,
+      label: operation.toUpperCase(),
+      tone: 'group',
+    })),
+    rows: members.map(({ host, role, changes }) => ({
+      label: `${host} ${role}`,
+      bars: past(changes).flatMap(({ index, state }, i) => {
+        if (state === 'destroyed' || state === 'exited') return []
+        const end = changes[i + 1]?.index ?? NONE
+        const to = end === NONE ? until : trace.time(end)
+        return [{ from: trace.time(index), to, label: state, tone: TONES[state] }]
+      }),
+    })),
+  }))
 }
 
 export function describeLesson(lesson: Lesson): void {
-  lesson.omit('variables', 'groups', 'timeouts')
+  lesson.omit('variables', 'groups', 'timeouts', 'states')
   const workers = lesson.processes('search-worker')
   const masters = lesson.processes('search-master')
   const used = new Set(lesson.records('processCreated').map(({ host }) => host))
   for (const { name } of lesson.setup.hosts) if (!used.has(name)) lesson.node(name, { card: false })
-  lesson.group('Job', [...masters, ...workers])
-  for (const process of workers) {
-    lesson.role(process, 'worker')
-    lesson.status(0, process, 'not started', 'muted')
-    lesson.row(0, process, 'Best', [])
-  }
-  for (const process of masters) lesson.role(process, 'master')
+  lesson.group('Process group of the job', [...masters, ...workers])
+  for (const process of [...workers, ...masters]) lesson.role(process, 'host')
   for (const process of lesson.processes('job-operator')) lesson.role(process, 'operator')
-  for (const record of lesson.records('boundKnown'))
-    lesson.row(record, record.host, 'Best', [String(record.length)])
-  for (const record of lesson.records('jobEnded'))
-    lesson.status(record, record.host, 'job ended', 'muted')
-  const acknowledged = new Map<EntityId, number>()
-  for (const record of lesson.records('controlAsked', 'replyQueued')) {
-    if (
-      record.type === 'controlAsked' &&
-      lesson.setup.groups.every(({ entity }) => entity !== record.target)
-    )
-      continue
-    const count = (acknowledged.get(record.entity) ?? -1) + 1
-    acknowledged.set(record.entity, count)
-    lesson.status(record, record.host, `ACKs: ${count}`, 'pending')
+  for (const record of lesson.records('jobEnded')) {
+    lesson.status(record, record.host, 'job ended', 'strong')
+    lesson.mark(record, record.host, 'job ended', 'strong')
   }
+  for (const record of lesson.records('gotReply'))
+    if (record.replier < 0) lesson.mark(record, record.host, 'timeout', 'timer')
+  const members = [
+    ...masters.map((process) => memberOf(lesson, process, 'master')),
+    ...workers.map((process) => memberOf(lesson, process, 'worker')),
+  ]
+  for (const member of members) describeMember(lesson, member)
+  describeAcknowledgements(lesson)
   nameMessages(lesson)
-  describeWorkers(lesson, new Set(workers))
+  addFigures(lesson, members)
 }

@@ -1,11 +1,31 @@
 /** Group membership in the Lesson view: each kernel's table, against the list that a creator keeps. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Sets } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
+import type { EntityId } from '../../../trace/record.ts'
 
 const NAMES: Readonly<Record<string, string>> = { 'GROUP-QUERY': 'PROBE', 'GROUP-HERE': 'EXISTS' }
 
 function nameMessages(lesson: Lesson): void {
-  lesson.nameMessages(({ type, program, request }) => {
+  const closes = new Map(lesson.records('frameDone').map(({ entity, index }) => [entity, index]))
+  // Without a member anywhere, every interface filters the probe out.
+  const unheard = lesson.packets.filter(
+    ({ type, arrivals, entity }) =>
+      type === 'GROUP-QUERY' && arrivals.length === 0 && closes.has(entity),
+  )
+  for (const { sent, from, entity } of unheard) {
+    const arrivals = lesson.setup.hosts
+      .filter(({ name }) => name !== hostName(lesson.trace, from))
+      .map(({ name }) => ({ to: name, at: closes.get(entity) ?? sent, lost: 'ignored' }))
+    lesson.message(sent, from, arrivals, { label: 'PROBE', tone: 'group' })
+  }
+  const silent = new Set(unheard.map(({ exchange }) => exchange))
+  for (const { index, entity, host, outcome } of lesson.records('timerEnd'))
+    if (outcome === 'fired' && silent.has(lesson.trace.parentOf(entity)))
+      lesson.mark(index, host, 'timeout', 'timer')
+  const redrawn = new Set(unheard.map(({ entity }) => entity))
+  lesson.nameMessages(({ type, program, request, entity }) => {
+    if (redrawn.has(entity)) return null
     if (program !== 'joiner' || (type !== 'SEND' && type !== 'REPLY')) return NAMES[type]
     if (request === 'read') return type === 'SEND' ? 'GET ID' : 'ID'
     if (type === 'REPLY') return null
@@ -32,9 +52,99 @@ function describeTables(lesson: Lesson): void {
       'Table',
       table.map(({ member }) => trace.localName(member)),
     )
-    if (record.type === 'joined') lesson.mark(record, host, 'join', 'group')
+    if (record.type === 'joined')
+      lesson.mark(record, host, `${trace.localName(record.member)} joins`, 'group')
     else if (record.reason !== 'crash') lesson.mark(record, host, 'leave', 'muted')
   }
+}
+
+/** Each change of the founder's list, with the process whose request caused it. */
+function listChanges(lesson: Lesson): { index: number; host: string; list: EntityId[] }[] {
+  const requests = new Map(
+    lesson.packets
+      .filter(({ program }) => program === 'joiner')
+      .map((each) => [each.exchange, each.request]),
+  )
+  const list = new Set<EntityId>()
+  let last: EntityId | undefined
+  const changes: ReturnType<typeof listChanges> = []
+  for (const record of lesson.records('received', 'change:value', 'crash')) {
+    const { index, host } = record
+    if (record.type === 'received') last = requests.has(record.entity) ? record.entity : last
+    else if (record.type === 'crash') {
+      if (host !== changes.at(-1)?.host) continue
+      list.clear()
+      changes.push({ index, host, list: [] })
+    } else if (record.name === 'list' && last !== undefined) {
+      const sender = lesson.trace.parentOf(last)
+      if (requests.get(last) === 'add') list.add(sender)
+      else if (requests.get(last) !== 'read') list.delete(sender)
+      changes.push({ index, host, list: [...list] })
+    }
+  }
+  return changes
+}
+
+function addFigures(lesson: Lesson): void {
+  const { trace } = lesson
+  // The figures follow the group that was created first.
+  const changes = lesson
+    .records('joined', 'left')
+    .filter(({ entity }, _, all) => entity === all[0]?.entity)
+  const lists = listChanges(lesson)
+  const membersOf = (past: Readonly<typeof changes>) =>
+    [...new Map(past.map((record) => [record.member, record])).values()]
+      .map((record) => ({
+        label: trace.nameOf(record.member),
+        host: hostName(trace, record.member),
+        group: record.name.replace(/^group(?=\d)/, 'group '),
+        state: record.type === 'joined' ? 'member' : record.reason === 'crash' ? 'crashed' : 'left',
+      }))
+      .sort((a, b) => Number(a.host > b.host) - Number(a.host < b.host))
+  type Member = ReturnType<typeof membersOf>[number]
+  const setsBy = (
+    members: Member[],
+    labelOf: (member: Member) => string,
+    tone: 'group' | 'request',
+  ): Sets['sets'] => {
+    const current = members.filter(({ state }) => state === 'member')
+    return [...new Set(current.map(labelOf))].map((label) => ({
+      label,
+      tone,
+      members: current.filter((each) => labelOf(each) === label).map((each) => each.label),
+    }))
+  }
+  const boxesOf = (members: Member[]): Sets['members'] =>
+    members.map(({ label, state }) => ({
+      label,
+      text: state,
+      tone: state === 'member' ? 'plain' : 'loss',
+    }))
+  lesson.figure('tables', ({ past }) => {
+    const members = membersOf(past(changes))
+    return {
+      type: 'sets',
+      title: 'The members, and the kernel tables that list them',
+      members: boxesOf(members),
+      sets: [
+        ...setsBy(members, ({ host }) => `${host}’s table`, 'request'),
+        ...setsBy(members, ({ group }) => group, 'group'),
+      ],
+    }
+  })
+  lesson.figure('member-list', ({ past }) => {
+    const members = membersOf(past(changes))
+    const listed = past(lists, 1).flatMap(({ list }) => list.map((each) => trace.nameOf(each)))
+    return {
+      type: 'sets',
+      title: 'The kernels’ tables and the founder’s own list',
+      members: boxesOf(members),
+      sets: [
+        ...setsBy(members, ({ host }) => `${host}’s table`, 'request'),
+        { label: 'the founder’s list', members: listed, tone: 'timer' },
+      ],
+    }
+  })
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -54,6 +164,5 @@ export function describeLesson(lesson: Lesson): void {
       `${trace.localName(record.member)} ${record.reason === 'alreadyMember' ? 'already in' : 'refused'}`,
       'loss',
     )
-  for (const record of lesson.records('change:value'))
-    if (record.name === 'list') lesson.row(record, record.host, 'List', [`${record.after} joined`])
+  addFigures(lesson)
 }

@@ -23,6 +23,11 @@ export const entry: LibraryEntry = {
     step: 'one-packet',
     says: 'One packet acknowledges for all, assigns the sequence number and passes the token.',
   },
+  code: [
+    'broadcast/model/token-site/token.ts',
+    'broadcast/model/token-site/gaps.ts',
+    'broadcast/model/token-site/reformation.ts',
+  ],
   thumbnail: [
     line('dashl', 'M135 22 196 48 173 94H97L74 48z'),
     ...(

@@ -1,173 +1,130 @@
 import {
   answer,
-  atLeast,
+  answerBetween,
   is,
-  isNot,
   type Lesson,
   metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const UP = isNot('happens', 'token-site-crashes')
-const CRASH = is('happens', 'token-site-crashes')
-const CALM = is('happens', 'nothing')
-const PARTITIONED = is('happens', 'partition')
-const ACK_LOST = is('happens', 'ack-lost')
-const GUARDED = is('tokenGuard', 'complete')
-const RESILIENT = is('delivery', 'resilient')
-const MAJORITY = is('majority', 'required')
-const SPLIT = is('majority', 'not-required')
-const LOSS = atLeast('lossPercent', 5)
+const SMALL = { sites: 4, lossPercent: 0 }
+const RING = ['sequence', 'token-ring']
+const sent = (site: string) => ({ kind: 'broadcast', entity: `${site}.site/letter1` })
+const only = (...messages: string[]) => ({ cards: false, lanes: ['R*'], messages })
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'clean', title: 'No frame is lost', overrides: SMALL },
+    {
+      id: 'gap',
+      title: 'R3 misses a message',
+      overrides: SMALL,
+      interventions: [{ time: 0, action: 'lose', target: 'R2.site/letter1/BROADCAST.1@R3' }],
+    },
+    {
+      id: 'crash',
+      title: 'The token site crashes',
+      overrides: { ...SMALL, happens: 'token-site-crashes' },
+    },
+  ],
   story: [
-    step('problem', 'Reliable broadcast without an ACK from everyone', {
-      at: { ms: 0 },
-      text: 'If every receiver acknowledged every broadcast, the cost would grow with the group. In the **Chang–Maxemchuk** protocol only one site acknowledges: the **token site**, at first R1.',
-      highlight: ['R1: has the token'],
-    }),
-    step('crash', 'The token site crashes', {
-      at: { kind: 'crash', entity: 'R1' },
-      when: [CRASH],
-      text: 'R1 broadcast X1 and acknowledged it, but both frames were lost. The token and the only copy of X1 are gone with R1.',
-      highlight: ['R1', 'DATA X1'],
-    }),
-    step('data', 'Senders broadcast their data', {
-      at: { kind: 'packetIn', where: { receiver: 'R1' } },
-      when: [UP],
-      text: 'A sender broadcasts DATA to all sites. Any of them may lose it, so nobody delivers it yet. The sender will retransmit until a token site acknowledges it.\n\nThe letter names the sender: B1 is R2’s first message, and C1 is R3’s.',
-      highlight: ['DATA *'],
+    step('problem', 'Only the token site acknowledges', {
+      run: 'clean',
+      from: sent('R2'),
+      at: { ms: 21 },
+      text: 'R2 broadcasts message B1. An ACK from every receiver would cost more as the group grows.\n\nIn the **Chang–Maxemchuk** protocol the sites form a logical ring, and only the one with the token acknowledges: the **token site**.',
+      figures: RING,
+      show: only('DATA *'),
+      highlight: ['R1: token'],
     }),
     step('one-packet', 'One ACK does three jobs', {
-      at: { kind: 'tokenAccepted', entity: 'R2.site', where: { timestamp: 1 } },
-      when: [UP],
-      text: 'R1 broadcasts one ACK. It acknowledges the first message that R1 received, gives it **sequence number** #1 (the paper’s timestamp), and passes the token to R2.',
+      run: 'clean',
+      from: sent('R2'),
+      at: { ms: 25 },
+      text: 'R1 broadcasts one ACK. It acknowledges B1, gives it **sequence number** #1, and passes the token to the next site on the ring, R2.\n\nEvery site adds #1 to its history.',
+      figures: RING,
+      show: only('DATA *', 'ACK *', 'token'),
       highlight: ['ACK #1 *', 'R2: token'],
-      look: ['R1.site', 'R2.site'],
     }),
     step('delivered', 'Taking the token proves receipt', {
-      at: { kind: 'logged', where: { position: 1 }, nth: 3 },
-      when: [UP, GUARDED, RESILIENT],
-      text: 'A site accepts the token only if it has every numbered message, so each pass proves one more copy.\n\nA message is held back for L\u00a0=\u00a0{switch:resilience} of these passes. Then L\u00a0+\u00a01 sites have it, and it is **delivered** (a box on the lane).',
-      highlight: ['token', 'R*: Delivered'],
+      run: 'clean',
+      from: sent('R3'),
+      at: { ms: 35 },
+      text: 'A site takes the token only if it has every numbered message. R2’s ACK for the next message therefore proves that R2 has B1 too.\n\nA site **delivers** a message once it knows of L + 1 copies. Here L = 1, so R1, R3 and R4 now deliver B1.',
+      figures: RING,
+      show: only('DATA *', 'ACK *', 'deliver B1'),
+      highlight: ['ACK #2 *', 'deliver B1'],
     }),
-    step('gap', 'Only a site with a gap sends a NACK', {
-      at: {
-        kind: 'logged',
-        where: { position: 1 },
-        nth: -1,
-        after: { kind: 'gapSeen', where: { first: 1 } },
-      },
-      when: [CALM, GUARDED, LOSS],
-      text: 'An ACK for a message that it never received shows a site its **gap**. It sends a NACK to the site that acknowledged, which retransmits the DATA.',
-      highlight: ['gap at #1', 'NACK #1', 'DATA #1 *'],
-    }),
-    step('not-heard', 'A lost ACK leaves a gap', {
-      at: { kind: 'gapSeen', where: { first: 1 } },
-      when: [ACK_LOST],
-      text: 'R1 retransmitted its ACK only to R2. The other sites see #2, detect the gap at #1 and will ask for it.',
-      highlight: ['gap at #1'],
-    }),
-    step('partition', 'A partition isolates R1', {
-      at: { kind: 'cableCut' },
-      when: [PARTITIONED],
-      text: 'The token cannot cross the **partition**, so it will stop circulating.',
-      highlight: ['partition', 'R1'],
-    }),
-    step('new-list', 'Reformation creates a new token', {
-      at: { kind: 'installed', nth: 2 },
-      when: [CRASH],
-      text: 'After ten retries a site broadcasts REFORM, and the others JOIN. The site with the longest history gets the token of the NEW-LIST.',
-      highlight: ['REFORM', 'JOIN', 'NEW-LIST'],
-    }),
-    step('majority', 'Only a majority may continue', {
-      at: { kind: 'installed', nth: 2 },
-      when: [PARTITIONED, MAJORITY],
-      text: 'The other sites form a new token list. R1 alone is no **majority**, so its messages must wait.',
-      highlight: ['NEW-LIST'],
-    }),
-    step('two-lists', 'Split brain', {
-      at: { kind: 'installed', entity: 'R1.site', where: { members: 1 } },
-      when: [PARTITIONED, SPLIT],
-      text: 'Without the majority rule R1 forms a list alone. Two tokens can now give the same number to different messages.',
-      highlight: ['R1: 1 member'],
-    }),
-    step('back', 'R1 rejoins', {
-      at: { kind: 'installed', entity: 'R1.site' },
-      when: [PARTITIONED, MAJORITY],
-      text: 'The partition has healed. R1 joins a new list and will fetch the history that it missed.',
-      highlight: ['R1: * member*'],
-    }),
-    step('logs', 'The token orders all messages', {
-      at: { kind: 'runEnd' },
-      text: 'These are the delivery logs after the token has gone round.',
-      highlight: ['R*'],
-      figure: 'delivery-logs',
+    step('logs', 'What does a broadcast cost?', {
+      from: sent('R4'),
+      at: { ms: 41 },
+      text: 'The four sites keep broadcasting, and nothing is lost.',
+      figures: RING,
+      show: only('DATA *', 'ACK *', 'token'),
+      highlight: ['DATA *'],
       ask: 'frames',
     }),
+    step('gap', 'Only a site with a gap sends a NACK', {
+      run: 'gap',
+      from: sent('R2'),
+      at: { ms: 28 },
+      text: 'This time R3 misses B1. The ACK names a message that R3 does not have, which shows it the **gap**.\n\nR3 sends a negative acknowledgement (NACK), and R1 retransmits the DATA from its history.',
+      figures: ['sequence'],
+      show: only('DATA *', 'ACK *', 'NACK *', 'gap *'),
+      highlight: ['gap at #1', 'NACK #1'],
+    }),
     step('failure', 'What if the token site crashes?', {
-      at: { kind: 'runEnd' },
-      text: 'A majority forms a new token list and continues from its longest history.',
-      highlight: ['R1'],
-      figure: 'delivery-logs',
+      from: sent('R1'),
+      at: { ms: 15 },
+      text: 'R1 broadcasts its own message X1 and numbers it, but both frames are lost and R1 crashes.',
+      figures: RING,
+      show: only('DATA X1', 'ACK * X1', 'deliver X1'),
+      highlight: ['crashed'],
       ask: 'survives',
+    }),
+    step('new-list', 'The logs agree', {
+      run: 'crash',
+      at: { kind: 'logged', where: { position: 3 }, nth: 3 },
+      text: 'The token now circulates among the three survivors, which deliver the same messages in the same order. X1 is in no log.\n\nWhatever a site delivers has L + 1 copies, so it survives L crashes.',
+      figures: ['delivery-logs', 'token-ring'],
+      show: { cards: false },
+      highlight: ['R1 crashed'],
     }),
   ],
   predictions: [
     {
       id: 'frames',
-      question:
-        'Five sites broadcast steadily, and nothing is lost. Which frames does each broadcast need?',
-      overrides: {
-        lossPercent: 0,
-        happens: 'nothing',
-        sites: 5,
-        resilience: 1,
-        letters: 20,
-        broadcastsPerSecond: 100,
-      },
-      premise: [{ never: { kind: 'lost' } }, is('broadcastsPerSecond', 100)],
+      run: 'clean',
+      question: 'Which frames does each broadcast need?',
       metric: 'framesPerBroadcast',
       choices: [
-        answer('Two: DATA and one ACK', '=', 2),
-        answer('Three: DATA, ACK and a token frame', '=', 3),
-        answer('Five: DATA and four ACKs', '>', 3),
+        answer('Two: DATA and one ACK', '<', 2.5),
+        answerBetween('Three: DATA, ACK and a confirmation', 2.5, 3.5),
+        answer('Four: DATA and three ACKs', '>', 3.5),
       ],
       because:
-        'The ACK carries the token, and the next ACK confirms that the token arrived. That is two frames for any number of sites. Only an idle token site needs a third, CONFIRM.',
-      reveal: {
-        from: { ms: 0 },
-        to: { kind: 'tokenAccepted', where: { timestamp: 2 } },
-        highlight: ['DATA *', 'ACK *'],
-        figure: 'sequence',
-      },
+        'Each ACK passes the token on, and the next ACK confirms that the token arrived. That makes two frames for any number of sites. Only an idle token site needs a third frame to confirm.',
+      reveal: { to: { ms: 55 }, highlight: ['ACK *'] },
     },
     {
       id: 'survives',
-      question:
-        'L = 2. R1 acknowledges its own message X1, but both frames are lost and R1 crashes. Who delivers X1?',
-      overrides: {
-        happens: 'token-site-crashes',
-        resilience: 2,
-        lossPercent: 0,
-        sites: 5,
-        delivery: 'resilient',
-      },
-      premise: [
-        { occurs: { kind: 'numbered', entity: 'R1.site/letter1' } },
-        { occurs: { kind: 'crash', entity: 'R1' } },
-        { never: { kind: 'held', entity: 'R2.site', where: { message: 'X1' } } },
-      ],
+      run: 'crash',
+      question: 'With L = 1, which sites deliver X1?',
       metric: 'messagesLost',
-      choices: [answer('Only R1', '>=', 1), answer('Nobody, not even R1', '=', 0)],
+      choices: [
+        answer('Only R1, before it crashes', '=', 1),
+        answer('Only R1 and its successor R2', '>', 1),
+        answer('No site, not even R1', '=', 0),
+      ],
       because:
-        'R1 held X1 back, because the token had not been passed twice. The survivors REFORM and start a NEW-LIST without X1. No site delivered it, so all logs agree.',
+        'R1 never learned of a second copy, so it did not deliver X1. After repeated timeouts the survivors, a majority, form a new ring with a new token. They never saw X1 and continue without it.',
       reveal: {
-        from: { ms: 0 },
-        to: { kind: 'installed', nth: 4 },
-        highlight: ['DATA X1', 'REFORM', 'NEW-LIST'],
-        figure: 'sequence',
+        from: { kind: 'suspected' },
+        to: { kind: 'installed', nth: 3 },
+        show: only('suspects *', 'REFORM', 'JOIN', 'NEW-LIST'),
+        figures: RING,
+        highlight: ['NEW-LIST'],
       },
     },
   ],
@@ -181,6 +138,14 @@ export const lesson: Lesson = {
     },
   ],
   outcomes: [
+    outcome('Two tokens ordered the messages', {
+      when: [
+        is('happens', 'partition'),
+        is('majority', 'not-required'),
+        metricIs('messagesLost', '>', 0),
+      ],
+      text: 'Without the majority rule each side of the partition formed its own ring, and the two sides delivered different messages. This is a **split brain**.',
+    }),
     outcome('Delivery was not atomic', {
       when: [metricIs('messagesLost', '>', 0)],
       text: 'A message that one member delivered never reached a member that is still running. With resilience L, a message is certain to survive only L failures, and a member that stays disconnected cannot catch up.',
@@ -208,9 +173,20 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    text: 'Rotating the sequencer role lets one ACK confirm a message, order it and prove that another site holds the history. More resilience delays delivery but adds no frames under load.',
+    title: 'The sequencer’s role rotates',
+    text: 'As the token goes round the ring, one ACK confirms a message, gives it its place in the total order and proves that one more site holds the history. A larger L delays delivery, but adds no frames under load.',
+    picture: {
+      run: 'clean',
+      from: sent('R2'),
+      at: { ms: 45 },
+      figures: RING,
+      show: only('DATA *', 'ACK *'),
+      highlight: ['ACK *'],
+    },
     today: 'Totem, used in Corosync clusters, also orders messages with a rotating token.',
-    omits: 'Rejoining after a crash. Reformation is simplified, and the timeouts are our own.',
+    sources:
+      'The protocol follows Chang and Maxemchuk, “Reliable Broadcast Protocols” (1984), who call the sequence number a timestamp and the ring a token list. The timeouts are our own.',
+    omits: 'A crashed site cannot rejoin, and the reformation of the ring is simplified.',
     next: 'price-of-consistency',
   },
 }

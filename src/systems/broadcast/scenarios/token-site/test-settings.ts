@@ -11,7 +11,7 @@ export const settings: TestSettings = {
     {
       prediction: 'survives',
       parameters: { delivery: 'at-once' },
-      answer: /^Only R1/,
+      answer: /^Only R1, before/,
     },
   ],
   outage: [

@@ -21,8 +21,9 @@ export const entry: LibraryEntry = {
   ],
   moment: {
     step: 'suspend',
-    says: 'One multicast suspends a job on six machines.',
+    says: 'One multicast suspends a job on three machines.',
   },
+  code: ['groups/model/job-operator.ts', 'groups/model/search-master.ts'],
   thumbnail: [
     machine(135, 22, 44, 26),
     line('line', 'M135 35v16M57 66V51H213V66M109 66V51M161 66V51'),

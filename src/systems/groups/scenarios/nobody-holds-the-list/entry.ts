@@ -21,9 +21,10 @@ export const entry: LibraryEntry = {
     'membership service',
   ],
   moment: {
-    step: 'second',
-    says: 'An unanswered probe is the only evidence that an identifier is free.',
+    step: 'problem',
+    says: 'Each kernel lists only the members on its own host.',
   },
+  code: ['groups/model/founder.ts'],
   thumbnail: [
     ...page('dash', 113, 14, 44, 50),
     machine(50, 84, 60, 32),

@@ -1,153 +1,110 @@
-import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
+import { answer, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
+
+const JOINED = { ms: 850 }
+const END = { kind: 'runEnd' }
+const PROBING = ['PROBE', 'EXISTS', 'timeout', '* joins']
+const FIRST_GROUP = ['A', 'B', 'C']
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'usual', title: 'The members join' },
+    {
+      id: 'partitioned',
+      title: 'D is partitioned from the others',
+      overrides: { numbers: 1 },
+      interventions: [
+        { time: 950_000_000, action: 'cut', target: 'cable', amount: 300 },
+        { time: 1_300_000_000, action: 'heal', target: 'cable' },
+      ],
+    },
+  ],
   story: [
-    step('problem', 'Group membership', {
-      at: { ms: 0 },
-      text: 'Processes join groups, leave them and crash. Who keeps track of the members?\n\nThere is no membership server here. Each kernel has a table of the members on **its own host** only.',
+    step('problem', 'Who knows the members?', {
+      run: 'usual',
+      at: JOINED,
+      text: 'This group has four members on three hosts, and there is no membership server.\n\nEach kernel has a table of the members on **its own host** only. The group is the union of these tables, and no host knows all of it.',
+      figures: ['tables'],
+      show: { machines: FIRST_GROUP },
       highlight: ['*: Table'],
-      look: ['A.founder'],
     }),
     step('founded', 'Creating a group', {
+      run: 'usual',
+      from: { ms: 0 },
       at: { kind: 'joined', where: { member: 'A.*' } },
-      when: [is('place', 'global')],
-      text: 'A’s kernel picks a random **group identifier** and multicasts PROBE to see whether it is in use. No host is listening, so after two timeouts A assumes that it is free.\n\nThe founder process becomes the first member.',
-      highlight: ['PROBE', 'timeout', 'A: group *'],
-      look: ['A.founder'],
-    }),
-    step('founded-local', 'Creating a local group', {
-      at: { kind: 'joined', where: { member: 'A.*' } },
-      when: [is('place', 'local')],
-      text: 'The identifier of a **local group** names its host. All members must be on A, so A’s kernel can choose one without asking anybody.',
-      highlight: ['A: group *'],
-      look: ['A.founder'],
-    }),
-    step('remote-refused', 'Remote processes cannot join', {
-      at: { kind: 'joinRefused', where: { member: 'B.*' } },
-      when: [is('place', 'local')],
-      text: 'B’s kernel sees from the identifier that the group is local to A, and refuses its workers.',
-      highlight: ['B: * refused'],
-      look: ['A.founder'],
+      text: 'A’s kernel picks a random **group identifier** and multicasts PROBE to it. Any host with a member would answer, but all of them ignore it.\n\nAfter two timeouts A takes the identifier to be free, and the founder becomes the first member.',
+      show: { machines: FIRST_GROUP, lanes: FIRST_GROUP, messages: PROBING },
+      highlight: ['timeout', 'A: Table'],
     }),
     step('workers', 'Joining changes one table', {
-      at: { kind: 'joined', where: { member: 'B.*' }, nth: 2 },
-      when: [is('place', 'global')],
-      text: 'Two workers on B get the ID from the founder. B’s kernel checks with PROBE that the group EXISTS, then adds them to its own table.\n\nA’s table does not change.',
-      highlight: ['EXISTS', 'B: join', 'B: Table'],
-      look: ['A.founder'],
-    }),
-    step('list', 'The application keeps its own list', {
-      at: { kind: 'change:value', entity: 'A.founder/list', where: { after: 3 } },
-      when: [is('place', 'global'), is('list', 'yes')],
-      text: 'A helper on C joins too. No kernel knows the whole group, so the founder keeps a list: each new member sends it JOINED.',
-      highlight: ['C: JOINED', 'A: List', 'C: Table'],
-      look: ['A.founder'],
-    }),
-    step('guest', 'A restricted group', {
-      at: { kind: 'joinRefused', where: { member: 'C.guest' } },
-      when: [is('place', 'global'), is('group', 'restricted'), is('users', 'checked')],
-      text: 'The guest on C belongs to another user. This group is **restricted** to the founder’s user, so C’s kernel refuses the join.',
-      highlight: ['guest refused', 'C: Table'],
-      look: ['A.founder'],
-    }),
-    step('unchecked', 'The access check is missing', {
-      at: { kind: 'joined', where: { member: 'C.guest' } },
-      when: [is('place', 'global'), is('group', 'restricted'), is('users', 'unchecked')],
-      text: 'The guest belongs to another user. C’s kernel does not check that, and admits it to the restricted group.',
-      highlight: ['C: Table'],
-      look: ['A.founder'],
-    }),
-    step('unrestricted', 'An unrestricted group', {
-      at: { kind: 'joined', where: { member: 'C.guest' } },
-      when: [is('place', 'global'), is('group', 'open')],
-      text: 'The guest belongs to another user, but any user may join this group.',
-      highlight: ['C: Table'],
-      look: ['A.founder'],
-    }),
-    step('second', 'Silence means “not in use”', {
-      at: { kind: 'joined', where: { member: 'D.*' } },
-      text: 'D creates a second group. Its PROBE gets no answer, which is its only evidence that the identifier is free.',
-      highlight: ['D: PROBE', 'D: group *'],
-      look: ['A.founder'],
+      run: 'usual',
+      from: { kind: 'sendOpen', entity: 'C.helper/query1' },
+      at: JOINED,
+      text: 'Two workers on B have joined, and now a helper on C does. C’s kernel checks with PROBE that the group EXISTS, and adds the helper to its own table.\n\nThe tables of A and B do not change.',
+      show: { machines: FIRST_GROUP, messages: PROBING },
+      highlight: ['B: EXISTS', 'helper joins', 'C: Table'],
     }),
     step('predict', 'What if a host crashes?', {
-      at: { ms: 1250 },
-      text: 'B’s table is only in its memory.',
-      highlight: ['B: Table'],
-      look: ['A.founder'],
+      at: JOINED,
+      text: 'Host B is about to crash with two members on it.',
+      figures: ['tables'],
+      show: { machines: FIRST_GROUP },
+      highlight: ['B', 'B’s table'],
       ask: 'crash',
     }),
-    step('left-in-table', 'A dead process stays in the table', {
-      at: { kind: 'processDestroyed', entity: 'C.helper' },
-      when: [is('place', 'global'), is('ended', 'kept')],
-      text: 'The helper has been terminated, but C’s kernel has not removed it. The group now has a member that will never reply.',
-      highlight: ['C: Table'],
-      look: ['A.founder'],
-    }),
-    step('crash', 'The application’s list is stale', {
-      at: { kind: 'left', where: { member: 'B.*' }, nth: -1 },
-      when: [is('place', 'global'), is('list', 'yes')],
-      text: 'B’s members and its table vanished together, so the other kernels have nothing to correct.\n\nThe founder’s list still counts B’s workers. Keeping a full list current takes a **failure detector**.',
-      highlight: ['B', 'A: List'],
-      look: ['A.founder'],
+    step('crash', 'A full list goes stale', {
+      run: 'usual',
+      at: END,
+      text: 'The founder also keeps a list of its own, to which each new member reports. Nothing reports a crash, so that list still has B’s two workers.\n\nKeeping a full list current takes a **failure detector**.',
+      figures: ['member-list'],
+      show: { cards: false },
+      highlight: ['the founder’s list', 'crashed'],
     }),
     step('end', 'What if the network is partitioned?', {
-      at: { kind: 'runEnd' },
-      text: 'Only the PROBE keeps identifiers unique.',
-      highlight: ['D: group *'],
-      look: ['A.founder'],
+      from: { ms: 940 },
+      at: { ms: 1050 },
+      text: 'In this run A’s group is 256, and D happens to pick 256 for a new group during a partition.',
+      show: { messages: PROBING },
+      highlight: ['partition', 'A: group *'],
       ask: 'partition',
     }),
   ],
   predictions: [
     {
       id: 'crash',
-      question:
-        'B crashes with two members on it. What do the other kernels send to update the membership?',
-      overrides: { place: 'global', joinRate: 0 },
-      premise: [{ occurs: { kind: 'left', where: { member: 'B.*' }, nth: 2 } }],
-      reveal: {
-        from: { ms: 1250 },
-        to: { kind: 'runEnd' },
-        highlight: ['B', 'A: Table', 'C: Table'],
-      },
+      run: 'usual',
+      question: 'What do the other kernels send to update the membership?',
       metric: 'membershipFrames',
-      choices: [answer('Probes, to find out who is left', '>', 0), answer('Nothing', '=', 0)],
+      choices: [
+        answer('No message of any kind', '=', 0),
+        answer('One multicast with the new list', '=', 1),
+        answer('Probes, to find out who is left', '>', 1),
+      ],
       because:
-        'No other kernel ever knew about B’s members. The next multicast simply reaches those that are left.',
+        'B’s members and B’s table vanish together. No other kernel ever knew of those members, so the remaining tables are still correct.',
+      reveal: { to: END, figures: ['tables'], highlight: ['B', 'crashed'] },
     },
     {
       id: 'partition',
-      question:
-        'D picks the identifier that A’s group has, while a partition isolates D. What is the result after the partition heals?',
-      overrides: { numbers: 1, place: 'global' },
-      interventions: [
-        { time: 950_000_000, action: 'cut', target: 'cable', amount: 300 },
-        { time: 1_300_000_000, action: 'heal', target: 'cable' },
-      ],
-      premise: [
-        is('numbers', 1),
-        { occurs: { kind: 'sendOpen', entity: 'D.*', after: { kind: 'cableCut' } } },
-        { occurs: { kind: 'cableHealed' } },
-      ],
-      reveal: {
-        from: { kind: 'cableCut' },
-        to: { kind: 'cableHealed' },
-        highlight: ['A: group *', 'D: group *', 'D: PROBE'],
-      },
+      run: 'partitioned',
+      question: 'How many groups have the identifier 256 afterwards?',
       metric: 'groupsPerId',
       choices: [
-        answer('Each identifier still belongs to one group', '<=', 1),
-        answer('Two unrelated groups share one identifier', '>', 1),
+        answer('None: the kernels withdraw it', '=', 0),
+        answer('One: D picks another identifier', '=', 1),
+        answer('Two: D creates its group anyway', '>', 1),
       ],
       because:
-        'A partition looks exactly like an unused identifier, and nothing checks again later. A multicast now reaches both groups. A large identifier space makes this unlikely, not impossible.',
+        'D cannot tell a partition from an unused identifier: both are silence. It creates a second group 256, and nothing checks again later. A large identifier space makes this unlikely, but not impossible.',
+      reveal: {
+        to: { kind: 'joined', where: { member: 'D.*' } },
+        highlight: ['A: group *', 'D: group *'],
+      },
     },
   ],
   invariants: ['union-is-truth', 'same-user', 'joins-finish'],
   suggestions: [
-    { label: 'Crash the founder’s host now', action: 'crash', target: 'A' },
-    { label: 'Let any user join', set: { group: 'open' } },
+    { label: 'Crash the founder’s host after the joins', action: 'crash', target: 'A', at: JOINED },
+    { label: 'Crash it before the others join', action: 'crash', target: 'A', at: { ms: 500 } },
   ],
   outcomes: [
     outcome('An identifier is used twice', {
@@ -178,9 +135,13 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    text: 'If each kernel knows only its local members, a crash needs no recovery. In return, nobody can say who is in the group.',
-    today: 'IP multicast: hosts join locally, and senders do not know the receivers.',
-    omits: 'Agreed membership views, as in Isis. The probing follows our recollection of V.',
+    title: 'Nobody holds the list',
+    text: 'If each kernel knows only its local members, a join changes one table and a crash needs no recovery. In return, no host can say who is in the group.',
+    picture: { run: 'usual', at: JOINED, figures: ['tables'], show: { machines: FIRST_GROUP } },
+    today: 'In IP multicast, hosts join locally and senders do not know the receivers.',
+    sources:
+      'The tables and the probing follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The number of probes and their timeout are our own.',
+    omits: 'The model has no agreed membership views, as Isis has.',
     next: 'name-lookup',
   },
 }
