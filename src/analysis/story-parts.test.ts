@@ -1,8 +1,8 @@
 // Steps, steps, causes, statuses and what-ifs, on real runs of the library.
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../document/document.ts'
+import { mainSteps } from '../document/pictures.ts'
 import { ownInterventions } from '../document/placed-faults.ts'
-import { toldStory } from '../document/told.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { records, type Trial, trial } from '../testing/trial.ts'
 import { CHANGE, Field } from '../trace/fields.ts'
@@ -70,7 +70,7 @@ describe('steps', () => {
 
 describe('beats', () => {
   test.each([exchange, lost])('of $document.id all occur at the defaults, in order', (run) => {
-    const cursors = stepCursors(run.trace, toldStory(run.document))
+    const cursors = stepCursors(run.trace, mainSteps(run.document, {}))
     expect(cursors).not.toContain(null)
     const times = cursors.map((cursor) => cursor?.time ?? -1)
     expect(times).toEqual([...times].sort((one, two) => one - two))

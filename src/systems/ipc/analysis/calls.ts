@@ -23,7 +23,11 @@ const VARIABLES: Readonly<Record<string, string>> = {
 }
 
 /** Processes that share a host get a lane and a row each. */
-function describeStates(lesson: Lesson, processes: ReadonlySet<EntityId>): void {
+function describeStates(
+  lesson: Lesson,
+  processes: ReadonlySet<EntityId>,
+  clients: readonly EntityId[],
+): void {
   const records = lesson.records('change:state').filter(({ entity }) => processes.has(entity))
   const baseName = (name: string): string => name.replace(/#\d+$/, '')
   const names = new Map<string, Set<string>>()
@@ -38,7 +42,8 @@ function describeStates(lesson: Lesson, processes: ReadonlySet<EntityId>): void 
       lesson.row(record, record.host, baseName(record.name), [{ text, tone }])
     }
   }
-  for (const process of withLane) lesson.node(process)
+  for (const process of withLane)
+    lesson.node(process, clients.includes(process) ? { order: -1 } : {})
 }
 
 function describeVariables(lesson: Lesson, processes: ReadonlySet<EntityId>): void {
@@ -58,7 +63,7 @@ function describeVariables(lesson: Lesson, processes: ReadonlySet<EntityId>): vo
 
 export function describeCalls(lesson: Lesson, client: string, server: string): void {
   const processes = new Set(lesson.processes(client, server))
-  describeStates(lesson, processes)
+  describeStates(lesson, processes, lesson.processes(client))
   describeVariables(lesson, processes)
   for (const process of lesson.processes(client)) lesson.role(process, 'client')
   for (const record of lesson.records('sendClose')) {

@@ -1,13 +1,60 @@
 /** Send, Receive and Reply in the Lesson view. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Edge, Layer } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
 import { describeCalls } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
+
+/** The first exchange, as calls to the kernels and packets between them. */
+function addKernelsFigure(lesson: Lesson): void {
+  const { trace } = lesson
+  const [[client], [server]] = [lesson.processes('client'), lesson.processes('server')]
+  if (client === undefined || server === undefined) return
+  const [near, far] = [hostName(trace, client), hostName(trace, server)]
+  const steps = lesson.records('sendOpen', 'received', 'replied', 'sendClose')
+  const exchange = steps.find(({ entity }) => trace.parentOf(entity) === client)?.entity
+  const edges: Readonly<Record<string, readonly Edge[]>> = {
+    sendOpen: [{ from: 'client', to: near, label: 'Send()', tone: 'request' }],
+    received: [
+      { from: near, to: far, label: 'REQUEST', tone: 'request' },
+      { from: far, to: 'server', label: 'Receive() returns', tone: 'request' },
+    ],
+    replied: [{ from: 'server', to: far, label: 'Reply()', tone: 'reply' }],
+    sendClose: [
+      { from: far, to: near, label: 'REPLY', tone: 'reply' },
+      { from: near, to: 'client', label: 'Send() returns', tone: 'reply' },
+    ],
+  }
+  const own = steps.filter(
+    (step) => step.entity === exchange && (step.type !== 'sendClose' || step.result === 'replied'),
+  )
+  const kernel = (id: string): Layer => ({
+    id,
+    label: 'kernel',
+    tone: 'muted',
+    span: near === far ? 2 : 1,
+  })
+  lesson.figure('kernels', (now) => ({
+    type: 'layers',
+    title: 'One message exchange',
+    cable: near !== far,
+    columns: [
+      { label: `Machine ${near}`, boxes: [{ label: 'client' }, kernel(near)] },
+      { label: `Machine ${far}`, boxes: [{ label: 'server' }, near === far ? null : kernel(far)] },
+    ],
+    arrows: now
+      .past(own)
+      .flatMap(({ type }) => edges[type] ?? [])
+      .filter(({ from, to }) => from !== to),
+  }))
+}
 
 export function describeLesson(lesson: Lesson): void {
   const { trace } = lesson
   const clients = new Set(lesson.processes('client'))
   describeCalls(lesson, 'client', 'server')
   addTimingFigures(lesson)
+  addKernelsFigure(lesson)
   lesson.nameMessages(({ program, type }) => {
     if (program !== 'client') return undefined
     return type === 'SEND' ? 'REQUEST' : type

@@ -31,6 +31,7 @@ export const entry: LibraryEntry = {
     step: 'returned',
     says: 'Two frames are enough: the reply also acknowledges the request.',
   },
+  code: ['ipc/model/client.ts', 'ipc/model/server.ts'],
   thumbnail: [
     line('line', 'M30 30H240M30 82H240'),
     box('ink', 30, 24, 48, 12),
