@@ -42,6 +42,7 @@ export const entry: LibraryEntry = {
     parameters: { duplicateTable: 'off' },
     says: 'Without a duplicate filter, the server executes the retransmission too.',
   },
+  code: ['ipc/model/account.ts'],
   thumbnail: [
     line('line', 'M40 22H230M40 88H230'),
     ...arrow('req', 70, 22, 98, 84),

@@ -13,35 +13,51 @@ import { failedSends, OTHER_OUTCOMES } from '../shared.ts'
 const ANSWERED = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'replied' } }
 const EXECUTED_AGAIN = { kind: 'executed', entity: 'A.client/send1', where: { executions: 2 } }
 const FILTERED = isNot('duplicateTable', 'off')
-const ONE_ADD = { operation: 'not', lossPercent: 0, requests: 1 }
-const EXECUTED = { kind: 'executed', entity: 'A.client/send1' }
+const CALLED = { kind: 'sendOpen', entity: 'A.client/send1' }
+const REBOOT = [{ time: 12e6, action: 'reboot', target: 'S' }]
 const LOST = { kind: 'lost', entity: 'A.client/send1/REPLY.1' }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
 
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'unfiltered',
+      title: 'Without a filter: at least once',
+      overrides: { duplicateTable: 'off' },
+    },
+    { id: 'filtered', title: 'With a duplicate filter: at most once' },
+    {
+      id: 'rebooted',
+      title: 'The binding is not checked',
+      overrides: { duplicateTable: 'volatile' },
+      interventions: REBOOT,
+    },
+    {
+      id: 'checked',
+      title: 'The binding is checked',
+      overrides: { duplicateTable: 'volatile', binding: 'checked' },
+      interventions: REBOOT,
+    },
+  ],
   story: [
     step('problem', 'How many times does a call execute?', {
-      at: { ms: 0 },
-      text: 'A local call executes once. In a **remote procedure call** (RPC), the request or the reply can be lost.\n\nClient A wants to raise the balance on server S from 100 to 105.',
-      highlight: ['A', 'S: Balance'],
-      look: ['A.client', 'S.server'],
-      layer: 'transaction',
-    }),
-    step('bound', 'The client finds the server', {
-      at: { kind: 'sendClose', entity: 'A.client/getpid1', where: { result: 'replied' } },
-      text: 'A broadcasts a LOOKUP for the account service, and S answers FOUND. This is **binding**: A now knows where to send its request.',
-      highlight: ['LOOKUP', 'FOUND'],
+      from: CALLED,
+      at: { kind: 'received', entity: 'A.client/send1' },
+      text: 'A local call executes once. In a **remote procedure call** (RPC), the request or the reply can be lost.\n\nClient A asks to raise the balance on server S from 100 to 105.',
+      highlight: ['S: Balance'],
       look: ['A.client', 'S.server'],
       layer: 'transaction',
     }),
     step('executed', 'The server executes the request', {
+      from: CALLED,
       at: { kind: 'executed', entity: 'A.client/send1' },
-      text: 'A sends its request, with **sequence number** #1, and blocks. S executes it, and the balance becomes 105.\n\nA will not know that until the reply arrives.',
-      highlight: ['* (#1)', 'execute', 'S: Balance'],
+      text: 'The request carries **sequence number** #1. S executes it, and the balance becomes 105.\n\nA will not know that until the reply arrives.',
+      highlight: ['execute', 'S: Balance'],
       look: ['S.server'],
       layer: 'message',
     }),
     step('lost', 'The reply is lost', {
+      from: CALLED,
       at: { kind: 'lost', entity: 'A.client/send1/REPLY.1', where: { reason: 'intervention' } },
       text: 'The REPLY never reaches A, which stays blocked.\n\nTo A, a lost reply looks the same as a lost request or a crashed server. It cannot tell whether S executed the request.',
       highlight: ['lost', 'blocked in Send'],
@@ -49,22 +65,25 @@ export const lesson: Lesson = {
       layer: 'frame',
     }),
     step('again', 'The client times out and retransmits', {
+      from: CALLED,
       at: { kind: 'packetOut', entity: 'A.client/send1/SEND.2' },
-      text: 'After a **timeout** of {switch:retransmitMs}, A sends request #1 again.',
-      highlight: ['timeout', '* (#1)'],
+      text: 'After a **timeout** of {switch:retransmitMs}, A sends request #1 again. Suppose that S keeps no record of earlier requests.',
+      highlight: ['timeout'],
       look: ['A.client/send1/timer1', 'A.client'],
       layer: 'message',
       ask: 'unfiltered',
     }),
     step('duplicate', 'The server filters the duplicate', {
+      from: CALLED,
       at: { kind: 'duplicate', entity: 'A.client/send1/SEND.2' },
       when: [FILTERED],
-      text: 'In this run S has a **duplicate filter**, which holds each client’s latest sequence number and reply. (V calls an entry an alien.)\n\nS finds #1 there, so it resends the saved reply and executes nothing.',
+      text: 'The remedy is a **duplicate filter**, which holds each client’s latest sequence number and reply.\n\nS finds #1 there, so it resends the saved reply and executes nothing.',
       highlight: ['duplicate', 'S: Duplicate filter'],
       look: ['S.server', 'A.client/send1/SEND.2'],
       layer: 'packet',
     }),
     step('duplicate-forgotten', 'The server executes the request again', {
+      from: CALLED,
       at: EXECUTED_AGAIN,
       when: [is('duplicateTable', 'off')],
       text: 'Without a duplicate filter, S cannot tell a retransmission from a new request. Retrying until a reply arrives gives **at-least-once** semantics.',
@@ -73,6 +92,7 @@ export const lesson: Lesson = {
       layer: 'packet',
     }),
     step('expired', 'The filter entry expired too soon', {
+      from: CALLED,
       at: EXECUTED_AGAIN,
       when: [FILTERED, atMost('alienRetentionMs', 90)],
       text: 'S kept its entry for only {switch:alienRetentionMs}, so it executes the retransmission as a new request. An entry must outlive the client’s last retry.',
@@ -81,25 +101,30 @@ export const lesson: Lesson = {
       layer: 'packet',
     }),
     step('answered', 'The reply gets through', {
+      from: CALLED,
       at: ANSWERED,
       when: [is('operation', 'not')],
-      text: 'A receives a REPLY, and its call returns. Executions of the request: **{metric:executions}**.\n\nA server that answers every duplicate with the saved reply provides **at-most-once** semantics.',
-      highlight: ['REPLY*', 'A: Result', 'S: Balance'],
+      text: 'A receives a REPLY, and its call returns. The number of executions is **{metric:executions}**.\n\nA server that answers every duplicate with the saved reply provides **at-most-once** semantics.',
+      highlight: ['A: Result', 'S: Balance'],
       look: ['A.client', 'S.server'],
       layer: 'transaction',
     }),
     step('answered-idempotent', 'An idempotent request is safe to repeat', {
+      from: CALLED,
       at: ANSWERED,
       when: [is('operation', 'idempotent')],
-      text: 'Executions of the request: **{metric:executions}**. The balance is 105 however many there are, because SET is **idempotent**. It needs no duplicate filter.',
-      highlight: ['REPLY*', 'A: Result', 'S: Balance'],
+      text: 'The number of executions is **{metric:executions}**. The balance is 105 however many there are, because SET is **idempotent**. It needs no duplicate filter.',
+      highlight: ['A: Result', 'S: Balance'],
       look: ['A.client', 'S.server'],
       layer: 'transaction',
     }),
     step('crash', 'What if the server crashes?', {
-      at: ANSWERED,
-      text: 'A crash erases everything that S holds in memory.',
-      highlight: ['S'],
+      from: CALLED,
+      at: { kind: 'packetOut', entity: 'A.client/send1/SEND.2' },
+      text: 'The duplicate filter is in memory. The reply is lost again, and S reboots before A retransmits.',
+      show: { cards: false },
+      highlight: ['crashed'],
+      suggestions: [{ label: 'Keep the filter on disk', set: { duplicateTable: 'kept' } }],
       look: ['S.server'],
       layer: 'transaction',
       ask: 'rebooted',
@@ -108,14 +133,12 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'unfiltered',
-      question:
-        'Suppose S kept no record of earlier requests. What would the second ADD 5 do to the balance?',
-      overrides: { ...ONE_ADD, duplicateTable: 'off' },
-      premise: [{ occurs: { ...LOST, after: EXECUTED } }, is('duplicateTable', 'off')],
-      reveal: { from: LOST, to: RETURNED, highlight: ['execute again', 'S: Balance'] },
+      question: 'What does the second ADD 5 do to the balance?',
+      run: 'unfiltered',
+      reveal: { to: RETURNED, highlight: ['execute again', 'S: Balance'] },
       metric: 'executions',
       choices: [
-        answer('Nothing: it stays at 105', '=', 1),
+        answer('It stays at 105', '=', 1),
         answer('It rises to 110', '=', 2),
         answer('It keeps rising', '>', 2),
       ],
@@ -124,25 +147,27 @@ export const lesson: Lesson = {
     },
     {
       id: 'rebooted',
-      question:
-        'The duplicate filter is in memory. S executes ADD 5, the reply is lost, and S reboots before A retransmits. How many times is the request executed?',
-      overrides: { ...ONE_ADD, duplicateTable: 'volatile', binding: 'unchecked' },
-      interventions: [{ time: 12_000_000, action: 'reboot', target: 'S' }],
-      premise: [
-        { occurs: { kind: 'reboot', after: LOST } },
-        {
-          occurs: { kind: 'packetOut', entity: 'A.client/send1/SEND.2', after: { kind: 'reboot' } },
+      question: 'How many times is the request executed in all?',
+      run: 'rebooted',
+      reveal: {
+        to: EXECUTED_AGAIN,
+        highlight: ['execute again'],
+        compare: {
+          run: 'checked',
+          from: CALLED,
+          at: RETURNED,
+          highlight: ['call fails'],
+          place: 'below',
         },
-      ],
-      reveal: { from: EXECUTED, to: RETURNED, highlight: ['execute', 'restart', 'execute again'] },
+      },
       metric: 'executions',
       choices: [
-        answer('Never', '=', 0),
+        answer('Never: the crash undoes it', '=', 0),
         answer('Once: S recognises the duplicate', '=', 1),
         answer('Twice: the retransmission looks new', '=', 2),
       ],
       because:
-        'The crash erased the filter, so S executes #1 again. The balance reads 105 only because the crash also reset it to 100; on disk it would reach 110.',
+        'The crash erased the filter, so S executes #1 again.\n\nA server that checks the **binding** refuses clients that found it before its reboot. That keeps at-most-once, but A gets an error and cannot tell what happened.',
     },
   ],
   invariants: ['executed-at-most-once', 'requests-finish'],
@@ -168,10 +193,28 @@ export const lesson: Lesson = {
     ...OTHER_OUTCOMES.map(({ when, title, text }) => ({ when, title, text })),
   ],
   takeaway: {
+    title: 'At least once, or at most once',
+    picture: {
+      run: 'unfiltered',
+      from: CALLED,
+      at: RETURNED,
+      show: { cards: false },
+      highlight: ['execute again'],
+      compare: {
+        run: 'filtered',
+        from: CALLED,
+        at: RETURNED,
+        highlight: ['duplicate'],
+        place: 'below',
+      },
+    },
+    sources:
+      'Retransmission and the duplicate filter follow the V kernel (Cheriton and Zwaenepoel 1983), which calls a filter entry an alien. The timer values are chosen for the lesson.',
     text: 'Retransmission gives **at-least-once** semantics, which suits idempotent requests. A duplicate filter gives **at-most-once**, as long as it remembers. **Exactly-once** needs the filter entry and the update stored in one atomic step.',
     today:
       'Idempotency keys in payment APIs, the NFS reply cache, and Kafka’s idempotent producer.',
-    omits: 'Stubs, marshalling, and the cost of writing the filter to disk.',
+    omits:
+      'The model has no stubs or marshalling, and keeping the filter on disk costs nothing. The balance is in memory, so a reboot resets it to 100. The pictures leave out the lookup with which A first finds S.',
     next: 'slow-or-dead',
   },
   challenges: [
