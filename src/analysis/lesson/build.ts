@@ -151,7 +151,9 @@ export function buildLessonModel(
   fillCards(draft, nodes, outages)
   fillChips(run.trace, draft.occupants, (where) => nodes.find(where, 'card'))
   const cards = nodes.all.filter((node) => nodes.has(node, 'card'))
-  const described = resolve(run, draft.items, (where) => nodes.find(where, 'lane'), outages)
+  const { since = 0 } = run
+  const recent = draft.items.filter(({ at, end = at }) => end >= since)
+  const described = resolve(run, recent, (where) => nodes.find(where, 'lane'), outages)
   const lanes = lanesOf(nodes, described, outages)
   const takes = draft.takes.map((take) => ({ ...take, node: nodes.find(take.where, 'lane') }))
   const sorted = [...described, ...outageItems(lanes, outages)].sort(byRecord)
@@ -159,12 +161,13 @@ export function buildLessonModel(
   const phases = draft.phases.sort(byRecord)
   const items = draft.omitted.has('repeats') ? all : foldRepeats(all, { barriers: phases })
   const unfolded = new Intervals(all)
-  const messages = draft.items.filter(({ type }) => type === 'message')
+  const messages = recent.filter(({ type }) => type === 'message')
   const traffic = resolve(run, messages, (where) => nodes.find(where, 'card'), outages)
   const sentences = eventSentences(run.trace, items, cards, draft.events)
   return {
     trace: run.trace,
     setup: run.setup,
+    since,
     cards,
     lanes,
     phases,
@@ -177,7 +180,7 @@ export function buildLessonModel(
     traffic: new Intervals(
       traffic.filter(({ node, arrivals }) => arrivals.some(({ to }) => to.host !== node.host)),
     ),
-    events: [...sentences.keys()].sort((a, b) => a - b),
+    events: [...sentences.keys()].filter((at) => at >= since).sort((a, b) => a - b),
     figures: new Map([
       ['gantt', ganttOf(run.trace, lanes, all)],
       ...(run.setup.networks ? [] : [['space-time', spaceTimeOf(run)] as const]),

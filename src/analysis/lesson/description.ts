@@ -98,6 +98,8 @@ export type ChipLayer = 'processes' | 'groups' | 'transactions'
 export interface LessonRun {
   readonly trace: Trace
   readonly setup: RunSetup
+  /** Messages and events before this record are left out, so that a long session stays quick. */
+  readonly since?: RecordIndex
   readonly inputs?: { readonly parameters: Readonly<Record<string, ParameterValue>> }
 }
 

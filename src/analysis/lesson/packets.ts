@@ -11,7 +11,7 @@ import { isAnswer } from '../names.ts'
 import { sentTo } from '../sent-to.ts'
 import type { Arrival, LessonRun, Packet } from './description.ts'
 import { PacketFields } from './packet-fields.ts'
-import { indexesOf, programsOf } from './records.ts'
+import { indexesOf, indexesSince, programsOf } from './records.ts'
 import { pushTo } from './sorted.ts'
 
 const GROUP_BIT = 0x8000
@@ -141,7 +141,7 @@ function framePackets(run: LessonRun): Packet[] {
     setup.hosts.map((host) => [Number.parseInt(host.address.replaceAll('-', ''), 16), host.entity]),
   )
   const byPid = new Map<number, EntityId>()
-  const frames = indexesOf(trace, 'frameQueued').map((queued) => {
+  const frames = indexesSince(run, 'frameQueued').map((queued) => {
     const entity = trace.entity(queued)
     const [out] = ofKind(trace, entity, Kind.packetOut).map((i) => trace.read(i, 'packetOut'))
     const fields = new PacketFields(run, out?.contents)
@@ -205,7 +205,7 @@ function framePackets(run: LessonRun): Packet[] {
 function localPackets(run: LessonRun): Packet[] {
   const { trace } = run
   const packets: Packet[] = []
-  for (const open of indexesOf(trace, 'sendOpen')) {
+  for (const open of indexesSince(run, 'sendOpen')) {
     const entity = trace.entity(open)
     const client = trace.within(entity, EntityType.process)
     const add = (

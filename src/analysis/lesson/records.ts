@@ -1,10 +1,11 @@
 /** A finished trace, indexed by kind. */
 import { kindNumber, type RecordName } from '../../trace/named-record.ts'
 import type { RecordIndex } from '../../trace/record.ts'
+import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { hostName } from '../names.ts'
 import { perTrace } from '../per-trace.ts'
-import type { LessonRecord } from './description.ts'
+import type { LessonRecord, LessonRun } from './description.ts'
 
 const byKind = perTrace((trace) => {
   const lists: RecordIndex[][] = []
@@ -18,6 +19,14 @@ const byKind = perTrace((trace) => {
 
 export function indexesOf(trace: Trace, type: RecordName): readonly RecordIndex[] {
   return byKind(trace)[kindNumber(type)] ?? []
+}
+
+export function indexesSince(
+  { trace, since = 0 }: LessonRun,
+  type: RecordName,
+): readonly RecordIndex[] {
+  const all = indexesOf(trace, type)
+  return all.slice(countWhile(all, (index) => index < since))
 }
 
 export function recordsOf<K extends RecordName>(

@@ -16,12 +16,12 @@ export async function loadLessonModel(run: LessonRun): Promise<LessonModel> {
     import('../../registry/lessons.ts'),
   ])
   const modules = await Promise.all(lessonsFor(run.trace).map(({ load }) => load()))
-  const model =
-    lessonModelOf(run) ??
-    buildLessonModel(
-      run,
-      modules.map(({ describeLesson }) => describeLesson),
-    )
+  const known = lessonModelOf(run)
+  if (known && (known.since ?? 0) <= (run.since ?? 0)) return known
+  const model = buildLessonModel(
+    run,
+    modules.map(({ describeLesson }) => describeLesson),
+  )
   models.set(run.trace, model)
   return model
 }

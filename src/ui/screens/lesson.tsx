@@ -6,7 +6,7 @@ import { LessonPicture } from '../lesson/lesson-picture.tsx'
 import { useLessonModel } from '../lesson/use-lesson-model.ts'
 import { hasStory, isChangedHere } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { hasTyped } from '../store/typing.ts'
+import { hasTyped, recentFrom } from '../store/typing.ts'
 import { LessonPanel } from '../story/lesson-panel.tsx'
 import { SystemPanels } from '../story/system-panels.tsx'
 import { TopBar } from '../top-bar.tsx'
@@ -41,7 +41,7 @@ export function Picture(): ReactElement {
   const store = useAppStore()
   const state = useApp((s) => s)
   const { run, selection, refused } = state
-  const latest = useLessonModel(run)
+  const latest = useLessonModel(run, recentFrom(state))
   // While a typed command is simulated, the previous picture stays.
   const [kept, keep] = useState(latest)
   if (latest && latest !== kept) keep(latest)

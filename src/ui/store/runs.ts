@@ -14,7 +14,14 @@ import { type RunListener, SimulationClient } from '../../worker/client.ts'
 import { whenIdle, workOn } from '../slices.ts'
 import { hasGrown } from '../taking-in.ts'
 import type { RunView, Store } from './app-state.ts'
-import { askedInputs, isOfSweep, needsCompanion, storyOf, syncQuestion } from './asking.ts'
+import {
+  askedInputs,
+  isLesson,
+  isOfSweep,
+  needsCompanion,
+  storyOf,
+  syncQuestion,
+} from './asking.ts'
 import { missedWords } from './missed-faults.ts'
 import { moveOn } from './moves.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
@@ -118,7 +125,7 @@ export class Runs {
 
   private append(incoming: Incoming, chunk: Chunk, show: () => void, beside: RunView | null): void {
     incoming.trace.append(chunk)
-    followPace(incoming.trace)
+    if (!isLesson(this.store.getState())) followPace(incoming.trace)
     if (incoming.chunks++ === 0) {
       show()
       if (beside) this.store.setState({ other: beside, ...NOTHING_SELECTED })

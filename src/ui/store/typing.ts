@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { Kind } from '../../trace/kinds.ts'
+import type { RecordIndex } from '../../trace/record.ts'
 import { type Intervention, isTyped, type RunInputs } from '../../trace/run-inputs.ts'
 import { TYPED_LINES_MAX } from '../../trace/terminal.ts'
 import type { AppState, Store } from './app-state.ts'
@@ -16,6 +17,18 @@ import { afterRun } from './when-ready.ts'
 export const hasTyped = (state: AppState): boolean =>
   state.inputs?.interventions.some((each) => isTyped(each) && !givenFaults(state).includes(each)) ??
   false
+
+const LONG_SESSION = 20
+const RECENT_LINES = 3
+
+/** Where the picture of a long session may begin: a few lines back, until the user looks at something earlier. */
+export function recentFrom({ run, cursor, topic, other }: AppState): RecordIndex {
+  const lines = run?.inputs.interventions.filter(isTyped) ?? []
+  const time = lines.at(-RECENT_LINES)?.time ?? 0
+  const isEnough =
+    lines.length > LONG_SESSION && cursor.time >= time && topic === null && other === null
+  return run && isEnough ? run.trace.firstAt(time) : 0
+}
 
 /** After the last event of the picture only timers remain. */
 function restingPoint(state: AppState): Cursor {

@@ -3,6 +3,7 @@ import { trial } from '../../../../testing/trial.ts'
 import { eventScale } from '../../../../ui/lesson/event-scale.ts'
 import { loadLessonModel } from '../../../../ui/lesson/load-model.ts'
 import { livePace } from '../../../../ui/store/live-pace.ts'
+import { recentFrom } from '../../../../ui/store/typing.ts'
 import { captionAt } from '../../analysis/captions.ts'
 import { terminalRecords, terminalState } from '../../analysis/screen.ts'
 import { wholeSystem } from './document.ts'
@@ -40,4 +41,25 @@ test.each([
   const seconds = scale.events.reduce((sum, _, position) => sum + 1 / pace(position), 0)
   expect(seconds).toBeGreaterThan(least)
   expect(seconds).toBeLessThan(most)
+})
+
+test('a long session is drawn from a few lines back, until the cursor goes earlier', async () => {
+  const interventions = Array.from({ length: 24 }, (_, i) => ({
+    time: i * 1e9,
+    action: 'type',
+    target: 'W1',
+    text: `echo ${i} > a`,
+  }))
+  const run = {
+    inputs: { interventions, parameters: {} },
+    ...trial(wholeSystem, { interventions }),
+  }
+  const sinceAt = (time) => recentFrom({ run, cursor: { time }, topic: null, other: null })
+  const since = sinceAt(23e9)
+  const recent = await loadLessonModel({ ...run, since })
+  const whole = await loadLessonModel({ ...run, since: sinceAt(5e9) })
+  const labels = ({ unfolded }) =>
+    unfolded.all.filter(({ at }) => at >= since).map(({ at, label }) => [at, label])
+  expect(labels(recent)).toEqual(labels(whole))
+  expect(whole.unfolded.all.length).toBeGreaterThan(6 * recent.unfolded.all.length)
 })

@@ -1,0 +1,61 @@
+// In the built page: from Enter to the first frame of a command, the 100th against the first. Needs dist/.
+import { chromium, type Page } from '@playwright/test'
+import { preview } from 'vite'
+import { installedBrowser } from '../scripts/browser.mjs'
+import { BROWSER_FLAGS, SANDBOX } from '../scripts/browser-flags.mjs'
+import { median, row } from './statistics.ts'
+
+const LINE = 'echo x > main.c'
+const SAMPLES = 7
+
+async function type(page: Page): Promise<number> {
+  await page.getByRole('textbox', { name: 'Command on W1' }).fill(LINE)
+  return page.evaluate(async () => {
+    const count = (): number => document.querySelectorAll('[role="log"] button').length
+    const [before, start] = [count(), performance.now()]
+    document.activeElement?.dispatchEvent(
+      new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
+    )
+    while (count() === before) await new Promise(requestAnimationFrame)
+    return performance.now() - start
+  })
+}
+
+export default async function bench(): Promise<void> {
+  const server = await preview({ configFile: false, preview: { host: '127.0.0.1', port: 0 } })
+  const browser = await chromium.launch({
+    executablePath: installedBrowser(),
+    args: BROWSER_FLAGS,
+    chromiumSandbox: SANDBOX,
+  })
+  const open = async (): Promise<Page> => {
+    const page = await browser.newPage({
+      viewport: { width: 1366, height: 768 },
+      reducedMotion: 'reduce',
+    })
+    await page.goto(server.resolvedUrls.local[0])
+    await page.locator('#scn-whole-system').click()
+    await page.locator('[data-settled="true"]').waitFor()
+    return page
+  }
+  try {
+    const old = await open()
+    for (let i = 1; i < 100; i++) await type(old)
+    const pairs: number[][] = []
+    for (let i = 0; i < SAMPLES; i++) {
+      const fresh = await open()
+      pairs.push([await type(fresh), await type(old)])
+      await fresh.close()
+    }
+    const [first, late] = [0, 1].map((i) => median(pairs.map((pair) => pair[i])))
+    const note = `goal: at most 2; ${late.toFixed(0)} ms and ${first.toFixed(0)} ms, medians of ${SAMPLES}`
+    row(
+      'From Enter to the first frame: the 100th command against the first',
+      `${(late / first).toFixed(2)}×`,
+      note,
+    )
+  } finally {
+    await browser.close()
+    await server.close()
+  }
+}
