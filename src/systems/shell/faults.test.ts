@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { judge } from '../../testing/shell/oracle.ts'
+import { drawSession, isAbortForgotten, judge } from '../../testing/shell/oracle.ts'
 import { at, session, typed } from '../../testing/shell/session.ts'
 
 /** What each line printed. The run must report no violation, and no limit but the one given. */
@@ -146,6 +146,36 @@ describe('a damaged log on a file server', () => {
 test('a server that staged a change without being asked to vote may abort it alone', () =>
   expect([416, 486].flatMap((seed) => judge(seed).problems)).toEqual([]))
 
+describe('a vote to abort that is lost with the disks of the voter and the coordinator', () => {
+  test('is not reported as an abort before another server has it', () => {
+    const start = [disk(0.5, 'wreck', 'F3'), typed(1, 'echo one > a')]
+    const abort = session(start).events.find(({ host, decision }) => host === 'W1' && decision)
+    const losses = ['W1', 'F3'].flatMap((host) => [
+      disk(20, 'replace', host),
+      at(20, 'reboot', host),
+    ])
+    const lost = [cut(abort.time / 1e9, 21, 15), at(abort.time / 1e9, 'crash', 'F3')].flat()
+    const faults = [start, lost, losses, typed(30, 'cat a', 'W2')]
+    expect(outputs(faults, {}, 'log-lost')).toEqual([expect.stringMatching(/unknown/), 'one'])
+  })
+  test('is accepted by the sweep only with all of its evidence', () => {
+    expect(judge(298).problems).toEqual([])
+    const { interventions, parameters } = drawSession(298)
+    const { events, summary } = session(interventions, parameters, { seed: 298 })
+    const [name] = /T\d+/.exec(summary.limits[0].says)
+    for (const evidence of [
+      'F3 diskLost',
+      'F3 crash',
+      'F3 replicaStored',
+      'W1 diskLost',
+      'W1 crash',
+    ]) {
+      const rest = events.filter(({ host, type }) => `${host} ${type}` !== evidence)
+      expect(isAbortForgotten(rest, name), evidence).toBe(false)
+    }
+  })
+})
+
 describe('file times', () => {
   test.each([
     ['a partition', cut(2.04, 3.05, 15)],
@@ -261,7 +291,7 @@ describe('kill', () => {
   /** Kills the first program that ps lists under this name, from W2. */
   function killing(line, name) {
     const start = [typed(1, line), typed(1.5, 'ps', 'W2')]
-    const [, number] = new RegExp(`^(\\d+) +\\w+ +${name}`, 'm').exec(outputs(start)[1])
+    const [, number] = new RegExp(`^(\\d+) +\\w+ +\\w+ +${name}`, 'm').exec(outputs(start)[1])
     return outputs([start, typed(1.5, `kill ${number}`, 'W2')])
   }
   test('a number kills one compiler, which make then retries', () => {

@@ -177,13 +177,65 @@ function commitsInPart(commands): boolean {
   })
 }
 
+/**
+ * The one split decision that is accepted. A server aborted a transaction, lost its disk and crashed; the coordinator
+ * crashed with a damaged log. Nothing then tells this from a commit that was reported, so recovery commits. The server
+ * must store every version that the others stored when they committed. What the terminals showed is judged as always.
+ */
+export function isAbortForgotten(events, transaction: string): boolean {
+  const own = events.filter(({ name }) => name === transaction)
+  const begun = own.find(({ type }) => type === 'commitBegun')
+  const commits = own.filter(({ decision }) => decision === 'commit')
+  const aborts = own.filter(({ decision }) => decision === 'abort')
+  if (!begun || commits.length === 0 || aborts.length === 0) return false
+  const happened = (host, types, after) =>
+    events.some(
+      (each) =>
+        each.host === host &&
+        types.includes(each.type) &&
+        each.time >= after &&
+        each.time < commits[0].time,
+    )
+  const written = events.filter(
+    ({ type, host, time }) =>
+      type === 'replicaStored' && commits.some((each) => each.host === host && each.time === time),
+  )
+  const hasCaughtUp = (host) =>
+    written.length > 0 &&
+    written.every(({ path, version, time }) =>
+      events.some(
+        (each) =>
+          each.host === host &&
+          each.path === path &&
+          each.time >= time &&
+          (each.version === version || Math.abs(each.version) > Math.abs(version)),
+      ),
+    )
+  return (
+    happened(begun.host, ['diskLost', 'blockDecayed', 'blockTorn'], 0) &&
+    happened(begun.host, ['crash'], begun.time) &&
+    aborts.every(
+      ({ host, time }) =>
+        happened(host, ['crash'], time) &&
+        (host === begun.host || (happened(host, ['diskLost'], 0) && hasCaughtUp(host))),
+    )
+  )
+}
+
 let program: string | undefined
 
 export function judge(seed: number, mutate?) {
   const { interventions, parameters } = drawSession(seed)
-  const { commands, problems, summary } = session(interventions, parameters, { seed, mutate })
+  const { commands, problems, summary, events } = session(interventions, parameters, {
+    seed,
+    mutate,
+  })
   program ??= session([typed(0, 'make -j1'), typed(0, 'cat calc')]).commands[1].output
-  for (const { limit, says } of summary.limits ?? []) if (limit === 'log-lost') problems.push(says)
+  for (const { check, limit, says } of summary.limits ?? []) {
+    const isAccepted =
+      check === 'servers-agree' && isAbortForgotten(events, /\bT\d+/.exec(says)?.[0])
+    if (limit === 'log-lost' && !isAccepted) problems.push(says)
+  }
   if (!isStrictlySerializable(operationsOf(commands)))
     problems.push('No serial order explains the terminals.')
   if (commitsInPart(commands.filter(isFileCommand)))

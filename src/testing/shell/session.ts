@@ -16,13 +16,23 @@ export function session(interventions, parameters = {}, { seed = 1, mutate = und
   const notes = []
   const notices = []
   const stored = []
+  const events = []
   const inputs = {
     ...defaultInputs(wholeSystem),
     seed,
     interventions,
     parameters: { tour: 'off', ...parameters },
   }
-  const observer = ({ observe, stringOf }) => {
+  const observer = (context) => {
+    const { observe, stringOf } = context
+    context.on(
+      ['decided', 'commitBegun', 'crash', 'diskLost', 'blockDecayed', 'blockTorn', 'replicaStored'],
+      (record) => {
+        const { type, time, entity, decision, path, version } = record
+        const [host, name] = context.nameOf(entity).split(/[./]/)
+        events.push({ type, time, host, name, decision, path, version })
+      },
+    )
     observe([Kind.commandBegun], ({ entity, time, a, b }) =>
       commands.set(a, { shell: entity, line: stringOf(b), start: time, output: '' }),
     )
@@ -57,5 +67,5 @@ export function session(interventions, parameters = {}, { seed = 1, mutate = und
     ...summary.violations.map(({ says }) => says),
     ...(summary.endReason === 'quiescent' ? [] : [summary.endReason]),
   ]
-  return { commands: [...commands.values()], notices, summary, problems, stored }
+  return { commands: [...commands.values()], notices, summary, problems, stored, events }
 }

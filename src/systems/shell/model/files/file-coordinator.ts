@@ -39,7 +39,7 @@ class FileCoordinator extends Coordinator {
   private readonly clients = new Map<Pid, Client>()
   /** Of the request being served. */
   private client = NO_CLIENT
-  /** Every server may have prepared these and none has logged an abort, so `presume` could still commit them. */
+  /** Some server may have prepared these and none has logged an abort, so `presume` could still commit them. */
   private readonly unconfirmed = new Set<Tid>()
 
   constructor(options: Options, log: RepairableLog, startMs: number) {
@@ -76,7 +76,8 @@ class FileCoordinator extends Coordinator {
     const nowMs = Math.floor((yield* GetTime()) / NS_PER_MS)
     const prepare = message(Request.prepare, tid, `${sites} ${nowMs}`)
     const votes = yield* askAll(this.options, prepare, sites, [Request.yes])
-    if (votes.refused === 0) this.unconfirmed.add(tid)
+    // A vote to abort is in no log, and a server that has lost its disk no longer objects.
+    if (votes.refused !== sites) this.unconfirmed.add(tid)
     return votes
   }
 
