@@ -111,13 +111,40 @@ describe('commands', () => {
     ))
 })
 
+test('the first commands that people try work, or say what to use', () =>
+  transcript([
+    ['whoami; uname; uname -a @ P2', 'user\nOneMachine\nOneMachine P2'],
+    ['date', /^Thu Jan {2}1 00:\d\d:\d\d UTC 1970$/],
+    ['top', /^W1 +up [\d:]{8}, load 1\nW2 +up [\d:]{8}, load 0\nP1/],
+    ['gcc main.c; ssh P1; less a; man ls', /use cc\n.*@ P3.*\n.*use cat.*\n.*try help/],
+    ['cc -std=c99 -o calc main.c -lm; ./calc', /^.\/calc: cannot execute: cc writes a checksum/],
+    ['echo a b c | fmt -w 3', 'a b\nc'],
+    ['seq 400 > n; ls -lh n', '-  1.5K n'],
+  ]))
+
 describe('jobs', () => {
+  test('fg waits for the latest job, and Ctrl-C then kills it', () => {
+    const lines = ['fg', 'sleep 1 & fg', 'sleep 50 @ P1 & fg %1', 'ps', 'sleep 9 & kill %%']
+    const { commands, problems } = session([
+      ...lines.map((line, i) => typed(1 + 5 * i, line)),
+      typed(13, '^C'),
+    ])
+    expect(problems).toEqual([])
+    expect(commands.map(({ status }) => status)).toEqual([1, 0, 130, 0, 0])
+    expect(commands[1].output).toBe('[1] sleep 1\nsleep 1\n')
+    expect(commands[3].output).not.toContain('sleep')
+  })
+  test('uptime counts from the last reboot', () => {
+    const reboot = { time: 10e9, action: 'reboot', target: 'P1' }
+    const { commands } = session([reboot, typed(75.5, 'uptime @ P1; date +%s')])
+    expect(commands[0].output).toBe('P1   up 00:01:05, load 1\n75\n')
+  })
   test('placement, ps, migration and kill', () =>
     transcript([
       ['hostname; hostname @ P3', 'W1\nP3'],
       ['sleep 50 | sleep 60 &', /^\[1\]/],
-      ['ps', /(P\d) +sleep \d0\n\d+ +(?!\1)P\d +sleep/],
-      ['kill %1; ps', /^Killed.*\nPID.*\n\d+ +W1 +ps$/],
+      ['ps', /(\d+) +(P\d) +sleep \d0\n\d+ +\1 +(?!\2)P\d +sleep/],
+      ['kill %1; ps', /^Killed.*\nPID.*\n\d+ +\d+ +W1 +ps$/],
       ['primes 30000 > n &', /Done/],
       ['migrate %1 P2', 'primes 30000: moved from W1 to P2'],
       ['migrate P2 P5; ps', /P5 +primes/],

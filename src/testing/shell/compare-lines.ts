@@ -5,7 +5,7 @@ import { session, typed } from './session.ts'
 
 const START_S = 2
 const ERROR =
-  /(?:bash|sh|cat|cd|cp|echo|pwd|grep|head|ls|mkdir|mv|rm|rmdir|sort|tail|touch|uniq|wc|true): .*\n|(?:make|Makefile:\d+): (?:\*\*\*|\[|Line).*\n|Usage: .*\n|Try '.*\n/g
+  /(?:bash|sh|cat|cd|cp|cut|diff|find|seq|tee|tr|echo|pwd|grep|head|ls|mkdir(?!: created)|mv|rm|rmdir|sort|tail|touch|uniq|wc|true): .*\n|(?:make|Makefile:\d+): (?:\*\*\*|\[|Line).*\n|Usage: .*\n|Try '.*\n/g
 const REFUSAL =
   /^.*(?:not supported|nothing was changed|Nothing was built|left unchanged|command not found).*$/m
 

@@ -48,14 +48,37 @@ const GRAMMAR = {
   more: words('∅ ∅ ∅ ∅ ∅ {text} {text} {text} {text} {text} #␣note {unusual}'),
   pattern:
     words(`a apple fig '^a' 'e$' '^$' '' . 'p*l' '^.*e$' '[0-9]' '[^a-z]' 'a\\|3' '\\.' '\\[1' '[]a]' '*' '^*' 'a[' '\\^a'
-    'a\\$' '$$' '[A-Z]' B '[z-a]' '[\\.]' '^.$' 'n.*..$' 'a+' 'p\\{2\\}' '[a-]' "␣" 'a**' -- x`),
-  count: words('∅ -1 -2 -n␣1 -n3 -n␣0 -n␣+2 -n␣-1 -n␣99 -n␣x'),
-  grep: words('∅ ∅ ∅ -c -i -n -v -l -h -q -vc -in -lv -w'),
+    'a\\$' '$$' '[A-Z]' B '[z-a]' '[\\.]' '^.$' 'n.*..$' 'a+' 'p\\{2\\}' '[a-]' "␣" 'a**' -- x 'p+l' 'a|3' 'pp?l' '(a)' '^a|e$' 'a\\+' '[a-z]+' bob`),
+  count: words('∅ -1 -2 -n␣1 -n3 -n␣0 -n␣+2 -n␣-1 -n␣99 -n␣x -c␣3 -c␣+4 -c␣-2'),
+  grep: words(
+    '∅ ∅ ∅ -c -i -n -v -l -h -q -vc -in -lv -w -w -o -ow -on -vo -E -E -Eo -Ew -A1 -nA␣2 -B1␣-A0 -vA1',
+  ),
   filter:
     words(`cat cat sort sort sort␣-n sort␣-r sort␣-u sort␣-nu sort␣-rn sort␣-rnu uniq uniq␣-c uniq␣-d uniq␣-u wc wc
     wc␣-l wc␣-c wc␣-w wc␣-lw head␣{count} head␣{count} tail␣{count} tail␣{count} grep␣{grep}␣{pattern} grep␣{grep}␣{pattern}
-    grep␣{grep}␣{pattern} grep␣{pattern}`),
-  list: words('∅ ∅ ∅ -a -A -1 -d -a1').flatMap((flags) => [`ls ${flags}`, `ls ${flags} {names}`]),
+    grep␣{grep}␣{pattern} grep␣{pattern} cat␣-n wc␣-m wc␣-mc sort␣{key} sort␣{key} cut␣{cut} cut␣{cut}`),
+  key: words(
+    '-k2 -k␣2,2 -k1,1n -k2␣-r -k1nr -k2,2␣-u -nk2 -t.␣-k2 -t␣p␣-k2,3 -r␣-k1,1n -k3,2 -k0 -k1.2',
+  ),
+  cut: words(
+    `-c1 -c␣2-4 -c-3 -c3-,1 -f1 -d"␣"␣-f2 -d"␣"␣-f1,3- -dp␣-f2- -d.␣-f␣2,1 -f0 -c3-1 -d␣ab␣-f1 ∅`,
+  ),
+  sets: words(`a-z␣A-Z a-z␣A-Z abc␣x -d␣aeiou -d␣'\\n' -s␣p -s␣'␣' '␣'␣'\\n' -s␣a-p␣x -ds␣a␣p '[:lower:]'␣'[:upper:]'
+    -d␣'[:digit:]' -s␣'[:space:]' '[a-c]'␣'[A-C]' z-a␣x a aa␣xy a-␣_+ -c␣a␣b a␣''`),
+  numbers: words('3 0 2␣5 5␣2 1␣2␣8 5␣-2␣-3 -2␣1 1␣0␣3 1.5 -w␣10 x ∅'),
+  tests:
+    words(`∅ ∅ -name␣'*.txt' -name␣'.*' -name␣'*h' -name␣d -type␣f -type␣d -maxdepth␣1 -maxdepth␣0 -type␣f␣-name␣'[a-f]*'
+    -name␣*.txt -size␣1`),
+  // Only edits with one shortest description: GNU diff chooses among several by heuristics.
+  change: words('cat head␣-n␣2 tail␣-n␣1 grep␣-v␣a tr␣b␣_ tr␣3␣4 cat␣-n cut␣-c1-4'),
+  tool: words(`tr␣{sets}␣<␣{file} cat␣{file}␣|␣tr␣{sets} seq␣{numbers} seq␣{numbers}␣|␣{filter} find␣{tests}␣|␣sort
+    find␣{name}␣{tests}␣|␣sort find␣{name}␣-maxdepth␣0 seq␣3␣|␣tee␣{to} seq␣2␣|␣tee␣-a␣{file}␣{to} tee␣{fresh}␣<␣{file}␣|␣{filter}
+    diff␣-q␣{name}␣{file} diff␣empty␣{name} diff␣b.txt␣{file} {change}␣<␣n␣|␣diff␣n␣- {change}␣<␣b.txt␣>␣new;␣diff␣new␣b.txt
+    {edit};␣ls␣-t␣a.txt␣empty␣n mkdir␣-v␣{to} mkdir␣-pv␣{to}`),
+  list: words('∅ ∅ ∅ -a -A -1 -d -a1 -F -R -RA -aF -dF -h').flatMap((flags) => [
+    `ls ${flags}`,
+    `ls ${flags} {names}`,
+  ]),
   reader: words(
     '{echo} {echo} {list} {filter}␣{names} {filter}␣{names} {filter}␣{file} {filter}␣<␣{file}',
   ),
@@ -77,7 +100,7 @@ const GRAMMAR = {
   edit: words('touch␣n touch␣a.txt rm␣-f␣one touch␣two touch␣all rm␣n echo␣x␣>>␣p.in').map(
     (edit) => `sleep 0.02; ${edit}; sleep 0.02`,
   ),
-  line: words(`{command} {command} {command} {command} {command} {command};␣{command} {command};␣echo␣$? {command}␣&&␣{command}
+  line: words(`{tool} {tool} {tool} {tool} {command} {command} {command} {command} {command} {command};␣{command} {command};␣echo␣$? {command}␣&&␣{command}
     {command}␣||␣{command} {command}␣&&␣echo␣yes␣||␣echo␣no␣$? cd␣{name}␣&&␣{command} cd␣{dir};␣pwd;␣cd␣-;␣{command}
     cd␣d/e;␣{inside} {build} {build}`),
   inside: words(

@@ -9,7 +9,7 @@ import { listTasks, processNumber } from './commands/system-commands.ts'
 import { atomically } from './files/file-system.ts'
 import { QuorumStore } from './files/quorum-store.ts'
 import { callTransaction, storeFor } from './files/transaction-server.ts'
-import { INTERRUPTED } from './jobs/job.ts'
+import { INTERRUPTED, TO_FOREGROUND } from './jobs/job.ts'
 import { destroyJob, killAt, killPrograms, survivalText } from './jobs/kill.ts'
 import { Request } from './protocol.ts'
 import type { Shell } from './shell.ts'
@@ -104,6 +104,13 @@ const builtins: Readonly<Record<string, Builtin>> = {
       if (status === INTERRUPTED) return status
     }
     return args.length > 0 ? status : 0
+  },
+  *fg(shell, [word = '%%']) {
+    const job = shell.jobNamed(word)
+    if (!job) throw new CommandError(`${word === '%%' ? 'current' : word}: no such job`)
+    yield* shell.print(job.text)
+    if (!(yield* RunsHere(job.leader))) throw new CommandError('job has terminated')
+    return yield* shell.waitFor(job.leader, job.session, TO_FOREGROUND)
   },
   *kill(shell, args) {
     const signal = args.find((each) => /^-(?!(?:9|15|(?:SIG)?(?:KILL|TERM)|-)$)/i.test(each))

@@ -36,3 +36,5 @@ export const linesOf = (text: string): string[] =>
   text === '' ? [] : text.replace(/\n$/, '').split('\n')
 export const joinLines = (lines: readonly string[]): string =>
   lines.map((line) => `${line}\n`).join('')
+/** Each line keeps its newline, if it has one. */
+export const endedLines = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? []

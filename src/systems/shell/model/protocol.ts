@@ -37,6 +37,8 @@ export const protocol = {
   /** To the local manager: a job's program runs on another host, or has ended there. */
   notePlacement: [1027, 'note placement'],
   listPlacements: [1028, 'list placements'],
+  /** The reply has a host's load, and as text its name and the seconds since it booted. */
+  uptime: [1029, 'uptime'],
   openPrintJob: [1030, 'open print job'],
   printFile: [1031, 'print'],
 } as const satisfies Protocol

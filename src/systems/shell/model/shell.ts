@@ -53,11 +53,25 @@ const NOT_FOUND = 127
 /** Job groups share this well-known number and differ in their upper half, so creating one needs no query. */
 const JOB_GROUP = 200
 
+const ADVICE: readonly (readonly [RegExp, string])[] = [
+  [/^(vim?|nano|emacs|ed|sed)$/, 'edit with echo TEXT >> FILE'],
+  [/^(gcc|clang|g\+\+)$/, 'use cc'],
+  [/^(ssh|rsh|rlogin|telnet)$/, 'no login is needed: COMMAND @ P3 runs on P3'],
+  [/^(less|more)$/, 'use cat, head or tail'],
+  [/^(man|info|which)$/, 'try help, or help COMMAND'],
+  [/^ping$/, 'hostname @ P3 shows whether P3 answers, and top lists the hosts that do'],
+  [/^tree$/, 'use find or ls -R'],
+  [/^rollback$/, 'use abort'],
+  [/^bg$/, 'jobs cannot be suspended; start one with COMMAND &'],
+  [/^(sudo|su|chmod|chown)$/, 'there is one user, and no permissions'],
+  [/^(exit|logout)$/, 'the shell runs as long as its workstation'],
+]
+
 function notFound(name: string): string {
-  if (name.includes('/')) return 'cannot execute: only the commands listed by help can run'
-  if (/^(vim?|nano|emacs|ed|sed)$/.test(name))
-    return 'command not found; edit with echo TEXT >> FILE'
-  return name === 'man' ? 'command not found; try help' : 'command not found'
+  if (name.includes('/'))
+    return 'cannot execute: cc writes a checksum of its input, not machine code; cat shows it, and help lists what can run'
+  const [, advice] = ADVICE.find(([names]) => names.test(name)) ?? []
+  return advice ? `command not found; ${advice}` : 'command not found'
 }
 
 export class Shell {
@@ -82,6 +96,7 @@ export class Shell {
   }
 
   jobNamed(word: string): ShellJob | undefined {
+    if (/^%[%+]?$/.test(word)) return [...this.jobs.values()].at(-1)
     return this.jobs.get(Number(word.replace(/^%/, '')))
   }
 
@@ -185,9 +200,9 @@ export class Shell {
     return yield* this.waitFor(leader)
   }
 
-  private *waitFor(leader: Pid, job?: Session): Step<number> {
+  *waitFor(leader: Pid, job?: Session, how = ''): Step<number> {
     yield* Send(this.session.terminal, message(Request.foreground, leader))
-    const result = yield* this.rpc.call<TaskResult>(leader, Request.waitForEnd, '', {
+    const result = yield* this.rpc.call<TaskResult>(leader, Request.waitForEnd, how, {
       replyBytes: 320,
     })
     if (result.ok) {

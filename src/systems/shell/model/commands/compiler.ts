@@ -20,7 +20,7 @@ const STARTUP_NS = 300 * NS_PER_MS
 export const compiler: Command = {
   *transact(io, args, files) {
     const { flags, operands } = parseOptions(
-      args.filter((word) => !/^-[OgW]/.test(word)),
+      args.filter((word) => !/^-(?:[OgW]|l.|std=)/.test(word)),
       'co:',
     )
     requireOperands(operands)

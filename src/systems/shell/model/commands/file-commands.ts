@@ -4,10 +4,11 @@ import { resolvePath } from '../../../../trace/terminal.ts'
 import type { FileStatus, FileSystem } from '../../../files/model/file-client.ts'
 import { FileError, readWhole, writeWhole } from '../../../files/model/file-client.ts'
 import { isMistake } from '../faults.ts'
-import { baseName, directoryOf } from '../files/store.ts'
+import { baseName } from '../files/store.ts'
 import { CommandError, errorText, parseOptions, unsupported } from '../syntax.ts'
-import { type Command, type Ending, type Io, requireOperands } from './io.ts'
+import { type Command, type Ending, type Io, requireOperands, wholeNumber } from './io.ts'
 import { resolve } from './names.ts'
+import { matchesGlob } from './patterns.ts'
 
 type Body = (io: Io, files: FileSystem, flags: Map<string, string>, names: string[]) => Ending
 
@@ -95,6 +96,9 @@ const transfer = (moves: boolean): Body =>
     )
   }
 
+/** Stands in for a status that a plain listing does not need. */
+const UNREAD: FileStatus = { isDirectory: false, size: 0, modifiedMs: 0 }
+
 const ls: Body = function* (io, files, flags, operands) {
   const plain: string[] = []
   const directories: string[] = []
@@ -102,32 +106,87 @@ const ls: Body = function* (io, files, flags, operands) {
     const { isDirectory } = yield* statusOf(files, yield* resolve(files, io.path, name))
     ;(isDirectory && !flags.has('d') ? directories : plain).push(name)
   }
-  function* show(names: readonly string[], prefix: string): Step {
-    const lines: string[] = []
-    let kilobytes = 0
-    for (const name of flags.has('l') ? names : []) {
-      const { isDirectory, size } = yield* statusOf(files, io.path(prefix + name))
-      lines.push(`${isDirectory ? 'd' : '-'} ${String(size).padStart(5)} ${name}`)
-      kilobytes += Math.ceil(size / 1024)
-    }
+  const hidden = [...flags.keys()].findLast((flag) => /a/i.test(flag))
+  const needsStatus = [...'lFRt'].some((flag) => flags.has(flag))
+  /** Returns the directories among the names, if it had to look. */
+  function* show(names: string[], prefix: string): Step<string[]> {
+    const entries: (FileStatus & { name: string })[] = []
+    for (const name of names.sort())
+      entries.push({
+        name,
+        ...(needsStatus ? yield* statusOf(files, io.path(prefix + name)) : UNREAD),
+      })
+    const inner = entries.filter(({ isDirectory }) => isDirectory).map(({ name }) => name)
+    if (flags.has('t') && ((inner.length > 0 && names.length > 1) || directories.length > 1))
+      throw unsupported('-t with a directory among the names', 'a directory has no time')
+    if (flags.has('t')) entries.sort((a, b) => b.modifiedMs - a.modifiedMs)
+    const lines = entries.map(({ name, isDirectory, size }) => {
+      const bytes =
+        flags.has('h') && size >= 1024 ? `${(Math.ceil(size / 102.4) / 10).toFixed(1)}K` : `${size}`
+      const details = flags.has('l') ? `${isDirectory ? 'd' : '-'} ${bytes.padStart(5)} ` : ''
+      return details + name + (isDirectory && flags.has('F') ? '/' : '')
+    })
+    const kilobytes = entries.reduce((sum, { size }) => sum + Math.ceil(size / 1024), 0)
     if (flags.has('l')) io.print(...(prefix ? [`total ${kilobytes}`] : []), ...lines)
-    else if (names.length > 0) io.print(names.join(io.isTerminal && !flags.has('1') ? '  ' : '\n'))
+    else if (names.length > 0) io.print(lines.join(io.isTerminal && !flags.has('1') ? '  ' : '\n'))
+    return inner
   }
   for (const name of operands.length > 0 ? operands : ['.'])
     yield* io.attempt(classify(name), name, "cannot access '%'")
-  yield* show(plain.sort(), '')
-  const hidden = [...flags.keys()].findLast((flag) => /a/i.test(flag))
-  for (const [i, name] of directories.sort().entries()) {
-    if (operands.length > 1) io.print(`${i + plain.length > 0 ? '\n' : ''}${name}:`)
+  yield* show(plain, '')
+  let gap = plain.length > 0 ? '\n' : ''
+  function* list(name: string): Step {
+    if (operands.length > 1 || flags.has('R')) io.print(`${gap}${name}:`)
+    gap = '\n'
     const names = [...(hidden === 'a' ? ['.', '..'] : []), ...(yield* files.list(io.path(name)))]
-    yield* show(names.filter((each) => hidden || !each.startsWith('.')).sort(), `${name}/`)
+    const inner = yield* show(
+      names.filter((each) => hidden || !each.startsWith('.')),
+      `${name}/`,
+    )
+    for (const child of flags.has('R') ? inner : [])
+      if (!endsInDots(child)) yield* list(name.replace(/\/*$/, '/') + child)
   }
+  for (const name of directories.sort()) yield* list(name)
+}
+
+const find: Command = {
+  *transact(io, args, files) {
+    const rest = [...args]
+    const starts: string[] = []
+    while (rest[0] !== undefined && !/^[-!(]/.test(rest[0])) starts.push(rest.shift() as string)
+    const tests: ((name: string, isDirectory: boolean) => boolean)[] = []
+    let depthMax = Number.POSITIVE_INFINITY
+    while (rest.length > 0) {
+      const [test = '', value] = rest.splice(0, 2)
+      if (test === '-name' && value && !/\/|\[[:.=].*\]\]|\\$/.test(value))
+        tests.push((name) => matchesGlob(value, baseName(name.replace(/\/+$/, '')), false))
+      else if (test === '-type' && (value === 'f' || value === 'd'))
+        tests.push((_, isDirectory) => isDirectory === (value === 'd'))
+      else if (test === '-maxdepth') depthMax = wholeNumber(value ?? '')
+      else
+        throw unsupported(
+          `${test} ${value ?? ''}`.trim(),
+          "use -name 'PATTERN', -type f, -type d or -maxdepth N",
+        )
+    }
+    function* visit(name: string, depth: number): Step {
+      const path = yield* resolve(files, io.path, name)
+      const { isDirectory } = yield* statusOf(files, path)
+      if (tests.every((test) => test(name, isDirectory))) io.print(name)
+      for (const child of isDirectory && depth < depthMax ? yield* files.list(path) : [])
+        yield* visit(name.replace(/\/?$/, '/') + child, depth + 1)
+    }
+    yield* io.openOutputs(files, 'create')
+    for (const name of starts.length > 0 ? starts : ['.'])
+      yield* io.attempt(visit(name, 0), name, "'%'")
+  },
 }
 
 export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
   cp: fileCommand('frR', transfer(false)),
   mv: fileCommand('f', transfer(true)),
-  ls: fileCommand('1aAdl', ls, 2),
+  find,
+  ls: fileCommand('1aAdFhlRt', ls, 2),
   rm: fileCommand('frR', function* (io, files, flags, names) {
     if (!flags.has('f')) requireOperands(names)
     yield* io.forAll(names, "cannot remove '%'", function* (name) {
@@ -143,16 +202,21 @@ export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
       }
     })
   }),
-  mkdir: fileCommand('p', function* (io, files, flags, names) {
-    function* ensure(path: string): Step {
-      if ((yield* files.stat(path))?.isDirectory) return
-      yield* ensure(directoryOf(path))
+  mkdir: fileCommand('pv', function* (io, files, flags, names) {
+    function* create(name: string, path: string): Step {
       yield* files.makeDirectory(path)
+      if (flags.has('v')) io.print(`mkdir: created directory '${name}'`)
+    }
+    function* ensure(name: string): Step {
+      if ((yield* files.stat(io.path(name)))?.isDirectory) return
+      if (name === '.') throw new FileError('missing', name)
+      yield* ensure(name.replace(/\/*[^/]+\/*$/, '') || (name.startsWith('/') ? '/' : '.'))
+      if (!endsInDots(name)) yield* create(name, io.path(name))
     }
     yield* io.forAll(requireOperands(names), "cannot create directory '%'", function* (name) {
-      if (!flags.has('p')) return yield* files.makeDirectory(yield* io.operand(files, name))
+      if (!flags.has('p')) return yield* create(name, yield* io.operand(files, name))
       if (/[^./]\/+\.\.(?:\/|$)/.test(name)) throw unsupported('-p with .. inside a name')
-      yield* ensure(io.path(name))
+      yield* ensure(name)
     })
   }),
   rmdir: fileCommand('', function* (io, files, _flags, names) {

@@ -1,9 +1,12 @@
 import { USAGE } from '../../../../trace/shell-commands.ts'
 import { CommandError } from '../syntax.ts'
 import { compiler } from './compiler.ts'
+import { diff } from './diff.ts'
 import { FILE_COMMANDS } from './file-commands.ts'
+import { grep } from './grep.ts'
 import type { Command } from './io.ts'
 import { makeCommand } from './make.ts'
+import { PIPE_COMMANDS } from './pipe-commands.ts'
 import { SYSTEM_COMMANDS } from './system-commands.ts'
 import { TEXT_COMMANDS } from './text-commands.ts'
 
@@ -30,6 +33,9 @@ export const COMMANDS: ReadonlyMap<string, Command> = new Map(
     ...FILE_COMMANDS,
     ...TEXT_COMMANDS,
     ...SYSTEM_COMMANDS,
+    ...PIPE_COMMANDS,
+    grep,
+    diff,
     cc: compiler,
     make: makeCommand,
     help,

@@ -232,3 +232,14 @@ export function requireOperands(operands: readonly string[], count = 1): readonl
   if (operands.length < count) throw new CommandError('missing operand')
   return operands
 }
+
+export function wholeNumber(word: string): number {
+  if (!/^\d{1,9}$/.test(word)) throw unsupported(`'${word}'`, 'write a whole number')
+  return Number(word)
+}
+
+/** Files hold whole characters, which a command that counts bytes could split. */
+export function requireAscii(text: string, what: string): string {
+  if (/\P{ASCII}/u.test(text)) throw unsupported(`${what} with text other than ASCII`)
+  return text
+}

@@ -1,5 +1,5 @@
 /**
- * Wildcards and basic regular expressions on bytes, as in the C locale. They are matched without backtracking, so that no
+ * Wildcards and regular expressions on bytes, as in the C locale. They are matched without backtracking, so that no
  * pattern can stall the simulator.
  */
 import { byteString } from '../../../files/model/byte-string.ts'
@@ -8,6 +8,7 @@ import { toUtf8 } from '../encoding.ts'
 interface Atom {
   readonly accepts: (character: string) => boolean
   readonly repeats: boolean
+  readonly isOptional?: boolean
 }
 
 const ANYTHING: Atom = { accepts: () => true, repeats: true }
@@ -15,20 +16,25 @@ const GLOB_SYMBOL = /\\.|\[(?:[!^]|(?![!^]))(?:\\.|[^\\])(?:\\.|[^\]\\])*\]|./gs
 const REGEX_SYMBOL = /\\.|\[(?:\^|(?!\^)).[^\]]*\]|./gs
 const inBytes = (text: string): string => byteString(toUtf8(text))
 
-function matchesAll(atoms: readonly Atom[], text: string): boolean {
-  const close = (states: Set<number>): Set<number> => {
-    for (const state of states) if (atoms[state]?.repeats) states.add(state + 1)
-    return states
-  }
-  let states = close(new Set([0]))
-  for (const character of inBytes(text)) {
+/** The positions at which a match that begins at `start` can end. */
+function endsOf(atoms: readonly Atom[], bytes: string, start: number): number[] {
+  const ends: number[] = []
+  let states = new Set([0])
+  for (let at = start; at <= bytes.length && states.size > 0; at++) {
     const next = new Set<number>()
-    for (const state of states)
-      if (atoms[state]?.accepts(character)) next.add(atoms[state].repeats ? state : state + 1)
-    states = close(next)
+    for (const state of states) {
+      const atom = atoms[state]
+      if (!atom) ends.push(at)
+      if (atom?.repeats || atom?.isOptional) states.add(state + 1)
+      if (atom?.accepts(bytes.charAt(at))) next.add(atom.repeats ? state : state + 1)
+    }
+    states = next
   }
-  return states.has(atoms.length)
+  return ends
 }
+
+const matchesAll = (atoms: readonly Atom[], bytes: string): boolean =>
+  endsOf(atoms, bytes, 0).at(-1) === bytes.length
 
 /** A character, an escaped one, or a set in brackets. `spellings` gives the forms of a character that count. */
 function testFor(symbol: string, isGlob: boolean, spellings = (c: string) => [c]): Atom['accepts'] {
@@ -47,11 +53,11 @@ export const hasWildcard = (pattern: string): boolean =>
   (pattern.match(GLOB_SYMBOL) ?? []).some((symbol) => /^(?:[*?]|\[.)/.test(symbol))
 
 /** Only a dot matches the dot that begins a hidden name. */
-export function matchesGlob(pattern: string, name: string): boolean {
+export function matchesGlob(pattern: string, name: string, hides = true): boolean {
   const atoms = (inBytes(pattern).match(GLOB_SYMBOL) ?? []).map((symbol) =>
     symbol === '*' ? ANYTHING : { accepts: testFor(symbol, true), repeats: false },
   )
-  return (name[0] !== '.' || pattern[0] === '.') && matchesAll(atoms, name)
+  return (!hides || name[0] !== '.' || pattern[0] === '.') && matchesAll(atoms, inBytes(name))
 }
 
 function isUnderstood(symbol: string): boolean {
@@ -61,29 +67,78 @@ function isUnderstood(symbol: string): boolean {
   return [...ranges].every(([, from = '', to = from]) => from <= to)
 }
 
-/** Supports `^ $ . * [a-z] \|` and escaped punctuation. Null for a malformed pattern, and for other operators. */
+interface Branch {
+  readonly atoms: readonly Atom[]
+  readonly isAtStart: boolean
+  readonly isAtEnd: boolean
+}
+
+export interface Matcher {
+  matches(line: string): boolean
+  /** The leftmost longest matches that are not empty, as bytes. Takes quadratic time. */
+  parts(line: string, areWords: boolean): string[]
+}
+
+/** Null if an extended operator has no operand, or an anchor is inside the branch. */
+function branchOf(symbols: string[], isExtended: boolean, ignoresCase: boolean): Branch | null {
+  const spellings = (c: string): string[] =>
+    ignoresCase && /[a-z]/i.test(c) ? [c.toLowerCase(), c.toUpperCase()] : [c]
+  const isAtStart = symbols[0] === '^' && Boolean(symbols.shift())
+  const isAtEnd = symbols.at(-1) === '$' && Boolean(symbols.pop())
+  const isOperator = (symbol = ''): boolean => (isExtended ? /^[*+?]$/ : /^\*$/).test(symbol)
+  const isMisplaced = (symbol: string, i: number): boolean =>
+    /^[$^(){]$/.test(symbol) || (isOperator(symbol) && isOperator(symbols[i - 1] ?? '*'))
+  if (isExtended && symbols.some(isMisplaced)) return null
+  // In a basic expression, a star with nothing before it is literal.
+  const atoms = symbols.flatMap((symbol, i): Atom[] => {
+    if (isOperator(symbol) && i > 0) return []
+    const next = isOperator(symbols[i + 1]) ? symbols[i + 1] : ''
+    const accepts = testFor(symbol, false, spellings)
+    const atom = { accepts, repeats: next === '*', isOptional: next === '?' }
+    return next === '+' ? [atom, { accepts, repeats: true }] : [atom]
+  })
+  return { atoms, isAtStart, isAtEnd }
+}
+
+function partsOf(branches: readonly Branch[], bytes: string, areWords: boolean): string[] {
+  const isEdge = (outside: number): boolean => !(areWords && /\w/.test(bytes.charAt(outside)))
+  const parts: string[] = []
+  for (let start = 0; start < bytes.length; ) {
+    const ends = branches.flatMap(({ atoms, isAtStart, isAtEnd }) =>
+      (isAtStart && start > 0) || !isEdge(start - 1)
+        ? []
+        : endsOf(atoms, bytes, start).filter((end) =>
+            isAtEnd ? end === bytes.length : isEdge(end),
+          ),
+    )
+    const end = Math.max(start, ...ends)
+    if (end > start) parts.push(bytes.slice(start, end))
+    start = Math.max(end, start + 1)
+  }
+  return parts
+}
+
+/** Supports `^ $ . * [a-z] \|` and escaped punctuation; if extended, `| + ?`. Null for anything else. */
 export function lineMatcher(
   pattern: string,
   ignoresCase: boolean,
-): ((line: string) => boolean) | null {
-  const branches: string[][] = [[]]
+  isExtended: boolean,
+): Matcher | null {
+  const alternatives: string[][] = [[]]
   for (const symbol of inBytes(pattern).match(REGEX_SYMBOL) ?? []) {
-    if (!isUnderstood(symbol)) return null
-    if (symbol === '\\|') branches.push([])
-    else branches.at(-1)?.push(symbol)
+    if (!isUnderstood(symbol) && !(isExtended && /^\\[+?(){}]/.test(symbol))) return null
+    if (symbol === (isExtended ? '|' : '\\|')) alternatives.push([])
+    else alternatives.at(-1)?.push(symbol)
   }
-  const spellings = (c: string): string[] =>
-    ignoresCase && /[a-z]/i.test(c) ? [c.toLowerCase(), c.toUpperCase()] : [c]
-  const alternatives = branches.map((symbols) => {
-    const before = symbols[0] === '^' && symbols.shift() ? [] : [ANYTHING]
-    const after = symbols.at(-1) === '$' && symbols.pop() ? [] : [ANYTHING]
-    // A star with nothing before it is literal.
-    const atoms = symbols.flatMap((symbol, i) =>
-      symbol === '*' && i > 0
-        ? []
-        : { accepts: testFor(symbol, false, spellings), repeats: symbols[i + 1] === '*' },
-    )
-    return [...before, ...atoms, ...after]
-  })
-  return (line) => alternatives.some((atoms) => matchesAll(atoms, line))
+  const branches = alternatives.flatMap((each) => branchOf(each, isExtended, ignoresCase) ?? [])
+  if (branches.length < alternatives.length) return null
+  const whole = branches.map(({ atoms, isAtStart, isAtEnd }) => [
+    ...(isAtStart ? [] : [ANYTHING]),
+    ...atoms,
+    ...(isAtEnd ? [] : [ANYTHING]),
+  ])
+  return {
+    matches: (line) => whole.some((atoms) => matchesAll(atoms, inBytes(line))),
+    parts: (line, areWords) => partsOf(branches, inBytes(line), areWords),
+  }
 }

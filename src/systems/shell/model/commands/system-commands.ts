@@ -1,9 +1,11 @@
 /** Commands about processes, replicas and devices. */
 
-import type { Pid, Step } from '../../../../kernel/api.ts'
+import type { Message, Pid, Step } from '../../../../kernel/api.ts'
 import {
   computeInTurns,
   Delay,
+  GetPid,
+  GetTime,
   LONG_TURN_NS,
   logicalHostOf,
   message,
@@ -19,7 +21,7 @@ import { announceEffect } from '../files/fences.ts'
 import { atomically } from '../files/file-system.ts'
 import type { ReplicaReply } from '../files/quorum-store.ts'
 import { baseName, type Entry } from '../files/store.ts'
-import { findManager } from '../jobs/launch.ts'
+import { findManager, LOCAL_MANAGER } from '../jobs/launch.ts'
 import type { TaskInfo } from '../jobs/manager.ts'
 import { Request } from '../protocol.ts'
 import { gather, type Rpc } from '../rpc.ts'
@@ -153,6 +155,23 @@ function numberUpTo(args: readonly string[], most: number): number {
   return number
 }
 
+const withoutArguments = (text: (io: Io) => Step<string>): Command => ({
+  *run(io, args) {
+    if (args.length > 0) throw unsupported('an argument')
+    io.print(yield* text(io))
+  },
+})
+
+const clock = (seconds: number): string =>
+  [seconds / 3600, (seconds / 60) % 60, seconds % 60]
+    .map((part) => String(Math.floor(part)).padStart(2, '0'))
+    .join(':')
+
+function loadText({ value, text }: Message): string {
+  const [host = '', seconds] = text.split(' ')
+  return `${host.padEnd(4)} up ${clock(Number(seconds))}, load ${value}`
+}
+
 export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
   migrate: { run: migrate },
   where: { run: where },
@@ -174,12 +193,9 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
       io.print(io.session.directory)
     },
   },
-  hostname: {
-    *run(io, args) {
-      if (args.length > 0) throw unsupported('an argument')
-      io.print(yield* HostName())
-    },
-  },
+  hostname: withoutArguments(function* () {
+    return yield* HostName()
+  }),
   sleep: {
     *run(_io, args) {
       yield* Delay(Math.round(numberUpTo(args, SLEEP_SECONDS_MAX) * 1e9))
@@ -200,10 +216,49 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
     },
   },
   ps: {
-    *run(io) {
-      io.print('PID    HOST COMMAND')
-      for (const { pid, host, text } of yield* listTasks(io.rpc, io.session))
-        io.print(`${processNumber(pid).padEnd(6)} ${host.padEnd(4)} ${text}`)
+    *run(io, args) {
+      if (args.some((word) => !/^-?[aAefux]+$/.test(word))) throw unsupported('selecting processes')
+      const row = (pid: string, group: string, host: string, text: string): void =>
+        io.print(`${pid.padEnd(6)} ${group.padEnd(6)} ${host.padEnd(4)} ${text}`)
+      row('PID', 'GROUP', 'HOST', 'COMMAND')
+      for (const { pid, job, host, text } of yield* listTasks(io.rpc, io.session))
+        row(processNumber(pid), processNumber(job), host, text)
+    },
+  },
+  top: withoutArguments(function* ({ session }) {
+    const replies = yield* gather(session.managers, message(Request.uptime))
+    return replies.map((reply) => loadText(reply.message)).join('\n')
+  }),
+  uptime: withoutArguments(function* () {
+    const { message: reply } = yield* Send(
+      yield* GetPid(LOCAL_MANAGER, 'local'),
+      message(Request.uptime),
+    )
+    if (!reply) throw new CommandError('the program manager does not respond')
+    return loadText(reply)
+  }),
+  whoami: withoutArguments(function* () {
+    return 'user'
+  }),
+  uname: {
+    *run(io, args) {
+      const { flags, operands } = parseOptions(args, 'ans')
+      if (operands.length > 0) throw unsupported('an operand')
+      const system = flags.has('a') || flags.has('s') || flags.size === 0 ? ['OneMachine'] : []
+      io.print(
+        [...system, ...(flags.has('a') || flags.has('n') ? [yield* HostName()] : [])].join(' '),
+      )
+    },
+  },
+  date: {
+    *run(io, args) {
+      if (args.some((word) => word !== '-u' && word !== '+%s'))
+        throw unsupported('an argument other than -u or +%s')
+      const seconds = Math.floor((yield* GetTime()) / 1e9)
+      const day = Math.floor(seconds / 86_400)
+      const weekday = 'Thu Fri Sat Sun Mon Tue Wed'.split(' ')[day % 7]
+      const date = `${weekday} Jan ${String(day + 1).padStart(2)} ${clock(seconds % 86_400)} UTC 1970`
+      io.print(args.includes('+%s') ? String(seconds) : date)
     },
   },
 }

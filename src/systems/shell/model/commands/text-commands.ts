@@ -1,10 +1,9 @@
 /** Filters: they read files or standard input and write text. */
 import type { Step } from '../../../../kernel/api.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
-import { joinLines, linesOf, toUtf8 } from '../encoding.ts'
-import { NULL_DEVICE, parseOptions, Refusal, unsupported } from '../syntax.ts'
-import { type Command, type Io, orInput, requireOperands } from './io.ts'
-import { lineMatcher } from './patterns.ts'
+import { endedLines, joinLines, linesOf, toUtf8 } from '../encoding.ts'
+import { NULL_DEVICE, parseOptions, unsupported } from '../syntax.ts'
+import { type Command, type Io, orInput, requireAscii, wholeNumber } from './io.ts'
 
 const wordsOf = (text: string): string[] => text.match(/[^ \t-\r]+/g) ?? []
 const compare = <T>(a: T, b: T): number => Number(a > b) - Number(a < b)
@@ -15,7 +14,7 @@ function* isDirectory(io: Io, files: FileSystem, name: string): Step<boolean> {
 }
 
 /** Goes on after an error. As in Unix, a directory can be opened but not read, so it is also used as an empty text. */
-function* forEachInput(
+export function* forEachInput(
   io: Io,
   files: FileSystem,
   names: readonly string[],
@@ -30,82 +29,21 @@ function* forEachInput(
   for (const name of orInput(names)) yield* io.attempt(read(name), name, subject)
 }
 
-function* filesUnder(io: Io, files: FileSystem, names: readonly string[]): Step<string[]> {
-  const found: string[] = []
-  for (const name of names) {
-    if (
-      name === '-' ||
-      name === NULL_DEVICE ||
-      !name ||
-      !(yield* files.stat(io.path(name)))?.isDirectory
-    )
-      found.push(name)
-    else {
-      const children = yield* files.list(yield* io.operand(files, name))
-      const prefix = name.replace(/\/*$/, '/')
-      found.push(
-        ...(yield* filesUnder(
-          io,
-          files,
-          children.map((child) => prefix + child),
-        )),
-      )
-    }
-  }
-  return found
-}
-
-const grep: Command = {
-  failure: 2,
-  *transact(io, args, files) {
-    const { flags, operands } = parseOptions(args, 'chilnqrv')
-    const [pattern = '', ...names] = requireOperands(operands)
-    const matches = lineMatcher(pattern, flags.has('i'))
-    if (!matches)
-      throw new Refusal(
-        `'${pattern}' is malformed or not supported: a pattern can use only ^ $ . * [a-z] and \\|`,
-      )
-    const isHere = flags.has('r') && names.length === 0
-    if (flags.has('r')) yield* io.openOutputs(files, 'create')
-    const inputs = flags.has('r')
-      ? yield* filesUnder(io, files, isHere ? ['.'] : names)
-      : orInput(names)
-    const showsNames = !flags.has('h') && (names.length > 1 || inputs[0] !== orInput(names)[0])
-    let isFound = false
-    const search = (text: string, name: string): void => {
-      const shown = name === '-' ? '(standard input)' : name.slice(isHere ? 2 : 0)
-      const found = linesOf(text).flatMap((line, i) =>
-        matches(line) === flags.has('v') ? [] : [flags.has('n') ? `${i + 1}:${line}` : line],
-      )
-      isFound ||= found.length > 0
-      if (flags.has('q')) return
-      if (flags.has('l')) io.write(found.length > 0 ? `${shown}\n` : '')
-      else
-        for (const line of flags.has('c') ? [String(found.length)] : found)
-          io.print(showsNames ? `${shown}:${line}` : line)
-    }
-    for (const name of inputs) {
-      yield* forEachInput(io, files, [name], search)
-      if (isFound && flags.has('q')) return 0
-    }
-    return io.errors.length > 0 ? 2 : Number(!isFound)
-  },
-}
-
 const excerpt = (isTail: boolean): Command => ({
   *transact(io, args, files) {
     // The old form -N counts only as the first argument, and for tail only before one file.
     const isOld = /^-\d+$/.test(args[0] ?? '') && !(isTail && args.length > 2)
     const spelled = args.map((word, i) => (isOld && i === 0 ? `-n${word.slice(1)}` : word))
-    const { flags, operands } = parseOptions(spelled, 'n:')
-    const [, sign, digits] = /^([-+]?)(\d+)$/.exec(flags.get('n') ?? '10') ?? []
+    const { flags, operands } = parseOptions(spelled, 'n:c:')
+    if (flags.size > 1) throw unsupported('-c with -n')
+    const [, sign, digits] = /^([-+]?)(\d+)$/.exec(flags.get('n') ?? flags.get('c') ?? '10') ?? []
     if (!digits || (isTail && /^\+/.test(args[0] ?? '')))
-      throw unsupported('this count', '-n needs a number of lines')
+      throw unsupported('this count', '-n and -c need a whole number')
     const count = Number(digits)
     if (count === 0 && isTail && sign !== '+') return
     let gap = ''
     const show = (text: string, name: string): void => {
-      const lines = text.match(/[^\n]*\n|[^\n]+/g) ?? []
+      const lines = flags.has('c') ? [...requireAscii(text, '-c')] : endedLines(text)
       const fromEnd = Math.max(0, lines.length - count)
       if (operands.length > 1) io.print(`${gap}==> ${name === '-' ? 'standard input' : name} <==`)
       gap = '\n'
@@ -120,8 +58,11 @@ const excerpt = (isTail: boolean): Command => ({
 
 const wc: Command = {
   *transact(io, args, files) {
-    const { flags, operands } = parseOptions(args, 'lwc')
-    const columns = [0, 1, 2].filter((i) => flags.size === 0 || flags.has('lwc'.charAt(i)))
+    const { flags, operands } = parseOptions(args, 'lwmc')
+    // In the C locale, a character is a byte.
+    const columns = [...'lwmc'].flatMap((flag, i) =>
+      (flags.size === 0 ? flag !== 'm' : flags.has(flag)) ? Math.min(i, 2) : [],
+    )
     const rows: [counts: number[], name: string][] = []
     let totals = [0, 0, 0]
     let [leastWidth, fileBytes] = [1, 0]
@@ -145,6 +86,41 @@ const wc: Command = {
   },
 }
 
+/** The text of fields `from` to `to`. Without a separator, a field includes the blanks before it. */
+function fieldsOf(line: string, from: number, to: number, separator?: string): string {
+  const fields = separator ? line.split(separator) : (line.match(/[ \t]*[^ \t]+|[ \t]+/g) ?? [])
+  return fields.slice(from - 1, to).join(separator ?? '')
+}
+
+const sort: Command = {
+  failure: 2,
+  *transact(io, args, files) {
+    const { flags, operands } = parseOptions(args, 'nruk:t:')
+    const [key = '', from, to] =
+      /^([1-9]\d*)[nr]*(?:,([1-9]\d*)[nr]*)?$/.exec(flags.get('k') ?? '1') ?? []
+    if (!from || !/^[ -~\t]$/.test(flags.get('t') ?? ' '))
+      throw unsupported('this key', 'write -k FIELD[,FIELD][nr], and one character after -t')
+    // A key's own letters replace the options.
+    const own = key.replace(/[\d,]/g, '') || [...flags.keys()].join('')
+    const lines: string[] = []
+    const add = (text: string): number => lines.push(...linesOf(text))
+    yield* forEachInput(io, files, operands, add, 'cannot read: %')
+    if (io.errors.length > 0) return
+    const keyOf = (line: string): number | string => {
+      const text = fieldsOf(line, Number(from), Number(to ?? line.length + 1), flags.get('t'))
+      return own.includes('n') ? Number(/^[ \t]*-?\d*\.?\d*/.exec(text)?.[0]) || 0 : text
+    }
+    // With -u, the first of the lines with equal keys stays.
+    const order = (a: string, b: string): number =>
+      compare(keyOf(a), keyOf(b)) * (own.includes('r') ? -1 : 1) ||
+      (flags.has('u') ? 0 : compare(a, b) * (flags.has('r') ? -1 : 1))
+    lines.sort(order)
+    const isRepeated = (line: string, i: number): boolean =>
+      flags.has('u') && i > 0 && order(line, lines[i - 1] as string) === 0
+    io.write(joinLines(lines.filter((line, i) => !isRepeated(line, i))))
+  },
+}
+
 function withEscapes(text: string): string {
   return text.replace(/\\(?:([0EuUx])|c.*|(.))/gs, (all, numeric?: string, letter?: string) => {
     if (numeric) throw unsupported(`the escape \\${numeric}`)
@@ -153,7 +129,7 @@ function withEscapes(text: string): string {
 }
 
 export const TEXT_COMMANDS: Readonly<Record<string, Command>> = {
-  grep,
+  sort,
   wc,
   head: excerpt(false),
   tail: excerpt(true),
@@ -169,7 +145,14 @@ export const TEXT_COMMANDS: Readonly<Record<string, Command>> = {
   },
   cat: {
     *transact(io, args, files) {
-      yield* forEachInput(io, files, parseOptions(args, '').operands, (text) => io.write(text))
+      const { flags, operands } = parseOptions(args, 'n')
+      let [number, isAtStart] = [0, true]
+      yield* forEachInput(io, files, operands, (text) => {
+        for (const line of endedLines(text)) {
+          io.write(flags.has('n') && isAtStart ? `${String(++number).padStart(6)}\t${line}` : line)
+          isAtStart = line.endsWith('\n')
+        }
+      })
     },
   },
   uniq: {
@@ -188,39 +171,14 @@ export const TEXT_COMMANDS: Readonly<Record<string, Command>> = {
       })
     },
   },
-  sort: {
-    failure: 2,
-    *transact(io, args, files) {
-      const { flags, operands } = parseOptions(args, 'nru')
-      const lines: string[] = []
-      yield* forEachInput(
-        io,
-        files,
-        operands,
-        (text) => lines.push(...linesOf(text)),
-        'cannot read: %',
-      )
-      if (io.errors.length > 0) return
-      const keyOf = (line: string): number | string =>
-        flags.has('n') ? Number(/^[ \t]*-?\d*\.?\d*/.exec(line)?.[0]) || 0 : line
-      // With -u, the first of the lines with equal keys stays.
-      const order = (a: string, b: string): number =>
-        compare(keyOf(a), keyOf(b)) || (flags.has('u') ? 0 : compare(a, b))
-      lines.sort((a, b) => (flags.has('r') ? order(b, a) : order(a, b)))
-      const isRepeated = (line: string, i: number): boolean =>
-        flags.has('u') && i > 0 && order(line, lines[i - 1] as string) === 0
-      io.write(joinLines(lines.filter((line, i) => !isRepeated(line, i))))
-    },
-  },
   fmt: {
     *transact(io, args, files) {
-      yield* forEachInput(io, files, parseOptions(args, '').operands, (text) => {
+      const { flags, operands } = parseOptions(args, 'w:')
+      const width = Math.max(1, wholeNumber(flags.get('w') ?? '40'))
+      const line = new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S+`, 'gu')
+      yield* forEachInput(io, files, operands, (text) => {
         for (const [paragraph] of text.matchAll(/(?:[ \t]*[^ \t\n][^\n]*\n?)+|[ \t]*\n/g))
-          io.print(
-            ...(wordsOf(paragraph)
-              .join(' ')
-              .match(/\S.{0,39}(?= |$)|\S+/gu) ?? ['']),
-          )
+          io.print(...(wordsOf(paragraph).join(' ').match(line) ?? ['']))
       })
     },
   },

@@ -15,6 +15,9 @@ import { textPipe } from './pipes.ts'
 /** The exit status after Ctrl-C. */
 export const INTERRUPTED = 130
 
+/** Sent with the request to wait for a background job, which then does not announce its end. */
+export const TO_FOREGROUND = 'fg'
+
 export const jobText = ({ stages }: ParsedJob): string =>
   stages.map(({ words }) => words.join(' ')).join(' | ')
 
@@ -57,7 +60,7 @@ function* lead(self: Pid, job: ParsedJob, session: Session, number: number): Pro
     yield* replyOk(request)
   }
   if (job.isTimed) yield* display(rpc, session, yield* elapsedSince(startNs))
-  if (job.isBackground)
+  if (job.isBackground && shell?.body !== TO_FOREGROUND)
     yield* display(
       rpc,
       session,

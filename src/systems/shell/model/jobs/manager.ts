@@ -41,6 +41,7 @@ interface ManagerOptions {
   readonly group: Pid
   readonly runServer: Pid
   readonly isPool: boolean
+  readonly startNs: number
 }
 
 const LOAD_MAX = 12
@@ -84,6 +85,10 @@ class Manager {
       )
     if (code === Request.expectTask || code === Request.moveAway)
       return yield* this.startHelper(request)
+    if (code === Request.uptime) {
+      const seconds = Math.floor(((yield* GetTime()) - this.options.startNs) / 1e9)
+      return yield* replyOk(request, this.load, `${this.host} ${seconds}`)
+    }
     if (code === Request.kill) return yield* this.kill(request)
     if (code === Request.notePlacement || code === Request.listPlacements)
       return yield* this.track(request)
@@ -207,11 +212,13 @@ export const managerProgram = defineProgram({
     runServers: arg.processes('the run server that it reports its load to, or none'),
     pool: arg.flag('whether it takes programs started with @ *', 'yes'),
   },
-  create: (args, self) =>
-    taskManager({
+  *create(args, self) {
+    yield* taskManager({
       self,
       group: args.group,
       runServer: args.runServers[0] ?? NO_PROCESS,
       isPool: args.pool,
-    }),
+      startNs: yield* GetTime(),
+    })
+  },
 })
