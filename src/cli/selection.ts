@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { annotated } from '../document/annotation.ts'
+import { bindDocument } from '../document/bind.ts'
 import type { Challenge } from '../document/challenge-schema.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -16,7 +17,8 @@ import {
 import { decodeLink } from '../share/link.ts'
 import { resolveRevision } from '../share/revision.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
-import { isTyped } from '../trace/run-inputs.ts'
+import { isFromTerminal } from '../trace/run-inputs.ts'
+import { typedFault } from '../trace/typed-faults.ts'
 import { type Parsed, wholeNumber } from './arguments.ts'
 import { challengeNamed } from './challenge.ts'
 import { loadFile } from './files.ts'
@@ -55,14 +57,15 @@ export function select(
   // A link already says which of the tour's commands run.
   if (
     type.length > 0 &&
-    !inputs.interventions.some(isTyped) &&
+    !inputs.interventions.some(isFromTerminal) &&
     document.switches.some(({ key }) => key === 'tour')
   )
     parameters.tour = 'off'
   for (const assignment of set) setParameter(parameters, assignment, document)
   const interventions = [
     ...inputs.interventions,
-    ...[...at.map(parseIntervention), ...type.map(parseTypedLine)].map(interventionOf),
+    ...at.map(parseIntervention).map(interventionOf),
+    ...withTypedFaults(type.map(parseTypedLine).map(interventionOf), document, parameters),
   ]
   return {
     document,
@@ -74,6 +77,22 @@ export function select(
       seed: seed === undefined ? inputs.seed : wholeNumber('--seed', seed),
     },
   }
+}
+
+function withTypedFaults(
+  lines: Intervention[],
+  document: ScenarioDocument,
+  parameters: RunInputs['parameters'],
+): Intervention[] {
+  const bind = lines.length > 0 ? bindDocument(document, parameters) : null
+  // The run reports why a document cannot be bound.
+  if (!bind?.ok) return lines
+  const hosts = bind.bound.hosts.map(({ name }) => name)
+  return lines.map((line) => {
+    const fault = typedFault(line.text ?? '', line.target, hosts)
+    if (typeof fault === 'string') throw new BadInput(`--type: ${fault}.`)
+    return fault ? { time: line.time, ...fault } : line
+  })
 }
 
 function source(

@@ -198,6 +198,7 @@ export const deed = {
   ),
   amount: v.exactOptional(number(0, 1e9)),
   text: v.exactOptional(text(LINE_LENGTH_MAX, 0)),
+  typedOn: v.exactOptional(identity),
 }
 export function withAmount<
   T extends {
@@ -205,14 +206,17 @@ export function withAmount<
     readonly target: string
     readonly amount?: number | undefined
     readonly text?: string
+    readonly typedOn?: string
   },
 >(shape: Schema<T>): Schema<T> {
-  const problem = ({ action, target, amount, text: line }: T) =>
-    (action === 'type') === (line === undefined)
-      ? 'type needs a text, and no other action takes one'
-      : (lineProblem(line ?? '') ??
-        targetProblem(action, target) ??
-        amountProblem(action as ActionName, amount))
+  const problem = ({ action, target, amount, text: line, typedOn }: T) =>
+    typedOn && !/^(?:crash|reboot|isolate|heal)$/.test(action)
+      ? 'only crash, reboot, isolate and heal take typedOn'
+      : (action === 'type') === (line === undefined)
+        ? 'type needs a text, and no other action takes one'
+        : (lineProblem(line ?? '') ??
+          targetProblem(action, target) ??
+          amountProblem(action as ActionName, amount))
   return v.pipe(
     shape,
     v.check(

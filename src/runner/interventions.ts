@@ -17,6 +17,7 @@ import type { EntityId, RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import { isTyped, machinesIn } from '../trace/run-inputs.ts'
 import { SHELL_PROGRAM, TYPED_LINES_MAX, TYPING_TIME_MAX } from '../trace/terminal.ts'
+import { faultLine } from '../trace/typed-faults.ts'
 import { diskFault, isDiskFault } from './disk-faults.ts'
 import { type Machine, type MachineRoom, powerOf } from './machine-room.ts'
 
@@ -48,18 +49,27 @@ export class Interventions {
       const act = isTyped(intervention)
         ? this.typing(intervention, i)
         : actionOf(sim, room, intervention, i, missing)
+      const terminal = intervention.typedOn && this.terminalOn(intervention.typedOn)
       sim.intervene({
         time,
         afterEvents: cut,
         act: () => {
           const entity = sim.entity(EntityType.intervention, run, `${action}@`, i + 1)
-          act(sim.emit(Kind.intervention, entity, Action[action as ActionName], Math.round(amount)))
+          const record = sim.emit(
+            Kind.intervention,
+            entity,
+            Action[action as ActionName],
+            Math.round(amount),
+          )
+          if (terminal)
+            sim.emit(Kind.faultTyped, terminal.host, 0, sim.string(faultLine(intervention)))
+          act(record)
         },
       })
     }
   }
 
-  private typing({ time, target, text = '' }: Intervention, index: number): Act {
+  private terminalOn(target: string): Kernel {
     const shells = this.room.kernels.filter(({ bootProcesses }) =>
       bootProcesses.some(({ program }) => program === SHELL_PROGRAM),
     )
@@ -70,6 +80,11 @@ export class Interventions {
           ? 'This scenario has no shell to type into; whole-system has one.'
           : `There is no terminal on “${target}”. Type on ${shells.map(({ name }) => name).join(' or ')}.`,
       )
+    return kernel
+  }
+
+  private typing({ time, target, text = '' }: Intervention, index: number): Act {
+    const kernel = this.terminalOn(target)
     if (++this.linesPlaced > TYPED_LINES_MAX)
       throw new BadInput(`A run has at most ${TYPED_LINES_MAX} typed lines.`)
     if (time > TYPING_TIME_MAX)

@@ -45,10 +45,11 @@ export function formatIntervention({
   target,
   amount,
   text,
+  typedOn,
 }: Intervention): string {
   const at = cut === undefined ? formatTime(time) : `${formatTime(time)}.${cut}`
   if (text !== undefined) return `${at}:${action}:${target}:${text}`
-  return `${at}:${action}:${target}${amount === undefined ? '' : `=${amount}`}`
+  return `${at}:${action}:${target}${amount === undefined ? '' : `=${amount}`}${typedOn ? `:${typedOn}` : ''}`
 }
 
 /** A number in the action's unit, or the sentence that says why there is none. The unit may be written. */
@@ -81,6 +82,13 @@ export function parseTypedLine(written: string): ParsedIntervention {
 export function parseIntervention(text: string): ParsedIntervention {
   const typed = /^([^:]*):\s*type\s*(:.*)$/is.exec(text)
   if (typed) return parseTypedLine(`${typed[1]}${typed[2]}`)
+  // `TIME:ACTION:TARGET:HOST` is a fault that was typed on that host.
+  const [, fault, typedOn] =
+    /^([^:]*:(?:crash|reboot|isolate|heal):[^:]*):([A-Za-z][\w-]{0,30})$/.exec(text) ?? []
+  if (fault && typedOn) {
+    const parsed = parseIntervention(fault)
+    return parsed.ok ? { ok: true, intervention: { ...parsed.intervention, typedOn } } : parsed
+  }
   const no = (problem: string) => ({ ok: false, sentence: problem }) as const
   const match = /^([^:]*):([^:]*):(.*?)(?:=([^=]*))?$/s.exec(text)
   if (!match || text.length > 300)

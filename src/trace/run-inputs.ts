@@ -14,6 +14,8 @@ export interface Intervention {
   readonly amount?: number
   /** The line, for `type`. */
   readonly text?: string
+  /** The host on whose terminal a fault was typed. */
+  readonly typedOn?: string
 }
 
 /** As a summary names an intervention that found nothing to act on. */
@@ -34,7 +36,13 @@ export const machinesIn = (list: string): string[] => list.split(',')
 
 export const isTyped = ({ action }: Pick<Intervention, 'action'>): boolean => action === 'type'
 
+/** A line for the shell, or a typed fault. */
+export const isFromTerminal = (what: Intervention): boolean =>
+  isTyped(what) || what.typedOn !== undefined
+
 /** A scenario that types its own commands stops its script, faults included, at the user's first line. */
 export function scriptEnd(own: readonly Intervention[], users: readonly Intervention[]): number {
-  return Math.min(...(own.some(isTyped) ? users : []).filter(isTyped).map(({ time }) => time))
+  return Math.min(
+    ...(own.some(isTyped) ? users : []).filter(isFromTerminal).map(({ time }) => time),
+  )
 }

@@ -1,3 +1,5 @@
+import { FAULT_USAGE } from './typed-faults.ts'
+
 /** The shell's commands, for `help` in the simulation and for completion in the page. */
 export const USAGE: ReadonlyMap<string, string> = new Map([
   ['ls', '[-1aAdFhlRt] [PATH...]: list files'],
@@ -51,6 +53,7 @@ export const USAGE: ReadonlyMap<string, string> = new Map([
   ['abort', ': undo the innermost transaction'],
   ['where', 'FILE: show its replicas and their versions'],
   ['lpr', '[-P DEVICE] [FILE]: print'],
+  ...FAULT_USAGE,
   ['history', ': list the lines typed'],
   ['clear', ': clear the screen'],
   ['help', '[COMMAND]: show usage'],

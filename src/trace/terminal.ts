@@ -22,13 +22,19 @@ export function lineProblem(text: string): string | null {
     : null
 }
 
-export const SCREEN_KINDS = [Kind.commandBegun, Kind.textShown, Kind.crash, Kind.reboot] as const
+export const SCREEN_KINDS = [
+  Kind.commandBegun,
+  Kind.faultTyped,
+  Kind.textShown,
+  Kind.crash,
+  Kind.reboot,
+] as const
 
 /** What a record of one of SCREEN_KINDS adds to the terminal of its host. */
 export function screenText(kind: number, host: string, text: string): string {
   if (kind === Kind.crash) return `[${host} crashed]\n`
   if (kind === Kind.reboot) return `[${host} restarted]\n`
-  return kind === Kind.commandBegun ? `$ ${text}\n` : text
+  return kind === Kind.commandBegun || kind === Kind.faultTyped ? `$ ${text}\n` : text
 }
 
 export function resolvePath(directory: string, path: string): string {

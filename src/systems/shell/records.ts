@@ -33,6 +33,9 @@ export const records = {
     supplier: entity(),
     line: text(),
   }),
+  faultTyped: point(1009, 'transaction', 'host, on whose terminal it is echoed', {
+    line: stored(text(), 'b'),
+  }),
   // Commands
   promptShown: point(1010, 'message', 'process, a shell', {
     depth: number('of open transactions'),

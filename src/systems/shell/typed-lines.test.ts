@@ -12,6 +12,7 @@ import { at, typed } from '../../testing/shell/session.ts'
 import { trial } from '../../testing/trial.ts'
 import { USAGE } from '../../trace/shell-commands.ts'
 import { Trace } from '../../trace/trace.ts'
+import { FAULT_USAGE } from '../../trace/typed-faults.ts'
 import { effectsOf } from './analysis/effects.ts'
 import { describeLesson } from './analysis/lesson.ts'
 import { complete, terminalRecords, terminalState } from './analysis/screen.ts'
@@ -39,9 +40,46 @@ test.each([
   ['ls', /TIME:HOST:LINE/],
   ['1s:F1:ls', /Type on W1 or W2/],
   [`1s:W1:${'x'.repeat(201)}`, /at most 200/],
+  ['1s:W1:crash F9', /no machine “F9” to crash; the machines are W1 W2 P1/],
+  ['1s:W1:reboot', /needs one machine/],
+  ['1s:W1:ls; crash F1', /alone on its line/],
+  ['1s:F1:heal', /Type on W1 or W2/],
   ['1s:W1:a\nb', /line breaks/],
 ])('--type refuses bad input (%#)', (line, error) => {
   expect(() => run(['whole-system', '--type', line])).toThrow(error)
+})
+
+test('typed faults act at once, are echoed, and are kept in links and files', () => {
+  const lines = [
+    '1s:W1:sleep 9',
+    '2s:W1:crash f1',
+    '3s:W1:partition F3',
+    '4s:W2:cat calc.h',
+    '30s:W2:heal',
+    '30s:W2:reboot F1',
+    '33s:W2:echo "a; crash F1" > a; where a',
+  ]
+  const report = (...args) => JSON.parse(run(args).text)
+  const { terminals, interventions, fingerprint } = report(
+    'whole-system',
+    ...lines.flatMap((line) => ['--type', line]),
+  )
+  expect(terminals.W1).toBe('$ sleep 9\n$ crash F1\n$ partition F3\n')
+  expect(terminals.W2).toMatch(/No quorum.*\n\$ heal\n\$ reboot F1\n.*\n.*F1 v1, F2 v1, F3 v1\n$/)
+  expect(interventions.slice(1, 3)).toEqual(['2s:crash:F1:W1', '3s:isolate:F3:W1'])
+  const again = interventions.flatMap((each) => ['--at', each])
+  expect(report('whole-system', '--set', 'tour=off', ...again).fingerprint).toBe(fingerprint)
+  const inputs = {
+    ...defaultInputs(wholeSystem),
+    interventions: [at(1, 'crash', 'F1', { typedOn: 'W2' })],
+  }
+  const saved = loadDocument(JSON.stringify(withSession(wholeSystem, inputs)), { hosts: 256 })
+  expect(saved.document.interventions.at(-1)).toEqual(inputs.interventions[0])
+})
+
+test('a stored line that names a fault still goes to the shell', () => {
+  const { text } = run(['whole-system', '--set', 'tour=off', '--at', '1s:type:W1:crash F1'])
+  expect(JSON.parse(text).terminals.W1).toBe('$ crash F1\ncrash: command not found\n')
 })
 
 test('a continued run equals a fresh one, record for record', () => {
@@ -155,5 +193,7 @@ test('clear empties the screen and keeps the history', () => {
 })
 
 test('help lists exactly the commands that exist', () => {
-  expect([...USAGE.keys()].sort()).toEqual([...COMMANDS.keys(), ...BUILTINS.keys(), 'time'].sort())
+  expect([...USAGE.keys()].sort()).toEqual(
+    [...COMMANDS.keys(), ...BUILTINS.keys(), ...FAULT_USAGE.keys(), 'time'].sort(),
+  )
 })

@@ -3,6 +3,7 @@
  * playhead's motion does not pass through React: views that move subscribe to the store and draw in the one
  * frame scheduler (frame.ts).
  */
+
 import type { Annotation } from '../../document/annotation-schema.ts'
 import type { ScenarioDocument, StoryStep, Suggestion } from '../../document/document.ts'
 import type { OwnLecture } from '../../share/lecture.ts'
@@ -11,6 +12,7 @@ import type { Layer, RecordIndex } from '../../trace/record.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
+import type { TypedFault } from '../../trace/typed-faults.ts'
 import type { Theme } from '../theme/first-theme.ts'
 
 /** One run as the page has it: still growing until `summary` is there. */
@@ -288,7 +290,7 @@ export interface LessonActions {
   /** Undoes the user's faults and trial, and returns to the story. */
   undoFaults(): void
   /** Types a line on a workstation's terminal, at the cursor. */
-  typeLine(host: string, text: string): void
+  typeLine(host: string, text: string, fault?: TypedFault): void
 }
 
 export type Store = AppState & AppActions & LessonActions

@@ -90,7 +90,7 @@ export function withLesson(
       store.setState({ pane, dialog: null, playing: false })
     },
     applySuggestion: (suggestion) => whenReady(store, () => applySuggestion(store, suggestion)),
-    typeLine: (host, text) => whenReady(store, () => typeAtCursor(store, host, text)),
+    typeLine: (host, text, fault) => whenReady(store, () => typeAtCursor(store, host, text, fault)),
     undoFaults: () => undoFaults(store),
   }
 }

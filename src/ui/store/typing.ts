@@ -5,8 +5,14 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { RecordIndex } from '../../trace/record.ts'
-import { type Intervention, isTyped, type RunInputs } from '../../trace/run-inputs.ts'
+import {
+  type Intervention,
+  isFromTerminal,
+  isTyped,
+  type RunInputs,
+} from '../../trace/run-inputs.ts'
 import { TYPED_LINES_MAX } from '../../trace/terminal.ts'
+import type { TypedFault } from '../../trace/typed-faults.ts'
 import type { AppState, Store } from './app-state.ts'
 import { givenFaults } from './asking.ts'
 import { inOrder } from './compared-runs.ts'
@@ -15,8 +21,9 @@ import { NOTHING_SELECTED } from './on-screen.ts'
 import { afterRun } from './when-ready.ts'
 
 export const hasTyped = (state: AppState): boolean =>
-  state.inputs?.interventions.some((each) => isTyped(each) && !givenFaults(state).includes(each)) ??
-  false
+  state.inputs?.interventions.some(
+    (each) => isFromTerminal(each) && !givenFaults(state).includes(each),
+  ) ?? false
 
 const LONG_SESSION = 20
 const RECENT_LINES = 3
@@ -98,7 +105,12 @@ export function playScene(store: StoreApi<Store>, scene: readonly Intervention[]
   afterRun(store, () => playLive(store))
 }
 
-export function typeAtCursor(store: StoreApi<Store>, target: string, text: string): void {
+export function typeAtCursor(
+  store: StoreApi<Store>,
+  target: string,
+  text: string,
+  fault?: TypedFault,
+): void {
   const state = store.getState()
   // Typing takes over from a named run, as it does from the tour.
   const given = givenFaults(state)
@@ -106,7 +118,7 @@ export function typeAtCursor(store: StoreApi<Store>, target: string, text: strin
     state.inputs?.interventions.filter(
       (each) => each.time <= state.cursor.time || !given.includes(each),
     ) ?? []
-  if (before.filter(isTyped).length >= TYPED_LINES_MAX)
+  if (!fault && before.filter(isTyped).length >= TYPED_LINES_MAX)
     return state.say({
       sentence: `A run has at most ${TYPED_LINES_MAX} typed lines. Save it under Share, or undo a line.`,
     })
@@ -114,7 +126,9 @@ export function typeAtCursor(store: StoreApi<Store>, target: string, text: strin
   const isIdle = state.cursor.time >= restingPoint(state).time
   const time = Math.ceil(Math.max(state.cursor.time, isIdle ? endOf(state).time : 0) / 1e6) * 1e6
   store.setState({ named: null, trial: null, topic: null })
-  state.change({ interventions: inOrder([...before, { time, action: 'type', target, text }]) })
+  state.change({
+    interventions: inOrder([...before, { time, ...(fault ?? { action: 'type', target, text }) }]),
+  })
   store.setState({
     ...NOTHING_SELECTED,
     cursor: { time, ordinal: -1 },

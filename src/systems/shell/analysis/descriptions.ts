@@ -10,6 +10,8 @@ const quote = (text: string): string =>
 export const descriptions = {
   lineTyped: ({ trace, entity, line }) =>
     `${quote(line)} is **typed** on ${trace.localName(entity)}.`,
+  faultTyped: ({ trace, entity, line }) =>
+    `The fault ${quote(line)} is **typed** on ${trace.localName(entity)}.`,
   inputAwaited: ({ trace, reader }) => `${processName(trace, reader)} waits for a line of input.`,
   lineDelivered: ({ trace, reader, line }) =>
     `The terminal server sends ${quote(line)} to ${processName(trace, reader)}.`,

@@ -26,7 +26,15 @@ export interface TerminalState {
   readonly status: 'ready' | 'busy' | 'down'
 }
 
-const KINDS = ['lineTyped', 'promptShown', 'commandBegun', 'textShown', 'crash', 'reboot'] as const
+const KINDS = [
+  'lineTyped',
+  'faultTyped',
+  'promptShown',
+  'commandBegun',
+  'textShown',
+  'crash',
+  'reboot',
+] as const
 type TerminalRecord = LessonRecord<(typeof KINDS)[number]>
 
 export const terminalRecords = perTrace((trace) => recordsOf(trace, KINDS))
@@ -50,7 +58,9 @@ export function terminalState(records: readonly TerminalRecord[], host: string):
       if (text !== INTERRUPT) typedAhead.push(text)
       if (text !== INTERRUPT && text.trim() !== '') history.push(text)
     } else {
-      if (type !== 'textShown') state = { ...state, status: type === 'crash' ? 'down' : 'busy' }
+      if (type === 'faultTyped') history.push(text)
+      else if (type !== 'textShown')
+        state = { ...state, status: type === 'crash' ? 'down' : 'busy' }
       typedAhead.splice(0, type === 'crash' ? typedAhead.length : Number(type === 'commandBegun'))
       const command = 'command' in record ? record.command : 0
       for (const [i, line] of screenText(kind, host, text).replace(/\n$/, '').split('\n').entries())

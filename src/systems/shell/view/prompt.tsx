@@ -3,6 +3,7 @@
 import { type ClipboardEvent, type KeyboardEvent, type ReactElement, useRef, useState } from 'react'
 import { isTyped } from '../../../trace/run-inputs.ts'
 import { INTERRUPT, lineProblem, TYPED_LINES_MAX } from '../../../trace/terminal.ts'
+import { type TypedFault, typedFault } from '../../../trace/typed-faults.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { skipToResult } from '../../../ui/store/typing.ts'
@@ -22,28 +23,30 @@ interface LineEditor {
   onPaste(event: ClipboardEvent<HTMLInputElement>): void
 }
 
+const hostNames = ({ setup }: RunView): string[] => setup.hosts.map(({ name }) => name)
+
 function useLineEditor({ run, host, state }: PromptProps): LineEditor {
   const store = useAppStore()
   const [{ line, note }, show] = useState({ line: '', note: '' })
   const recalled = useRef({ back: 0, draft: '' })
   const edit = (text: string, remark = ''): void => show({ line: text, note: remark })
   const submit = (lines: readonly string[], rest = ''): void => {
-    const isFull =
-      (store.getState().inputs?.interventions.filter(isTyped).length ?? 0) + lines.length >
-      TYPED_LINES_MAX
+    const typed = store.getState().inputs?.interventions.filter(isTyped).length ?? 0
+    const isFull = typed + lines.length > TYPED_LINES_MAX
+    const faults = lines.map((text) => typedFault(text, host, hostNames(run)))
     const problem =
-      state.status === 'down'
-        ? `${host} is down; select it to reboot it`
+      state.status === 'down' && faults.includes(null)
+        ? `${host} is down; select it to reboot it, or type reboot ${host}`
         : isFull
           ? `a run has at most ${TYPED_LINES_MAX} typed lines`
-          : lines.map(lineProblem).find(Boolean)
+          : [...lines.map(lineProblem), ...faults].find((each) => typeof each === 'string')
     if (problem) return edit(line, `Not sent: ${problem}.`)
     // A command does not wait for the previous one's animation. Ctrl-C and faults are meant for the instant on screen.
-    const isUrgent =
-      lines[0] === INTERRUPT || /^\s*(crash|reboot|partition|heal)\b/.test(lines[0] ?? '')
+    const isUrgent = lines[0] === INTERRUPT || faults[0] !== null
     if (state.status === 'busy' && !isUrgent && store.getState().approach?.isLive)
       skipToResult(store, host)
-    for (const text of lines) store.getState().typeLine(host, text)
+    for (const [i, text] of lines.entries())
+      store.getState().typeLine(host, text, (faults[i] as TypedFault | null) ?? undefined)
     recalled.current.back = 0
     edit(rest)
   }
