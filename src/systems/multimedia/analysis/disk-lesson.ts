@@ -1,6 +1,8 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Bars, Now } from '../../../analysis/lesson/figure.ts'
 import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { hostName } from '../../../analysis/names.ts'
+import { describeQueue } from './disk-queue.ts'
 import { PICTURE_COLUMNS, pixelsOf } from './picture.ts'
 
 export function describeLesson(lesson: Lesson): void {
@@ -26,8 +28,8 @@ export function describeLesson(lesson: Lesson): void {
       chart.begin(
         record,
         'disk',
-        record.viewer === record.entity ? 'bulk' : name(record.viewer),
-        'request',
+        record.viewer === record.entity ? 'bulk' : `${name(record.viewer)} #${record.block}`,
+        record.viewer === record.entity ? 'muted' : 'request',
       )
     else if (type === 'filmBuffered') {
       const { block } = record
@@ -40,38 +42,78 @@ export function describeLesson(lesson: Lesson): void {
           : (['frozen', 'loss'] as const)
       chart.begin(record, host, label, tone)
       lesson.status(record, host, label, tone)
-    } else chart.end(record, viewers.includes(host) ? host : 'disk')
+    } else if (type === 'filmClosed' && record.outcome === 'refused')
+      chart.begin(record, host, 'refused', 'pending')
+    else chart.end(record, viewers.includes(host) ? host : 'disk')
     if (type === 'filmClosed')
       lesson.status(record, host, record.outcome, record.outcome === 'finished' ? 'muted' : 'loss')
   }
-  lesson.figure(
-    'streams',
-    chart.figure(
-      'Whom the disk serves, and what each viewer sees',
-      6 * Math.max(3, viewers.length),
-    ),
-  )
   for (const record of lesson.records('filmAdmitted'))
     lesson.status(record, record.viewer, 'admitted')
   const period = (lesson.records('filmOpened')[0]?.periodUs ?? 0) / 1000
-  const admissions = lesson.records('filmAdmitted')
+  describeStreams(lesson, chart, period * 1e6)
+  describeQueue(lesson, period * 1e6)
+  describeBudget(lesson, viewers, period)
+  describeScreen(lesson, viewers, period)
+}
+
+const PERIODS_SHOWN = 3.2
+
+/** The chart, with the deadlines of the first viewer's reads. */
+function describeStreams(lesson: Lesson, chart: Schedule, periodNs: number): void {
+  const { trace } = lesson
+  const [first] = lesson.processes('film-viewer')
+  const blocks = new Set<number>()
+  const deadlines = lesson.packets.flatMap(({ type, from, sent, field }) => {
+    const block = field('sequence')
+    if (type !== 'READ' || from !== first || blocks.has(block)) return []
+    blocks.add(block)
+    const label = `${hostName(trace, from)} #${block} due`
+    return [{ index: sent, at: trace.time(sent) + periodNs, label, tone: 'timer' as const }]
+  })
+  const source = chart.figure('What the disk reads, and what each viewer plays', 200)
+  lesson.figure('streams', (now) => {
+    const from = Math.max(0, now.time - PERIODS_SHOWN * periodNs)
+    const to = Math.max(
+      now.time,
+      Math.min(Math.max(now.until, 1.3 * periodNs), PERIODS_SHOWN * periodNs),
+    )
+    const figure = source(now)
+    return figure.type === 'gantt'
+      ? { ...figure, from, to, markers: now.past(deadlines, 5) }
+      : figure
+  })
+}
+
+/** One row for each viewer: the time that its stream needs, after that of the streams admitted before it. */
+function describeBudget(lesson: Lesson, viewers: readonly string[], period: number): void {
+  const admissions = lesson
+    .records('filmAdmitted')
+    .map(({ index, viewer, reservedUs }, i, all) => ({
+      index,
+      label: hostName(lesson.trace, viewer),
+      value: (reservedUs - (all[i - 1]?.reservedUs ?? 0)) / 1000,
+      tone: reservedUs / 1000 > period ? ('loss' as const) : ('request' as const),
+    }))
+  const refusals = lesson.records('filmClosed').filter(({ outcome }) => outcome === 'refused')
+  const rowOf = (viewer: string, now: Now): Bars['rows'][number] => {
+    const place = now.past(admissions).findIndex(({ label }) => label === viewer)
+    if (place >= 0) return { label: `${viewer} admitted`, parts: admissions.slice(0, place + 1) }
+    if (!now.past(refusals).some(({ host }) => host === viewer))
+      return { label: `${viewer} waiting`, parts: [] }
+    // The first reservation includes the network, so only the second tells what one more stream costs.
+    const own = admissions
+      .slice(1, 2)
+      .map(({ value }) => ({ label: viewer, value, tone: 'loss' as const }))
+    return { label: `${viewer} refused`, parts: [...admissions, ...own] }
+  }
   lesson.figure('budget', (now) => ({
     type: 'bars',
-    title: 'Worst-case time reserved in each period',
+    title: 'Worst-case time needed in each period',
     unit: 'ms',
-    rows: [
-      { label: 'period', parts: [{ value: period, tone: 'muted' }] },
-      {
-        label: 'reserved',
-        parts: now.past(admissions).map(({ viewer, reservedUs }, i) => ({
-          label: name(viewer),
-          value: (reservedUs - (admissions[i - 1]?.reservedUs ?? 0)) / 1000,
-          tone: reservedUs / 1000 > period ? 'loss' : 'request',
-        })),
-      },
-    ],
+    markers: [{ at: period, label: `period: ${Math.round(period)} ms`, tone: 'timer' }],
+    rows: viewers.map((viewer) => rowOf(viewer, now)),
   }))
-  describeScreen(lesson, viewers, period)
 }
 
 function describeScreen(lesson: Lesson, viewers: readonly string[], period: number): void {

@@ -1,10 +1,12 @@
 /** One row per video frame, from its capture to its playout time. */
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
-import type { GanttBar, Now } from '../../../analysis/lesson/figure.ts'
+import type { GanttBar, Now, Tone } from '../../../analysis/lesson/figure.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 
-const ROWS = 8
+const ROWS = 6
+/** Shorter waits are not drawn. */
+const SHORT_NS = 12e6
 
 interface Frame {
   readonly index: number
@@ -12,54 +14,61 @@ interface Frame {
   readonly captured: number
   /** The record of a packet's loss. */
   lost?: number
-  resent?: LessonRecord
-  decoded?: LessonRecord
-  due?: LessonRecord<'videoDue'>
+  /** For each of its packets, the record of the first arrival. */
+  readonly arrivals: Map<number, number>
+  readonly records: LessonRecord<Stage>[]
 }
+
+const STAGES = ['videoResent', 'videoDelivered', 'videoDecoding', 'videoDue'] as const
+type Stage = (typeof STAGES)[number]
 
 function framesOf(lesson: Lesson): Frame[] {
   const frames = new Map<number, Frame>()
-  for (const record of lesson.records('videoCaptured', 'videoResent', 'videoDecoded', 'videoDue')) {
-    const { type, index, time, frame: number } = record
-    const frame = frames.get(number)
-    if (type === 'videoCaptured' && !frame)
-      frames.set(number, { index, number: number, captured: time })
-    else if (frame && type === 'videoResent') frame.resent ??= record
-    else if (frame && type === 'videoDecoded') frame.decoded ??= record
-    else if (frame && type === 'videoDue') frame.due ??= record
-  }
-  for (const { program, arrivals, field } of lesson.packets) {
-    const loss = arrivals.find(({ lost }) => lost)
-    const frame = program === 'media-camera' && frames.get(field('sequence'))
-    if (frame && loss) frame.lost ??= loss.at
+  for (const { index, time, frame: number } of lesson.records('videoCaptured'))
+    if (!frames.has(number))
+      frames.set(number, { index, number, captured: time, arrivals: new Map(), records: [] })
+  for (const record of lesson.records(...STAGES)) frames.get(record.frame)?.records.push(record)
+  for (const {
+    program,
+    type,
+    arrivals: [arrival],
+    field,
+  } of lesson.packets) {
+    const frame = program === 'media-camera' && type === 'DATA' && frames.get(field('sequence'))
+    if (!frame) continue
+    if (arrival?.lost) frame.lost ??= arrival.at
+    const at = arrival && !arrival.lost ? arrival.at : Infinity
+    frame.arrivals.set(field('offset'), Math.min(at, frame.arrivals.get(field('offset')) ?? at))
   }
   return [...frames.values()]
 }
 
-function barsOf(frame: Frame, { prefix }: Now): GanttBar[] {
-  const past = <R extends LessonRecord>(record?: R): R | undefined =>
-    record && record.index < prefix ? record : undefined
-  const [resent, decoded, due] = [past(frame.resent), past(frame.decoded), past(frame.due)]
-  const isLost = (frame.lost ?? prefix) < prefix
-  const dueAt = due?.time ?? Number.POSITIVE_INFINITY
-  const readyAt = decoded?.time ?? Number.POSITIVE_INFINITY
-  const bars: GanttBar[] = [
-    {
-      from: frame.captured,
-      to: Math.min(readyAt, dueAt),
-      label: isLost ? 'packet lost' : 'not ready',
-      tone: isLost ? 'timer' : 'request',
-    },
-  ]
-  if (readyAt < dueAt) bars.push({ from: readyAt, to: dueAt, label: 'buffered', tone: 'pending' })
-  if (due)
-    bars.push({
-      from: dueAt,
-      to: dueAt + VIDEO_FRAME_NS,
-      label: due.outcome,
-      tone: due.outcome === 'played' ? 'strong' : 'loss',
-    })
-  if (resent) bars.push({ from: resent.time, to: resent.time, label: 'resent', tone: 'timer' })
+function barsOf({ trace }: Lesson, frame: Frame, now: Now): GanttBar[] {
+  const records = now.past(frame.records)
+  const timeOf = (stage: Stage): number =>
+    records.find(({ type }) => type === stage)?.time ?? Infinity
+  const due = records.find((record) => record.type === 'videoDue')
+  const complete = Math.max(frame.index, ...frame.arrivals.values())
+  const arrived = complete < now.prefix ? trace.time(complete) : Infinity
+  const isLost = (frame.lost ?? Infinity) < now.prefix
+  const bars: GanttBar[] = []
+  let from = frame.captured
+  const until = (end: number, label: string, tone: Tone, least = 0): void => {
+    const to = Math.min(end, timeOf('videoDue'))
+    if (!(to - from > least)) return
+    bars.push({ from, to, label, tone })
+    from = to
+  }
+  until(arrived, isLost ? 'lost' : 'in transit', isLost ? 'timer' : 'request')
+  until(timeOf('videoDelivered'), 'held back', 'group', SHORT_NS)
+  until(timeOf('videoDecoding'), 'waits for processor', 'group', SHORT_NS)
+  until(Infinity, 'buffered', 'reply')
+  if (due) {
+    const tone = due.outcome === 'played' ? 'strong' : 'loss'
+    bars.push({ from: due.time, to: due.time + VIDEO_FRAME_NS, label: due.outcome, tone })
+  }
+  const resent = timeOf('videoResent')
+  if (resent < Infinity) bars.push({ from: resent, to: resent, label: 'resent', tone: 'timer' })
   return bars
 }
 
@@ -69,7 +78,7 @@ export function describePlayout(lesson: Lesson): void {
   const dues = lesson.records('videoDue')
   lesson.figure('playout', (now) => {
     // With a long delay, follow the frames that are playing rather than the newest.
-    const last = Math.max(ROWS, (now.past(dues, 1)[0]?.frame ?? 0) + 2)
+    const last = Math.max(ROWS, now.past(dues, 1)[0]?.frame ?? 0)
     const first = Math.max(1, Math.min(last, frames.length) - ROWS + 1)
     return {
       type: 'gantt',
@@ -78,7 +87,7 @@ export function describePlayout(lesson: Lesson): void {
       to: (first + ROWS) * VIDEO_FRAME_NS + delayNs,
       rows: frames.slice(first - 1, first - 1 + ROWS).map((frame) => ({
         label: `frame #${frame.number}`,
-        bars: frame.index < now.prefix ? barsOf(frame, now) : [],
+        bars: frame.index < now.prefix ? barsOf(lesson, frame, now) : [],
       })),
     }
   })

@@ -16,6 +16,42 @@ export function describeLesson(lesson: Lesson): void {
     lesson.row(0, process, 'Batch job', ['compiler'])
   describeScreen(lesson)
   describePlayout(lesson)
+  describeFrames(lesson)
+}
+
+const [ROW, ROWS] = [5, 5]
+
+/** Which frames are key frames, and what became of each. */
+function describeFrames(lesson: Lesson): void {
+  const captured = lesson.records('videoCaptured')
+  const dues = lesson.records('videoDue')
+  lesson.figure('frames', (now) => {
+    const outcomes = new Map(
+      now.past(dues, ROW * ROWS).map(({ frame, outcome }) => [frame, outcome]),
+    )
+    const first = Math.max(0, Math.ceil((now.past(dues, 1)[0]?.frame ?? 0) / ROW) - ROWS) * ROW
+    const rows = Array.from({ length: ROWS }, (_, i) =>
+      captured.slice(first + i * ROW, first + (i + 1) * ROW),
+    )
+    return {
+      type: 'slots',
+      title: 'Key frames and differences',
+      rows: rows.map((frames) => {
+        const states = frames.map(({ frame }) => outcomes.get(frame))
+        return {
+          cells: frames.map(({ frame, isKeyFrame }, i) => ({
+            text: isKeyFrame ? `key ${frame}` : `${frame}`,
+            tone: !states[i] ? 'plain' : states[i] === 'played' ? 'strong' : 'loss',
+          })),
+          captions: states.flatMap((label, from) => {
+            if (!label || label === states[from - 1]) return []
+            const end = states.findIndex((each, i) => i > from && each !== label)
+            return [{ from, to: (end < 0 ? states.length : end) - 1, label }]
+          }),
+        }
+      }),
+    }
+  })
 }
 
 function describeScreen(lesson: Lesson): void {
@@ -41,7 +77,7 @@ function describeScreen(lesson: Lesson): void {
       screens.push({
         index,
         frame,
-        title: `#${frame} ${outcome === 'missed' ? 'missed, picture frozen' : outcome}`,
+        title: `#${frame} ${outcome}`,
         cells: shown,
       })
       lesson.status(record, host, `#${frame} ${outcome}`, outcome === 'played' ? 'plain' : 'loss')
@@ -58,7 +94,7 @@ function describeScreen(lesson: Lesson): void {
     return {
       type: 'grid',
       columns: PICTURE_COLUMNS,
-      title: `Above, the camera’s frame. Below, the viewer’s screen: ${screen?.title}`,
+      title: `Sent (top) and seen: ${screen?.title}`,
       cells: [...pixelsOf(screen?.frame ?? 0), ...GAP, ...(screen?.cells ?? [])],
     }
   })

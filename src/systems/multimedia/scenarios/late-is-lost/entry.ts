@@ -28,6 +28,7 @@ export const entry: LibraryEntry = {
     'head-of-line blocking',
   ],
   moment: { step: 'missed', says: 'A frame misses its playout time and is skipped.' },
+  code: ['multimedia/model/camera.ts', 'multimedia/model/player.ts'],
   thumbnail: [
     ...frames('req', 30, [30, 66, 102, 138, 174], 26),
     ...frames('ink', 70, [70, 106, 178, 214], 26),

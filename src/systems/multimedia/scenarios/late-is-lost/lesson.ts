@@ -4,163 +4,167 @@ import {
   atLeast,
   is,
   type Lesson,
+  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const FIXED = {
-  delivery: 'real-time',
-  playoutMs: 100,
-  lossPercent: 0,
-  compressionRatio: 1,
-  keyframeEvery: 10,
-  compilation: 'off',
-  bulk: 0,
-  frameKB: 4,
-  frames: 30,
-}
-const due = (a: number) => ({ kind: 'videoDue', where: { frame: a } })
-const MISSED = { kind: 'videoDue', where: { outcome: 'missed' } }
-const LAST = { kind: 'videoDue', nth: -1 }
-const LOSSY = [is('delivery', 'real-time'), atLeast('lossPercent', 2), is('bulk', 0)]
-const ONE_LOSS = {
-  interventions: [{ time: 0, action: 'lose', target: 'A.camera/frame11/DATA.1' }],
-  premise: [{ occurs: { kind: 'lost' } }],
-  metric: 'framesSpoiled',
-}
+const CLEAN = { lossPercent: 0, frames: 30 }
+const BUSY = { ...CLEAN, compilation: 'on' }
+const show = { cards: false }
+const packet = (frame: number) => `A.camera/frame${frame}/DATA.1`
+const lose = (frame: number) => [{ time: 0, action: 'lose', target: packet(frame) }]
+const delay = (frame: number, ms: number) => ({
+  time: 0,
+  action: 'delay',
+  target: packet(frame),
+  amount: ms * 1000,
+})
+const JITTER = [delay(1, 15), delay(2, 70), delay(3, 30), delay(4, 10), delay(5, 75), delay(6, 30)]
+const due = (frame: number) => ({ kind: 'videoDue', where: { frame } })
+const SIX_PLAYED = { ms: 379 }
+const EIGHT_PLAYED = { ms: 459 }
+const LONGER = { label: 'Wait 300 ms before playing', set: { playoutMs: 300 } }
 
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'short',
+      title: 'Short playout delay',
+      overrides: { ...CLEAN, playoutMs: 60 },
+      interventions: JITTER,
+    },
+    { id: 'long', title: 'Longer playout delay', overrides: CLEAN, interventions: JITTER },
+    { id: 'skip', title: 'Real-time delivery', overrides: CLEAN, interventions: lose(4) },
+    {
+      id: 'reliable',
+      title: 'Reliable delivery',
+      overrides: { ...CLEAN, delivery: 'reliable' },
+      interventions: lose(4),
+    },
+    {
+      id: 'compressed',
+      title: 'Compressed video',
+      overrides: { ...CLEAN, compressionRatio: 10, network: 'fddi' },
+      interventions: lose(11),
+    },
+    { id: 'batch', title: 'Equal priorities', overrides: { ...BUSY, realTimeClass: 'off' } },
+    { id: 'priority', title: 'Real-time priority', overrides: BUSY },
+  ],
   story: [
-    step('problem', 'Continuous media have deadlines', {
-      at: { ms: 0 },
-      text: 'A sends a video frame, with its speech, every 40 ms. B must play them at the same steady rate, even if other traffic or work makes their delay vary. Such variation is **jitter**.',
-      highlight: ['A', 'B'],
-    }),
-    step('buffer', 'A playout buffer absorbs jitter', {
-      at: due(4),
-      text: 'Each frame is due {switch:playoutMs} after its capture. Once it has been sent and decoded (blue), it waits in B’s **playout buffer**.\n\nA longer delay hides more jitter, but makes conversation harder.',
-      highlight: ['B: Playout buffer', 'buffered'],
-    }),
-    step('contention', 'Ethernet reserves nothing', {
-      at: due(10),
-      when: [atLeast('bulk', 1), is('network', 'eth10')],
-      text: 'A competes with the bulk senders and backs off after each collision, so its delay varies. Jitter in this run: **{metric:jitterP95Ms}**. Choose FDDI under Parameters to compare.',
-      highlight: ['A', 'not ready'],
-    }),
-    step('reserved', 'The timed token reserves time', {
-      at: due(10),
-      when: [atLeast('bulk', 1), is('network', 'fddi')],
-      text: 'A may send video for 0.5 ms on every visit of the token, however much bulk data is waiting. Jitter in this run: **{metric:jitterP95Ms}**.',
-      highlight: ['A', 'not ready'],
-    }),
-    step('missed', 'Real-time delivery skips a frame', {
-      at: MISSED,
-      when: LOSSY,
-      text: 'A frame that is lost, or not ready when it is due, is **missed**. A never retransmits, and B goes on to the next frame.',
+    step('problem', 'A late frame is a lost frame', {
+      run: 'short',
+      at: { ms: 339 },
+      show,
+      text: 'A camera sends a video frame every 40 ms, and the viewer must play each one 60 ms after its capture.\n\nThe time in transit varies: this is **jitter**. Frames #2 and #5 are still in transit when they are due, so they are missed.',
       highlight: ['missed'],
     }),
-    step('screen', 'What the viewer sees', {
-      at: MISSED,
-      when: LOSSY,
-      figure: 'screen',
-      text: 'The film shows one moving ball. B has nothing new to display, so its picture freezes and falls behind the camera’s. Longest freeze in this run: **{metric:gapMaxMs}**.',
-      highlight: ['B'],
+    step('buffer', 'A playout buffer absorbs jitter', {
+      run: 'long',
+      at: SIX_PLAYED,
+      show,
+      text: 'The transit times are the same, but the **playout delay** is now 100 ms. Early frames wait longer in the **playout buffer**, and all play at a steady rate.\n\nA longer delay hides more jitter, but makes conversation harder.',
+      highlight: ['frame #2: played', 'frame #5: played'],
     }),
-    step('reliable', 'Reliable delivery waits', {
-      at: LAST,
-      when: [is('delivery', 'reliable')],
-      text: 'A resends a lost packet after 200 ms, and later frames wait for it. That helps only if the playout delay is longer.\n\nFrames spoiled in this run: **{metric:framesSpoiled}**.',
-      highlight: ['B'],
+    step('missed', 'Real-time delivery skips a frame', {
+      run: 'skip',
+      at: SIX_PLAYED,
+      show,
+      text: 'The network loses a packet of frame #4. With **real-time delivery** the camera never retransmits.\n\nThe picture freezes for 40 ms, and the viewer goes on to frame #5.',
+      highlight: ['missed'],
     }),
     step('ask-reliable', 'Would reliable delivery help?', {
-      at: LAST,
-      text: 'It retransmits after 200 ms and delivers frames in order.',
+      at: { ms: 199 },
+      show,
+      text: '**Reliable delivery**, as in TCP, resends a lost packet after 200 ms and delivers frames in order.',
+      highlight: ['lost'],
       ask: 'reliable',
+      suggestions: [LONGER],
     }),
     step('ask-key', 'What does compression change?', {
-      at: LAST,
-      figure: 'screen',
-      text: 'A **key frame** stands alone, but a difference frame builds on the frame before.',
+      at: due(10),
+      figures: ['frames', 'screen'],
+      show,
+      text: 'Every tenth frame is a **key frame**, a whole picture; the others hold only the difference from the frame before.',
       ask: 'key',
+      suggestions: [{ label: 'Send only key frames', set: { keyframeEvery: 1 } }],
     }),
-    step('ask-batch', 'Is a perfect network enough?', {
-      at: LAST,
-      text: 'B needs 10 ms of processor time to decode each frame.',
-      highlight: ['not ready'],
-      ask: 'batch',
+    step('batch', 'The processor must meet deadlines too', {
+      run: 'batch',
+      at: SIX_PLAYED,
+      show,
+      compare: { run: 'priority', at: SIX_PLAYED, place: 'below' },
+      text: 'Every frame arrives promptly, but the decoder shares its processor with a compiler and waits for the end of a 200 ms time slice.\n\nWith **real-time priority** the decoder preempts the compiler, and every frame plays.',
+      highlight: ['missed'],
+      suggestions: [{ label: 'Add a second processor', set: { processors: 2 } }],
     }),
   ],
   predictions: [
     {
-      ...ONE_LOSS,
       id: 'reliable',
-      question:
-        'One packet of frame #11 is lost. With reliable delivery and a 100 ms playout delay, which frames are missed?',
-      overrides: { ...FIXED, delivery: 'reliable' },
-      choices: [
-        answer('None', '=', 0),
-        answer('Only #11', '=', 1),
-        answerBetween('#11 and several after it', 2, 30),
-      ],
-      because:
-        'The resent packet comes too late, and the frames behind it wait although they have arrived. This is **head-of-line blocking**.',
-      reveal: { from: due(9), to: due(15), highlight: ['resent', 'missed'] },
-    },
-    {
-      ...ONE_LOSS,
-      id: 'key',
-      question:
-        'Every tenth frame is a key frame. Key frame #11 is lost and not resent. How many frames are spoiled?',
-      overrides: { ...FIXED, compressionRatio: 10 },
-      choices: [answer('One', '=', 1), answer('Ten', '=', 10), answer('All the rest', '=', 20)],
-      because:
-        'The next nine differences are applied to the wrong picture, leaving a ghost of the ball. Key frame #21 will repair it.',
-      reveal: { from: due(9), to: due(17), figure: 'screen', highlight: ['*damaged'] },
-    },
-    {
-      id: 'batch',
-      question:
-        'On FDDI nothing is lost, but the decoder shares one processor with a compiler, in 200 ms time slices. Are frames missed?',
-      overrides: {
-        ...FIXED,
-        network: 'fddi',
-        compilation: 'on',
-        processors: 1,
-        realTimeClass: 'off',
-      },
-      premise: [is('lossPercent', 0)],
+      run: 'reliable',
+      question: 'The same packet of frame #4 is lost. Which frames are missed?',
       metric: 'framesSpoiled',
       choices: [
-        answer('No', '=', 0),
-        answerBetween('Yes, some', 1, 29),
-        answer('Yes, all', '=', 30),
+        answer('No frame at all', '=', 0),
+        answer('Only frame #4', '=', 1),
+        answerBetween('#4 and later frames', 2, 30),
       ],
       because:
-        'Frames wait for the compiler’s time slice to end. A **real-time scheduling class**, which preempts it, or a second processor removes the wait.',
-      reveal: { to: due(7), highlight: ['missed', 'B: Batch job'] },
+        'The resent packet comes too late for #4. The frames behind it have arrived, but are held back, and three of them are late too. This is **head-of-line blocking**.',
+      reveal: { to: EIGHT_PLAYED, highlight: ['resent'] },
+    },
+    {
+      id: 'key',
+      run: 'compressed',
+      question: 'Key frame #11 is lost and not resent. How many frames are spoiled?',
+      metric: 'framesSpoiled',
+      choices: [
+        answer('Ten frames', '=', 10),
+        answer('One frame', '=', 1),
+        answer('All later frames', '=', 20),
+      ],
+      because:
+        'The next nine differences are applied to the wrong picture, leaving a ghost of the ball. Key frame #21 will repair it.',
+      reveal: { to: due(20) },
     },
   ],
   invariants: ['on-time-or-never', 'real-time-first'],
-  suggestions: [
-    { label: 'Lose frame #11', action: 'lose', target: 'A.camera/frame11/DATA.1', at: { ms: 430 } },
-    { label: 'Start four bulk transfers', set: { bulk: 4 } },
-    { label: 'Use reliable delivery', set: { delivery: 'reliable' } },
-  ],
+  suggestions: [LONGER, { label: 'Start four bulk transfers', set: { bulk: 4 } }],
   outcomes: [
     outcome('The viewer crashes', {
       when: [{ occurs: { kind: 'crash', entity: 'B' } }],
       text: 'Playout stops, and any buffered frames are lost.',
     }),
+    outcome('Other traffic causes jitter', {
+      when: [atLeast('bulk', 1), is('network', 'eth10')],
+      text: 'Ethernet reserves nothing, so the camera competes with the bulk senders. The jitter is {metric:jitterP95Ms}, and {metric:framesSpoiled} frames are spoiled. Choose FDDI under Parameters to reserve time for the video.',
+    }),
+    outcome('Every frame plays', {
+      when: [metricIs('framesSpoiled', '=', 0)],
+      text: 'Every frame arrived and was decoded within the playout delay of {switch:playoutMs}.',
+    }),
     outcome('Playout does not wait', {
-      when: [{ occurs: MISSED }],
-      text: 'Frames spoiled in this run: {metric:framesSpoiled}. Longest freeze: {metric:gapMaxMs}.',
+      when: [{ occurs: { kind: 'videoDue', where: { outcome: 'missed' } } }],
+      text: 'A frame that is not ready when it is due is skipped. The number of spoiled frames is {metric:framesSpoiled}, and the longest freeze lasts {metric:gapMaxMs}.',
     }),
   ],
   takeaway: {
-    text: 'For live media, late data is lost data. A retransmission helps only within the playout delay, and the processor must meet the deadlines as well as the network.',
-    today: 'RTP over UDP and the jitter buffers of video calls; real-time priorities for audio.',
+    title: 'For live media, late data is lost data',
+    text: 'A playout buffer trades delay for steadiness. A retransmission helps only within the playout delay; beyond it, skipping one frame does less harm than waiting for it.',
+    picture: {
+      run: 'skip',
+      at: EIGHT_PLAYED,
+      show,
+      highlight: ['missed'],
+      compare: { run: 'reliable', at: EIGHT_PLAYED, place: 'below', highlight: ['missed'] },
+    },
+    today:
+      'Video calls use RTP over UDP with a jitter buffer, and audio threads run at real-time priority.',
+    sources:
+      'Mullender (1988) calls for system support for real-time voice and video. The protocols follow the usual textbook account, from memory. Frame sizes, the decoding time and the delays of the first two steps are illustrative.',
     omits:
-      'Clock drift, error correction, fast retransmit and a real codec. Speech travels inside the video frames.',
+      'The model omits clock drift, error correction, fast retransmit and a real codec. Speech travels inside the video frames.',
     next: 'stream-from-disk',
   },
 }

@@ -17,7 +17,8 @@ export const entry: LibraryEntry = {
     'video server',
     'resource reservation',
   ],
-  moment: { step: 'edf', says: 'The disk reads one block for each viewer in every period.' },
+  moment: { step: 'edf', says: 'EDF meets the deadlines that FIFO misses.' },
+  code: ['multimedia/model/film-server.ts', 'multimedia/model/film-viewer.ts'],
   thumbnail: [
     drum(56, 56),
     ...[22, 56, 90].flatMap((y) => [machine(220, y), ...arrow('rep', 84, 56, 198, y)]),

@@ -1,124 +1,129 @@
 import {
   answer,
   answerBetween,
-  atLeast,
-  atMost,
   is,
   type Lesson,
+  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const FIXED = {
-  scheduler: 'edf',
-  streamKbps: 3400,
-  blockKB: 64,
-  placement: 'scattered',
-  bulk: 'off',
-  disk: 'media',
-  blocks: 8,
-  streams: 4,
-}
-const playing = (a: number) => ({ kind: 'filmPlaying', entity: 'V1.viewer', where: { block: a } })
-const buffered = (a: number) => ({ kind: 'filmBuffered', where: { block: a }, nth: -1 })
-const END = { kind: 'runEnd' }
-const premise = [is('streams', 4), is('streamKbps', 3400)]
+const SHARED = { streams: 2, streamKbps: 2400, bulk: 'on' }
+const FAST = { streamKbps: 3400, blocks: 8 }
+const show = { cards: false }
+const playing = (block: number) => ({ kind: 'filmPlaying', entity: 'V1.viewer', where: { block } })
+const ELEVATOR = { label: 'Use the elevator algorithm', set: { scheduler: 'elevator' } }
+const LARGER_BLOCKS = { label: 'Use 128 KB blocks', set: { blockKB: 128 } }
 
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'fifo',
+      title: 'First in, first out (FIFO)',
+      overrides: { ...SHARED, scheduler: 'fifo' },
+    },
+    { id: 'edf', title: 'Earliest deadline first (EDF)', overrides: SHARED },
+    { id: 'two', title: 'Two viewers', overrides: { streams: 2, streamKbps: 3400 } },
+    {
+      id: 'overload',
+      title: 'Without admission control',
+      overrides: { ...FAST, admission: 'off' },
+    },
+    { id: 'slow', title: 'Four streams of 1.5 Mb/s' },
+    { id: 'fast', title: 'With admission control', overrides: FAST },
+  ],
   story: [
-    step('problem', 'One disk, many deadlines', {
-      at: { ms: 0 },
-      figure: 'budget',
-      text: 'Each viewer plays a film from F’s disk. The time for which one block plays is the **period**. In every period, the disk must read one block for every viewer.',
-      highlight: ['F', 'period'],
+    step('buffers', 'Every read has a deadline', {
+      run: 'two',
+      at: { ms: 462 },
+      show,
+      text: 'Viewers V1 and V2 play films from one disk. While a viewer plays block #1, the disk reads block #2 into a second buffer.\n\nThe **deadline** of that read is the moment when #1 runs out. Deadlines are one **period** apart.',
+      highlight: ['V1 #2', 'V1: plays #1'],
+    }),
+    step('problem', 'A late block freezes the film', {
+      run: 'fifo',
+      at: { ms: 690 },
+      show,
+      text: 'Now a bulk reader, such as a backup, shares the disk, which serves requests in order of arrival (**FIFO**).\n\nThe viewers’ reads wait behind eight bulk reads and miss their deadlines. Both screens freeze.',
+      highlight: ['frozen'],
+      suggestions: [ELEVATOR, { label: 'Stop the bulk reader', set: { bulk: 'off' } }],
+    }),
+    step('bulk', 'Earliest deadline first', {
+      run: 'fifo',
+      at: { ms: 100 },
+      figure: 'queue',
+      show,
+      compare: { run: 'edf', at: { ms: 100 }, place: 'below', highlight: ['disk: V1'] },
+      text: 'Under FIFO, V1 and V2 are at the back of the queue, although only they have deadlines.\n\n**Earliest deadline first** (EDF) moves the head to the most urgent request, so V1’s read overtakes all the bulk reads.',
+      highlight: ['queue: V1'],
+      suggestions: [],
+    }),
+    step('edf', 'EDF meets the deadlines', {
+      run: 'fifo',
+      at: { ms: 690 },
+      show,
+      compare: { run: 'edf', at: { ms: 690 }, place: 'below', highlight: ['disk: V*'] },
+      text: 'The disk is equally busy in both runs. EDF reads the viewers’ blocks first in each period and gives the rest of it to the bulk reader.\n\nFIFO delivers {metric:glitches@fifo} blocks late, whereas EDF delivers every block in time.',
+      highlight: ['frozen'],
+      suggestions: [],
+    }),
+    step('ask-overload', 'Is EDF enough?', {
+      at: { ms: 355 },
+      show,
+      text: 'Four viewers each need a block every 154 ms, and a read takes about 48 ms.',
+      ask: 'overload',
+      suggestions: [],
     }),
     step('admission', 'Admission control', {
-      at: { kind: 'packetIn', entity: '*/ADMIT.*', nth: -1 },
-      when: [is('admission', 'on')],
+      run: 'slow',
+      at: playing(1),
       figure: 'budget',
-      text: 'For each stream F reserves the worst case: a full seek, a full rotation and the transfer. The first reservation also covers the network.\n\nF admits a stream only if the reserved time still fits in the period.',
-      highlight: ['reserved'],
+      show,
+      text: 'For each new stream the server reserves a worst-case read of 63 ms: a full seek, a full rotation and the transfer. The first reservation also covers the network.\n\n**Admission control** accepts a stream only if the total fits in the period. At 1.5 Mb/s, all four fit.',
+      highlight: ['period*'],
+      suggestions: [{ label: 'Six viewers', set: { streams: 6 } }],
     }),
-    step('refused', 'The newcomer is refused', {
-      at: { kind: 'filmClosed', where: { outcome: 'refused' } },
-      when: [
-        is('admission', 'on'),
-        atLeast('streams', 6),
-        atLeast('streamKbps', 1500),
-        atMost('blockKB', 64),
-      ],
-      text: 'One more worst-case read would not fit in the period, so F refuses the stream. The viewers that it has admitted lose nothing.',
+    step('ask-admitted', 'How many streams fit?', {
+      at: { kind: 'filmAdmitted' },
       figure: 'budget',
-      highlight: ['reserved', 'refused'],
-    }),
-    step('buffers', 'Double buffering', {
-      at: buffered(2),
-      text: 'While a viewer plays block #1 from one buffer, the disk reads block #2 into the other. The **deadline** of that read is the moment when #1 runs out.',
-      highlight: ['V1'],
-    }),
-    step('edf', 'Earliest deadline first', {
-      at: buffered(3),
-      when: [is('scheduler', 'edf')],
-      text: 'The disk always serves the viewer whose buffer will run out first. With equal periods, that is the order of the requests. It differs from FIFO only in putting work without a deadline last.',
-      highlight: ['disk'],
-    }),
-    step('bulk', 'FIFO ignores deadlines', {
-      at: buffered(3),
-      when: [is('bulk', 'on'), is('scheduler', 'fifo')],
-      text: 'A viewer’s read waits behind up to eight bulk reads, but admission control allowed for only one.\n\nLate blocks in this run: **{metric:glitches}**.',
-      highlight: ['bulk'],
-    }),
-    step('screen', 'What a viewer sees', {
-      at: { kind: 'filmPlaying', nth: -1 },
-      figure: 'screen',
-      text: 'The ball keeps moving as long as each block arrives in time. If one is late, the viewer **starves** and the picture freezes.',
-      highlight: ['V1'],
-    }),
-    step('ask-admitted', 'What if the films need more?', {
-      at: END,
-      figure: 'budget',
-      text: 'A 64 KB block takes at most 63 ms to read.',
+      show,
+      text: 'At 3.4 Mb/s the period is only 154 ms.',
       ask: 'admitted',
-    }),
-    step('ask-overload', 'What if F admits everyone?', {
-      at: END,
-      text: 'In practice a read takes 48 ms, so three streams of 3.4 Mb/s would just fit.',
-      ask: 'overload',
+      suggestions: [LARGER_BLOCKS],
     }),
   ],
   predictions: [
     {
-      id: 'admitted',
-      question:
-        'At 3.4 Mb/s the period is 154 ms. Four viewers ask for a stream. How many are admitted?',
-      overrides: { ...FIXED, admission: 'on' },
-      premise,
-      metric: 'streamsAdmitted',
-      choices: [answer('Two', '=', 2), answer('Three', '=', 3), answer('All four', '=', 4)],
-      because:
-        'Three worst-case reads would take 189 ms. V3 and V4 are refused, so V1 and V2 keep their guarantee.',
-      reveal: { to: playing(1), figure: 'budget', highlight: ['reserved', 'V3', 'V4'] },
-    },
-    {
       id: 'overload',
-      question: 'Without admission control, a fourth viewer joins those three. Whose film freezes?',
-      overrides: { ...FIXED, admission: 'off' },
-      premise,
+      run: 'overload',
+      question: 'The disk uses EDF and has no other work. Whose film will freeze?',
       metric: 'streamsGlitched',
       choices: [
-        answer('Nobody’s', '=', 0),
-        answerBetween('Only some viewers’', 1, 3),
-        answer('Everyone’s', '=', 4),
+        answer('No viewer’s film', '=', 0),
+        answerBetween('Only V4’s film', 1, 1),
+        answer('Every viewer’s film', '=', 4),
       ],
       because:
-        'Four reads take longer than a period, and each late read delays the next. The cause is overload, not the scheduler: FIFO makes everyone late too.',
-      reveal: { to: { kind: 'filmReadEnded', nth: 26 }, highlight: ['frozen'] },
+        'Four reads take longer than a period, and each late read delays the next. No order of reads can cure an **overload**.',
+      reveal: { to: { ms: 770 }, highlight: ['frozen'] },
+    },
+    {
+      id: 'admitted',
+      run: 'fast',
+      question: 'V1 has been admitted, and three more viewers ask. How many are admitted in all?',
+      metric: 'streamsAdmitted',
+      choices: [
+        answer('Two viewers', '=', 2),
+        answer('Three viewers', '=', 3),
+        answer('Four viewers', '=', 4),
+      ],
+      because:
+        'Three typical reads of 48 ms would fit, but a guarantee must cover the worst case. The server refuses V3 and V4.',
+      reveal: { to: playing(1), highlight: ['period*'] },
     },
   ],
   invariants: ['admitted-never-starves', 'reservation-fits'],
   suggestions: [
-    { label: 'Six viewers', set: { streams: 6 } },
-    { label: 'Bulk reader with FIFO', set: { bulk: 'on', scheduler: 'fifo' } },
     {
       label: 'Lose a packet for V1',
       action: 'lose',
@@ -131,19 +136,41 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'filmClosed', where: { outcome: 'failed' } } }],
       text: 'A viewer asked ten times without getting its data, and reported an error.',
     }),
+    outcome('A lost packet freezes a film', {
+      when: [{ occurs: { kind: 'lost' } }, { occurs: { kind: 'filmStarved' } }],
+      text: 'A reservation covers disk time, not failures. The viewer asks again only after a timeout, long after the deadline.',
+    }),
+    outcome('The elevator ignores deadlines', {
+      when: [is('scheduler', 'elevator'), metricIs('glitches', '>', 0)],
+      text: 'The elevator serves requests in the order of their places on the disk. That shortens seeks, but urgent reads still wait, and {metric:glitches} blocks are late.',
+    }),
     outcome('A film freezes', {
       when: [{ occurs: { kind: 'filmStarved' } }],
-      text: 'A reservation covers disk time, not failures. Late blocks in this run: {metric:glitches}.',
+      text: 'The number of blocks that missed their deadlines is {metric:glitches}.',
     }),
-    outcome('No viewer starves', {
+    outcome('The server refuses a stream', {
+      when: [{ occurs: { kind: 'filmClosed', where: { outcome: 'refused' } } }],
+      text: 'The period has room for the worst-case reads of {metric:streamsAdmitted} streams. Larger blocks make room for more, because each seek then fetches more data.',
+    }),
+    outcome('No film freezes', {
       when: [{ never: { kind: 'filmStarved' } }],
       text: 'No running viewer had to wait for a block.',
     }),
   ],
   takeaway: {
-    text: 'Scheduling decides who goes first; only admission control ensures that there is time for everyone. Its price is capacity left unused for the worst case.',
-    today: 'Linux’s SCHED_DEADLINE, reserved IOPS in cloud storage, and load shedding.',
-    omits:
-      'Variable bit rates, caching, striping and processor time. The disk’s figures are our choice.',
+    title: 'Schedule by deadline, and admit only what fits',
+    text: 'Scheduling decides who goes first; only admission control ensures that there is time for everyone. Its price is that some viewers are refused while the disk is partly idle.',
+    picture: {
+      run: 'overload',
+      at: { ms: 770 },
+      show,
+      highlight: ['frozen'],
+      compare: { run: 'fast', at: { ms: 770 }, place: 'below' },
+    },
+    today:
+      'Linux’s SCHED_DEADLINE, reserved IOPS in cloud storage, and load shedding use the same ideas.',
+    sources:
+      'Mullender (1988) calls for real-time file systems. EDF and the admission test follow the usual textbook account, from memory. The disk’s figures are illustrative, not measured.',
+    omits: 'The model omits variable bit rates, caching, striping and processor time.',
   },
 }

@@ -5,7 +5,7 @@ export const settings: TestSettings = {
   scale: { blocks: 40 },
   otherAnswers: [
     { prediction: 'admitted', parameters: { blockKB: 128 }, answer: /^Three/ },
-    { prediction: 'overload', parameters: { streams: 3 }, answer: /^Nobody/ },
+    { prediction: 'overload', parameters: { streams: 3 }, answer: /^No viewer/ },
   ],
   outage: [
     {
@@ -30,6 +30,13 @@ export const settings: TestSettings = {
     },
   ],
   causes: [
+    {
+      claim: 'larger blocks make room for more streams',
+      metric: 'streamsAdmitted',
+      effect: 'raises',
+      with: { parameters: { streamKbps: 3400, blockKB: 128 } },
+      without: { parameters: { blockKB: 64 } },
+    },
     {
       claim: 'admission control protects the admitted viewers',
       metric: 'glitches',

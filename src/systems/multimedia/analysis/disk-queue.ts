@@ -1,0 +1,102 @@
+/** The film server's disk: where its head is, and which reads wait for it. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { CellRange, Chip } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+
+const ZONES = 10
+const BULK = 'bulk'
+const BULK_DEPTH = 8
+
+interface Read {
+  readonly owner: string
+  /** ns */
+  readonly due: number
+}
+interface State {
+  readonly index: number
+  readonly queue: readonly Read[]
+  readonly reading: string
+}
+
+/** The bulk reader's requests leave no record. It tops up the queue whenever a read ends. */
+function statesOf(lesson: Lesson, periodNs: number): State[] {
+  const { trace } = lesson
+  const [server = 0] = lesson.processes('film-server')
+  const args = lesson.setup.programs?.[trace.nameOf(server)]?.args ?? {}
+  const reads = lesson.records('filmReadBegan', 'filmReadEnded', 'crash')
+  const hasBulk = reads.some((each) => each.type === 'filmReadBegan' && each.viewer === server)
+  const bulk: Read[] = Array(hasBulk ? BULK_DEPTH * Number(args.blocks) : 0).fill({
+    owner: BULK,
+    due: Infinity,
+  })
+  const requests = lesson.packets.flatMap(({ type, from, sent, arrivals: [arrival] }) =>
+    type === 'READ' && arrival && !arrival.lost
+      ? [
+          {
+            type: 'request' as const,
+            index: arrival.at,
+            owner: hostName(trace, from),
+            due: trace.time(sent) + periodNs,
+          },
+        ]
+      : [],
+  )
+  let [queue, arrived, reading] = [bulk.splice(0, BULK_DEPTH), [] as Read[], '']
+  return [...reads, ...requests]
+    .sort((a, b) => a.index - b.index)
+    .map((event) => {
+      if (event.type === 'request') {
+        if (![...queue, ...arrived].some(({ owner }) => owner === event.owner)) arrived.push(event)
+      } else if (event.type === 'filmReadBegan') {
+        reading = event.viewer === server ? BULK : hostName(trace, event.viewer)
+        const all = [...queue, ...arrived]
+        const served = all.findIndex(({ owner }) => owner === reading)
+        ;[queue, arrived] = [all.filter((_, i) => i !== served), []]
+      } else if (event.type === 'filmReadEnded') {
+        if (reading === BULK) queue.push(...bulk.splice(0, 1))
+        reading = ''
+      } else if (event.host === hostName(trace, server)) [queue, arrived, reading] = [[], [], '']
+      return { index: event.index, queue: [...queue, ...arrived], reading }
+    })
+}
+
+/** One caption for each stretch of reads with, or without, deadlines. */
+function captionsOf(queue: readonly Read[], time: number): CellRange[] {
+  const isBulk = (i: number): boolean => queue[i]?.owner === BULK
+  const starts = [...queue.keys()].filter((i) => i === 0 || isBulk(i) !== isBulk(i - 1))
+  return starts.slice(0, 2).map((from, i) => {
+    const to = (starts[i + 1] ?? queue.length) - 1
+    const ms = Math.round(((queue[from]?.due ?? 0) - time) / 1e6)
+    if (isBulk(from)) return { from, to, label: 'no deadline', tone: 'muted' }
+    return { from, to, label: ms < 0 ? 'overdue' : `due in ${ms} ms`, tone: 'timer' }
+  })
+}
+
+export function describeQueue(lesson: Lesson, periodNs: number): void {
+  const states = statesOf(lesson, periodNs)
+  const accesses = lesson.records('diskOpen')
+  const extent = accesses.reduce((most, { block }) => Math.max(most, block + 1), 1)
+  const chip = (text: string): Chip => ({ text, tone: text === BULK ? 'muted' : 'request' })
+  lesson.figure('queue', (now) => {
+    const { queue = [], reading = '' } = now.past(states, 1)[0] ?? {}
+    const head = Math.floor(((now.past(accesses, 1)[0]?.block ?? 0) / extent) * ZONES)
+    return {
+      type: 'slots',
+      title: 'The disk, and its requests in order of arrival',
+      rows: [
+        {
+          label: 'disk',
+          cells: Array.from({ length: ZONES }, (_, i) =>
+            i === head && reading ? chip(reading) : '',
+          ),
+          pointers: [{ at: head, label: 'head' }],
+        },
+        {
+          label: 'queue',
+          cells: queue.map(({ owner }) => chip(owner)),
+          captions: captionsOf(queue, now.time),
+        },
+      ],
+    }
+  })
+}
