@@ -1,26 +1,56 @@
 /** What both lessons draw: a lane for each thread, with its work and its waits. */
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
-import type { Tone } from '../../../analysis/lesson/figure.ts'
+import type { GanttBar, Tone } from '../../../analysis/lesson/figure.ts'
 import type { EntityId } from '../../../trace/record.ts'
 
 type Activity = Pick<LessonRecord<'threadActivity'>, 'index' | 'activity' | 'label'>
 
+/** The records that end a thread's activity. */
+const BOUNDARIES = [
+  'threadActivity',
+  'sectionLeft',
+  'slotChosen',
+  'threadSignalled',
+  'processDestroyed',
+  'replied',
+] as const
+
+const toneOf = ({ activity }: Activity): Tone => (activity === 'waiting' ? 'pending' : 'strong')
+
+function spanOf(
+  { trace }: Lesson,
+  thread: EntityId,
+  start: Activity,
+  end?: LessonRecord,
+): ActivitySpan {
+  const { index, label } = start
+  const name = threadName(trace.nameOf(thread))
+  const [to, endIndex] = [end?.time ?? Infinity, end?.index ?? Infinity]
+  return { index, endIndex, thread, name, label, tone: toneOf(start), from: trace.time(index), to }
+}
+
 export const threadName = (name: string): string =>
   name.replace(/^.*-([a-z]+)(\d+)(#\d+)?$/, '$1 $2')
 
-export function drawActivities(
-  lesson: Lesson,
+/** A stretch of one thread's work or waiting. Its ends are infinite if it never ends. */
+export interface ActivitySpan extends GanttBar {
+  readonly index: number
+  readonly endIndex: number
+  readonly thread: EntityId
+  readonly name: string
+}
 
-  hidden: readonly string[] = [],
-): void {
+/** Returns all spans in the order of their starts, the hidden ones too. */
+export function drawActivities(lesson: Lesson, hidden: readonly string[] = []): ActivitySpan[] {
+  const spans: ActivitySpan[] = []
   const open = new Map<EntityId, Activity>()
   const threads = new Set(lesson.records('threadActivity').map(({ entity }) => entity))
-  const toneOf = ({ activity }: Activity): Tone => (activity === 'waiting' ? 'pending' : 'strong')
   const close = (thread: EntityId, end?: LessonRecord): void => {
     const start = open.get(thread)
     if (start && !hidden.includes(start.label))
       lesson.span(start, end, thread, start.label, { tone: toneOf(start) })
+    if (start) spans.push(spanOf(lesson, thread, start, end))
     open.delete(thread)
   }
 
@@ -58,16 +88,7 @@ export function drawActivities(
 
   for (const { entity, name } of lesson.records('processCreated'))
     if (threads.has(entity)) lesson.node(entity, { name: threadName(name), lane: true })
-  for (const record of lesson.records(
-    'threadActivity',
-    'sectionLeft',
-    'slotChosen',
-    'threadSignalled',
-    'processDestroyed',
-    'replied',
-    'burstOpen',
-    'burstClose',
-  )) {
+  for (const record of lesson.records(...BOUNDARIES, 'burstOpen', 'burstClose')) {
     if (record.type === 'burstOpen' || record.type === 'burstClose') {
       followProcessor(record)
       continue
@@ -78,6 +99,7 @@ export function drawActivities(
     if (record.type === 'threadActivity') open.set(thread, record)
   }
   for (const thread of threads) close(thread)
+  return spans.sort((a, b) => a.index - b.index)
 }
 
 /** A row on the host's card for the count of each of these semaphores. */

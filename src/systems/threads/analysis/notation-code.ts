@@ -2,16 +2,52 @@
 
 import type { Figure } from '../../../analysis/lesson/figure.ts'
 
-export const TAKE_CODE: Figure = {
-  type: 'table',
-  title: 'Taking an item, in three notations',
-  columns: ['Monitor', 'Semaphores', 'Rendezvous'],
-  rows: [
-    ['LOCK lock', 'P(items)', 'select'],
-    ['WHILE empty DO Wait(nonEmpty)', 'P(mutex)', 'when not empty =>'],
-    ['remove an item', 'remove an item', 'accept take: remove an item'],
-    ['Signal(nonFull); unlock', 'V(mutex); V(slots)', 'end take'],
-  ].map((cells, i) => ({ label: `line ${i + 1}`, cells })),
+/** A line of code, then the activities during which a thread is at it. */
+type Line = readonly [text: string, ...activities: string[]]
+
+const SEMAPHORES: readonly Line[] = [
+  ['put:  P(slots)', 'P(slots)'],
+  ['      P(mutex)', 'producer P(mutex)'],
+  ['      add item', 'put'],
+  ['      V(mutex); V(items)'],
+  ['take: P(items)', 'P(items)'],
+  ['      P(mutex)', 'consumer P(mutex)'],
+  ['      remove item', 'take'],
+  ['      V(mutex); V(slots)'],
+]
+
+const RENDEZVOUS: readonly Line[] = [
+  ['select'],
+  [' when not full =>'],
+  ['  accept put', 'put'],
+  ['or'],
+  [' when not empty =>'],
+  ['  accept take', 'take'],
+  ['end select'],
+]
+
+export function listingOf(
+  notation: string,
+  test: 'IF' | 'WHILE',
+): { title: string; lines: readonly Line[] } {
+  if (notation === 'algol68') return { title: 'Semaphores (Algol 68)', lines: SEMAPHORES }
+  if (notation === 'ada') return { title: 'The buffer task (Ada)', lines: RENDEZVOUS }
+  const then = test === 'IF' ? 'THEN' : 'DO'
+  return {
+    title: 'Its code (Modula-2+)',
+    lines: [
+      ['put: LOCK', 'producer needs lock'],
+      [`  ${test} full ${then}`],
+      ['    Wait(nonFull)', 'Wait(nonFull)'],
+      ['  add item', 'put'],
+      ['  Signal(nonEmpty)'],
+      ['take: LOCK', 'consumer needs lock'],
+      [`  ${test} empty ${then}`],
+      ['    Wait(nonEmpty)', 'Wait(nonEmpty)'],
+      ['  remove item', 'take'],
+      ['  Signal(nonFull)'],
+    ],
+  }
 }
 
 const sum = (first: number, count: number): string => `sum ${first}–${first + count - 1}`

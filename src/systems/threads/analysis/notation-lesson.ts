@@ -1,7 +1,8 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { drawActivities, drawSemaphores, threadName } from './activities.ts'
-import { SUM_TREE, TAKE_CODE } from './notation-code.ts'
+import { type BufferState, describeBuffer } from './buffer-figures.ts'
+import { SUM_TREE } from './notation-code.ts'
 
 const NOTATIONS: Readonly<Record<string, string>> = {
   modula: 'monitor',
@@ -11,13 +12,13 @@ const NOTATIONS: Readonly<Record<string, string>> = {
 
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'states')
-  lesson.figure('code', () => TAKE_CODE)
   lesson.figure('splits', () => SUM_TREE)
   const programs = lesson.records('parallelBegun')
   for (const record of lesson.records('parallelEnded'))
     lesson.status(record, record.host, `sum = ${record.sum}`, 'strong')
   if (programs.some(({ sequentialUs }) => sequentialUs > 0)) return drawProcessors(lesson)
-  drawActivities(lesson)
+  const states: BufferState[] = []
+  const spans = drawActivities(lesson)
   drawSemaphores(lesson, ['items', 'slots'])
   for (const { host, name } of programs) {
     const notation = NOTATIONS[lesson.setup.programs?.[`${host}.${name}`]?.args.notation ?? '']
@@ -39,7 +40,9 @@ export function describeLesson(lesson: Lesson): void {
     if (record.type === 'itemPut') items.push(`item ${record.item}`)
     else if (!items.shift()) lesson.mark(record, record.entity, 'underflow', 'loss')
     lesson.row(record, record.host, 'Buffer', items)
+    states.push({ index: record.index, items: [...items] })
   }
+  describeBuffer(lesson, spans, states)
   for (const record of lesson.records('threadSignalled'))
     lesson.message(
       record,

@@ -2,6 +2,7 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { drawActivities, drawSemaphores } from './activities.ts'
+import { describeInterleaving, describeProcessor, describeSection } from './server-figures.ts'
 
 const CACHE_SLOTS = 64
 
@@ -24,7 +25,10 @@ export function describeLesson(lesson: Lesson): void {
     if (type !== 'REPLY') return null
     return code === 'ok' ? `OK b${value}` : 'ERROR'
   })
-  drawActivities(lesson, ['look up'])
+  const spans = drawActivities(lesson, ['look up'])
+  describeSection(lesson, spans)
+  describeInterleaving(lesson, spans)
+  describeProcessor(lesson, spans)
   drawSemaphores(lesson, ['mutex'])
   for (const host of new Set(
     lesson.processes('threaded-server').map((each) => trace.parentOf(each)),

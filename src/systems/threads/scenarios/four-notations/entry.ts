@@ -24,6 +24,11 @@ export const entry: LibraryEntry = {
     step: 'overtaken',
     says: 'A second consumer takes the item before the signalled one can.',
   },
+  code: [
+    'threads/model/notations.ts',
+    'threads/model/producer-consumer.ts',
+    'threads/model/tree-sum.ts',
+  ],
   thumbnail: [
     dot('ink', 40, 56, 12),
     ...arrow('req', 58, 56, 100, 56),

@@ -1,181 +1,163 @@
 import {
   answer,
   answerBetween,
-  atLeast,
   is,
-  isNot,
   type Lesson,
+  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const TIMING = { capacity: 2, producers: 1, consumers: 2, items: 6, staggerMs: 5, processors: 4 }
-const MONITOR = [is('notation', 'modula')]
-const OVERTAKES = [...MONITOR, ...Object.entries(TIMING).map(([key, value]) => is(key, value))]
 const activity = (label: string) => ({ kind: 'threadActivity', where: { label } })
-const DONE = { kind: 'threadActivity', nth: -1 }
 const ENDED = { kind: 'parallelEnded' }
+const UNDERFLOW = { kind: 'itemTaken', where: { item: 0 } }
+const show = { cards: false }
+const MONITOR = { figures: ['monitor', 'code'], show }
+const USE_IF = { label: 'Replace WHILE by IF', set: { waitingTest: 'if' } }
+const ABORT = {
+  label: 'Abort consumer 2',
+  action: 'destroy',
+  target: 'M.sum-consumer2',
+  at: activity('take'),
+}
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'while', title: 'WHILE empty DO Wait' },
+    { id: 'if', title: 'IF empty THEN Wait', overrides: { waitingTest: 'if' } },
+    { id: 'semaphores', title: 'Semaphores', overrides: { notation: 'algol68' } },
+    { id: 'rendezvous', title: 'Rendezvous', overrides: { notation: 'ada' } },
+    { id: 'fine', title: '8 numbers per thread', overrides: { notation: 'implicit', grain: 8 } },
+    {
+      id: 'coarse',
+      title: '128 numbers per thread',
+      overrides: { notation: 'implicit', grain: 128 },
+    },
+  ],
   story: [
-    step('problem', 'The producer–consumer problem', {
-      at: { ms: 0 },
-      when: [isNot('notation', 'implicit')],
-      text: 'Threads on M pass items through a **bounded buffer**. A consumer must wait while it is empty, and a producer while it is full.\n\nOnly one thread may use the buffer at a time.',
-      highlight: ['M: Buffer'],
-    }),
-    step('tree', 'A program without explicit threads', {
-      at: { ms: 0 },
-      when: [is('notation', 'implicit')],
-      text: 'The program is one sum of 2,048 numbers. The evaluator forks a thread for half of any sum of more than {switch:grain} numbers.',
-      figure: 'splits',
-      highlight: ['fork'],
-    }),
-    step('counts', 'Semaphores count items and slots', {
-      at: activity('take'),
-      when: [is('notation', 'algol68')],
-      text: 'A consumer blocks in P(items) until a producer calls V(items). A producer waits for a free slot in the same way.',
-      highlight: ['M: items', 'M: slots'],
-    }),
-    step('accept', 'A task accepts entry calls', {
-      at: activity('take'),
-      when: [is('notation', 'ada')],
-      text: 'The task’s select accepts a call to take only when the buffer has an item. The caller stays blocked until the **rendezvous** ends.',
-      highlight: ['call take', 'take'],
-    }),
-    step('wait', 'A monitor: lock and conditions', {
-      at: activity('put'),
-      when: MONITOR,
-      text: 'In Modula-2+, a **monitor** guards the buffer with a lock. A consumer that finds it empty calls Wait on the **condition variable** nonEmpty.\n\nWait releases the lock, so a producer can enter.',
-      highlight: ['Wait(nonEmpty)', 'M: In use by'],
-    }),
-    step('signal', 'Signal wakes a waiter', {
-      at: { kind: 'threadSignalled' },
-      when: MONITOR,
-      text: 'The producer puts an item in the buffer and signals the waiting consumer.\n\nSignal does not hand over the lock. The consumer must queue for it like any other thread.',
-      highlight: ['Signal', 'M: Buffer'],
-    }),
-    step('overtaken', 'Another consumer gets in first', {
-      at: { kind: 'itemTaken' },
-      when: OVERTAKES,
-      text: 'Consumer 2 was already queued for the lock, so it takes the item. When consumer 1 gets the lock, the buffer is empty again.',
-      highlight: ['take', 'consumer 1: needs lock', 'M: Buffer'],
-    }),
-    step('recheck', 'The woken thread tests again', {
-      at: { ...activity('put'), nth: 2 },
-      when: [...OVERTAKES, is('waitingTest', 'while')],
-      text: 'Consumer 1 runs WHILE empty DO Wait. It finds the buffer empty and waits again.',
+    step('problem', 'A monitor guards a buffer', {
+      ...MONITOR,
+      run: 'while',
+      at: activity('needs lock'),
+      text: 'A producer passes items to two consumers through a buffer. A **monitor** admits one thread at a time: the producer holds the lock, and consumer 2 queues for it.\n\nConsumer 1 found the buffer empty and called **Wait**, which released the lock and queued it on a **condition variable**.',
       highlight: ['Wait(nonEmpty)'],
     }),
+    step('overtaken', 'Another consumer gets in first', {
+      ...MONITOR,
+      run: 'while',
+      at: activity('take'),
+      text: 'The producer has added an item and called **Signal**. That does not hand over the lock: it only moves consumer 1 to the entry queue.\n\nConsumer 2 was ahead in that queue, so it gets the lock and takes the item.',
+      highlight: ['entry queue', 'Signal(nonEmpty)'],
+    }),
     step('if', 'IF or WHILE?', {
-      at: { ms: 10.5 },
-      text: 'A monitor could test its condition just once: IF empty THEN Wait.',
-      figure: 'code',
-      highlight: ['WHILE*'],
+      ...MONITOR,
+      at: activity('consume'),
+      text: 'This monitor tests with IF instead of WHILE, and consumer 2 has taken the only item.',
+      highlight: ['IF empty*'],
       ask: 'if',
+      suggestions: [{ label: 'Use only one consumer', set: { consumers: 1 } }],
     }),
-    step('semaphores', 'Semaphores: Algol 68', {
-      at: DONE,
-      text: 'A consumer calls P(items) before it locks the buffer, and a producer calls V(items) after each put.',
+    step('recheck', 'The woken thread must test again', {
+      run: 'if',
+      from: activity('put'),
+      at: UNDERFLOW,
+      show,
+      compare: {
+        run: 'while',
+        from: activity('put'),
+        at: { kind: 'itemTaken', nth: 2 },
+        place: 'below',
+        highlight: ['consumer 1: take'],
+      },
+      text: 'With WHILE, consumer 1 finds the buffer empty, waits again, and takes the next item.\n\nUnder these **Mesa semantics**, a signal says only that the condition was once true, so Wait belongs in a loop.',
+      highlight: ['underflow'],
+      suggestions: [],
+    }),
+    step('semaphores', 'Semaphores count the items', {
       figure: 'code',
-      highlight: ['Semaphores', 'P(items)'],
+      show,
+      at: { ms: 6 },
+      text: 'In Algol 68, the producer’s V(items) raises a count, and a consumer’s P(items) waits until it can lower it.',
       ask: 'semaphores',
+      suggestions: [],
     }),
-    step('rendezvous', 'Rendezvous: Ada', {
-      at: DONE,
-      text: 'In a **rendezvous**, a caller blocks while a server task accepts and executes its call.',
-      figure: 'code',
-      highlight: ['Rendezvous', 'accept*'],
-      ask: 'rendezvous',
+    step('rendezvous', 'A rendezvous leaves the data to one task', {
+      figures: ['code', 'sequence'],
+      from: { kind: 'threadSignalled' },
+      show: {
+        ...show,
+        lanes: ['producer 1', 'task*', 'consumer 1'],
+        messages: ['call*', 'entry call', 'return', 'put', 'take'],
+      },
+      run: 'rendezvous',
+      at: activity('consume'),
+      text: 'In Ada, one task owns the buffer and executes every put and take itself, so it needs no lock.\n\nConsumer 1 calls first, but the task accepts take only once there is an item. The caller is blocked until this **rendezvous** ends.',
+      highlight: ['call take', 'take'],
+      suggestions: [ABORT],
     }),
-    step('implicit', 'Implicit parallelism', {
-      at: DONE,
-      text: 'An evaluator can split a large sum into threads by itself, down to some **grain size**.',
-      figure: 'splits',
-      highlight: ['fork'],
-      ask: 'grain',
+    step('implicit', 'Implicit parallelism needs coarse grains', {
+      run: 'fine',
+      at: ENDED,
+      figure: 'processors',
+      show,
+      compare: { run: 'coarse', at: ENDED, place: 'below' },
+      text: 'The fourth notation has no explicit threads: an evaluator splits a sum of 2,048 numbers by itself. Each fork costs as much as 20 additions.\n\nWith small pieces, four processors are slower than one. With large pieces, they are {metric:speedupRatio@coarse} as fast.',
+      suggestions: [{ label: 'Use 1,024 numbers per thread', set: { grain: 1024 } }],
     }),
   ],
   predictions: [
     {
       id: 'if',
-      question:
-        'With IF, consumer 1 is signalled but consumer 2 takes the item first. What does consumer 1 do?',
-      overrides: { ...TIMING, notation: 'modula', waitingTest: 'if' },
-      premise: [{ occurs: { kind: 'itemTaken', entity: 'M.sum-consumer2', where: { item: 1 } } }],
+      run: 'if',
+      question: 'Consumer 1 gets the lock next. What happens?',
       metric: 'underflows',
       choices: [
         answer('It waits for the next item', '=', 0),
+        answer('It blocks and never finishes', '=', 'none'),
         answerBetween('It takes from the empty buffer', 1, 1000),
       ],
-      reveal: {
-        to: { kind: 'itemTaken', where: { item: 0 } },
-        figure: 'sequence',
-        highlight: ['Signal', 'underflow'],
-      },
+      reveal: { to: { ms: 9 }, highlight: ['buffer', 'consumer 1'] },
       because:
-        'It continues after Wait without testing again. Under **Mesa semantics** a signal says only that the condition was once true, so Wait belongs in a loop.',
+        'It continues after Wait without testing again, and removes an item that is not there.',
     },
     {
       id: 'semaphores',
-      question: 'Nothing is tested again after P. Can a consumer now find the buffer empty?',
-      overrides: { ...TIMING, notation: 'algol68' },
-      premise: [is('notation', 'algol68')],
+      run: 'semaphores',
+      question:
+        'Two consumers wait, and neither tests again after P. How often will one find the buffer empty?',
       metric: 'underflows',
-      choices: [answerBetween('Yes, if another overtakes it', 1, 1000), answer('No', '=', 0)],
-      reveal: {
-        to: { kind: 'itemTaken' },
-        figure: 'sequence',
-        highlight: ['P(items)', 'take', 'M: items'],
-      },
+      choices: [
+        answer('Never', '=', 0),
+        answer('Once', '=', 1),
+        answerBetween('Repeatedly', 2, 1000),
+      ],
+      reveal: { to: { ms: 8 }, highlight: ['consumer 2'] },
       because:
-        'A semaphore counts. One V lets exactly one P through, so consumer 2 stays blocked until there is a second item.',
-    },
-    {
-      id: 'rendezvous',
-      question:
-        'A producer and two consumers call a buffer task. How many threads touch the buffer?',
-      overrides: { ...TIMING, notation: 'ada' },
-      premise: [is('notation', 'ada')],
-      metric: 'bufferUsers',
-      choices: [answer('One', '=', 1), answer('Three', '=', 3), answer('Four', '=', 4)],
-      reveal: { to: activity('consume'), figure: 'sequence', highlight: ['put', 'take'] },
-      because:
-        'The task executes every put and take itself, so it needs no lock. Its select accepts a take only when there is an item.',
-    },
-    {
-      id: 'grain',
-      question:
-        'An addition takes 10 µs and a fork 200 µs. With four numbers per thread, how do four processors compare with a sequential sum?',
-      overrides: { notation: 'implicit', grain: 4, processors: 4 },
-      premise: [is('grain', 4)],
-      metric: 'speedupRatio',
-      choices: [answerBetween('Faster', 1, 8), answerBetween('Slower', 0, 0.9999)],
-      reveal: { from: DONE, to: ENDED, figure: 'processors' },
-      because:
-        'Each fork costs five times the work that it hands over, so the processors spend most of their time on overhead. Parallelism pays only with a coarser grain.',
+        'One V lets exactly one P through. Consumer 2 stays blocked until there is a second item.',
     },
   ],
   invariants: ['buffer-bounds', 'mutual-exclusion', 'threads-finish'],
-  suggestions: [
-    { label: 'Use Ada’s rendezvous', set: { notation: 'ada' } },
-    { label: 'Use semaphores', set: { notation: 'algol68' } },
-    {
-      label: 'Abort consumer 2 during a take',
-      action: 'destroy',
-      target: 'M.sum-consumer2',
-      at: activity('take'),
-      when: [isNot('notation', 'implicit'), atLeast('consumers', 2)],
-    },
-  ],
+  suggestions: [USE_IF, ABORT],
   outcomes: [
     outcome('The whole program crashes', {
       when: [{ occurs: { kind: 'crash' } }],
       text: 'All threads and their data are in M’s memory. None of these notations survives a crash.',
     }),
+    outcome('A consumer takes from the empty buffer', {
+      when: [{ occurs: UNDERFLOW }],
+      text: 'A signalled consumer was overtaken, and IF did not make it test the buffer again.',
+    }),
     outcome('The program never finishes', {
       when: [{ never: ENDED }],
       text: 'An aborted thread releases no lock and sends no signal, so any thread that depends on it waits forever.',
+    }),
+    outcome('The grain decides the speedup', {
+      when: [is('notation', 'implicit')],
+      text: 'The speedup is {metric:speedupRatio}. Small pieces waste time on forks, and very large ones leave processors without work.',
+    }),
+    outcome('No consumer is overtaken', {
+      when: [is('consumers', 1), metricIs('underflows', '=', 0)],
+      text: 'A single consumer always finds the item for which it was signalled, so even IF works.',
     }),
     outcome('The program still finishes', {
       when: [{ occurs: ENDED }],
@@ -183,9 +165,15 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    text: 'Semaphores count, monitors need their condition tested in a loop, and a rendezvous leaves the data to one task. Implicit parallelism needs none of them, but pays only above a certain grain size.',
-    today: 'Java’s wait and notify, Go’s select, and fork-join libraries such as Rayon.',
-    omits: 'The languages’ syntax, Hoare monitors, and rendezvous across a network.',
+    title: 'Wait belongs in a loop',
+    text: 'A monitor’s Signal reserves nothing, so the woken thread must test again. A semaphore counts instead, and a rendezvous leaves the data to one task.',
+    picture: 'overtaken',
+    today:
+      'Java’s wait and notify, Go’s select, and fork-join libraries such as Rayon descend from these notations.',
+    sources:
+      'Mullender (1988) names the four notations. Their semantics are written from memory of Modula-2+, Algol 68 and Ada. The listings are pseudocode, and all times are illustrative.',
+    omits:
+      'The model omits the languages’ syntax, Hoare monitors, and rendezvous across a network.',
     next: 'pipeline',
   },
 }

@@ -8,10 +8,8 @@ export const settings: TestSettings = {
     {
       prediction: 'semaphores',
       parameters: { notation: 'modula', waitingTest: 'if' },
-      answer: /^Yes/,
+      answer: /^(Once|Repeatedly)/,
     },
-    { prediction: 'rendezvous', parameters: { notation: 'modula' }, answer: /^Three/ },
-    { prediction: 'grain', parameters: { grain: 64 }, answer: /^Faster/ },
   ],
   outage: [
     {

@@ -20,6 +20,7 @@ export const entry: LibraryEntry = {
     'P and V',
   ],
   moment: { step: 'p', says: 'A semaphore keeps a second thread out of the critical section.' },
+  code: ['threads/model/server.ts'],
   thumbnail: [0, 1, 2, 3].flatMap((i) => [
     box('dash', 36 + 22 * i, 16 + 22 * i, 110, 14),
     box('ink', 146 + 22 * i, 16 + 22 * i, 20, 14),

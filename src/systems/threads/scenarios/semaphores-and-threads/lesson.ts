@@ -4,148 +4,115 @@ import {
   atLeast,
   is,
   type Lesson,
+  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const USUAL = {
-  semaphores: 'on',
-  threads: 4,
-  disks: 4,
-  cpuMs: 2,
-  diskMs: 20,
-  clients: 8,
-  requests: 4,
-  passes: 1,
-  timeSliceMs: 1,
-  forgetAt: 0,
-  slowMs: 0,
-}
-const ON_DISK = { kind: 'threadActivity', where: { label: 'disk*' } }
-const BLOCKED = { kind: 'threadActivity', where: { label: 'P(mutex)' } }
+const THREE_READS = { clients: 3, requests: 1, cpuMs: 6, timeSliceMs: 50 }
+const TWO_THREADS = { threads: 2, clients: 2, requests: 1 }
+const FILLED = { kind: 'slotFilled', nth: 2 }
 const ENTERED = { kind: 'threadActivity', where: { label: 'update' } }
 const DONE = { kind: 'replied', nth: -1 }
+const CHART = { figure: 'threads', show: { cards: false } }
+const SECTION = { figures: ['code', 'interleaving'], show: { cards: false } }
+const LONG_SLICE = { label: 'Use a 50 ms time slice', set: { timeSliceMs: 50 } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'single', title: 'One thread', overrides: { ...THREE_READS, threads: 1 } },
+    { id: 'three', title: 'Three threads', overrides: { ...THREE_READS, threads: 3 } },
+    { id: 'race', title: 'Without a semaphore', overrides: { ...TWO_THREADS, semaphores: 'off' } },
+    { id: 'mutex', title: 'With a semaphore', overrides: TWO_THREADS },
+    {
+      id: 'forgotten',
+      title: 'A forgotten V',
+      overrides: { threads: 3, clients: 3, requests: 2, forgetAt: 1 },
+    },
+  ],
   story: [
-    step('problem', 'A multithreaded server', {
-      at: { ms: 0 },
-      text: 'Clients read blocks from server S. A read takes {switch:cpuMs} of processor time, then blocks for {switch:diskMs} on a disk.\n\nTo serve others meanwhile, S uses **threads**, which share its request queue and its cache.',
-      highlight: ['S', 'Clients'],
+    step('problem', 'A blocked server is an idle server', {
+      ...CHART,
+      run: 'single',
+      at: DONE,
+      text: 'Three clients each ask a server for a block. For each request, its only thread runs briefly, waits 20 ms for a disk, and runs again to cache the block.\n\nDuring every wait the processor is idle, even while other requests are queued.',
+      highlight: ['idle'],
+      suggestions: [{ label: 'Use two threads', set: { threads: 2 } }],
     }),
-    step('blocks', 'Only the thread blocks', {
-      at: ON_DISK,
-      text: 'A thread receives a READ, misses in the cache and waits for a disk. The processor is free for any other thread.',
-      highlight: ['READ b1', 'disk*'],
+    step('overlap', 'Threads overlap the waits', {
+      ...CHART,
+      run: 'single',
+      at: DONE,
+      compare: { run: 'three', at: DONE, place: 'below', highlight: ['waits for disk*'] },
+      text: 'With three **threads**, a disk read blocks only the thread that asked for it. The others use the processor and the other disks meanwhile.\n\nThroughput rises from {metric:requestsPerSecond@single} to {metric:requestsPerSecond@three}.',
+      suggestions: [],
     }),
-    step('overlap', 'The waits overlap', {
-      at: { kind: 'diskClose' },
-      when: [atLeast('threads', 2), atLeast('clients', 2)],
-      figure: 'gantt',
-      text: 'Several threads wait for disks at the same time. A request stays in the queue only while every thread is busy.',
-      highlight: ['disk*', 'S: Queue'],
-    }),
-    step('section', 'A critical section', {
-      at: ENTERED,
-      text: 'To cache its block, a thread picks the next free slot, fills it and only then marks it used.\n\nThis update is a **critical section**. The scheduler can preempt the thread in the middle of it.',
-      highlight: ['slot 0', 'S: Cache'],
+    step('race', 'The threads share the cache', {
+      ...SECTION,
+      at: { ms: 23.17 },
+      text: 'Thread 1 has picked slot 0 for block b1, but its time slice ends before it fills the slot and advances next.',
+      highlight: ['preempted'],
+      ask: 'race',
+      suggestions: [LONG_SLICE],
     }),
     step('p', 'P blocks the second thread', {
-      at: BLOCKED,
-      when: [is('semaphores', 'on')],
-      text: 'The first thread is preempted, and another wants to update the cache.\n\nEach first calls P on the **semaphore** mutex. The first P lowered it from 1 to 0, so the second P blocks.',
-      highlight: ['preempted', 'P(mutex)', 'S: mutex'],
+      ...SECTION,
+      run: 'mutex',
+      at: { ms: 23.6 },
+      text: 'The update is a **critical section**, so a **semaphore**, mutex, now guards it. Thread 1’s P has lowered mutex from 1 to 0.\n\nThread 1 is preempted as before, but thread 2’s P finds 0 and blocks.',
+      highlight: ['P blocks', 'mutex = 0'],
     }),
     step('v', 'V lets the next thread in', {
-      at: { ...ENTERED, after: BLOCKED },
-      when: [is('semaphores', 'on')],
-      text: 'The first thread finishes its update and calls V, which wakes the waiting thread. That one picks the next slot.\n\nThe updates never overlap: this is **mutual exclusion**.',
-      highlight: ['V', 'slot*', 'S: Cache'],
-    }),
-    step('race', 'Is the semaphore needed?', {
-      at: { kind: 'slotFilled', nth: 2 },
-      text: 'S has only one processor.',
-      highlight: ['S: Cache'],
-      ask: 'race',
-    }),
-    step('throughput', 'What the threads gain', {
-      at: DONE,
-      figure: 'gantt',
-      text: 'Throughput depends on how many disk waits overlap.',
-      ask: 'single',
+      ...SECTION,
+      run: 'mutex',
+      at: { ms: 25 },
+      text: 'Thread 1 finishes its update and calls V, which wakes thread 2. By now next is 1, so thread 2 picks slot 1.\n\nThe updates never overlap: this is **mutual exclusion**.',
+      highlight: ['V', 'picks slot 1'],
     }),
     step('forgotten', 'A forgotten V', {
-      at: DONE,
-      figure: 'gantt',
-      text: 'Nothing forces a programmer to pair each P with a V.',
+      ...SECTION,
+      at: { kind: 'releaseOmitted' },
+      text: 'Thread 1 leaves the critical section without calling V.',
+      highlight: ['omits V'],
       ask: 'forgotten',
+      suggestions: [],
     }),
   ],
   predictions: [
     {
       id: 'race',
+      run: 'race',
       question:
-        'Without the semaphore, a thread is preempted after picking its slot. What happens to the cache?',
-      overrides: { ...USUAL, semaphores: 'off' },
-      premise: [is('semaphores', 'off')],
+        'Thread 2 now runs the same code for block b2. What does the cache hold in the end?',
       metric: 'lostUpdates',
       choices: [
-        answer('Every block gets its own slot', '=', 0),
-        answerBetween('Blocks overwrite each other', 1, 1e6),
+        answer('Both of the blocks', '=', 0),
+        answer('Only one of the blocks', '=', 1),
+        answer('Neither of the blocks', '=', 2),
       ],
-      reveal: {
-        from: { kind: 'diskClose' },
-        to: { kind: 'slotFilled', nth: 2 },
-        highlight: ['slot 0', 'overwrites*', 'S: Cache'],
-      },
+      reveal: { to: FILLED, highlight: ['overwrites*', '* lost'] },
       because:
-        'Another thread also finds slot 0 free, and the later write replaces the earlier one. This **race condition** needs no second processor: preemption is enough.',
-    },
-    {
-      id: 'single',
-      question:
-        'A read takes 2 ms of processor time and 20 ms on one of four disks. How many reads a second can a single thread serve?',
-      overrides: { ...USUAL, threads: 1 },
-      premise: [is('threads', 1)],
-      metric: 'requestsPerSecond',
-      choices: [
-        answerBetween('About 45', 0, 80),
-        answerBetween('About 180', 81, 300),
-        answerBetween('About 500', 301, 1000),
-      ],
-      reveal: {
-        to: { kind: 'replied', nth: 4 },
-        figure: 'gantt',
-        highlight: ['S: Queue', 'disk*'],
-      },
-      because:
-        'One thread uses one disk at a time, so it serves one read every 22 ms while clients queue. Four threads serve almost four times as many.',
+        'Thread 2 also picks slot 0, and its write replaces b1. This **race condition** needs no second processor: preemption is enough.',
     },
     {
       id: 'forgotten',
-      question: 'One of four threads omits its V. What happens to later cache misses?',
-      overrides: { ...USUAL, forgetAt: 1 },
-      premise: [is('forgetAt', 1)],
+      run: 'forgotten',
+      question: 'Five more requests need to update the cache. How many of them are answered?',
       metric: 'requestsAfterFault',
       choices: [
-        answerBetween('The other threads serve them', 1, 1e6),
-        answer('None is ever answered', '=', 0),
+        answer('None of them', '=', 0),
+        answerBetween('Only thread 1’s', 1, 4),
+        answer('All five of them', '=', 5),
       ],
-      reveal: {
-        from: ENTERED,
-        to: { kind: 'runEnd' },
-        figure: 'sequence',
-        highlight: ['V omitted', 'P(mutex)', 'S: mutex'],
-      },
+      reveal: { to: { ms: 60 }, highlight: ['mutex = 0'] },
       because:
-        'The mutex stays 0, so every thread blocks in P and none is left to call V. The server is deadlocked.',
+        'The mutex stays 0. Every thread blocks in P, even thread 1 on its next request, and none is left to call V. The server is **deadlocked**.',
     },
   ],
   invariants: ['mutual-exclusion', 'workers-respond'],
   suggestions: [
     { label: 'Remove the semaphore', set: { semaphores: 'off' } },
-    { label: 'Make one request very slow', set: { slowMs: 100 } },
-    { label: 'Crash S', action: 'crash', target: 'S', at: ENTERED },
+    { label: 'Crash the server', action: 'crash', target: 'S', at: ENTERED },
   ],
   outcomes: [
     outcome('All threads crash together', {
@@ -153,11 +120,35 @@ export const lesson: Lesson = {
       text: 'The threads share one process, so the crash takes all of them, and the cache. Clients retransmit until S restarts or they time out.',
       lesson: 'lost-reply',
     }),
+    outcome('An update is lost', {
+      when: [metricIs('lostUpdates', '>', 0)],
+      text: 'A thread was preempted inside the critical section. Another picked the same slot, and one block overwrote the other.',
+    }),
+    outcome('The race stays hidden', {
+      when: [is('semaphores', 'off'), metricIs('lostUpdates', '=', 0)],
+      text: 'No update was lost in this run, but only because of its timing. The code is still wrong.',
+    }),
+    outcome('The threads share the work', {
+      when: [atLeast('threads', 2), is('forgetAt', 0), metricIs('lostUpdates', '=', 0)],
+      text: 'With {switch:threads} threads, the throughput is {metric:requestsPerSecond}, and no update is lost.',
+    }),
   ],
   takeaway: {
-    text: '**Threads** let a server overlap blocking calls while its code stays sequential. They share memory, so each critical section needs **mutual exclusion**.',
-    today: 'Thread pools in web servers and databases, and POSIX mutexes.',
-    omits: 'Sending the block’s data, the cost of P and V, and event-driven servers.',
+    title: 'Shared data needs mutual exclusion',
+    text: '**Threads** let a server overlap blocking calls while its code stays sequential. They share memory, so each critical section needs a P before it and a V after it.',
+    picture: {
+      run: 'race',
+      at: FILLED,
+      figure: 'interleaving',
+      show: { cards: false },
+      highlight: ['overwrites*'],
+      compare: { run: 'mutex', at: FILLED, place: 'right', highlight: ['P blocks'] },
+    },
+    today: 'Web servers and databases use thread pools and POSIX mutexes.',
+    sources:
+      'Mullender (1988) describes lightweight threads with blocking calls and semaphores. P and V are Dijkstra’s. The processor and disk times are illustrative, and the listing is a summary of the model’s code.',
+    omits:
+      'The model omits sending the block’s data, the cost of P and V, and event-driven servers.',
     next: 'four-notations',
   },
 }

@@ -4,12 +4,11 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   scale: { requests: 40 },
   otherAnswers: [
-    { prediction: 'race', parameters: { timeSliceMs: 50 }, answer: /^Every/ },
-    { prediction: 'single', parameters: { threads: 4 }, answer: /180/ },
+    { prediction: 'race', parameters: { timeSliceMs: 50 }, answer: /^Both/ },
     {
       prediction: 'forgotten',
       parameters: { clients: 1, requests: 1, passes: 2 },
-      answer: /^The other/,
+      answer: /^Only/,
     },
   ],
   outage: [

@@ -1,0 +1,103 @@
+/** The bounded buffer's code in the run's notation, and the monitor with its queues. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Code, Figure, Now } from '../../../analysis/lesson/figure.ts'
+import type { ActivitySpan } from './activities.ts'
+import { listingOf } from './notation-code.ts'
+
+export interface BufferState {
+  readonly index: number
+  readonly items: readonly string[]
+}
+
+function monitorOf(open: readonly ActivitySpan[], { items }: BufferState): Figure {
+  const who = (...labels: string[]): string =>
+    open
+      .filter(({ label }) => labels.includes(label))
+      .map(({ name }) => name)
+      .join(', ') || 'nobody'
+  const hasUnderflow = items.length === 0 && open.some(({ label }) => label === 'take')
+  return {
+    type: 'graph',
+    title: 'The monitor',
+    nodes: [
+      { id: 'entry queue', at: [0, 0], note: who('needs lock'), tone: 'timer' },
+      { id: 'holds the lock', at: [0.5, 1], note: who('put', 'take'), tone: 'request' },
+      {
+        id: 'condition',
+        at: [1, 0],
+        note: who('Wait(nonEmpty)', 'Wait(nonFull)'),
+        tone: 'pending',
+      },
+      {
+        id: 'outside',
+        at: [0, 2],
+        note: who('produce', 'consume').replace(/, .*/, ', …'),
+        tone: 'muted',
+      },
+      {
+        id: 'buffer',
+        at: [1, 2],
+        note: hasUnderflow ? 'underflow' : items.join(', ') || 'empty',
+        tone: hasUnderflow ? 'loss' : 'reply',
+      },
+    ],
+    edges: [
+      { from: 'entry queue', to: 'holds the lock', label: 'lock' },
+      { from: 'holds the lock', to: 'condition', label: 'Wait' },
+      { from: 'condition', to: 'entry queue', label: 'Signal' },
+      { from: 'holds the lock', to: 'outside', label: 'unlock' },
+      { from: 'holds the lock', to: 'buffer', undirected: true, tone: 'muted' },
+    ],
+  }
+}
+
+export function describeBuffer(
+  lesson: Lesson,
+  spans: readonly ActivitySpan[],
+  buffers: readonly BufferState[],
+): void {
+  const [program = 0] = lesson.processes('parallel-sum')
+  const { notation, waitingTest } =
+    lesson.setup.programs?.[lesson.trace.nameOf(program)]?.args ?? {}
+  const { title, lines } = listingOf(String(notation), waitingTest === 'if' ? 'IF' : 'WHILE')
+  const counts = ['items', 'slots'].map((each) =>
+    lesson.records('change:value').filter(({ name }) => name === each),
+  )
+  const openAt = (now: Now): ActivitySpan[] =>
+    now.past(spans, 100).filter(({ endIndex }) => endIndex >= now.prefix)
+  const bufferAt = (now: Now): BufferState => now.past(buffers, 1)[0] ?? { index: 0, items: [] }
+  if (notation === 'modula')
+    lesson.figure('monitor', (now) => monitorOf(openAt(now), bufferAt(now)))
+  lesson.figure('code', (now) => {
+    const markers = openAt(now).flatMap((span): NonNullable<Code['markers']> => {
+      const { name, thread, index } = span
+      // A signalled thread reacquires the lock inside Wait.
+      const before = now
+        .past(spans, 100)
+        .findLast((each) => each.thread === thread && each.index < index)
+      const label =
+        span.label === 'needs lock' && before?.label.startsWith('Wait') ? before.label : span.label
+      const line = lines.findIndex(
+        ([, ...at]) => at.includes(label) || at.includes(`${name.split(' ')[0]} ${label}`),
+      )
+      return line < 0
+        ? []
+        : [{ id: name, line, label: name, tone: span.tone === 'strong' ? 'request' : 'pending' }]
+    })
+    const { items } = bufferAt(now)
+    return {
+      type: 'code',
+      title,
+      lines: lines.map(([text]) => text),
+      markers,
+      variables: [
+        ...(notation === 'modula'
+          ? []
+          : [{ text: `buffer: ${items.join(', ') || 'empty'}`, tone: 'reply' as const }]),
+        ...counts.flatMap((changes) =>
+          now.past(changes, 1).map(({ name, after }) => `${name} = ${after}`),
+        ),
+      ],
+    }
+  })
+}
