@@ -1,19 +1,5 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Chip, Figure } from '../../../analysis/lesson/figure.ts'
-
-const USER = 'user level'
-const KERNEL: Chip = { text: 'in the kernel', tone: 'strong' }
-const STRUCTURES: Figure = {
-  type: 'table',
-  title: 'Where the parts of the server run',
-  columns: ['Hosted', 'Microkernel', 'Monolithic'],
-  rows: [
-    { label: 'Other services', cells: [USER, USER, USER] },
-    { label: 'File service', cells: [USER, USER, KERNEL] },
-    { label: 'Remote calls', cells: ['user-level daemons', KERNEL, KERNEL] },
-    { label: 'The kernel is', cells: ['Unix', 'small', 'large'] },
-  ],
-}
+import { describeStructure } from './structure.ts'
 
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('states', 'repeats', 'duplicates')
@@ -28,7 +14,7 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'REPLY') return `${code === 'ok' ? 'DATA' : 'ERROR'}${route}`
     return type === 'NACK' ? { label: 'NACK from kernel', tone: 'loss' } : undefined
   })
-  lesson.figure('structures', () => STRUCTURES)
+  describeStructure(lesson)
   for (const client of lesson.processes('layered-client')) lesson.node(client, { order: -1 })
   for (const daemon of lesson.processes('relay-daemon')) lesson.role(daemon, 'daemon')
   for (const record of lesson.records('processDestroyed'))

@@ -18,7 +18,8 @@ export const entry: LibraryEntry = {
     'layering',
     'kernel panic',
   ],
-  moment: { step: 'request', says: 'One read passes through six daemons.' },
+  moment: { step: 'problem', says: 'One read passes through six daemons.' },
+  code: ['kernel-structure/model/layers.ts'],
   thumbnail: [
     ...[16, 37, 58].map((y) => box('box', 24, y, 60, 16, 3)),
     box('kern', 24, 79, 60, 18, 3),

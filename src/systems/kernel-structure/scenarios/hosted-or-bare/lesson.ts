@@ -1,9 +1,7 @@
 import {
+  above,
   answer,
   answerBetween,
-  atLeast,
-  atMost,
-  is,
   type Lesson,
   metricIs,
   outcome,
@@ -11,68 +9,86 @@ import {
 } from '../../../../document/shorthand.ts'
 
 const DONE = { kind: 'lookupEnded' }
-const SUCCEEDED = { ...DONE, where: { word: 1001 } }
-const DAEMONS = [is('build', 'hosted'), atMost('layersRemoved', 3), atLeast('legsPerInvocation', 4)]
-const CRASH = {
-  interventions: [{ time: 3_500_000, action: 'destroy', target: 'S.files' }],
-  premise: [{ occurs: { kind: 'processDestroyed', entity: 'S.files' } }],
-  metric: 'processesAlive',
-  choices: [answer('They keep running', '=', 2), answer('They stop too', '=', 0)],
-}
+const CRASH = [{ time: 3_500_000, action: 'destroy', target: 'S.files' }]
+const AFTER_CRASH = { ms: 3.6 }
+const show = { cards: false }
+const STRUCTURE = { figure: 'structures', show }
+const SERVER = { figure: 'server', show }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'hosted', title: 'Hosted on Unix' },
+    { id: 'micro', title: 'Microkernel', overrides: { build: 'microkernel' } },
+    { id: 'mono', title: 'Monolithic kernel', overrides: { build: 'monolithic' } },
+    {
+      id: 'micro-crash',
+      title: 'Microkernel',
+      overrides: { build: 'microkernel' },
+      interventions: CRASH,
+    },
+    {
+      id: 'mono-crash',
+      title: 'Monolithic kernel',
+      overrides: { build: 'monolithic' },
+      interventions: CRASH,
+    },
+  ],
   story: [
-    step('problem', 'What should the system run on?', {
-      at: { ms: 0 },
-      text: 'A client on A reads from the file service on S.\n\nA **hosted system** runs as ordinary Unix processes, which is quick to build. The alternative is to write a kernel for the bare hardware.',
-      figure: 'structures',
-      highlight: ['Hosted'],
-    }),
-    step('request', 'The request passes through daemons', {
-      at: { kind: 'lookupServed' },
-      when: DAEMONS,
-      text: 'Unix knows nothing of remote calls, so **daemons** relay the READ, one lane each.\n\nOnly one arrow crosses the Ethernet. The others are pipes within a machine.',
-      highlight: ['READ*'],
-    }),
-    step('reply', 'The reply takes the same route', {
-      at: SUCCEEDED,
-      text: 'The DATA returns the way the request came. The read took {metric:invocationMs}, of which the file service needed 1 ms.',
-      highlight: ['DATA*'],
+    step('problem', 'One read, fourteen messages', {
+      ...STRUCTURE,
+      run: 'hosted',
+      at: DONE,
+      text: 'A **hosted system** runs as ordinary Unix processes, which is quick to build. Unix knows nothing of remote calls, so six **daemons** relay the client’s READ to the file service, and the DATA back.\n\nOnly two of the fourteen messages cross the network.',
+      highlight: ['client'],
     }),
     step('costs', 'Where the time goes', {
-      at: SUCCEEDED,
+      run: 'hosted',
+      at: DONE,
       figure: 'costs',
-      text: 'On Unix, every message costs two pipe copies, two system calls and a process switch.\n\nIn this run they take {metric:hostSharePercent} of the time.',
+      show,
+      text: 'On Unix, every message costs two pipe copies, two system calls and a process switch. Together they take {metric:hostSharePercent@hosted} of the time.\n\nThe file service itself needs only 1 ms.',
+      highlight: ['file service'],
     }),
     step('bare', 'On bare hardware', {
-      at: DONE,
-      figure: 'structures',
-      highlight: ['Microkernel'],
-      text: 'A **microkernel** passes messages itself and leaves services at user level.',
+      ...STRUCTURE,
+      at: { kind: 'lookupBegun' },
+      text: 'A **microkernel** replaces Unix and passes messages between machines itself. The services remain user processes.',
+      highlight: ['microkernel'],
       ask: 'bare',
+      suggestions: [],
     }),
-    step('monolithic', 'A monolithic kernel', {
+    step('inside', 'A monolithic kernel', {
+      ...SERVER,
+      run: 'micro',
       at: DONE,
-      text: 'A **monolithic kernel** contains the file service too, which saves one more context switch.',
-      figure: 'structures',
-      highlight: ['Monolithic'],
+      compare: { run: 'mono', at: DONE, place: 'right', highlight: ['file service'] },
+      text: 'A **monolithic kernel** contains the file service too, below the boundary between user and kernel mode. That saves a context switch.\n\nThe read is about a tenth faster than on the microkernel.',
+      highlight: ['file service'],
+      suggestions: [],
+    }),
+    step('monolithic', 'A bug in the file service', {
+      ...STRUCTURE,
+      at: { ms: 3.4 },
+      text: 'The file service, inside the kernel, is about to crash while it serves the READ.',
+      highlight: ['file service'],
       ask: 'monolithic',
+      suggestions: [],
     }),
-    step('isolated', 'The same bug on a microkernel', {
+    step('isolated', 'A microkernel isolates the fault', {
+      ...STRUCTURE,
+      run: 'micro-crash',
       at: DONE,
-      text: 'At user level, each service has its own address space.',
-      figure: 'structures',
-      highlight: ['Microkernel'],
-      ask: 'isolated',
+      text: 'The same bug strikes on a microkernel, where each service has its own address space. Only that process ends: mail and print keep running, and the client gets an error.\n\nThis is **fault isolation**.',
+      highlight: ['mail', 'print'],
+      suggestions: [],
     }),
   ],
   predictions: [
     {
       id: 'bare',
+      run: 'micro',
       question:
-        'With 14 messages and the default Unix costs, a read takes about 30 ms. How long does it take on a microkernel?',
-      overrides: { build: 'microkernel' },
-      premise: [is('build', 'microkernel')],
+        'The network and the file service are no faster. How long does the 30 ms read take now?',
       metric: 'invocationMs',
       unit: 'ms',
       choices: [
@@ -80,35 +96,30 @@ export const lesson: Lesson = {
         answerBetween('About half as long', 6.01, 20),
         answerBetween('A tenth as long, or less', 0, 6),
       ],
-      reveal: { to: DONE, figure: 'sequence', highlight: ['READ', 'DATA', 'took*'] },
+      reveal: { to: DONE, highlight: ['client'] },
       because:
-        'Two messages replace fourteen, and neither passes through Unix. The network and the file service are no faster than before.',
+        'Two messages replace fourteen, and neither pays for pipes or Unix process switches.',
     },
     {
-      ...CRASH,
       id: 'monolithic',
-      question:
-        'A bug crashes the file service inside a monolithic kernel. What happens to the mail and print services on S?',
-      overrides: { build: 'monolithic' },
-      reveal: { to: { kind: 'timerEnd' }, figure: 'sequence', highlight: ['kernel panic', 'S'] },
+      run: 'mono-crash',
+      question: 'Mail and print are user processes that never use it. What happens to them?',
+      metric: 'processesAlive',
+      choices: [
+        answer('Both of them stop', '=', 0),
+        answer('One of them stops', '=', 1),
+        answer('Both keep running', '=', 2),
+      ],
+      reveal: { to: AFTER_CRASH, highlight: ['mail', 'print'] },
       because:
         'Nothing protects a kernel from its own parts. It panics, and every process on S stops.',
-    },
-    {
-      ...CRASH,
-      id: 'isolated',
-      question: 'The file service crashes on a microkernel. What happens to mail and print?',
-      overrides: { build: 'microkernel' },
-      reveal: { to: DONE, figure: 'sequence', highlight: ['running', 'process crashes'] },
-      because:
-        'Only one process ends. The kernel survives and tells the client that the service is gone. This is **fault isolation**.',
     },
   ],
   invariants: ['same-answer', 'fault-isolation'],
   suggestions: [
     { label: 'Remove copies and system calls', set: { layersRemoved: 2 } },
     { label: 'Slow one daemon', set: { slowDaemonMs: 20 } },
-    { label: 'Crash the file service', action: 'destroy', target: 'S.files', at: { ms: 3.5 } },
+    { label: 'Crash the file service', action: 'destroy', target: 'S.files', at: { ms: 3.4 } },
   ],
   outcomes: [
     outcome('The kernel panics', {
@@ -123,12 +134,32 @@ export const lesson: Lesson = {
       when: [{ occurs: { ...DONE, where: { word: -1 } } }],
       text: 'A read needs every process on its route. One did not answer, so the client gets an error.',
     }),
+    outcome('One slow daemon delays the whole read', {
+      when: [{ occurs: { kind: 'layerCrossed', where: { activity: 'slow daemon' } } }],
+      text: 'The daemons work one after another, so the delay adds to the read, which takes {metric:invocationMs}.',
+    }),
+    outcome('Each message costs less', {
+      when: [
+        above('layersRemoved', 0),
+        { occurs: { kind: 'layerCrossed', where: { activity: 'process switches' } } },
+      ],
+      text: 'The read takes {metric:invocationMs}, but every message still pays for a process switch.',
+    }),
   ],
   takeaway: {
-    text: 'Hosting a distributed system on another operating system can make it ten times slower. On bare hardware, a **microkernel** is slightly slower than a **monolithic kernel**, but isolates its services’ faults.',
+    title: 'A microkernel pays a little for isolation',
+    text: 'Hosting a distributed system on Unix made a read ten times slower. On bare hardware, a **microkernel** is slightly slower than a **monolithic kernel**, but a service that crashes takes nothing else with it.',
+    picture: {
+      ...SERVER,
+      run: 'micro-crash',
+      at: AFTER_CRASH,
+      compare: { run: 'mono-crash', at: AFTER_CRASH, place: 'right' },
+    },
     today:
       'Linux is monolithic; seL4 and QNX are microkernels; service meshes relay through daemons.',
-    omits: 'Unix itself: its costs are illustrative parameters, not measurements.',
+    sources:
+      'Mullender (1988) compares systems on top of Unix with systems on bare hardware. The daemons’ names and the costs of Unix are illustrative, not measurements.',
+    omits: 'Unix itself is not simulated: each message is charged a fixed cost for it.',
     next: 'semaphores-and-threads',
   },
 }

@@ -5,8 +5,7 @@ export const settings: TestSettings = {
   scale: { requests: 10 },
   otherAnswers: [
     { prediction: 'bare', parameters: { build: 'hosted' }, answer: /^Almost/ },
-    { prediction: 'monolithic', parameters: { build: 'hosted' }, answer: /running/ },
-    { prediction: 'isolated', parameters: { build: 'monolithic' }, answer: /stop/ },
+    { prediction: 'monolithic', parameters: { build: 'microkernel' }, answer: /running/ },
   ],
   outage: [
     {
@@ -31,6 +30,14 @@ export const settings: TestSettings = {
     },
   ],
   causes: [
+    {
+      claim: 'a service in the kernel answers sooner',
+      metric: 'invocationMs',
+      effect: 'lowers',
+      factor: 1.1,
+      with: { parameters: { build: 'monolithic' } },
+      without: { parameters: { build: 'microkernel' } },
+    },
     {
       claim: 'Unix’s copies, system calls and switches take most of the time',
       metric: 'invocationMs',

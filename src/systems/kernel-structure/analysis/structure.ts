@@ -1,0 +1,128 @@
+/** The textbook's layer diagram of both machines, with the route of the latest read. */
+import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Edge, Layer, Layers, Now } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+
+const BUILDS: Readonly<Record<string, { title: string; kernel: string }>> = {
+  hosted: { title: 'A system hosted on Unix', kernel: 'Unix kernel' },
+  microkernel: { title: 'Services above a microkernel', kernel: 'microkernel' },
+  monolithic: { title: 'The file service inside the kernel', kernel: 'kernel' },
+}
+
+const namesOf = (lesson: Lesson, program: string): string[] => [
+  ...new Set(lesson.processes(program).map((each) => lesson.trace.nameOf(each).replace(/#.*/, ''))),
+]
+function resultOf(read: LessonRecord<'lookupEnded'> | undefined): string {
+  if (!read) return 'is waiting'
+  return read.word < 0 ? 'got an error' : `took ${(read.durationUs / 1000).toFixed(1)} ms`
+}
+const hostOf = (name: string): string => name.split('.')[0] ?? ''
+const column = (
+  rows: number,
+  boxes: readonly (Layer | null)[],
+  lowest: Layer | null,
+): Layers['columns'][number] => ({
+  boxes: [...boxes, ...Array<null>(rows - boxes.length).fill(null), lowest],
+})
+
+/** A message between machines passes through both kernels. */
+function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
+  const sent = packets.filter(
+    ({ sent, type, isRetransmission }) =>
+      sent > since && sent < now.prefix && !isRetransmission && ['SEND', 'REPLY'].includes(type),
+  )
+  return sent.flatMap(({ from, isReply, code, arrivals: [arrival] }): Edge[] => {
+    if (!arrival) return []
+    const tone = isReply ? 'reply' : 'request'
+    const [source, target] = [trace.nameOf(from), trace.nameOf(arrival.to)]
+    const [near, far] = [hostName(trace, from), hostName(trace, arrival.to)]
+    if (near === far) return [{ from: source, to: target, tone }]
+    const hasArrived = arrival.at < now.prefix
+    const label = !isReply ? 'READ' : code === 'ok' ? 'DATA' : 'ERROR'
+    const edges: Edge[] = [
+      { from: source, to: near, tone },
+      { from: near, to: far, tone, label, lost: hasArrived && Boolean(arrival.lost) },
+    ]
+    return hasArrived && !arrival.lost ? [...edges, { from: far, to: target, tone }] : edges
+  })
+}
+
+function structureOf(lesson: Lesson): (now: Now) => Layers & { title: string } {
+  const { trace, setup } = lesson
+  const names = (program: string): string[] => namesOf(lesson, program)
+  const [[client = ''], [service = '']] = [names('layered-client'), names('layered-service')]
+  const [daemons, others] = [names('relay-daemon'), names('other-service')]
+  const build = String(setup.programs?.[service]?.args.build)
+  const lives = lesson.records('processCreated', 'processDestroyed')
+  const machines = lesson.records('kernelPanic', 'crash', 'processCreated')
+  const [begun, ended] = [lesson.records('lookupBegun'), lesson.records('lookupEnded')]
+  return (now) => {
+    const since = now.past(begun, 1)[0]?.index ?? 0
+    const read = now.past(ended, 1).find(({ index }) => index > since)
+    const box = (id: string, label = id.split('.')[1] ?? id): Layer => {
+      const last = now
+        .past(lives)
+        .findLast(({ entity }) => trace.nameOf(entity).replace(/#.*/, '') === id)
+      if (last?.type !== 'processDestroyed') return { id, label, note: 'running', tone: 'plain' }
+      return { id, label, note: last.reason === 'destroyed' ? 'crashed' : 'stopped', tone: 'loss' }
+    }
+    const kernel = (host: string, span: number): Layer => {
+      const own = now.past(machines).filter((each) => each.host === host)
+      const isDown = own.at(-1)?.type !== 'processCreated' && own.length > 0
+      const state = own.slice(-2).some(({ type }) => type === 'kernelPanic') ? 'panic' : 'crashed'
+      const note = isDown ? `machine ${host}: ${state}` : `machine ${host}`
+      return {
+        id: host,
+        label: BUILDS[build]?.kernel ?? 'kernel',
+        note,
+        span,
+        tone: isDown ? 'loss' : 'strong',
+      }
+    }
+    const relays = (host: string): Layer[] =>
+      daemons
+        .filter((id) => hostOf(id) === host)
+        .map((id) => ({
+          ...box(id),
+          ...(box(id).tone === 'plain' && { note: 'daemon', tone: 'timer' }),
+        }))
+    const left = [{ id: client, label: 'client', note: resultOf(read) }, ...relays(hostOf(client))]
+    const isInside = build === 'monolithic'
+    const right = [
+      ...(isInside ? [null] : []),
+      box(service, 'file service'),
+      ...relays(hostOf(service)).reverse(),
+    ]
+    const rows = Math.max(left.length, right.length)
+    // The file service stands in the middle of its machine, so that its arrows are upright.
+    const [first, ...rest] = [
+      ...others.slice(0, 1).map((id) => [box(id)]),
+      right,
+      ...others.slice(1).map((id) => [box(id)]),
+    ]
+    return {
+      type: 'layers',
+      title: BUILDS[build]?.title ?? '',
+      cable: true,
+      columns: [
+        column(rows, left, kernel(hostOf(client), 1)),
+        column(rows, first ?? [], kernel(hostOf(service), 1 + others.length)),
+        ...rest.map((boxes) => column(rows, boxes, null)),
+      ],
+      boundaries: [{ below: isInside ? 0 : rows - 1, label: 'user / kernel' }],
+      arrows: arrowsOf(lesson, now, since),
+    }
+  }
+}
+
+export function describeStructure(lesson: Lesson): void {
+  const structure = structureOf(lesson)
+  lesson.figure('structures', structure)
+  // The server's machine alone is narrow enough to stand beside another run.
+  lesson.figure('server', (now) => {
+    const { columns, boundaries = [] } = structure(now)
+    const result = columns[0]?.boxes[0]?.note ?? ''
+    const title = result.startsWith('took') ? `The server; a read ${result}` : 'The server'
+    return { type: 'layers', title, columns: columns.slice(1), boundaries, arrows: [] }
+  })
+}
