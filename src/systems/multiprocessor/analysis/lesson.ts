@@ -2,6 +2,7 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { networksOf } from '../../../trace/networks.ts'
+import { describeMachine } from './machine.ts'
 
 const INVALID: Chip = { text: 'Invalid', tone: 'muted' }
 const ABSENT: Chip = { text: '–', tone: 'muted' }
@@ -100,7 +101,7 @@ function describeCaches(lesson: Lesson): void {
   })
   const columns = ['Address', 'Value', 'Bus', ...cpus.map((cpu) => `Cache ${cpu}`)]
   const empty = [{ label: 'at the start', cells: ['any', '0', 'idle', ...cpus.map(() => 'empty')] }]
-  describeMachine(lesson, host, cpus)
+  describeMachine(lesson, host, cpus.length, Number(lineBytes))
   lesson.figure('caches', (now) => {
     const recent = now.past(rows, 6)
     return {
@@ -110,24 +111,4 @@ function describeCaches(lesson: Lesson): void {
       rows: recent.length > 0 ? recent : empty,
     }
   })
-}
-
-function describeMachine(lesson: Lesson, host: string, cpus: readonly number[]): void {
-  lesson.figure('inside', () => ({
-    type: 'graph',
-    title: `Inside ${host}`,
-    nodes: [
-      ...cpus.map((cpu) => ({ id: `CPU ${cpu}` })),
-      ...cpus.map((cpu) => ({ id: `Cache ${cpu}` })),
-      { id: 'Bus', tone: 'strong' },
-      { id: 'Memory' },
-    ],
-    edges: [
-      ...cpus.flatMap((cpu) => [
-        { from: `CPU ${cpu}`, to: `Cache ${cpu}` },
-        { from: `Cache ${cpu}`, to: 'Bus' },
-      ]),
-      { from: 'Bus', to: 'Memory' },
-    ],
-  }))
 }

@@ -22,7 +22,7 @@ export const computerRoom: ScenarioDocument = {
   wave: 2,
   minutes: 6,
   pair: 'coherence',
-  asks: 'How close must processors be to share memory, and how close to exchange messages?',
+  asks: 'How can processors with private caches share one memory, and what does it cost?',
   from: 'S2 Future ¶5–6: the computer room, multiprocessors with coherent caches, fast networks and short distances.',
   switches: parameters,
   network: { preset: 'eth10', metres: 20 },

@@ -22,6 +22,7 @@ export const entry: LibraryEntry = {
     step: 'false-sharing',
     says: 'A line bounces between caches that never use the same address.',
   },
+  code: ['multiprocessor/model/caches.ts', 'multiprocessor/model/workload.ts'],
   thumbnail: [
     ...coax(80),
     ...FOUR.flatMap((x) => tapped(x, 80, -1)),

@@ -4,156 +4,112 @@ import {
   atLeast,
   is,
   type Lesson,
+  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const FIXED = { coherence: 'on', processors: 4, machines: 1, lineBytes: 32, increments: 10 }
-const when = [
-  is('coherence', 'on'),
-  is('data', 'neighbours'),
-  is('processors', 4),
-  atLeast('lineBytes', 32),
-]
+const TWO = { processors: 2 }
 const stored = (nth: number) => ({ kind: 'cpuStored', entity: 'M1.*', nth })
-const RETURNED = { kind: 'pingReturned', entity: 'W.client' }
-const figure = 'caches'
+const READ_AGAIN = { kind: 'cpuLoaded', after: { kind: 'cpuStored' } }
+const show = { cards: false }
+const MSI = { figures: ['inside', 'states'], show }
+const TRAFFIC = { at: stored(-1), figure: 'caches', show }
 
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'stale',
+      title: 'Without coherence',
+      overrides: { ...TWO, data: 'flag', coherence: 'off' },
+    },
+    { id: 'flag', title: 'With snooping', overrides: { ...TWO, data: 'flag' } },
+    { id: 'adjacent', title: 'Both counters in one line', overrides: TWO },
+    { id: 'padded', title: 'A line for each counter', overrides: { ...TWO, data: 'private' } },
+  ],
   story: [
-    step('problem', 'Cache coherence', {
-      at: { ms: 0 },
+    step('problem', 'Private caches go stale', {
+      run: 'stale',
+      at: READ_AGAIN,
       figure: 'inside',
-      text: 'The CPUs of M1 share memory over a bus, and each has its own cache. **Cache coherence** means that a read returns the latest write, whichever cache holds it.',
-      highlight: ['M1', 'Cache *'],
+      show,
+      text: 'Two CPUs share a memory, and each has its own cache. CPU 1 has written x=1, but only to its cache. CPU 2 still finds x=0 in its own.\n\n**Cache coherence** requires that every read return the latest write.',
+      highlight: ['CPU 2'],
+      suggestions: [{ label: 'Turn coherence on', set: { coherence: 'on' } }],
     }),
     step('shared', 'Readers share a line', {
-      at: { kind: 'cpuLoaded', entity: 'M1.*', nth: 4 },
-      when,
-      figure,
-      text: 'Each CPU reads its own counter. A miss (BusRd) fetches a whole **cache line**, and all four counters lie in line 0. Any number of caches may hold it as **Shared**.',
+      ...MSI,
+      run: 'adjacent',
+      at: { kind: 'cpuLoaded', entity: 'M1.*', nth: 2 },
+      text: 'The **MSI** protocol gives each cached copy a state. A read that misses sends BusRd and fetches a whole **cache line**, here with the counters a and b.\n\nAny number of caches may hold a line as **Shared**.',
       highlight: ['Shared'],
     }),
     step('invalidate', 'A writer invalidates the other copies', {
+      ...MSI,
+      run: 'adjacent',
       at: stored(1),
-      when,
-      figure,
-      text: 'CPU 1 announces its write on the bus (BusUpgr). The other caches **snoop** and mark their copies **Invalid**. The only copy left is **Modified**.',
-      highlight: ['BusUpgr', 'Modified'],
+      text: 'Before it writes a, CPU 1 announces the write on the bus (BusUpgr). Cache 2 **snoops** on the bus and marks its copy **Invalid**.\n\nThe only copy left is **Modified**, and memory is out of date.',
+      highlight: ['BusUpgr'],
+    }),
+    step('ask-flag', 'The first program again', {
+      ...MSI,
+      at: stored(1),
+      text: 'CPU 1 has written x=1 while CPU 2 polls x, but now the caches snoop. Memory still holds 0.',
+      ask: 'flag',
+      suggestions: [],
     }),
     step('false-sharing', 'False sharing', {
-      at: stored(-1),
-      when,
-      figure,
-      text: 'Each writer must take the line (BusRdX) from the last one, which writes it back (Flush). No two CPUs use the same address, yet the line bounces between them. This is **false sharing**.',
-      highlight: ['Modified', 'M1: Bus transactions'],
+      ...MSI,
+      run: 'adjacent',
+      at: stored(2),
+      text: 'CPU 2 now writes b. It must take the whole line (BusRdX) from cache 1, which writes it back (Flush).\n\nThe CPUs never use the same counter, yet the line bounces between them on every write. This is **false sharing**.',
+      highlight: ['BusRdX'],
+      suggestions: [{ label: 'Use eight CPUs', set: { processors: 8 } }],
     }),
     step('ask-padding', 'What if the counters are padded?', {
-      at: stored(-1),
-      figure,
-      text: 'A write to a Modified line needs no bus.',
+      at: { kind: 'cpuLoaded', entity: 'M1.*', nth: 2 },
+      figure: 'inside',
+      show,
+      text: 'Now a (address 0) and b (address 128) lie in different lines, and each CPU has read its own.',
       ask: 'padding',
-    }),
-    step('ask-flag', 'What if caches do not snoop?', {
-      at: stored(-1),
-      figure,
-      text: 'A read of a cached line is a hit.',
-      ask: 'flag',
-    }),
-    step('call', 'Between machines: messages', {
-      at: RETURNED,
-      text: 'A bus transaction takes about a microsecond, but only because the bus is short. W is {switch:distanceMetres} away, so it sends a REQUEST instead. Its call takes **{metric:rpcMs}**.',
-      highlight: ['REQUEST', 'RESPONSE'],
-    }),
-    step('far', 'Distance dominates', {
-      at: RETURNED,
-      when: [atLeast('distanceMetres', 200_000)],
-      text: 'Propagation takes **{metric:propagationMs}** of this call’s {metric:rpcMs}. No faster processor can shorten that part.',
-      figure: 'latency',
-      highlight: ['propagation'],
-    }),
-    step('ask-distance', 'When does distance matter?', {
-      at: RETURNED,
-      figure: 'latency',
-      text: 'A signal needs 4.33 µs per kilometre, each way.',
-      highlight: ['propagation'],
-      ask: 'distance',
+      suggestions: [],
     }),
   ],
   predictions: [
     {
-      id: 'padding',
-      question:
-        'Four CPUs each increment a counter ten times. With a line for each counter, how much bus traffic is there?',
-      overrides: { ...FIXED, data: 'private' },
-      premise: [is('data', 'private')],
-      metric: 'busTransactions',
-      choices: [
-        answer('None', '=', 0),
-        answerBetween('Two transactions per CPU', 1, 8),
-        answerBetween('Some for every write', 9, 10_000),
-      ],
-      because: 'Each CPU fetches its line and upgrades it once. Every later write is a hit.',
-      reveal: { to: stored(-1), figure, highlight: ['hit', 'M1: Bus transactions'] },
-    },
-    {
       id: 'flag',
-      question:
-        'Coherence is off. Three CPUs are polling a flag when CPU 1 sets it to 1. What do they read next?',
-      overrides: { ...FIXED, coherence: 'off', data: 'flag' },
-      premise: [is('coherence', 'off')],
+      run: 'flag',
+      question: 'What does CPU 2 read from now on?',
       metric: 'staleReads',
       choices: [
-        answer('1, at once', '=', 0),
-        answerBetween('0 once more, then 1', 1, 3),
-        answerBetween('0, every time', 4, 10_000),
+        answer('The new value, at once', '=', 0),
+        answerBetween('The old value once more', 1, 3),
+        answerBetween('The old value forever', 4, 10_000),
       ],
       because:
-        'Nothing invalidates their copies. Every poll hits the stale line, and they never see the flag.',
-      reveal: {
-        to: { kind: 'cpuLoaded', after: { kind: 'cpuStored' }, nth: 4 },
-        figure,
-        highlight: ['*stale'],
-      },
+        'Its copy is Invalid, so the read misses. Cache 1 snoops the BusRd and supplies the line (Flush), which also updates memory. Both copies are now Shared.',
+      reveal: { to: READ_AGAIN, highlight: ['CPU 2', 'Flush'] },
     },
     {
-      id: 'distance',
-      question: 'W moves 160 km away. How does propagation compare with the 1.4 ms of processing?',
-      overrides: { ...FIXED, distanceMetres: 160_000 },
-      premise: [is('distanceMetres', 160_000)],
-      metric: 'propagationMs',
+      id: 'padding',
+      run: 'padded',
+      question:
+        'Each CPU increments its counter ten times. How many more bus transactions does that take?',
+      metric: 'busTransactions',
       choices: [
-        answerBetween('Still much smaller', 0, 1),
-        answerBetween('About equal', 1.001, 2),
-        answerBetween('Much larger', 2.001, 100),
+        answerBetween('None at all', 0, 2),
+        answerBetween('Some for every write', 5, 10_000),
+        answerBetween('One for each CPU', 3, 4),
       ],
       because:
-        'The round trip of 320 km takes 1.39 ms. Beyond this distance the speed of light dominates, and faster processors help little.',
-      reveal: {
-        from: { kind: 'pingSent' },
-        to: RETURNED,
-        figure: 'latency',
-        highlight: ['propagation'],
-      },
+        'Each CPU upgrades its line to Modified once. No other cache wants that line, so every later write is a hit.',
+      reveal: { to: stored(4), figure: 'caches', highlight: ['hit'] },
     },
   ],
   invariants: ['single-writer-or-readers', 'last-store-loaded'],
   suggestions: [
-    { label: 'Move W 1,000 km away', set: { distanceMetres: 1_000_000 } },
-    {
-      label: 'Two machines, two networks',
-      set: { machines: 2, networks: 2 },
-      when: [is('machines', 1)],
-    },
-    {
-      label: 'Cut the first network',
-      action: 'cut',
-      target: 'cable',
-      amount: 4,
-      at: { ms: 24 },
-      when: [atLeast('machines', 2)],
-    },
-    { label: 'Crash M1', action: 'crash', target: 'M1', at: stored(1) },
+    { label: 'Use eight CPUs', set: { processors: 8 } },
+    { label: 'Crash the machine', action: 'crash', target: 'M1', at: stored(1) },
   ],
   outcomes: [
     outcome('The processors fail together', {
@@ -168,12 +124,36 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'pingReturned', where: { network: 'spare' } } }],
       text: 'A call timed out on the first network and succeeded on the spare one.',
     }),
+    outcome('Distance dominates', {
+      when: [
+        atLeast('distanceMetres', 200_000),
+        { occurs: { kind: 'pingReturned', entity: 'W.client' } },
+      ],
+      text: 'Propagation takes {metric:propagationMs} of the workstation’s call of {metric:rpcMs}. No faster processor can shorten that part.',
+    }),
+    outcome('Reads are stale', {
+      when: [metricIs('staleReads', '>', 0)],
+      text: 'Nothing invalidates the old copies, so {metric:staleReads} reads miss the latest write.',
+    }),
+    outcome('Coherence costs bus traffic', {
+      when: [is('coherence', 'on')],
+      text: 'No read is stale. The price is {metric:busTransactions} bus transactions, because a line moves whenever another CPU needs it.',
+    }),
   ],
   takeaway: {
-    text: 'Snooping keeps caches coherent line by line, so unrelated data in one line is expensive. Shared memory needs a short bus; messages let the hot, noisy machines stand far from their users.',
+    title: 'Coherence works line by line',
+    text: 'Snooping allows each line one writer or many readers, so no read is stale. Unrelated data in one line is expensive: the same work takes {metric:busTransactions@adjacent} bus transactions, against {metric:busTransactions@padded} with padding.',
+    picture: {
+      ...TRAFFIC,
+      run: 'adjacent',
+      highlight: ['BusRdX*'],
+      compare: { run: 'padded', at: stored(-1), place: 'below', highlight: ['hit'] },
+    },
     today:
-      'MESI in multicore processors, padded per-core counters, and data centres placed near their users.',
-    omits: 'Cache capacity, store buffers and directories. The bus times are our choice.',
+      'Multicore processors use MESI and its relatives, and programs pad their per-core counters.',
+    sources:
+      'Mullender (1988) foresees computer rooms of multiprocessors with coherent caches. MSI and the names of its bus transactions follow the usual textbook account, from memory. The bus times are illustrative.',
+    omits: 'The model omits cache capacity, store buffers and directories.',
     next: 'late-is-lost',
   },
 }

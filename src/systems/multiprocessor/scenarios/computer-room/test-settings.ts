@@ -5,8 +5,7 @@ export const settings: TestSettings = {
   scale: { increments: 100 },
   otherAnswers: [
     { prediction: 'padding', parameters: { data: 'neighbours' }, answer: /^Some/ },
-    { prediction: 'flag', parameters: { coherence: 'on' }, answer: /^1/ },
-    { prediction: 'distance', parameters: { distanceMetres: 10 }, answer: /^Still/ },
+    { prediction: 'flag', parameters: { coherence: 'off' }, answer: /forever/ },
   ],
   outage: [
     {

@@ -1,0 +1,211 @@
+/** The processors and their caches on the bus, and the MSI state diagram, after each access. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Edge, Figure, Layer, Tone } from '../../../analysis/lesson/figure.ts'
+
+const STATES = { lineInvalid: 'Invalid', lineShared: 'Shared', lineModified: 'Modified' } as const
+type State = (typeof STATES)[keyof typeof STATES]
+const TONES: Readonly<Record<State, Tone>> = {
+  Invalid: 'muted',
+  Shared: 'reply',
+  Modified: 'strong',
+}
+
+/** What a cache holds of the line that its processor uses. */
+interface Copy {
+  readonly state: State
+  readonly line: number
+  readonly words: ReadonlyMap<number, number>
+}
+interface Access {
+  readonly index: number
+  readonly cpu: number
+  readonly address: number
+  readonly value: number
+  readonly isWrite: boolean
+  readonly isStale: boolean
+  readonly bus: readonly string[]
+  readonly before: ReadonlyMap<number, Copy>
+  readonly copies: ReadonlyMap<number, Copy>
+  readonly memory: ReadonlyMap<number, number>
+}
+
+function accessesOf(lesson: Lesson, host: string): Access[] {
+  const cpus = new Map(
+    lesson.records('cpuStarted').map(({ entity, processor }) => [entity, processor]),
+  )
+  const records = lesson
+    .records(
+      'busTransaction',
+      'lineInvalid',
+      'lineShared',
+      'lineModified',
+      'cpuLoaded',
+      'cpuStored',
+    )
+    .filter((record) => record.host === host)
+  const [copies, memory, latest] = [
+    new Map<number, Copy>(),
+    new Map<number, number>(),
+    new Map<number, number>(),
+  ]
+  const accesses: Access[] = []
+  let [bus, before] = [[] as string[], new Map(copies)]
+  for (const [i, record] of records.entries()) {
+    const next = records[i + 1]
+    if (record.type === 'busTransaction') bus.push(record.operation)
+    else if ('processor' in record) {
+      const old = copies.get(record.processor)
+      if (old?.state === 'Modified')
+        for (const [address, value] of old.words) memory.set(address, value)
+      const isFetched = !old || old.state === 'Invalid'
+      copies.set(record.processor, {
+        state: STATES[record.type],
+        line: record.line >>> 0,
+        words: isFetched ? new Map(memory) : old.words,
+      })
+    } else if (
+      record.type === 'cpuStored' ||
+      next?.type !== 'cpuStored' ||
+      next.entity !== record.entity ||
+      next.time !== record.time
+    ) {
+      const [cpu, address, { index, value }] = [
+        cpus.get(record.entity) ?? 0,
+        record.address >>> 0,
+        record,
+      ]
+      const [copy, isWrite] = [copies.get(cpu), record.type === 'cpuStored']
+      if (isWrite) latest.set(address, value)
+      if (isWrite && copy)
+        copies.set(cpu, { ...copy, words: new Map(copy.words).set(address, value) })
+      const isStale = value !== (latest.get(address) ?? 0)
+      accesses.push({
+        index,
+        cpu,
+        address,
+        value,
+        isWrite,
+        isStale,
+        bus,
+        before,
+        copies: new Map(copies),
+        memory: new Map(memory),
+      })
+      ;[bus, before] = [[], new Map(copies)]
+    }
+  }
+  return accesses
+}
+
+const stateOf = (copies: Access['copies'] | undefined, cpu: number): State =>
+  copies?.get(cpu)?.state ?? 'Invalid'
+
+/** The request goes to the caches that react to it, or else to memory. */
+function busArrows(access: Access | undefined, cpus: readonly number[]): Edge[] {
+  if (!access) return []
+  const { cpu, bus, before, copies, isWrite } = access
+  if (!cpus.includes(cpu)) return []
+  const [processor, own] = [`CPU ${cpu}`, `cache ${cpu}`]
+  const edges: Edge[] = [
+    {
+      from: processor,
+      to: own,
+      label: `${isWrite ? 'write' : 'read'}${bus.length > 0 ? '' : ' hit'}`,
+      tone: 'request',
+    },
+  ]
+  const [request] = bus
+  if (!request) return edges
+  const snooper = cpus.findLast(
+    (each) => each !== cpu && stateOf(before, each) !== stateOf(copies, each),
+  )
+  const other = snooper ? `cache ${snooper}` : 'memory'
+  edges.push({ from: own, to: other, label: request, tone: 'request' })
+  if (bus.includes('Flush')) edges.push({ from: other, to: own, label: 'Flush', tone: 'reply' })
+  return edges
+}
+
+const TRANSITIONS: readonly (readonly [State, State, string])[] = [
+  ['Invalid', 'Shared', 'read'],
+  ['Shared', 'Invalid', 'BusUpgr/RdX'],
+  ['Shared', 'Modified', 'write'],
+  ['Modified', 'Shared', 'BusRd'],
+  ['Invalid', 'Modified', 'write'],
+  ['Modified', 'Invalid', 'BusRdX'],
+]
+const PLACES = { Modified: [0, 0], Shared: [1, 1], Invalid: [0, 2] } as const
+
+function statesOf(access: Access | undefined, cpus: readonly number[]): Figure {
+  const isTaken = (from: State, to: State): boolean =>
+    cpus.some((cpu) => stateOf(access?.before, cpu) === from && stateOf(access?.copies, cpu) === to)
+  return {
+    type: 'graph',
+    title: 'MSI: the states of a line',
+    nodes: Object.values(STATES).map((id) => ({
+      id,
+      at: PLACES[id],
+      tone: TONES[id],
+      note:
+        cpus
+          .filter((cpu) => stateOf(access?.copies, cpu) === id)
+          .map((cpu, i) => (i === 0 ? `cache ${cpu}` : cpu))
+          .join(', ') || 'none',
+    })),
+    edges: TRANSITIONS.map(([from, to, label]) => ({
+      from,
+      to,
+      label,
+      tone: isTaken(from, to) ? 'request' : 'muted',
+    })),
+  }
+}
+
+export function describeMachine(
+  lesson: Lesson,
+  host: string,
+  processors: number,
+  lineBytes: number,
+): void {
+  const cpus = Array.from({ length: processors }, (_, i) => i + 1)
+  const accesses = accessesOf(lesson, host)
+  const addresses = [...new Set(accesses.map(({ address }) => address))]
+    .sort((a, b) => a - b)
+    .slice(0, 8)
+  const nameOf = (address: number): string =>
+    addresses.length === 1 ? 'x' : ('abcdefgh'[addresses.indexOf(address)] ?? `[${address}]`)
+  const contents = (words: ReadonlyMap<number, number> | undefined, line?: number): string =>
+    addresses
+      .filter((address) => line === undefined || Math.floor(address / lineBytes) === line)
+      .map((address) => `${nameOf(address)}=${words?.get(address) ?? 0}`)
+      .join('  ')
+  lesson.figure('states', (now) => statesOf(now.past(accesses, 1)[0], cpus))
+  lesson.figure('inside', (now) => {
+    const recent = now.past(accesses, 64)
+    const access = recent.at(-1)
+    const boxesOf = (cpu: number): Layer[] => {
+      const [own, copy] = [recent.findLast((each) => each.cpu === cpu), access?.copies.get(cpu)]
+      const state = stateOf(access?.copies, cpu)
+      const note = own
+        ? `${own.isWrite ? 'wrote' : 'read'} ${nameOf(own.address)}=${own.value}${own.isStale ? ', stale' : ''}`
+        : '–'
+      return [
+        { label: `CPU ${cpu}`, note, tone: own?.isStale ? 'loss' : 'plain' },
+        {
+          label: `cache ${cpu}`,
+          note: state === 'Invalid' ? state : contents(copy?.words, copy?.line),
+          tone: TONES[state],
+        },
+      ]
+    }
+    return {
+      type: 'layers',
+      title: 'Caches and memory on one bus',
+      cable: true,
+      columns: [
+        ...cpus.map((cpu) => ({ boxes: boxesOf(cpu) })),
+        { boxes: [null, { label: 'memory', note: contents(access?.memory) }] },
+      ],
+      arrows: busArrows(access, cpus),
+    }
+  })
+}
