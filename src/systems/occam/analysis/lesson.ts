@@ -2,24 +2,28 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { WaitForGraph } from '../../../trace/wait-for.ts'
+import { describeRendezvous, describeRing } from './channels.ts'
 
 /** The results, arranged like the Transputers of the torus. */
 function describeProduct(lesson: Lesson): void {
   const { hosts } = lesson.setup
   const side = Math.floor(Math.sqrt(hosts.length))
-  const positions = Array.from({ length: side }, (_, i) => i)
   const results = lesson.records('occamFinished')
   lesson.figure('product', (now) => ({
-    type: 'table',
+    type: 'graph',
+    layout: 'torus',
+    columns: side,
     title: `The square of the matrix that holds 1 to ${side * side}, row by row`,
-    columns: positions.map((i) => `Column ${i + 1}`),
-    rows: positions.map((row) => ({
-      label: `Row ${row + 1}`,
-      cells: hosts.slice(row * side, (row + 1) * side).map(({ name }) => {
-        const result = now.past(results).find(({ host }) => host === name)
-        return result ? `${result.result} in ${name}` : ''
-      }),
-    })),
+    nodes: hosts.map(({ name }) => {
+      const result = now.past(results).find(({ host }) => host === name)
+      return { id: name, note: result ? `result ${result.result}` : 'working' }
+    }),
+    edges: hosts.flatMap(({ name: from }, i) =>
+      [i - (i % side) + ((i + 1) % side), (i + side) % hosts.length].map((to) => ({
+        from,
+        to: hosts[to]?.name ?? from,
+      })),
+    ),
   }))
 }
 
@@ -59,6 +63,8 @@ export function describeLesson(lesson: Lesson): void {
   const cycle = graph.inCycle().filter((process) => !stopped.has(process))
   const stuckAt = history.at(-1)?.index ?? 0
   for (const process of cycle) lesson.status(stuckAt + 1, process, 'deadlocked', 'loss')
+  describeRendezvous(lesson)
+  if (isRing) return describeRing(lesson, String(order), cycle.length > 0 ? stuckAt : Infinity)
   lesson.figure('wait-for', (now) => {
     const tone = (process: number): Tone =>
       now.prefix > stuckAt && cycle.includes(process) ? 'loss' : 'plain'

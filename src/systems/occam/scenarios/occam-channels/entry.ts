@@ -18,11 +18,8 @@ export const entry: LibraryEntry = {
     'systolic array',
     'Cannon’s algorithm',
   ],
-  moment: {
-    step: 'deadlock',
-    parameters: { order: 'output-first' },
-    says: 'Four blocked outputs form a cycle.',
-  },
+  moment: { step: 'par', says: 'SEQ closes a cycle of waits, and PAR does not.' },
+  code: ['occam/model/transputer.ts', 'occam/model/node.ts'],
   thumbnail: [
     machine(85, 24),
     machine(185, 24),

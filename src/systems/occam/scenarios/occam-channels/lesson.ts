@@ -1,117 +1,146 @@
-import { answer, is, isNot, type Lesson, outcome, step } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  is,
+  isNot,
+  type Lesson,
+  metricIs,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
 
-const RING = { shape: 'ring', side: 2, buffers: 'none', rounds: 1 }
 const END = { kind: 'runEnd' }
-const premise = [is('side', 2), is('buffers', 'none')]
-const when = [is('order', 'par'), is('shape', 'ring')]
+const show = { cards: false }
+const GRAPH = { figure: 'wait-for', show }
+const waits = (nth: number) => ({ kind: 'occamWaits', nth })
+const CRASH = { label: 'Crash T3', action: 'crash', target: 'T3', at: waits(1) }
+const BUFFER = { label: 'Add one buffer process', set: { buffers: 'one' } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'seq', title: 'SEQ: output, then input', overrides: { order: 'output-first' } },
+    { id: 'reversed', title: 'SEQ, but T1 inputs first', overrides: { order: 'one-reversed' } },
+    { id: 'par', title: 'PAR: output and input at once' },
+  ],
   story: [
-    step('problem', 'Synchronous channels', {
+    step('problem', 'An output waits for its input', {
+      run: 'reversed',
+      from: waits(1),
+      at: { kind: 'occamOutput', entity: 'T3.*' },
+      show: {
+        machines: ['T3', 'T4'],
+        axis: 'time',
+        cards: false,
+        messages: ['T3: DATA', 'T4: ACK', 'blocked*', 'T4: input*'],
+      },
+      text: 'T3 and T4 are Transputers, processors joined by a link. Occam’s **synchronous channels** have no buffer, so T3’s output is blocked until T4 inputs the value.\n\nThe DATA arrives while T4 is blocked in an output of its own, so the link withholds its ACK until T4’s input.',
+      highlight: ['T3: blocked*', 'ACK'],
+    }),
+    step('ask-seq', 'What if all output first?', {
       at: { ms: 0 },
-      text: 'Each Transputer must pass a value to its neighbour over a link. Occam uses **synchronous channels**: they have no buffer, so an output blocks until the other process inputs.',
-      highlight: ['T*'],
+      figure: 'code',
+      text: 'In a ring of four, each Transputer runs a **SEQ**: it outputs to the next, and then inputs.',
+      ask: 'all-output',
+      suggestions: [BUFFER],
     }),
-    step('waits', 'An output waits', {
-      at: { kind: 'occamWaits', where: { direction: 'output' } },
-      text: 'The outputs start and block. In the **wait-for graph**, an arrow leads to the Transputer that must act next. The arrows form a cycle, which is harmless only if some Transputer on it can still input.',
-      figure: 'wait-for',
-      highlight: ['T*'],
+    step('ask-reversed', 'What if one inputs first?', {
+      ...GRAPH,
+      at: waits(4),
+      text: 'T1 now inputs first, while the other three still output first.',
+      highlight: ['T1 input'],
+      ask: 'reversed',
     }),
-    step('par', 'PAR inputs and outputs concurrently', {
-      at: { kind: 'occamInput', nth: 4 },
-      when,
-      text: 'Each Transputer runs its input beside its output, in a **PAR**. So when DATA arrives, a process is ready to input it.',
-      highlight: ['DATA', 'input *', 'T*: PAR'],
+    step('par', 'PAR breaks the cycle everywhere', {
+      ...GRAPH,
+      run: 'seq',
+      at: END,
+      compare: { run: 'par', at: waits(8), place: 'below' },
+      text: 'In a **PAR**, the input and the output are separate, concurrent processes. No input waits for an output of its own Transputer.\n\nEvery blocked output therefore points at an input that is ready, and there is no cycle.',
+      suggestions: [BUFFER],
     }),
-    step('ack', 'The ACK releases the sender', {
-      at: { kind: 'occamFinished', nth: -1 },
-      when,
-      text: 'A link sends its ACK only once the value has been input. That completes the **rendezvous**, and the sender continues.',
+    step('ack', 'All four transfers overlap', {
+      run: 'reversed',
+      from: waits(1),
+      at: END,
+      show: { ...show, axis: 'time' },
+      compare: { run: 'par', from: waits(1), at: END, place: 'below' },
+      text: 'With one Transputer reversed, the outputs complete one after another.\n\nWith PAR, every value is input as soon as it arrives, and the exchange takes about half as long.',
       highlight: ['ACK'],
-    }),
-    step('deadlock', 'Deadlock', {
-      at: END,
-      when: [is('order', 'output-first'), is('buffers', 'none')],
-      text: 'Every process is blocked in its output. The wait-for graph has a cycle that no running process can break.',
-      figure: 'wait-for',
-      highlight: ['deadlocked'],
-    }),
-    step('buffer', 'A buffer breaks the cycle', {
-      at: END,
-      when: [is('order', 'output-first'), isNot('buffers', 'none')],
-      text: 'A **buffer process** on T1 inputs while T1’s main process is blocked in its output. That releases the sender, which can then input in its turn. One buffer in each ring is enough.',
-      highlight: ['T1', 'ACK'],
+      suggestions: [],
     }),
     step('product', 'A systolic matrix product', {
       at: END,
       when: [is('order', 'par'), is('shape', 'grid'), is('rounds', 1)],
-      text: 'One matrix moves along the rows and the other along the columns. With an **ALT**, a Transputer inputs whichever value comes first. It multiplies each pair and adds: its result is one element of the product.',
       figure: 'product',
-      highlight: ['T*'],
-    }),
-    step('ask-seq', 'What if all output first?', {
-      at: END,
-      text: 'Replace PAR by **SEQ**, which runs its steps one after the other.',
-      ask: 'all-output',
-    }),
-    step('ask-reversed', 'What if one inputs first?', {
-      at: END,
-      text: 'A deadlock needs a complete cycle.',
-      ask: 'reversed',
+      show,
+      text: 'On a torus, one matrix moves along the rows and the other along the columns. Each Transputer multiplies each pair of values and adds: its result is one element of the product.',
+      suggestions: [],
     }),
   ],
   predictions: [
     {
       id: 'all-output',
-      question: 'In a ring of four, every process outputs and then inputs. How many block forever?',
-      overrides: { ...RING, order: 'output-first' },
-      premise,
+      run: 'seq',
+      question: 'How many of them stay blocked forever?',
       metric: 'processesDeadlocked',
       choices: [
-        answer('None', '=', 0),
-        answer('Only the last', '=', 1),
         answer('All four', '=', 4),
+        answer('Only the last', '=', 1),
+        answer('None of them', '=', 0),
       ],
       because:
-        'Each waits for its neighbour to input, but the neighbour is blocked in its own output. This cycle is a **deadlock**.',
-      reveal: { to: END, figure: 'wait-for', highlight: ['deadlocked'] },
+        'Each output waits for the neighbour’s input, which cannot start before the neighbour’s own output ends. This cycle in the **wait-for graph** is a **deadlock**.',
+      reveal: { to: END, ...GRAPH, highlight: ['T1 output', 'T2 input'] },
     },
     {
       id: 'reversed',
-      question: 'T1 inputs first; the other three still output first. How many values get through?',
-      overrides: { ...RING, order: 'one-reversed' },
-      premise,
+      run: 'reversed',
+      question: 'How many of the four values get through?',
       metric: 'exchangesDone',
       choices: [
-        answer('None', '=', 0),
+        answer('None of them', '=', 0),
         answer('Only the one for T1', '=', 1),
         answer('All four', '=', 4),
       ],
       because:
-        'T1 releases T4, which can then input and release T3, and so on backwards round the ring.',
-      reveal: { to: END, highlight: ['T1: SEQ', 'ACK'] },
+        'T1’s input releases T4, which can then input and release T3, and so on backwards round the ring.',
+      reveal: { from: waits(1), to: END, figure: 'sequence', highlight: ['ACK'] },
     },
   ],
   invariants: ['meet-together', 'channels-progress'],
   suggestions: [
-    { label: 'Output first, with one buffer', set: { order: 'output-first', buffers: 'one' } },
-    { label: 'Crash T3', action: 'crash', target: 'T3', at: { kind: 'occamWaits' } },
-    { label: 'Multiply 3 × 3 matrices', set: { shape: 'grid', side: 3 } },
+    CRASH,
+    { label: 'Multiply 3 × 3 matrices', set: { order: 'par', shape: 'grid', side: 3 } },
   ],
   outcomes: [
     outcome('A Transputer stops', {
       when: [{ occurs: { kind: 'crash' } }],
-      text: 'These channels have no timeout, so any process that still needs it waits forever. Values transferred: {metric:exchangesDone}.',
+      text: 'These channels have no timeout, so any process that still needs it waits forever. The number of values transferred is {metric:exchangesDone}.',
     }),
     outcome('A link loses data', {
       when: [{ occurs: { kind: 'lost' } }],
       text: 'Links are assumed to be reliable. Nothing is retransmitted, and the sender stays blocked.',
     }),
+    outcome('The Transputers deadlock', {
+      when: [metricIs('processesDeadlocked', '>', 0)],
+      text: 'The blocked outputs form a cycle that no running process can break.',
+    }),
+    outcome('A buffer breaks the cycle', {
+      when: [is('order', 'output-first'), isNot('buffers', 'none')],
+      text: 'A **buffer process** inputs while its Transputer’s main process is blocked in an output. That releases the sender, which can then input in its turn.',
+    }),
+    outcome('The torus multiplies two matrices', {
+      when: [is('shape', 'grid')],
+      text: 'One matrix moves along the rows and the other along the columns, in {metric:exchangesDone} transfers. Each Transputer computes one element of the product.',
+    }),
   ],
   takeaway: {
-    text: 'With synchronous channels, sending is waiting, and a cycle of blocked processes is a deadlock. Break it by changing the order, adding a buffer, or communicating concurrently.',
-    today: 'Go’s unbuffered channels and select; MPI_Ssend and MPI_Sendrecv.',
+    title: 'A cycle of waits is a deadlock',
+    text: 'With synchronous channels, sending is waiting. Break the cycle by changing the order in one process, adding a buffer, or communicating concurrently.',
+    picture: 'par',
+    today:
+      'Go’s unbuffered channels and MPI_Ssend block in the same way; select and MPI_Sendrecv avoid the cycle.',
+    sources:
+      'Mullender (1988) mentions Occam on networks of Transputers. The semantics of channels, SEQ, PAR and ALT are written from memory, and the switching time is illustrative.',
     omits:
       'Real links acknowledge each byte and have no header. Occam’s timers and priorities are left out.',
     next: 'computer-room',

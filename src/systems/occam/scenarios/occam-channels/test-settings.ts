@@ -30,6 +30,14 @@ export const settings: TestSettings = {
   ],
   causes: [
     {
+      claim: 'PAR overlaps the transfers',
+      metric: 'makespanMs',
+      effect: 'lowers',
+      factor: 1.8,
+      with: {},
+      without: { parameters: { order: 'one-reversed' } },
+    },
+    {
       claim: 'PAR avoids the deadlock',
       metric: 'processesDeadlocked',
       effect: 'lowers',

@@ -1,0 +1,90 @@
+/** Blocked outputs in the sequence diagram, and the wait-for graph of a ring's inputs and outputs. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Edge, Graph, Place, Tone } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+
+export function describeRendezvous(lesson: Lesson): void {
+  const outputs = new Map<string, { index: number; entity: number }>()
+  for (const record of lesson.records('occamWaits', 'occamOutput')) {
+    const channel = `${record.entity} ${record.partner}`
+    if (record.type === 'occamWaits') {
+      if (record.direction === 'output') outputs.set(channel, record)
+      continue
+    }
+    lesson.span(outputs.get(channel) ?? record, record, record.entity, 'blocked in output', {
+      tone: 'pending',
+    })
+    outputs.delete(channel)
+  }
+  for (const output of outputs.values())
+    lesson.span(output, undefined, output.entity, 'blocked in output', { tone: 'pending' })
+}
+
+type Direction = 'input' | 'output'
+const TONES = { 'not started': 'muted', ready: 'reply', blocked: 'timer', done: 'strong' } as const
+type State = keyof typeof TONES
+/** Clockwise round a rectangle, with a Transputer's input and output side by side. */
+const PLACES: readonly Place[] = [
+  [0, 0],
+  [1, 0],
+  [2, 0],
+  [3, 0],
+  [3, 1],
+  [2, 1],
+  [1, 1],
+  [0, 1],
+]
+
+/** `stuckAt` is the record after which the ring is deadlocked. */
+export function describeRing(lesson: Lesson, order: string, stuckAt: number): void {
+  const hosts = lesson.processes('occam-node').map((process) => hostName(lesson.trace, process))
+  const records = lesson.records('occamWaits', 'occamInput', 'occamOutput')
+  const steps = ['  next ! mine -- output', '  previous ? theirs -- input']
+  lesson.figure('code', () => ({
+    type: 'code',
+    title: `The program of every Transputer${order === 'one-reversed' ? ' but the first' : ''}`,
+    lines: [order === 'par' ? 'PAR' : 'SEQ', ...steps],
+  }))
+  lesson.figure('wait-for', (now) => {
+    const states = new Map<string, State>()
+    for (const record of now.past(records, 8 * hosts.length)) {
+      if (record.type !== 'occamWaits')
+        states.set(`${record.host} ${record.type === 'occamInput' ? 'input' : 'output'}`, 'done')
+      else
+        states.set(
+          `${record.host} ${record.direction}`,
+          record.direction === 'input' ? 'ready' : 'blocked',
+        )
+    }
+    const isStuck = now.prefix > stuckAt
+    const stateOf = (id: string): State => states.get(id) ?? 'not started'
+    const nodes: Graph['nodes'][number][] = []
+    const edges: Edge[] = []
+    const wait = (from: string, to: string, label: string, tone: Tone): number =>
+      edges.push({ from, to, label, tone: isStuck ? 'loss' : tone })
+    for (const [i, host] of hosts.entries())
+      for (const direction of ['input', 'output'] satisfies Direction[]) {
+        const [id, other] = [
+          `${host} ${direction}`,
+          `${host} ${direction === 'input' ? 'output' : 'input'}`,
+        ]
+        const state = stateOf(id)
+        const at = 2 * hosts.length === PLACES.length ? PLACES[nodes.length] : undefined
+        nodes.push({ id, note: state, tone: isStuck ? 'loss' : TONES[state], ...(at && { at }) })
+        if (state === 'blocked') wait(id, `${hosts[(i + 1) % hosts.length]} input`, '', 'request')
+        if (
+          state === 'not started' &&
+          order !== 'par' &&
+          ['blocked', 'ready'].includes(stateOf(other))
+        )
+          wait(id, other, 'SEQ', 'plain')
+      }
+    return {
+      type: 'graph',
+      layout: 'ring',
+      title: `Wait-for graph${isStuck ? ': deadlock' : ''}`,
+      nodes,
+      edges,
+    }
+  })
+}
