@@ -114,8 +114,8 @@ test('an old link with parameters can be compared, and a remote dismisses its no
 
 test('Next plays to the following step', async ({ app, page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await openAt(app, 'promise')
-  await expect(heading(app)).toHaveText(steps.find(({ id }) => id === 'promise').title)
+  await openAt(app, 'yes')
+  await expect(heading(app)).toHaveText(steps.find(({ id }) => id === 'yes').title)
   await expect(page.getByRole('slider')).not.toHaveValue('0')
 })
 

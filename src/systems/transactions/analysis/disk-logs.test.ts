@@ -44,7 +44,7 @@ test('a crashed machine shows its prepared state', async () => {
   const { trace } = crashed
   const prefix = after(crashed, Kind.crash, /^P1$/) + 40
   const down = await machinesInDetails(crashed, trace.cursorAfter(prefix))
-  expect(down.said('P1')).toMatch(/crashed, Log PREPARED T50, Lock x –/)
+  expect(down.said('P1')).toMatch(/crashed, Log PREPARED, Lock x –/)
   const doubt = trial(coordinatorInDoubt)
   const waiting = after(doubt, Kind.lockAwaited, /^P2/, 1) + 1
   const { said } = await machinesInDetails(doubt, doubt.trace.cursorAfter(waiting))

@@ -3,6 +3,7 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip, Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
+import { describeStates, TWO_PHASE } from './states-figure.ts'
 
 const MESSAGES: Readonly<Record<string, string>> = {
   'decision request': 'DECISION?',
@@ -12,7 +13,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
   'read item': 'READ',
 }
 const TONES: Readonly<Record<string, Tone>> = {
-  prepared: 'pending',
+  prepared: 'timer',
   committed: 'strong',
   aborted: 'loss',
 }
@@ -62,19 +63,28 @@ export function describeBranches(lesson: Lesson): void {
       .map(({ entity }) => entity),
   )
   const inDoubt = new Map<number, LessonRecord>()
-  for (const record of lesson.records('change:branchState', 'recovered')) {
+  for (const record of lesson.records('change:branchState', 'recovered', 'logForced')) {
+    if (record.type === 'logForced') {
+      // The doubt ends when the decision is known, before its record is on disk.
+      for (const [branch, since] of inDoubt) {
+        if (since.host !== record.host || record.contents !== `${since.name} commit`) continue
+        lesson.span(since, record, branch, 'in doubt', { tone: 'timer' })
+        inDoubt.delete(branch)
+      }
+      continue
+    }
     const { entity } = record
+    const since = inDoubt.get(entity)
     const text = record.type === 'recovered' ? record.state : record.after
     if (text !== 'none') lesson.status(record, entity, text, TONES[text])
     else if (readOnly.has(entity)) lesson.status(record, entity, 'read-only', 'muted')
-    const since = inDoubt.get(entity)
     if (since && text === 'prepared' && record.type !== 'recovered') continue
-    if (since) lesson.span(since, record, entity, 'in doubt', { tone: 'pending' })
+    if (since) lesson.span(since, record, entity, 'in doubt', { tone: 'timer' })
     inDoubt.delete(entity)
     if (text === 'prepared') inDoubt.set(entity, record)
   }
   for (const [entity, since] of inDoubt)
-    lesson.span(since, undefined, entity, 'in doubt', { tone: 'pending' })
+    lesson.span(since, undefined, entity, 'in doubt', { tone: 'timer' })
 }
 
 export function describePhases(lesson: Lesson): void {
@@ -95,7 +105,7 @@ const ABORTS: Readonly<Record<string, string>> = {
   impatience: 'unilateral abort',
 }
 
-function describeLocks(lesson: Lesson): void {
+function describeLocks(lesson: Lesson, withIds: boolean): void {
   const { trace } = lesson
   const queues = new Map<string, { since: LessonRecord<'lockAwaited'>; name: string }[]>()
   for (const record of lesson.records(
@@ -107,10 +117,9 @@ function describeLocks(lesson: Lesson): void {
   )) {
     const { type, host } = record
     if (type === 'change:lockHolder') {
+      const held = (): string => (withIds ? `held by ${trace.localName(record.after)}` : 'held')
       lesson.row(record, host, `Lock ${record.name}`, [
-        record.after >= 0
-          ? `held by ${trace.localName(record.after)}`
-          : { text: 'free', tone: 'muted' },
+        record.after >= 0 ? held() : { text: 'free', tone: 'muted' },
       ])
       continue
     }
@@ -155,6 +164,7 @@ export function describeMessages(lesson: Lesson): void {
       code !== '' &&
       code !== 'refused' &&
       ['commit', 'abort', 'precommit'].includes(request)
+    if (code === 'no') return { label: 'NO', tone: 'loss' }
     return isAck ? 'ACK' : MESSAGES[code]
   })
 }
@@ -168,10 +178,16 @@ export function describeLesson(lesson: Lesson): void {
       lesson.status(0, process, 'idle', 'muted')
     }
   describeMessages(lesson)
-  describeLogs(lesson)
+  // A transaction's number says nothing unless there are several.
+  const withIds = new Set(lesson.records('change:branchState').map(({ name }) => name)).size > 1
+  describeLogs(lesson, withIds)
   describeBranches(lesson)
   describePhases(lesson)
-  describeLocks(lesson)
+  describeLocks(lesson, withIds)
+  const participants = lesson
+    .processes('commit-participant')
+    .map((each) => hostName(lesson.trace, each))
+  describeStates(lesson, [...new Set(participants)], TWO_PHASE)
   for (const process of lesson.processes('item-reader')) lesson.role(process, 'client')
   for (const record of lesson.records('decided', 'inquiriesStopped')) {
     const { type, host } = record

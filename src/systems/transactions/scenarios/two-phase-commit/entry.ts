@@ -32,6 +32,11 @@ export const entry: LibraryEntry = {
     'concurrency control',
     'fault tolerance',
   ],
+  code: [
+    'transactions/model/commitment/coordinator.ts',
+    'transactions/model/commitment/participant.ts',
+    'transactions/model/commitment/watcher.ts',
+  ],
   moment: {
     step: 'instant',
     says: 'One record on one disk, and all machines have committed; only one of them knows.',

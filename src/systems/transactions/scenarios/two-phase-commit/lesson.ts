@@ -2,59 +2,62 @@ import {
   answer,
   atLeast,
   is,
-  isNot,
   type Lesson,
   metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const NOTHING = is('happens', 'nothing')
-const CRASHES = is('happens', 'participant-crashes')
 const DEADLOCK = is('happens', 'deadlock')
-const UNDISTURBED = isNot('happens', 'deadlock')
-const LOST = is('happens', 'vote-lost')
-const ALL_YES = is('noVotes', 0)
-const SOME_NO = atLeast('noVotes', 1)
-const ALL_UPDATE = is('readOnly', 0)
-const SOME_READ = atLeast('readOnly', 1)
-const UNICAST = is('transport', 'unicast')
-const GROUP = is('transport', 'group')
-const P3_VOTES_YES = { kind: 'voted', entity: 'P3/T*', where: { vote: 'yes' } }
+const BEGUN = { kind: 'commitBegun' }
+const FORGOTTEN = { kind: 'forgotten', entity: 'C/T*' }
 const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } }
 const C_CRASHES = { kind: 'crash', entity: 'C' }
 const AGREEMENT = metricIs('decisionsDiffering', '=', 0)
-/** Everything that decides when the votes are cast, because the questions crash a machine at a fixed time. */
-const DEFAULT_RUN = {
-  noVotes: 0,
-  readOnly: 0,
-  participants: 3,
-  transport: 'unicast',
-  fanOut: 'sequential',
-  happens: 'nothing',
-  forceMs: 15,
-}
+const PARALLEL = { fanOut: 'parallel' }
+/** All votes have arrived, and C's COMMIT record is not yet on its disk. */
+const VOTED_MS = 78.5
+const WITH_STATES = { from: BEGUN, figures: ['sequence', 'states'] }
+const CRASH_C = { label: 'Crash the coordinator now', action: 'crash', target: 'C' }
+const VOTE_NO = { label: 'Make P1 vote NO', set: { noVotes: 1, readOnly: 0 } }
+const OTHER_RUNS = [
+  { label: 'Let P3 only read', set: { readOnly: 1, noVotes: 0 } },
+  { label: 'Add a conflicting transaction', set: { happens: 'deadlock' } },
+]
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'commit', title: 'All vote YES', overrides: PARALLEL },
+    { id: 'veto', title: 'P1 votes NO', overrides: { ...PARALLEL, noVotes: 1 } },
+    {
+      id: 'participant-crash',
+      title: 'P3 crashes after its vote',
+      overrides: PARALLEL,
+      interventions: [
+        { time: VOTED_MS * 1e6, action: 'crash', target: 'P3' },
+        { time: 1_100_000_000, action: 'reboot', target: 'P3' },
+      ],
+    },
+    {
+      id: 'coordinator-crash',
+      title: 'C crashes after the votes',
+      overrides: PARALLEL,
+      interventions: [{ time: 80_000_000, action: 'crash', target: 'C' }],
+    },
+  ],
   story: [
-    step('problem', 'The atomic commit problem', {
-      at: { ms: 0 },
-      text: 'A transaction uses data on several machines, the **participants**. Either all of them commit or none does, even if a machine crashes.\n\n**Two-phase commit** (2PC) lets one machine, the **coordinator** C, decide for all.',
-      highlight: ['C', 'P*'],
-      look: ['C.coordinator'],
-    }),
     step('waits', 'A transaction waits for a lock', {
       at: { kind: 'lockWaitsFor' },
       when: [DEADLOCK],
       text: 'Two transactions update x at the participants, in opposite orders. Each holds its **locks** until it ends. One now finds x locked by the other and waits.',
-      highlight: ['P*'],
+      highlight: ['P*: Waiting'],
       look: ['C.client', 'C.other'],
     }),
     step('cycle', 'Distributed deadlock', {
       at: { kind: 'lockWaitsFor', nth: 2 },
       when: [DEADLOCK],
       text: 'Each transaction holds a lock that the other needs: a **deadlock**. The locks are on different machines, so no participant sees the cycle.',
-      highlight: ['P*'],
+      highlight: ['P*: Waiting'],
       look: ['C.client', 'C.other'],
     }),
     step('broken', 'A timeout breaks the deadlock', {
@@ -64,127 +67,68 @@ export const lesson: Lesson = {
       highlight: ['P1'],
       look: ['P1.participant'],
     }),
-    step('all-or-none', 'The updates are tentative', {
-      at: { kind: 'commitBegun' },
-      when: [UNDISTURBED],
-      text: 'The transaction has used the item x at each participant and holds a **lock** on it. Any update is still only in memory, where a crash would lose it.\n\nC must find out whether every participant can commit.',
-      highlight: ['P*'],
+    step('problem', 'The atomic commit problem', {
+      run: 'commit',
+      from: { ms: 50 },
+      at: { ms: 58.2 },
+      text: 'A transaction has updated and locked x at three **participants**. The updates are only in memory, where a crash would lose them.\n\nEither all three must commit or none. In **two-phase commit**, the **coordinator** C decides for all.',
+      highlight: ['P*: Lock x'],
+      suggestions: [{ label: 'Crash P2 now', action: 'crash', target: 'P2' }, VOTE_NO],
       look: ['C.coordinator'],
     }),
-    step('no', 'Phase 1: P1 votes NO', {
-      at: { kind: 'voted', entity: 'P1/T*', where: { vote: 'no' } },
-      when: [SOME_NO],
-      text: 'C sends PREPARE to ask for a vote. P1 cannot commit, so it **aborts** and votes NO. One NO aborts the transaction everywhere.',
-      highlight: ['P1', 'PREPARE'],
+    step('yes', 'Phase 1: voting', {
+      run: 'commit',
+      at: { ms: VOTED_MS },
+      ...WITH_STATES,
+      text: 'C sends PREPARE. Each participant **forces** a PREPARED record to its log on disk, so that it can commit even after a crash, and votes YES.\n\nIt is now **in doubt**: it has given up the right to decide alone.',
+      highlight: ['YES', 'P*: Log'],
       look: ['P1.participant'],
-    }),
-    step('promise', 'Phase 1: voting', {
-      at: { kind: 'logWritten', entity: 'P1/log' },
-      when: [ALL_YES, ALL_UPDATE],
-      text: 'C sends PREPARE to ask for a vote. P1 **forces** a PREPARED record to its log: it waits until the record is on disk.\n\nWith that record, P1 can commit even after a crash.',
-      highlight: ['PREPARE', 'P1: Log'],
-      look: ['P1.participant'],
-    }),
-    step('yes', 'A YES vote is binding', {
-      at: { kind: 'sendClose', entity: 'C.coordinator*/send1' },
-      when: [ALL_YES, ALL_UPDATE, NOTHING, UNICAST],
-      text: 'P1 votes YES and gives up the right to decide alone.\n\nUntil it learns the decision it is **in doubt**: it keeps x locked and may neither commit nor abort.',
-      highlight: ['YES', 'P1: in doubt'],
-      look: ['P1.participant'],
-    }),
-    step('dark', 'P1 crashes after voting', {
-      at: { kind: 'crash', entity: 'P1', where: { failure: 'power' } },
-      when: [CRASHES, ALL_YES, ALL_UPDATE],
-      text: 'P1 loses its memory, with its locks. The PREPARED record survives in its log. Its YES vote was already sent, so C carries on.',
-      highlight: ['P1'],
-      look: ['P1'],
-    }),
-    step('again', 'The vote is lost', {
-      at: { kind: 'duplicate', entity: 'C.coordinator*/send1/SEND.2' },
-      when: [LOST, ALL_YES, ALL_UPDATE, UNICAST],
-      text: 'C times out and **retransmits** PREPARE. P1 recognises the duplicate and will repeat its cached reply instead of preparing again.',
-      highlight: ['PREPARE*'],
-      look: ['C.coordinator'],
-      layer: 'packet',
-    }),
-    step('together', 'Participants prepare in parallel', {
-      at: { kind: 'voted', entity: 'P2/T*', where: { vote: 'yes' } },
-      when: [GROUP, NOTHING, ALL_YES, ALL_UPDATE],
-      text: 'C sent PREPARE as one **multicast**, so the log writes overlap. A participant that votes YES is **in doubt**: it may no longer decide alone.',
-      highlight: ['PREPARE', 'P*: Log'],
-      look: ['P1.participant'],
-    }),
-    step('both-aborted', 'Both transactions abort', {
-      at: { kind: 'decided', entity: 'C/T*', where: { decision: 'abort' }, nth: 2 },
-      when: [DEADLOCK, ALL_YES, ALL_UPDATE],
-      text: 'Each transaction timed out at some participant, which then voted NO. No update takes effect, and the clients may retry.',
-      highlight: ['C'],
-      look: ['C.coordinator'],
     }),
     step('instant', 'The commit point', {
-      at: { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } },
-      when: [ALL_YES, ALL_UPDATE, UNDISTURBED],
-      text: 'Every participant voted YES, so the coordinator forces a COMMIT record to its log. From this **commit point** on, the transaction is committed, even if every machine crashes.\n\nSo far only C knows.',
-      highlight: ['YES', 'C: Log', 'log COMMIT'],
+      run: 'commit',
+      at: C_COMMITS,
+      ...WITH_STATES,
+      text: 'Every vote is YES, so C forces a COMMIT record to its log. From this **commit point** on, the transaction is committed, even if every machine crashes.\n\nSo far only C knows.',
+      highlight: ['C: Log', 'log COMMIT'],
       suggestions: [
-        { label: 'Crash the coordinator now', action: 'crash', target: 'C' },
+        CRASH_C,
         { label: 'Drop the next COMMIT message', action: 'lose', target: 'C.coordinator*/SEND.1' },
       ],
       look: ['C.coordinator'],
     }),
-    step('only-read', 'The read-only optimisation', {
-      at: { kind: 'voted', where: { vote: 'readOnly' } },
-      when: [SOME_READ, ALL_YES, UNDISTURBED],
-      text: 'A participant that only read has nothing to commit or undo. It votes **read-only**, releases its lock, logs nothing and skips phase 2.',
-      highlight: ['P*'],
+    step('forgotten', 'Phase 2: the decision', {
+      run: 'commit',
+      from: BEGUN,
+      at: FORGOTTEN,
+      text: 'C sends COMMIT. Each participant logs it, releases its lock and replies ACK. C then logs END and may forget the transaction.\n\nThe whole protocol took {metric:messagesSent@commit} messages and {metric:forcedWrites@commit} forced log writes.',
+      highlight: ['P*: log COMMIT', 'ACK'],
+      suggestions: OTHER_RUNS,
       look: ['C.coordinator'],
     }),
-    step('commits', 'No NO vote: C commits', {
-      at: { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } },
-      when: [SOME_READ, ALL_YES, UNDISTURBED],
-      text: 'C forces a COMMIT record only if some participant has an update, because only such a participant can ask for the decision after a crash.',
-      highlight: ['C'],
+    step('aborted', 'One NO aborts everywhere', {
+      run: 'veto',
+      at: { ms: 85 },
+      ...WITH_STATES,
+      text: 'Here P1 cannot commit, so it aborts and votes NO. C sends ABORT to the others.\n\nC logs nothing: asked later about a transaction that is not in its log, it answers ABORT. This is **presumed abort**.',
+      highlight: ['NO', 'C: ABORT'],
+      suggestions: [],
       look: ['C.coordinator'],
     }),
-    step('aborted', 'Presumed abort', {
-      at: { kind: 'decided', entity: 'C/T*', where: { decision: 'abort' } },
-      when: [SOME_NO],
-      text: 'C aborts and logs nothing. Asked later about a transaction that is not in its log, it answers ABORT. This rule is called **presumed abort**.',
-      highlight: ['C'],
-      look: ['C.coordinator'],
-    }),
-    step('told', 'Phase 2: the decision', {
-      at: { kind: 'decided', entity: 'P1/T*', where: { decision: 'commit' } },
-      when: [NOTHING, ALL_YES, ALL_UPDATE],
-      text: 'C sends COMMIT. P1 logs the decision and releases its lock on x. It is no longer in doubt.',
-      highlight: ['COMMIT', 'P1'],
-      look: ['P1.participant'],
-    }),
-    step('forgotten', 'Every participant acknowledges', {
-      at: { kind: 'forgotten', entity: 'C/T*' },
-      when: [NOTHING, ALL_YES, ALL_UPDATE],
-      text: 'After the last ACK nobody will ask for the decision again, so C may forget the transaction.\n\nThe commit cost {metric:messagesSent} messages and {metric:forcedWrites} forced log writes.',
-      highlight: ['ACK'],
-      look: ['C.coordinator'],
-    }),
-    step('found', 'P1 recovers from its log', {
-      at: { kind: 'recovered', entity: 'P1/T*', where: { state: 'prepared' } },
-      when: [CRASHES, ALL_YES, ALL_UPDATE],
-      text: 'P1 reboots and finds PREPARED without a decision. It is still in doubt, so it locks x again and must get the decision from C.',
-      highlight: ['P1: Log'],
-      look: ['P1.participant#2'],
-    }),
-    step('participant-failure', 'What if a participant crashes?', {
-      at: { kind: 'runEnd' },
-      text: 'A crash erases memory, but the log survives.',
-      highlight: ['P*: Log'],
+    step('participant-failure', 'A participant crashes', {
+      from: BEGUN,
+      at: C_COMMITS,
+      text: 'P3 crashes just after voting YES. It loses its memory, but its log survives.',
+      highlight: ['P3: crashed', 'P3: Log'],
+      suggestions: [],
       look: ['P1.participant'],
       ask: 'restart',
     }),
-    step('end', 'What if the coordinator crashes?', {
-      at: { kind: 'runEnd' },
-      text: 'Only C sees all the votes.',
-      highlight: ['C'],
+    step('end', 'The coordinator crashes', {
+      at: { ms: 81 },
+      ...WITH_STATES,
+      text: 'All three participants have voted YES. C crashes before it sends a decision, and stays down.',
+      highlight: ['C: crashed'],
+      suggestions: [{ label: 'Reboot the coordinator', action: 'reboot', target: 'C' }],
       look: ['C.coordinator'],
       ask: 'blocking',
     }),
@@ -192,54 +136,39 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'restart',
-      question:
-        'All three vote YES. P3 then crashes, and reboots a second later. What does it do with the transaction?',
-      overrides: DEFAULT_RUN,
-      interventions: [
-        { time: 120_000_000, action: 'crash', target: 'P3' },
-        { time: 1_120_000_000, action: 'reboot', target: 'P3' },
-      ],
-      premise: [
-        { occurs: { kind: 'crash', entity: 'P3', after: P3_VOTES_YES } },
-        { occurs: C_COMMITS },
-      ],
+      question: 'P3 reboots a second later. What does it do with the transaction?',
+      run: 'participant-crash',
       reveal: {
-        from: P3_VOTES_YES,
-        to: { kind: 'decided', entity: 'P3/T*' },
-        highlight: ['P3: in doubt', 'P3: DECISION?', 'P3: log COMMIT'],
+        from: C_COMMITS,
+        to: FORGOTTEN,
+        highlight: ['P3: DECISION?', 'P3: log COMMIT'],
       },
       metric: 'participantState',
       choices: [
-        answer('It aborts: its log has no COMMIT record', '=', 'in-doubt-then-aborted'),
-        answer('It gets the decision from C, then commits', '=', 'in-doubt-then-committed'),
-        answer('Nothing: the crash erased the transaction', '=', 'nothing'),
+        answer('It asks C, and then commits', '=', 'in-doubt-then-committed'),
+        answer('It aborts: it logged no COMMIT', '=', 'in-doubt-then-aborted'),
+        answer('Nothing: the crash erased it', '=', 'nothing'),
       ],
       because:
-        'P3 finds PREPARED in its log, so it is still in doubt and may not decide alone. It locks x again and learns from C that the transaction committed.',
+        'P3 finds PREPARED in its log, so it is still in doubt and may not decide alone. It asks for the decision, and C answers COMMITTED from its own log.',
     },
     {
       id: 'blocking',
-      question:
-        'All three participants vote YES. C crashes before it sends a decision, and stays down. What do the participants do?',
-      overrides: DEFAULT_RUN,
-      interventions: [{ time: 120_000_000, action: 'crash', target: 'C' }],
-      premise: [{ occurs: { ...C_CRASHES, after: P3_VOTES_YES } }, { never: C_COMMITS }],
-      reveal: { from: { kind: 'commitBegun' }, to: { ms: 700 }, highlight: ['C', 'P*: in doubt'] },
+      question: 'What do the participants do?',
+      run: 'coordinator-crash',
+      reveal: { to: { ms: 700 }, highlight: ['P*: in doubt', 'P*: Lock x'] },
       metric: 'participantState',
       choices: [
-        answer('They commit: all of them voted YES', '=', 'committed'),
-        answer('They time out and abort', '=', 'aborted'),
+        answer('They commit, since all voted YES', '=', 'committed'),
+        answer('They abort after a timeout', '=', 'aborted'),
         answer('They wait, and keep their locks', '=', 'in-doubt'),
       ],
       because:
-        'Here C crashed before its COMMIT record reached the disk. The participants cannot know that, so either guess could contradict its log. Two-phase commit is a **blocking** protocol.',
+        'The participants cannot know whether C’s COMMIT record reached its disk, so either guess could contradict its log. They can only keep asking. Two-phase commit is a **blocking** protocol.',
     },
   ],
   invariants: ['one-decision', 'commit-after-prepared'],
-  suggestions: [
-    { label: 'Crash the coordinator now', action: 'crash', target: 'C' },
-    { label: 'Make P1 vote NO', set: { noVotes: 1, readOnly: 0 } },
-  ],
+  suggestions: [CRASH_C, VOTE_NO],
   outcomes: [
     outcome('The sites disagree', {
       when: [metricIs('decisionsDiffering', '>', 0)],
@@ -257,6 +186,19 @@ export const lesson: Lesson = {
       text: 'The decision never reaches a participant that has logged PREPARED. It cannot finish the transaction until it is running and can reach the coordinator.',
       lesson: 'coordinator-in-doubt',
     }),
+    outcome('A deadlock aborts both transactions', {
+      when: [DEADLOCK, { never: C_COMMITS }, { occurs: { kind: 'lockWaitsFor', nth: 2 } }],
+      text: 'Each transaction waited for a lock that the other held. The participants timed out and voted NO, so no update takes effect.',
+    }),
+    outcome('One NO aborts the transaction', {
+      when: [{ occurs: { kind: 'voted', where: { vote: 'no' } } }, { never: C_COMMITS }],
+      text: 'A participant that cannot commit votes NO. C never reaches the **commit point**, so no update takes effect on any machine.',
+    }),
+    outcome('A reader skips phase 2', {
+      when: [atLeast('readOnly', 1), { occurs: C_COMMITS }, AGREEMENT],
+      text: 'A participant that only read has nothing to commit or undo. It votes **read-only**, releases its lock and logs nothing.',
+      lesson: 'commit-bill',
+    }),
     outcome('The transaction still commits', {
       when: [{ occurs: C_COMMITS }, AGREEMENT],
       text: 'C reaches the **commit point**, and no machine decides otherwise.',
@@ -267,10 +209,15 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'One log record decides for all',
+    picture: { run: 'commit', from: BEGUN, at: FORGOTTEN, highlight: ['C: log COMMIT'] },
     text: 'Participants prepare and vote in phase 1, and one record in the coordinator’s log decides for all. The price is that they block while the coordinator is down.',
     today:
       'XA transactions and PostgreSQL’s PREPARE TRANSACTION. Spanner replicates the coordinator so that one crash does not block it.',
-    omits: 'Group commit, and operators resolving blocked transactions by hand.',
+    omits:
+      'The model has no group commit, and no operator resolves a blocked transaction by hand. Presumed abort needs no ACK for an ABORT, but here every request has a reply.',
+    sources:
+      'The protocol is two-phase commit with presumed abort, as in Camelot and in Lampson and Lomet’s account. The lesson’s coordinator calls the participants in parallel; by default it calls them one after another. The time of a forced write is a parameter, not a measurement.',
     next: 'coordinator-in-doubt',
   },
   challenges: [

@@ -3,8 +3,8 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message' },
   otherAnswers: [
-    { prediction: 'restart', parameters: { noVotes: 1 }, answer: /^Nothing/ },
-    { prediction: 'blocking', parameters: { transport: 'group' }, answer: /^They commit/ },
+    { prediction: 'restart', parameters: { noVotes: 1 }, answer: /^It aborts/ },
+    { prediction: 'blocking', parameters: { forceMs: 5 }, answer: /^They commit/ },
   ],
   outage: [
     {
