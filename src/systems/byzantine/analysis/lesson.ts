@@ -1,8 +1,7 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { ORDERS } from '../records.ts'
-
-const TONES = { attack: 'request', retreat: 'timer' } as const
+import { drawOrders, drawTree, TONES } from './lesson-figures.ts'
 
 function drawCost(lesson: Lesson, rounds: number): void {
   const sent = Array.from({ length: rounds }, (_, i) =>
@@ -34,9 +33,8 @@ export function describeLesson(lesson: Lesson): void {
     return { label: [order.toUpperCase(), ...signers].join(':'), tone: TONES[order] }
   })
   const generals = lesson.records('generalStarted')
-  const loyalLieutenants = generals.filter(
-    ({ general, loyalty }) => general > 1 && loyalty === 'loyal',
-  )
+  const lieutenants = generals.filter(({ general }) => general > 1)
+  const loyalLieutenants = lieutenants.filter(({ loyalty }) => loyalty === 'loyal')
   for (const { entity, general, loyalty } of generals) {
     lesson.role(entity, general === 1 ? 'commander' : 'lieutenant')
     lesson.status(0, entity, loyalty, loyalty === 'traitor' ? 'loss' : 'plain')
@@ -58,14 +56,18 @@ export function describeLesson(lesson: Lesson): void {
     lesson.mark(record, record.entity, `${record.order}s`, 'strong')
   }
   drawCost(lesson, round)
+  drawOrders(lesson, isSigned)
+  drawTree(lesson, round)
   lesson.figure('votes', (now) => ({
     type: 'table',
-    title: 'What each loyal lieutenant accepted in rounds 1 and 2',
-    columns: [...generals.map(({ host }) => `from ${host}`), 'Decision'],
+    title: 'What each believes that G1 said',
+    columns: [...lieutenants.map(({ host }) => `to ${host}`), 'Decision'],
     rows: loyalLieutenants.map(({ entity, host }) => {
       const own = now.past(accepted).filter((each) => each.entity === entity)
-      const votes = generals.map(({ general }): Chip => {
-        const vote = own.find(({ path }) => path === (general === 1 ? '1' : `1,${general}`))
+      const votes = lieutenants.map((each): Chip => {
+        const vote = own.find(
+          ({ path }) => path === (each.entity === entity ? '1' : `1,${each.general}`),
+        )
         return vote ? { text: vote.order.toUpperCase(), tone: TONES[vote.order] } : ''
       })
       const decision = now.past(decisions).find((each) => each.entity === entity)

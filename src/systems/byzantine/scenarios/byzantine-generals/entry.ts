@@ -18,6 +18,7 @@ export const entry: LibraryEntry = {
     'PBFT',
     'traitor',
   ],
+  code: ['byzantine/model/algorithms.ts', 'byzantine/model/general.ts'],
   moment: { step: 'lie', says: 'A traitor relays the opposite of its order.' },
   thumbnail: [
     machine(135, 22),

@@ -1,162 +1,142 @@
-import {
-  answer,
-  atLeast,
-  is,
-  type Lesson,
-  metricIs,
-  outcome,
-  step,
-} from '../../../../document/shorthand.ts'
+import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
 
 const DECIDED = { kind: 'generalDecided', nth: -1 }
-const THREE = {
-  algorithm: 'om',
-  n: 3,
-  m: 1,
-  commander: 'loyal',
-  traitors: 1,
-  strategy: 'split',
-  order: 'attack',
-}
-const VERDICTS = [
-  answer('G2 attacks, as ordered', '=', 'neither'),
-  answer('G2 retreats, against its order', '=', 'validity'),
-]
+const ORDERED = { kind: 'orderAccepted', where: { path: '1' }, nth: -1 }
+const ORDERS = { figures: ['orders'], show: { cards: false } }
+const RELAYED = { kind: 'orderAccepted', nth: -1 }
+const FALSE_COMMANDER = { commander: 'traitor', traitors: 0 }
+const TWINS = {
+  run: 'three',
+  at: RELAYED,
+  ...ORDERS,
+  highlight: ['G2'],
+  compare: { run: 'twin', at: RELAYED, highlight: ['G2'], place: 'right' },
+} as const
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'obey', title: 'One round', overrides: { ...FALSE_COMMANDER, m: 0 } },
+    { id: 'commander', title: 'The commander is the traitor', overrides: FALSE_COMMANDER },
+    { id: 'lieutenant', title: 'G4 is the traitor' },
+    { id: 'three', title: 'G3 is the traitor', overrides: { n: 3 } },
+    { id: 'twin', title: 'G1 is the traitor', overrides: { ...FALSE_COMMANDER, n: 3 } },
+    { id: 'signed', title: 'Signed messages', overrides: { n: 3, algorithm: 'sm' } },
+    { id: 'seven', title: 'Seven generals', overrides: { n: 7, m: 2, traitors: 2 } },
+  ],
   story: [
-    step('problem', 'The Byzantine generals problem', {
-      at: { ms: 0 },
-      text: 'A machine with a **Byzantine fault**, a traitor, may send anything. The loyal ones do not know who it is.\n\nAll loyal lieutenants must decide alike (**agreement**), and obey commander G1 if it is loyal (**validity**).',
-      highlight: ['G*'],
-    }),
-    step('order', 'Round 1: the commander’s order', {
-      at: { kind: 'orderAccepted', where: { path: '1' }, nth: -1 },
-      text: 'G1 sends an order to each lieutenant.\n\nA lieutenant cannot simply obey: a traitorous commander could tell one to attack and another to retreat.',
-      highlight: ['G1: *', 'G*: Order'],
-    }),
-    step('relay', 'Round 2: lieutenants relay the order', {
-      at: { kind: 'orderAccepted', where: { path: '1,2' }, nth: -1 },
-      when: [atLeast('m', 1)],
-      text: 'G2 tells the other lieutenants what the commander said. Each of them does the same in turn.',
-      highlight: ['G2: *'],
-    }),
-    step('lie', 'The traitor lies', {
-      at: { kind: 'orderAccepted', nth: -1 },
-      when: Object.entries({ ...THREE, n: 4 }).map(([key, value]) => is(key, value)),
-      text: 'G4 received ATTACK, but tells G2 that the order was RETREAT.\n\nThese are **oral messages**: G2 knows who sent each one, but cannot check what G4 was really told.',
-      highlight: ['RETREAT', 'traitor'],
-    }),
-    step('majority', 'Each lieutenant takes the majority', {
+    step('problem', 'A traitor divides the loyal generals', {
+      run: 'obey',
       at: DECIDED,
-      when: [is('algorithm', 'om')],
-      figure: 'votes',
-      text: 'Each row shows one loyal lieutenant’s votes and its decision. A tie or a missing message counts as RETREAT.\n\nFor m traitors, algorithm OM(m) settles each relayed vote by running OM(m − 1).',
-      highlight: ['G2'],
+      ...ORDERS,
+      text: 'A machine with a **Byzantine fault**, a traitor, may send anything. Here the lieutenants simply obey G1, and act differently.\n\nLoyal lieutenants must all decide alike (**agreement**), and must obey a loyal commander (**validity**).',
+      highlight: ['G3'],
+      suggestions: [],
     }),
-    step('signed', 'Only correctly signed orders count', {
+    step('relay', 'Relay the order, then take the majority', {
+      run: 'commander',
       at: DECIDED,
-      when: [is('algorithm', 'sm')],
-      figure: 'votes',
-      text: 'A lieutenant rejects any order with a bad signature. If exactly one value remains, it obeys. Otherwise it retreats.',
+      ...ORDERS,
+      figures: ['orders', 'votes'],
+      text: 'In a second round, each lieutenant tells the others what G1 said. The arrows show what reaches G2.\n\nAll three now hold the same votes, so they find the same **majority**. A tie or a missing message counts as RETREAT.',
       highlight: ['G2'],
+      suggestions: [],
+    }),
+    step('lie', 'A lying lieutenant is outvoted', {
+      run: 'lieutenant',
+      at: DECIDED,
+      ...ORDERS,
+      text: 'Now G1 is loyal, but G4 tells G2 that the order was RETREAT. These are **oral messages**: G2 cannot check what G4 was really told.\n\nThe two true votes outweigh the lie, so G2 attacks.',
+      highlight: ['RETREAT'],
     }),
     step('three', 'Are three generals enough?', {
-      at: DECIDED,
-      figure: 'votes',
-      text: 'Two loyal generals outnumber one traitor.',
+      at: RELAYED,
+      ...ORDERS,
+      text: 'Two loyal generals still outnumber the traitor. G2 is about to decide.',
+      highlight: ['G2'],
+      suggestions: [],
       ask: 'three',
     }),
-    step('twin', 'The commander may be the traitor', {
-      at: DECIDED,
-      figure: 'votes',
-      text: 'A tie still means RETREAT.',
-      ask: 'twin',
+    step('twin', 'G2 cannot tell who is lying', {
+      ...TWINS,
+      text: 'G2 receives the same messages in both runs. On the left, validity requires it to obey G1. But if lieutenants obeyed G1 in a tie, then on the right G2 would attack while G3 retreats.\n\nNo rule works in both runs.',
+      suggestions: [{ label: 'Add a fourth general', set: { n: 4 } }],
     }),
     step('signatures', 'Add signatures', {
-      at: DECIDED,
-      text: 'With **signed messages**, a relayed order carries the commander’s signature.',
+      at: ORDERED,
+      ...ORDERS,
+      text: 'With **signed messages**, a relayed order must carry the commander’s signature.',
+      highlight: ['ATTACK*'],
+      suggestions: [],
       ask: 'signatures',
     }),
-    step('cost', 'The cost of recursion', {
+    step('cost', 'Each further traitor costs a round', {
+      run: 'seven',
       at: DECIDED,
-      text: 'Each further round relays every message to all who have not yet handled it.',
-      figure: 'cost',
-      ask: 'cost',
+      figures: ['tree'],
+      show: { cards: false },
+      text: 'Two traitors require seven generals and three rounds. Every message is relayed to all who have not yet handled it.\n\nThis algorithm, OM(m) for m traitors, sends {metric:messagesSent@seven} messages here. The number grows exponentially with m.',
+      suggestions: [{ label: 'Sign the messages', set: { algorithm: 'sm' } }],
     }),
   ],
   predictions: [
     {
       id: 'three',
-      question:
-        'Three generals use oral messages. G1 orders ATTACK, and traitor G3 relays RETREAT. What does G2 do?',
-      overrides: THREE,
-      premise: [is('n', 3)],
-      metric: 'violatedConditionState',
-      choices: VERDICTS,
-      reveal: { to: DECIDED, figure: 'sequence', highlight: ['RETREAT', 'G2'] },
-      because:
-        'G2 has ATTACK from G1 and RETREAT from G3. The tie makes it retreat, which violates **validity**.',
-    },
-    {
-      id: 'twin',
-      question:
-        'Of three generals, only G1 is a traitor. It sends ATTACK to G2 and RETREAT to G3. Do they agree?',
-      overrides: { ...THREE, commander: 'traitor', traitors: 0 },
-      premise: [is('commander', 'traitor')],
+      question: 'Which condition will be violated?',
+      run: 'three',
       metric: 'violatedConditionState',
       choices: [
-        answer('Yes: both see a tie', '=', 'neither'),
-        answer('No: each obeys G1', '=', 'agreement'),
+        answer('Neither, since G2 obeys G1', '=', 'neither'),
+        answer('Agreement, since G2 and G3 differ', '=', 'agreement'),
+        answer('Validity, since G2 disobeys G1', '=', 'validity'),
       ],
-      reveal: { to: DECIDED, figure: 'votes', highlight: ['G2'] },
+      reveal: { to: DECIDED },
       because:
-        'G2 has exactly the same messages as when G3 lied. Obeying G1 in a tie would have helped then, but would violate agreement now: no rule works in both cases. Oral messages need **n > 3m**.',
+        'G2 has one vote for ATTACK and one for RETREAT. The tie makes it retreat, against the order of a loyal commander.',
     },
     {
       id: 'signatures',
-      question:
-        'Three generals sign their messages. G1 orders ATTACK, and traitor G3 relays RETREAT. What does G2 do?',
-      overrides: { ...THREE, algorithm: 'sm' },
-      premise: [is('algorithm', 'sm')],
+      question: 'G3 again tells G2 that the order was RETREAT. What does G2 do?',
+      run: 'signed',
       metric: 'violatedConditionState',
-      choices: VERDICTS,
-      reveal: { to: DECIDED, highlight: ['RETREAT*', 'bad signature', 'G2'] },
+      choices: [
+        answer('It attacks, as G1 ordered', '=', 'neither'),
+        answer('It retreats, because of the tie', '=', 'validity'),
+        answer('It cannot reach a decision', '=', 'none'),
+      ],
+      reveal: { to: DECIDED, highlight: ['*bad signature', 'G2'] },
       because:
-        'ATTACK:1:2 is signed by G1, then by G2. G3 cannot forge G1’s signature on RETREAT, so G2 rejects it. SM(m) works for any n ≥ m + 2.',
-    },
-    {
-      id: 'cost',
-      question: 'How many messages does OM(2) send among seven generals?',
-      overrides: { ...THREE, n: 7, m: 2, traitors: 2 },
-      premise: [is('n', 7)],
-      metric: 'messagesSent',
-      choices: [answer('36', '=', 36), answer('66', '=', 66), answer('156', '=', 156)],
-      reveal: { from: DECIDED, to: DECIDED, figure: 'cost' },
-      because:
-        'The three rounds take 6 + 6 × 5 + 6 × 5 × 4 messages. The cost grows exponentially with m.',
+        'G3 cannot forge G1’s signature on RETREAT, so G2 rejects the message. Only ATTACK remains. With signatures, three generals tolerate one traitor.',
     },
   ],
   invariants: ['interactive-consistency', 'generals-decide'],
   suggestions: [
-    { label: 'Make the commander the traitor', set: { commander: 'traitor', traitors: 0 } },
+    { label: 'Make G3 a second traitor', set: { traitors: 2 } },
     { label: 'Crash G3', action: 'crash', target: 'G3', at: { ms: 1 } },
     { label: 'Sign the messages', set: { algorithm: 'sm' } },
   ],
   outcomes: [
-    outcome('The loyal generals differ', {
+    outcome('The algorithm fails', {
       when: [metricIs('agreementViolations', '>', 0)],
-      text: 'A general that crashes, or whose message misses its round, counts as one more traitor. The algorithm tolerates only m of them, and with oral messages only if n > 3m.',
+      text: 'Agreement or validity is violated. A general that crashes, or whose message misses its round, counts as one more traitor. The algorithm tolerates only m of them, and with oral messages only if n > 3m.',
+    }),
+    outcome('Signatures expose every lie', {
+      when: [is('algorithm', 'sm'), metricIs('agreementViolations', '=', 0)],
+      text: 'A lieutenant rejects forged orders and relays each value only once. The generals sent {metric:messagesSent} messages.',
     }),
     outcome('No two loyal generals differ', {
       when: [metricIs('agreementViolations', '=', 0)],
-      text: 'Rounds end on a timeout, so no surviving general waits forever for a missing message.',
+      text: 'Agreement and validity both hold. With oral messages, that is guaranteed for up to m traitors among more than 3m generals.',
     }),
   ],
   takeaway: {
-    text: 'Tolerating m traitors takes m + 1 rounds and **3m + 1** generals. Signatures reduce that to m + 2 generals, provided that messages arrive on time.',
+    title: 'Three generals cannot tolerate one traitor',
+    picture: 'twin',
+    text: 'With oral messages, tolerating m traitors takes m + 1 rounds and **3m + 1** generals. Signatures reduce that to m + 2 generals, provided that messages arrive on time.',
     today: 'Flight control computers, PBFT and proof-of-stake blockchains.',
-    omits: 'Real cryptography (the signatures are toys), clock drift and asynchronous networks.',
+    omits:
+      'The signatures are not real cryptography. Clocks do not drift, and rounds are synchronous.',
+    sources:
+      'The algorithms OM(m) and SM(m) and the two runs with three generals follow Lamport, Shostak and Pease, “The Byzantine Generals Problem” (1982). The two runs illustrate the lower bound; they do not prove it.',
     next: 'two-phase-commit',
   },
 }

@@ -30,7 +30,16 @@ export const settings: TestSettings = {
       claim: `round ${m + 1} spreads an order that ${m} traitors reveal late`,
       metric: 'agreementViolations',
       effect: 'lowers' as const,
-      with: { parameters: { algorithm: 'sm', strategy: 'late', commander: 'traitor', traitors: m - 1, n: m + 2, m } },
+      with: {
+        parameters: {
+          algorithm: 'sm',
+          strategy: 'late',
+          commander: 'traitor',
+          traitors: m - 1,
+          n: m + 2,
+          m,
+        },
+      },
       without: { parameters: { m: m - 1 } },
     })),
     {
@@ -56,9 +65,7 @@ export const settings: TestSettings = {
     },
   ],
   otherAnswers: [
-    { prediction: 'three', parameters: { n: 4 }, answer: /attacks/ },
-    { prediction: 'twin', parameters: { m: 0 }, answer: /^No/ },
+    { prediction: 'three', parameters: { n: 4 }, answer: /^Neither/ },
     { prediction: 'signatures', parameters: { algorithm: 'om' }, answer: /retreats/ },
-    { prediction: 'cost', parameters: { algorithm: 'sm' }, answer: /^36/ },
   ],
 }

@@ -1,0 +1,107 @@
+/** The paper's figures: who told one lieutenant what, and the tree of relayed messages. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Edge, Figure, Place } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+import { ORDERS } from '../records.ts'
+
+export const TONES = { attack: 'request', retreat: 'timer' } as const
+
+/** The lieutenant whose view is drawn. */
+const OBSERVER = 2
+
+/** The commander is at the apex, and the lieutenants are on an arch, so that no arrow passes through one. */
+function placeOf(general: number, count: number): Place {
+  if (general === 1) return [0, 0]
+  const x = (2 * (general - 2)) / Math.max(1, count - 2) - 1
+  return [x, 0.62 + 0.38 * x * x]
+}
+
+/** The commander's orders, and what the other lieutenants relay to one of them. */
+export function drawOrders(lesson: Lesson, isSigned: boolean): void {
+  const generals = lesson.records('generalStarted').toSorted((a, b) => a.general - b.general)
+  const hostOf = (general: number): string => generals[general - 1]?.host ?? ''
+  const observer = hostOf(OBSERVER)
+  const arrows = lesson.records('orderAccepted', 'orderRejected').flatMap((record) => {
+    const { index, host: to } = record
+    if (record.type === 'orderRejected') {
+      if (to !== observer) return []
+      const packet = lesson.packets.findLast(({ arrivals }) =>
+        arrivals.some((each) => each.at <= index && hostName(lesson.trace, each.to) === to),
+      )
+      const label = `${ORDERS[packet?.field('data', 0) ?? 0]?.toUpperCase()}, ${record.reason}`
+      const edge: Edge = { from: hostOf(record.sender), to, label, tone: 'loss' }
+      return [{ index, edge, vote: [] }]
+    }
+    const path = record.path.split(',').map(Number)
+    if (path.length > (to === observer ? 2 : 1)) return []
+    const order = record.order.toUpperCase()
+    const label = isSigned ? `${order}, signed ${path.map(hostOf).join(', ')}` : order
+    const edge: Edge = { from: hostOf(path.at(-1) ?? 1), to, label, tone: TONES[record.order] }
+    return [{ index, edge, vote: to === observer ? [order] : [] }]
+  })
+  const decisions = lesson.records('generalDecided')
+  lesson.figure('orders', (now) => {
+    const drawn = now.past(arrows)
+    const votes = drawn.flatMap(({ vote }) => vote)
+    return {
+      type: 'graph',
+      title: `${observer} holds ${votes.join(', ') || 'no order yet'}`,
+      nodes: generals.map(({ general, host: id, loyalty }) => {
+        const at = placeOf(general, generals.length)
+        const label = general === 1 ? `Commander ${id}` : id
+        if (loyalty === 'traitor') return { id, at, label, note: 'traitor', tone: 'loss' }
+        const decision = now.past(decisions).find(({ host }) => host === id && general > 1)
+        return decision
+          ? { id, at, label, note: `${decision.order}s`, tone: TONES[decision.order] }
+          : { id, at, label, note: 'loyal' }
+      }),
+      edges: drawn.map(({ edge }) => edge),
+    }
+  })
+}
+
+/** One branch of each round is opened, and the others are counted. */
+export function drawTree(lesson: Lesson, rounds: number): void {
+  const sent = lesson.records('orderSent')
+  let branch = '1'
+  const levels = Array.from({ length: rounds }, (_, i) => {
+    const all = sent.filter(({ path }) => path.split(',').length === i + 1)
+    const level = { all, branch, opened: all.filter(({ path }) => path === branch) }
+    branch += `,${level.opened[(level.opened.length - 1) >> 1]?.recipient}`
+    return level
+  })
+  const widest = levels[0]?.opened.length ?? 0
+  lesson.figure('tree', (now): Figure => {
+    const children = levels.flatMap(({ branch, opened }, round) =>
+      now.past(opened).map(({ recipient }, i) => ({
+        id: `${branch},${recipient}`,
+        parent: branch,
+        label: `G${recipient}`,
+        at: [i - (opened.length - 1) / 2, round + 1] as const,
+      })),
+    )
+    const ids = new Set(['1', ...children.map(({ id }) => id)])
+    const edges = children
+      .filter(({ parent }) => ids.has(parent))
+      .map(({ id, parent }): Edge => ({ from: parent, to: id, tone: 'request', bend: 0 }))
+    return {
+      type: 'graph',
+      title: 'Messages in each round, with one branch opened',
+      nodes: [{ id: '1', label: 'G1', at: [0, 0] as const }, ...children].map((node) => ({
+        ...node,
+        tone: edges.some(({ from }) => from === node.id) ? 'request' : 'plain',
+      })),
+      edges,
+      captions: levels.map(({ all, opened }, round) => {
+        const count = now.past(all).length
+        const groups = count / opened.length
+        const product =
+          groups > 1 && Number.isInteger(groups) ? `${groups} × ${opened.length} = ` : ''
+        return {
+          at: [widest / 2 + 1.5, round + 1],
+          text: `${product}${count} in round ${round + 1}`,
+        }
+      }),
+    }
+  })
+}
