@@ -1,8 +1,8 @@
 /** Replication in the Lesson view: versions on the replicas, and who took part in each operation. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
-
 import { hostName } from '../../../analysis/names.ts'
+import { drawQuorumSets, type Operation } from './quorum-sets.ts'
 
 interface Newest {
   readonly committed: number
@@ -71,11 +71,27 @@ function resultOf(record: Ending, anomaly: string | undefined): Exclude<Chip, st
   return { text: `read v${record.version}`, tone: 'reply' }
 }
 
+function outlineOf(record: Ending, anomaly: string | undefined): Pick<Operation, 'label' | 'tone'> {
+  const { type, host, copies } = record
+  if (type === 'copyWriteCommitted')
+    return { label: `write of v${record.version}, W = ${copies}`, tone: 'request' }
+  if (type === 'copyReadEnded')
+    return {
+      label: `${host} reads ${anomaly ? `${anomaly} ` : ''}v${record.version}, R = ${copies}`,
+      tone: anomaly ? 'loss' : 'reply',
+    }
+  const operation = type === 'copyReadRefused' ? `${host}’s read` : 'write'
+  return { label: `${operation} fails: only ${copies} of ${record.quorum}`, tone: 'loss' }
+}
+
 function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
   const rows: { index: number; label: string; cells: Chip[] }[] = []
   const replies = new Map<string, Map<string, Chip>>()
   const readers = new Set(lesson.processes('copy-client'))
   const anomalies = anomaliesOf(lesson)
+  const writes: Operation[] = []
+  const reads: Operation[] = []
+  const begun = new Map<string, number>()
   let stored = new Map<string, Chip>()
   for (const record of lesson.records(
     'copyReadBegun',
@@ -88,8 +104,10 @@ function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
     'copyWriteRefused',
   )) {
     const { type, host, index } = record
-    if (type === 'copyReadBegun') replies.set(host, new Map())
-    else if (type === 'copyWriteBegun') stored = new Map()
+    if (type === 'copyReadBegun') {
+      replies.set(host, new Map())
+      begun.set(host, index)
+    } else if (type === 'copyWriteBegun') stored = new Map()
     else if (type === 'copyStored')
       stored.set(host, { text: `stored v${record.version}`, tone: 'strong' })
     else if (type === 'copyServed') {
@@ -100,6 +118,15 @@ function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
       // A client whose UPDATE timed out contacted no replica.
       const writers = type === 'copyWriteRefused' && record.quorum === 0 ? undefined : stored
       const involved = type.startsWith('copyRead') ? replies.get(host) : writers
+      const operations = type.startsWith('copyRead') ? reads : writes
+      if (involved)
+        operations.push({
+          ...outlineOf(record, anomalies.get(index)),
+          members: [...involved.keys()],
+          begun: type === 'copyReadEnded' ? (begun.get(host) ?? 0) : index,
+          index,
+          client: host,
+        })
       rows.push({
         index,
         label: `${rows.length + 1}. ${host}`,
@@ -109,6 +136,7 @@ function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
       lesson.mark(record, host, result.text, result.tone)
     }
   }
+  drawQuorumSets(lesson, replicas, writes, reads)
   lesson.figure('quorums', ({ past }) => ({
     type: 'table',
     title: 'Replicas used by each operation',
@@ -136,6 +164,8 @@ export function describeLesson(lesson: Lesson): void {
     )
   for (const record of lesson.records('diskReplaced', 'diskLost'))
     lesson.row(record, record.host, 'Disk', [], { durable: true })
+  for (const record of lesson.records('copyStored'))
+    lesson.mark(record, record.host, `store v${record.version}`, 'strong')
   const states = lesson.records('change:copyState').filter(({ after }) => after !== 'away')
   if (states.some(({ after }) => after !== 'serving'))
     for (const record of states)

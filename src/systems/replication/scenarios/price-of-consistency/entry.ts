@@ -36,6 +36,7 @@ export const entry: LibraryEntry = {
     'Dynamo',
     'fault tolerance',
   ],
+  code: ['replication/model/copies/reader.ts', 'replication/model/copies/writer.ts'],
   moment: {
     step: 'they-meet',
     says: 'The read quorum overlaps the write quorum at S3, which has the newest version.',

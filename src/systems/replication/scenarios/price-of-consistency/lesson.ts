@@ -1,7 +1,6 @@
 import {
   answer,
   answerBetween,
-  atMost,
   is,
   type Lesson,
   metricIs,
@@ -9,265 +8,160 @@ import {
   step,
 } from '../../../../document/shorthand.ts'
 
-const QUORUM = is('scheme', 'quorum')
-const AVAILABLE = is('scheme', 'available-copies')
-const LAZY = is('scheme', 'lazy')
-const WRITES = atMost('readPercent', 80)
-const MIXED = is('readPercent', 80)
-const CALM = is('happens', 'nothing')
-const FIVE = is('replicas', 5)
-const R3 = is('r', 3)
-const W3 = is('w', 3)
-const PARTITIONED = is('happens', 'partition')
-const ONE = is('happens', 'one-crashes')
-const TWO = is('happens', 'two-crash')
-const BACK = is('happens', 'comes-back')
-const EMPTY = is('happens', 'comes-back-empty')
-const CATCH_UP = is('catchUp', 'on')
+const PARALLEL = { fanOut: 'parallel' }
+const COMMITTED = { kind: 'copyWriteCommitted' }
+/** B's first read overlaps the first write, and its second follows it. */
+const B_READS = { kind: 'copyReadEnded', entity: 'B/file', nth: 2 }
+/** A's first read fails during the partition. */
+const A_BEGINS = { kind: 'copyReadBegun', entity: 'A/file', nth: 2 }
+const A_READS = { kind: 'copyReadEnded', entity: 'A/file' }
+const SETS = { figures: ['overlap'], show: { cards: false } }
+const A_AND_QUORUM = { machines: ['A', 'S*'], lanes: ['A', 'S1', 'S2', 'S3'], network: false }
+/** The partition begins between the two rounds of the first write. */
+const S1_ALONE = [
+  { time: 206_200_000, action: 'cut', target: 'cable', amount: 125 },
+  { time: 1_050_000_000, action: 'heal', target: 'cable' },
+]
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'single', title: 'R = 1, W = 1', overrides: { ...PARALLEL, r: 1, w: 1 } },
+    { id: 'majority', title: 'Majorities: R = 3, W = 3', overrides: PARALLEL },
+    { id: 'small', title: 'R = 3, W = 2', overrides: { ...PARALLEL, w: 2 } },
+    {
+      id: 'all',
+      title: 'Read one, write all: R = 1, W = 5',
+      overrides: { ...PARALLEL, r: 1, w: 5 },
+    },
+    { id: 'partition', title: 'A partition', overrides: { ...PARALLEL, happens: 'partition' } },
+    { id: 'partial', title: 'Without write-back', overrides: PARALLEL, interventions: S1_ALONE },
+    {
+      id: 'write-back',
+      title: 'With write-back',
+      overrides: { ...PARALLEL, writeBack: 'on' },
+      interventions: S1_ALONE,
+    },
+  ],
   story: [
-    step('one-file', 'One file, several replicas', {
-      at: { ms: 0 },
-      text: 'Each of N = {switch:replicas} **replicas** stores the file with a version number, now v0. Client A contacts them starting at S1, client B from the other end.\n\nHow many must a read or a write contact, so that a read finds the latest write?',
-      highlight: ['S*: Disk'],
+    step('one-file', 'A read can miss a write', {
+      run: 'single',
+      at: B_READS,
+      ...SETS,
+      text: 'Five **replicas** store a file with a version number. Client A writes v1 to S1 alone. Client B then reads S5 alone, and gets the **stale** v0.\n\nHow many replicas must a write (W) and a read (R) use?',
+      highlight: ['S5'],
+      suggestions: [],
     }),
-    step('numbers', 'A write first finds the latest version', {
-      at: { ms: 208 },
-      when: [QUORUM, WRITES, R3],
-      text: 'All writes pass through one writer on A. It asks R = {switch:r} replicas for their version numbers and picks the next higher one.',
-      highlight: ['VERSION?'],
+    step('committed', 'A write goes to a write quorum', {
+      run: 'majority',
+      from: { kind: 'copyWriteBegun' },
+      at: COMMITTED,
+      show: A_AND_QUORUM,
+      text: 'A first asks for the current version number, v0, and then sends the file as v1.\n\nThe write **commits** once W = 3 replicas have stored it. They are its **write quorum**. S4 and S5 keep v0.',
+      highlight: ['WRITE v1', 'S1: Disk', 'S2: Disk', 'S3: Disk'],
     }),
-    step('down', 'S1 crashes', {
-      at: { kind: 'crash', entity: 'S1' },
-      when: [ONE],
-      text: 'Requests to S1 now time out. An operation succeeds only if enough other replicas answer.',
-      highlight: ['S1'],
+    step('they-meet', 'The read quorum overlaps the write quorum', {
+      run: 'majority',
+      at: B_READS,
+      ...SETS,
+      text: 'B asks a **read quorum** of R = 3 replicas and takes the highest version. Only S3 has v1, but one is enough.\n\nBecause **R + W > N**, every read quorum shares a replica with every write quorum.',
+      highlight: ['S3'],
     }),
-    step('two-down', 'Two replicas crash', {
-      at: { kind: 'crash', entity: 'S2' },
-      when: [TWO, FIVE],
-      text: 'Three replicas remain. Any operation that needs more than three will fail.',
-      highlight: ['S1', 'S2'],
-    }),
-    step('cut', 'The network is partitioned', {
-      at: { kind: 'cableCut' },
-      when: [PARTITIONED, FIVE],
-      text: 'A can reach S1, S2 and S3; B only S4 and S5. Neither can tell the **partition** from crashes.',
-      highlight: ['partition'],
-    }),
-    step('committed', 'A write quorum stores the version', {
-      at: { kind: 'copyWriteCommitted' },
-      when: [QUORUM, WRITES],
-      text: 'The write **commits** once W = {switch:w} replicas have stored v1 on disk and sent an ACK. They are its **write quorum**. A read that overlaps the write may still return v0.',
-      highlight: ['WRITE v1', 'ACK', 'wrote v1'],
-    }),
-    step('all-up', 'Available copies: write to all that answer', {
-      at: { kind: 'copyWriteCommitted' },
-      when: [AVAILABLE, WRITES],
-      text: 'The writer sends v1 to every replica, so a read needs only one. A replica that is merely unreachable misses the write and serves stale data.',
-      highlight: ['WRITE v1'],
-    }),
-    step('one-is-enough', 'Lazy replication: write to one', {
-      at: { kind: 'copyWriteCommitted' },
-      when: [LAZY, WRITES],
-      text: 'The write commits at one replica, which propagates it later. Until then a read at another replica is **stale**.',
-      highlight: ['WRITE v1'],
-    }),
-    step('they-meet', 'A read takes the highest version', {
-      at: { kind: 'copyReadEnded', entity: 'B/file', where: { version: 1 } },
-      when: [QUORUM, MIXED, CALM, FIVE, R3, W3],
-      text: 'B reads from a **read quorum** of R = 3. S5 and S4 reply v0, but S3 replies v1, so B returns v1.',
-      highlight: ['READ', 'S3: v1', 'read v1'],
-      look: ['B.far', 'S3.copy'],
-    }),
-    step('overlap', 'R + W > N: the quorums overlap', {
-      at: { kind: 'copyReadEnded', entity: 'A/file', where: { version: 1 } },
-      when: [QUORUM, MIXED, CALM, FIVE, R3, W3],
-      text: '3 + 3 > 5, so every read quorum shares at least one replica with every write quorum. For B that replica is S3.\n\nA smaller R makes reads cheaper, but then W must grow.',
-      highlight: ['S3', 'stored v1', '* B: v1'],
-      figure: 'quorums',
-    }),
-    step('refused', 'The minority side is unavailable', {
-      at: { kind: 'copyReadRefused', entity: 'B/file' },
-      when: [QUORUM, PARTITIONED, FIVE, R3, W3],
-      text: 'B reaches two replicas but needs three. Its read fails instead of returning data that may be stale.',
-      highlight: ['read failed'],
-    }),
-    step('back', 'S1 restarts with its old disk', {
-      at: { kind: 'copyFound', entity: 'S1/copy', nth: 2 },
-      when: [BACK],
-      text: 'S1 cannot tell from its disk which writes it has missed. In a quorum its version number exposes it; read alone, it looks current.',
-      highlight: ['S1: Disk'],
-    }),
-    step('empty', 'S3 restarts with an empty disk', {
-      at: { kind: 'copyFound', entity: 'S3/copy', where: { state: 'forgotten' } },
-      when: [EMPTY, FIVE],
-      text: 'S3 has lost versions that it acknowledged. If it answers before catching up, overlapping quorums no longer guarantee a current read.',
-      highlight: ['S3: Disk'],
-    }),
-    step('caught-up', 'S1 catches up', {
-      at: { kind: 'copyCaughtUp', entity: 'S1/copy', nth: 2 },
-      when: [AVAILABLE, BACK, CATCH_UP, WRITES],
-      text: 'S1 has asked the writer for the latest committed version and fetched it. Only now does it serve reads.',
-      highlight: ['LATEST?', 'S1: Disk'],
-    }),
-    step('smaller', 'Can the quorums be smaller?', {
-      at: { kind: 'runEnd' },
-      text: 'Reads in this run that missed a committed write: **{metric:staleReads}**.',
-      highlight: ['Replicas*'],
-      figure: 'quorums',
+    step('smaller', 'Can the write quorum be smaller?', {
+      at: COMMITTED,
+      ...SETS,
+      text: 'Now W = 2, and R is still 3. A always starts at S1, and B at S5.',
+      suggestions: [],
       ask: 'miss',
     }),
+    step('overlap', 'Cheaper reads need larger writes', {
+      run: 'majority',
+      at: B_READS,
+      ...SETS,
+      compare: { run: 'all', at: B_READS, highlight: ['S5'], place: 'right' },
+      text: 'Both choices satisfy R + W > N. With R = 1, a read asks one replica instead of three.\n\nBut then a write needs all five, so a single crash stops all writes. Majorities tolerate two crashes.',
+      highlight: ['S3'],
+      suggestions: [
+        { label: 'Crash two replicas', set: { happens: 'two-crash' } },
+        { label: 'Write to all, and crash S1', set: { r: 1, w: 5, happens: 'one-crashes' } },
+      ],
+    }),
+    step('refused', 'Only one side of a partition can work', {
+      run: 'partition',
+      at: { kind: 'copyReadRefused', entity: 'B/file' },
+      figures: ['overlap'],
+      text: 'A reaches three replicas and writes v2. B reaches only two, so its read fails instead of returning stale data.\n\nThe second rule, **W > N/2**, makes any two write quorums overlap. Two sides can never both write.',
+      highlight: ['partition', 'B'],
+      suggestions: [{ label: 'Use available copies', set: { scheme: 'available-copies' } }],
+    }),
     step('partial', 'A write can fail halfway', {
-      at: { kind: 'runEnd' },
-      text: 'A write that misses its quorum is not rolled back, so its **outcome is unknown**.',
+      at: A_READS,
+      ...SETS,
+      text: 'R = W = 3. A write of v1 reached only S1 and failed, but it is not undone. A has just read v1.',
       highlight: ['S1'],
-      figure: 'quorums',
+      suggestions: [],
       ask: 'inversion',
     }),
-    step('write-back', 'Read write-back', {
-      at: { kind: 'runEnd' },
-      text: 'With **read write-back**, a reader stores its result at W replicas before it returns.',
-      highlight: ['Replicas*'],
-      figure: 'quorums',
-      ask: 'write-back',
+    step('write-back', 'A reader completes the write', {
+      run: 'write-back',
+      from: A_BEGINS,
+      at: A_READS,
+      show: A_AND_QUORUM,
+      text: 'With **read write-back**, A copies v1 to S2 and S3 before it returns v1. A full write quorum now has v1, so every later read finds it.\n\nThe price is a second round of messages in such a read.',
+      highlight: ['WRITE-BACK v1'],
+      suggestions: [],
     }),
   ],
   predictions: [
     {
       id: 'miss',
-      question: 'N = 5, R = 3 and W = 2. Writes go to S1 and S2. Which reads are stale?',
-      overrides: {
-        scheme: 'quorum',
-        replicas: 5,
-        r: 3,
-        w: 2,
-        happens: 'nothing',
-        readPercent: 80,
-        fanOut: 'sequential',
-        writeBack: 'off',
-      },
-      premise: [
-        { occurs: { kind: 'copyWriteCommitted', where: { copies: 2 } } },
-        {
-          occurs: {
-            kind: 'copyReadEnded',
-            entity: 'B/file',
-            after: { kind: 'copyWriteCommitted' },
-          },
-        },
-      ],
+      question: 'How many of B’s later reads are stale?',
+      run: 'small',
       metric: 'staleReads',
       choices: [
-        answer('None', '=', 0),
-        answerBetween('Nearly all of B’s, none of A’s', 1, 8),
-        answerBetween('Most reads of both clients', 9, 16),
+        answer('None, since B asks a majority', '=', 0),
+        answer('One, until the replicas catch up', '=', 1),
+        answer('All, since B misses the writes', '>', 1),
       ],
       because:
-        'R + W = N, so the quorums need not overlap. S1 and S2 store v1, while B reads S5, S4 and S3 and returns v0.',
-      reveal: {
-        from: { kind: 'copyWriteBegun' },
-        to: { kind: 'copyReadEnded', entity: 'B/file', after: { kind: 'copyWriteCommitted' } },
-        highlight: ['stored v1', 'read stale v0'],
-        figure: 'quorums',
-      },
+        'R + W = 5 is not greater than N, so the quorums need not overlap. Every write goes to S1 and S2, while B reads S3, S4 and S5.',
+      reveal: { to: B_READS },
     },
     {
       id: 'inversion',
-      question:
-        'R = W = 3. During a partition v1 reaches only S1. After it heals, A reads v1. What can B read next?',
-      overrides: {
-        scheme: 'quorum',
-        replicas: 5,
-        r: 3,
-        w: 3,
-        happens: 'nothing',
-        readPercent: 80,
-        fanOut: 'sequential',
-        writeBack: 'off',
-      },
-      interventions: [
-        { time: 215000000, action: 'cut', target: 'cable', amount: 125 },
-        { time: 1050000000, action: 'heal', target: 'cable' },
-      ],
-      premise: [
-        { occurs: { kind: 'copyWriteRefused', entity: 'A/file' } },
-        {
-          occurs: {
-            kind: 'copyReadEnded',
-            entity: 'A/file',
-            where: { version: 1 },
-            after: { kind: 'copyWriteRefused', entity: 'A/file' },
-          },
-        },
-      ],
+      question: 'Which of the next reads return the older v0?',
+      run: 'partial',
       metric: 'readInversions',
-      choices: [answer('Only v1 or newer', '=', 0), answer('The older v0', '>', 0)],
+      choices: [
+        answerBetween('The reads of B, but not of A', 1, 2),
+        answer('None, because R + W > N', '=', 0),
+        answer('The reads of both clients', '>', 2),
+      ],
       because:
         'B’s quorum does not include S1, so B reads v0 after A has read v1. That violates **linearizability**. R + W > N protects only writes that reached a full quorum.',
       reveal: {
-        from: { kind: 'copyWriteRefused', entity: 'A/file' },
-        to: {
-          kind: 'copyReadEnded',
-          entity: 'B/file',
-          after: { kind: 'copyReadEnded', entity: 'A/file', where: { version: 1 } },
-        },
-        highlight: ['stored v1', 'read v1', 'read older v0'],
-        figure: 'quorums',
-      },
-    },
-    {
-      id: 'write-back',
-      question:
-        'The same write fails, but now with write-back. Once A’s read has returned v1, what can a new read return?',
-      overrides: {
-        scheme: 'quorum',
-        replicas: 5,
-        r: 3,
-        w: 3,
-        happens: 'nothing',
-        readPercent: 80,
-        fanOut: 'sequential',
-        writeBack: 'on',
-      },
-      interventions: [
-        { time: 215000000, action: 'cut', target: 'cable', amount: 125 },
-        { time: 1050000000, action: 'heal', target: 'cable' },
-      ],
-      premise: [
-        { occurs: { kind: 'copyWriteRefused', entity: 'A/file' } },
-        {
-          occurs: {
-            kind: 'copyReadEnded',
-            entity: 'A/file',
-            where: { version: 1 },
-            after: { kind: 'copyWriteRefused', entity: 'A/file' },
-          },
-        },
-      ],
-      metric: 'readInversions',
-      choices: [answer('Only v1 or newer', '=', 0), answer('The older v0', '>', 0)],
-      because:
-        'A’s read write-back completes the failed write. Three replicas have v1 before A returns it, so every later read quorum finds it. The price is a second round in such reads.',
-      reveal: {
-        from: { kind: 'copyWriteRefused', entity: 'A/file' },
-        to: { kind: 'copyReadEnded', entity: 'A/file', where: { version: 1 } },
-        highlight: ['WRITE-BACK v1', 'read v1'],
-        figure: 'sequence',
+        to: { kind: 'copyReadEnded', entity: 'B/file', after: A_READS },
+        figures: ['reads'],
       },
     },
   ],
   invariants: ['reads-latest', 'linearizable', 'replica-operations-finish'],
   suggestions: [
-    { label: 'Crash S1', action: 'crash', target: 'S1', at: { ms: 300 } },
+    { label: 'Crash S3', action: 'crash', target: 'S3', at: { ms: 300 } },
     { label: 'Partition the network', set: { happens: 'partition' } },
     { label: 'Use lazy replication', set: { scheme: 'lazy' } },
   ],
   outcomes: [
+    outcome('Lazy replication serves stale data', {
+      when: [is('scheme', 'lazy'), metricIs('staleReads', '>', 0)],
+      text: 'A write commits at one replica, which propagates it later. Until then a read at another replica is **stale**. That happened to {metric:staleReads} of the reads.',
+    }),
+    outcome('Available copies serves stale data', {
+      when: [is('scheme', 'available-copies'), metricIs('staleReads', '>', 0)],
+      text: 'This protocol writes to all replicas that answer, and reads one. A replica that has missed a write but still serves reads returns **stale** data.',
+    }),
     outcome('A read missed a committed write', {
       when: [metricIs('staleReads', '>', 0)],
-      text: 'None of the replicas that answered had the latest committed version. Stale reads: {metric:staleReads}.',
+      text: 'None of the replicas that answered had the latest committed version. That happened to {metric:staleReads} of the reads.',
     }),
     outcome('Reads went back in time', {
       when: [metricIs('readInversions', '>', 0)],
@@ -288,9 +182,14 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    text: 'With R + W > N every read sees the last committed write. Linearizability needs more: a read must write its result back to a quorum.',
+    title: 'Quorums must overlap',
+    picture: { run: 'majority', at: B_READS, ...SETS, highlight: ['S3'] },
+    text: 'With **R + W > N**, every read meets the last committed write. With **W > N/2**, every write does too. Linearizability also needs reads to write their result back.',
     today: 'Cassandra and other Dynamo-style stores let you choose R and W, and use read repair.',
-    omits: 'Concurrent writers and weighted votes. One writer orders all writes.',
+    omits:
+      'Every replica has one vote. One writer on A orders all writes, so this model has no conflicting versions even if W ≤ N/2; with several writers it would.',
+    sources:
+      'The two quorum rules are from Gifford, “Weighted Voting for Replicated Data” (1979), and read write-back is from Attiya, Bar-Noy and Dolev (1995). The costs are counted in the simulation, not compared with published measurements.',
     next: 'immutable-versions',
   },
   challenges: [
