@@ -1,5 +1,6 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Bars, Tone } from '../../../analysis/lesson/figure.ts'
+import { addWindowFigure } from './window-figure.ts'
 
 const TONES: readonly Tone[] = ['request', 'reply', 'group', 'timer', 'strong', 'plain']
 const STATE_TONES: Readonly<Record<string, Tone>> = {
@@ -9,6 +10,7 @@ const STATE_TONES: Readonly<Record<string, Tone>> = {
   broken: 'loss',
 }
 const ROWS_MAX = 7
+const PIECES_MAX = 12
 
 type Row = Bars['rows'][number] & { readonly index: number }
 
@@ -41,24 +43,28 @@ function addFigures(lesson: Lesson): void {
   const add = (name: string, title: string, rows: readonly Row[]): void =>
     lesson.figure(name, (now) => ({ type: 'bars', title, unit: 'B', rows: now.past(rows) }))
   add('writes', 'The writes, in bytes', rowsOf(writes, writes, 'write '))
-  add(
-    'packets',
-    'The writes (w1, w2, …) in each packet',
-    rowsOf(
-      writes,
-      lesson.records('packetFilled').filter(({ entity }) => entity === writer),
-      'DATA #',
-    ),
-  )
-  add(
-    'reads',
-    'The writes (w1, w2, …) in each read',
-    rowsOf(
-      writes,
-      lesson.records('linkRead').filter(({ entity }) => entity === reader),
-      'read ',
-    ),
-  )
+  const packets = lesson.records('packetFilled').filter(({ entity }) => entity === writer)
+  const reads = lesson.records('linkRead').filter(({ entity }) => entity === reader)
+  add('packets', 'The writes (w1, w2, …) in each packet', rowsOf(writes, packets, 'DATA #'))
+  add('reads', 'The writes (w1, w2, …) in each read', rowsOf(writes, reads, 'read '))
+  const cuts = [
+    ['writes', writes, 'request'],
+    ['packets', packets, 'group'],
+    ['reads', reads, 'reply'],
+  ] as const
+  lesson.figure('stream', (now) => ({
+    type: 'bars',
+    title: 'The same bytes, as written, sent and read',
+    unit: 'B',
+    rows: cuts.map(([label, pieces, tone]) => ({
+      label,
+      parts: now
+        .past<{ index: number; bytes: number }>(pieces.slice(0, PIECES_MAX))
+        .map(({ bytes }) => ({ value: bytes, tone })),
+    })),
+  }))
+  if (reads[0]) lesson.mark(reads[0], reads[0].host, 'first read')
+  addWindowFigure(lesson, 'link-writer')
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -69,7 +75,8 @@ export function describeLesson(lesson: Lesson): void {
     }
   lesson.nameMessages(({ type, field, program }) => {
     const tone = type === 'RESET' ? 'loss' : program === 'link-writer' ? 'request' : 'reply'
-    if (type === 'DATA') return { label: `DATA #${field('sequence')}`, tone, train: 'DATA' }
+    const train = program === 'link-writer' ? 'DATA' : 'REPLY'
+    if (type === 'DATA') return { label: `${train} #${field('sequence')}`, tone, train }
     return type === 'ACK' ? { label: type, tone, dashed: false } : { label: type, tone }
   })
   const isCircuit = lesson.records('linkCreated')[0]?.service === 'circuit'

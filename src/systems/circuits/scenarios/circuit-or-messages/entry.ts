@@ -22,6 +22,7 @@ export const entry: LibraryEntry = {
     'half-open connection',
     'buffer management',
   ],
+  code: ['circuits/model/link.ts', 'circuits/model/circuit.ts', 'circuits/model/message-link.ts'],
   moment: {
     step: 'packets',
     says: 'A circuit fills packets without regard to the boundaries of writes.',

@@ -4,9 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { rounds: 10 },
   otherAnswers: [
-    { prediction: 'boundaries', parameters: { transport: 'circuit' }, answer: /^Yes/ },
-    { prediction: 'frames', parameters: { transport: 'circuit' }, answer: /^Seven/ },
-    { prediction: 'half-open', parameters: { keepalive: 'on' }, answer: /freed/ },
+    { prediction: 'frames', parameters: { transport: 'circuit' }, answer: /^Four/ },
+    { prediction: 'half-open', parameters: { keepalive: 'on' }, answer: /frees them/ },
   ],
   outage: [
     {

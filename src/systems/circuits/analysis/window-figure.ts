@@ -1,0 +1,56 @@
+/** A sender's sliding window, as the packets that have reached it define it. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { CellRange, Chip } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+
+const CELLS_MAX = 18
+
+export function addWindowFigure(lesson: Lesson, program: string): void {
+  const { trace } = lesson
+  const [sender] = lesson.processes(program)
+  if (sender === undefined) return
+  const host = hostName(trace, sender)
+  const packets = lesson.packets.filter(({ exchange }) =>
+    trace.localName(exchange).startsWith('link'),
+  )
+  const sent = packets
+    .filter(({ type, from }) => type === 'DATA' && hostName(trace, from) === host)
+    .map(({ sent: index, field }) => ({ index, sequence: field('sequence') }))
+  const heard = packets
+    .flatMap(({ arrivals, field }) =>
+      arrivals
+        .filter(({ to, lost }) => !lost && hostName(trace, to) === host)
+        .map(({ at }) => ({ index: at, expected: field('expected'), credit: field('credit') })),
+    )
+    .sort((a, b) => a.index - b.index)
+  const highest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0)
+  const total = highest(sent.map(({ sequence }) => sequence))
+  lesson.figure('window', (now) => {
+    const latest = now.past(heard, CELLS_MAX)
+    const acknowledged = Math.min(total, highest(latest.map(({ expected }) => expected - 1)))
+    const credit = highest(latest.map((each) => each.credit))
+    const last = highest(now.past(sent).map(({ sequence }) => sequence))
+    const skipped = Math.max(0, Math.min(total - CELLS_MAX, acknowledged - 2))
+    const length = Math.min(total, CELLS_MAX)
+    const range = (after: number, to: number, label: string): CellRange[] => {
+      const cells = { from: Math.max(0, after - skipped), to: Math.min(length, to - skipped) - 1 }
+      return cells.from <= cells.to ? [{ ...cells, label }] : []
+    }
+    const cells = Array.from({ length }, (_, i): Chip => {
+      const number = skipped + i + 1
+      const tone = number <= acknowledged ? 'reply' : number <= last ? 'request' : 'plain'
+      return { id: `${number}`, text: `${number}`, tone }
+    })
+    const captions = [
+      ...range(0, acknowledged, 'acknowledged'),
+      ...range(acknowledged, last, 'sent'),
+      ...range(Math.max(last, credit), total, 'must wait'),
+    ]
+    return {
+      type: 'slots',
+      title: `${host}’s packets`,
+      ...(length > 8 ? { wrap: Math.min(8, Math.max(4, heard[0]?.credit ?? 0)) } : {}),
+      rows: [{ cells, outlines: range(acknowledged, credit, 'window'), captions }],
+    }
+  })
+}
