@@ -1,16 +1,16 @@
 import type { Lesson, MessageStyle, Packet } from '../../../analysis/lesson/description.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
-import { capital, hostName } from '../../../analysis/names.ts'
+import { hostName } from '../../../analysis/names.ts'
 import { length } from '../../../analysis/numbers.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { addWindowFigure } from '../../circuits/analysis/window-figure.ts'
+import { addFirewallFigure, addProtocolsFigure } from './site-figures.ts'
 
 const LOCAL_NAMES: Readonly<Record<string, string | null>> = {
   GETPID: 'LOCATE',
   'GETPID-REPLY': 'HERE',
   'REPLY-PENDING': null,
 }
-
-const ROUNDS_NUMBERED = 2
 
 const isAck = (type: string): boolean => type.endsWith('ACK') && type !== 'NACK'
 
@@ -30,7 +30,9 @@ function styleOf(
       return { label: type, tone: type === 'RESET' ? 'loss' : 'muted', dashed: false }
     return program === 'gateway-proxy'
       ? 'CALL'
-      : { label: hasFile ? 'DATA' : 'RESULT', tone: 'reply' }
+      : hasFile
+        ? { label: 'DATA', tone: 'group' }
+        : { label: 'RESULT', tone: 'reply' }
   }
   // A waiting client repeats its request as a probe.
   if (type === 'SEND')
@@ -41,20 +43,6 @@ function styleOf(
   if (type === 'DATA') return { label: type, tone: 'reply' }
   if (isAck(type)) return { label: 'ACK', tone: 'muted', dashed: false }
   return type in LOCAL_NAMES ? (LOCAL_NAMES[type] ?? null) : type
-}
-
-/** Collapsed, stop-and-wait would read as all DATA and then all ACKs, so its first rounds are numbered and drawn singly. */
-function numberFirstRounds({ trace, packets }: Lesson): Map<EntityId, number> {
-  const numbers = new Map<EntityId, number>()
-  const counts = new Map<string, number>()
-  for (const { type, entity, exchange, from } of packets) {
-    if (trace.localName(exchange).startsWith('link') || !(type === 'DATA' || isAck(type))) continue
-    const key = `${exchange} ${from} ${type}`
-    const number = (counts.get(key) ?? 0) + 1
-    counts.set(key, number)
-    if (number <= ROUNDS_NUMBERED) numbers.set(entity, number)
-  }
-  return numbers
 }
 
 /** The slope of each curve is the rate on one hop. */
@@ -88,14 +76,7 @@ export function describeLesson(lesson: Lesson): void {
   const callOf = new Map(calls.map((call) => [call.entity, call]))
   const hasFile = calls.some(({ bytes }) => bytes > 0)
   lesson.omit('variables', 'duplicates', 'timeouts')
-  const numbers = numberFirstRounds(lesson)
-  lesson.nameMessages((packet) => {
-    const style = styleOf(lesson, packet, hasFile)
-    const number = numbers.get(packet.entity)
-    return number && style && typeof style !== 'string'
-      ? { ...style, label: `${style.label} #${number}` }
-      : style
-  })
+  lesson.nameMessages((packet) => styleOf(lesson, packet, hasFile))
   for (const record of calls)
     lesson.status(record, record.host, `calls service ${record.service}`, 'pending')
   for (const record of lesson.records('siteCallEnded')) {
@@ -125,10 +106,16 @@ export function describeLesson(lesson: Lesson): void {
     for (const record of lesson.records('linkState'))
       lesson.row(record, record.host, 'Circuit', [record.state])
     addProgress(lesson)
+    addProtocolsFigure(lesson)
+    addWindowFigure(lesson, 'gateway-agent')
     return
   }
+  addFirewallFigure(lesson)
   for (const record of lesson.records('broadcastFiltered'))
-    lesson.row(record, record.host, capital(record.outcome), [String(record.count)])
+    lesson.row(record, record.host, `Broadcasts ${record.outcome}`, [String(record.count)])
+  const denied = lesson.records('siteCallFiltered').filter(({ outcome }) => outcome === 'denied')
+  for (const [i, record] of denied.entries())
+    lesson.row(record, record.gateway, 'Calls denied', [String(i + 1)])
   for (const [identity, { program, args }] of Object.entries(lesson.setup.programs ?? {})) {
     if (program !== 'gateway-agent') continue
     const count = Number(args.published)

@@ -16,6 +16,7 @@ export const entry: LibraryEntry = {
     'egress filtering',
     'default deny',
   ],
+  code: ['gateways/model/proxy.ts', 'gateways/model/bridge.ts'],
   moment: { step: 'denied', says: 'A call to an unpublished service ends at the gateway.' },
   thumbnail: [
     line('wire', 'M150 56H230'),

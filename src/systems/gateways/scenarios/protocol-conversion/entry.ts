@@ -15,6 +15,7 @@ export const entry: LibraryEntry = {
     'split TCP',
     'sliding window',
   ],
+  code: ['gateways/model/proxy.ts', 'gateways/model/trunk.ts'],
   moment: {
     step: 'window',
     says: 'A window of packets is on its way before the first is acknowledged.',

@@ -3,157 +3,182 @@ import {
   answerBetween,
   atLeast,
   atMost,
-  defaultsOf,
   is,
   type Lesson,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 import { FAILURES } from '../shared.ts'
-import { parameters } from './parameters.ts'
 
-const DEFAULTS = defaultsOf(parameters)
-const CONVERT = [is('gateway', 'convert'), is('failure', 'none')]
-const BRIDGE = is('gateway', 'bridge')
 const DONE = { kind: 'siteCallEnded' }
-const LAST_PACKET = 'G2.agent/link1/DATA.65'
+const EXECUTED = { kind: 'siteCallExecuted' }
+const FIRST_ON_LINE = { kind: 'packetFilled', entity: 'G2.*' }
+const acknowledged = (packet: number) => ({
+  kind: 'packetIn',
+  entity: `G1.proxy/link1/ACK.${packet}`,
+})
+const TO_SCALE = { cards: false, axis: 'time', messages: ['DATA', 'ACK'] } as const
+const LINE = { ...TO_SCALE, machines: ['G1', 'G2'] }
+const SMALL_WINDOW = { fileKB: 11, windowPackets: 4 }
+const BOTH_TRANSFERS = {
+  run: 'bridge',
+  from: EXECUTED,
+  at: DONE,
+  show: LINE,
+  compare: { run: 'convert', from: EXECUTED, at: acknowledged(5), place: 'below' },
+} as const
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'bridge', title: 'Bridges', overrides: { gateway: 'bridge', fileKB: 4 } },
+    { id: 'convert', title: 'Converting gateways', overrides: { fileKB: 4 } },
+    { id: 'window', title: 'Window of 4 on a 2 Mb/s line', overrides: SMALL_WINDOW },
+    {
+      id: 'slow',
+      title: 'Window of 4 on a 1 Mb/s line',
+      overrides: { ...SMALL_WINDOW, wanKbps: 1024 },
+    },
+    { id: 'wide', title: 'Window of 16 on a 2 Mb/s line', overrides: { fileKB: 11 } },
+    {
+      id: 'reboot',
+      title: 'G2 reboots',
+      overrides: { fileKB: 1, onReset: 'retry' },
+      interventions: [{ time: 93e6, action: 'reboot', target: 'G2' }],
+    },
+  ],
   story: [
     step('problem', 'A local protocol on a long line', {
-      at: { ms: 0 },
-      text: 'A reads a file of {switch:fileKB} from S. Their protocol is **stop-and-wait**: send 1 KB, then wait for its ACK.\n\nThat is cheap on an Ethernet, but the line from G1 to G2 takes {switch:wanDelayMs} each way.',
-      figure: 'topology',
+      run: 'bridge',
+      from: EXECUTED,
+      at: DONE,
+      text: 'A reads 4 KB from S by **stop-and-wait**: S sends 1 KB, then waits for the ACK.\n\nG1 and G2 are **bridges**, which copy frames unchanged. Every packet therefore costs a round trip of 50 ms over the line between them.',
+      show: { axis: 'time', messages: TO_SCALE.messages },
       highlight: ['wan'],
-    }),
-    step('ask-bridge', 'First try: a bridge', {
-      at: { ms: 1 },
-      text: 'A **bridge** copies frames unchanged, so every ACK must come from A.',
-      figure: 'topology',
-      highlight: ['G1', 'G2'],
-      ask: 'bridge',
     }),
     step('convert', 'Convert the protocol at the gateways', {
-      at: { kind: 'siteCallExecuted' },
-      when: CONVERT,
-      text: 'G1 takes A’s REQUEST as a **proxy**, opens a virtual circuit and sends a CALL. G2 turns that back into a local REQUEST. A and S need no changes.',
-      highlight: ['REQUEST', 'OPEN', 'CALL'],
+      run: 'bridge',
+      at: EXECUTED,
+      text: 'A **converting gateway** ends the local protocol and speaks another on the line: a **sliding window**, which sends several packets without waiting.\n\nA and S need no changes.',
+      figures: ['protocols'],
+      show: { cards: false },
+      compare: { run: 'convert', at: EXECUTED, place: 'below', highlight: ['sliding window'] },
     }),
     step('local', 'Acknowledgements stay local', {
-      at: { kind: 'replied', entity: 'G2.*' },
-      when: CONVERT,
-      text: 'S still waits for an ACK after each DATA packet. But the ACK now comes from G2, on the same Ethernet.',
-      highlight: ['S: DATA*', 'G2: ACK*'],
+      run: 'convert',
+      from: EXECUTED,
+      at: DONE,
+      text: 'S still waits for an ACK after each packet, but it now comes from G2 on the same Ethernet. The file then crosses the line in one burst.\n\nThe whole call takes **{metric:transferMs@convert}** instead of {metric:transferMs@bridge}.',
+      show: { axis: 'time', messages: TO_SCALE.messages },
     }),
     step('window', 'A sliding window on the line', {
+      run: 'window',
+      from: FIRST_ON_LINE,
+      at: { kind: 'packetIn', entity: 'G2.agent/link1/DATA.8' },
+      text: 'With a window of four, G2 sends four packets and then waits.\n\nEach ACK from G1 slides the window by one. Four ACKs have arrived, so G2 has sent packets 5 to 8.',
+      figures: ['sequence', 'window'],
+      show: { axis: 'time', messages: TO_SCALE.messages, lanes: ['G1', 'G2'] },
+      highlight: ['window'],
+    }),
+    step('ask-speed', 'What limits the rate?', {
+      from: FIRST_ON_LINE,
       at: { kind: 'packetIn', entity: 'G2.agent/link1/DATA.1' },
-      when: CONVERT,
-      text: 'G2 may send {switch:windowPackets} before the first ACK returns. The line stays busy if this window covers the **bandwidth-delay product**: the line speed times the round-trip time.',
-      highlight: ['G2: DATA'],
+      text: 'On a line of half the speed, a packet takes 8 ms to transmit instead of 4 ms. The signal’s round trip is still 50 ms.',
+      show: LINE,
+      compare: { run: 'window', from: FIRST_ON_LINE, at: acknowledged(12), place: 'below' },
+      ask: 'speed',
     }),
-    step('converted', 'Each hop runs at its own speed', {
-      at: DONE,
-      when: CONVERT,
-      text: 'The file moves from S to G2, across the line, and from G1 to A, in **{metric:transferMs}**. Each hop has its own acknowledgements and timers.',
-      figure: 'progress',
-      highlight: ['A'],
+    step('small-window', 'The window must cover a round trip', {
+      run: 'window',
+      from: FIRST_ON_LINE,
+      at: acknowledged(12),
+      text: 'A small window leaves the line idle for most of each round trip.\n\nThe sender never waits if its window covers the **bandwidth-delay product**: 2 Mb/s × 50 ms, or about 13 packets.',
+      show: LINE,
+      compare: { run: 'wide', from: FIRST_ON_LINE, at: acknowledged(12), place: 'below' },
     }),
-    step('bridged', 'One packet per round trip', {
-      at: DONE,
-      when: [BRIDGE],
-      text: 'S waits for A after every packet. If the round trip exceeds the local timeout of 100 ms, S also resends packets that were never lost.\n\nRetransmissions and probes: {metric:retransmissions}.',
-      figure: 'progress',
-      highlight: ['S'],
-    }),
-    step('small-window', 'The window limits the rate', {
-      at: DONE,
-      when: [...CONVERT, atMost('windowPackets', 4)],
-      text: 'G2 can send at most {switch:windowPackets} per round trip, however fast the line is. The line is busy for **{metric:wanBusyPercent}** of the time.',
-      figure: 'progress',
-      highlight: ['G2'],
-    }),
-    step('collapse', 'Congestion collapse', {
-      at: { ...DONE, where: { outcome: 'failed' } },
-      when: [BRIDGE, atMost('wanKbps', 80), atLeast('fileKB', 64)],
-      text: 'S resends faster than this line can carry the copies. They queue at G2 and delay each ACK further, until the retries run out and **the call fails**.',
-      figure: 'progress',
-      highlight: ['A', 'S'],
-    }),
-    step('reboot', 'A reboot destroys the circuit', {
-      at: DONE,
-      when: [is('gateway', 'convert'), is('failure', 'reboot')],
-      text: 'If G2 reboots during a call, G1 cannot tell whether S executed it. G1 must report an error or risk a second execution.\n\nExecutions in this run: {metric:executions}.',
-      highlight: ['G2', 'Executions'],
-    }),
-    step('ask-loss', 'What if the line loses a packet?', {
-      at: DONE,
-      text: 'A converting gateway keeps each packet until it is acknowledged.',
-      highlight: ['wan'],
-      ask: 'loss',
+    step('reboot', 'The price is state in the gateways', {
+      from: { kind: 'packetFilled', entity: 'G1.*' },
+      at: { kind: 'reboot' },
+      text: 'S has executed the request when G2 reboots and forgets the call. Each hop filters its own duplicates.',
+      show: {
+        cards: false,
+        machines: ['G1', 'G2', 'S'],
+        lanes: ['G1', 'G2', 'S'],
+        messages: ['CALL', 'REQUEST', 'RESET', 'execute', 'restart'],
+      },
+      highlight: ['execute'],
+      ask: 'reboot',
     }),
   ],
   predictions: [
     {
-      id: 'bridge',
-      question:
-        'The line can carry 64 KB in a quarter of a second, and its round trip is 50 ms. How long does the bridged transfer take?',
-      overrides: { ...DEFAULTS, gateway: 'bridge' },
-      premise: [BRIDGE, is('wanDelayMs', 25), is('fileKB', 64)],
+      id: 'speed',
+      question: 'With a window of four, how much longer does the transfer take on the slower line?',
+      run: 'slow',
       metric: 'transferMs',
       unit: 'ms',
       choices: [
-        answer('Under 1 s', '<', 1000),
-        answerBetween('1 to 3 s', 1000, 3000),
-        answer('Over 3 s', '>', 3000),
+        answer('Only a little longer', '<', 350),
+        answerBetween('About half as long again', 350, 490),
+        answer('About twice as long', '>', 490),
       ],
       because:
-        'Each DATA packet waits for its ACK to cross the line. 64 round trips take at least 3.2 s, however fast the line is.',
-      reveal: {
-        from: { kind: 'siteCallExecuted' },
-        to: DONE,
-        figure: 'sequence',
-        highlight: ['DATA #2', 'ACK #2', 'done*'],
-      },
+        'G2 spends most of its time waiting for ACKs, and sends four packets per round trip on either line. The transfer takes **{metric:transferMs@slow}** instead of {metric:transferMs@window}.',
+      reveal: { to: acknowledged(12) },
     },
     {
-      id: 'loss',
+      id: 'reboot',
       question:
-        'The gateways convert, and the line loses the last packet of the file. How often does S execute the request?',
-      overrides: DEFAULTS,
-      interventions: [{ time: 0, action: 'lose', target: LAST_PACKET }],
-      premise: [
-        { occurs: { kind: 'lost', entity: LAST_PACKET } },
-        { never: { kind: 'packetFilled', where: { sequence: 66 } } },
-      ],
+        'G1 gets no result, and repeats the CALL on a new connection. How often does S execute the request in all?',
+      run: 'reboot',
       metric: 'executions',
-      choices: [answer('Once', '=', 1), answer('Twice', '>', 1)],
+      choices: [
+        answer('Once: S detects the duplicate', '=', 1),
+        answer('Three times: once for each hop', '=', 3),
+        answer('Twice: the request looks new', '=', 2),
+      ],
       because:
-        'G2 times out and resends that one packet. S has already finished, and never learns of the loss.',
-      reveal: {
-        from: { kind: 'lost' },
-        to: { kind: 'packetIn', entity: 'G2.agent/link1/DATA.66' },
-        highlight: ['lost', 'G2: timeout', 'Executions'],
-      },
+        'The rebooted G2 sends a new request, so no hop sees a duplicate. To keep at-most-once execution **end to end**, G1 must report an error instead, as it does by default.',
+      reveal: { to: { ...EXECUTED, nth: 2 }, highlight: ['execute'] },
     },
   ],
   invariants: ['at-most-once-end-to-end', 'remote-file-intact', 'site-calls-finish'],
   suggestions: [
     { label: 'Bridge a 75 ms line', set: { gateway: 'bridge', wanDelayMs: 75 } },
-    { label: 'Shrink the window', set: { windowPackets: 2 } },
-    { label: 'Reboot G2 during the call', action: 'reboot', target: 'G2', at: { ms: 200 } },
+    { label: 'Use a window of one', set: { gateway: 'convert', windowPackets: 1 } },
+    { label: 'Reboot G2 during the call', action: 'reboot', target: 'G2', at: { ms: 150 } },
   ],
   outcomes: [
     ...FAILURES,
+    outcome('The local timeout is too short', {
+      when: [
+        { occurs: { ...DONE, where: { outcome: 'ok' } } },
+        is('gateway', 'bridge'),
+        atLeast('wanDelayMs', 50),
+      ],
+      text: 'The round trip exceeds the local timeout of 100 ms, so S also retransmits packets that were never lost. The transfer takes {metric:transferMs}.',
+    }),
+    outcome('The window limits the rate', {
+      when: [
+        { occurs: { ...DONE, where: { outcome: 'ok' } } },
+        is('gateway', 'convert'),
+        atMost('windowPackets', 2),
+      ],
+      text: 'G2 sends at most {switch:windowPackets} per round trip; a window of one is stop-and-wait again. The transfer takes {metric:transferMs}.',
+    }),
     outcome('The file arrives', {
       when: [{ occurs: { ...DONE, where: { outcome: 'ok' } } }],
       text: 'The transfer took {metric:transferMs}, and S executed the request once.',
     }),
   ],
   takeaway: {
-    text: 'Throughput is at most one window per round trip. Converting gateways let each network use a protocol that suits it, but they hold state that a crash destroys.',
+    title: 'Each network gets a protocol that suits it',
+    picture: BOTH_TRANSFERS,
+    sources:
+      'The scenario follows Mullender (1988) on protocol conversion. The gateways are written from memory of Amoeba’s wide-area gateways. Formats, timers and workloads are invented, and no published figure is reproduced.',
+    text: 'Throughput is at most one window per round trip. With converting gateways, stop-and-wait stays on the Ethernets and the file crosses the line in one burst. But the gateways hold state that a crash destroys.',
     today: 'Split TCP on satellite links, WAN accelerators and CDN edge servers.',
     omits:
-      'Congestion control and adaptive timeouts. These gateways buffer a whole reply before forwarding it.',
+      'The model has no congestion control or adaptive timeouts. Its gateways buffer a whole reply before forwarding it.',
   },
   challenges: [
     {

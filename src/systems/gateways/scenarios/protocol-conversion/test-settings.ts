@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { fileKB: 640 },
   otherAnswers: [
-    { prediction: 'bridge', parameters: { wanDelayMs: 10 }, answer: /^1 to 3/ },
-    { prediction: 'loss', parameters: { failure: 'reboot', onReset: 'retry' }, answer: /^Twice/ },
+    { prediction: 'speed', parameters: { wanKbps: 128 }, answer: /twice/ },
+    { prediction: 'reboot', parameters: { onReset: 'fail' }, answer: /^Once/ },
   ],
   outage: [
     {
@@ -20,6 +20,13 @@ export const settings: TestSettings = {
     },
   ],
   causes: [
+    {
+      claim: 'repeating a call on a new circuit executes it twice',
+      metric: 'executions',
+      effect: 'raises',
+      with: { parameters: { fileKB: 1, onReset: 'retry' }, faults: ['93ms:reboot:G2'] },
+      without: { parameters: { onReset: 'fail' } },
+    },
     {
       claim: 'local acknowledgements speed up the transfer',
       metric: 'transferMs',

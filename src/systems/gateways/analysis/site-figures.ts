@@ -1,0 +1,122 @@
+/** The structure of two sites: the protocols between them, and what their firewall lets through. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Edge, Graph, Layer } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+
+function programsOf({ setup }: Lesson, name: string) {
+  return Object.entries(setup.programs ?? {})
+    .filter(([, { program }]) => program === name)
+    .map(([identity, { args }]) => ({ host: identity.split('.')[0] ?? '', args }))
+}
+
+export function addProtocolsFigure(lesson: Lesson): void {
+  const converts = programsOf(lesson, 'gateway-proxy').length > 0
+  const gateways = converts ? ['gateway-proxy', 'gateway-agent'] : ['learning-bridge']
+  const [client, near, far, server] = ['site-client', ...gateways, 'site-server']
+    .flatMap((name) => programsOf(lesson, name))
+    .map(({ host }) => host)
+  const note = converts ? 'gateway' : 'bridge'
+  const local: Layer = { label: 'stop-and-wait', tone: 'request', span: converts ? 2 : 6 }
+  const hop = (label: string): Layer => ({ label, span: 2, tone: 'muted' })
+  const columns: (Layer | null)[][] = [
+    [{ label: `${client}`, note: 'client' }, local, hop('Ethernet')],
+    [{ label: `${near}`, note, span: 2 }],
+    [null, converts ? { label: 'sliding window', tone: 'group', span: 2 } : null, hop('long line')],
+    [{ label: `${far}`, note, span: 2 }],
+    [null, converts ? local : null, hop('Ethernet')],
+    [{ label: `${server}`, note: 'server' }],
+  ]
+  lesson.figure('protocols', () => ({
+    type: 'layers',
+    title: converts ? 'One protocol for each network' : 'One protocol from end to end',
+    columns: columns.map((boxes) => ({ boxes })),
+  }))
+}
+
+/** What a gateway did with the storm's broadcasts, leaving out each LOCATE. */
+function stormOutcomes(lesson: Lesson, gateway: string) {
+  const arrivals = lesson.packets
+    .filter(({ type }) => type === 'BROADCAST' || type === 'GETPID')
+    .flatMap(({ type, arrivals: all }) =>
+      all
+        .filter(({ to, lost }) => !lost && hostName(lesson.trace, to) === gateway)
+        .map(({ at }) => ({ type, at })),
+    )
+  return lesson
+    .records('broadcastFiltered')
+    .filter(
+      ({ host, index }) =>
+        host === gateway && arrivals.findLast(({ at }) => at < index)?.type === 'BROADCAST',
+    )
+}
+
+export function addFirewallFigure(lesson: Lesson): void {
+  const [proxy] = programsOf(lesson, 'gateway-proxy')
+  const [agent] = programsOf(lesson, 'gateway-agent')
+  if (!proxy || !agent) return
+  const [near, far] = [proxy.host, agent.host]
+  const services = Math.min(4, Number(proxy.args.services ?? 1))
+  const calls = lesson.records('siteCallBegan').filter(({ service }) => service <= services)
+  const verdicts = lesson.records('siteCallFiltered')
+  const outcomes = stormOutcomes(lesson, near)
+  const [storm] = programsOf(lesson, 'broadcast-storm')
+  const callers = new Set(programsOf(lesson, 'site-client').map(({ host }) => host))
+  const inside = [...callers, ...(storm ? [storm.host] : [])]
+  const blocks = programsOf(lesson, 'learning-bridge')[0]?.args.forwards === 'nothing'
+  const filters = !['off', false].includes(agent.args.filter as string | boolean)
+  const roleOf = (id: string): string =>
+    lesson.setup.hosts.find(({ name }) => name === id)?.roleLabel ?? ''
+  const rowOf = (i: number, count: number): number => (count > 1 ? (3 * i) / (count - 1) : 1.5)
+  const nodes: Graph['nodes'] = [
+    ...inside.map((id, i) => ({ id, note: roleOf(id), at: [0, rowOf(i, inside.length)] as const })),
+    { id: near, note: blocks ? 'outbound filter' : 'no filter', tone: 'strong', at: [1.05, 1.5] },
+    { id: far, note: filters ? 'inbound filter' : 'no filter', tone: 'strong', at: [2.4, 1.5] },
+    ...Array.from({ length: services }, (_, i) => ({
+      id: `service ${i + 1}`,
+      note: i < Number(agent.args.published) ? 'published' : 'private',
+      at: [3.3, rowOf(i, services)] as const,
+    })),
+  ]
+  lesson.figure('firewall', (now) => {
+    const latest = new Map(now.past(calls).map((call) => [call.host, call]))
+    const edges = [...latest.values()].flatMap(({ host, entity, service }, i): Edge[] => {
+      const outcome = now.past(verdicts).findLast((each) => each.entity === entity)?.outcome
+      const tone = service > Number(agent.args.published) ? 'loss' : 'request'
+      const call = { from: host, to: near, label: `call ${service}`, tone } as const
+      if (!outcome) return [call]
+      const lost = outcome === 'denied'
+      const line = { from: near, to: far, label: `call ${service} ${outcome}`, bend: 1 - i, lost }
+      const admitted = lost ? [] : [{ ...call, from: far, to: `service ${service}` }]
+      return [call, { ...line, tone }, ...admitted]
+    })
+    const count = (outcome: string): number =>
+      now.past(outcomes).filter((each) => each.outcome === outcome).length
+    const total = now.past(outcomes).length
+    const label = `${total} broadcasts${blocks ? ' blocked' : ''}`
+    if (storm && total > 0)
+      edges.push({ from: storm.host, to: near, label, tone: 'group', lost: blocks })
+    if (count('forwarded') > 0)
+      edges.push({
+        from: near,
+        to: far,
+        label: `${count('forwarded')} forwarded`,
+        tone: 'group',
+        bend: -1,
+      })
+    const captions: Graph['captions'] = [
+      { at: [0.5, -0.6], text: 'Site 1' },
+      { at: [1.65, -0.6], text: 'slow line', tone: 'muted' },
+      { at: [2.8, -0.6], text: 'Site 2' },
+      ...(count('dropped') > 0
+        ? [
+            {
+              at: [1.2, 2.7],
+              text: `${count('dropped')} dropped at ${near}`,
+              tone: 'loss',
+            } as const,
+          ]
+        : []),
+    ]
+    return { type: 'graph', title: 'What passes the gateways', nodes, edges, captions }
+  })
+}
