@@ -1,6 +1,11 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { networksOf } from '../../../trace/networks.ts'
+
+/** A packet keeps its colour through the stages; packet 0 is an ACK. */
+const barOf = (packet: number): [string, Tone] =>
+  packet ? [`#${packet}`, packet % 2 ? 'request' : 'group'] : ['ACK', 'reply']
 
 /** The timed-token rule, for the sender's latest turn. */
 function addTokenFigure(lesson: Lesson, sender: string | undefined): void {
@@ -43,19 +48,18 @@ export function describeLesson(lesson: Lesson): void {
     'crash',
   )) {
     const { type, host } = record
-    if (type === 'transmitOpen') stages.begin(record, 'wire', host, 'request')
-    else if (type === 'transmitClose') stages.end(record, 'wire')
+    if (type === 'transmitOpen') {
+      const packet = Number(/packet(\d+)\/DATA/.exec(lesson.trace.nameOf(record.entity))?.[1] ?? 0)
+      if (packet && host !== first?.host) stages.begin(record, 'wire', host, 'muted')
+      else stages.begin(record, 'wire', ...barOf(packet))
+    } else if (type === 'transmitClose') stages.end(record, 'wire')
     else if (host !== first?.host) continue
-    else if (type === 'bulkStageBegan')
-      stages.begin(record, record.stage, record.packet ? `#${record.packet}` : 'ACK')
+    else if (type === 'bulkStageBegan') stages.begin(record, record.stage, ...barOf(record.packet))
     else
       for (const row of type === 'crash' ? ['protocol', 'interface'] : [record.stage])
         stages.end(record, row)
   }
-  lesson.figure(
-    'stages',
-    stages.figure(`Packets from ${first?.host ?? 'the sender'}, and who uses the wire`, 18),
-  )
+  lesson.figure('stages', stages.figure('Packets #1, #2, … pass three stages', 33))
   for (const record of lesson.records('bulkStarted')) lesson.status(record, record.host, 'sending')
   for (const record of lesson.records('bulkResent'))
     lesson.mark(record, record.host, `resend from #${record.packet}`, 'timer')
@@ -66,8 +70,6 @@ export function describeLesson(lesson: Lesson): void {
       record.isComplete ? 'complete' : 'failed',
       record.isComplete ? 'strong' : 'loss',
     )
-  for (const record of lesson.records('tokenCaptured'))
-    lesson.row(record, record.host, 'Token rotation', [`${record.rotationUs} µs`])
   addTokenFigure(lesson, first?.host)
   const totals = new Map<string, { index: number; mbps: number; bytes: number }[]>()
   for (const { index, host, time, bytes: size } of lesson.records('bulkDelivered')) {

@@ -99,5 +99,15 @@ export const howMuchOfTheWire: ScenarioDocument = {
       }),
     ),
   ],
+  sweeps: [
+    {
+      id: 'packet-size',
+      title: 'Throughput on a 100 Mb/s network',
+      x: { switch: 'packetBytes', values: [1000, 2000, 4000, 7000, 10_000] },
+      lines: [{ switch: 'overlap', values: ['off', 'on'], names: ['no overlap', 'overlap'] }],
+      metrics: ['throughputMbps'],
+      seeds: 1,
+    },
+  ],
   ...lesson,
 }

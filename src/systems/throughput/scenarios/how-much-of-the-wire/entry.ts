@@ -16,6 +16,7 @@ export const entry: LibraryEntry = {
     'goodput',
     'jumbo frames',
   ],
+  code: ['throughput/model/transfer.ts'],
   moment: { step: 'idle', says: 'The wire is idle while the host prepares each packet.' },
   thumbnail: ['kern', 'ink', 'req'].flatMap((look, i) =>
     lane(look, 26 + 24 * i, [

@@ -1,158 +1,100 @@
 import {
-  answer,
   answerBetween,
   atLeast,
   is,
-  isNot,
   type Lesson,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const FIXED = {
-  network: 'fddi10k',
-  protocol: 'lean',
-  protocolMicros: 800,
-  hardwareMicros: 800,
-  overlap: 'off',
-  pairs: 1,
-  packetBytes: 10_000,
-}
 const delivered = (nth: number) => ({ kind: 'bulkDelivered', entity: 'R1.receiver', nth })
-const END = { kind: 'bulkEnded', nth: -1 }
-const premise = [{ occurs: { kind: 'bulkEnded', where: { isComplete: true } } }]
+const STAGES = { figures: ['stages'], show: { cards: false } }
+const SLOW_PROTOCOL = { protocolMicros: 3000, packetBytes: 1000, fileKB: 50 }
+const ETHERNET = { network: 'eth10', fileKB: 50 }
+const SERIAL = { run: 'serial', at: delivered(4), place: 'below' } as const
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'serial', title: 'One stage at a time' },
+    { id: 'overlap', title: 'Overlapping stages', overrides: { overlap: 'on' } },
+    { id: 'fast-wire', title: '100 Mb/s', overrides: { ...SLOW_PROTOCOL, network: 'fddi' } },
+    { id: 'slow-wire', title: '10 Mb/s', overrides: { ...SLOW_PROTOCOL, network: 'eth10' } },
+    { id: 'lean', title: 'Lean protocol', overrides: ETHERNET },
+    { id: 'layered', title: 'Layered protocol', overrides: { ...ETHERNET, protocol: 'layered' } },
+  ],
   story: [
-    step('problem', 'Bandwidth is not throughput', {
-      at: { ms: 0 },
-      text: 'S1 sends a file to R1. The network’s **bandwidth** is only an upper bound: **protocol overhead** decides how much of it one transfer gets.',
-      figure: 'rates',
-      highlight: ['S1', 'R1', 'bandwidth'],
-    }),
-    step('stages', 'A packet passes three stages', {
-      at: delivered(1),
-      text: 'Protocol code prepares packet #1, the interface copies it, and the wire carries it. A faster network shortens only the last stage.',
-      figure: 'stages',
-      highlight: ['#1', 'wire'],
-    }),
-    step('token', 'The timed token', {
-      at: delivered(2),
-      when: [isNot('network', 'eth10')],
-      text: 'On FDDI a station sends only while it holds the token. It may hold it for the **target token rotation time** (TTRT) minus the last rotation, so the token always returns within 2 × TTRT.\n\nOn a quiet ring the token is back within microseconds.',
-      figure: 'token',
-      highlight: ['S1: Token rotation', 'last rotation'],
-    }),
-    step('idle', 'One stage at a time', {
-      at: delivered(4),
-      when: [is('overlap', 'off')],
-      text: 'S1 starts a packet only after the previous one has left. While its protocol code and interface work, it puts nothing on the wire.',
-      figure: 'stages',
+    step('idle', 'Bandwidth is not throughput', {
+      run: 'serial',
+      at: { ms: 9.6 },
+      text: 'Protocol code prepares each 10 KB packet, the interface copies it, and the wire carries it. Each stage takes 0.8 ms.\n\nThe wire is idle for two thirds of the time. Its **bandwidth** is 100 Mb/s, but the file’s **throughput** is only {metric:throughputMbps}.',
+      figures: ['stages'],
       highlight: ['wire'],
     }),
-    step('overlap', 'The stages form a pipeline', {
-      at: delivered(4),
-      when: [is('overlap', 'on'), is('protocol', 'lean')],
-      text: 'S1 prepares the next packet while earlier ones are still on their way. The slowest stage now sets the rate, not the sum of all three: **{metric:throughputMbps}**.',
-      figure: 'stages',
-      highlight: ['protocol', 'wire'],
-    }),
-    step('ask-rate', 'How much of the wire?', {
-      at: delivered(4),
-      text: 'At 100 Mb/s, 10 KB occupy the wire for 800 µs.',
-      figure: 'stages',
-      ask: 'rate',
-    }),
-    step('pairs', 'Several transfers share the wire', {
-      at: END,
-      when: [atLeast('pairs', 2)],
-      text: 'Another sender can use the time that S1 leaves idle, until the wire is full. Measured until the last one finishes, the transfers together get **{metric:aggregateMbps}**.',
-      figure: 'rates',
-      highlight: ['file to R*'],
-    }),
     step('ask-upgrade', 'Does a faster network help?', {
-      at: END,
-      text: 'Now suppose that the protocol is slow and the packets are small.',
-      figure: 'rates',
+      at: { kind: 'bulkStageEnded' },
+      text: 'Suppose that packets hold only 1 KB, and that the protocol code takes 3 ms for each.',
+      ...STAGES,
+      compare: { run: 'slow-wire', at: delivered(4), place: 'below' },
       ask: 'upgrade',
     }),
-    step('ask-layered', 'Lean or layered?', {
-      at: END,
-      text: 'A lean protocol sends a **blast** of packets with one ACK. A layered one acknowledges, checksums and copies each packet.',
-      highlight: ['DATA', 'ACK*'],
-      ask: 'layered',
+    step('ask-layered', 'A lean protocol does less per packet', {
+      run: 'lean',
+      at: delivered(4),
+      text: 'A lean protocol sends many packets for one ACK. A layered one checksums and copies each packet, and waits for its ACK.\n\nOn the same 10 Mb/s Ethernet they reach **{metric:throughputMbps@lean}** and **{metric:throughputMbps@layered}**.',
+      ...STAGES,
+      compare: { run: 'layered', at: delivered(4), place: 'below' },
     }),
-    step('ask-loss', 'The price of a lean protocol', {
-      at: END,
-      text: 'The receiver discards packets that are out of order, and its ACK names the next one that it needs.',
-      highlight: ['ACK*'],
-      ask: 'loss',
+    step('overlap', 'Overlap the stages', {
+      at: { kind: 'bulkStageEnded' },
+      text: 'Back at 100 Mb/s with 10 KB packets, each stage now starts on the next packet as soon as it is free.',
+      ...STAGES,
+      compare: SERIAL,
+      ask: 'rate',
+    }),
+    step('packet-size', 'Larger packets spread the cost', {
+      run: 'serial',
+      at: { kind: 'bulkEnded' },
+      text: 'The protocol code takes 0.8 ms per packet, whatever its size. With 1 KB packets it is by far the slowest stage, and overlap gains little.\n\nOnly large packets and overlap together come near the bandwidth.',
+      figures: ['plot:packet-size'],
+      show: { cards: false },
     }),
   ],
   predictions: [
     {
-      id: 'rate',
-      question:
-        'Protocol, interface and wire each take 800 µs per packet, without overlap. What throughput does the file get?',
-      overrides: FIXED,
-      metric: 'throughputMbps',
-      premise,
-      choices: [
-        answerBetween('About a third of the bandwidth', 0, 40),
-        answerBetween('About half', 40.001, 70),
-        answerBetween('Nearly all of it', 70.001, 100),
-      ],
-      because:
-        'Each packet takes 2.4 ms, and uses the wire for a third of that. Other hosts could use the rest.',
-      reveal: { to: END, figure: 'rates', highlight: ['file to R1'] },
-    },
-    {
       id: 'upgrade',
       question:
-        'The protocol takes 3 ms per 1 KB packet. How much faster is the transfer at 100 Mb/s than at 10 Mb/s?',
-      overrides: { ...FIXED, network: 'fddi', protocolMicros: 3000, packetBytes: 1000 },
-      metric: 'speedupRatio',
-      premise,
-      choices: [
-        answerBetween('Ten times', 8.001, 100),
-        answerBetween('Several times', 2.001, 8),
-        answerBetween('Only a little', 0, 2),
-      ],
-      because: 'The wire time falls from 0.8 ms to 0.08 ms, but the 3 ms of protocol time remain.',
-      reveal: { to: delivered(4), figure: 'stages', highlight: ['protocol'] },
-    },
-    {
-      id: 'layered',
-      question:
-        'On a 10 Mb/s Ethernet the lean protocol gets about 5 Mb/s. What does the layered one get?',
-      overrides: { ...FIXED, network: 'eth10', protocol: 'layered' },
+        'On a 10 Mb/s network the file gets 2 Mb/s. How much faster is it on a 100 Mb/s network?',
+      run: 'fast-wire',
       metric: 'throughputMbps',
-      premise,
       choices: [
-        answerBetween('About 3 Mb/s', 0, 3.9),
-        answerBetween('Also about 5 Mb/s', 3.901, 10),
+        answerBetween('About ten times as fast', 16.001, 100),
+        answerBetween('About three times as fast', 4.001, 16),
+        answerBetween('Less than twice as fast', 0, 4),
       ],
       because:
-        'Each ACK costs protocol time too, and S1 sends nothing while it waits. The model’s costs are fitted to these two rates, which Mullender reported in 1988.',
-      reveal: { to: END, figure: 'rates', highlight: ['file to R1'] },
+        'The time on the wire falls from 0.8 ms to 0.08 ms, but the 3 ms of **protocol overhead** remain. Throughput rises only from {metric:throughputMbps@slow-wire} to {metric:throughputMbps@fast-wire}.',
+      reveal: { to: delivered(4), highlight: ['protocol'] },
     },
     {
-      id: 'loss',
-      question: 'Packet #8 of ten is lost. What does S1 retransmit?',
-      overrides: { ...FIXED, fileKB: 100 },
-      interventions: [{ time: 0, action: 'lose', target: 'S1.sender/packet8/DATA.1' }],
-      metric: 'packetsResent',
-      premise,
-      choices: [answer('Only #8', '=', 1), answer('#8 to #10', '=', 3), answer('All ten', '=', 10)],
+      id: 'rate',
+      question:
+        'Each stage takes 0.8 ms. How much of the bandwidth does a file of ten packets get?',
+      run: 'overlap',
+      metric: 'throughputMbps',
+      choices: [
+        answerBetween('More than two thirds', 66.7, 100),
+        answerBetween('About half of it', 40.001, 66.6),
+        answerBetween('Still about a third', 0, 40),
+      ],
       because:
-        'The ACK names the first missing packet, and S1 goes back to it (**go-back-N**). Loss is rare on a LAN, so this costs less than acknowledging every packet.',
-      reveal: { from: delivered(7), to: END, highlight: ['lost', 'ACK, next #8', 'resend*'] },
+        'The stages form a **pipeline**: once it is full, the wire is always busy. The slowest stage sets the rate, not the sum of all three, and the file gets **{metric:throughputMbps}**.',
+      reveal: { to: delivered(10), highlight: ['wire'] },
     },
   ],
   invariants: ['bulk-in-order', 'token-gap'],
   suggestions: [
     { label: 'Add a second pair', set: { pairs: 2 } },
-    { label: 'Overlap the stages', set: { overlap: 'on' } },
+    { label: 'Remove the protocol time', set: { protocolMicros: 0 } },
     { label: 'Lose a packet', action: 'lose', target: 'S1.sender/*/DATA.*', at: delivered(2) },
   ],
   outcomes: [
@@ -162,14 +104,26 @@ export const lesson: Lesson = {
     }),
     outcome('The sender goes back', {
       when: [{ occurs: { kind: 'bulkResent' } }],
-      text: 'It retransmits from the first unacknowledged packet. Retransmissions: {metric:packetsResent}.',
+      text: 'It retransmits from the first unacknowledged packet on (**go-back-N**), {metric:packetsResent} in all.',
     }),
     outcome('The transfer does not finish', {
       when: [{ never: { kind: 'bulkEnded' } }],
       text: 'The sender has stopped, or cannot get the token.',
     }),
+    outcome('Several transfers share the wire', {
+      when: [atLeast('pairs', 2)],
+      text: 'Another sender can use the time that S1 leaves idle, until the wire is full. Together the transfers get **{metric:aggregateMbps}**.',
+    }),
+    outcome('The other stages remain', {
+      when: [is('protocolMicros', 0)],
+      text: 'Even with free protocol code, each packet must pass the interface and the wire. The file gets **{metric:throughputMbps}**.',
+    }),
   ],
   takeaway: {
+    title: 'The hosts set the pace',
+    picture: { run: 'overlap', at: delivered(10), ...STAGES, compare: SERIAL },
+    sources:
+      'The example with 10 KB packets at 100 Mb/s is from Mullender (1988). The costs of the lean and the layered protocol are fitted to the 5 and 3 Mb/s that he reports for a 10 Mb/s Ethernet.',
     text: 'On a fast network, the work per packet in the hosts limits a transfer. Larger packets, leaner protocols and overlap help more than bandwidth.',
     today: 'Jumbo frames, segmentation offload, zero-copy I/O and RDMA.',
     omits:
