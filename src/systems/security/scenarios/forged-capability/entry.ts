@@ -22,6 +22,7 @@ export const entry: LibraryEntry = {
     'forgery',
     'security',
   ],
+  code: ['security/model/capabilities/capability.ts', 'security/model/capabilities/server.ts'],
   moment: { step: 'refused', says: 'The check no longer matches the changed rights.' },
   thumbnail: [24, 66].flatMap((y) => [
     box('box', 30, y, 72, 22, 3),

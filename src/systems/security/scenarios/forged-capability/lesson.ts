@@ -1,8 +1,6 @@
 import {
   answer,
   answerBetween,
-  atLeast,
-  is,
   type Lesson,
   metricIs,
   outcome,
@@ -13,142 +11,109 @@ const END = { kind: 'runEnd' }
 const ATTACK_ENDS = { kind: 'rpcEnded', entity: 'Mallory.*' }
 const FRIEND_READS = { kind: 'rpcEnded', entity: 'B.*' }
 
+const ATTACK = { kind: 'attackTried' }
+const CHECK = { figures: ['capabilities'], show: { network: false } }
+
 export const lesson: Lesson = {
+  runs: [
+    { id: 'unchecked', title: 'No check field', overrides: { checkField: 'off' } },
+    { id: 'checked', title: 'With a check field' },
+    { id: 'guess', title: 'A check of 8 bits', overrides: { attack: 'guess', checkBits: 8 } },
+    { id: 'copy', title: 'A tapped cable', overrides: { attack: 'copy' } },
+    { id: 'impostor', title: 'A false server', overrides: { attack: 'impersonate' } },
+  ],
   story: [
-    step('problem', 'Protection with capabilities', {
-      at: { ms: 0 },
-      text: 'The file server S keeps no list of who may do what. It serves anyone who presents a **capability**: 128 bits that name a file and some rights.\n\nUsers keep capabilities in their own memory, so Mallory can edit hers.',
-      figure: 'layout',
-      highlight: ['S', 'Mallory'],
+    step('forged', 'Users hold their own rights', {
+      run: 'unchecked',
+      from: ATTACK,
+      at: ATTACK_ENDS,
+      text: 'The file server S serves anyone who presents a **capability**, a token that names a file and some rights.\n\nMallory may only read, but her capability is in her own memory. She sets the write bit, and a trusting S lets her overwrite the file.',
+      show: { machines: ['S', 'Mallory'], messages: ['WRITE', 'claims*', 'file overwritten'] },
+      highlight: ['claims*', 'Mallory: Rights'],
     }),
     step('create', 'The owner’s capability', {
+      run: 'checked',
       at: { kind: 'capabilityHeld' },
-      text: 'A creates a file. S picks a random secret R for it and returns a capability: the server’s port, the object number, all rights, and R as the **check field**.',
-      figure: 'capabilities',
-      highlight: ['Original', 'A: Rights'],
+      text: 'When A creates a file, S picks a random secret R and stores it with the file.\n\nA’s capability holds the server’s port, the object number, all rights, and R as its **check field**.',
+      figures: ['layout'],
+      show: { machines: ['A', 'S'] },
+      highlight: ['S: Secret R', 'R = *'],
     }),
     step('restrict', 'Restricting the rights', {
+      run: 'checked',
       at: { kind: 'capabilityHeld', nth: 2 },
-      text: 'A asks S for a read-only version. Its check is F(R xor rights), where F is a public **one-way function**, so it does not reveal R.\n\nF here is a toy stand-in.',
-      figure: 'capabilities',
-      highlight: ['Restricted'],
+      text: 'A asks S for a read-only capability to give to B and Mallory.\n\nIts check is F(R xor rights). F is a **one-way function**: anyone can compute it, but nobody can work back from the result to R.',
+      figures: ['restriction'],
+      show: { cards: false },
+      highlight: ['F'],
     }),
-    step('share', 'Sharing is copying', {
+    step('share', 'S verifies by recomputing', {
+      run: 'checked',
       at: FRIEND_READS,
-      text: 'A gives the read-only capability to B and to Mallory, without telling S.\n\nB presents it in a READ. A server that knows R can verify it by recomputing the check.',
-      highlight: ['GIVE', 'READ', 'DATA*'],
-    }),
-    step('stolen', 'A false server', {
-      at: FRIEND_READS,
-      when: [is('attack', 'impersonate'), is('fBox', 'off')],
-      text: 'Without an F-box, Mallory can listen on S’s public port. She answers LOCATE first, receives B’s capability and returns false data.',
-      highlight: ['Mallory: HEREIS', 'DATA*', '*: Port'],
+      text: 'B presents the read-only capability. S looks up the file’s secret R, and computes the check for the rights that B claims.\n\nThe result equals B’s check field, so S accepts. It needs no list of users.',
+      ...CHECK,
+      highlight: ['equal'],
     }),
     step('refused', 'A forged right', {
+      run: 'checked',
       at: ATTACK_ENDS,
-      when: [is('attack', 'flip'), is('checkField', 'on'), atLeast('checkBits', 24)],
-      text: 'Mallory sets the write bit. S recomputes the check for these rights, gets a different value, and refuses.\n\nTo compute the correct check, Mallory would need R.',
-      figure: 'capabilities',
-      highlight: ['From Mallory', 'Recomputed', 'bad check'],
-    }),
-    step('forged', 'The forgery succeeds', {
-      at: ATTACK_ENDS,
-      when: [is('attack', 'flip'), is('checkField', 'off')],
-      text: 'Mallory sets the write bit. S ignores the check, believes the rights, and lets her overwrite the file.',
-      highlight: ['WRITE', 'S: File 1'],
+      text: 'Mallory sets the write bit again. For these rights S computes a different check, and refuses.\n\nTo compute the correct check, Mallory would need R.',
+      ...CHECK,
+      highlight: ['rights', 'different'],
     }),
     step('guess', 'Can Mallory guess the check?', {
-      at: END,
-      text: 'Each guess costs one request to S.',
-      figure: 'capabilities',
+      at: { kind: 'capabilityRefused' },
+      text: 'Suppose that the check has only 8 bits. Mallory tries one value after another.',
+      ...CHECK,
+      highlight: ['check'],
       ask: 'guess',
     }),
-    step('impostor', 'Can Mallory pose as the server?', {
-      at: END,
-      text: 'An **F-box** in each interface applies F to any port that its machine listens on: S listens on a secret G, and clients send to P = F(G).',
-      figure: 'ports',
-      highlight: ['S: Port'],
-      ask: 'impostor',
-    }),
     step('copy', 'Can Mallory copy a capability?', {
-      at: END,
-      text: 'Every machine on an Ethernet can hear every frame.',
-      highlight: ['RESTRICT'],
+      from: { kind: 'capabilityHeld' },
+      at: { kind: 'capabilityHeld', nth: 2 },
+      text: 'Mallory taps the Ethernet and copies A’s own capability from the unencrypted RESTRICT request.',
+      figures: ['sequence', 'layout'],
+      show: { machines: ['A', 'S', 'Mallory'], lanes: ['A', 'S'], messages: ['RESTRICT'] },
+      highlight: ['RESTRICT', 'Mallory'],
       ask: 'copy',
+    }),
+    step('impostor', 'Mallory cannot pose as the server', {
+      run: 'impostor',
+      at: FRIEND_READS,
+      text: 'An **F-box** in each interface applies F to any port on which its machine listens. S listens on a secret G, and so receives on the public port P = F(G).\n\nIf Mallory listens on P, she receives only on F(P).',
+      figures: ['ports'],
+      show: { cards: false },
+      highlight: ['receives on F(P)'],
     }),
   ],
   predictions: [
     {
       id: 'guess',
-      question:
-        'Suppose that the check had only 8 bits, and Mallory tried one value after another. What would happen?',
-      overrides: {
-        attack: 'guess',
-        checkBits: 8,
-        checkField: 'on',
-        fBox: 'on',
-        transfer: 'clear',
-        reads: 1,
-      },
-      premise: [{ occurs: { kind: 'attackTried', where: { attack: 'guess' } } }],
+      question: 'She does not know R and cannot invert F. When does she succeed?',
+      run: 'guess',
       metric: 'guessesNeeded',
       choices: [
-        answer('She fails: she still does not know R', '=', 'none'),
-        answerBetween('She succeeds within 256 guesses', 1, 256),
+        answerBetween('Within 256 guesses', 1, 256),
+        answer('After millions of guesses', '>', 256),
+        answer('Never, without knowing R', '=', 'none'),
       ],
       because:
-        'One of the 256 values must be right, and Mallory overwrites the file. With Amoeba’s 48 bits and 1.4 ms per request, the search would take about 6,000 years on average.',
-      reveal: {
-        from: { kind: 'attackTried', nth: -1 },
-        to: END,
-        figure: 'capabilities',
-        highlight: ['Recomputed', 'guess*', 'S: File 1'],
-      },
-    },
-    {
-      id: 'impostor',
-      question:
-        'Mallory, behind her F-box, listens on the public port P. Who receives B’s request?',
-      overrides: { attack: 'impersonate', fBox: 'on', reads: 1 },
-      premise: [
-        {
-          occurs: {
-            kind: 'rpcBegun',
-            entity: 'B.*',
-            after: { kind: 'portListening', entity: 'Mallory.*' },
-          },
-        },
-      ],
-      metric: 'requestsStolen',
-      choices: [answer('Mallory, whose machine answers faster', '=', 1), answer('Only S', '=', 0)],
-      because:
-        'Mallory’s F-box turns P into F(P), a port to which nobody sends. To receive on P she would need G, and F cannot be inverted.',
-      reveal: {
-        from: { kind: 'attackTried' },
-        to: FRIEND_READS,
-        figure: 'ports',
-        highlight: ['*: Port', 'Mallory'],
-      },
+        'One of the 256 values must be right; here it is guess {metric:guessesNeeded}. With Amoeba’s 48 bits and 1.4 ms per request, the search would take about 6,000 years on average.',
+      reveal: { to: END, highlight: ['equal', 'guess*'] },
     },
     {
       id: 'copy',
-      question:
-        'Mallory taps the cable, copies A’s own capability from the unencrypted RESTRICT request, and uses it to write. What does S do?',
-      overrides: { attack: 'copy', transfer: 'clear', reads: 1 },
-      premise: [{ occurs: { kind: 'attackTried', where: { attack: 'use a copy' } } }],
+      question: 'She presents the copy in a WRITE. What does S do?',
+      run: 'copy',
       metric: 'operationsRefused',
       choices: [
-        answer('It refuses: Mallory is not the owner', '=', 1),
-        answer('It overwrites the file', '=', 0),
+        answer('It refuses: she is not the owner', '=', 1),
+        answer('It refuses everyone from then on', '>', 1),
+        answer('It lets her overwrite the file', '=', 0),
       ],
       because:
         'The copy is genuine, and a capability does not name its holder. The check stops forgery, not theft. On a network that can be tapped, capabilities must be encrypted.',
-      reveal: {
-        from: { kind: 'attackTried' },
-        to: END,
-        figure: 'capabilities',
-        highlight: ['Original', 'From Mallory', 'S: File 1'],
-      },
+      reveal: { to: END, ...CHECK, highlight: ['equal', 'S: File 1'] },
     },
   ],
   invariants: ['rights-shrink', 'port-matches'],
@@ -175,9 +140,13 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'Rights that cannot be forged',
+    picture: 'refused',
+    sources:
+      'The scheme is from Mullender and Tanenbaum (1986) and the Amoeba 5.3 sources. The one-way function F and the cipher are toy stand-ins that give no real security.',
     text: 'A one-way function lets untrusted users hold their own rights, and lets a server prove that a port is its own. But whoever learns a capability can use it.',
     today: 'Signed URLs, bearer tokens and macaroons.',
-    omits: 'A real one-way function, key distribution, revocation and disk storage.',
+    omits: 'The model has no key distribution, revocation or disk storage.',
     next: 'immutable-versions',
   },
 }

@@ -4,9 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { reads: 55 },
   otherAnswers: [
-    { prediction: 'guess', parameters: { checkBits: 48 }, answer: /fails/ },
-    { prediction: 'impostor', parameters: { fBox: 'off' }, answer: /^Mallory/ },
-    { prediction: 'copy', parameters: { transfer: 'encrypted' }, answer: /refuses/ },
+    { prediction: 'guess', parameters: { checkBits: 48 }, answer: /^Never/ },
+    { prediction: 'copy', parameters: { transfer: 'encrypted' }, answer: /not the owner/ },
   ],
   outage: [
     {

@@ -1,0 +1,164 @@
+/** A capability's fields, how the server computes its check, and the F-boxes. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Edge, Figure, Layer } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+
+const RIGHTS: Readonly<Record<string, string>> = { ff: 'all', '01': 'read', '03': 'read, write' }
+const BITS = [48, 24, 8, 48]
+
+type WithCapability = { readonly capability: string }
+
+const shortened = (hex = ''): string => hex.replace(/^0+(?=.)/, '').replace(/^(.{4}).{3,}/, '$1…')
+
+export const rightsOf = ({ capability }: WithCapability): string =>
+  RIGHTS[capability.split(' ')[2] ?? ''] ?? 'other'
+
+export const checkOf = ({ capability }: WithCapability): string =>
+  shortened(capability.split(' ')[3])
+
+function fieldsOf(record: WithCapability): Layer[] {
+  const [port, object] = record.capability.split(' ')
+  const check = `${rightsOf(record) === 'all' ? 'R = ' : ''}${checkOf(record)}`
+  const notes = {
+    port: shortened(port),
+    object: shortened(object),
+    rights: rightsOf(record),
+    check,
+  }
+  return Object.entries(notes).map(([label, note]) => ({ label, note, tone: 'request' }))
+}
+
+const columnsOf = (rows: readonly (readonly (Layer | null)[])[]) =>
+  BITS.map((_, column) => ({ boxes: rows.map((row) => row[column] ?? null) }))
+
+const path = (...ids: string[]): Edge[] => ids.slice(1).map((to, i) => ({ from: ids[i] ?? '', to }))
+
+const missing = (title: string): Figure => ({
+  type: 'message',
+  title,
+  fields: [{ text: 'none yet', tone: 'muted' }],
+})
+
+function addIssueFigures(lesson: Lesson): void {
+  const issued = lesson.records('capabilityIssued')
+  lesson.figure('layout', (now) => {
+    const [owner] = now.past(issued)
+    const title = 'The owner’s capability'
+    if (!owner) return missing(title)
+    const fields = fieldsOf(owner).map(({ label, note }, i) => ({
+      text: `${label}, ${BITS[i]} bits`,
+      fields: [{ text: note ?? '', tone: 'request' as const }],
+    }))
+    return { type: 'message', title, fields }
+  })
+  lesson.figure('restriction', (now) => {
+    const [owner, restricted] = now.past(issued)
+    const title = 'From the owner’s capability (top) to a restricted one'
+    if (!owner || !restricted) return missing(title)
+    return {
+      type: 'layers',
+      title,
+      columns: columnsOf([
+        fieldsOf(owner),
+        [null, null, { label: 'new rights', note: rightsOf(restricted) }, { label: 'xor' }],
+        [null, null, null, { label: 'F', note: 'one-way', tone: 'strong' }],
+        fieldsOf(restricted).map((field) => ({
+          ...field,
+          id: `restricted ${field.label}`,
+          tone: 'reply',
+        })),
+      ]),
+      arrows: [
+        ...path('check', 'xor', 'F', 'restricted check'),
+        ...path('new rights', 'xor'),
+        ...path('new rights', 'restricted rights'),
+        ...path('port', 'restricted port'),
+        ...path('object', 'restricted object'),
+      ],
+    }
+  })
+}
+
+function addCheckFigure(lesson: Lesson): void {
+  const [owner] = lesson.records('capabilityIssued')
+  const presented = lesson.records('capabilityPresented')
+  const verdicts = lesson.records('capabilityAccepted', 'capabilityRefused')
+  lesson.figure('capabilities', (now) => {
+    const [record] = now.past(presented, 1)
+    if (!record || !owner) return missing('The capability that is presented')
+    const [, , , check, expected] = record.capability.split(' ')
+    const verdict = now.past(verdicts).find(({ index }) => index > record.index)
+    const isAccepted = verdict?.type === 'capabilityAccepted'
+    const comparison: Layer = {
+      id: 'comparison',
+      label: check === expected ? 'equal' : 'different',
+      note: verdict ? (isAccepted ? 'accepted' : 'refused') : '…',
+      tone: isAccepted ? 'reply' : 'loss',
+    }
+    // With all rights, the check is the secret itself.
+    const isOwners = rightsOf(record) === 'all'
+    const secret: Layer = { label: 'secret R', note: checkOf(owner), tone: 'group' }
+    const hashed: Layer = {
+      id: 'F',
+      label: 'F(R xor rights)',
+      note: shortened(expected),
+      tone: 'strong',
+    }
+    return {
+      type: 'layers',
+      title: `The capability that ${hostName(lesson.trace, record.client)} presents`,
+      columns: columnsOf([
+        fieldsOf(record),
+        isOwners ? [null, secret, null, comparison] : [null, secret, { label: 'xor' }, null],
+        ...(isOwners ? [] : [[null, null, hashed, comparison]]),
+      ]),
+      boundaries: [{ below: 0, label: `server ${record.host}` }],
+      arrows: [
+        ...path('object', 'secret R', ...(isOwners ? [] : ['xor', 'F']), 'comparison'),
+        ...(isOwners ? [] : path('rights', 'xor')),
+        ...path('check', 'comparison'),
+      ],
+    }
+  })
+}
+
+function addPortsFigure(lesson: Lesson): void {
+  const listeners = lesson.records('portListening')
+  const [getPort, putPort] = listeners[0]?.ports.split(' ') ?? []
+  const named = (port = ''): string => (port === getPort ? 'G' : port === putPort ? 'P' : 'F(P)')
+  lesson.figure('ports', (now) => {
+    const columns = now.past(listeners, 2).map(({ host, ports }, i) => {
+      const [given, admitted] = ports.split(' ')
+      const isReached = admitted === putPort
+      const boxes: Layer[] = [
+        {
+          id: `listens ${i}`,
+          label: `listens on ${named(given)}`,
+          note: given === getPort ? 'secret' : 'public',
+        },
+        { id: `box ${i}`, label: given === admitted ? 'no F-box' : 'F-box', tone: 'strong' },
+        {
+          id: `receives ${i}`,
+          label: `receives on ${named(admitted)}`,
+          note: isReached ? 'clients send here' : 'nobody sends here',
+          tone: isReached ? 'reply' : 'loss',
+        },
+      ]
+      return { label: host, boxes }
+    })
+    const arrows = columns.flatMap((_, i) => path(`listens ${i}`, `box ${i}`, `receives ${i}`))
+    return {
+      type: 'layers',
+      title: 'Clients send to the port P = F(G)',
+      columns,
+      arrows,
+      cable: true,
+    }
+  })
+}
+
+export function addCapabilityFigures(lesson: Lesson): void {
+  addIssueFigures(lesson)
+  addCheckFigure(lesson)
+  addPortsFigure(lesson)
+}
