@@ -79,6 +79,8 @@ test.describe('many stations', () => {
       const { page } = app
       await page.setViewportSize(viewport)
       await app.openLesson('ethernet-under-load')
+      await page.keyboard.press('PageDown')
+      await expect(app.story).toContainText('With 24 stations')
       await app.details()
       await page.keyboard.press('ArrowRight')
       await expect(app.stage.getByText(/^(Station )?S24$/)).toBeVisible()

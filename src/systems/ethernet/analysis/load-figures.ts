@@ -1,9 +1,11 @@
 /** Figures for a loaded Ethernet: goodput, each station's share, and the backoff ranges. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { FigureSource } from '../../../analysis/lesson/figure.ts'
+import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { countWhile } from '../../../trace/search.ts'
 
 const SAMPLES = 80
+const ROWS_MAX = 6
 
 const countUntil = (records: readonly LessonRecord[], ns: number): number =>
   countWhile(records, ({ time }) => time <= ns)
@@ -83,9 +85,33 @@ function backoffFigure(lesson: Lesson): FigureSource {
   }
 }
 
+/** Each attempt is drawn as what it turns out to be: a frame or a collision. */
+function contentionFigure(lesson: Lesson): FigureSource {
+  const stations = lesson.setup.hosts.slice(0, ROWS_MAX).map(({ name }) => name)
+  const collided = new Set(lesson.records('collision').map(({ entity }) => entity))
+  const schedule = new Schedule(stations)
+  for (const record of lesson.records(
+    'transmitOpen',
+    'transmitClose',
+    'backoffOpen',
+    'backoffClose',
+    'crash',
+  )) {
+    const { type, host, entity } = record
+    if (!stations.includes(host)) continue
+    if (type === 'backoffOpen' && record.slots > 0)
+      schedule.begin(record, host, `backoff ${record.slots} of 0–${record.window - 1}`, 'pending')
+    else if (type !== 'transmitOpen') schedule.end(record, host)
+    else if (collided.has(entity)) schedule.begin(record, host, '×', 'loss')
+    else schedule.begin(record, host, 'frame', 'request')
+  }
+  return schedule.figure('Frames, collisions (×) and backoff in slots', 90)
+}
+
 export function addLoadFigures(lesson: Lesson): void {
   const sent = lesson.records('frameDone').filter(({ outcome }) => outcome === 'sent')
   lesson.figure('goodput', goodputFigure(lesson, sent))
   lesson.figure('shares', sharesFigure(lesson, sent))
+  lesson.figure('contention', contentionFigure(lesson))
   lesson.figure('backoff', backoffFigure(lesson))
 }

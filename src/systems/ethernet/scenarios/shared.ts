@@ -2,6 +2,11 @@
 import { type Outcome, outcome } from '../../../document/shorthand.ts'
 
 export const OTHER_OUTCOMES: readonly Outcome[] = [
+  outcome('Frames between the sides are lost', {
+    when: [{ occurs: { kind: 'isolated' } }],
+    text: 'The stations still share the cable, but no frame passes between the two sides. Ethernet has no acknowledgements, so such a frame counts as sent although it never arrives.',
+    lesson: 'lost-reply',
+  }),
   outcome('The cut splits the collision domain', {
     when: [{ occurs: { kind: 'cableCut' } }],
     text: 'While the cable is cut, stations on opposite sides neither hear nor collide with each other. Ethernet has no acknowledgements, so a frame for the other side counts as sent although it never arrives.',
@@ -20,6 +25,6 @@ export const OTHER_OUTCOMES: readonly Outcome[] = [
   ),
   outcome('Contention continues as usual', {
     when: [],
-    text: 'Most attempts for one frame: **{metric:attemptsMax}**. Frames dropped after 16 collisions: {metric:framesAbandoned}.',
+    text: 'No frame needs more than **{metric:attemptsMax}** attempts, and {metric:framesAbandoned} are dropped after 16 collisions.',
   }),
 ]

@@ -164,5 +164,22 @@ export const ethernetUnderLoad: ScenarioDocument = {
       note: 'About 98 %; which frames and how many stations made up this load is not known to us.',
     }),
   ],
+  sweeps: [
+    {
+      id: 'stations',
+      title: 'A saturated 10 Mb/s Ethernet',
+      x: { switch: 'stations', values: [4, 8, 16, 32, 64] },
+      lines: [
+        {
+          switch: 'frameBytes',
+          values: [1518, 256, 64],
+          names: ['1,518-byte frames', '256-byte frames', '64-byte frames'],
+        },
+      ],
+      set: { runMs: 100 },
+      metrics: ['goodputMbps'],
+      seeds: 1,
+    },
+  ],
   ...lesson,
 }
