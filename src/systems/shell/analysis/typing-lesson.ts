@@ -1,5 +1,7 @@
 /** Keyboard input in the Lesson view: where the line is buffered, who has the focus, and what crosses the network. */
 import type { Lesson, MessageStyle, Packet } from '../../../analysis/lesson/description.ts'
+import type { Layer } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
 
 const tail = (text: string): string => (text.length > 16 ? `…${text.slice(-15)}` : text)
 const head = (text: string): string => `${text.split(' ', 2).join(' ')} …`
@@ -24,6 +26,70 @@ function nameOf({
   return { label: `${train} ${text.trim()}`.trim(), train }
 }
 
+/** The terminal server's state: its input, and the programs that wait for a line. */
+function addTerminalFigure(lesson: Lesson): void {
+  const { trace } = lesson
+  const records = lesson.records(
+    'keyPressed',
+    'lineDelivered',
+    'inputAwaited',
+    'readerWithdrawn',
+    'focusChanged',
+    'crash',
+  )
+  const programs = [
+    ...new Set(lesson.processes('line-reader').map((each) => hostName(trace, each))),
+  ]
+  const terminal = lesson.records('keyPressed')[0]?.host
+  lesson.figure('terminal', (now) => {
+    const waiting = new Set<string>()
+    let lines = ['']
+    let focus = ''
+    for (const record of now.past(records)) {
+      if (record.type === 'focusChanged') focus = hostName(trace, record.focus)
+      else if (record.type === 'inputAwaited') waiting.add(hostName(trace, record.reader))
+      else if (record.type === 'keyPressed')
+        lines.push(record.key === '\n' ? '' : `${lines.pop() ?? ''}${record.key}`)
+      else if (record.type !== 'crash') {
+        waiting.delete(hostName(trace, record.reader))
+        if (record.type === 'lineDelivered') lines.shift()
+      } else if (record.host === terminal) {
+        waiting.clear()
+        lines = ['']
+      }
+    }
+    const [first = ''] = lines
+    const text = lines.length > 1 ? `${head(first)} Enter` : tail(first)
+    const shared: Layer[] = [
+      { label: 'keyboard and screen', span: programs.length },
+      { label: 'line buffer', note: text || 'empty', tone: 'strong', span: programs.length },
+    ]
+    const columns = programs.map((name, i) => ({
+      boxes: [
+        ...shared.map((box) => (i === 0 ? box : null)),
+        waiting.has(name)
+          ? { id: `request ${name}`, label: 'GET LINE', tone: 'pending' as const }
+          : { id: `request ${name}`, label: 'no request', tone: 'muted' as const },
+        {
+          label: name,
+          note: name === focus ? 'has the focus' : 'no focus',
+          tone: name === focus ? ('request' as const) : ('plain' as const),
+        },
+      ],
+    }))
+    return {
+      type: 'layers',
+      title: `The terminal server on ${terminal ?? 'the workstation'}`,
+      columns,
+      boundaries: [{ below: 2, label: 'network' }],
+      arrows: [
+        { from: 'keyboard and screen', to: 'line buffer', label: 'keys, echoed at once' },
+        ...[...waiting].map((name) => ({ from: name, to: `request ${name}` })),
+      ],
+    }
+  })
+}
+
 export function describeLesson(lesson: Lesson): void {
   const { trace } = lesson
   lesson.omit('variables', 'timeouts', 'duplicates', 'states')
@@ -31,6 +97,7 @@ export function describeLesson(lesson: Lesson): void {
   const isServer = lesson.records('inputAwaited').length > 0
   for (const typist of lesson.processes('line-typist'))
     for (const label of ['Typing', 'Focus']) lesson.row(0, typist, label, [])
+  if (isServer) addTerminalFigure(lesson)
   let partial = ''
   const lines: string[] = []
   for (const record of lesson.records('keyPressed', 'lineDelivered')) {

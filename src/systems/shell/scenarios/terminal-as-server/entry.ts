@@ -16,6 +16,7 @@ export const entry: LibraryEntry = {
     'telnet',
     'keyboard',
   ],
+  code: ['shell/model/terminal.ts', 'shell/model/typing.ts'],
   moment: { step: 'line', says: 'Forty keystrokes, one reply.' },
   thumbnail: [
     box('box', 30, 30, 70, 48, 5),

@@ -1,132 +1,98 @@
-import {
-  answer,
-  answerBetween,
-  is,
-  isNot,
-  type Lesson,
-  metricIs,
-  outcome,
-  step,
-} from '../../../../document/shorthand.ts'
+import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
 
-const SERVER = [is('style', 'server')]
-const FIXED = {
-  hosts: 4,
-  lines: 3,
-  charsPerSecond: 8,
-  mouseMoves: 0,
-  screenKbit: 16,
-  handover: 'between-lines',
-}
-const SECOND_KEY = { kind: 'keyEchoed', nth: 2 }
+const FIRST_KEY = { kind: 'keyPressed' }
+const ENTER = { kind: 'keyPressed', nth: 40 }
+const READ = { kind: 'lineConsumed' }
+const THREE_PROGRAMS = { hosts: 3, lines: 2 }
+const TERMINAL = { figures: ['terminal'], show: { cards: false } }
+const EDITOR = { cards: false, machines: ['W', 'L', 'E'] }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'login', title: 'Remote login', overrides: { ...THREE_PROGRAMS, style: 'circuit' } },
+    { id: 'server', title: 'Terminal server', overrides: THREE_PROGRAMS },
+    {
+      id: 'crash',
+      title: 'E crashes',
+      overrides: THREE_PROGRAMS,
+      interventions: [{ time: 2e9, action: 'crash', target: 'E' }],
+    },
+  ],
   story: [
-    step('start', 'One keyboard, many machines', {
-      at: { ms: 0 },
-      text: 'The user sits at workstation W, but every program runs on another host. Each keystroke must be shown on the screen, or **echoed**, and reach exactly one program.',
-      highlight: ['W'],
+    step('relay', 'Every key makes a round trip', {
+      run: 'login',
+      from: FIRST_KEY,
+      at: { kind: 'keyEchoed', nth: 2 },
+      text: 'The user types at workstation W, but the editor runs on E.\n\nWith **remote login**, each KEY travels through the login host L to the editor. It appears on the screen only when its **echo** has come back: four frames for every key.',
+      show: { machines: EDITOR.machines },
+      highlight: ['ECHO*'],
     }),
-    step('ask', 'The programs are the clients', {
+    step('ask', 'The programs become the clients', {
+      run: 'server',
+      from: { ms: 0 },
       at: { ms: 50 },
-      when: SERVER,
-      text: 'W runs a **terminal server**. A program that wants input sends it GET LINE and waits for the reply, just as it would read a file.',
+      text: 'Now W runs a **terminal server**. A program that wants input sends it GET LINE and waits for the reply, just as it would read a file.',
       highlight: ['GET LINE'],
     }),
     step('local', 'Typing stays local', {
+      run: 'server',
       at: { kind: 'keyEchoed', nth: 16 },
-      when: SERVER,
-      text: 'W echoes the keys and collects them into a line. No keystroke crosses the network. The editor E has the **input focus**.',
-      highlight: ['W: Typing', 'W: Focus'],
-    }),
-    step('relay', 'Every key makes a round trip', {
-      at: SECOND_KEY,
-      when: [is('style', 'circuit')],
-      text: 'With remote login, each KEY goes through the login host L to the program, and its ECHO comes back the same way.',
-      highlight: ['KEY*', 'ECHO*'],
-    }),
-    step('pixels', 'Every key brings back pixels', {
-      at: SECOND_KEY,
-      when: [is('style', 'bitmap')],
-      text: 'The program draws the screen itself and pushes {switch:screenKbit} of PIXELS for each KEY.',
-      highlight: ['KEY*', 'PIXELS*'],
+      text: 'W echoes the keys itself and collects them in a line buffer. No keystroke crosses the network.\n\nThe three requests wait at W. The **input focus** decides which one gets the line.',
+      ...TERMINAL,
+      highlight: ['line buffer', 'E'],
     }),
     step('line', 'One reply carries the line', {
-      at: { kind: 'lineConsumed' },
-      when: SERVER,
-      text: 'At Enter, W checks that the program with the focus is alive, and replies with the LINE.',
-      highlight: ['Enter', 'ALIVE?', 'LINE'],
-      ask: 'frames',
+      run: 'server',
+      from: ENTER,
+      at: READ,
+      text: 'At Enter, W checks that the editor is alive, and replies with the whole LINE.\n\nRemote login needs {metric:framesPerLine@login} frames for the same 40 keys.',
+      show: EDITOR,
+      highlight: ['LINE'],
+      compare: {
+        run: 'login',
+        from: FIRST_KEY,
+        at: { kind: 'keyEchoed', nth: 40 },
+        place: 'below',
+      },
     }),
     step('second', 'Changing programs is local', {
-      at: { kind: 'lineConsumed', nth: 2 },
-      when: SERVER,
-      text: 'Moving the focus sends no message. It only decides which waiting request gets the next LINE.',
-      highlight: ['focus *', 'LINE'],
+      run: 'server',
+      from: ENTER,
+      at: { ...READ, nth: 2 },
+      text: 'The user moves the focus from the editor E to the mailer M. That sends no message: W simply answers M’s waiting request with the next line.',
+      show: { machines: ['W', 'E', 'M'], messages: ['LINE', 'Enter', 'focus *'] },
+      highlight: ['focus M', 'W: Focus'],
     }),
-    step('remote-line', 'A whole line, key by key', {
-      at: { kind: 'keyEchoed', nth: 40 },
-      when: [isNot('style', 'server')],
-      text: 'W keeps nothing: the program collects the line.',
-      highlight: ['KEY*'],
-      ask: 'frames',
-    }),
-    step('end', 'The cost of a line', {
-      at: { kind: 'lineConsumed', nth: -1 },
-      when: SERVER,
-      text: 'A line took **{metric:framesPerLine}** frames, including those, not drawn, by which waiting programs check that W is alive.',
-      highlight: ['LINE'],
-      ask: 'crash',
-    }),
-    step('remote-end', 'The cost of a line', {
-      at: { kind: 'lineConsumed', nth: -1 },
-      when: [isNot('style', 'server')],
-      text: 'A line took **{metric:framesPerLine}** frames. The 95th-percentile echo time was {metric:echoP95Ms}.',
+    step('end', 'The editor’s host crashes', {
+      from: { ms: 0 },
+      at: { ms: 2500 },
+      text: 'E crashes while the user is halfway through a line for the editor.',
+      show: { machines: ['W', 'E', 'M'] },
+      highlight: ['W: Typing'],
       ask: 'crash',
     }),
   ],
   predictions: [
     {
-      id: 'frames',
-      question:
-        'With remote login, a login host relays each key to the program, which echoes it. How many frames does a line of 40 keys take?',
-      overrides: { ...FIXED, style: 'circuit' },
-      metric: 'framesPerLine',
-      choices: [
-        answer('A few per line', '<', 30),
-        answerBetween('About 40: one per key', 30, 100),
-        answer('About 160: four per key', '>', 100),
-      ],
-      because:
-        'Each KEY goes from W to the login host L and on to E, and the ECHO returns the same way: four frames per key.',
-      premise: [is('style', 'circuit')],
-      reveal: { to: { kind: 'keyEchoed', nth: 40 }, highlight: ['KEY*', 'ECHO*'] },
-    },
-    {
       id: 'crash',
       question:
-        'With a terminal server, the editor’s host E crashes while the first line is being typed. What happens to that line?',
-      overrides: { ...FIXED, style: 'server' },
-      interventions: [{ time: 2e9, action: 'crash', target: 'E' }],
+        'The user finishes the line, and then moves the focus to M. What happens to the line?',
+      run: 'crash',
       metric: 'linesLost',
       choices: [
-        answer('It is lost with the editor', '>', 0),
-        answer('W keeps it for the next program with the focus', '=', 0),
+        answer('It is lost with the editor', '=', 1),
+        answer('It blocks all later input', '>', 1),
+        answer('It is given to the mailer', '=', 0),
       ],
       because:
-        'The line has not left W. E does not answer, so W withdraws its request, keeps the line, and gives it to M when M gets the focus.',
-      premise: [{ occurs: { kind: 'crash', entity: 'E' } }],
-      reveal: {
-        from: { ms: 1900 },
-        to: { kind: 'lineConsumed' },
-        highlight: ['line kept', 'LINE', 'M: Read'],
-      },
+        'The line never left W, so it survives the crash and goes to the next program with the focus.\n\nThat is also a hazard: the mailer reads text that was meant for the editor.',
+      reveal: { to: READ, highlight: ['line kept', 'M: Read'] },
     },
   ],
   invariants: ['one-reader', 'input-outlives-reader', 'lines-are-read'],
   suggestions: [
     { label: 'Crash the editor’s host', action: 'crash', target: 'E', at: { ms: 2000 } },
-    { label: 'Use a login circuit', set: { style: 'circuit' } },
+    { label: 'Change programs in mid-line', set: { style: 'server', handover: 'mid-line' } },
     { label: 'Push bitmaps and move the mouse', set: { style: 'bitmap', mouseMoves: 4 } },
   ],
   outcomes: [
@@ -136,11 +102,19 @@ export const lesson: Lesson = {
     }),
     outcome('Input is lost', {
       when: [metricIs('linesLost', '>', 0)],
-      text: 'Lines that reached no program intact: **{metric:linesLost}**. Keys never echoed: {metric:keysNotEchoed}.',
+      text: 'Of the lines typed, **{metric:linesLost}** reached no program intact, and {metric:keysNotEchoed} keys were never echoed.',
     }),
     outcome('The terminal server keeps the line', {
       when: [{ occurs: { kind: 'readerWithdrawn' } }],
       text: 'A reader did not answer, so its request was withdrawn and the line stayed on W.',
+    }),
+    outcome('Every event brings back pixels', {
+      when: [is('style', 'bitmap')],
+      text: 'The program draws the screen itself, and sends a bitmap for each key and each mouse movement. A line takes **{metric:framesPerLine}** frames.',
+    }),
+    outcome('The line stays whole', {
+      when: [is('style', 'server'), is('handover', 'mid-line')],
+      text: 'W still has the first half of the line when the focus moves, so one program gets all of it.',
     }),
     outcome('No input is lost', {
       when: [metricIs('linesLost', '=', 0)],
@@ -148,10 +122,15 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'Programs ask the terminal for input',
+    picture: 'local',
+    sources:
+      'The idea is from Mullender (1988) on remote login, the terminal as a server and bit-mapped displays. The protocol and the typing workload are invented. Waiting programs also probe W periodically; those frames are counted but not drawn.',
     text: 'When the terminal is a server, programs on any host ask it for input, echo stays local, and unread input survives their crashes.',
     today:
       'An X11 or Wayland server owns the keyboard and the focus. SSH echoes remotely, and VNC pushes pixels.',
-    omits: 'Line editing, windows, compression and the acknowledgements of a real circuit.',
+    omits:
+      'The model has no line editing, windows or compression, and its remote login has none of the acknowledgements of a real circuit.',
     next: 'remote-execution',
   },
 }
