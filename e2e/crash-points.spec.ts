@@ -35,7 +35,7 @@ test('a state names the violated invariant and links to a run that violates it',
   await app.openLesson('lost-reply')
   await app.details()
   await expect(page.getByText(/^Parameters/)).toBeVisible()
-  const table = page.getByLabel(/Duplicate filter/)
+  const table = page.getByRole('combobox', { name: /Duplicate filter/ })
   if (!(await table.isVisible())) await page.getByText(/^Parameters/).click()
   await table.selectOption('volatile')
   await page.getByRole('button', { name: 'All crash points' }).click()

@@ -1,7 +1,7 @@
 // Library scenarios in the Details view. Titles, labels and counts are read from the documents.
 
 import { expect, test } from './page.ts'
-import { libraryDocument } from './product.ts'
+import { libraryDocument, namedInputs, runOfStep, toldStory, trial } from './product.ts'
 
 const AUDITED = [
   'ethernet-collision',
@@ -28,10 +28,19 @@ const OTHERS = [
   'host-selection',
 ]
 
+/** A lesson may end on a named run that violates invariants on purpose. */
+function violatedAtTheEnd(id: string): number {
+  const document = libraryDocument(id)
+  const run = runOfStep(document, toldStory(document).at(-1))
+  if (run === null) return 0
+  const { violations } = trial(document, namedInputs(document, run)).summary
+  return new Set(violations.map(({ check }) => check)).size
+}
+
 test.describe(() => {
   test.use({ keepsApp: true })
   for (const id of [...AUDITED, ...WITH_PANEL, ...OTHERS])
-    test(`${id}: by keyboard to the end, with no invariant violated`, async ({ app, page }) => {
+    test(`${id}: by keyboard to the end, with no unexpected violation`, async ({ app, page }) => {
       await app.openLesson(id)
       await expect(page).toHaveTitle(`${libraryDocument(id).title} · One Machine`)
       await app.settled()
@@ -40,7 +49,9 @@ test.describe(() => {
       await page.keyboard.press('End')
       if (AUDITED.includes(id)) expect(await app.findings()).toEqual([])
       else await expect(page.getByRole('button', { name: /\(holds\)/ }).first()).toBeVisible()
-      await expect(page.getByRole('button', { name: /\(violated\)/ })).toHaveCount(0)
+      await expect(page.getByRole('button', { name: /\(violated\)/ })).toHaveCount(
+        violatedAtTheEnd(id),
+      )
       if (WITH_PANEL.includes(id))
         await expect(
           page.getByRole('region', { name: 'Inspector' }).locator('summary').first(),
