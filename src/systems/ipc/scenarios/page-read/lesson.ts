@@ -14,7 +14,7 @@ const RETURNED = { kind: 'sendClose', entity: 'W.client/send1' }
 const CALLED_AGAIN = { kind: 'sendOpen', entity: 'W.client/send2' }
 const RETURNED_AGAIN = { kind: 'sendClose', entity: 'W.client/send2' }
 const CORRECT = { trespass: 'none' }
-const WITH_SEGMENT = { figures: ['sequence', 'segment'] }
+const WITH_SEGMENT = { figures: ['sequence', 'segment'], show: { network: false } }
 const ONE_CALL = { from: CALLED, at: RETURNED, show: { cards: false, axis: 'time' } } as const
 
 export const lesson: Lesson = {

@@ -15,7 +15,7 @@ const MOVED = { kind: 'moveClose' }
 const EIGHT_PACKETS = { transferKB: 8, network: 'eth10' }
 const SLOW_RECEIVER = [{ time: 0, action: 'slow', target: 'W', amount: 40 }]
 const TO_SCALE = { cards: false, axis: 'time' } as const
-const WITH_MEMORY = { figures: ['sequence', 'memory'] }
+const WITH_MEMORY = { figures: ['sequence', 'memory'], show: { network: false } }
 
 export const lesson: Lesson = {
   runs: [
@@ -111,7 +111,7 @@ export const lesson: Lesson = {
       reveal: { to: RETURNED, compare: { run: 'stop-and-wait', at: RETURNED, place: 'below' } },
       metric: 'loadMs',
       choices: [
-        answerBetween('A little over half as long', 17, 26),
+        answerBetween('About two thirds as long', 17, 26),
         answer('About an eighth as long', '<', 17),
         answer('Very nearly as long', '>', 26),
       ],
