@@ -48,7 +48,7 @@ test('a crashed machine shows its prepared state', async () => {
   const doubt = trial(coordinatorInDoubt)
   const waiting = after(doubt, Kind.lockAwaited, /^P2/, 1) + 1
   const { said } = await machinesInDetails(doubt, doubt.trace.cursorAfter(waiting))
-  expect(said('P2')).toMatch(/Lock x held by T53, Waiting A B.*T53 prepared/)
+  expect(said('P2')).toMatch(/Lock x held, Waiting A B.*T53 prepared/)
   expect(said('P1')).not.toMatch(/Waiting/)
 })
 
