@@ -1,0 +1,111 @@
+// A lesson whose steps stand over several runs: links, history, questions, trials and Annotate.
+import { expect, test } from '../page.ts'
+import { libraryDocument, toldStory } from '../product.ts'
+import { LAPTOP, PICTURE } from './walk.ts'
+
+test.use({ viewport: LAPTOP, reducedMotion: 'reduce' })
+
+const lesson = libraryDocument('program-load')
+const steps = toldStory(lesson)
+const heading = (app) => app.story.getByRole('heading', { level: 2 })
+
+async function press(app, key, times = 1) {
+  for (let i = 0; i < times; i++) {
+    await app.page.keyboard.press(key)
+    await app.settled()
+  }
+}
+
+test('each step has a link to its own run, and the browser’s Back retraces them', async ({
+  app,
+  page,
+}) => {
+  await app.open()
+  await app.lesson(lesson.id)
+  await expect(heading(app)).toHaveText(steps[0].title)
+  await press(app, 'PageDown', 2)
+  await expect(page).toHaveURL(new RegExp(`step=${steps[2].id}|${steps[2].id}`))
+  const drawn = await page.locator(PICTURE).textContent()
+  expect(drawn).toMatch(/Blast.*Stop-and-wait/)
+  await app.reload()
+  await app.settled()
+  await expect(page.locator(PICTURE)).toHaveText(drawn)
+  await expect(app.question).toBeVisible()
+  for (const { title } of [steps[1], steps[0]]) {
+    await page.goBack()
+    await expect(heading(app)).toHaveText(title)
+  }
+  await page.goBack()
+  await expect(page.locator(`#scn-${lesson.id}`)).toBeVisible()
+})
+
+test('an answer waits for the picture', async ({ app, page }) => {
+  await app.openLesson(lesson.id)
+  await press(app, 'PageDown', 2)
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  const wasEarly = page.evaluate(async () => {
+    while (document.querySelector('.playback .solid').textContent !== 'Pause')
+      await new Promise(requestAnimationFrame)
+    return document.querySelector('.choice.right') !== null
+  })
+  await page.keyboard.press('PageDown')
+  expect(await wasEarly).toBe(false)
+  await expect(app.story.getByRole('button', { name: /correct$/ })).toBeVisible()
+})
+
+test('Try it is reachable when presenting, ends on before and after, and can be undone', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson(lesson.id)
+  await press(app, 'p')
+  await press(app, 'i')
+  await app.story.getByRole('button', { name: lesson.suggestions[0].label }).click()
+  await expect(app.story.getByRole('columnheader')).toHaveText(['At the end', 'Before', 'After'])
+  await app.story.getByRole('button', { name: 'Undo' }).click()
+  await expect(heading(app)).toHaveText(steps[0].title)
+  await page.keyboard.press('Escape')
+})
+
+test('About this model has the sources and the code', async ({ app }) => {
+  await app.openLesson(lesson.id)
+  await app.story.getByRole('button', { name: 'About this model' }).click()
+  await expect(app.story).toContainText('Not modelled.')
+  await app.story
+    .getByText(/^Source code/)
+    .first()
+    .click()
+  await expect(app.story.locator('pre').first()).toContainText('yield*')
+  expect(await app.findings()).toEqual([])
+})
+
+test('a teacher compares two runs without writing JSON', async ({ app, page }) => {
+  await app.openLesson(lesson.id)
+  await page.getByRole('button', { name: 'Annotate' }).click()
+  const addStep = async (caption) => {
+    await app.settled()
+    await app.story.focus()
+    await press(app, 'End')
+    await page.getByRole('button', { name: 'Add a step here' }).click()
+    await page.getByLabel('Caption').fill(caption)
+  }
+  await addStep('Nothing fails.')
+  await page.getByRole('button', { name: 'Start another run' }).click()
+  await page.getByLabel('Title of run 1').fill('Healthy')
+  await page.getByRole('slider').fill('4')
+  await page.getByRole('button', { name: 'Inject a fault…' }).click()
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Crash/ })
+    .first()
+    .click()
+  await addStep('A machine crashes.')
+  await page.getByText('Compose the picture').click()
+  await page.getByLabel('Compare with').selectOption('Healthy')
+  await page.getByLabel('Hide the machines').check()
+  await page.getByRole('button', { name: 'Preview' }).click()
+  await expect(app.story).toContainText('Nothing fails.')
+  await expect(page.locator(PICTURE)).not.toContainText('crashed')
+  await app.story.getByRole('button', { name: 'Next', exact: true }).click()
+  await expect(page.locator(PICTURE)).toContainText(/Run 2.*crashed.*Healthy/)
+})
