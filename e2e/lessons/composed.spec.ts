@@ -94,6 +94,7 @@ test('a teacher compares two runs without writing JSON', async ({ app, page }) =
   await page.getByLabel('Title of run 1').fill('Healthy')
   await page.getByRole('slider').fill('4')
   await page.getByRole('button', { name: 'Inject a fault…' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: /\bF\b/ }).first().click()
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^Crash/ })

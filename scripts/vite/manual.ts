@@ -62,7 +62,7 @@ export function manual(): Plugin {
     generateBundle() {
       const pages = ['docs', 'src/systems'].flatMap((folder) =>
         readdirSync(folder, { recursive: true, encoding: 'utf8' })
-          .filter((file) => /\.(md|png|svg)$/.test(file))
+          .filter((file) => /\.(md|png|svg|gif)$/.test(file))
           .map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
       )
       const files = ['README.md', 'ARCHITECTURE.md', ...pages]

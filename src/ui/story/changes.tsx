@@ -16,14 +16,10 @@ export function Changes(): ReactElement | null {
   const [old, now] = [before.inputs, inputs].map(({ parameters }) => valuesOf(document, parameters))
   const changed = document.switches
     .filter(({ key }) => old?.[key] !== now?.[key])
-    .map(({ key, label }) => `${label}: **{switch:${key}}**.`)
+    .map(({ key, label }) => `${label} to **{switch:${key}}**`)
   return (
     <div className="changes">
-      {changed.length > 0 ? (
-        <Prose
-          text={`You changed ${changed.length > 1 ? 'these parameters' : 'a parameter'}. ${changed.join(' ')}`}
-        />
-      ) : null}
+      {changed.length > 0 ? <Prose text={`You set ${changed.join(', and ')}.`} /> : null}
       <Results before={before} />
       {hasStep ? (
         <Button look="line" onClick={undo}>
