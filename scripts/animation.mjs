@@ -9,7 +9,7 @@ import { findBrowser } from './browser.mjs'
 import { BROWSER_FLAGS } from './browser-flags.mjs'
 import { root } from './project.mjs'
 
-const FRAME_MS = 400
+const FRAME_MS = 800
 const MOST_FRAMES = 120
 
 await build({ root, logLevel: 'error' })
@@ -52,14 +52,14 @@ try {
   await filmUntil(/YES/)
   await type('W2', 'crash F1')
   await filmUntil(/'calc' done/)
-  const film = ['-delay', '25', ...frames, '-delay', '250', frames.at(-1) ?? '']
+  const film = ['-delay', '45', ...frames, '-delay', '250', frames.at(-1) ?? '']
   execFileSync('convert', [
     ...film,
     '-resize',
-    '1024x',
+    '900x',
     '+dither',
     '-colors',
-    '48',
+    '32',
     '-layers',
     'Optimize',
     join(root, 'docs/whole-system.gif'),
