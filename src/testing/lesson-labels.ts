@@ -1,6 +1,7 @@
 /** What a lesson description puts on the cards of a run, for tests. */
 import { buildLessonModel } from '../analysis/lesson/build.ts'
 import type { LessonDescription } from '../analysis/lesson/description.ts'
+import type { Figure } from '../analysis/lesson/figure.ts'
 import type { Trial } from './trial.ts'
 
 interface CardHistory {
@@ -19,4 +20,19 @@ export function cardHistories(
       { roles: roles.map(({ text }) => text), statuses: statuses.map(({ text }) => text) },
     ]),
   )
+}
+
+/** One of the description's figures, at the end of the run. */
+export function finalFigure(
+  run: Trial,
+  describe: LessonDescription,
+  name: string,
+): Figure | undefined {
+  const time = run.trace.time(run.trace.length - 1)
+  return buildLessonModel(run, [describe]).figures.get(name)?.({
+    prefix: run.trace.length,
+    time,
+    until: time,
+    past: (records, last = records.length) => records.slice(-last),
+  })
 }

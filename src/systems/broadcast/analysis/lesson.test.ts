@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { cardHistories } from '../../../testing/lesson-labels.ts'
+import { namedInputs } from '../../../document/pictures.ts'
+import { cardHistories, finalFigure } from '../../../testing/lesson-labels.ts'
 import { trial } from '../../../testing/trial.ts'
 import { orderedMulticast } from '../scenarios/ordered-multicast/document.ts'
 import { tokenSite } from '../scenarios/token-site/document.ts'
@@ -15,4 +16,17 @@ test('after an election only the winner is called the sequencer', () => {
 test('a site passes the token until the next one has it', () => {
   const { R1 } = cardHistories(trial(tokenSite), describeLesson)
   expect(R1.statuses.slice(0, 3)).toEqual(['has the token', 'passes the token', ''])
+})
+
+test('the crashed sequencer’s log is the odd one out', () => {
+  const run = trial(orderedMulticast, namedInputs(orderedMulticast, 'crash'))
+  const { rows } = finalFigure(run, describeLesson, 'delivery-logs')
+  const odd = rows.filter(({ cells }) => cells.some(({ tone }) => tone === 'loss'))
+  expect(odd.map(({ label }) => label)).toEqual(['R1 crashed'])
+})
+
+test('the new ring leaves out the crashed site', () => {
+  const run = trial(tokenSite, namedInputs(tokenSite, 'crash'))
+  const { edges } = finalFigure(run, describeLesson, 'token-ring')
+  expect(edges.map(({ from, to }) => `${from} ${to}`)).toEqual(['R2 R3', 'R3 R4', 'R4 R2'])
 })

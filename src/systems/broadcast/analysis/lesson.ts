@@ -5,6 +5,7 @@ import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { groupName, hostName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { addOrderFigures } from './order-figures.ts'
 import { addTokenRing } from './token-ring.ts'
 
 const PROGRAMS = ['ordered-member', 'token-site']
@@ -195,4 +196,5 @@ export function describeLesson(lesson: Lesson): void {
   nameMessages(lesson)
   describeDeliveries(lesson, members)
   describeHoldBack(lesson)
+  addOrderFigures(lesson, [...new Set(members)])
 }

@@ -31,7 +31,8 @@ function addOccupancyChart(
   for (const { index, type, time, entity } of arrivals) {
     const bar = { index, from: time, to: time, label: senders.get(entity) ?? '' }
     if (type === 'overrun') {
-      overruns.push({ ...bar, tone: 'loss' })
+      // The members’ tiles say whose replies were lost; names here would cover the marks.
+      overruns.push({ ...bar, label: '', tone: 'loss' })
       continue
     }
     const free = buffers.find((bars) => (bars.at(-1)?.to ?? 0) <= time) ?? []
@@ -47,7 +48,7 @@ function addOccupancyChart(
     to: Math.max(from, Math.min(now.until, releases.at(-1) ?? now.until)) + MARGIN_NS,
     rows: [
       ...buffers.map((bars, i) => ({ label: `Buffer ${i + 1}`, bars: now.past(bars) })),
-      { label: 'Overruns', bars: now.past(overruns) },
+      { label: `Overruns: ${now.past(overruns).length}`, bars: now.past(overruns) },
     ],
   }))
 }

@@ -1,8 +1,9 @@
 /** Updates to a group of replicas in the Lesson view: what the client knows, and what each replica applied. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Chip } from '../../../analysis/lesson/figure.ts'
+import { type Chip, chipText } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { addCountedFigure, type Counted, countedReplies } from './counted-replies.ts'
 
 const RESULTS: Readonly<Record<string, string>> = {
   unknown: 'sent',
@@ -58,7 +59,18 @@ function describeState(lesson: Lesson): void {
     for (const replica of lesson.processes('replica')) lesson.status(0, replica, 'x = 0')
 }
 
-function addUpdateTable(lesson: Lesson): void {
+function markCounted(chips: Map<string, Chip>, counted: readonly Counted[]): void {
+  for (const { host, update } of counted) {
+    const text = chipText(chips.get(`${host} ${update}`) ?? '')
+    if (/^\+\d+$/.test(text))
+      chips.set(`${host} ${update}`, {
+        text: `${text} counted`,
+        tone: text === '+1' ? 'request' : 'loss',
+      })
+  }
+}
+
+function addUpdateTable(lesson: Lesson, counted: readonly Counted[]): void {
   const { trace } = lesson
   const hosts = [
     ...new Set(
@@ -110,6 +122,7 @@ function addUpdateTable(lesson: Lesson): void {
     const chips = new Map(
       [...now.past(losses), ...past].map(({ host, update, chip }) => [`${host} ${update}`, chip]),
     )
+    markCounted(chips, now.past(counted))
     const updates = [...new Set(past.map(({ update }) => update))].sort((x, y) => x - y)
     return {
       type: 'table',
@@ -136,5 +149,8 @@ export function describeLesson(lesson: Lesson): void {
     if (record.replier < 0) lesson.mark(record, record.entity, 'timeout', 'timer')
   nameMessages(lesson)
   describeState(lesson)
-  addUpdateTable(lesson)
+  const counted = countedReplies(lesson)
+  const isCounting = lesson.records('change:value').some(({ name }) => name === 'replies')
+  addUpdateTable(lesson, isCounting ? counted : [])
+  addCountedFigure(lesson, counted)
 }

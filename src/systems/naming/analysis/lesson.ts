@@ -70,7 +70,16 @@ export function describeLesson(lesson: Lesson): void {
   const others = clients.slice(1)
   lesson.group('Other clients (messages in Details)', others, { pool: true })
   for (const process of servers) lesson.role(process, 'server')
-  for (const process of lesson.processes('name-server')) lesson.role(process, 'name server')
+  for (const process of lesson.processes('name-server')) {
+    lesson.role(process, 'name server')
+    lesson.row(0, process, 'Lookups', ['0'])
+    const answers = lesson.packets.filter(
+      ({ from, type, request }) =>
+        from === process && type === 'REPLY' && request === 'look up name',
+    )
+    for (const [i, { sent }] of answers.entries())
+      lesson.row(sent, process, 'Lookups', [String(i + 1)])
+  }
   for (const process of lesson.processes('name-mover')) lesson.role(process, 'operator')
   for (const host of clients) {
     lesson.node(host, { lane: !others.includes(host) })

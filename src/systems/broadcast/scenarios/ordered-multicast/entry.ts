@@ -31,10 +31,14 @@ export const entry: LibraryEntry = {
     'failover',
   ],
   moment: {
-    step: 'swapped',
-    parameters: { ordering: 'off' },
+    step: 'problem',
     says: 'Two members have the same two messages in different orders.',
   },
+  code: [
+    'broadcast/model/ordering/sequencer.ts',
+    'broadcast/model/ordering/member.ts',
+    'broadcast/model/ordering/reset.ts',
+  ],
   thumbnail: [
     box('req', 48, 24, 54, 26, 3),
     box('kern', 48, 60, 54, 26, 3),

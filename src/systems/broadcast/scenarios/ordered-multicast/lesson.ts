@@ -1,7 +1,5 @@
 import {
   answer,
-  atLeast,
-  atMost,
   is,
   isNot,
   type Lesson,
@@ -10,219 +8,141 @@ import {
   step,
 } from '../../../../document/shorthand.ts'
 
-const OFF = is('ordering', 'off')
-const ORDERED = isNot('ordering', 'off')
-const NOT_BB = isNot('ordering', 'bb')
-const BB = is('ordering', 'bb')
-const SHORT = atMost('messageBytes', 1396)
-const LONG = atLeast('messageBytes', 1400)
-const AUTO = is('ordering', 'auto')
-const TWO = is('senders', 2)
-const CALM = is('happens', 'nothing')
-const CRASH = is('happens', 'sequencer-crashes')
-const LOSS = atLeast('lossPercent', 5)
-const R0 = is('resilience', 0)
-const RESILIENT = atLeast('resilience', 1)
-const AWAITED = is('acks', 'awaited')
+const SMALL = { replicas: 4, lossPercent: 0, letters: 2 }
+const CRASH = { ...SMALL, happens: 'sequencer-crashes' }
+const START = { kind: 'broadcast' }
+const ROUND = { ms: 35 }
+const OWN = { kind: 'broadcast', entity: 'R1.member/letter1' }
+const DEGREE_TWO = { label: 'Store each message at two other members', set: { resilience: 2 } }
+const END = { kind: 'runEnd' }
+const only = (...messages: string[]) => ({ cards: false, lanes: ['R*'], messages })
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'unordered', title: 'Without a sequencer', overrides: { ...SMALL, ordering: 'off' } },
+    { id: 'ordered', title: 'With a sequencer', overrides: SMALL },
+    {
+      id: 'gap',
+      title: 'R4 misses #1',
+      overrides: SMALL,
+      interventions: [{ time: 0, action: 'lose', target: 'R3.member/letter1/ORDERED.1@R4' }],
+    },
+    { id: 'crash', title: 'Resilience r = 0', overrides: CRASH },
+    { id: 'resilient', title: 'Resilience r = 1', overrides: { ...CRASH, resilience: 1 } },
+  ],
   story: [
-    step('problem', 'Replicas need a total order', {
-      at: { ms: 0 },
-      text: 'Each member of this group applies updates in the order in which it **delivers** them. “Add 100” then “double” differs from “double” then “add 100”.\n\n**Totally ordered multicast** makes all members deliver the same messages in the same order.',
-      highlight: ['R*: Delivered'],
+    step('problem', 'Same messages, different results', {
+      run: 'unordered',
+      from: START,
+      at: ROUND,
+      text: 'Four replicas start with x = 10. R2 multicasts A1, “add 100”, while R3 multicasts B1, “double”.\n\nEach applies the updates in the order in which it **delivers** them. No message is lost, yet the replicas end with different values.',
+      figures: ['sequence', 'replica-values'],
+      show: only('DATA *', 'deliver *'),
+      highlight: ['220'],
+      suggestions: [{ label: 'Order the messages', set: { ordering: 'pb' } }],
     }),
-    step('own-first', 'Without ordering, delivery is immediate', {
-      at: { kind: 'logged', entity: 'R2.member' },
-      when: [OFF],
-      text: 'R2 delivers its own message A1 at once, before any other member has received it. Nothing tells it whether another message should come first.',
-      highlight: ['R2: Delivered'],
-    }),
-    step('swapped', 'The logs diverge', {
-      at: { kind: 'logged', entity: 'R3.member', where: { message: 'A1' } },
-      when: [OFF, TWO],
-      text: 'R3 delivered B1 before A1, but R2 started with A1. Neither can detect that their replicas now differ.',
-      highlight: ['R2', 'R3'],
-      figure: 'delivery-logs',
-    }),
-    step('request', 'Senders go through the sequencer', {
-      at: { kind: 'numbered' },
-      when: [ORDERED, NOT_BB, SHORT],
-      text: 'A sender does not multicast its message itself. It sends a REQUEST to R1, the **sequencer**, and retransmits it if it is lost (a cross). The order of arrival at R1 becomes the total order. Amoeba calls this method PB.\n\nA1 is R2’s first message, and B1 is R3’s.',
+    step('request', 'Senders go through a sequencer', {
+      run: 'ordered',
+      from: START,
+      at: ROUND,
+      text: 'Now each sender sends a REQUEST to R1, the **sequencer**, instead of multicasting.\n\nR1 gives each message the next **sequence number**, keeps it in its history buffer and multicasts it.',
+      figures: ['sequence', 'histories'],
+      show: { messages: ['REQUEST *', 'DATA *'] },
       highlight: ['REQUEST *', 'sequencer'],
-      look: ['R1.member'],
     }),
-    step('to-all', 'BB: the sender multicasts the data', {
-      at: { kind: 'numbered' },
-      when: [BB],
-      text: 'The sender multicasts DATA itself. R1, the **sequencer**, only has to announce its sequence number, so the payload crosses the network once.',
-      highlight: ['DATA *', 'sequencer'],
+    step('delivered', 'All deliver in the sequencer’s order', {
+      run: 'ordered',
+      from: { kind: 'numbered' },
+      at: ROUND,
+      text: 'Every member delivers strictly in the order of the sequence numbers. Even R2 delivers B1 before its own A1.\n\nThis is **totally ordered multicast**, and all replicas end with the same value.',
+      figures: ['sequence', 'replica-values'],
+      show: only('DATA *', 'R2: deliver *'),
+      highlight: ['R2: deliver *'],
     }),
-    step('by-size', 'Long messages use BB', {
-      at: { kind: 'numbered' },
-      when: [AUTO, LONG],
-      text: 'Amoeba chooses by size. This message is long, so its sender multicasts DATA itself and the **sequencer** R1 only announces its sequence number.',
-      highlight: ['DATA *', 'sequencer'],
-    }),
-    step('delivered', 'The sequencer assigns a number', {
-      at: { kind: 'logged', where: { position: 1 }, nth: -1 },
-      when: [ORDERED, R0],
-      text: 'R1 multicasts **sequence number** #1. Members deliver messages strictly in the order of these numbers; a box on a lane is a delivery. Even the sender waits for the number before it delivers its own message.',
-      highlight: ['R1: * #1*', 'R*: Delivered'],
-    }),
-    step('accepted', 'Store first, then deliver', {
-      at: { kind: 'logged', where: { position: 1 }, nth: 3 },
-      when: [ORDERED, RESILIENT, AWAITED],
-      text: 'R1 multicasts sequence number #1 as TENTATIVE and waits for ACKs from r = {switch:resilience} of the members. Only its ACCEPT allows delivery.',
-      highlight: ['TENTATIVE #1 *', 'ACK *', 'ACCEPT *'],
-    }),
-    step('gap', 'A gap reveals a lost message', {
-      at: { kind: 'gapSeen' },
-      when: [ORDERED, CALM, LOSS],
-      text: 'A multicast was lost at one member. A later sequence number shows it the **gap**. Anything that arrives out of order waits in its **hold-back queue**.',
-      highlight: ['gap at *', 'lost', '#*'],
-    }),
-    step('repaired', 'A NACK fills the gap', {
-      at: { kind: 'logged', nth: -1, after: { kind: 'gapSeen' } },
-      when: [ORDERED, CALM, LOSS, R0],
-      text: 'A member that sees a gap sends a **negative acknowledgement** (NACK). R1 retransmits the DATA from its history buffer, and the member delivers in order. Without loss, nobody needs to acknowledge.',
-      highlight: ['NACK *', 'DATA #*'],
-    }),
-    step('crash', 'R1 crashes', {
-      at: { kind: 'crash', entity: 'R1' },
-      when: [CRASH],
-      text: 'R1 crashes just after sending its own message C1. Compare its delivery log with the others.',
-      highlight: ['R1'],
-      figure: 'delivery-logs',
-    }),
-    step('elected', 'The survivors elect a sequencer', {
-      at: { kind: 'installed', nth: 2 },
-      when: [CRASH, ORDERED],
-      text: 'After ten retries a member suspects R1 and sends INVITE. With the VOTEs of a majority it fetches the longest history, becomes sequencer and announces a NEW VIEW. Senders then resend their pending messages.',
-      highlight: ['INVITE', 'VOTE', 'NEW VIEW'],
-    }),
-    step('logs', 'Compare the delivery logs', {
-      at: { kind: 'runEnd' },
-      text: 'Each row is one member’s log. Positions at which running members disagree: **{metric:orderViolations}**.',
-      highlight: ['R*'],
-      figure: 'delivery-logs',
-      ask: 'unordered',
+    step('gap', 'What if a multicast is lost?', {
+      from: { kind: 'numbered' },
+      at: { ms: 22.69 },
+      text: 'R4 has missed #1, and #2 is about to reach it.',
+      figures: ['sequence', 'histories'],
+      show: only('DATA *', 'NACK *', 'gap *', 'R4: deliver *'),
+      highlight: ['DATA #1 *'],
+      ask: 'gap',
+      suggestions: [{ label: 'Lose one frame in five', set: { lossPercent: 20 } }],
     }),
     step('failure', 'What if the sequencer crashes?', {
-      at: { kind: 'runEnd' },
-      text: 'The other members notice its silence and elect a new one.',
-      highlight: ['R1'],
-      figure: 'delivery-logs',
+      from: OWN,
+      at: { ms: 59 },
+      text: 'R1 numbers its own message C1 and delivers it, but the multicast is lost and R1 crashes.',
+      figures: ['sequence', 'delivery-logs'],
+      show: only('DATA * C1', 'deliver C1'),
+      highlight: ['deliver C1'],
       ask: 'survives',
+      suggestions: [DEGREE_TWO],
     }),
-    step('resilience', 'Surviving a sequencer crash', {
-      at: { kind: 'runEnd' },
-      text: 'With **resilience degree** r, nobody delivers a message until r other members have stored and acknowledged it.',
-      highlight: ['R1'],
-      figure: 'delivery-logs',
-      ask: 'resilient',
+    step('resilience', 'Store first, then deliver', {
+      run: 'resilient',
+      from: OWN,
+      at: { ms: 59 },
+      text: 'With **resilience degree** r = 1, R1 multicasts C1 as TENTATIVE and delivers it only after one other member’s ACK.\n\nIts ACCEPT is lost and it crashes, but the survivors hold C1 in their history buffers.',
+      figures: ['sequence', 'histories'],
+      show: only('TENTATIVE * C1', 'ACK #3', 'ACCEPT #3', 'deliver C1'),
+      highlight: ['ACK #3', 'C1 held'],
+      suggestions: [DEGREE_TWO],
+    }),
+    step('logs', 'A stored message survives the crash', {
+      run: 'crash',
+      at: END,
+      text: 'With r = 1 the new sequencer finds C1, and every survivor delivers it in the position that R1 gave it.\n\nThe price is 3 + r frames per multicast instead of two.',
+      figures: ['delivery-logs'],
+      show: { cards: false },
+      highlight: ['C1*'],
+      compare: { run: 'resilient', at: END, highlight: ['C1'], place: 'below' },
+      suggestions: [DEGREE_TWO],
     }),
   ],
   predictions: [
     {
-      id: 'unordered',
-      question:
-        'Without a sequencer, R2 and R3 multicast at the same moment, and each delivers its own message at once. Nothing is lost. Do the logs agree?',
-      overrides: {
-        ordering: 'off',
-        happens: 'nothing',
-        senders: 2,
-        lossPercent: 0,
-        messageBytes: 64,
-        letters: 3,
-      },
-      premise: [{ never: { kind: 'numbered' } }, { never: { kind: 'lost' } }, TWO],
-      metric: 'orderViolations',
+      id: 'gap',
+      run: 'gap',
+      question: 'What does R4 do with #2?',
+      metric: 'retransmitRequests',
       choices: [
-        answer('Yes: the cable carries one frame at a time', '=', 0),
-        answer('No: the order differs', '>', 0),
+        answer('It holds #2 back and asks for #1', '=', 1),
+        answer('It delivers #2 and skips #1', '=', 0),
+        answer('It discards #2 and asks for each again', '>', 1),
       ],
       because:
-        'R2 delivers A1 before B1, and R3 delivers B1 before A1. Every member gets every message, yet the replicas diverge: reliable delivery does not imply total order.',
-      reveal: { to: { kind: 'runEnd' }, highlight: ['R2', 'R3'], figure: 'delivery-logs' },
+        'The number shows R4 a **gap**. It holds #2 back and sends a negative acknowledgement (NACK). R1 retransmits its history from #1 on, and R4 delivers both in order. Without loss, nobody acknowledges.',
+      reveal: { to: ROUND, figures: ['sequence'], highlight: ['gap at #1', 'NACK #1'] },
     },
     {
       id: 'survives',
-      question:
-        'Suppose R1 numbers its own message C1 and delivers it. The multicast is lost, and R1 crashes. What do the survivors deliver?',
-      overrides: {
-        ordering: 'pb',
-        happens: 'sequencer-crashes',
-        resilience: 0,
-        lossPercent: 0,
-        messageBytes: 64,
-        letters: 3,
-      },
-      premise: [
-        { occurs: { kind: 'logged', entity: 'R1.member', where: { message: 'C1' } } },
-        { occurs: { kind: 'crash', entity: 'R1' } },
-        { occurs: { kind: 'lost', entity: 'R1.member/letter1/ORDERED.1' } },
-      ],
+      run: 'crash',
+      question: 'The survivors elect a new sequencer. What do their logs hold in the end?',
       metric: 'messagesLost',
       choices: [
-        answer('Everything, including C1', '=', 0),
-        answer('Everything except C1', '=', 1),
-        answer('Nothing that R1 numbered', '>=', 2),
+        answer('Every message, including C1', '=', 0),
+        answer('No message that R1 numbered', '>=', 2),
+        answer('Every message except C1', '=', 1),
       ],
       because:
-        'The survivors elect a new sequencer and carry on. None of them has C1, so its number goes to another message. They agree with each other, but not with what R1 delivered.',
-      reveal: {
-        from: { kind: 'broadcast', entity: 'R1.member/letter1' },
-        to: { kind: 'runEnd' },
-        highlight: ['C1*'],
-        figure: 'delivery-logs',
-      },
-    },
-    {
-      id: 'resilient',
-      question:
-        'Now r = 1. Again R1 delivers C1 and crashes before the others learn that they may deliver it. What happens to C1?',
-      overrides: {
-        ordering: 'pb',
-        happens: 'sequencer-crashes',
-        resilience: 1,
-        acks: 'awaited',
-        lossPercent: 0,
-        messageBytes: 64,
-        letters: 3,
-      },
-      premise: [
-        { occurs: { kind: 'logged', entity: 'R1.member', where: { message: 'C1' } } },
-        {
-          occurs: {
-            kind: 'logged',
-            entity: 'R2.member',
-            where: { message: 'C1' },
-            after: { kind: 'crash', entity: 'R1' },
-          },
-        },
-      ],
-      metric: 'messagesLost',
-      choices: [answer('It is lost with R1', '>=', 1), answer('All survivors deliver it', '=', 0)],
-      because:
-        'R1 had multicast C1 as TENTATIVE and waited for an ACK. The survivors elect a sequencer, which finds C1 and announces a NEW VIEW. The price is 3 + r frames per multicast instead of 2.',
-      reveal: {
-        from: { kind: 'broadcast', entity: 'R1.member/letter1' },
-        to: { kind: 'logged', where: { message: 'C1' }, nth: -1 },
-        highlight: ['TENTATIVE * C1', 'ACK #3', 'NEW VIEW', 'C1'],
-        figure: 'sequence',
-      },
+        'No survivor has C1, so the new sequencer gives its number to another message. The survivors agree with each other, but not with what R1 delivered.',
+      reveal: { to: END, figures: ['delivery-logs'], highlight: ['C1*'] },
     },
   ],
   invariants: ['prefix-logs', 'survivors-agree', 'multicasts-delivered'],
   suggestions: [
-    { label: 'Turn ordering off', set: { ordering: 'off' }, when: [isNot('ordering', 'off')] },
+    {
+      label: 'Let the senders multicast the data',
+      set: { ordering: 'bb' },
+      when: [isNot('ordering', 'bb')],
+    },
     { label: 'Crash R1', action: 'crash', target: 'R1', at: { ms: 40 } },
     {
-      label: 'Partition R1 and R2 from the rest',
+      label: 'Partition R1 from the rest',
       action: 'cut',
       target: 'cable',
-      amount: 115,
+      amount: 65,
       at: { ms: 40 },
     },
   ],
@@ -252,16 +172,35 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'installed' } }, metricIs('messagesLost', '=', 0)],
       text: 'After repeated timeouts the members agreed on a new membership and continued from the most complete history. Every running member has all the messages that were delivered.',
     }),
+    outcome('The data crosses the network once', {
+      when: [
+        is('ordering', 'bb'),
+        { never: { kind: 'installed' } },
+        metricIs('messagesLost', '=', 0),
+      ],
+      text: 'Each sender multicasts its data, and the sequencer multicasts only a short ACCEPT with the number. Amoeba calls this method BB and uses it for long messages.',
+    }),
     outcome('No delivered message was lost', {
       when: [{ never: { kind: 'installed' } }, metricIs('messagesLost', '=', 0)],
       text: 'Every running member has all the messages that were delivered, and no new view was installed.',
     }),
   ],
   takeaway: {
+    title: 'One sequencer, one order',
     text: 'A sequencer gives all messages one order, and gaps in its numbers reveal losses. A delivered message survives r crashes only if r other members store it first.',
+    picture: {
+      run: 'unordered',
+      from: START,
+      at: ROUND,
+      figures: ['sequence', 'replica-values'],
+      show: only('DATA *', 'REQUEST *'),
+      highlight: ['220'],
+      compare: { run: 'ordered', from: START, at: ROUND, highlight: [], place: 'below' },
+    },
     today: 'The leader in Raft, ZooKeeper and Kafka is a sequencer.',
-    omits:
-      'Rejoining after a crash, and adaptive timeouts. The default timeouts are shortened for teaching: 50 ms instead of Amoeba’s 1 s.',
+    sources:
+      'The protocol is that of Amoeba (Kaashoek and Tanenbaum, 1991). The lesson shows its PB method; with BB the sender multicasts the data. The default timeout is 50 ms instead of Amoeba’s 1 s. The messages carry only names: the figure reads each B as “double” and any other as “add 100”.',
+    omits: 'A crashed member cannot rejoin, and the timeouts do not adapt.',
     next: 'token-site',
   },
 }

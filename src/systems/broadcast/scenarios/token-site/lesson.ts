@@ -85,8 +85,8 @@ export const lesson: Lesson = {
     }),
     step('new-list', 'The logs agree', {
       run: 'crash',
-      at: { kind: 'logged', where: { position: 3 }, nth: 3 },
-      text: 'The token now circulates among the three survivors, which deliver the same messages in the same order. X1 is in no log.\n\nWhatever a site delivers has L + 1 copies, so it survives L crashes.',
+      at: { kind: 'runEnd' },
+      text: 'The token has gone round the three survivors, which have delivered the same messages in the same order. X1 is in no log.\n\nWhatever a site delivers has L + 1 copies, so it survives L crashes.',
       figures: ['delivery-logs', 'token-ring'],
       show: { cards: false },
       highlight: ['R1 crashed'],

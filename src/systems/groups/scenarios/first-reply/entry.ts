@@ -23,6 +23,7 @@ export const entry: LibraryEntry = {
     step: 'half-way',
     says: 'Ten Sends have succeeded, yet the replicas disagree.',
   },
+  code: ['groups/model/updater.ts', 'groups/model/replica.ts'],
   thumbnail: [
     machine(135, 88, 44, 26),
     ...FOUR.map((x) => machine(x, 28, 34, 26)),

@@ -1,112 +1,90 @@
-import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  atLeast,
+  type Lesson,
+  metricIs,
+  outcome,
+  step,
+} from '../../../../document/shorthand.ts'
+
+const START = { kind: 'sendOpen' }
+const TEN_DONE = { kind: 'change:value', entity: 'A.client/query', where: { after: 11 } }
+const SMALL = { lossPercent: 0, members: 3, serviceSpreadMs: 20 }
+const missedBy = (...hosts: string[]) =>
+  hosts.map((host) => ({ time: 0, action: 'lose', target: `A.client/send1/SEND.1@${host}` }))
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'clean', seed: 5, title: 'No frame is lost', overrides: SMALL },
+    {
+      id: 'all-miss',
+      seed: 5,
+      title: 'Every replica misses the update',
+      overrides: SMALL,
+      interventions: missedBy('S1', 'S2', 'S3'),
+    },
+    {
+      id: 'one-misses',
+      seed: 5,
+      title: 'S3 misses the update',
+      overrides: SMALL,
+      interventions: missedBy('S3'),
+    },
+    { id: 'lossy', title: 'One frame in five is lost' },
+  ],
   story: [
-    step('problem', 'Best-effort multicast', {
-      at: { ms: 0 },
-      text: 'Each replica keeps a copy of a counter x. Client A multicasts updates that add 1 to it, and each interface loses {switch:lossPercent} of the frames.\n\nWhen a **group Send** succeeds, which replicas have the update?',
-      highlight: ['A', 'Replica group'],
-      look: ['A.client'],
+    step('problem', 'The first reply ends the Send', {
+      run: 'clean',
+      from: START,
+      at: { ms: 25 },
+      text: 'Client A multicasts an update that adds 1 to each replica’s counter x, and blocks.\n\nThis **group Send** returns OK with the first ACK. A’s kernel has no list of members, so it does not wait for the others.',
+      highlight: ['A: OK'],
     }),
-    step('sent', 'The client multicasts an update', {
+    step('sent', 'Silence causes a retransmission', {
+      run: 'all-miss',
+      from: START,
+      at: { ms: 125 },
+      text: 'Here the multicast is lost at every replica, and no ACK arrives.\n\nAfter a timeout A’s kernel retransmits the update, as it would for a single server.',
+      highlight: ['timeout'],
+    }),
+    step('predict', 'What if only one replica misses it?', {
+      from: START,
       at: { kind: 'received', entity: 'A.client/send1', nth: -1 },
-      text: 'A sends UPDATE #1 and blocks. Its kernel will retransmit for as long as **no** replica has answered, up to five times.\n\nA replica at which the frame is lost does not know that it missed anything.',
-      highlight: ['UPDATE #1'],
-      look: ['A.client'],
-    }),
-    step('first', 'The first reply ends the Send', {
-      at: { kind: 'change:text', entity: 'A.client/outcome', where: { after: 'one-heard' } },
-      text: 'One replica applies the update and sends ACK. The Send returns OK, and the kernel stops retransmitting.\n\nIt has no list of members, so it cannot know whose ACK is missing.',
-      highlight: ['ACK', 'A: OK'],
-      look: ['A.client'],
-    }),
-    step('predict', 'What about a replica that missed it?', {
-      at: { kind: 'change:text', entity: 'A.client/outcome', where: { after: 'one-heard' } },
-      text: 'A goes on to its next update.',
-      highlight: ['Replica group'],
-      look: ['A.client'],
+      text: 'This time UPDATE #1 is lost at S3 alone.',
+      highlight: ['S3'],
       ask: 'missed',
     }),
-    step('late-accepted', 'Late replies are misattributed', {
-      at: { kind: 'sendOpen', entity: 'A.client/send2' },
-      when: [is('lateReplies', 'accepted')],
-      text: 'This kernel ignores the **sequence number** in a reply. A late ACK for one update can therefore complete the next, which perhaps no replica has received.',
-      highlight: ['ACK'],
-      look: ['A.client'],
-    }),
     step('half-way', 'Success does not mean agreement', {
-      at: { kind: 'change:value', entity: 'A.client/query', where: { after: 11 } },
-      text: 'The top row is all that A knows after ten updates. The other rows show what happened.\n\nEach loss leaves that replica’s x one too low, and nothing ever repairs it.',
+      run: 'lossy',
+      at: TEN_DONE,
+      text: 'Now there are five replicas, and each loses one frame in five. The top row is all that A knows after ten updates; the other rows show what happened.\n\nEach loss leaves that replica’s x one too low, and nothing ever repairs it.',
+      figure: 'updates',
       highlight: ['A', 'x = *'],
-      look: ['A.client'],
-      figure: 'updates',
-    }),
-    step('end', 'What if the group is only slow?', {
-      at: { kind: 'packetOut', entity: 'A.client/send11/SEND.1' },
-      text: 'A retransmission carries the same sequence number as the original.',
-      highlight: ['A'],
-      look: ['A.client'],
-      figure: 'updates',
-      ask: 'slow',
     }),
   ],
   predictions: [
     {
       id: 'missed',
-      question:
-        'There are five replicas. UPDATE #1 is lost at S5, and nothing else is lost. When does S5 get it?',
-      overrides: { lossPercent: 0, members: 5, serviceSpreadMs: 10, nextSendMs: 30 },
-      interventions: [{ time: 0, action: 'lose', target: 'A.client/send1/SEND.1@S5' }],
-      premise: [
-        { occurs: { kind: 'lost', where: { receiver: 'S5' } } },
-        { never: { kind: 'lost', nth: 2 } },
-      ],
-      reveal: {
-        to: { kind: 'updateApplied', where: { update: 2 }, nth: -1 },
-        highlight: ['S5', 'UPDATE #1', 'UPDATE #2'],
-      },
+      run: 'one-misses',
+      question: 'When does S3 get the update?',
       metric: 'membersMissedPercent',
       unit: '%',
       choices: [
-        answer('After a timeout: the kernel retransmits it', '=', 0),
-        answer('Never: S5 stays one update behind', '>', 0),
+        answer('After a timeout, when A retransmits it', '=', 0),
+        answer('Never, and it drops all later updates', '>', 5),
+        answerBetween('Never, but it applies later updates', 0.001, 5),
       ],
       because:
-        'Another replica’s ACK ends the Send, so there is no retransmission. S5 applies UPDATE #2 without noticing the gap, and the replicas have **diverged**.',
-    },
-    {
-      id: 'slow',
-      question:
-        'Suppose the only replica takes longer than A’s 20 ms timeout, so A retransmits an update. How often is it applied?',
-      overrides: {
-        lossPercent: 0,
-        members: 1,
-        serviceSpreadMs: 50,
-        retransmitMs: 20,
-        duplicates: 'volatile',
-        lateReplies: 'discarded',
-      },
-      premise: [metricIs('retransmissions', '>', 0), { never: { kind: 'lost' } }],
-      reveal: {
-        to: { kind: 'change:text', entity: 'A.client/outcome', after: { kind: 'duplicate' } },
-        figure: 'sequence',
-        highlight: ['REPLY-PENDING', 'duplicate'],
-      },
-      metric: 'memberState',
-      choices: [
-        answer('Never: the Send fails', '<', 20),
-        answer('Once, and A waits for the ACK', '=', 20),
-        answer('Once per transmission', '>', 20),
-      ],
-      because:
-        'The replica’s kernel recognises the duplicate and answers REPLY-PENDING, so A waits however slow the replica is. Doing so for groups is **our design choice**: we have no source for what V did.',
+        'Another replica’s ACK ends the Send, so there is no retransmission. S3 applies UPDATE #2 without noticing the gap, and the replicas have **diverged**.',
+      reveal: { to: { ms: 60 }, highlight: ['S3', 'UPDATE #2'] },
     },
   ],
   invariants: ['quiet-after-first-reply', 'member-at-most-once', 'queries-finish'],
   suggestions: [
     { label: 'Crash S1 now', action: 'crash', target: 'S1' },
     { label: 'Partition A from the group', action: 'cut', target: 'cable', amount: 40 },
-    { label: 'Turn off frame loss', set: { lossPercent: 0 } },
+    { label: 'Turn off frame loss', set: { lossPercent: 0 }, when: [atLeast('lossPercent', 1)] },
   ],
   outcomes: [
     outcome('The client crashes', {
@@ -135,11 +113,21 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'OK means “at least one”',
     text: 'A successful group Send proves that one member received the message. That is enough to find a server, but not to keep replicas consistent.',
+    picture: {
+      run: 'lossy',
+      at: TEN_DONE,
+      figure: 'updates',
+      show: { cards: false },
+      highlight: ['lost'],
+    },
     today:
       'DHCP clients and hedged requests take the first reply. IP multicast is best-effort too.',
+    sources:
+      'The group Send follows Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. That a slow member answers a retransmission with REPLY-PENDING is our design choice.',
     omits:
-      'Bursts of loss: here each interface loses frames independently, and far more often than on a real LAN.',
+      'Losses do not come in bursts: each interface loses frames independently, and far more often than on a real LAN.',
     next: 'k-of-n-replies',
   },
   challenges: [

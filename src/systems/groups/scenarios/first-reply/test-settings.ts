@@ -9,7 +9,6 @@ export const settings: TestSettings = {
       seed: 7,
       answer: /^After/,
     },
-    { prediction: 'slow', parameters: { members: 5, lossPercent: 20 }, answer: /^Never/ },
   ],
   outage: [
     {

@@ -1,6 +1,5 @@
 import {
   answer,
-  answerBetween,
   atLeast,
   is,
   type Lesson,
@@ -13,6 +12,7 @@ const SMALL = { workers: 3, destroyAtMs: 250 }
 const LOST_AT_W1 = [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }]
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
 const ENDING = { messages: ['DESTROY', 'ACK', 'job ended', 'timeout'] }
+const MORE_MACHINES = { label: 'Run the job on eight machines', set: { workers: 8 } }
 const END = { kind: 'runEnd' }
 
 export const lesson: Lesson = {
@@ -66,11 +66,12 @@ export const lesson: Lesson = {
     }),
     step('loss', 'What if DESTROY is lost?', {
       from: DESTROY,
-      at: { ms: 251.02 },
+      at: { ms: 251.2 },
       text: 'This time the multicast is lost at W1.',
       show: ENDING,
       highlight: ['DESTROY'],
       ask: 'missed',
+      suggestions: [MORE_MACHINES],
     }),
     step('end', 'A list makes it reliable', {
       run: 'all-acks',
@@ -79,6 +80,7 @@ export const lesson: Lesson = {
       text: 'DESTROY is lost at W1 again, but now O checks the ACKs against its own list of the four processes.\n\nAfter a timeout it sends DESTROY by unicast to the two that are unaccounted for. No orphan is left.',
       show: ENDING,
       highlight: ['timeout', 'W1: * destroyed'],
+      suggestions: [MORE_MACHINES],
     }),
   ],
   predictions: [
@@ -89,8 +91,8 @@ export const lesson: Lesson = {
       metric: 'processesAlive',
       choices: [
         answer('None: O’s kernel retransmits', '=', 0),
-        answer('All four: the operation is atomic', '>', 2),
-        answerBetween('The master and the worker on W1', 1, 2),
+        answer('The master, but none of the workers', '=', 1),
+        answer('The master and the worker on W1', '>', 1),
       ],
       because:
         'Another kernel’s ACK completes the call, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
@@ -107,7 +109,7 @@ export const lesson: Lesson = {
       when: [atLeast('workers', 2)],
     },
     { label: 'Crash O while the job is suspended', action: 'crash', target: 'O', at: { ms: 120 } },
-    { label: 'Run the job on eight machines', set: { workers: 8 } },
+    MORE_MACHINES,
   ],
   outcomes: [
     outcome('The job is never cleaned up', {

@@ -22,6 +22,7 @@ export const entry: LibraryEntry = {
     step: 'enough',
     says: 'The kernel guarantees one reply; the application collects the rest.',
   },
+  code: ['groups/model/updater.ts', 'groups/model/replica.ts'],
   thumbnail: [
     ...[38, 66, 94, 122, 150, 178, 206, 234].map((x, i) => dot(i < 5 ? 'rep' : 'dash', x, 34, 9)),
     line('check', [38, 66, 94, 122, 150].map((x) => `M${x - 4} 34l3 3 5-6`).join('')),

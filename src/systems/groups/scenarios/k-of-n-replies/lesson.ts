@@ -1,182 +1,147 @@
 import {
   answer,
+  answerBetween,
   is,
-  isNot,
   type Lesson,
-  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
+const FIVE = { members: 5, k: 3, lossPercent: 0 }
+const THREE = { members: 3, k: 3, lossPercent: 0 }
+const missedBy = (host: string, update = 1) => [
+  { time: 0, action: 'lose', target: `A.client/send${update}/SEND.1@${host}` },
+]
+const START = { kind: 'sendOpen' }
+const RESULT = { kind: 'change:text', entity: 'A.client/outcome' }
+/** All replies to the first update have arrived, and the second has not begun. */
+const SETTLED = { ms: 40 }
+
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'one',
+      title: 'A waits for one reply',
+      overrides: { ...FIVE, class: '1' },
+      interventions: missedBy('R5'),
+    },
+    {
+      id: 'three',
+      title: 'A waits for k = 3 replies',
+      overrides: FIVE,
+      interventions: missedBy('R5'),
+    },
+    {
+      id: 'lossy',
+      title: 'Three updates miss a replica',
+      overrides: FIVE,
+      interventions: [...missedBy('R5'), ...missedBy('R1', 2), ...missedBy('R3', 4)],
+    },
+    {
+      id: 'resent',
+      title: 'A multicasts an update twice',
+      overrides: { ...THREE, resend: 'not' },
+      interventions: missedBy('R1'),
+    },
+    {
+      id: 'all',
+      title: 'A waits for all replicas',
+      overrides: { ...THREE, class: 'all' },
+      interventions: missedBy('R1'),
+    },
+    {
+      id: 'crashed',
+      title: 'R1 has crashed',
+      overrides: { ...THREE, class: 'all' },
+      interventions: [{ time: 1_000_000, action: 'crash', target: 'R1' }],
+    },
+  ],
   story: [
-    step('problem', 'How reliable must a multicast be?', {
-      at: { ms: 0 },
-      when: [is('about', 'counter')],
-      text: 'Client A updates a counter x on a group of replicas. The kernel guarantees only one reply.\n\nA multicast is **k-reliable** if at least k members are known to have received it. The application has to build that itself.',
-      highlight: ['A', 'Replica group'],
-      look: ['A.client'],
+    step('problem', 'One reply proves one copy', {
+      run: 'one',
+      from: START,
+      at: SETTLED,
+      text: 'Client A multicasts an update that adds 1 to x on five replicas. Send returns with the first reply, and A reports OK although R5 has missed the update.\n\nThe kernel guarantees no more than this: the multicast is **1-reliable**.',
+      highlight: ['A: OK', 'x = 0'],
     }),
-    step('clocks', 'Clock synchronisation in a group', {
-      at: { ms: 0 },
-      when: [is('about', 'time')],
-      text: 'Each replica’s clock is off by up to 50 ms. Client A can ask for the time and take the **median** reply, or announce its own time and wait for no reply.',
-      highlight: ['A', 'Replica group'],
-      look: ['A.client'],
-    }),
-    step('sent', 'The multicast may miss some replicas', {
-      at: { kind: 'received', entity: 'A.client/send1', nth: -1 },
-      when: [is('about', 'counter'), isNot('class', '0')],
-      text: 'Client A multicasts UPDATE #1. Each interface loses {switch:lossPercent} of the frames, so A cannot assume that every replica has it.',
-      highlight: ['UPDATE #1'],
-      look: ['A.client'],
-    }),
-    step('superseded', '0-reliable: wait for nobody', {
-      at: { kind: 'received', entity: 'A.client/send1', nth: -1 },
-      when: [is('class', '0')],
-      text: 'Client A multicasts its whole current state, and no replica replies. One that misses this message is corrected by the next. This is called **soft state**.',
-      highlight: ['A', 'Replica group'],
-      look: ['A.client'],
-    }),
-    step('one', '1-reliable: the first reply', {
-      at: { kind: 'change:text', entity: 'A.client/outcome' },
-      when: [is('class', '1')],
-      text: 'One reply is all that the kernel guarantees, and all that this client wants. It ignores the others.',
-      highlight: ['A'],
-      look: ['A.client'],
-    }),
-    step('first', 'The client counts replies', {
-      at: { kind: 'change:value', entity: 'A.client/replies' },
-      when: [isNot('class', '0'), isNot('class', '1')],
-      text: 'Send returns with the first reply. A then calls **GetReply** in a loop to collect more, for up to {switch:deadlineMs}.',
-      highlight: ['A: Replies'],
-      look: ['A.client'],
-    }),
-    step('deadline', 'Too few replies by the deadline', {
-      at: { kind: 'gotReply', entity: 'A.client/send1', where: { replier: -1 } },
-      when: [is('class', 'k')],
-      text: 'A times out with fewer than k = {switch:k} replies. It cannot tell whether its request or the replies were lost, so it will multicast the request again.',
-      highlight: ['timeout', 'A: Replies'],
-      look: ['A.client'],
-    }),
-    step('enough', 'k-reliable: k different members', {
-      at: { kind: 'change:text', entity: 'A.client/outcome' },
-      when: [is('class', 'k'), is('counts', 'members')],
-      text: 'Client A reports OK once k = {switch:k} **different** replicas have replied. One that answers both the request and a resend counts once. After three attempts, A reports failure instead.',
+    step('enough', 'k-reliable: count k replies', {
+      run: 'three',
+      from: START,
+      at: SETTLED,
+      text: 'After Send returns, A calls **GetReply** until k = 3 different replicas have replied. Only then does it report OK.\n\nA multicast is **k-reliable** if at least k members are known to have received it.',
       highlight: ['A: Replies', 'A: OK'],
-      look: ['A.client'],
-    }),
-    step('any-replies', 'Counting replies is not enough', {
-      at: { kind: 'change:text', entity: 'A.client/outcome' },
-      when: [is('class', 'k'), is('counts', 'replies')],
-      text: 'This client counts replies without checking who sent them. After a resend one replica can count twice, so k replies no longer mean k replicas.',
-      highlight: ['A: Replies'],
-      look: ['A.client'],
-    }),
-    step('all', 'All-reliable needs a member list', {
-      at: { kind: 'change:text', entity: 'A.client/outcome' },
-      when: [is('class', 'all')],
-      text: 'A checks each reply against its own list of replicas. After the deadline it repeats the request by **unicast** to each one that is missing.',
-      highlight: ['A: Replies'],
-      look: ['A.client'],
     }),
     step('result', 'k replicas, not always the same ones', {
+      run: 'lossy',
       at: { kind: 'runEnd' },
-      when: [is('about', 'counter'), is('class', 'k')],
-      text: 'Each update that A reports as OK was acknowledged k times. Any other replica may have missed it, so the values of x can still differ.\n\nReplicas reply whether or not A is still counting: an update took {metric:framesPerQuery} frames on average.',
-      highlight: ['A', 'x = *'],
-      look: ['A.client'],
-      figure: 'updates',
+      text: 'For each of four updates, A counts the first three replicas that reply.\n\nIt knows nothing about the other two, which may or may not have the update.',
+      figures: ['updates'],
+      show: { cards: false },
+      highlight: ['lost'],
     }),
-    step('clock-error', 'How accurate is the clock?', {
-      at: { kind: 'runEnd' },
-      when: [is('about', 'time')],
-      text: 'A clock set in this way is off by about {metric:clockErrorMs}. A median of several replies discards outliers, but nothing here corrects for message delay.',
-      highlight: ['A', 'Replica group'],
-      look: ['A.client'],
-    }),
-    step('resend', 'Is it safe to resend?', {
-      at: { kind: 'runEnd' },
-      text: 'To the kernel, the application’s second multicast is a new message.',
-      highlight: ['A'],
-      look: ['A.client'],
+    step('resend', 'Is it safe to send again?', {
+      from: START,
+      at: { kind: 'gotReply', where: { replier: -1 } },
+      text: 'A needs three replies but gets two, so it calls Send again. The replicas apply whatever their kernels deliver.',
+      highlight: ['timeout', 'A: Replies'],
       ask: 'twice',
     }),
+    step('all', 'All-reliable needs a member list', {
+      run: 'all',
+      from: START,
+      at: RESULT,
+      text: 'No kernel knows who is in the group, so to wait for **all** replicas A needs a list of its own.\n\nAfter the timeout it sees that R1 is missing, and repeats the update by unicast to R1 alone.',
+      highlight: ['timeout', 'A: OK'],
+    }),
     step('end', 'What if a replica crashes?', {
-      at: { kind: 'runEnd' },
-      text: 'To wait for all replicas, A needs its own list of them.',
+      from: { ms: 0 },
+      at: { kind: 'gotReply', where: { replier: -1 } },
+      text: 'A waits for all three replicas on its list, but R1 has crashed and stays down.',
       highlight: ['R1'],
-      look: ['A.client'],
       ask: 'crashed',
     }),
   ],
   predictions: [
     {
       id: 'twice',
-      question:
-        'A needs 3 of 3 replies. R1 misses UPDATE #1, so A multicasts it again. The replicas do not check update numbers. What do R2 and R3 do?',
-      overrides: {
-        about: 'counter',
-        class: 'k',
-        k: 3,
-        members: 3,
-        lossPercent: 0,
-        resend: 'not',
-        deadlineMs: 50,
-        counts: 'members',
-      },
-      interventions: [{ time: 0, action: 'lose', target: 'A.client/send1/SEND.1@R1' }],
-      premise: [
-        { occurs: { kind: 'lost', where: { receiver: 'R1' } } },
-        metricIs('timeouts', '=', 1),
-      ],
-      reveal: {
-        to: { kind: 'change:value', entity: 'A.client/query', where: { after: 2 } },
-        highlight: ['UPDATE #1', 'timeout', 'x = 2'],
-      },
+      run: 'resent',
+      question: 'How many replicas apply this update twice?',
       metric: 'duplicateUpdates',
       choices: [
-        answer('They ignore it: the kernel filters duplicates', '=', 0),
-        answer('They apply the update a second time', '>', 0),
+        answer('None: the kernels filter duplicates', '=', 0),
+        answer('All three: R1 gets both copies', '>', 2),
+        answerBetween('Two: those that have replied', 1, 2),
       ],
       because:
-        'The kernel filters only its own retransmissions, so x reaches 2 after one update. An application that resends must make its updates **idempotent**, for example by numbering them.',
+        'A kernel filters only its own retransmissions, and a second Send is a new message. R2 and R3 reach x = 2 after one update. An application that resends must make its updates **idempotent**, for example by numbering them.',
+      reveal: { to: { ms: 90 }, highlight: ['x = 2'] },
     },
     {
       id: 'crashed',
-      question:
-        'A waits for all three replicas on its list, but R1 has crashed and stays down. How does an update end?',
-      overrides: { about: 'counter', class: 'all', members: 3, lossPercent: 0, deadlineMs: 50 },
-      interventions: [{ time: 1_000_000, action: 'crash', target: 'R1' }],
-      premise: [
-        {
-          occurs: {
-            kind: 'sendOpen',
-            entity: 'A.client/send1',
-            after: { kind: 'crash', entity: 'R1' },
-          },
-        },
-      ],
-      reveal: {
-        to: { kind: 'change:text', entity: 'A.client/outcome' },
-        highlight: ['R1', 'A: failed', 'ACK'],
-      },
+      run: 'crashed',
+      question: 'How does the update end?',
       metric: 'outcomeState',
       choices: [
-        answer('OK: R1 is no longer a member', '=', 'all-heard'),
-        answer('It fails, although R2 and R3 applied it', '=', 'some-missing'),
-        answer('It never ends: A waits forever', '=', 'waiting'),
-        answer('Nobody replies', '=', 'no-answer'),
+        answer('It fails, but R2 and R3 keep it', '=', 'some-missing'),
+        answer('It succeeds: R1 is no longer a member', '=', 'all-heard'),
+        answer('It fails and is applied nowhere', '=', 'no-answer'),
       ],
       because:
-        'Nobody tells A about the crash. It retries R1 by unicast and gives up, and nothing undoes the update at R2 and R3. Waiting for all tolerates no crash; waiting for k tolerates n\u00a0−\u00a0k.',
+        'Nothing tells A about the crash. It retries R1 by unicast and gives up, and nothing undoes the update at R2 and R3. Waiting for all tolerates no crash; waiting for k of n tolerates n\u00a0−\u00a0k.',
+      reveal: { to: RESULT, highlight: ['A: failed', 'x = 1'] },
     },
   ],
   invariants: ['k-distinct', 'counts-each-once', 'queries-finish'],
   suggestions: [
-    { label: 'Crash R1 now', action: 'crash', target: 'R1' },
-    { label: 'Partition the network after R3', action: 'cut', target: 'cable', amount: 110 },
-    { label: 'Wait for all replicas', set: { class: 'all' } },
+    { label: 'Crash R2 at the start', action: 'crash', target: 'R2', at: { ms: 1 } },
+    {
+      label: 'Partition the network after R2',
+      action: 'cut',
+      target: 'cable',
+      amount: 90,
+      at: { ms: 1 },
+    },
+    { label: 'Wait for no reply', set: { class: '0' } },
   ],
   outcomes: [
     outcome('The client crashes', {
@@ -218,10 +183,20 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    text: 'The kernel provides one reply; the application counts more, resends and filters its own duplicates. This is the **end-to-end argument**.',
-    today: 'Cassandra’s consistency levels ONE, QUORUM and ALL, and Kafka’s acks setting.',
-    omits:
-      'Repair of replicas that missed an update. That a Send waits for a slow first reply, even past the deadline, is our design choice.',
+    title: 'The application chooses how sure to be',
+    text: 'The kernel provides one reply. An application that needs more counts replies, resends and filters its own duplicates. This is the **end-to-end argument**.',
+    picture: {
+      run: 'one',
+      at: SETTLED,
+      figures: ['counted'],
+      show: { cards: false },
+      compare: { run: 'three', at: SETTLED, place: 'below' },
+    },
+    today:
+      'Cassandra has the consistency levels ONE, QUORUM and ALL, and Kafka has its acks setting.',
+    sources:
+      'Send, GetReply and the term k-reliable follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. That a Send waits for a slow first reply, even past the deadline, is our design choice.',
+    omits: 'Nothing repairs a replica that has missed an update.',
     next: 'reply-implosion',
   },
 }

@@ -22,9 +22,10 @@ export const entry: LibraryEntry = {
     'publish/subscribe',
   ],
   moment: {
-    step: 'first',
-    says: 'One multicast query, and one unicast reply per member.',
+    step: 'one-frame',
+    says: 'One multicast query reaches every member of the group.',
   },
+  code: ['groups/model/questioner.ts'],
   thumbnail: [
     ...coax(66),
     box('req', 66, 62, 120, 8),

@@ -1,125 +1,93 @@
 import {
   answer,
   answerBetween,
-  is,
   type Lesson,
   metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
+const SMALL = { members: 4, bystanders: 3 }
+const QUERY = { kind: 'sendOpen', entity: 'A.client/send2' }
+const ANSWERED = { kind: 'change:value', entity: 'A.client/replies', nth: -1 }
+const MEMBERS = { machines: ['A', 'M*'], lanes: ['A', 'M*'] }
+
 export const lesson: Lesson = {
+  runs: [
+    { id: 'unicast', title: 'Unicast: 2n frames', overrides: { ...SMALL, transport: 'unicast' } },
+    { id: 'multicast', title: 'Multicast: 1 + n frames', overrides: SMALL },
+    {
+      id: 'unfiltered',
+      title: 'The interfaces accept every multicast',
+      overrides: { ...SMALL, filter: 'none' },
+    },
+  ],
   story: [
-    step('problem', 'Group communication', {
-      at: { ms: 0 },
-      text: 'Client A needs an answer from every member of a **process group**. The bystanders share the Ethernet but belong to other groups.\n\nA can send one **unicast** to each member, or a single **multicast** to the group.',
-      highlight: ['A', 'Process group', 'Bystanders'],
-      look: ['A.client'],
+    step('problem', 'One exchange per member', {
+      run: 'unicast',
+      from: QUERY,
+      at: ANSWERED,
+      text: 'Client A needs an answer from all four members of a **process group**. With **unicast** it sends a QUERY to each, which takes {metric:framesPerQuery} frames.\n\nBecause Send blocks until the REPLY arrives, the round trips follow one another.',
+      show: MEMBERS,
+      highlight: ['A: Replies'],
     }),
     step('one-frame', 'One frame reaches every member', {
+      run: 'multicast',
+      from: QUERY,
       at: { kind: 'received', entity: 'A.client/send2', nth: -1 },
-      when: [is('transport', 'group'), is('network', 'eth10')],
-      text: 'A sends QUERY once, to the group’s **multicast address**. The frame passes every machine on the cable, and each member’s network interface accepts it.\n\nA does not have to say who the members are.',
-      highlight: ['QUERY', 'Process group'],
-      look: ['A.client'],
-    }),
-    step('broadcast', 'Multicast by broadcast', {
-      at: { kind: 'received', entity: 'A.client/send2', nth: -1 },
-      when: [is('transport', 'group'), is('network', 'eth3')],
-      text: 'This network has no multicast addresses, so QUERY is a **broadcast**. Every interface accepts it, and each bystander’s kernel has to discard it.',
-      highlight: ['QUERY', 'Bystanders'],
-      look: ['A.client'],
-    }),
-    step('unicast', 'One exchange per member', {
-      at: { kind: 'sendClose', entity: 'A.client/send2', where: { result: 'replied' } },
-      when: [is('transport', 'unicast')],
-      text: 'A sends QUERY to M1 alone and blocks until the REPLY arrives. Only then can it query the next member.',
-      highlight: ['QUERY', 'REPLY', 'M1'],
-      look: ['A.client'],
-    }),
-    step('first', 'Replies are still unicast', {
-      at: { kind: 'change:value', entity: 'A.client/replies' },
-      when: [is('transport', 'group')],
-      text: 'Each member sends its own REPLY. The replies compete for the one cable and for A’s processor.\n\nA’s Send returns with the first of them, after {metric:firstReplyMs}.',
-      highlight: ['A: Replies', 'REPLY'],
-      look: ['A.client'],
-    }),
-    step('last', '1 + n frames', {
-      at: { kind: 'change:value', entity: 'A.client/replies', nth: -1 },
-      when: [is('transport', 'group')],
-      text: 'A collects the other replies with **GetReply**.\n\nThe single QUERY and all the replies took {metric:framesPerQuery} frames and {metric:allRepliesMs}.',
-      highlight: ['QUERY', 'A: Replies'],
-      look: ['A.client'],
-    }),
-    step('last-unicast', '2n frames', {
-      at: { kind: 'change:value', entity: 'A.client/replies', nth: -1 },
-      when: [is('transport', 'unicast')],
-      text: 'One QUERY and one REPLY for each member took {metric:framesPerQuery} frames and {metric:allRepliesMs}.',
-      highlight: ['QUERY', 'A: Replies'],
-      look: ['A.client'],
-    }),
-    step('compare', 'What does unicast cost?', {
-      at: { kind: 'runEnd' },
-      text: 'A unicast frame has one destination.',
+      text: 'With **multicast** A sends QUERY once, to the group’s address, without naming the members.\n\nThe frame passes every machine on the cable. Each member’s interface accepts it, and those of the bystanders filter it out.',
+      figures: ['topology'],
       highlight: ['Process group'],
-      look: ['A.client'],
+    }),
+    step('compare', 'What does the whole query cost?', {
+      from: QUERY,
+      at: { kind: 'received', entity: 'A.client/send2', nth: -1 },
+      text: 'A still needs an answer from each of the four members.',
+      show: MEMBERS,
+      highlight: ['QUERY'],
       ask: 'frames',
     }),
     step('end', 'Who else pays?', {
-      at: { kind: 'runEnd' },
-      text: 'An interface with an address filter drops other groups’ frames in hardware.',
+      from: QUERY,
+      at: { kind: 'transmitClose', entity: 'A.client/send2/*' },
+      text: 'Now the interfaces cannot tell one group’s address from another’s, and accept every multicast.',
+      figures: ['topology'],
       highlight: ['Bystanders'],
-      look: ['A.client'],
       ask: 'bystander',
     }),
   ],
   predictions: [
     {
       id: 'frames',
-      question:
-        'A queries eight members by unicast, and nothing is lost. How many frames does that take?',
-      overrides: { members: 8, transport: 'unicast' },
-      premise: [is('members', 8), is('transport', 'unicast')],
-      reveal: {
-        from: { kind: 'sendOpen', entity: 'A.client/send2' },
-        to: { kind: 'runEnd' },
-        highlight: ['QUERY', 'A: Replies'],
-      },
+      run: 'multicast',
+      question: 'How many frames do the query and its answers take?',
       metric: 'framesPerQuery',
       choices: [
-        answer('Two: one query and one reply', '=', 2),
-        answerBetween('Nine: one query and eight replies', 3, 9),
-        answer('Sixteen: eight queries and eight replies', '>', 9),
+        answerBetween('Five: one query and four replies', 3, 5),
+        answer('Two: one query and one joint reply', '=', 2),
+        answer('Eight: four queries and four replies', '>', 5),
       ],
       because:
-        'Unicast takes 2n frames and n round trips, one after the other. Multicast takes 1 + n frames, and the members work in parallel.',
+        'The members work in parallel, but each sends its own REPLY by unicast. Send returns with the first, and A collects the others with **GetReply**.',
+      reveal: { to: ANSWERED, highlight: ['REPLY', 'A: Replies'] },
     },
     {
       id: 'bystander',
-      question:
-        'Client A multicasts, but the interfaces cannot tell one group from another. What does the query cost each bystander?',
-      overrides: {
-        filter: 'none',
-        bystanders: 8,
-        transport: 'group',
-        nack: 'never',
-        match: 'identifier',
-      },
-      premise: [is('filter', 'none'), is('transport', 'group')],
-      reveal: {
-        from: { kind: 'sendOpen', entity: 'A.client/send2' },
-        to: { kind: 'received', entity: 'A.client/send2', nth: -1 },
-        highlight: ['QUERY', 'Bystanders'],
-      },
+      run: 'unfiltered',
+      question: 'What does the query cost each bystander?',
       metric: 'bystanderCpuMs',
       unit: 'ms',
       choices: [
-        answer('Nothing: it is not a member', '=', 0),
-        answerBetween('Some CPU time, to read the frame and discard it', 0.001, 0.8),
-        answer('As much as a member: it has to reply', '>', 0.8),
+        answer('Nothing, since it is not a member', '=', 0),
+        answer('As much as a member, since it replies', '>', 0.8),
+        answerBetween('The CPU time to read and discard it', 0.001, 0.8),
       ],
       because:
-        'Each bystander’s kernel must copy the frame out of the interface and read its header before it can discard it. Without hardware filtering, a multicast costs as much as a broadcast.',
+        'Each bystander’s kernel must copy the frame out of the interface and read its header before it can discard it, which takes {metric:bystanderCpuMs}. Without hardware filtering, a multicast costs as much as a broadcast.',
+      reveal: {
+        to: { kind: 'received', entity: 'A.client/send2', nth: -1 },
+        highlight: ['Bystanders'],
+      },
     },
   ],
   invariants: ['members-only', 'queries-finish'],
@@ -128,10 +96,9 @@ export const lesson: Lesson = {
       label: 'Drop the QUERY at M1',
       action: 'lose',
       target: 'A.client/send2/SEND.1@M1',
-      at: { kind: 'sendOpen', entity: 'A.client/send2' },
+      at: QUERY,
     },
-    { label: 'Use unicast', set: { transport: 'unicast' }, when: [is('transport', 'group')] },
-    { label: 'Remove the address filters', set: { filter: 'none' } },
+    { label: 'Query sixteen members', set: { members: 16 } },
   ],
   outcomes: [
     outcome('The client crashes', {
@@ -160,10 +127,20 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    text: 'Multicast cuts a query to n members from 2n frames to 1 + n. It is free for other machines only if their interfaces filter by address.',
-    today: 'IP multicast for market data and IPTV; IPv6 neighbour discovery.',
+    title: 'One frame instead of n',
+    text: 'Multicast cuts a query to n members from 2n frames to 1 + n, and lets the members work in parallel. It is free for other machines only if their interfaces filter by address.',
+    picture: {
+      run: 'unicast',
+      from: QUERY,
+      at: ANSWERED,
+      show: { ...MEMBERS, cards: false, axis: 'time' },
+      compare: { run: 'multicast', from: QUERY, at: ANSWERED, place: 'below' },
+    },
+    today: 'IP multicast carries market data and IPTV, and IPv6 uses it for neighbour discovery.',
+    sources:
+      'Send to a group and GetReply follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory.',
     omits:
-      'Switches and multicast routing. An initial query, from which A learns the members’ addresses, is shown only in Details.',
+      'The model has no switches and no multicast routing. An initial query, from which A learns the members’ addresses, is shown only in Details.',
     next: 'first-reply',
   },
 }

@@ -63,9 +63,10 @@ export const lesson: Lesson = {
       from: { ms: 940 },
       at: { ms: 1050 },
       text: 'In this run A’s group is 256, and D happens to pick 256 for a new group during a partition.',
-      show: { messages: PROBING },
+      show: { lanes: ['A', 'D'], messages: PROBING },
       highlight: ['partition', 'A: group *'],
       ask: 'partition',
+      suggestions: [{ label: 'Use 16,000 identifiers', set: { numbers: 16_000 } }],
     }),
   ],
   predictions: [
@@ -103,7 +104,12 @@ export const lesson: Lesson = {
   ],
   invariants: ['union-is-truth', 'same-user', 'joins-finish'],
   suggestions: [
-    { label: 'Crash the founder’s host after the joins', action: 'crash', target: 'A', at: JOINED },
+    {
+      label: 'Crash the founder’s host after the joins',
+      action: 'crash',
+      target: 'A',
+      at: { ms: 950 },
+    },
     { label: 'Crash it before the others join', action: 'crash', target: 'A', at: { ms: 500 } },
   ],
   outcomes: [
@@ -116,6 +122,12 @@ export const lesson: Lesson = {
       text: 'Its GET ID request to the founder fails, so it never learns the identifier. Finding a group is a naming problem.',
       lesson: 'name-lookup',
     }),
+    ...['cableCut', 'isolated'].map((kind) =>
+      outcome('The identifiers differ', {
+        when: [{ occurs: { kind: 'groupCreated', after: { kind } } }],
+        text: 'A new group gets an identifier that no other group has. A PROBE cannot cross a partition, so during one only chance keeps the identifiers apart.',
+      }),
+    ),
     outcome('The founder is just another member', {
       when: [
         {

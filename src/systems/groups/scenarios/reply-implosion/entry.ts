@@ -21,9 +21,10 @@ export const entry: LibraryEntry = {
     'burst',
   ],
   moment: {
-    step: 'bounced',
-    says: 'An undamaged reply finds no free buffer and is lost; its sender does not learn of it.',
+    step: 'taken',
+    says: 'Replies arrive faster than the client can empty its buffers.',
   },
+  code: ['groups/model/group.ts'],
   thumbnail: [
     ...[18, 38, 56, 74, 94].flatMap((y) => arrow('rep', 34, y, 128, 56 + (y - 56) * 0.3)),
     ...[18, 38, 56, 74, 94].map((y) => dot('grp', 26, y, 4.5)),

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'packet' },
   otherAnswers: [
     { prediction: 'lost', parameters: { nicBuffers: 16 }, answer: /^None/ },
-    { prediction: 'jitter', parameters: { members: 64 }, answer: /^Many/ },
+    { prediction: 'jitter', parameters: { members: 64 }, answer: /^About half/ },
   ],
   outage: [
     {

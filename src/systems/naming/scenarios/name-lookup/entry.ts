@@ -29,9 +29,10 @@ export const entry: LibraryEntry = {
     'ARP',
   ],
   moment: {
-    step: 'old-hint',
+    step: 'predict',
     says: 'A stale cache entry is detected on use and replaced.',
   },
+  code: ['naming/model/name-client.ts', 'naming/model/name-manager.ts'],
   thumbnail: [
     machine(48, 56, 50, 34),
     line('dashl', 'M74 50 168 22M74 62 168 90'),

@@ -8,206 +8,162 @@ import {
   step,
 } from '../../../../document/shorthand.ts'
 
-const ONE_CLIENT = {
-  clients: 1,
-  servers: 3,
-  moveEverySeconds: 1,
-  opens: 10,
-  lookupsPerSecond: 4,
-  handOver: 'struck',
-  hints: 'on',
-  hintCheck: 'by-use',
-  variety: 1,
-  lossPercent: 0,
-}
 const MOVED = { kind: 'nameHeld', entity: 'F2.manager', where: { entry: 0, isManager: true } }
+const MOVED_AGAIN = { ...MOVED, entity: 'F3.manager' }
+const SOUGHT = { kind: 'nameSought' }
+const OPENED = { kind: 'nameOpened', where: { outcome: 'opened' } }
+const FAILED = { kind: 'nameOpened', where: { outcome: 'failed' } }
+const OPENING = ['LOOKUP *', 'OPEN *', 'NOT HERE', 'stale hint', 'open fails']
+const SERVERS = { machines: ['C1', 'F*'], lanes: ['C1', 'F*'], messages: OPENING }
+const WITH_N = {
+  machines: ['C1', 'N', 'F2', 'F3'],
+  lanes: ['C1', 'N', 'F2', 'F3'],
+  messages: OPENING,
+}
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'multicast', title: 'Lookup by multicast', overrides: { clients: 1, dies: 'nobody' } },
+    {
+      id: 'central',
+      title: 'Lookup at a name server',
+      overrides: { clients: 1, scheme: 'central' },
+    },
+  ],
   story: [
-    step('problem', 'Name resolution', {
-      at: { ms: 0 },
-      text: 'Client C1 wants to open the file named n0. The name does not say which file server has it, so files can move: **location transparency**.\n\nC1 could ask a central **name server**, N, or ask all the file servers at once.',
-      highlight: ['C1', 'File servers', 'N'],
-      look: ['C1.client'],
+    step('problem', 'Which server has the file?', {
+      run: 'multicast',
+      from: SOUGHT,
+      at: { kind: 'sendClose', entity: 'C1.client/send1' },
+      text: 'Client C1 wants the file n0, whose name does not say where it is: **location transparency**.\n\nC1 multicasts LOOKUP to the group of file servers. F1 owns n0 and replies; the others stay silent.',
+      show: SERVERS,
+      highlight: ['FOUND', 'F1: Owns'],
     }),
-    step('multicast', 'Only the owner replies', {
-      at: { kind: 'nameSought', entity: 'C1.client', where: { method: 'hint' } },
-      when: [is('scheme', 'multicast')],
-      text: 'C1 multicasts LOOKUP n0 to the file servers. F1 owns n0 and replies FOUND; the others stay silent.\n\nN is not involved.',
-      highlight: ['LOOKUP n0', 'FOUND', 'F1: Owns'],
-      look: ['C1.client'],
-    }),
-    step('central', 'The name server replies', {
-      at: { kind: 'nameSought', entity: 'C1.client', where: { method: 'hint' } },
-      when: [is('scheme', 'central')],
-      text: 'Every file server has registered its names with N. C1 sends LOOKUP n0 to N, which replies with the owner, F1.',
-      highlight: ['LOOKUP n0', 'FOUND', 'N'],
-      look: ['C1.client'],
-    }),
-    step('cached', 'The client caches the binding', {
-      at: { kind: 'nameOpened', entity: 'C1.client', where: { outcome: 'opened' } },
-      when: [is('hints', 'on')],
-      text: 'C1 sends OPEN to F1, and stores the **binding** n0→F1 in its **name cache**.',
+    step('hit', 'The client caches the answer', {
+      run: 'multicast',
+      from: SOUGHT,
+      at: { ...OPENED, nth: 2 },
+      text: 'C1 opens the file at F1 and stores the **binding** n0→F1 in its **name cache**.\n\nThe next OPEN goes straight to F1. It needs no multicast and interrupts no other server.',
+      show: SERVERS,
       highlight: ['OPEN n0', 'C1: Cache'],
-      look: ['C1.client'],
-    }),
-    step('hit', 'A cache hit needs no lookup', {
-      at: {
-        kind: 'nameOpened',
-        entity: 'C1.client',
-        where: { entry: 0, outcome: 'opened' },
-        nth: 2,
-      },
-      when: [is('hints', 'on')],
-      text: 'The next OPEN of n0 goes straight to the cached server. It takes two frames and interrupts no other server.',
-      highlight: ['OPEN n0', 'C1: Cache'],
-      look: ['C1.client'],
-    }),
-    step('uncached', 'Without a cache', {
-      at: { kind: 'nameOpened', entity: 'C1.client', where: { outcome: 'opened' }, nth: 2 },
-      when: [is('hints', 'off')],
-      text: 'C1 remembers nothing, so every OPEN needs a LOOKUP first.',
-      highlight: ['C1: LOOKUP*', 'C1: Cache'],
-      look: ['C1.client'],
     }),
     step('moved', 'The name moves', {
-      at: { kind: 'sendClose', entity: 'O.mover/send2', where: { result: 'replied' } },
-      text: 'Operator O moves F1’s names to F2 and tells no client. Any cache entry that points to F1 is now **stale**.',
-      highlight: ['RELEASE', 'TAKE', 'F2: Owns', 'C1: Cache'],
-      look: ['C1.client'],
+      run: 'multicast',
+      from: { kind: 'sendOpen', entity: 'O.mover/send1' },
+      at: { kind: 'sendClose', entity: 'O.mover/send2' },
+      text: 'Operator O moves F1’s names to F2. It tells no client, and F1 keeps no record of where they went.\n\nC1’s cache entry still points to F1, so it is now **stale**.',
+      show: { machines: ['C1', 'O', 'F1', 'F2'], messages: ['RELEASE', 'TAKE'] },
+      highlight: ['F2: Owns', 'C1: Cache'],
     }),
     step('predict', 'What does a stale entry cost?', {
-      at: { kind: 'sendClose', entity: 'O.mover/send2', where: { result: 'replied' } },
-      text: 'F1 keeps no record of where its names went.',
+      from: { ...SOUGHT, after: MOVED },
+      at: { kind: 'received', entity: 'C1.*', after: MOVED },
+      text: 'C1 opens n0 again, using its cache entry.',
+      show: SERVERS,
       highlight: ['C1: Cache'],
-      look: ['C1.client'],
       ask: 'moved-names',
     }),
-    step('old-hint', 'A cache entry is only a hint', {
-      at: {
-        kind: 'nameOpened',
-        entity: 'C1.client',
-        where: { outcome: 'opened' },
-        after: { kind: 'nameOpened', entity: 'C1.client', where: { outcome: 'hintFailed' } },
-      },
-      when: [is('hints', 'on'), is('hintCheck', 'by-use')],
-      text: 'The server checks every OPEN against its own table, so a stale entry costs time but never opens the wrong file.\n\nSuch an entry is called a **hint**. It needs no invalidation messages.',
-      highlight: ['stale hint', 'C1: Cache'],
-      look: ['C1.client'],
+    step('central', 'The alternative: a name server', {
+      run: 'central',
+      from: SOUGHT,
+      at: OPENED,
+      text: 'Here every file server has registered its names with a **name server**, N. C1 asks N, which replies with the owner.\n\nNo multicast is needed, and the other servers are not interrupted.',
+      show: { machines: ['C1', 'N', 'F1'], messages: OPENING },
+      highlight: ['LOOKUP n0', 'N'],
     }),
-    step('n-crashes', 'No single point of failure', {
-      at: { kind: 'crash', entity: 'N' },
-      when: [is('scheme', 'multicast'), is('dies', 'name-server')],
-      text: 'N crashes, and no client notices. With multicast lookup, a name can be resolved whenever the server that owns it can be reached.',
-      highlight: ['N', 'File servers'],
-      look: ['C1.client'],
-    }),
-    step('n-crashes-central', 'The name server crashes', {
-      at: { kind: 'crash', entity: 'N' },
-      when: [is('scheme', 'central'), is('dies', 'name-server')],
-      text: 'The only complete table of names is gone. Clients now depend on their caches.',
-      highlight: ['N', 'C1: Cache'],
-      look: ['C1.client'],
-    }),
-    step('owner-crashes', 'A file server crashes', {
-      at: { kind: 'crash', entity: 'F1' },
-      when: [is('dies', 'owner')],
-      text: 'Any names that F1 still owns become unavailable, together with their files. Other names are unaffected.',
-      highlight: ['F1'],
-      look: ['C1.client'],
-    }),
-    step('end', 'What if clients depend on N?', {
-      at: { kind: 'runEnd' },
-      text: 'A central name server saves the multicasts.',
-      highlight: ['N'],
-      look: ['C1.client'],
+    step('end', 'What if the name server crashes?', {
+      from: { ...SOUGHT, after: MOVED_AGAIN },
+      at: { kind: 'received', entity: 'C1.*', after: MOVED_AGAIN },
+      text: 'N has crashed, and later n0 has moved from F2 to F3. All file servers are running.',
+      show: WITH_N,
+      highlight: ['N', 'F3: Owns'],
       ask: 'central',
     }),
   ],
   predictions: [
     {
       id: 'moved-names',
-      question: 'C1 opens n0 again, using its stale cache entry. What happens?',
-      overrides: { ...ONE_CLIENT, scheme: 'multicast', dies: 'nobody' },
-      premise: [
-        {
-          occurs: {
-            kind: 'received',
-            entity: 'C1.*',
-            where: { receiver: 'F1.manager' },
-            after: MOVED,
-          },
-        },
-      ],
-      reveal: {
-        from: MOVED,
-        to: { kind: 'nameOpened', where: { outcome: 'opened' }, after: MOVED },
-        highlight: ['NOT HERE', 'LOOKUP n0', 'C1: Cache'],
-      },
+      run: 'multicast',
+      question: 'What happens next?',
       metric: 'staleHintExtraFrames',
       choices: [
-        answer('F1 opens the file anyway', '=', 0),
-        answerBetween('F1 redirects C1 to F2', 1, 3),
-        answer('F1 refuses, and C1 looks the name up again', '>', 3),
+        answer('F1 opens its old copy of the file', '=', 0),
+        answerBetween('F1 forwards the request to F2', 1, 3),
+        answer('F1 refuses, and C1 asks the group', '>', 3),
       ],
       because:
-        'F1 replies NOT HERE. C1 drops the entry, multicasts LOOKUP and opens the file at F2. That is four extra frames, paid once.',
+        'F1 checks its own table and replies NOT HERE. C1 multicasts LOOKUP and opens the file at F2, at a cost of four extra frames. An entry that is checked on use is a **hint**: it needs no invalidation.',
+      reveal: { to: { ...OPENED, after: MOVED }, highlight: ['NOT HERE', 'C1: Cache'] },
     },
     {
       id: 'central',
-      question:
-        'C1 uses the name server instead of multicast. N crashes, then n0 moves to F3. All file servers are running. Can C1 open n0?',
-      overrides: { ...ONE_CLIENT, scheme: 'central', dies: 'name-server' },
-      premise: [
-        { occurs: { ...MOVED, entity: 'F3.manager', after: { kind: 'crash', entity: 'N' } } },
-        { never: { kind: 'crash', entity: 'F*' } },
-      ],
-      reveal: {
-        from: { ...MOVED, entity: 'F3.manager' },
-        to: { kind: 'nameOpened', where: { outcome: 'failed' } },
-        highlight: ['N', 'NOT HERE', 'LOOKUP n0', 'open fails', 'F3: Owns'],
-      },
+      run: 'central',
+      question: 'Can C1 still open n0?',
       metric: 'opensFailed',
       choices: [
-        answer('Yes: the file’s server is running', '=', 0),
-        answer('No: it cannot find the server', '>', 0),
+        answer('No: every further open fails', '>', 1),
+        answer('Yes: F2 sends it on to F3', '=', 0),
+        answer('Yes, after one open has failed', '=', 1),
       ],
       because:
-        'C1’s hint is stale, and its LOOKUP to N times out. The file is intact on F3 but cannot be found: the name server is a **single point of failure**.',
+        'C1’s hint is stale, and its LOOKUP to N is never answered. The file is intact on F3 but cannot be found: the name server is a **single point of failure**.',
+      reveal: { to: FAILED, highlight: ['open fails', 'F3: Owns'] },
     },
   ],
   invariants: ['hint-checked', 'found-while-up', 'lookups-finish'],
   suggestions: [
-    { label: 'Crash F1 now', action: 'crash', target: 'F1' },
+    { label: 'Crash F1 before its names move', action: 'crash', target: 'F1', at: { ms: 500 } },
     {
-      label: 'Partition the clients from the servers',
+      label: 'Partition the client from the servers',
       action: 'cut',
       target: 'cable',
       amount: 150,
+      at: { ms: 500 },
     },
     { label: 'Turn off the name cache', set: { hints: 'off' } },
   ],
   outcomes: [
+    outcome('Every open needs a lookup', {
+      when: [is('hints', 'off'), metricIs('opensFailed', '=', 0)],
+      text: 'Without a cache no entry can be stale, but the lookups take {metric:lookupFrames} frames in total.',
+    }),
     outcome('No open fails', {
       when: [metricIs('opensFailed', '=', 0)],
       text: 'Every open that a client completes finds a server. Lookups take {metric:lookupFrames} frames in total.',
     }),
     outcome('Some names cannot be resolved', {
       when: [is('scheme', 'multicast')],
-      text: 'Failed opens: {metric:opensFailed}. Only an owner answers a LOOKUP, so a client cannot tell a crashed or unreachable server from a name that does not exist.',
+      text: 'The number of failed opens is {metric:opensFailed}. Only an owner answers a LOOKUP, so a client cannot tell a crashed or unreachable server from a name that does not exist.',
       lesson: 'slow-or-dead',
     }),
     outcome('Some names cannot be resolved', {
       when: [],
-      text: 'Failed opens: {metric:opensFailed}. Without a valid hint, a client needs both the name server and the file’s own server.',
+      text: 'The number of failed opens is {metric:opensFailed}. Without a valid hint, a client needs both the name server and the file’s own server.',
     }),
   ],
   takeaway: {
-    text: 'Multicast finds a name’s owner without a name server. Caching the answer as a hint, checked on use, makes multicasts rare.',
+    title: 'Ask the owners, and cache a hint',
+    text: 'With multicast, a name can be resolved whenever its owner can be reached, so there is no single point of failure. Caching the answer as a hint, checked on use, makes multicasts rare.',
+    picture: {
+      run: 'central',
+      from: { ...SOUGHT, after: MOVED_AGAIN },
+      at: FAILED,
+      show: { ...WITH_N, cards: false },
+      highlight: ['open fails'],
+      compare: {
+        run: 'multicast',
+        from: { ...SOUGHT, after: MOVED_AGAIN },
+        at: { ...OPENED, after: MOVED_AGAIN },
+        show: { ...SERVERS, cards: false },
+        highlight: ['FOUND'],
+        place: 'below',
+      },
+    },
     today:
-      'ARP and mDNS on a local network. Across networks, DNS uses replicated name servers and caches.',
-    omits:
-      'Hierarchical names and crash-safe moves. That a lookup waits for a slow server is our design choice.',
+      'ARP and mDNS multicast on a local network. Across networks, DNS uses replicated name servers and caches.',
+    sources:
+      'The scheme follows the decentralised naming of V (Cheriton and Mann), from memory. That a lookup waits for a slow server is our design choice.',
+    omits: 'Names are flat, and a move does not survive a crash.',
     next: 'host-selection',
   },
   challenges: [

@@ -1,0 +1,92 @@
+/** What the order of delivery does to a replica, and what each member has under each sequence number. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Chip } from '../../../analysis/lesson/figure.ts'
+
+const INITIAL = 10
+/** The newest entries that a row has room for. */
+const SHOWN = 6
+
+/** Reads the messages as two operations that do not commute. */
+function addReplicaValues(lesson: Lesson, members: readonly string[]): void {
+  const logged = lesson.records('logged')
+  const logs = members.map((label) => {
+    let value = INITIAL
+    const entries = logged
+      .filter(({ host }) => host === label)
+      .map(({ index, message }) => {
+        const doubles = message.startsWith('B')
+        value = doubles ? 2 * value : value + 100
+        return {
+          index,
+          value,
+          chip: {
+            text: `${message} ${doubles ? '×2' : '+100'}`,
+            tone: doubles ? 'timer' : 'request',
+          } as Chip,
+        }
+      })
+    return { label, entries }
+  })
+  lesson.figure('replica-values', ({ past }) => {
+    const seen = logs.map(({ label, entries }) => ({ label, entries: past(entries, SHOWN) }))
+    const longest = Math.max(0, ...seen.map(({ entries }) => entries.length))
+    return {
+      type: 'slots',
+      title: `Updates to x = ${INITIAL}`,
+      columns: [...Array<string>(longest).fill(''), 'x'],
+      rows: seen.map(({ label, entries }) => ({
+        label,
+        cells: [
+          ...Array.from({ length: longest }, (_, i) => entries[i]?.chip ?? ''),
+          { text: (entries.at(-1)?.value ?? INITIAL).toString(), tone: 'strong' },
+        ],
+      })),
+    }
+  })
+}
+
+function addHistories(lesson: Lesson, members: readonly string[]): void {
+  const records = lesson.records('held', 'logged')
+  const histories = members.map((label) => ({
+    label,
+    own: records.filter(({ host }) => host === label),
+  }))
+  lesson.figure('histories', ({ past }) => {
+    const seen = histories.map(({ label, own }) => {
+      const recent = past(own, 4 * SHOWN)
+      return {
+        label,
+        held: new Map(
+          recent.flatMap((each) => (each.type === 'held' ? [[each.sequence, each.message]] : [])),
+        ),
+        delivered: new Set(
+          recent.flatMap((each) => (each.type === 'logged' ? [each.message] : [])),
+        ),
+      }
+    })
+    const numbers = [...new Set(seen.flatMap(({ held }) => [...held.keys()]))]
+      .sort((a, b) => a - b)
+      .slice(-SHOWN)
+    return {
+      type: 'slots',
+      title: 'History buffers',
+      columns: numbers.map((each) => `#${each}`),
+      rows: seen.map(({ label, held, delivered }) => ({
+        label,
+        cells: numbers.map((number): Chip => {
+          const text = held.get(number)
+          if (text === undefined)
+            return number < Math.max(...held.keys()) ? { text: 'gap', tone: 'loss' } : ''
+          return delivered.has(text)
+            ? { text, tone: 'reply' }
+            : { text: `${text} held`, tone: 'pending' }
+        }),
+      })),
+    }
+  })
+}
+
+export function addOrderFigures(lesson: Lesson, members: readonly string[]): void {
+  addReplicaValues(lesson, members)
+  addHistories(lesson, members)
+}

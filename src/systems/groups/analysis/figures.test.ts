@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { namedInputs } from '../../../document/pictures.ts'
+import { finalFigure } from '../../../testing/lesson-labels.ts'
+import { trial } from '../../../testing/trial.ts'
+import { jobAsAGroup } from '../scenarios/job-as-a-group/document.ts'
+import { kOfNReplies } from '../scenarios/k-of-n-replies/document.ts'
+import { nobodyHoldsTheList } from '../scenarios/nobody-holds-the-list/document.ts'
+import { describeLesson as describeJob } from './job-lesson.ts'
+import { describeLesson as describeMembership } from './membership-lesson.ts'
+import { describeLesson as describeUpdates } from './update-lesson.ts'
+
+const named = (document, id) => trial(document, namedInputs(document, id))
+
+test.each([
+  ['first-ack', ['W1 master', 'W1 worker']],
+  ['all-acks', []],
+])('the orphans of the run %s', (id, orphans) => {
+  const { members } = finalFigure(named(jobAsAGroup, id), describeJob, 'job')
+  expect(members.filter(({ text }) => text === 'orphan').map(({ label }) => label)).toEqual(orphans)
+})
+
+test('the founder’s list keeps the crashed members, and no table does', () => {
+  const { sets } = finalFigure(trial(nobodyHoldsTheList), describeMembership, 'member-list')
+  expect(sets.map(({ members }) => members)).toEqual([
+    ['A.founder'],
+    ['C.helper'],
+    ['B.worker', 'B.worker2', 'C.helper'],
+  ])
+})
+
+test('k replicas are marked as counted for each update', () => {
+  const { rows } = finalFigure(named(kOfNReplies, 'lossy'), describeUpdates, 'updates')
+  const counted = (i) => rows.filter(({ cells }) => cells[i].text === '+1 counted').length
+  expect([0, 1, 2, 3].map(counted)).toEqual([3, 3, 3, 3])
+})
