@@ -14,8 +14,8 @@ const MEMBERS = { machines: ['A', 'M*'], lanes: ['A', 'M*'] }
 
 export const lesson: Lesson = {
   runs: [
-    { id: 'unicast', title: 'Unicast: 2n frames', overrides: { ...SMALL, transport: 'unicast' } },
-    { id: 'multicast', title: 'Multicast: 1 + n frames', overrides: SMALL },
+    { id: 'unicast', title: 'Unicast', overrides: { ...SMALL, transport: 'unicast' } },
+    { id: 'multicast', title: 'Multicast', overrides: SMALL },
     {
       id: 'unfiltered',
       title: 'The interfaces accept every multicast',
@@ -36,8 +36,8 @@ export const lesson: Lesson = {
       from: QUERY,
       at: { kind: 'received', entity: 'A.client/send2', nth: -1 },
       text: 'With **multicast** A sends QUERY once, to the group’s address, without naming the members.\n\nThe frame passes every machine on the cable. Each member’s interface accepts it, and those of the bystanders filter it out.',
-      figures: ['topology'],
-      highlight: ['Process group'],
+      show: { lanes: ['A', 'M*'] },
+      highlight: ['QUERY', 'Bystanders'],
     }),
     step('compare', 'What does the whole query cost?', {
       from: QUERY,
