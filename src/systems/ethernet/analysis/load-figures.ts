@@ -100,7 +100,12 @@ function contentionFigure(lesson: Lesson): FigureSource {
     const { type, host, entity } = record
     if (!stations.includes(host)) continue
     if (type === 'backoffOpen' && record.slots > 0)
-      schedule.begin(record, host, `backoff ${record.slots} of 0–${record.window - 1}`, 'pending')
+      schedule.begin(
+        record,
+        host,
+        `backoff ${record.slots}${record.window > 1 ? ` of 0–${record.window - 1}` : ''}`,
+        'pending',
+      )
     else if (type !== 'transmitOpen') schedule.end(record, host)
     else if (collided.has(entity)) schedule.begin(record, host, '×', 'loss')
     else schedule.begin(record, host, 'frame', 'request')

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'frame' },
   otherAnswers: [
     { prediction: 'fixed-backoff', parameters: { backoff: 'on' }, answer: /^Both get/ },
-    { prediction: 'silent', parameters: { network: 'eth3' }, answer: /^Not on any/ },
+    { prediction: 'silent', parameters: { network: 'eth3' }, answer: /^More than/ },
   ],
   outage: [
     {
