@@ -2,6 +2,7 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { hostName } from '../../../analysis/names.ts'
+import { addMeshFigures } from './mesh-figures.ts'
 import { arrivalBefore, describeRoutes } from './routes.ts'
 
 const COUNTED = [
@@ -13,7 +14,7 @@ const COUNTED = [
 export function describeLesson(lesson: Lesson): void {
   const { trace, setup } = lesson
   const source = Object.values(setup.programs ?? {}).find(({ args }) => Number(args.broadcasts) > 0)
-  describeRoutes(lesson, Number(source?.args.network), 'Next hop')
+  const nextHopOf = describeRoutes(lesson, Number(source?.args.network), 'Next hop')
   const copy = { label: 'COPY', tone: 'group', dashed: false } as const
   const rejected = new Map(
     lesson
@@ -61,5 +62,6 @@ export function describeLesson(lesson: Lesson): void {
       }
     }),
   }))
-  lesson.defaultFigure('copies')
+  addMeshFigures(lesson, columns, nextHopOf, rejected)
+  lesson.defaultFigure('mesh')
 }

@@ -1,7 +1,7 @@
 /** Routing tables, on the cards and as a figure. */
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
-import type { Chip } from '../../../analysis/lesson/figure.ts'
+import type { Chip, Now } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
@@ -29,8 +29,12 @@ function routeOf(
   return { next: peer ? trace.nameOf(peer.host) : 'direct', distance }
 }
 
-/** The cards show the next hop to the `featured` network. */
-export function describeRoutes(lesson: Lesson, featured: number, label: string): void {
+/** The cards show the next hop to the `featured` network, and the result looks it up. */
+export function describeRoutes(
+  lesson: Lesson,
+  featured: number,
+  label: string,
+): (gateway: string, now: Now) => string | undefined {
   const changes = lesson.records('routeChanged')
   const networks = [...new Set(changes.map(({ network }) => network))].sort((a, b) => a - b)
   const gateways = lesson.setup.hosts
@@ -81,6 +85,7 @@ export function describeRoutes(lesson: Lesson, featured: number, label: string):
       record.reason,
       'loss',
     )
+  return (gateway, now) => now.past(history.get(`${gateway} ${featured}`) ?? [], 1)[0]?.next
 }
 
 /** The frame whose arrival led to a record within a few causes. */

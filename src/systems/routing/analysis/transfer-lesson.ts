@@ -47,18 +47,17 @@ function addHeaders(lesson: Lesson): void {
     const latest = recent.at(-1)?.exchange
     return {
       type: 'table',
-      title: 'The Pup header on each hop; an address is network / host / socket',
-      columns: ['Length', 'Hop count', 'Destination', 'Source', 'Checksum'],
+      title: 'The datagram’s header on each hop',
+      columns: ['Destination', 'Source', 'Hop count', 'Checksum'],
       rows: recent
         .filter(({ exchange }) => exchange === latest)
         .map(({ from, field }) => ({
           label: `from ${hostName(lesson.trace, from)}`,
           cells: [
-            `${field('length')} bytes`,
-            String(field('transport control') >> 4),
-            ...['destination', 'source'].map((end) =>
-              ['network', 'host', 'socket'].map((part) => field(`${end} ${part}`)).join(' / '),
+            ...['destination', 'source'].map(
+              (end) => `net ${field(`${end} network`)}, host ${field(`${end} host`)}`,
             ),
+            String(field('transport control') >> 4),
             field('checksum').toString(16).padStart(4, '0'),
           ],
         })),
@@ -141,6 +140,8 @@ export function describeLesson(lesson: Lesson): void {
       record.circuits > 0 ? 'circuit entry' : '',
       record.circuits > 0 ? 'strong' : 'plain',
     )
+  for (const record of lesson.records('circuitEntries'))
+    if (record.circuits > 0) lesson.mark(record, record.host, 'entry', 'strong')
   for (const [identity, { program, args }] of Object.entries(setup.programs ?? {})) {
     if (program !== 'pup-sender') continue
     lesson.row(0, identity, 'Network', [String(args.network)], { durable: true })

@@ -15,6 +15,7 @@ export const entry: LibraryEntry = {
     'spanning tree',
     'DVMRP',
   ],
+  code: ['routing/model/broadcast.ts', 'routing/model/routing-table.ts'],
   moment: { step: 'discard', says: 'A copy that arrives off the reverse path is discarded.' },
   thumbnail: [
     line('wire', 'M35 56L102 26H168L235 56L168 86H102L35 56M102 26V86M168 26V86'),

@@ -1,82 +1,65 @@
-import {
-  answer,
-  defaultsOf,
-  is,
-  type Lesson,
-  metricIs,
-  outcome,
-  step,
-} from '../../../../document/shorthand.ts'
-import { parameters } from './parameters.ts'
+import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
 
-const DEFAULTS = defaultsOf(parameters)
-const BASIC = is('algorithm', 'basic')
 const START = { ms: 4190 }
-const ALL_COPIES = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `G${n}: COPY`)
 const END = { kind: 'runEnd' }
+const MESH = { figures: ['mesh'], show: { cards: false } }
+const TREE = { figures: ['tree'], show: { cards: false } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'flood', title: 'Flooding', overrides: { algorithm: 'flood' } },
+    { id: 'basic', title: 'Reverse path forwarding' },
+    {
+      id: 'extended',
+      title: 'Extended reverse path forwarding',
+      overrides: { algorithm: 'extended' },
+    },
+    {
+      id: 'stale',
+      title: 'A stale table',
+      overrides: { updates: 'one' },
+      interventions: [{ time: 1.5e9, action: 'cut', target: 'G2-G4', amount: 0 }],
+    },
+  ],
   story: [
-    step('problem', 'Broadcast routing', {
-      at: { ms: 0 },
-      text: 'G1 has a packet for all the other gateways. With **flooding**, each would copy it to all its other lines, and copies would circle every loop.\n\nCan gateways prevent that without remembering each packet?',
-      figure: 'topology',
+    step('problem', 'Flooding multiplies a broadcast', {
+      run: 'flood',
+      at: END,
+      text: 'G1 has a packet for the seven other gateways. With **flooding**, each copies it to all its other lines, and copies circle every loop.\n\nEven with a limit of five hops, {metric:transmissions} copies are sent. Can gateways avoid that without remembering each packet?',
+      ...MESH,
       highlight: ['G1'],
     }),
     step('routes', 'Every gateway knows the way back', {
+      run: 'basic',
       at: START,
-      text: 'Ordinary routing already gives each gateway one next hop **to the source**, which is on network 1. Together these next hops form a tree.',
-      figure: 'tree',
-      highlight: ['Next hop'],
+      text: 'Ordinary routing already gives each gateway one **next hop** to the source G1. Together these next hops form a tree.',
+      ...TREE,
     }),
-    step('accept', 'Accept a copy from the next hop', {
-      at: { kind: 'pupDelivered', nth: 2 },
-      when: [BASIC],
-      text: '**Reverse path forwarding** accepts a copy only if it comes from the next hop to the source. The gateway delivers it and forwards it on all its other lines.',
-      highlight: ['G1: COPY', 'Delivered'],
-    }),
-    step('discard', 'Discard all other copies', {
-      at: { kind: 'pupDiscarded', nth: 2 },
-      when: [BASIC, is('topology', 'mesh'), is('costs', 'symmetric')],
-      text: 'G2 and G3 also send to each other. Both reach the source through G1, so they **discard** these copies, and nothing loops.',
-      highlight: ['G2', 'G3', 'discarded'],
-    }),
-    step('asymmetric', 'The reverse path is not always the shortest', {
-      at: { kind: 'pupDelivered', nth: 3 },
-      when: [BASIC, is('topology', 'mesh'), is('costs', 'asymmetric')],
-      text: 'G2 now reaches the source through G3. So it discards the copy that comes straight from G1, and accepts only the later one from G3.',
-      highlight: ['G2', 'Discarded'],
+    step('discard', 'Accept a copy only from the next hop', {
+      run: 'basic',
+      at: { kind: 'pupDelivered', nth: 4 },
+      text: '**Reverse path forwarding** accepts a copy only if it comes from the next hop to the source, and forwards it on all other lines.\n\nG2 and G3 accept G1’s copies, but discard (ø) each other’s. Nothing loops.',
+      ...MESH,
+      highlight: ['G2', 'G3'],
     }),
     step('ask-count', 'What does it cost?', {
-      at: { ms: 4225 },
-      text: 'In the basic form, a gateway forwards once, on every line but the one to the source.',
-      highlight: ['Sent'],
+      at: { kind: 'pupDelivered', nth: 2 },
+      text: 'Each gateway forwards once, on every line but the one to the source.',
+      ...MESH,
       ask: 'count',
     }),
-    step('flood', 'Flooding', {
+    step('ask-extended', 'Send only what will be accepted', {
+      run: 'basic',
       at: END,
-      when: [is('algorithm', 'flood')],
-      text: 'Every copy is delivered and forwarded, up to a hop limit of 5. That takes **{metric:transmissions}** copies.',
-      highlight: ['Delivered'],
-    }),
-    step('separate', 'One packet per destination', {
-      at: END,
-      when: [is('algorithm', 'separate')],
-      text: 'The same data crosses the lines near G1 several times: **{metric:transmissions}** copies in all.',
-      highlight: ['Sent'],
-    }),
-    step('ask-extended', 'Extended reverse path forwarding', {
-      at: END,
-      text: 'Routing updates also tell a gateway which neighbours use it as their next hop.',
-      figure: 'tree',
-      highlight: ['Next hop'],
-      ask: 'extended',
+      text: 'Routing updates also tell a gateway which neighbours use it as their next hop. The **extended** algorithm forwards only to those.\n\nThe copies then follow a **spanning tree**: seven copies for seven receivers, the fewest possible.',
+      ...MESH,
+      compare: { run: 'extended', at: END, place: 'below' },
     }),
     step('ask-stale', 'What if a table is stale?', {
-      at: END,
-      text: 'The check trusts the routing table.',
-      figure: 'tree',
-      highlight: ['G2-G4', 'G4: Next hop'],
+      at: START,
+      text: 'The line from G2 to G4 is cut, but G4’s table still points to G2.',
+      ...TREE,
+      highlight: ['G4'],
       ask: 'stale',
     }),
   ],
@@ -84,48 +67,31 @@ export const lesson: Lesson = {
     {
       id: 'count',
       question: 'With 8 gateways and 12 lines, how many copies are sent?',
-      overrides: DEFAULTS,
-      premise: [BASIC, is('topology', 'mesh')],
+      run: 'basic',
       metric: 'transmissions',
       choices: [7, 12, 17, 24].map((value) => answer(String(value), '=', value)),
       because:
         'The 7 lines of the tree carry one copy each. The other 5 carry one in each direction, and those 10 are discarded.',
-      reveal: { from: START, to: { ms: 4400 }, highlight: [...ALL_COPIES, 'Total'] },
-    },
-    {
-      id: 'extended',
-      question: 'Each gateway forwards only to those neighbours. How many redundant copies remain?',
-      overrides: { ...DEFAULTS, algorithm: 'extended' },
-      premise: [is('algorithm', 'extended')],
-      metric: 'duplicatesReceived',
-      choices: [answer('None', '=', 0), answer('At least one per loop', '>', 0)],
-      because:
-        'The copies follow a **spanning tree**: 7 copies for 7 receivers, the fewest possible.',
-      reveal: { from: START, to: { ms: 4400 }, figure: 'copies', highlight: ['COPY', 'Discarded'] },
+      reveal: { to: { ms: 4400 } },
     },
     {
       id: 'stale',
-      question:
-        'The line from G2 to G4 is cut, but G4’s table still points to G2. Who misses the broadcast?',
-      overrides: { ...DEFAULTS, updates: 'one' },
-      interventions: [{ time: 1.5e9, action: 'cut', target: 'G2-G4', amount: 0 }],
-      premise: [
-        { never: { kind: 'routeChanged', entity: 'G4.router', after: { kind: 'cableCut' } } },
-      ],
+      question: 'Which gateways miss the broadcast?',
+      run: 'stale',
       metric: 'deliveryErrors',
       choices: [
-        answer('Nobody: there are other lines', '=', 0),
-        answer('Only G4', '=', 1),
-        answer('G4 and all that route through it', '>', 1),
+        answer('G4, G6 and G8', '>', 1),
+        answer('G4 alone', '=', 1),
+        answer('None of them', '=', 0),
       ],
       because:
         'G4, G6 and G8 each get a copy on another line, and discard it. The copy that they would accept never comes.',
-      reveal: { from: START, to: END, figure: 'copies', highlight: ['G4', 'G6', 'G8', 'COPY'] },
+      reveal: { to: { ms: 4400 }, ...MESH, highlight: ['G4', 'G6', 'G8'] },
     },
   ],
   invariants: ['once-each', 'broadcasts-arrive'],
   suggestions: [
-    { label: 'Flood instead', set: { algorithm: 'flood' } },
+    { label: 'Send one packet per gateway', set: { algorithm: 'separate' } },
     {
       label: 'Cut a line during the broadcast',
       action: 'cut',
@@ -140,20 +106,38 @@ export const lesson: Lesson = {
       when: [{ never: { kind: 'pupSent' } }],
       text: 'The source was not running when the broadcast was due.',
     }),
+    outcome('One packet per destination', {
+      when: [is('algorithm', 'separate'), metricIs('deliveryErrors', '=', 0)],
+      text: 'The same data crosses the lines near G1 several times, which makes **{metric:transmissions}** copies in all.',
+    }),
+    outcome('The reverse path is not always the shortest', {
+      when: [
+        is('algorithm', 'basic'),
+        is('topology', 'mesh'),
+        is('costs', 'asymmetric'),
+        metricIs('deliveryErrors', '=', 0),
+      ],
+      text: 'G2 now reaches the source through G3. It discards the copy that comes straight from G1, and accepts only the later one from G3.',
+    }),
     outcome('Every gateway delivers once', {
       when: [metricIs('deliveryErrors', '=', 0)],
-      text: 'Copies sent: {metric:transmissions}.',
+      text: 'The broadcast takes {metric:transmissions} copies.',
     }),
     outcome('The broadcast is not reliable', {
       when: [],
-      text: 'Gateways missed or served twice: {metric:deliveryErrors}. Nothing is acknowledged or remembered, so no gateway notices.',
+      text: 'Of the gateways, {metric:deliveryErrors} missed the broadcast or delivered it twice. Nothing is acknowledged or remembered, so no gateway notices.',
       lesson: 'ordered-multicast',
     }),
   ],
   takeaway: {
+    title: 'Routing tables define a broadcast tree',
+    picture: 'ask-count',
+    sources:
+      'Both algorithms are from Dalal and Metcalfe, “Reverse Path Forwarding of Broadcast Packets” (1978). The network and its timers are invented.',
     text: 'Accept a broadcast only from the next hop to its source. The routing tables then define a spanning tree, with no state per packet, but delivery is only as good as the tables.',
     today: 'IP multicast (PIM, DVMRP), and router filters against forged source addresses.',
-    omits: 'Group membership, pruning, and the local networks behind the gateways.',
+    omits:
+      'The model has no group membership or pruning, and no local networks behind the gateways.',
     next: 'store-and-forward',
   },
 }

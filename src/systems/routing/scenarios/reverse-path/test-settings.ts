@@ -5,8 +5,7 @@ export const settings: TestSettings = {
   scale: { broadcasts: 70 },
   otherAnswers: [
     { prediction: 'count', parameters: { topology: 'tree' }, answer: /^7/ },
-    { prediction: 'extended', parameters: { algorithm: 'basic' }, answer: /^At least/ },
-    { prediction: 'stale', parameters: { updates: 'on' }, answer: /^Nobody/ },
+    { prediction: 'stale', parameters: { updates: 'on' }, answer: /^None/ },
   ],
   outage: [
     {

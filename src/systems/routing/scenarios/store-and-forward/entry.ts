@@ -20,6 +20,11 @@ export const entry: LibraryEntry = {
     'internetwork',
     'hop count',
   ],
+  code: [
+    'routing/model/gateway.ts',
+    'routing/model/routing-table.ts',
+    'routing/model/circuit-table.ts',
+  ],
   moment: { step: 'forward', says: 'Every line adds a full transmission time.' },
   thumbnail: [
     line('wire', 'M35 40H235M35 40L102 86L168 40'),

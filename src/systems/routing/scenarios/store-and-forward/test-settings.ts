@@ -5,7 +5,6 @@ export const settings: TestSettings = {
   scale: { messagesPerCall: 100 },
   otherAnswers: [
     { prediction: 'size', parameters: { packetBytes: 532 }, answer: /same time/ },
-    { prediction: 'cut', parameters: { service: 'circuit' }, answer: /^Only/ },
     { prediction: 'reboot', parameters: { service: 'datagram' }, answer: /^All/ },
   ],
   outage: [
