@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       run: 'convert',
       from: EXECUTED,
       at: DONE,
-      text: 'S still waits for an ACK after each packet, but it now comes from G2 on the same Ethernet. The file then crosses the line in one burst.\n\nThe whole call takes **{metric:transferMs@convert}** instead of {metric:transferMs@bridge}.',
+      text: 'S still waits for an ACK after each packet, but it now comes from G2 on the same Ethernet. The file and a header then cross the line in one burst.\n\nThe whole call takes **{metric:transferMs@convert}** instead of {metric:transferMs@bridge}.',
       show: { axis: 'time', messages: TO_SCALE.messages },
     }),
     step('window', 'A sliding window on the line', {
