@@ -1,6 +1,8 @@
 /** Record kinds of systems/andrew. */
 import { entity, flag, hash, number, oneOf, point, stored, text } from '../../trace/declaration.ts'
 
+/** The unit of an NFS READ or WRITE. */
+export const BLOCK_BYTES = 4096
 export const BENCHMARK_PHASES = ['MakeDir', 'Copy', 'ScanDir', 'ReadAll', 'Make', 'done'] as const
 
 export const records = {

@@ -2,8 +2,8 @@
 
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
-import { count } from '../../../analysis/numbers.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { LOAD_KINDS, ServerLoad } from '../../../trace/server-load.ts'
 import { BENCHMARK_PHASES } from '../records.ts'
 import { messageName } from './messages.ts'
 
@@ -50,6 +50,47 @@ function describeSharedFile(lesson: Lesson): void {
   }
 }
 
+/** Heads the diagram with the call on the shared file that is in progress. */
+function describeCalls(lesson: Lesson): void {
+  const writers = new Set(lesson.records('contentsWriting').map(({ entity }) => entity))
+  const seen = new Set<EntityId>()
+  for (const record of lesson.records('fileCallBegun').filter(isShared)) {
+    const { entity, host } = record
+    const action = writers.has(entity)
+      ? 'writes'
+      : seen.has(entity)
+        ? 'opens again'
+        : 'opens the file'
+    lesson.phase(record, `${host} ${action}`)
+    seen.add(entity)
+  }
+}
+
+function describeServerTime(lesson: Lesson): void {
+  const phases = lesson.records('benchmarkPhase')
+  const start = phases[0]?.time ?? Number.POSITIVE_INFINITY
+  const load = new ServerLoad(lesson.setup, start)
+  const samples: { index: number; elapsed: number; busy: number }[] = []
+  for (const record of lesson.records(...LOAD_KINDS, 'fileServerCalled', 'benchmarkPhase')) {
+    const { index, time } = record
+    if (record.type !== 'fileServerCalled' && record.type !== 'benchmarkPhase') load.add(record)
+    else if (time >= start)
+      samples.push({ index, elapsed: time - start, busy: load.totals.processor })
+  }
+  lesson.figure('server-time', (now) => {
+    const { elapsed = 0, busy = 0 } = now.past(samples, 1)[0] ?? {}
+    return {
+      type: 'bars',
+      title: 'Running the benchmark',
+      unit: 's',
+      rows: [
+        { label: 'Elapsed time', parts: [{ value: elapsed / 1e9, tone: 'request' }] },
+        { label: 'Server busy', parts: [{ value: busy / 1e9, tone: 'strong' }] },
+      ],
+    }
+  })
+}
+
 function describeCallbacks(lesson: Lesson): void {
   const tables = new Map<string, Map<string, Chip>>()
   for (const record of lesson.records(
@@ -78,14 +119,12 @@ function describeBenchmark(lesson: Lesson): void {
   const phases = lesson.records('benchmarkPhase')
   const hosts = [...new Set(phases.map(({ host }) => host))]
   const start = phases[0]?.time ?? 0
-  for (const record of phases) lesson.status(record, record.host, record.phase, 'strong')
-  const design = Object.values(lesson.setup.programs ?? {}).find(
-    ({ program }) => program === 'volume-server',
-  )?.args.design
-  const load = `${String(design ?? 'afs-2').toUpperCase()}, ${count(hosts.length, 'load unit')}`
+  for (const record of phases)
+    lesson.status(record, record.host, record.phase === 'done' ? 'done' : 'running', 'strong')
+  if (phases[0]) lesson.phase(phases[0], 'Andrew benchmark')
   lesson.figure('phases', (now) => ({
     type: 'bars',
-    title: `${load}: time in each phase of the benchmark`,
+    title: 'Time in each phase of the benchmark',
     unit: 's',
     rows: BENCHMARK_PHASES.slice(0, -1).map((label, n) => {
       const reached = (host: string, phase: number): number =>
@@ -117,7 +156,7 @@ function describeBenchmark(lesson: Lesson): void {
     })
   lesson.figure('calls', (now) => ({
     type: 'bars',
-    title: `${load}: calls to the server`,
+    title: 'Calls to the server',
     unit: 'calls',
     rows: ['Validate', 'Read data', 'Write data', 'Look up, create'].map((label, i) => ({
       label,
@@ -127,12 +166,25 @@ function describeBenchmark(lesson: Lesson): void {
 }
 
 export function describeLesson(lesson: Lesson): void {
-  lesson.omit('variables', 'groups', 'states')
-  lesson.nameMessages(messageName)
+  lesson.omit('variables', 'groups', 'states', 'duplicates')
+  // The server is slow to reply while it waits for a break; the client's repeats add nothing.
+  const arrived = new Map<EntityId, EntityId>()
+  for (const { exchange, entity, type, arrivals } of lesson.packets)
+    if (type === 'SEND' && !arrived.has(exchange) && arrivals.some(({ lost }) => !lost))
+      arrived.set(exchange, entity)
+  lesson.nameMessages((packet) => {
+    const first = arrived.get(packet.exchange) ?? packet.entity
+    return packet.type === 'SEND' && packet.entity > first ? null : messageName(packet)
+  })
+  for (const [identity, { program, args }] of Object.entries(lesson.setup.programs ?? {}))
+    if (program === 'volume-server')
+      lesson.role(identity, args.design === 'nfs' ? 'NFS server' : 'AFS server')
   for (const record of lesson.records('fileCallEnded'))
     if (!record.isSuccess) lesson.mark(record, record.host, 'error', 'loss')
   for (const record of lesson.records('note')) lesson.status(record, record.host, 'failed', 'loss')
   describeSharedFile(lesson)
   describeCallbacks(lesson)
+  describeCalls(lesson)
   describeBenchmark(lesson)
+  describeServerTime(lesson)
 }

@@ -1,6 +1,6 @@
 /** File contents as blocks and digests. */
 import { contentHash } from '../../../kernel/api.ts'
-import { BLOCK_BYTES } from './protocol.ts'
+import { BLOCK_BYTES } from '../records.ts'
 
 export function blocksOf(bytes: Uint8Array): Uint8Array[] {
   return Array.from({ length: Math.ceil(bytes.length / BLOCK_BYTES) }, (_, i) =>

@@ -2,8 +2,9 @@
 
 import { contentHash, DiskRead, DiskWrite, Fork, type Step } from '../../../kernel/api.ts'
 import { LruCache } from '../../../trace/lru-cache.ts'
+import { BLOCK_BYTES } from '../records.ts'
 import { blocksOf } from './contents.ts'
-import { type Attributes, BLOCK_BYTES } from './protocol.ts'
+import type { Attributes } from './protocol.ts'
 
 interface Copy {
   readonly version: number

@@ -7,8 +7,9 @@ import {
   type OpenFile,
   type OpenMode,
 } from '../../files/model/file-client.ts'
+import { BLOCK_BYTES } from '../records.ts'
 import { type Connection, type DirectoryClient, unlessMissing } from './connection.ts'
-import { BLOCK_BYTES, namesIn, Request, ROOT, type Status, splitPath } from './protocol.ts'
+import { namesIn, Request, ROOT, type Status, splitPath } from './protocol.ts'
 
 const ATTRIBUTES_NS = 3e9
 

@@ -21,7 +21,6 @@ export const protocol = {
 export const Request = codesOf(protocol)
 
 export const ROOT = 0
-export const BLOCK_BYTES = 4096
 export const FILE_BYTES_MAX = 1024 * 1024
 /** What a message with a segment has room for. */
 export const PATH_MAX = 16

@@ -5,16 +5,9 @@ import { contentHash, DiskRead, DiskWrite, Emit, GetTime, P, V } from '../../../
 import { byteString, bytesOf } from '../../files/model/byte-string.ts'
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { BlockCache } from '../../files/model/file-server/block-cache.ts'
+import { BLOCK_BYTES } from '../records.ts'
 import { blocksOf, combine } from './contents.ts'
-import {
-  type Attributes,
-  BLOCK_BYTES,
-  FILE_BYTES_MAX,
-  namesIn,
-  PATH_MAX,
-  ROOT,
-  splitPath,
-} from './protocol.ts'
+import { type Attributes, FILE_BYTES_MAX, namesIn, PATH_MAX, ROOT, splitPath } from './protocol.ts'
 
 type Extent = readonly [block: number, hash: number]
 

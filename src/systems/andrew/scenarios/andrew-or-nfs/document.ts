@@ -183,6 +183,14 @@ export const andrewOrNfs: ScenarioDocument = {
       seeds: 1,
       note: 'Processor costs are fitted to recalled measurements.',
     },
+    {
+      id: 'scaling',
+      title: 'Benchmark time as workstations are added',
+      x: { switch: 'loadUnits', values: [1, 4, 7, 10] },
+      lines: [{ switch: 'design', values: ['nfs', 'afs-2'], names: ['NFS', 'AFS-2'] }],
+      metrics: ['benchmarkSeconds'],
+      seeds: 1,
+    },
   ],
   ...lesson,
 }

@@ -25,6 +25,7 @@ export const entry: LibraryEntry = {
     'Vice',
     'file handle',
   ],
+  code: ['andrew/model/nfs-client.ts', 'andrew/model/afs2-client.ts', 'andrew/model/callbacks.ts'],
   moment: { step: 'hit', says: 'With a callback, an open costs the server nothing.' },
   thumbnail: [
     drum(135, 56, 44, 58),

@@ -2,7 +2,6 @@ import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
-  assuming,
   atLeast,
   is,
   type Lesson,
@@ -11,172 +10,130 @@ import {
   step,
 } from '../../../../document/shorthand.ts'
 
-const AFS2 = is('design', 'afs-2')
 const read = (nth: number): StoryStep['at'] => ({ kind: 'contentsRead', entity: 'R.reader', nth })
 const DONE = { kind: 'benchmarkPhase', where: { phase: 'done' }, nth: -1 }
-const USUAL = {
-  files: 7,
-  cache: 'cold',
-  commonStart: 'on',
-  serverSpeedup: 1,
-  machine: 'sun3',
-  callbackSeconds: 3600,
-  happens: 'nothing',
-}
+const TWO_OPENS = { from: { kind: 'fileCallBegun', entity: 'R.reader' }, at: read(2) }
+const READER = { machines: ['R', 'S'] }
+const SHARERS = { machines: ['R', 'S', 'E'] }
+const BENCHMARK_SUGGESTIONS = [
+  { label: 'Run AFS-1, which has no callbacks', set: { design: 'afs-1' } },
+  { label: 'Make the server four times as fast', set: { serverSpeedup: 4 } },
+]
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'nfs', title: 'NFS', overrides: { design: 'nfs' } },
+    { id: 'afs', title: 'AFS-2' },
+    { id: 'partition', title: 'AFS-2 with a partition', overrides: { happens: 'partition' } },
+    { id: 'nfs-ten', title: 'NFS, ten workstations', overrides: { design: 'nfs', loadUnits: 10 } },
+    { id: 'afs-ten', title: 'AFS-2, ten workstations', overrides: { loadUnits: 10 } },
+  ],
   story: [
-    step('problem', 'Scaling a distributed file system', {
-      at: { ms: 0 },
-      text: 'Every call costs the server S processor time, so a design scales by avoiding calls. First R and E share one file. Then W1 runs a benchmark.',
-      highlight: ['S'],
+    step('getattr', 'NFS asks the server at every open', {
+      run: 'nfs',
+      ...TWO_OPENS,
+      show: READER,
+      text: 'R looks up a file and reads it block by block. The NFS server S is **stateless**: it does not know who caches what. So at the next open R must **validate** its copy with GETATTR, even though nothing has changed.',
+      highlight: ['GETATTR'],
+      suggestions: [{ label: 'Switch to AFS-2', set: { design: 'afs-2' } }],
     }),
-    step('fetch', 'AFS version 2 fetches whole files', {
-      at: read(1),
-      when: [AFS2],
-      text: 'R fetches the directory, looks up the name itself, and fetches the file into its cache. S records a **callback**: it will notify R of any change.',
-      highlight: ['DIRECTORY', 'FILE', 'S: Callbacks', 'R: Cache'],
-    }),
-    step('hit', 'A second open sends nothing', {
-      at: read(2),
-      when: [AFS2],
-      text: 'R holds a callback, so it uses its copy. AFS-1 and NFS have no callbacks: they ask the server at every open.',
-      highlight: ['cache hit*'],
-    }),
-    step('test-auth', 'AFS-1 validates at every open', {
-      at: read(2),
-      when: [is('design', 'afs-1')],
-      text: 'R has cached the whole file, but must send TestAuth before using it again. S resolves the full path name each time.',
-      highlight: ['TestAuth', 'R: Cache'],
-    }),
-    step('getattr', 'NFS checks attributes at every open', {
-      at: read(2),
-      when: [is('design', 'nfs')],
-      text: 'R reads and caches single blocks. S keeps no state about its clients, so R sends GETATTR to learn whether the file has changed.',
-      highlight: ['READ', 'GETATTR'],
+    step('hit', 'AFS promises to call back', {
+      run: 'afs',
+      ...TWO_OPENS,
+      show: READER,
+      text: 'In version 2 of the Andrew File System (AFS-2), R fetches the directory and then the whole file. S records a **callback**, a promise to notify R of any change. The second open therefore sends nothing.',
+      highlight: ['S: Callbacks', 'cache hit*'],
     }),
     step('break', 'A store breaks the callback', {
+      run: 'afs',
+      from: { ms: 13_900 },
       at: read(3),
-      when: [AFS2],
-      text: 'E stores version 1, and S breaks R’s callback before it replies. R’s next open fetches the new version: **close-to-open consistency**.',
-      highlight: ['Store', 'BreakCallback', 'read v1'],
+      show: SHARERS,
+      text: 'E stores version 1, and S breaks R’s callback before it replies. R’s next open fetches the new version. An open sees every write that was closed before it: **close-to-open consistency**.',
+      highlight: ['BreakCallback', 'read v1'],
     }),
     step('partition', 'When a break cannot be delivered', {
-      at: { ms: 19_000 },
-      text: 'An AFS-2 server remembers a failed break and retries it later.',
-      highlight: ['R: Cache', 'S: File'],
+      from: { ms: 21_000 },
+      at: { ms: 23_000 },
+      show: { ...SHARERS, messages: ['Store', 'BreakCallback', 'Fetch', '*read v*'] },
+      text: 'E stores version 2, but a partition has cut R off. S will give up waiting and reply to E, and then retry the break from time to time.',
+      highlight: ['BreakCallback', 'R: Cache'],
       ask: 'partition',
+      suggestions: [{ label: 'Let callbacks expire after 5 s', set: { callbackSeconds: 5 } }],
     }),
-    step('retried', 'The break is retried', {
-      at: { ms: 52_000 },
-      when: [AFS2, is('happens', 'partition'), atLeast('callbackSeconds', 60)],
-      text: 'After the partition heals, S’s next retry reaches R, which then reads version 2.',
-      highlight: ['BreakCallback', 'read v2'],
-    }),
-    step('benchmark', 'The Andrew benchmark', {
+    step('calls', 'Callbacks remove most calls', {
+      run: 'nfs',
       at: DONE,
-      text: 'W1 creates directories, copies source files, examines them, reads them and compiles them, in {metric:benchmarkSeconds}. One such workstation is a **load unit**.',
-      figure: 'phases',
-      highlight: ['W1'],
-    }),
-    step('calls', 'What the server sees', {
-      at: DONE,
-      text: 'The benchmark made {metric:serverCalls} calls. A call that **validates** only asks whether a cached copy is still current.',
       figure: 'calls',
+      show: { cards: false },
+      compare: { run: 'afs', at: DONE, highlight: ['Validate'] },
+      text: 'In the **Andrew benchmark**, a workstation copies, reads and compiles a source tree. Under NFS it calls the server {metric:serverCalls@nfs} times, and half of those calls only validate. Under AFS-2 it makes {metric:serverCalls@afs} calls.',
       highlight: ['Validate'],
-      ask: 'validation',
+      suggestions: BENCHMARK_SUGGESTIONS,
     }),
-    step('load', 'More load', {
+    step('benchmark', 'AFS-2 moves work to the client', {
+      run: 'nfs',
       at: DONE,
-      text: 'Workstations compile in parallel, but their calls queue for the same server.',
-      figure: 'phases',
-      ask: 'slowdown',
+      figure: 'server-time',
+      show: { cards: false },
+      compare: { run: 'afs', at: DONE, highlight: ['Server busy'] },
+      text: 'With one workstation, NFS finishes first, because an AFS-2 client does more of the work itself. But the NFS client keeps the server busy for twice as long.',
+      highlight: ['Server busy'],
+      suggestions: BENCHMARK_SUGGESTIONS,
     }),
-    step('nfs', 'AFS-2 against NFS', {
-      at: { kind: 'runEnd' },
-      text: 'An NFS call is cheaper, but the stateless server must be asked at every open and for every uncached block.',
-      figure: 'calls',
+    step('nfs', 'Ten workstations share the server', {
+      at: { ms: 80_030 },
+      figure: 'topology',
+      show: { machines: ['S', 'W*'] },
+      text: 'Alone, a workstation needed 45 s under NFS and 54 s under AFS-2. The server was busy for 8 s and 4 s of that.',
+      highlight: ['S'],
       ask: 'nfs',
+      suggestions: BENCHMARK_SUGGESTIONS,
     }),
   ],
   predictions: [
     {
       id: 'partition',
       question:
-        'Under AFS-2, a partition cuts R off, and E stores version 2. R opens the file once during the partition and once 15 s after it heals. Which reads are stale?',
-      overrides: { ...USUAL, design: 'afs-2', happens: 'partition', loadUnits: 1 },
-      premise: [
-        { occurs: { kind: 'callbackDelayed' } },
-        { occurs: { kind: 'contentsRead', entity: 'R.reader', after: { kind: 'cableHealed' } } },
-      ],
+        'R opens the file once during the partition, and again 15 s after it heals. Which reads are stale?',
+      run: 'partition',
       reveal: {
-        from: { ms: 19_000 },
-        to: { ms: 52_000 },
-        highlight: ['stale read*', 'BreakCallback', 'read v2'],
+        to: read(5),
+        highlight: ['stale read*', 'read v2'],
       },
       metric: 'staleReads',
       choices: [
-        answer('Neither', '=', 0),
-        answer('Only the first', '=', 1),
-        answer('Both', '>', 1),
+        answer('Only the first read', '=', 1),
+        answer('Both of the reads', '>', 1),
+        answer('Neither of the reads', '=', 0),
       ],
       because:
-        'R still trusts its callback and reads version 1. S retries the break until it gets through. In a longer partition the callback would expire.',
-    },
-    {
-      id: 'validation',
-      question:
-        'AFS-1 caches whole files too, but asks the server at every open. What share of its calls only validate?',
-      ...assuming({ design: 'afs-1', loadUnits: 1, ...USUAL }),
-      reveal: { from: { ms: 80_000 }, to: DONE, figure: 'calls', highlight: ['Validate'] },
-      metric: 'validationPercent',
-      unit: '%',
-      choices: [
-        answer('Hardly any', '<', 15),
-        answerBetween('About a third', 15, 55),
-        answer('Most', '>', 55),
-      ],
-      because:
-        'The compiler opens the same headers again and again, and each time the server answers “unchanged”. Callbacks remove these calls.',
-    },
-    {
-      id: 'slowdown',
-      question:
-        'Under AFS-1, the benchmark takes about 70 s on one workstation. How long does it take when ten run it at once?',
-      ...assuming({ design: 'afs-1', loadUnits: 10, ...USUAL }),
-      reveal: { from: { ms: 80_000 }, to: DONE, figure: 'phases', highlight: ['Make'] },
-      metric: 'benchmarkSeconds',
-      unit: 's',
-      choices: [
-        answer('Less than twice as long', '<', 140),
-        answerBetween('Two to five times as long', 140, 350),
-        answer('About ten times as long', '>', 350),
-      ],
-      because:
-        'Compiling still runs in parallel, but validations saturate the server. Its process per client also makes each call more expensive as clients are added.',
+        'The break is cut off, so R still trusts its callback and reads version 1. After the partition heals, a retried break reaches R, and its next open fetches version 2.',
     },
     {
       id: 'nfs',
-      question:
-        'On one workstation, NFS finishes the benchmark before AFS-2. Which is faster on ten at once?',
-      ...assuming({ design: 'nfs', loadUnits: 10, ...USUAL }),
-      reveal: { from: { ms: 80_000 }, to: DONE, figure: 'calls', highlight: ['Validate'] },
+      question: 'Ten workstations now run the benchmark at once. Which design finishes first?',
+      run: 'nfs-ten',
+      reveal: { to: DONE, figures: ['plot:scaling'], show: { cards: false } },
       metric: 'afsRatio',
-      choices: [answer('Still NFS', '<', 1), answer('AFS-2', '>=', 1)],
+      choices: [
+        answer('NFS is still clearly ahead', '<', 0.92),
+        answerBetween('They finish about together', 0.92, 1.08),
+        answer('AFS-2 is now clearly ahead', '>', 1.08),
+      ],
       because:
-        'NFS makes several times as many calls, and half of them only validate. They bring its server close to saturation while the AFS-2 server still has time to spare.',
+        'Workstations compile in parallel, but their calls queue at one server. The NFS server is {metric:serverCpuPercent@nfs-ten} busy, close to saturation. The AFS-2 server is only {metric:serverCpuPercent@afs-ten} busy.',
     },
   ],
   invariants: ['close-to-open', 'whole-contents'],
   suggestions: [
     { label: 'Switch to NFS', set: { design: 'nfs' } },
     { label: 'Reboot S after the first store', action: 'reboot', target: 'S', at: { ms: 18_000 } },
-    { label: 'Run ten load units', set: { loadUnits: 10 } },
   ],
   outcomes: [
     outcome('A client reads a stale copy', {
       when: [metricIs('staleReads', '>', 0)],
-      text: 'Reads that missed a completed store: {metric:staleReads}.',
+      text: 'The number of reads that missed a completed store is {metric:staleReads}.',
       lesson: 'stale-cache',
     }),
     outcome('No benchmark finishes', {
@@ -188,16 +145,41 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'restartNoticed' } }],
       text: 'The reboot erased S’s callback table. Clients that learn of it validate their copies again, and no read is stale.',
     }),
+    outcome('An expired callback is not trusted', {
+      when: [is('design', 'afs-2'), is('happens', 'partition'), is('callbackSeconds', 5)],
+      text: 'R must ask S again once its callback has expired. An open during the partition fails instead of returning stale data.',
+    }),
+    outcome('A faster server shortens every call', {
+      when: [atLeast('serverSpeedup', 2)],
+      text: 'The benchmark takes {metric:benchmarkSeconds} and makes {metric:serverCalls} calls. The design that calls the server most gains most.',
+    }),
+    outcome('AFS-1 validates at every open', {
+      when: [is('design', 'afs-1')],
+      text: 'AFS-1 caches whole files but has no callbacks, so {metric:validationPercent} of its {metric:serverCalls} calls only validate. The benchmark takes {metric:benchmarkSeconds}.',
+    }),
+    outcome('NFS validates at every open', {
+      when: [is('design', 'nfs')],
+      text: 'No read is stale, but {metric:validationPercent} of the benchmark’s {metric:serverCalls} calls only validate. It takes {metric:benchmarkSeconds}.',
+    }),
     outcome('No read is stale', {
       when: [],
-      text: 'The benchmark takes {metric:benchmarkSeconds} in this run.',
+      text: 'With callbacks, the benchmark makes {metric:serverCalls} calls and takes {metric:benchmarkSeconds}.',
     }),
   ],
   takeaway: {
-    text: 'AFS scales by moving work to the clients: whole-file caching, local name lookup and callbacks. The price is server state, which must be repaired after a crash or a partition.',
-    today: 'OpenAFS, and the delegations that NFS added in version 4.',
-    omits:
-      'Volumes, access control, renaming and NFS read-ahead. Processor costs are fitted to recalled measurements.',
+    title: 'A server scales by not being asked',
+    text: 'NFS clients ask the server at every open. AFS clients cache whole files and wait to be called back, so one server carries more of them. The price is server state, which a crash or a partition can make wrong.',
+    picture: {
+      run: 'nfs',
+      ...TWO_OPENS,
+      show: { ...READER, cards: false },
+      highlight: ['GETATTR'],
+      compare: { run: 'afs', ...TWO_OPENS, highlight: ['cache hit*'] },
+    },
+    today: 'OpenAFS uses callbacks, and NFS added them as delegations in version 4.',
+    omits: 'The model omits volumes, access control, renaming and NFS read-ahead.',
+    sources:
+      'The designs and the benchmark follow Howard et al., “Scale and performance in a distributed file system” (1988). The processor costs are fitted to benchmark times that were written down from memory of that paper. The lesson compiles 7 source files; the original benchmark has about 70.',
     next: 'whole-file-or-pages',
   },
 }

@@ -12,8 +12,8 @@ export const parameters: readonly Parameter[] = [
     },
     fix: 'afs-2',
   }),
-  numberParameter('loadUnits', 'Load units', [1, 1, 20], {
-    description: 'Workstations that run the benchmark.',
+  numberParameter('loadUnits', 'Workstations', [1, 1, 20], {
+    description: 'This many workstations run the benchmark. The paper calls each a load unit.',
   }),
   numberParameter('files', 'Source files', [1, 7, 70], {
     description: 'The original benchmark has about 70.',

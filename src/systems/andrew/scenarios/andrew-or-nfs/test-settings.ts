@@ -4,9 +4,7 @@ export const settings: TestSettings = {
   scale: { loadUnits: 10 },
   otherAnswers: [
     { prediction: 'partition', parameters: { callbackSeconds: 5 }, answer: /^Neither/ },
-    { prediction: 'validation', parameters: { design: 'afs-2' }, answer: /^Hardly/ },
-    { prediction: 'slowdown', parameters: { design: 'afs-2' }, answer: /^Less/ },
-    { prediction: 'nfs', parameters: { loadUnits: 1 }, answer: /^Still NFS/ },
+    { prediction: 'nfs', parameters: { loadUnits: 1 }, answer: /^NFS is still/ },
   ],
   outage: [
     {
@@ -43,6 +41,14 @@ export const settings: TestSettings = {
       effect: 'lowers',
       with: { parameters: { files: 2 } },
       without: { parameters: { design: 'afs-1' } },
+    },
+    {
+      claim: 'alone, AFS-2 is slower than NFS because its client does more work',
+      metric: 'benchmarkSeconds',
+      effect: 'raises',
+      factor: 1.21,
+      with: {},
+      without: { overrides: { args: { 'andrew-benchmark': { callMs: 22 } } } },
     },
     {
       claim: 'the partition causes the stale read',
