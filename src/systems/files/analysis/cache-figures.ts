@@ -112,7 +112,7 @@ function describeContents(lesson: Lesson, host: string, capacity: number): void 
   lesson.figure('cache', (now) => ({
     type: 'grid',
     title: `${host}’s cache: ${part}${capacity} blocks`,
-    columns: length > 128 ? 32 : 16,
+    columns: length > 256 ? 32 : 16,
     cells: Array.from({ length }, (_, slot) => ({
       text: '',
       tone: TONES[now.past(histories[slot] ?? [], 1)[0]?.state ?? 'free'],

@@ -1,6 +1,7 @@
 /** The page file server in the Lesson view: requests, disk accesses and the cache. */
 
 import type { Lesson } from '../../../analysis/lesson/description.ts'
+import { hostName } from '../../../analysis/names.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { describeCacheFigures } from './cache-figures.ts'
 import { describeDisks, isTransferDetail } from './transfers.ts'
@@ -28,24 +29,35 @@ function describeCache(lesson: Lesson): void {
       }
       if (type === 'cacheHit') hits++
       if (type === 'cacheMiss') misses++
-      if (type === 'blockDirty') dirty.add(record.block)
+      if (type === 'blockDirty') {
+        dirty.add(record.block)
+        lesson.mark(record, host, 'block dirty', 'timer')
+      }
       if (type === 'blockClean') dirty.delete(record.block)
-      if (type.startsWith('cache')) lesson.mark(record, host, type === 'cacheHit' ? 'hit' : 'miss')
+      if (type.startsWith('cache') && hasWrites)
+        lesson.mark(record, host, type === 'cacheHit' ? 'hit' : 'miss')
       if (type === 'processCreated') lesson.status(record, host, 'mounting disk', 'pending')
       if (type === 'mapRead') lesson.status(record, host, 'ready')
+      if (!hasWrites) continue
       lesson.row(record, host, 'Cache hits', [`${hits}/${hits + misses}`])
-      if (hasWrites)
-        lesson.row(record, host, 'Dirty', [
-          { text: `${dirty.size}`, tone: dirty.size ? 'pending' : 'plain' },
-        ])
+      lesson.row(record, host, 'Dirty', [
+        { text: `${dirty.size}`, tone: dirty.size ? 'pending' : 'plain' },
+      ])
     }
   }
 }
 
+/** For each host, the time in seconds and the number of each page that it has transferred. */
+type Progress = Map<string, { index: number; point: [number, number] }[]>
+
 function describeClients(lesson: Lesson): void {
-  const progress = new Map<string, { index: number; point: [number, number] }[]>()
+  const progress: Progress = new Map()
   const measured = new Set(lesson.records('passBegun').map(({ host }) => host))
   const savers = lesson.processes('file-saver')
+  const readers = lesson.processes('file-reader')
+  const others = readers.filter((each) => !measured.has(hostName(lesson.trace, each)))
+  if (others.length > 1) lesson.group('Other clients', others, { pool: true })
+  for (const other of others) lesson.status(0, other, 'idle', 'muted')
   const written = new Map<EntityId, number>()
   for (const record of lesson.records('readBegun', 'writeBegun', 'readDone', 'writeDone', 'note')) {
     const { type, host, entity, index, time } = record
@@ -55,6 +67,8 @@ function describeClients(lesson: Lesson): void {
     else if (savers.includes(entity)) {
       if (type === 'writeDone') written.set(entity, record.digest)
       const isNew = written.get(entity) === record.digest
+      if (type === 'readDone')
+        lesson.mark(record, host, isNew ? 'new data' : 'old data', isNew ? 'strong' : 'loss')
       lesson.status(
         record,
         host,
@@ -65,28 +79,64 @@ function describeClients(lesson: Lesson): void {
       const points = progress.get(host) ?? []
       points.push({ index, point: [time / 1e9, points.length + 1] })
       progress.set(host, points)
+      if (readers.includes(entity)) lesson.mark(record, host, `page ${record.page + 1}`, 'reply')
       lesson.status(record, host, 'idle', 'muted')
       lesson.row(record, host, 'Pages', [`${points.length}`])
     }
   }
+  describeProgress(lesson, [...measured], progress)
+}
+
+function describeProgress(lesson: Lesson, measured: readonly string[], progress: Progress): void {
+  const servers = new Set(lesson.records('mapRead').map(({ host }) => host))
+  const labelOf = (host: string): string => `${host}, ${servers.has(host) ? 'local' : 'remote'}`
+  lesson.figure('page-time', (now) => ({
+    type: 'bars',
+    title: 'Time per page',
+    unit: 'ms',
+    rows: measured.map((host) => {
+      const times = now.past(progress.get(host) ?? []).map(({ point }) => point[0] * 1000)
+      const value = ((times.at(-1) ?? 0) - (times[0] ?? 0)) / Math.max(1, times.length - 1)
+      return {
+        label: labelOf(host),
+        parts: [{ value, tone: servers.has(host) ? 'request' : 'reply' }],
+      }
+    }),
+  }))
   lesson.figure('progress', (now) => ({
     type: 'plot',
     title: 'Pages transferred over time',
     x: { label: 'Time (s)' },
     y: { label: 'Pages', min: 0 },
-    series: [...measured].map((label) => ({
-      label,
-      points: now.past(progress.get(label) ?? []).map(({ point }) => point),
+    series: measured.map((host) => ({
+      label: labelOf(host),
+      points: now.past(progress.get(host) ?? []).map(({ point }) => point),
     })),
   }))
 }
 
+/** The block that the server looked up for each exchange. */
+function blocksRead(lesson: Lesson): ReadonlyMap<EntityId, number> {
+  const blocks = new Map<EntityId, number>()
+  const serving = new Map<EntityId, EntityId>()
+  for (const record of lesson.records('received', 'cacheHit', 'cacheMiss')) {
+    const exchange = serving.get(record.entity)
+    if (record.type === 'received') serving.set(record.receiver, record.entity)
+    else if (exchange !== undefined) blocks.set(exchange, record.block)
+  }
+  return blocks
+}
+
 export function describeLesson(lesson: Lesson): void {
+  const blocks = blocksRead(lesson)
   lesson.omit('variables')
   lesson.nameMessages((packet) => {
     if (packet.request !== 'read page' && packet.request !== 'write page') return undefined
     if (isTransferDetail(packet)) return null
     const isRead = packet.request === 'read page'
+    const block = packet.program === 'file-worker' ? blocks.get(packet.exchange) : undefined
+    if (isRead && !packet.isReply && block !== undefined)
+      return { label: `READ(block ${block})`, train: 'READ' }
     if (!packet.isReply) return isRead ? 'READ' : 'WRITE'
     return packet.code !== 'ok' ? 'ERROR' : isRead ? 'DATA' : 'ACK'
   })

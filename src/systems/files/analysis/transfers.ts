@@ -44,5 +44,7 @@ export function describeDisks(lesson: Lesson, from: number): void {
       )
     }
   }
-  for (const disk of disks) lesson.node(disk)
+  // The first machine's disk goes above it, so that no arrow crosses the disk's lane.
+  const first = lesson.setup.hosts[0]?.disks?.[0]?.entity
+  for (const disk of disks) lesson.node(disk, disk === first ? { order: -1 } : {})
 }

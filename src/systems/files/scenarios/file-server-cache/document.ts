@@ -203,5 +203,15 @@ export const fileServerCache: ScenarioDocument = {
       tolerancePercent: 4,
     },
   ],
+  sweeps: [
+    {
+      id: 'size',
+      title: 'Read time versus cache size',
+      x: { switch: 'cacheKB', values: [0, 128, 256, 512, 1024] },
+      set: { clients: 10, power: 'stays' },
+      metrics: ['readMs'],
+      seeds: 1,
+    },
+  ],
   ...lesson,
 }

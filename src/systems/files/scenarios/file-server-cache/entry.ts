@@ -27,6 +27,7 @@ export const entry: LibraryEntry = {
     'fsync',
     'distributed file system',
   ],
+  code: ['files/model/file-server/cached-blocks.ts', 'files/model/file-server/block-cache.ts'],
   moment: {
     step: 'hit',
     says: 'A cache hit needs no disk access.',

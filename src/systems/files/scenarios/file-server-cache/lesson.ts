@@ -1,8 +1,7 @@
+import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
-  assuming,
-  atLeast,
   is,
   type Lesson,
   metricIs,
@@ -10,146 +9,133 @@ import {
   step,
 } from '../../../../document/shorthand.ts'
 
-const CACHED = atLeast('cacheKB', 64)
+const SAVING = { kind: 'writeBegun', entity: 'S.saver' }
 const SAVED = { kind: 'writeDone', entity: 'S.saver' }
-const CRASH = { kind: 'crash', entity: 'F', after: SAVED }
 const READ_BACK = { kind: 'readDone', entity: 'S.saver', after: SAVED }
-const WORKLOAD = {
-  clients: 4,
-  localityPercent: 80,
-  blockKB: 4,
-  machine: 'm68020',
-  cpuSpeedup: 1,
-  recovery: 'scan',
-  delaySeconds: 30,
-}
+/** C1’s reads from the `first` to the `last`. Its 2nd and 10th are of the same block. */
+const reads = (first: number, last = first) =>
+  ({
+    from: { kind: 'readBegun', entity: 'C1.user', nth: first },
+    at: { kind: 'readDone', entity: 'C1.user', nth: last },
+  }) satisfies Partial<StoryStep>
+const toScale = (client: string): NonNullable<StoryStep['show']> => ({
+  machines: ['F', client],
+  cards: false,
+  axis: 'time',
+})
+const ONE_CLIENT = { clients: 1, power: 'stays' }
+const TEN_CLIENTS = { clients: 10, power: 'stays' }
+const NO_CACHE = { label: 'Remove the cache', set: { cacheKB: 0 } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'no-cache', title: 'No cache', overrides: { ...ONE_CLIENT, cacheKB: 0 } },
+    { id: 'first-read', title: 'The first read of a block', overrides: ONE_CLIENT },
+    { id: 'second-read', title: 'The second read of that block', overrides: ONE_CLIENT },
+    { id: 'small', title: 'A cache of 512 KB', overrides: TEN_CLIENTS },
+    { id: 'large', title: 'A cache of 1,024 KB', overrides: { ...TEN_CLIENTS, cacheKB: 1024 } },
+    { id: 'through', title: 'Write-through', overrides: { clients: 1 } },
+    { id: 'delayed', title: 'Delayed write', overrides: { clients: 1, writes: 'delayed' } },
+  ],
   story: [
-    step('problem', 'File server caching', {
-      at: { ms: 0 },
-      text: 'All clients share the disk of the server F. F keeps up to {switch:cacheKB} of recently used blocks in memory. What does this cache gain, and what does it put at risk?',
-      figure: 'cache',
-      highlight: ['F'],
-    }),
-    step('miss', 'A miss waits for the disk', {
-      at: { kind: 'readDone' },
-      text: 'The block is not in the cache: a **cache miss**. F reads its disk before it replies with DATA, and other requests wait.',
-      highlight: ['miss', 'disk read', 'DATA'],
+    step('miss', 'Every read waits for the disk', {
+      run: 'no-cache',
+      ...reads(2, 3),
+      show: { ...toScale('C1'), messages: ['READ', 'disk read'] },
+      text: 'The client C1 reads two blocks from the file server F. F keeps no blocks in memory, so each READ waits for the disk before DATA comes back.',
+      highlight: ['disk read'],
+      suggestions: [],
     }),
     step('hit', 'A hit needs no disk access', {
-      at: { kind: 'readDone', after: { kind: 'cacheHit' }, nth: 2 },
-      when: [CACHED],
-      text: 'This block is already in memory: a **cache hit**. F replies with DATA at once, while every miss before it needed a disk read.',
-      highlight: ['hit', 'F: Cache hits'],
+      run: 'first-read',
+      ...reads(2),
+      show: toScale('C1'),
+      compare: { run: 'second-read', ...reads(10), highlight: ['hit'] },
+      text: 'Now F keeps recently used blocks in a **cache**. The first read of block 79 is a **miss** and goes to the disk. The second is a **hit**: F replies from memory, in a third of the time.',
+      highlight: ['miss'],
+      suggestions: [],
     }),
     step('warm', 'The cache warms up', {
+      run: 'small',
       at: { ms: 8800 },
-      when: [CACHED],
-      text: 'The cache starts empty, so the first reads miss. Leaving out the first three seconds, the **hit ratio** is {metric:cacheHitPercent}.\n\nOnce the cache is full, a new block evicts the least recently used one.',
-      figure: 'hit-ratio',
+      figures: ['cache', 'hit-ratio'],
+      show: { cards: false },
+      text: 'Ten clients send 80 % of their requests to the same 64 blocks, their **working set**. As these blocks arrive in the cache, the **hit ratio** climbs. In a full cache, a new block evicts the least recently used one.',
       highlight: ['hit ratio'],
+      suggestions: [NO_CACHE, { label: 'Spread the reads evenly', set: { localityPercent: 0 } }],
     }),
     step('size', 'Would more memory help?', {
-      at: { ms: 8900 },
-      text: 'Hits come from the **working set**: the blocks that clients read again and again.',
+      at: { ms: 2500 },
       figure: 'cache',
-      highlight: ['F: Cache hits'],
+      show: { cards: false },
+      text: 'This cache is twice as large, and is just filling. The working set is still 64 blocks (256 KB), out of 2 MB of files.',
       ask: 'doubled',
+      suggestions: [],
     }),
-    step('on-disk', 'Write-through', {
+    step('on-disk', 'When is a write acknowledged?', {
+      run: 'through',
+      from: SAVING,
       at: SAVED,
-      when: [is('writes', 'through')],
-      text: 'S writes a block. With **write-through**, F sends the ACK only after the disk write. No block is ever **dirty**, that is, newer in memory than on disk.',
-      highlight: ['S: WRITE', 'disk write', 'ACK', 'F: Dirty'],
-    }),
-    step('in-memory', 'Delayed write', {
-      at: SAVED,
-      when: [is('writes', 'delayed'), CACHED, atLeast('delaySeconds', 1)],
-      text: 'S writes a block, and F sends the ACK as soon as it is in the cache. The block stays **dirty**, newer than the disk, for up to {switch:delaySeconds}.',
-      highlight: ['S: WRITE', 'ACK', 'F: Dirty'],
-    }),
-    step('at-risk', 'Dirty blocks accumulate', {
-      at: { ms: 13_900 },
-      when: [is('writes', 'delayed'), CACHED, atLeast('delaySeconds', 10)],
-      text: 'Each dirty block holds an acknowledged write that exists only in F’s memory. F flushes it when it is due or evicted.',
-      figure: 'cache',
-      highlight: ['F: Dirty'],
+      show: toScale('S'),
+      compare: { run: 'delayed', from: SAVING, at: SAVED, highlight: ['block dirty'] },
+      text: 'With **write-through**, F sends the ACK only after the disk write. With a **delayed write**, F replies at once and writes the block up to 30 s later. Until then the block is **dirty**: newer in memory than on disk.',
+      highlight: ['disk write'],
     }),
     step('saved', 'What does an ACK guarantee?', {
       at: { ms: 14_000 },
-      text: 'A **delayed write** is acknowledged before it reaches the disk.',
-      highlight: ['S'],
-      ask: 'lost',
-    }),
-    step('power', 'A crash empties the cache', {
-      at: { kind: 'reboot', entity: 'F', after: SAVED },
-      when: [is('power', 'cut')],
-      text: 'F crashes and reboots. Only what is on its disk survives.',
       figure: 'cache',
-      highlight: ['F'],
-    }),
-    step('there', 'Write-through loses nothing', {
-      at: READ_BACK,
-      when: [is('writes', 'through')],
-      text: 'S reads back the new data. The price is that every write waited for the disk.',
-      highlight: ['S: READ', 'read new data'],
-    }),
-    step('gone', 'S reads its block back', {
-      at: READ_BACK,
-      when: [is('writes', 'delayed')],
-      text: 'A crash loses every block that is still dirty. Acknowledged data lost in this run: **{metric:bytesLost}**.',
-      highlight: ['S'],
+      text: 'F delays writes. It has acknowledged all of C1’s writes, and then one from S.',
+      highlight: ['F: Dirty'],
+      ask: 'lost',
+      suggestions: [{ label: 'Flush within 2 s', set: { delaySeconds: 2 } }],
     }),
   ],
   predictions: [
     {
       id: 'doubled',
-      question:
-        '80% of requests go to 256 KB of files. What happens to the read time if the cache grows from 512 KB to 1,024 KB?',
-      ...assuming({ cacheKB: 1024, ...WORKLOAD, writes: 'through' }),
-      reveal: {
-        from: { ms: 1000 },
-        to: { ms: 8900 },
-        figure: 'cache',
-        highlight: ['F: Cache hits'],
-      },
+      question: 'What happens to the mean read time if the cache grows from 512 KB to 1,024 KB?',
+      run: 'large',
+      reveal: { to: { ms: 8900 }, figures: ['plot:size'] },
       metric: 'doubledReadRatio',
       choices: [
-        answer('It halves', '<', 0.6),
-        answerBetween('It falls noticeably', 0.6, 0.92),
-        answer('It hardly changes', '>', 0.92),
+        answer('It hardly changes', '>', 0.9),
+        answerBetween('It falls by a quarter', 0.6, 0.9),
+        answer('It falls by a half', '<', 0.6),
       ],
       because:
-        'The working set already fitted in the cache. The other blocks are rarely read twice, so the extra memory adds few hits, and much of it stays free.',
+        'The read time falls steeply until the cache holds the working set with room to spare, and then levels off. The other blocks are rarely read twice, so more memory adds few hits.',
     },
     {
       id: 'lost',
       question:
-        'Suppose F delays writes for up to 30 s, and crashes 5 s after acknowledging S’s write. Which acknowledged writes are lost?',
-      overrides: { ...WORKLOAD, cacheKB: 1024, writes: 'delayed', power: 'cut' },
-      premise: [{ occurs: CRASH }, { occurs: { kind: 'blockDirty' } }],
+        'F crashes 5 s after its ACK to S, and reboots. Which acknowledged writes are lost?',
+      run: 'delayed',
       reveal: {
-        from: { ms: 8900 },
+        from: SAVING,
         to: READ_BACK,
-        highlight: ['S: WRITE', '* dirty blocks lost', 'read old data'],
+        figures: ['sequence'],
+        show: {
+          machines: ['F', 'S'],
+          lanes: ['F', 'S'],
+          messages: ['WRITE', 'READ', '*dirty*', 'restart', 'old data'],
+        },
+        highlight: ['* dirty blocks lost', 'old data'],
       },
       metric: 'bytesLost',
       unit: 'bytes',
       choices: [
-        answer('None', '=', 0),
-        answerBetween('Only S’s write', 1, 4096),
-        answer('S’s write and many earlier ones', '>', 4096),
+        answer('None of the writes', '=', 0),
+        answerBetween('Only the last write', 1, 4096),
+        answer('Many of the writes', '>', 4096),
       ],
       because:
-        'Every dirty block is lost with F’s memory. S received an ACK, yet it reads back the old data.',
+        'Every dirty block is lost with F’s memory. S received an ACK, yet it reads back the old data. Write-through would have lost nothing.',
     },
   ],
   invariants: ['answered-survives', 'last-write-read'],
   suggestions: [
     { label: 'Use delayed writes', set: { writes: 'delayed' } },
     { label: 'Reboot F now', action: 'reboot', target: 'F' },
-    { label: 'Remove the cache', set: { cacheKB: 0 } },
   ],
   outcomes: [
     outcome('The only disk fails', {
@@ -162,19 +148,31 @@ export const lesson: Lesson = {
       text: '**{metric:bytesLost}** of acknowledged data are not intact on F’s disk.',
       lesson: 'stable-storage',
     }),
+    outcome('Without a cache, reads go to the disk', {
+      when: [is('cacheKB', 0), metricIs('readMs', '>', 0)],
+      text: 'A read takes {metric:readMs} on average, including its wait behind other requests.',
+    }),
+    outcome('There is no working set', {
+      when: [is('localityPercent', 0), metricIs('readMs', '>', 0)],
+      text: 'Every block is equally likely to be read. The hit ratio is {metric:cacheHitPercent}, and a read takes {metric:readMs}.',
+    }),
     outcome('The crash loses no acknowledged write', {
       when: [{ occurs: { kind: 'crash', entity: 'F' } }],
       text: 'F lost its cache, but every acknowledged write had reached the disk.',
     }),
-    outcome('F does not crash', {
+    outcome('F keeps its cache', {
       when: [],
-      text: 'Its cache survives this fault. The hit ratio is {metric:cacheHitPercent}.',
+      text: 'No acknowledged write is lost. The hit ratio is {metric:cacheHitPercent}.',
     }),
   ],
   takeaway: {
-    text: 'A cache that holds the working set avoids most disk reads. Delaying writes avoids disk writes too, but a crash then loses acknowledged data.',
-    today: 'Every operating system’s page cache; fsync forces dirty blocks to disk.',
-    omits: 'Disk scheduling and battery-backed caches.',
+    title: 'Memory is fast, but only the disk is safe',
+    text: 'A cache that holds the working set avoids most disk reads. Delaying writes takes the disk out of writes too, but a crash then loses acknowledged data.',
+    picture: 'on-disk',
+    today: 'Every operating system has a page cache, and fsync forces its dirty blocks to disk.',
+    omits: 'The model omits disk scheduling and battery-backed caches.',
+    sources:
+      'The server follows the V file server (Cheriton et al. 1986). The workload is our own. The costs of the third server setting are fitted to the measurements of Lazowska et al. (1986).',
     next: 'stale-cache',
   },
 }

@@ -5,8 +5,8 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'doubled',
-      parameters: { clients: 10, localityPercent: 20, writes: 'delayed' },
-      answer: /noticeably/,
+      parameters: { localityPercent: 20, writes: 'delayed' },
+      answer: /quarter/,
     },
     { prediction: 'lost', parameters: { cacheKB: 0 }, answer: /^None/ },
   ],
