@@ -1,9 +1,11 @@
 /** Three file services in the Lesson view. The owner's traffic is left out. */
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import { count } from '../../../analysis/numbers.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { messageName } from '../../andrew/analysis/messages.ts'
 import { SERVICES } from '../records.ts'
+import { describeCopies, pageOf } from './copies.ts'
 
 const TITLES = ['Pages', 'Whole file', 'Immutable file']
 type AboutPath = LessonRecord & { readonly path: string }
@@ -16,19 +18,28 @@ function serverOf(lesson: Lesson, record: AboutPath): string {
 }
 
 function describeReads(lesson: Lesson): void {
-  const reads: { index: number; label: string; ms: number }[] = []
+  const reads: { index: number; label: string; ms: number; calls: number }[] = []
+  const services = new Set(lesson.records('sampleOpening').map(serviceOf))
+  const nameOf = (opening: LessonRecord<'sampleOpening'>): string => {
+    if (services.size === 1) return opening.round === 1 ? 'First read' : 'Read again'
+    return `${TITLES[serviceOf(opening)]}${opening.round === 1 ? '' : ', again'}`
+  }
   const sent = new Map<string, number>()
-  const open = new Map<EntityId, { start: LessonRecord<'sampleOpening'>; bytes: number }>()
+  const open = new Map<
+    EntityId,
+    { start: LessonRecord<'sampleOpening'>; bytes: number; calls: number }
+  >()
   for (const record of lesson.records('sampleOpening', 'fileServerCalled', 'sampleRead')) {
     const session = open.get(record.entity)
     if (record.type === 'fileServerCalled') {
-      if (session) session.bytes += record.bytes
+      if (!session) continue
+      session.bytes += record.bytes
+      session.calls++
       continue
     }
-    const title = TITLES[serviceOf(record)] ?? ''
     if (record.type === 'sampleOpening') {
-      open.set(record.entity, { start: record, bytes: 0 })
-      lesson.phase(record, title)
+      open.set(record.entity, { start: record, bytes: 0, calls: 0 })
+      lesson.phase(record, nameOf(record))
     } else if (session) {
       const server = serverOf(lesson, record)
       const total = (sent.get(server) ?? 0) + session.bytes
@@ -38,7 +49,8 @@ function describeReads(lesson: Lesson): void {
       if (session.bytes === 0) lesson.mark(record, record.host, 'cache hit')
       reads.push({
         index: record.index,
-        label: session.start.round === 1 ? title : `${title}, again`,
+        label: nameOf(session.start),
+        calls: session.calls,
         ms: (record.time - session.start.time) / 1e6,
       })
     }
@@ -47,7 +59,11 @@ function describeReads(lesson: Lesson): void {
     const past = now.past(reads)
     const rows = [...new Set(past.map(({ label }) => label))].map((label) => {
       const own = past.filter((each) => each.label === label)
-      return { label, parts: [{ value: own.reduce((sum, { ms }) => sum + ms / own.length, 0) }] }
+      const calls = Math.round(own.reduce((sum, each) => sum + each.calls / own.length, 0))
+      return {
+        label: `${label}: ${count(calls, 'request')}`,
+        parts: [{ value: own.reduce((sum, { ms }) => sum + ms / own.length, 0) }],
+      }
     })
     return { type: 'bars', title: 'Time to open and read a file', unit: 'ms', rows }
   })
@@ -67,18 +83,19 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages((packet) => {
     if (packet.program === 'sample-owner') return null
     const name = messageName(packet)
+    if (name === 'READ' || name === 'WRITE')
+      return { label: `${name} ${pageOf(packet) + 1}`, train: name }
     if (name === null || !/^[a-z]/.test(packet.request)) return name
     if (!packet.request.startsWith('read')) return name.toUpperCase()
     return name === 'OK' ? 'FILE' : packet.isReply ? name : 'READ FILE'
   })
   describeReads(lesson)
-  for (const record of lesson.records('sampleEdited'))
-    lesson.status(
-      record,
-      record.host,
-      record.isClosed ? 'closed' : 'half written',
-      record.isClosed ? 'plain' : 'pending',
-    )
+  describeCopies(lesson)
+  for (const record of lesson.records('sampleEdited')) {
+    const state = record.isClosed ? 'closed' : 'half written'
+    lesson.status(record, record.host, state, record.isClosed ? 'plain' : 'pending')
+    lesson.mark(record, record.host, state)
+  }
   for (const record of lesson.records('sampleFound')) {
     const { state } = record
     lesson.status(

@@ -124,6 +124,17 @@ export const wholeFileOrPages: ScenarioDocument = {
       metrics: ['readMs'],
       seeds: 1,
     },
+    {
+      id: 'crossover',
+      title: 'Reading part of a 64 KB file',
+      x: { switch: 'readPercent', values: [1, 25, 50, 75, 100] },
+      lines: [
+        { switch: 'service', values: ['pages', 'whole-file'], names: ['pages', 'whole file'] },
+      ],
+      set: { fileKB: 64, opens: 1 },
+      metrics: ['readMs'],
+      seeds: 1,
+    },
   ],
   ...lesson,
 }

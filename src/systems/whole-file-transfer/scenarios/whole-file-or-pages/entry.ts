@@ -17,7 +17,12 @@ export const entry: LibraryEntry = {
     'whole-file caching',
     'distributed file system',
   ],
-  moment: { step: 'times', says: 'The same read through three services.' },
+  code: [
+    'andrew/model/nfs-client.ts',
+    'andrew/model/afs2-client.ts',
+    'whole-file-transfer/model/bullet-client.ts',
+  ],
+  moment: { step: 'times', says: 'A cached whole file is read again without any request.' },
   thumbnail: [
     machine(36, 56, 44, 36),
     drum(232, 56, 40, 56),

@@ -2,158 +2,142 @@ import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
-  assuming,
-  atLeast,
-  atMost,
   is,
-  isNot,
   type Lesson,
-  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const ALL = is('service', 'all')
-const READ = { kind: 'sampleRead', nth: -1 }
-const END = { kind: 'runEnd' }
-const USUAL = { service: 'all', sizes: 'fixed', opens: 1, serverMemoryMB: 8 }
-
-/** A service's step, whether it runs alone or with the others. */
-function firstRead(
-  service: string,
-  step: Pick<StoryStep, 'title' | 'text' | 'highlight'>,
-): StoryStep[] {
-  const at = { kind: 'sampleRead', where: { path: `${service}*` } }
-  return [
-    { ...step, at, id: service, when: [ALL] },
-    { ...step, at, id: `${service}-alone`, when: [is('service', service)] },
-  ]
-}
+const OPENING = { kind: 'sampleOpening' }
+const READ = { kind: 'sampleRead' }
+const READ_AGAIN = { kind: 'sampleRead', nth: 2 }
+const EDITING = { ms: 199_000 }
+const CLOSED = { kind: 'sampleEdited', where: { isClosed: true } }
+const PAGES = 'Page transfer'
+const WHOLE = 'Whole-file transfer'
+const PART = { fileKB: 64, readPercent: 1, opens: 1 }
+const withServer = (server: string): NonNullable<StoryStep['show']> => ({
+  machines: ['C', server],
+  cards: false,
+})
+const CRASH = [
+  { label: 'Crash C before it closes', action: 'crash', target: 'C', at: { ms: 220_000 } },
+] as const
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'pages', title: PAGES, overrides: { service: 'pages', fileKB: 16 } },
+    { id: 'whole', title: WHOLE, overrides: { service: 'whole-file', fileKB: 16 } },
+    { id: 'part-pages', title: PAGES, overrides: { ...PART, service: 'pages' } },
+    { id: 'part-whole', title: WHOLE, overrides: { ...PART, service: 'whole-file' } },
+    { id: 'crash', title: 'C crashes', overrides: { fileKB: 16, happens: 'client-crashes' } },
+  ],
   story: [
-    step('problem', 'The unit of transfer', {
-      at: { ms: 0 },
-      text: 'A program on C opens, reads and closes a file. Three servers offer that same interface, but they move the data differently.',
-      highlight: ['P', 'A', 'B'],
+    step('pages', 'Pages on demand', {
+      run: 'pages',
+      from: OPENING,
+      at: { kind: 'fileServerCalled', where: { call: 'read' }, nth: 2 },
+      figures: ['sequence', 'page-copies'],
+      show: withServer('P'),
+      text: 'A program on C reads a file of four pages. In the **remote access model**, the file stays on the server P. C looks up the name, and then sends one READ for each page as the program needs it.',
+      highlight: ['READ*'],
     }),
-    step('too-large', 'The file is too large for B', {
-      at: { kind: 'note', entity: 'O.owner' },
-      when: [ALL, is('sizes', 'fixed'), atLeast('fileKB', 466)],
-      text: 'This model of the Bullet server holds files of up to 465 KB, so only P and A are compared.',
-      highlight: ['B'],
-    }),
-    ...firstRead('pages', {
-      title: 'Pages on demand',
-      text: 'In the **remote access model** the file stays on P. C sends one READ for each 4 KB page that the program needs.',
-      highlight: ['READ*', 'DATA*'],
-    }),
-    ...firstRead('whole-file', {
-      title: 'The whole file at open',
-      text: 'In the **upload/download model**, C finds the file in its directory and fetches all of it from A. Reads then use the copy in C’s cache.',
-      highlight: ['FILE', 'C: Cache'],
-    }),
-    ...firstRead('immutable', {
-      title: 'An immutable file',
-      text: 'A file on B never changes, so B can store it contiguously and send it in one transfer. C looks up the name and reads the whole file.',
-      highlight: ['READ FILE*', 'B: FILE*'],
+    step('whole-file', 'The whole file at open', {
+      run: 'whole',
+      from: OPENING,
+      at: READ,
+      figures: ['sequence', 'whole-file-copies'],
+      show: withServer('A'),
+      text: 'In the **upload/download model**, C fetches the directory to find the name, and then fetches the whole file from the server A with one request. The program then reads the copy in C’s cache.',
+      highlight: ['FILE'],
     }),
     step('times', 'Each request has a fixed cost', {
-      at: READ,
-      text: 'Page transfer pays that cost for every page, at every open. A cached whole file is read again without any request.',
+      run: 'pages',
+      at: READ_AGAIN,
       figure: 'times',
-      highlight: ['*again'],
+      show: { cards: false },
+      compare: { run: 'whole', at: READ_AGAIN, highlight: ['Read again*'] },
+      text: 'The program reads the whole file twice. This page client has no cache, so it pays for a request per page, both times. The whole-file client fetches the file once, and its second read is a cache hit.',
     }),
     step('part', 'Reading part of a file', {
-      at: { ms: 199_000 },
-      text: 'Some programs need only a few bytes.',
-      figure: 'times',
+      at: OPENING,
+      figure: 'whole-file-copies',
+      show: withServer('A'),
+      compare: {
+        run: 'part-pages',
+        at: READ,
+        figures: ['page-copies'],
+        show: withServer('P'),
+      },
+      text: 'A program opens a 64 KB file and reads only its first page. With page transfer, that takes {metric:readMs@part-pages}.',
       ask: 'part',
     }),
-    step('edit', 'Writing', {
-      at: { ms: 229_000 },
-      text: 'C rewrites half of the file: pages go to the server at once, whole files only at close.',
-      highlight: ['half written'],
+    step('close', 'When does the server see a write?', {
+      run: 'pages',
+      from: EDITING,
+      at: CLOSED,
+      show: withServer('P'),
+      compare: {
+        run: 'whole',
+        from: EDITING,
+        at: CLOSED,
+        show: withServer('A'),
+        highlight: ['Store'],
+      },
+      text: 'C rewrites the file, half at a time. P receives each page as it is written. A receives the whole file in one Store, when C closes it, so others see all the changes at once: **session semantics**.',
+      highlight: ['WRITE*'],
+      suggestions: CRASH,
+    }),
+    step('edit', 'A crash in the middle of an edit', {
+      at: { ms: 200_001 },
+      figures: ['page-copies', 'whole-file-copies'],
+      show: { cards: false },
+      text: 'P and A hold the same file, and C is about to rewrite both copies.',
       ask: 'crash',
-    }),
-    step('close', 'Close publishes the changes', {
-      at: END,
-      when: [ALL, is('happens', 'nothing'), atMost('fileKB', 465)],
-      text: 'C writes the rest and closes. Only now does A get the file, in one Store, and B a new file, which LINK gives the old name. Others see all changes at once: **session semantics**.',
-      highlight: ['file is *', 'Store', 'LINK'],
-    }),
-    step('closed', 'Close publishes the changes', {
-      at: END,
-      when: [isNot('service', 'all'), is('happens', 'nothing')],
-      text: 'C writes the rest and closes. With whole-file transfer the server sees the changes only now, all together: **session semantics**.',
-      highlight: ['file is *'],
-    }),
-    step('crashed', 'C crashed before closing', {
-      at: END,
-      when: [is('happens', 'client-crashes')],
-      text: 'Pages that were already written stay on the server. Changes to a local copy are lost together.',
-      highlight: ['file is *'],
+      suggestions: [{ label: 'Let C finish the edit', set: { happens: 'nothing' } }],
     }),
   ],
   predictions: [
     {
       id: 'part',
-      question: 'C reads the first 1% of a 256 KB file, once. Which is faster?',
-      ...assuming({ ...USUAL, fileKB: 256, readPercent: 1 }),
-      reveal: {
-        from: { ms: 60_000 },
-        to: READ,
-        figure: 'times',
-        highlight: ['Pages', '*: Data read'],
-      },
-      metric: 'pagesToWholeRatio',
+      question: 'How long does it take with whole-file transfer?',
+      run: 'part-whole',
+      reveal: { to: READ },
+      metric: 'readMs',
+      unit: 'ms',
       choices: [
-        answer('Pages on demand', '<', 0.8),
-        answerBetween('They take about the same time', 0.8, 1.25),
-        answer('Fetching the whole file', '>', 1.25),
+        answer('About half as long', '<', 22),
+        answerBetween('About equally long', 22, 60),
+        answer('Several times as long', '>', 60),
       ],
-      because: 'P sends one page. A and B send all 256 KB before the program sees its first byte.',
+      because:
+        'Both clients make two requests, but A sends all 16 pages before the program sees its first byte. P sends only the page that is needed.',
     },
     {
       id: 'crash',
-      question:
-        'C has rewritten half of the file through each service, and crashes before closing. What do the servers hold?',
-      overrides: { ...USUAL, fileKB: 12, happens: 'client-crashes' },
-      premise: [
-        {
-          occurs: {
-            kind: 'crash',
-            entity: 'C',
-            after: { kind: 'sampleEdited', where: { path: 'immutable*' } },
-          },
-        },
-        { never: { kind: 'sampleEdited', where: { isClosed: true } } },
-      ],
-      reveal: { from: { ms: 199_000 }, to: END, highlight: ['WRITE', 'file is *'] },
+      question: 'C writes the first half, and crashes before closing. What do the servers hold?',
+      run: 'crash',
+      reveal: { to: { kind: 'runEnd' }, highlight: ['new'] },
       metric: 'recoveredState',
       choices: [
-        answer('The old file, on all three', '=', 'old-old-old'),
-        answer('A mixture on P, the old file on A and B', '=', 'mixed-old-old'),
-        answer('The new file, on all three', '=', 'new-new-new'),
+        answer('P has a mixture, and A the old file', '=', 'mixed-old-old'),
+        answer('Both of them have the old file', '=', 'old-old-old'),
+        answer('Both of them have the new file', '=', 'new-new-new'),
       ],
       because:
-        'Each WRITE changed P’s file at once. A and B never received the changes, so their files are intact.',
+        'Each WRITE changed P’s file at once, so it is now half new and half old. The changes for A were only in C’s copy, so A’s file is intact.',
     },
   ],
   invariants: ['services-agree', 'atomic-close', 'cached-open-is-local'],
   suggestions: [
-    { label: 'Crash C before it closes', action: 'crash', target: 'C', at: { ms: 220_000 } },
-    { label: 'Read a 256 KB file', set: { fileKB: 256, sizes: 'fixed' } },
+    { label: 'Use a 128 KB file', set: { fileKB: 128, sizes: 'fixed' } },
+    { label: 'Use the Bullet server', set: { service: 'immutable' } },
   ],
   outcomes: [
     outcome('P holds a half-written file', {
       when: [{ occurs: { kind: 'sampleFound', where: { state: 'mixed', path: 'pages*' } } }],
       text: 'Only some of the new pages are on P. Page-by-page writes are not atomic.',
       lesson: 'half-done-work',
-    }),
-    outcome('The edit still completes', {
-      when: [metricIs('recoveredState', '=', 'new-new-new')],
-      text: 'All three servers hold the new file.',
     }),
     outcome('A file call fails', {
       when: [{ occurs: { kind: 'fileCallEnded', where: { isSuccess: false } } }],
@@ -164,12 +148,25 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'sampleFound', where: { state: 'old' } } }],
       text: 'The edit did not reach every server.',
     }),
+    outcome('Bullet sends an immutable file in one piece', {
+      when: [is('service', 'immutable')],
+      text: 'Opening and reading take {metric:readMs}. This client has no cache, although a file that never changes would be safe to keep.',
+      lesson: 'immutable-versions',
+    }),
+    outcome('The reads and the edit complete', {
+      when: [{ occurs: CLOSED }],
+      text: 'Opening and reading take {metric:readMs} on average, and the reads move {metric:dataBytesMoved}. C then rewrites the file and closes it.',
+    }),
   ],
   takeaway: {
-    text: 'Whole-file transfer suits small files that are read completely, and makes updates atomic. Pages suit large files that are read in part.',
+    title: 'It depends on how much is read',
+    picture: { run: 'pages', at: READ, figures: ['plot:crossover'], show: { cards: false } },
+    text: 'Pages win when a program reads a small part of a large file. Whole-file transfer wins when it reads most of the file, and it also makes updates atomic.',
     today: 'Object stores such as S3 replace whole objects; NFS and SMB transfer blocks.',
     omits:
-      'Read-ahead, a client page cache and the local cost of a cache hit. The 10 ms per call on P and A is our estimate.',
+      'The model omits read-ahead, the local cost of a cache hit, and caches in the page and Bullet clients.',
+    sources:
+      'The page server follows NFS, and the whole-file server follows AFS (Howard et al. 1988). Their cost of 10 ms per call is our estimate. The Bullet server follows van Renesse, Tanenbaum and Wilschut (1989), and its speed is fitted to Amoeba’s published RPC rate.',
     next: 'immutable-versions',
   },
 }

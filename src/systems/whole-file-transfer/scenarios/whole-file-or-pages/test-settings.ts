@@ -3,8 +3,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message', fromMs: 60_000 },
   scale: { fileKB: 120 },
   otherAnswers: [
-    { prediction: 'part', parameters: { readPercent: 100 }, answer: /^Fetching/ },
-    { prediction: 'crash', parameters: { happens: 'nothing' }, answer: /^The new/ },
+    { prediction: 'part', parameters: { fileKB: 4 }, answer: /^About equally/ },
+    { prediction: 'crash', parameters: { happens: 'nothing' }, answer: /the new file/ },
   ],
   outage: [
     {

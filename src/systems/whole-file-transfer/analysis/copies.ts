@@ -1,0 +1,113 @@
+/** Which pages of the first file are on a server and on its client, for page and whole-file transfer. */
+import type { Lesson, Packet } from '../../../analysis/lesson/description.ts'
+import type { Chip } from '../../../analysis/lesson/figure.ts'
+import { BLOCK_BYTES } from '../../andrew/records.ts'
+
+const SERVICES = [
+  { service: 'pages', argument: 'pages', figure: 'page-copies', title: 'Pages on demand' },
+  {
+    service: 'whole-file',
+    argument: 'wholeFile',
+    figure: 'whole-file-copies',
+    title: 'Whole file',
+  },
+] as const
+
+type Page = 'absent' | 'old' | 'new'
+interface Copies {
+  readonly index: number
+  readonly server: readonly Page[]
+  readonly client: readonly Page[]
+  readonly hasCrashed: boolean
+  /** The duration of the read that has just ended. */
+  readonly readMs?: number | undefined
+}
+
+/** The page that a READ or WRITE names, counted from 0. */
+export const pageOf = ({ text }: Packet): number => Math.floor(Number(text) / BLOCK_BYTES)
+
+function historyOf(lesson: Lesson, path: string, server: string, client: string): Copies[] {
+  const bytes = lesson.records('sampleOpened').find((each) => each.path === path)?.bytes ?? 0
+  const all = (page: Page): Page[] => Array(Math.ceil(bytes / BLOCK_BYTES)).fill(page)
+  const isPaged = path.startsWith('pages')
+  const requests = lesson.packets.filter(
+    ({ program, type, request }) =>
+      program === 'sample-client' && type === 'SEND' && ['READ', 'WRITE'].includes(request),
+  )
+  const transfer = (pages: readonly Page[], page: Page, index: number): Page[] => {
+    if (!isPaged) return all(page)
+    const request = requests.findLast(({ sent }) => sent < index)
+    return pages.map((each, i) => (request && i === pageOf(request) ? page : each))
+  }
+  let last: Copies = { index: 0, server: all('old'), client: all('absent'), hasCrashed: false }
+  const history = [last]
+  const set = (change: Partial<Copies> & { index: number }): void => {
+    last = { ...last, ...change }
+    history.push(last)
+  }
+  let isCurrent = false
+  let begun = 0
+  for (const record of lesson.records(
+    'fileCallBegun',
+    'fileServerCalled',
+    'vnodeStored',
+    'sampleRead',
+    'sampleEdited',
+    'crash',
+  )) {
+    const { index, host } = record
+    if (record.type === 'vnodeStored') {
+      if (host === server && isCurrent) set({ index, server: transfer(last.server, 'new', index) })
+    } else if (host !== client) continue
+    else if (record.type === 'crash') set({ index, client: all('absent'), hasCrashed: true })
+    else if (record.type === 'fileCallBegun') {
+      isCurrent = record.path === path
+      begun = record.time
+      set({ index, readMs: undefined, client: isCurrent && isPaged ? all('absent') : last.client })
+    } else if (!isCurrent) continue
+    else if (record.type === 'sampleRead') set({ index, readMs: (record.time - begun) / 1e6 })
+    else if (record.type === 'fileServerCalled') {
+      if (record.call === 'read' && record.bytes > 0)
+        set({ index, client: transfer(last.client, 'old', index) })
+    } else if (!isPaged) {
+      const written = record.isClosed ? bytes : bytes >> 1
+      set({
+        index,
+        client: last.client.map((page, i) => (i * BLOCK_BYTES < written ? 'new' : page)),
+      })
+    }
+  }
+  return history
+}
+
+export function describeCopies(lesson: Lesson): void {
+  const [identity = '', program] =
+    Object.entries(lesson.setup.programs ?? {}).find(
+      ([, each]) => each.program === 'sample-client',
+    ) ?? []
+  const [client = ''] = identity.split('.')
+  const editing = lesson.records('sampleEdited')[0]?.index ?? Number.POSITIVE_INFINITY
+  for (const { service, argument, figure, title } of SERVICES) {
+    const [server = ''] = String(program?.args[argument]).split('.')
+    const history = historyOf(lesson, `${service}:/f1`, server, client)
+    lesson.figure(figure, (now) => {
+      const copies = now.past(history, 1)[0] ?? history[0]
+      const cell = (page: Page, i: number): Chip => {
+        if (page === 'absent') return ''
+        if (page === 'new') return { text: 'new', tone: 'strong' }
+        return { text: now.prefix > editing ? 'old' : `${i + 1}`, tone: 'request' }
+      }
+      return {
+        type: 'slots',
+        title: copies?.readMs ? `${title}: ${Math.round(copies.readMs)} ms` : title,
+        rows: [
+          {
+            label: copies?.hasCrashed ? `${client} crashed` : `Client ${client}`,
+            cells: copies?.client.map(cell) ?? [],
+          },
+          { label: `Server ${server}`, cells: copies?.server.map(cell) ?? [] },
+        ],
+      }
+    })
+  }
+}
