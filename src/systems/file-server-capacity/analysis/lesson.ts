@@ -10,11 +10,14 @@ import {
   type Totals,
 } from '../../../trace/server-load.ts'
 import { describeDisks, isTransferDetail } from '../../files/analysis/transfers.ts'
+import { describeQueues } from './queues.ts'
 
 const WARM_UP_NS = 5e9
+/** Bursts of the processor with shorter gaps are drawn as one bar. */
+const GAP_NS = 1e6
 const RESOURCES = [
-  ['Server processor', 'processor'],
-  ['Server disk', 'disk'],
+  ['Processor', 'processor'],
+  ['Disk', 'disk'],
   ['Network', 'network'],
 ] as const
 
@@ -30,15 +33,21 @@ function describeFigures(lesson: Lesson): void {
   // The totals of processors and disks are means over the servers.
   const demandMs = (totals: Totals, key: (typeof RESOURCES)[number][1]): number =>
     (totals[key] * (key === 'network' ? 1 : load.servers)) / totals.requests / 1e6
+  describeQueues(lesson, (now) => {
+    const [last] = now.past(samples, 1)
+    return last ? last.response / last.requests / 1e6 : null
+  })
   lesson.figure('utilization', (now) => {
     const [last] = now.past(samples, 1)
+    const perSecond = last ? (last.requests * 1e9) / (now.time - WARM_UP_NS) : 0
     return {
       type: 'bars',
-      title: 'Utilization, with the service demand of one request',
+      title: `Utilization at ${Math.round(perSecond)} requests a second`,
       unit: '%',
       max: 100,
+      markers: [{ at: 100, label: 'saturation' }],
       rows: RESOURCES.map(([label, key]) => ({
-        label: last ? `${label}: ${demandMs(last, key).toFixed(1)} ms` : label,
+        label: last ? `${label}: ${demandMs(last, key).toFixed(0)} ms` : label,
         parts: [{ value: last ? (100 * last[key]) / (now.time - WARM_UP_NS) : 0 }],
       })),
     }
@@ -89,23 +98,20 @@ function describeRequests(lesson: Lesson): void {
   }
 }
 
-/** A thread computes from receiving a request until it looks for the block. Threads take turns. */
 function describeProcessing(lesson: Lesson): void {
-  const received = new Map<EntityId, number>()
-  const busyUntil = new Map<string, number>()
-  for (const record of lesson.records('received', 'cacheMiss')) {
-    const { entity, host, index } = record
-    if (record.type === 'received') received.set(record.receiver, index)
-    else {
-      lesson.span(
-        Math.max(received.get(entity) ?? index, busyUntil.get(host) ?? 0),
-        index,
-        host,
-        'processor',
-        { tone: 'strong' },
-      )
-      busyUntil.set(host, index)
-    }
+  const bursts = lesson.records('burstOpen', 'burstClose')
+  for (const { processor, role } of lesson.setup.hosts) {
+    if (role !== 'file-server') continue
+    const own = bursts.filter(({ entity }) => entity === processor)
+    let first = own[0]
+    own.forEach((record, i) => {
+      const next = own[i + 1]
+      if (!first || record.type === 'burstOpen' || (next && next.time - record.time < GAP_NS))
+        return
+      if (record.time - first.time >= GAP_NS)
+        lesson.span(first, record, record.host, 'processor', { tone: 'strong' })
+      first = next
+    })
   }
 }
 

@@ -6,7 +6,7 @@ import { seriesTone } from '../tones.ts'
 
 /** Some labels state their own unit. */
 const withUnit = (label: string, unit: string): string =>
-  unit && !/[/)]/.test(label) ? `${label} (${unit})` : label
+  unit && !/[/)]| per second$/.test(label) ? `${label} (${unit})` : label
 
 /** A choice is clear without the name of its parameter, unless it is only on or off. */
 function lineName({ axes: [axis], lines }: PlotPlan, name: string): string {

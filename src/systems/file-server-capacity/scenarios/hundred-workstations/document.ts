@@ -11,6 +11,10 @@ const WORKLOADS = [
   { mix: 'lazowska', name: 'user', server: 'files', thinkMs: 937.6 },
   { mix: 'v', name: 'client', server: 'server', thinkMs: 320 },
 ]
+const CURVES = [
+  ['throughput', 'Throughput', 'requestsPerSecond', 'mvaRequestsPerSecond'],
+  ['response', 'Response time', 'responseMs', 'mvaResponseMs'],
+] as const
 const SATURATED = {
   source: 'Bottleneck analysis of the demands of Lazowska et al. 1986',
   tag: 'D',
@@ -142,18 +146,24 @@ export const hundredWorkstations: ScenarioDocument = {
       note: 'The model misses this estimate, which counts only processor time. Our server also waits for transfers and handles retransmissions.',
     }),
   ],
-  sweeps: (
-    [
-      ['throughput', 'Throughput', 'requestsPerSecond', 'mvaRequestsPerSecond'],
-      ['response', 'Response time', 'responseMs', 'mvaResponseMs'],
-    ] as const
-  ).map(([id, title, metric, predicted]) => ({
-    id,
-    title: `${title} against mean-value analysis`,
-    x: { switch: 'workstations', values: [1, 10, 20, 30, 40, 70, 100] },
-    metrics: [metric],
-    seeds: 1,
-    bounds: [{ name: 'Mean-value analysis', metric: predicted }],
-  })),
+  sweeps: CURVES.flatMap(([id, title, metric, predicted]) => [
+    {
+      id,
+      title: `${title} against mean-value analysis`,
+      x: { switch: 'workstations', values: [1, 10, 20, 30, 40, 70, 100] },
+      metrics: [metric],
+      seeds: 1,
+      bounds: [{ name: 'Mean-value analysis', metric: predicted }],
+    },
+    // Short enough to be simulated for a slide.
+    {
+      id: `knee-${id}`,
+      title,
+      x: { switch: 'workstations', values: [1, 10, 20, 30, 40, 60] },
+      set: { seconds: 9 },
+      metrics: [metric],
+      seeds: 1,
+    },
+  ]),
   ...lesson,
 }

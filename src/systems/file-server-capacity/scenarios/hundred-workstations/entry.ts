@@ -18,6 +18,7 @@ export const entry: LibraryEntry = {
     'multithreaded server',
     'file server',
   ],
+  code: ['file-server-capacity/model/index.ts', 'files/model/file-server/server.ts'],
   moment: { step: 'utilization', says: 'The server’s processor is far busier than the network.' },
   thumbnail: [
     ...[30, 65, 100, 135].flatMap((x) => [machine(x, 30, 26, 22), machine(x, 82, 26, 22)]),

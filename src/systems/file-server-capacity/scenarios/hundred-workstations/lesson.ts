@@ -1,131 +1,131 @@
 import {
   answer,
   answerBetween,
-  assuming,
-  atLeast,
   is,
   type Lesson,
+  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const FORTY = {
-  workstations: 40,
-  servers: 1,
-  serverSpeedup: 1,
-  clientSpeedup: 1,
-  threads: 8,
-  mix: 'lazowska',
-  diskMs: 18.8,
-  transferKB: 4,
-  network: 'eth10',
-  seconds: 15,
-}
+const FORTY = { workstations: 40, seconds: 9 }
+const START = { ms: 200 }
 const END = { kind: 'runEnd' }
+const NO_CARDS = { cards: false }
+const UPGRADES = [
+  { label: 'Halve the disk access time', set: { diskMs: 9.4 } },
+  { label: 'Use one server thread', set: { threads: 1 } },
+]
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'ten', title: 'Ten workstations', overrides: { seconds: 15 } },
+    { id: 'forty', title: 'Before the upgrade', overrides: FORTY },
+    {
+      id: 'clients',
+      title: 'Workstations twice as fast',
+      overrides: { ...FORTY, clientSpeedup: 2 },
+    },
+    { id: 'server', title: 'Server twice as fast', overrides: { ...FORTY, serverSpeedup: 2 } },
+  ],
   story: [
     step('problem', 'How far does a file server scale?', {
-      at: { ms: 0 },
-      text: 'Each diskless workstation sends a request, waits for the reply, and then pauses for a random **think time**. How many can share the server F1?',
-      highlight: ['F1', 'Workstations'],
+      run: 'ten',
+      at: { ms: 585 },
+      figure: 'network',
+      show: NO_CARDS,
+      text: 'Each diskless workstation pauses for a **think time** of about a second, sends a READ and waits for the DATA. Its request queues for the server’s processor and its disk. This loop is a **closed queueing network**.',
     }),
     step('request', 'A request uses three resources', {
+      run: 'ten',
+      from: { kind: 'loadRequested' },
       at: { kind: 'loadAnswered' },
-      when: [is('mix', 'lazowska')],
-      text: 'A READ occupies the network, the server’s processor and its disk. The time it needs from each is its **service demand**.',
-      highlight: ['READ', 'processor', 'disk read', 'DATA'],
-    }),
-    step('overlap', 'Threads overlap the resources', {
-      at: { kind: 'loadAnswered', nth: 3 },
-      when: [is('mix', 'lazowska'), atLeast('threads', 2), atLeast('workstations', 2)],
-      text: 'Each request gets a server thread. When two arrive close together, the processor works on one while the disk serves the other.',
+      show: { machines: ['F1', 'W3'], cards: false, axis: 'time' },
+      text: 'One READ needs 40 ms of the server’s processor, 19 ms of its disk and 4 ms of the network. These times are its **service demands**. The server has threads, so other requests can use whichever resource is free.',
       highlight: ['processor', 'disk read'],
     }),
     step('utilization', 'Utilization = throughput × demand', {
-      at: { kind: 'loadAnswered', nth: -2 },
-      text: 'Requests complete at a rate of {metric:requestsPerSecond}, and each keeps a resource busy for its demand. The resource with the largest demand is the busiest: it is the **bottleneck**.',
+      run: 'ten',
+      at: END,
       figure: 'utilization',
-      highlight: ['Server processor*', 'Server disk*', 'Network*'],
+      show: NO_CARDS,
+      text: 'Ten workstations complete ten requests a second, so the processor is busy for 10 × 40 ms of every second. The resource with the largest demand is always the busiest: it is the **bottleneck**.',
+      highlight: ['Processor*'],
     }),
     step('more', 'Add workstations', {
-      at: { kind: 'loadAnswered', nth: -1 },
-      text: 'No resource can be more than 100% busy.',
-      figure: 'utilization',
+      at: START,
+      figure: 'topology',
+      text: 'Forty workstations each think for about a second. A request needs 40 ms of processor, 19 ms of disk and 4 ms of network.',
       ask: 'forty',
+      suggestions: UPGRADES,
     }),
-    step('curve', 'Throughput levels off', {
+    step('curve', 'Beyond the knee, only the queue grows', {
+      run: 'forty',
       at: END,
-      text: '**Mean-value analysis** predicts the whole curve from the demands. Here it gives {metric:mvaRequestsPerSecond}, and the run measures {metric:requestsPerSecond}. Beyond the knee, more workstations only lengthen the queue.',
-      figure: 'throughput',
-      highlight: ['MVA', 'This run'],
+      figures: ['plot:knee-throughput', 'plot:knee-response'],
+      show: NO_CARDS,
+      text: 'The throughput X levels off at about 25 workstations. With N workstations and think time Z, the response time is R = N / X − Z, so it then rises in a straight line.',
+      suggestions: UPGRADES,
     }),
     step('upgrade', 'Which upgrade helps?', {
-      at: END,
-      text: 'You can buy faster workstations or a faster server.',
-      figure: 'throughput',
+      at: START,
+      figure: 'queues',
+      show: NO_CARDS,
+      compare: { run: 'forty', at: END, place: 'below' },
+      text: 'Before the upgrade, forty workstations wait {metric:responseMs@forty} for each reply. The run with faster workstations is about to begin.',
       ask: 'upgrade',
+      suggestions: UPGRADES,
     }),
   ],
   predictions: [
     {
       id: 'forty',
-      question:
-        'A request needs 40 ms of processor, 19 ms of disk and 4 ms of network. Forty workstations each think for about a second. How many requests a second does a threaded server complete?',
-      ...assuming(FORTY),
+      question: 'How many requests a second does the server complete?',
+      run: 'forty',
       reveal: {
-        from: { ms: 19_000 },
         to: END,
-        figure: 'utilization',
-        highlight: ['Server processor*'],
+        figures: ['queues', 'utilization'],
+        show: NO_CARDS,
+        highlight: ['Processor*'],
       },
       metric: 'requestsPerSecond',
       choices: [
-        answer('About 16', '<', 20),
-        answerBetween('About 25', 20, 30),
-        answer('About 40', '>', 30),
+        answer('About 25', '<', 32),
+        answerBetween('About 40', 32, 46),
+        answer('About 53', '>', 46),
       ],
       because:
-        'The processor saturates at 1 / 40 ms = 25 requests a second, while the disk and the network have time to spare. With one thread the demands would add up.',
+        'The processor **saturates** at 1 / 40 ms = 25 requests a second. Requests pile up in front of it, while the disk and the network have time to spare.',
     },
     {
       id: 'upgrade',
-      question:
-        'Forty workstations wait about 650 ms for each reply. What is the response time if every workstation’s processor is twice as fast?',
-      ...assuming({ ...FORTY, clientSpeedup: 2 }),
+      question: 'What is the response time if every workstation’s processor is twice as fast?',
+      run: 'clients',
       reveal: {
-        from: { ms: 19_000 },
         to: END,
-        figure: 'utilization',
-        highlight: ['Server processor*', 'F1: Last response'],
+        highlight: ['Processor'],
+        compare: { run: 'server', at: END, place: 'below', highlight: ['Processor'] },
       },
       metric: 'responseMs',
       unit: 'ms',
       choices: [
-        answer('A small fraction of that', '<', 200),
-        answerBetween('About half', 200, 450),
-        answer('About the same', '>', 450),
+        answer('About a tenth as long', '<', 200),
+        answerBetween('About half as long', 200, 450),
+        answer('About equally long', '>', 450),
       ],
       because:
-        'Requests spend their time queueing for the server’s processor, which is still saturated. Only an upgrade of the bottleneck shortens that queue.',
+        'Requests spend their time queueing for the server’s processor, which is still saturated. Doubling the speed of that bottleneck instead cuts the response time to {metric:responseMs@server}.',
     },
   ],
   invariants: ['bottleneck-law', 'response-time-law'],
   suggestions: [
+    { label: 'Use one server thread', set: { threads: 1 } },
     {
-      label: '40 workstations, twice the server speed',
-      set: { workstations: 40, serverSpeedup: 2, seconds: 15 },
-    },
-    {
-      label: '40 workstations, one server thread',
-      set: { workstations: 40, threads: 1, seconds: 15 },
-    },
-    {
-      label: 'Crash F1 for 20 s',
+      label: 'Crash F1 for 5 s',
       action: 'crash',
       target: 'F1',
       at: { ms: 8000 },
-      restartMs: 20_000,
+      restartMs: 5000,
     },
   ],
   outcomes: [
@@ -134,15 +134,27 @@ export const lesson: Lesson = {
       text: 'A workstation has no disk and no second server to turn to. Throughput in this run: {metric:requestsPerSecond}.',
       lesson: 'price-of-consistency',
     }),
+    outcome('With one thread, the demands add up', {
+      when: [is('threads', 1)],
+      text: 'The processor is idle while the disk works. Throughput is {metric:requestsPerSecond}, and the mean response time is {metric:responseMs}.',
+    }),
+    outcome('The processor is saturated', {
+      when: [metricIs('serverCpuPercent', '>', 95)],
+      text: 'Only less work for the server’s processor can raise the throughput above {metric:requestsPerSecond}. The disk is {metric:diskBusyPercent} busy, and the mean response time is {metric:responseMs}.',
+    }),
     outcome('No request fails', {
       when: [],
       text: 'Throughput is {metric:requestsPerSecond}. The mean response time is {metric:responseMs}.',
     }),
   ],
   takeaway: {
+    title: 'The bottleneck sets the limit',
+    picture: 'more',
     text: 'The largest service demand limits throughput. In 1986 that was the server’s processor, not the Ethernet.',
     today: 'Capacity planning for any service starts with the same bottleneck analysis.',
-    omits: 'Writes, caches and bursts of activity.',
+    omits: 'The model omits writes, caches and bursts of activity.',
+    sources:
+      'The service demands are fitted to those of Lazowska, Zahorjan, Cheriton and Zwaenepoel, “File access performance of diskless workstations” (1986), as reported in Flynn’s queueing model. The queues and the response times come from the simulation, and mean-value analysis (MVA) of the same demands predicts them.',
     next: 'andrew-or-nfs',
   },
 }

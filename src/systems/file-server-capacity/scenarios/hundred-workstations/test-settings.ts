@@ -3,8 +3,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { workstations: 100 },
   otherAnswers: [
-    { prediction: 'forty', parameters: { threads: 1 }, answer: /16/ },
-    { prediction: 'upgrade', parameters: { serverSpeedup: 2 }, answer: /fraction/ },
+    { prediction: 'forty', parameters: { serverSpeedup: 2 }, answer: /40/ },
+    { prediction: 'upgrade', parameters: { serverSpeedup: 2 }, answer: /tenth/ },
   ],
   outage: [
     {

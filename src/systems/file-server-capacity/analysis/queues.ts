@@ -1,0 +1,97 @@
+/** Where each workstation's request is: the closed queueing network, and its queues. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Now } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+import type { EntityId } from '../../../trace/record.ts'
+
+/** A request that is not at the disk needs the processor, to be looked up or to be sent. */
+type Station = 'Thinking' | 'Processor' | 'Disk'
+const TONES = { Processor: 'strong', Disk: 'request' } as const
+const QUEUE_CELLS = { Processor: 16, Disk: 4 }
+const NAMES_SHOWN = 7
+
+type Moves = Map<string, { index: number; station: Station | null }[]>
+
+function movesOf(lesson: Lesson): Moves {
+  const moves: Moves = new Map()
+  const hostOf = (process: EntityId): string => hostName(lesson.trace, process)
+  for (const client of lesson.processes('thinking-client'))
+    moves.set(hostOf(client), [{ index: 0, station: 'Thinking' }])
+  const senders = new Map<EntityId, string>()
+  for (const { exchange, type, from } of lesson.packets)
+    if (type === 'SEND') senders.set(exchange, hostOf(from))
+  const serving = new Map<EntityId, string | undefined>()
+  const disks = new Map<string, string[]>()
+  for (const record of lesson.records(
+    'thinkBegun',
+    'loadRequested',
+    'received',
+    'cacheMiss',
+    'diskClose',
+    'crash',
+  )) {
+    const { index, host, entity } = record
+    const move = (client: string | undefined, station: Station | null): void =>
+      void moves.get(client ?? '')?.push({ index, station })
+    const isAt = (client: string | undefined, station: Station): boolean =>
+      moves.get(client ?? '')?.at(-1)?.station === station
+    if (record.type === 'received') serving.set(record.receiver, senders.get(entity))
+    else if (record.type === 'thinkBegun') move(host, 'Thinking')
+    else if (record.type === 'loadRequested') move(host, 'Processor')
+    else if (record.type === 'cacheMiss') {
+      const client = serving.get(entity)
+      disks.set(host, [...(disks.get(host) ?? []), client ?? ''])
+      if (isAt(client, 'Processor')) move(client, 'Disk')
+    } else {
+      if (record.type === 'crash') move(host, null)
+      const leaving = disks.get(host)?.splice(0, record.type === 'crash' ? moves.size : 1) ?? []
+      for (const client of leaving) if (isAt(client, 'Disk')) move(client, 'Processor')
+    }
+  }
+  return moves
+}
+
+export function describeQueues(lesson: Lesson, responseMs: (now: Now) => number | null): void {
+  const moves = movesOf(lesson)
+  const at = (now: Now, station: Station): string[] =>
+    [...moves]
+      .map(([client, own]) => ({ client, ...(now.past(own, 1)[0] ?? own[0]) }))
+      .filter((each) => each.station === station)
+      .sort((a, b) => (station === 'Thinking' ? 0 : (a.index ?? 0) - (b.index ?? 0)))
+      .map(({ client }) => client)
+  const queueAt = (now: Now, station: Station): string => {
+    const clients = at(now, station)
+    return clients.length > NAMES_SHOWN
+      ? `${clients.length} workstations`
+      : clients.join(', ') || 'none'
+  }
+  lesson.figure('network', (now) => ({
+    type: 'graph',
+    title: 'Who is waiting for what',
+    nodes: [
+      { id: 'Thinking', at: [1, 1], note: queueAt(now, 'Thinking') },
+      { id: 'Server processor', at: [0, 0], tone: 'strong', note: queueAt(now, 'Processor') },
+      { id: 'Server disk', at: [2, 0], tone: 'request', note: queueAt(now, 'Disk') },
+    ],
+    edges: [
+      { from: 'Thinking', to: 'Server processor', label: 'READ', tone: 'request' },
+      { from: 'Server processor', to: 'Server disk', label: 'find block' },
+      { from: 'Server disk', to: 'Thinking', label: 'DATA', tone: 'reply' },
+    ],
+  }))
+  lesson.figure('queues', (now) => {
+    const ms = responseMs(now)
+    return {
+      type: 'slots',
+      title:
+        ms === null
+          ? 'Queues before the measurement'
+          : `Queues: a reply takes ${Math.round(ms)} ms`,
+      rows: (['Processor', 'Disk'] as const).map((label) => {
+        const cells = at(now, label).map((id) => ({ id, text: id, tone: TONES[label] }))
+        const free = Array<string>(Math.max(0, QUEUE_CELLS[label] - cells.length)).fill('')
+        return { label, cells: [...cells, ...free] }
+      }),
+    }
+  })
+}
