@@ -21,6 +21,7 @@ export const entry: LibraryEntry = {
     'workstation model',
     'distributed file system',
   ],
+  code: ['files/model/file-server/server.ts', 'files/model/file-reader.ts'],
   moment: {
     step: 'ahead',
     says: 'While one page travels, the server’s disk reads the next.',

@@ -2,77 +2,66 @@ import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
-  assuming,
   is,
   type Lesson,
+  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
+import type { RecordPredicate } from '../../../../trace/predicate.ts'
 
 /** Pages in one pass through a file. */
 export const PAGES = 60
 
-const SEQUENTIAL = is('access', 'sequential')
-const remotePage = (nth: number): StoryStep['at'] => ({ kind: 'readDone', entity: 'D.remote', nth })
-const COLD_READ = {
-  remoteDiskMs: 20,
-  readAhead: 'on',
-  access: 'sequential',
-  cache: 'cold',
-  network: 'eth3',
-  cacheKB: 512,
-}
+const remotePage = (nth: number): RecordPredicate => ({ kind: 'readDone', entity: 'D.remote', nth })
+const localPage = (nth: number): StoryStep['at'] => ({ kind: 'readDone', entity: 'W.local', nth })
+const START = { kind: 'readBegun' }
+const REMOTE = { machines: ['D', 'F'], cards: false, axis: 'time' } satisfies StoryStep['show']
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'plain', title: 'Without read-ahead', overrides: { readAhead: 'off' } },
+    { id: 'ahead', title: 'With read-ahead' },
+    { id: 'alone', title: 'D has the server to itself' },
+    { id: 'shared', title: 'Ten clients share the server', overrides: { clients: 10 } },
+  ],
   story: [
     step('both-begin', 'Local disk or file server?', {
-      at: { ms: 0 },
-      text: 'W has its own disk, which takes {switch:localDiskMs} per page. D is a **diskless workstation**: it reads over the Ethernet from F, whose disk takes {switch:remoteDiskMs}. Which reads a file faster?',
-      highlight: ['W', 'D', 'F'],
+      run: 'plain',
+      from: START,
+      at: localPage(2),
+      show: { cards: false, axis: 'time' },
+      text: 'W reads a file from its own small disk, at 40 ms a page. D is a **diskless workstation**: it reads over the Ethernet from F, whose large disk takes 20 ms. D has three pages when W has two.',
+      highlight: ['D: page 3', 'W: page 2'],
     }),
     step('first-page', 'A remote read costs disk plus network', {
+      run: 'plain',
+      from: START,
+      at: remotePage(2),
+      show: REMOTE,
+      text: 'Each page takes {metric:pageMs}: 20 ms on the disk, and about 6 ms for READ and DATA. The network adds less than the faster disk saves. But the disk is idle while the messages travel.',
+      highlight: ['F disk: disk read'],
+    }),
+    step('ahead', 'The server reads ahead', {
+      from: START,
       at: remotePage(1),
-      text: 'D sends READ. The page is not in F’s cache, so F reads its disk and then replies with DATA.',
-      highlight: ['D: READ', 'F disk: disk read', 'F: DATA'],
-    }),
-    step('ahead', 'Read-ahead overlaps the two', {
-      at: remotePage(2),
-      when: [is('readAhead', 'on'), SEQUENTIAL],
-      text: 'D reads sequentially, so F starts on the next page before D asks for it. During this **read-ahead**, the previous DATA and the next READ cross the network.',
-      highlight: ['F disk: read-ahead', 'D: READ'],
-    }),
-    step('waits', 'Disk and network take turns', {
-      at: remotePage(2),
-      when: [is('readAhead', 'off'), SEQUENTIAL],
-      text: 'Without read-ahead, F starts each disk read only when the READ has arrived.',
-      highlight: ['F disk: disk read', 'D: READ'],
-    }),
-    step('anywhere', 'Random reads cannot be prefetched', {
-      at: remotePage(2),
-      when: [is('access', 'random')],
-      text: 'F cannot predict the next READ, so every cache miss costs disk time plus network time.',
-      highlight: ['D: READ'],
-    }),
-    step('rate', 'The time per page', {
-      at: remotePage(3),
-      text: 'The pattern repeats for every page.',
-      highlight: ['F: DATA'],
+      show: REMOTE,
+      text: 'With **read-ahead**, F starts to read the next page as soon as it has sent DATA.',
+      highlight: ['read-ahead'],
       ask: 'page',
     }),
-    ...Object.entries({ cold: 1, warm: 2 }).map(
-      ([cache, passes]): StoryStep =>
-        step(`remote-done-${cache}`, 'D has read its file', {
-          at: remotePage(passes * PAGES),
-          when: [is('cache', cache)],
-          text: 'D needs **{metric:pageMs}** per page over the network. W needs **{metric:localPageMs}** locally. The steeper line is the faster reader.',
-          figure: 'progress',
-          highlight: ['D', 'W'],
-        }),
-    ),
-    step('end', 'A server is shared', {
-      at: { kind: 'runEnd' },
-      text: 'F’s disk was busy {metric:diskBusyPercent} of the time.',
+    step('remote-done-cold', 'The remote reader finishes first', {
+      run: 'ahead',
+      at: localPage(PAGES),
       figure: 'progress',
+      show: { cards: false },
+      text: 'Both read a file of 60 pages. D needs **{metric:pageMs}** per page over the network, and W needs **{metric:localPageMs}** from its own disk.',
+      highlight: ['D*'],
+    }),
+    step('end', 'A server is shared', {
+      at: { ms: 745 },
+      figure: 'topology',
+      text: 'D alone kept F’s disk {metric:diskBusyPercent@alone} busy. Now nine more clients each read five pages a second from F.',
       highlight: ['F'],
       ask: 'crossover',
     }),
@@ -81,51 +70,64 @@ export const lesson: Lesson = {
     {
       id: 'page',
       question:
-        'The disk takes 20 ms per page and the network exchange about 6 ms. With read-ahead, how long does D need per page?',
-      ...assuming({ ...COLD_READ, clients: 1 }),
-      reveal: { from: remotePage(1), to: remotePage(4), highlight: ['F disk: read-ahead'] },
+        'The disk takes 20 ms per page, and the messages about 6 ms. How long does D now need per page?',
+      run: 'ahead',
+      reveal: {
+        to: remotePage(4),
+        show: { ...REMOTE, messages: ['READ', 'disk read', 'read-ahead'] },
+        highlight: ['read-ahead'],
+        compare: { run: 'plain', from: START, at: remotePage(4) },
+      },
       metric: 'pageMs',
       unit: 'ms',
       choices: [
-        answer('About 6 ms: the network time', '<', 10),
-        answerBetween('A little over 20 ms: the disk time', 10, 23.5),
-        answer('About 26 ms: their sum', '>', 23.5),
+        answerBetween('Little more than the disk’s 20 ms', 10, 23.5),
+        answer('Little more than the network’s 6 ms', '<', 10),
+        answer('The sum of the two, about 26 ms', '>', 23.5),
       ],
       because:
-        'Disk and network work in parallel, so the slower one sets the pace. F’s disk pauses only while F handles a request.',
+        'The disk now works while the messages travel, so the slower of the two sets the pace. A page takes {metric:pageMs@ahead} instead of {metric:pageMs@plain}.',
     },
     {
       id: 'crossover',
-      question:
-        'Nine more clients each read about five pages a second from F. Who is faster now: D with F’s 20 ms disk, or W with its own 40 ms disk?',
-      ...assuming({
-        clients: 10,
-        localDiskMs: 40,
-        neighbourPagesPerSecond: 5,
-        neighboursAtMs: 700,
-        ...COLD_READ,
-      }),
+      question: 'Which reads its file faster now: D from the server, or W from its own disk?',
+      run: 'shared',
       reveal: {
-        to: { kind: 'readDone', entity: 'W.local', nth: PAGES },
-        figure: 'progress',
-        highlight: ['D', 'W'],
+        to: remotePage(PAGES),
+        figure: 'page-time',
+        show: { cards: false },
+        highlight: ['D*'],
+        compare: { run: 'alone', at: localPage(PAGES), place: 'below', highlight: ['D*'] },
       },
       metric: 'remoteToLocalRatio',
-      choices: [answer('D, over the network', '<=', 1), answer('W, with its local disk', '>', 1)],
+      choices: [
+        answer('D is still clearly faster', '<', 0.85),
+        answerBetween('They are about equally fast', 0.85, 1.15),
+        answer('W is now clearly faster', '>', 1.15),
+      ],
       because:
-        'D’s requests now queue behind those of the other clients. W’s disk is slower, but it is not shared.',
+        'D’s requests queue behind those of the other clients, so a page takes {metric:pageMs}. W’s disk is slower, but it is not shared.',
     },
   ],
   invariants: ['not-faster-than-disk', 'file-requests-finish'],
   suggestions: [
     { label: 'Crash F during the read', action: 'crash', target: 'F', at: remotePage(5) },
-    { label: 'Turn read-ahead off', set: { readAhead: 'off', access: 'sequential' } },
+    { label: 'Give W an equally fast disk', set: { localDiskMs: 20 } },
+    { label: 'Read the pages at random', set: { access: 'random' } },
   ],
   outcomes: [
     outcome('D cannot read its file', {
       when: [{ occurs: { kind: 'note', entity: 'D.remote' } }],
       text: 'A request to F failed, and D reported an error. A diskless workstation depends on both the server and the network.',
       lesson: 'price-of-consistency',
+    }),
+    outcome('Random reads cannot be read ahead', {
+      when: [is('access', 'random'), { occurs: remotePage(PAGES) }],
+      text: 'F cannot predict the next READ, so every miss costs disk time plus network time. D needs {metric:pageMs} per page, and W needs {metric:localPageMs}.',
+    }),
+    outcome('The local disk wins', {
+      when: [metricIs('remoteToLocalRatio', '>', 1)],
+      text: 'The server no longer saves as much time as it adds. D needs {metric:pageMs} per page, and W needs {metric:localPageMs}.',
     }),
     outcome('D still reads its file', {
       when: [{ occurs: { kind: 'readDone', entity: 'D.remote', nth: PAGES } }],
@@ -137,9 +139,13 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'A fast remote disk can beat a slow local one',
+    picture: 'both-begin',
     text: 'A remote disk beats a local one if it saves more time than the network adds. Read-ahead widens its lead. The advantage ends when clients queue for the server.',
-    today: 'Cloud block storage, iSCSI and network boot.',
-    omits: 'Seek times, which are constant here, and client caches.',
+    today: 'Cloud block storage, iSCSI and network boot all put the disk across a network.',
+    omits: 'Every disk access takes the same time here, and clients have no caches.',
+    sources:
+      'The time per remote page is compared with the measurements of Cheriton and Zwaenepoel (1983) on 10 MHz SUN workstations and a 3 Mb/s Ethernet. The speed of the local disk and the load of the other clients are our own choices.',
     next: 'hundred-workstations',
   },
 }

@@ -31,7 +31,7 @@ export const settings: TestSettings = {
     {
       prediction: 'page',
       parameters: { cache: 'warm' },
-      answer: /^About 6/,
+      answer: /network’s 6 ms/,
     },
     {
       prediction: 'crossover',
