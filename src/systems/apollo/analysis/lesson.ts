@@ -1,5 +1,6 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
+import { describePaging } from './paging.ts'
 
 const REPLIES: Readonly<Record<string, string>> = {
   map: 'UID',
@@ -31,6 +32,9 @@ export function describeLesson(lesson: Lesson): void {
     )
   for (const home of lesson.processes('object-home')) describeHome(lesson, home)
   for (const client of lesson.processes('object-mapper')) describeClient(lesson, client)
+  const [client] = lesson.processes('object-mapper')
+  const [home] = lesson.processes('object-home')
+  if (client !== undefined && home !== undefined) describePaging(lesson, client, home)
 }
 
 function describeHome(lesson: Lesson, home: number): void {
@@ -58,18 +62,25 @@ function describeClient(lesson: Lesson, client: number): void {
   const resident = new Set<string>()
   let previous = ''
   let faults = 0
+  let usesCounter = false
   for (const record of lesson.records(
+    'mappingOpened',
     'mappedFault',
     'mappedPageIn',
     'mappedPageDropped',
     'mappedLoad',
     'mappedStore',
   )) {
-    const { entity, type, page } = record
-    if (entity !== client) continue
+    if (record.entity !== client) continue
+    if (record.type === 'mappingOpened') {
+      usesCounter = record.purpose !== 'scanning'
+      continue
+    }
+    const { type, page } = record
     if (type === 'mappedFault') lesson.mark(record, client, 'page fault', 'timer')
     if (type === 'mappedStore') lesson.mark(record, client, `store ${record.value}`, 'strong')
-    if (type === 'mappedLoad' && previous !== 'mappedPageIn')
+    if (type === 'mappedLoad' && usesCounter) lesson.mark(record, client, `load ${record.value}`)
+    else if (type === 'mappedLoad' && previous !== 'mappedPageIn')
       lesson.mark(record, client, `hit #${page}`)
     if (type === 'mappedPageIn') resident.add(`#${page}`)
     if (type === 'mappedPageDropped') resident.delete(`#${page}`)

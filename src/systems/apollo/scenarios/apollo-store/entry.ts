@@ -17,6 +17,7 @@ export const entry: LibraryEntry = {
     'distributed shared memory',
     'UID',
   ],
+  code: ['apollo/model/mapping.ts', 'apollo/model/home.ts'],
   moment: { step: 'fault', says: 'One load becomes a message, a disk read and a page.' },
   thumbnail: [
     ...page('box', 36, 28),

@@ -1,100 +1,104 @@
-import { answer, atMost, is, type Lesson, outcome, step } from '../../../../document/shorthand.ts'
+import { answer, is, type Lesson, outcome, step } from '../../../../document/shorthand.ts'
 
-const FIXED = { residentPages: 64, readersPerObject: 1, access: 'sequential', home: 'c' }
 const SCANNED = { kind: 'mappingClosed', entity: 'A.*' }
-const LAST = { kind: 'mappingClosed', nth: -1 }
-const when = [is('locking', 'on'), is('updates', 'on'), is('home', 'c')]
+const UPDATING = { kind: 'mappingOpened', where: { purpose: 'updating' } }
+const ON_A = { machines: ['A', 'C'], network: false }
+const FIVE_PAGES = { pages: 5, updates: 'off' }
+const CRASH_A = [
+  { label: 'Crash A while it updates', action: 'crash', target: 'A', at: { kind: 'mappedStore' } },
+] as const
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'locks', title: 'With locks' },
+    { id: 'no-locks', title: 'Without locks', overrides: { locking: 'off' } },
+    { id: 'tight', title: 'Memory for 4 pages', overrides: { ...FIVE_PAGES, residentPages: 4 } },
+    { id: 'roomy', title: 'Memory for 5 pages', overrides: { ...FIVE_PAGES, residentPages: 5 } },
+  ],
   story: [
     step('problem', 'A single-level store', {
-      at: { ms: 0 },
-      text: 'Each object is stored on the disk of one machine, its home node. In a **single-level store** there is no read call: A maps the object into memory and uses ordinary loads and stores.',
-      highlight: ['A', '*: Object'],
+      run: 'locks',
+      at: { kind: 'diskOpen', after: { kind: 'mappedPageIn' } },
+      figure: 'address-space',
+      show: { cards: false },
+      text: 'In a **single-level store** there is no read call. A maps an object from the disk of C, its **home node**, into its address space, and uses ordinary loads and stores. A’s memory caches the pages that it has touched.',
     }),
-    step('map', 'Mapping moves no data', {
-      at: { kind: 'mappedFault', entity: 'A.*' },
-      when: [is('home', 'c')],
-      text: 'MAP returns the object’s 64-bit unique identifier (UID). A takes a read lock, but no page is resident yet, so its first load causes a **page fault**.',
-      highlight: ['MAP', 'UID', 'page fault'],
+    step('fault', 'A page fault is served over the network', {
+      run: 'locks',
+      from: { kind: 'mappingOpened' },
+      at: { kind: 'mappedPageIn' },
+      show: ON_A,
+      text: 'A maps the object and locks it, which moves no data. Its first load causes a **page fault**, which becomes a PAGE IN request and a disk read at C. The program sees only a slow load.',
+      highlight: ['page fault', 'PAGE IN*'],
     }),
-    step('fault', 'The fault is served over the ring', {
-      at: { kind: 'mappedPageIn', entity: 'A.*' },
-      when: [is('home', 'c')],
-      text: 'The fault becomes a PAGE IN request, a disk read at C and a 1 KB reply. The program sees only a slow load: **{metric:remoteFaultMs}** on average.',
-      highlight: ['PAGE*', 'disk read', 'A: Resident'],
-    }),
-    step('local', 'A local object faults in the same way', {
-      at: { kind: 'mappedPageIn', entity: 'A.*' },
-      when: [is('home', 'a')],
-      text: 'The object is on A’s own disk, so the page fault needs a disk read but not the ring. The program is the same wherever the object lives.',
-      highlight: ['disk read', 'A: Resident'],
-    }),
-    step('hit', 'The second reference is a hit', {
-      at: SCANNED,
-      when: [atMost('pages', 4)],
-      text: 'A scans the object again. A load from a resident page needs no message.',
+    step('hit', 'A resident page needs no message', {
+      run: 'locks',
+      from: { kind: 'mappedFault', nth: 2 },
+      at: { kind: 'mappedLoad', nth: 6 },
+      show: ON_A,
+      text: 'The other two pages fault in the same way. All three are now **resident** in A’s memory, so a second scan of the object only hits.',
       highlight: ['hit*', 'A: Resident'],
     }),
     step('ask-faults', 'How many faults?', {
-      at: SCANNED,
-      text: 'When memory is full, the least recently used page is evicted.',
+      at: { kind: 'mappedLoad', nth: 4 },
+      figure: 'references',
+      show: { cards: false },
+      text: 'A has memory for four pages, and has filled it. From now on each fault evicts the least recently used page.',
       ask: 'faults',
+      suggestions: [{ label: 'Read the pages at random', set: { access: 'random' } }],
     }),
     step('lock', 'One writer at a time', {
+      run: 'locks',
+      from: UPDATING,
       at: { kind: 'homeUpdated' },
-      when,
-      text: 'A adds 1 to a counter under a write lock. B wants to add 10, but is told IN USE and must retry.\n\nC accepts A’s PAGE OUT because it was based on the current version, and raises that to v2.',
-      highlight: ['IN USE', 'PAGE OUT', 'C: Object', 'C: Locks'],
+      show: { network: false, messages: ['WRITE LOCK', 'store *', 'PAGE OUT', 'disk write'] },
+      text: 'A takes a write lock and adds 1 to a counter in the object. B wants to add 10, but the object is IN USE, so B must retry. C accepts A’s PAGE OUT because it is based on the current version, and raises the version to v2.',
+      highlight: ['IN USE', 'C: Object'],
+      suggestions: CRASH_A,
     }),
     step('validate', 'Locking validates the cache', {
-      at: { kind: 'mappedLoad', entity: 'A.*', nth: -1 },
-      when,
-      text: 'B has since written v3. When A locks the object again, the GRANT carries that version, so A discards its stale pages and faults again.',
-      highlight: ['GRANT v3', 'discard stale', 'C: Object'],
+      run: 'locks',
+      from: { kind: 'mappingOpened', nth: -1 },
+      at: { kind: 'mappedLoad', nth: -1 },
+      show: ON_A,
+      text: 'B has since had its turn and written v3. When A locks the object again, the GRANT carries that version. A discards its stale pages, and its next load faults and fetches the new counter.',
+      highlight: ['GRANT v3', 'discard stale'],
+      suggestions: CRASH_A,
     }),
     step('ask-clash', 'What if nobody locks?', {
-      at: LAST,
-      text: 'The home node still checks the version of every page written back.',
+      from: UPDATING,
+      at: { kind: 'mappedStore' },
+      show: { network: false, messages: ['PAGE IN*', 'load *', 'store *', 'PAGE OUT', 'CLASH'] },
+      text: 'Without locks, A and B have both loaded the counter 0 from version 1.',
+      highlight: ['load 0'],
       ask: 'clash',
+      suggestions: [{ label: 'Turn locking on', set: { locking: 'on' } }],
     }),
   ],
   predictions: [
     {
       id: 'faults',
-      question:
-        'A scans a 64 KB object twice, with room for 64 pages of 1 KB. How many page faults occur?',
-      overrides: { ...FIXED, pages: 64, updates: 'off' },
-      premise: [is('pages', 64)],
+      question: 'A scans an object of five pages twice. How many of its ten loads fault?',
+      run: 'tight',
       metric: 'pageFaults',
-      choices: [answer('One', '=', 1), answer('64', '=', 64), answer('128', '=', 128)],
+      choices: [answer('Five', '=', 5), answer('Six', '=', 6), answer('All ten', '=', 10)],
       because:
-        'Each page faults once, and the second scan only hits. With one page less of memory, each would be evicted just before it is needed.',
-      reveal: {
-        from: { kind: 'mappedFault', nth: -1 },
-        to: SCANNED,
-        highlight: ['hit*', 'A: Faults'],
-      },
+        'Each page is evicted just before it is needed again, so every load crosses the network. With one more page of memory, the second scan only hits.',
+      reveal: { to: SCANNED, compare: { run: 'roomy', at: SCANNED, place: 'below' } },
     },
     {
       id: 'clash',
-      question:
-        'Without locks, A and B both load 0. A writes back 1, then B writes back 10. What is on disk?',
-      overrides: { ...FIXED, locking: 'off', updates: 'on', pages: 3 },
-      premise: [{ occurs: { kind: 'mappedStore', where: { value: 10 } } }],
+      question: 'A writes back 1, and then B writes back 10. What is the counter on C’s disk?',
+      run: 'no-locks',
       metric: 'storedCounter',
       choices: [
-        answer('1, and B is told of a clash', '=', 1),
-        answer('10: the last writer wins', '=', 10),
-        answer('11: both updates', '=', 11),
+        answer('It is 1; the first write wins', '=', 1),
+        answer('It is 10; the last write wins', '=', 10),
+        answer('It is 11; both writes count', '=', 11),
       ],
       because:
-        'B’s page is based on v1, but the object is at v2. C reports a CLASH and merges nothing; recovery is left to the program.',
-      reveal: {
-        from: { kind: 'mappedStore' },
-        to: { kind: 'mappingClosed', entity: 'B.*' },
-        highlight: ['CLASH', 'C: Object'],
-      },
+        'B’s page is based on v1, but the object is already at v2. C refuses it with CLASH and merges nothing; recovery is left to the program.',
+      reveal: { to: { kind: 'mappingClosed', entity: 'B.*' }, highlight: ['CLASH', 'C: Object'] },
     },
   ],
   invariants: ['one-writer', 'locked-page-current'],
@@ -107,13 +111,6 @@ export const lesson: Lesson = {
       at: { kind: 'mappedLoad' },
     },
     { label: 'Make A the home node', set: { home: 'a' } },
-    {
-      label: 'Crash A while it updates',
-      action: 'crash',
-      target: 'A',
-      at: { kind: 'mappedStore' },
-      when,
-    },
   ],
   outcomes: [
     outcome('Memory can fail like a network', {
@@ -124,12 +121,31 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'mappingClosed', where: { outcome: 'still locked' } } }],
       text: 'These locks do not expire. Another client retried for 20 s and then reported an error.',
     }),
+    outcome('A write is refused', {
+      when: [{ occurs: { kind: 'homeClash' } }],
+      text: 'A page was based on an old version, so the home node reported a clash. The counter on disk is {metric:storedCounter}.',
+    }),
+    outcome('A local object faults in the same way', {
+      when: [is('home', 'a')],
+      text: 'A’s page faults now need only its own disk. The program is the same wherever the object lives.',
+    }),
+    outcome('Random loads sometimes hit', {
+      when: [is('access', 'random'), is('updates', 'off')],
+      text: 'The loads no longer follow the order of eviction, and {metric:pageFaults} of them fault.',
+    }),
+    outcome('No write is refused', {
+      when: [],
+      text: 'The run has {metric:pageFaults} page faults, and the counter on disk is {metric:storedCounter}.',
+    }),
   ],
   takeaway: {
+    title: 'A remote file can be memory that faults',
+    picture: 'problem',
     text: 'Demand paging makes a remote object look like memory. Locks and version stamps keep cached pages current; without locks, conflicts are only detected.',
-    today: 'mmap over network file systems, and conditional writes with ETags.',
-    omits:
-      'Read-ahead, naming, locating objects and recovery of the home node. The protocol is recalled and the times are ours.',
+    today: 'mmap maps remote files into memory, and conditional writes with ETags detect clashes.',
+    omits: 'The model omits read-ahead, naming, locating objects and recovery of the home node.',
+    sources:
+      'The protocol was written from memory of the descriptions of Apollo Domain (Leach et al. 1983), and was not checked against them. The times are our own.',
     next: 'stale-cache',
   },
 }

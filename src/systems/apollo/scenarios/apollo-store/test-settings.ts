@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { pages: 64, readersPerObject: 2 },
   otherAnswers: [
-    { prediction: 'faults', parameters: { residentPages: 63 }, answer: /^128/ },
-    { prediction: 'clash', parameters: { locking: 'on' }, answer: /^11/ },
+    { prediction: 'faults', parameters: { residentPages: 5 }, answer: /^Five/ },
+    { prediction: 'clash', parameters: { locking: 'on' }, answer: /11/ },
   ],
   outage: [
     {

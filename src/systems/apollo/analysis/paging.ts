@@ -1,0 +1,96 @@
+/** The first client's pages: where each is now, and which of its loads faulted. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Chip, Edge } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+import type { EntityId } from '../../../trace/record.ts'
+
+const PAGES_SHOWN = 5
+const LOADS_SHOWN = 16
+
+interface Memory {
+  readonly index: number
+  readonly resident: readonly number[]
+  readonly faulting?: number
+}
+
+function historyOf(lesson: Lesson, client: EntityId): Memory[] {
+  let resident: readonly number[] = []
+  return lesson
+    .records('mappedFault', 'mappedPageIn', 'mappedPageDropped')
+    .filter(({ entity }) => entity === client)
+    .map((record) => {
+      const { index } = record
+      if (record.type === 'mappedFault') return { index, resident, faulting: record.page }
+      resident = resident.filter((page) => page !== record.page)
+      if (record.type === 'mappedPageIn') resident = [...resident, record.page]
+      return { index, resident }
+    })
+}
+
+export function describePaging(lesson: Lesson, client: EntityId, home: EntityId): void {
+  const [host, homeHost] = [client, home].map((each) => hostName(lesson.trace, each))
+  const args = Object.values(lesson.setup.programs ?? {}).find(
+    ({ program }) => program === 'object-mapper',
+  )?.args
+  const pages = Array.from({ length: Math.min(PAGES_SHOWN, Number(args?.pages ?? 0)) }, (_, i) => i)
+  const history = historyOf(lesson, client)
+  lesson.figure('address-space', (now) => {
+    const { resident = [], faulting } = now.past(history, 1)[0] ?? {}
+    const arrowsOf = (page: number): Edge[] => {
+      if (resident.includes(page)) return [{ from: `v${page}`, to: `m${page}`, label: 'hit' }]
+      if (page !== faulting) return []
+      return [
+        { from: `v${page}`, to: `m${page}`, label: 'fault', tone: 'timer' },
+        { from: `d${page}`, to: `m${page}`, label: 'PAGE IN', tone: 'reply' },
+      ]
+    }
+    return {
+      type: 'layers',
+      title: `An object on ${homeHost}, mapped on ${host}`,
+      columns: [
+        {
+          label: `${host}: addresses`,
+          boxes: pages.map((page) => ({ id: `v${page}`, label: `page ${page}` })),
+        },
+        {
+          label: `${host}: memory`,
+          boxes: pages.map((page) =>
+            resident.includes(page)
+              ? { id: `m${page}`, label: `page ${page}`, tone: 'request' }
+              : { id: `m${page}`, label: 'absent', tone: page === faulting ? 'pending' : 'muted' },
+          ),
+        },
+        {
+          label: `${homeHost}: disk`,
+          boxes: pages.map((page) => ({ id: `d${page}`, label: `page ${page}`, tone: 'strong' })),
+        },
+      ],
+      arrows: pages.flatMap(arrowsOf),
+    }
+  })
+  const loads = lesson.records('mappedPageIn', 'mappedLoad').flatMap((record, i, all) => {
+    if (record.entity !== client || record.type !== 'mappedLoad') return []
+    const before = all.findLast(({ entity }, j) => j < i && entity === client)
+    return [{ index: record.index, page: record.page, isFault: before?.type === 'mappedPageIn' }]
+  })
+  lesson.figure('references', (now) => {
+    const past = now.past(loads, LOADS_SHOWN)
+    // As of the last load: the next fault may already have evicted a page.
+    const last = past.at(-1)?.index ?? 0
+    const resident = history.findLast(({ index }) => index < last)?.resident ?? []
+    const result = (isFault: boolean): Chip =>
+      isFault ? { text: 'fault', tone: 'timer' } : { text: 'hit', tone: 'reply' }
+    return {
+      type: 'slots',
+      title: `${host}’s loads`,
+      rows: [
+        { label: 'Page', cells: past.map(({ page }) => `${page}`) },
+        { label: 'Result', cells: past.map(({ isFault }) => result(isFault)) },
+        {
+          label: 'Resident',
+          cells: resident.slice(-LOADS_SHOWN).map((page) => ({ text: `${page}`, tone: 'request' })),
+        },
+      ],
+    }
+  })
+}
