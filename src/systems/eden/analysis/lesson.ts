@@ -1,11 +1,6 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { EntityId } from '../../../trace/record.ts'
-
-const chips = (contents: string): string[] =>
-  contents
-    .split(',')
-    .filter(Boolean)
-    .map((id) => `m${id}`)
+import { describeObject, messagesIn } from './object.ts'
 
 export function describeLesson(lesson: Lesson): void {
   const { trace } = lesson
@@ -40,17 +35,27 @@ export function describeLesson(lesson: Lesson): void {
   for (const process of lesson.processes('eden-checksite'))
     lesson.row(0, process, 'Disk', [], { durable: true })
   for (const record of lesson.records('ejectActivated', 'ejectChanged')) {
-    lesson.row(record, record.host, 'Mail', chips(record.contents))
+    lesson.row(record, record.host, 'Memory', messagesIn(record.contents))
     if (record.type === 'ejectActivated') lesson.status(record, record.host, 'active', 'strong')
   }
   for (const record of lesson.records('ejectDeactivated')) {
     lesson.status(record, record.host, record.reason, 'muted')
-    lesson.row(record, record.host, 'Mail', [])
+    lesson.row(record, record.host, 'Memory', [])
   }
   for (const record of lesson.records('ejectStored'))
-    lesson.row(record, record.host, 'Disk', chips(record.contents), { durable: true })
+    lesson.row(record, record.host, 'Disk', messagesIn(record.contents), { durable: true })
   for (const record of lesson.records('ejectAssigned'))
     lesson.row(record, record.host, 'Holder', [hostName(record.holder)], { durable: true })
+  describeObject(lesson)
+  for (const record of lesson.records('ejectActivated'))
+    lesson.mark(record, record.host, 'activate', 'strong')
+  const storing = new Map<string, number>()
+  for (const record of lesson.records('ejectStoring', 'ejectStored')) {
+    const from = storing.get(record.host)
+    if (record.type === 'ejectStoring') storing.set(record.host, record.index)
+    else if (from !== undefined)
+      lesson.span(from, record, record.host, 'disk write', { tone: 'strong' })
+  }
   for (const record of lesson.records('ejectSuspected'))
     lesson.mark(record, record.host, 'timeout', 'timer')
   for (const record of lesson.records('ejectUnavailable'))

@@ -15,7 +15,7 @@ export const document: ScenarioDocument = {
   wave: 2,
   minutes: 4,
   asks: 'What does an object still know after its machine has crashed?',
-  from: 'Mullender 1988, Future directions: object orientation; Lazowska et al. 1981 (recalled).',
+  from: 'Mullender 1988, Future directions: object orientation; Lazowska et al. 1981.',
   switches: parameters,
   network: { preset: 'eth10', metres: 500 },
   hosts: [

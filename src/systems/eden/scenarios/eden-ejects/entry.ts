@@ -17,9 +17,10 @@ export const entry: LibraryEntry = {
     'virtual actor',
     'object mobility',
   ],
+  code: ['eden/model/node.ts', 'eden/model/checksite.ts'],
   moment: {
-    step: 'reactivated',
-    says: 'An invocation reactivates the mailbox from its checkpoint.',
+    step: 'checkpoint',
+    says: 'A checkpoint saves the mailbox’s state on the disk of its checksite.',
   },
   thumbnail: [
     machine(44, 56, 48, 40),
