@@ -24,6 +24,11 @@ export const entry: LibraryEntry = {
     'push versus pull',
     'distributed file system',
   ],
+  code: [
+    'files/model/client-cache/cache.ts',
+    'files/model/client-cache/server.ts',
+    'files/model/client-cache/callbacks.ts',
+  ],
   moment: {
     step: 'told',
     says: 'The server invalidates every other copy before it acknowledges a store.',

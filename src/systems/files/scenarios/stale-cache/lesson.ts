@@ -1,147 +1,110 @@
 import type { StoryStep } from '../../../../document/document.ts'
-import {
-  answer,
-  answerBetween,
-  assuming,
-  atLeast,
-  is,
-  type Lesson,
-  metricIs,
-  outcome,
-  step,
-} from '../../../../document/shorthand.ts'
+import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
 
 const CALLBACK = is('policy', 'callback')
-const SHARING = atLeast('workstations', 2)
 const opened = (nth: number): StoryStep['at'] => ({ kind: 'fileOpened', entity: 'W2.user', nth })
 const SAVED = { kind: 'fileSaved', entity: 'W1.user' }
 const REBOOT = { kind: 'reboot', entity: 'F' }
 const STALE = metricIs('staleReads', '>', 0)
+const STORY = { opens: 0, fanOut: 'parallel' }
+const ALONE = { workstations: 1, opens: 3, sharedPercent: 100, savePercent: 0 }
+const SAVING = { kind: 'fileSaving' }
+const THREE_OPENS = { from: { ms: 6900 }, at: { kind: 'fileOpened', nth: -1 } }
+const WITH_W2 = { machines: ['F', 'W1', 'W2'] }
 
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'never',
+      title: 'No validation',
+      overrides: { ...STORY, policy: 'none', workstations: 2 },
+    },
+    { id: 'callbacks', title: 'Callbacks', overrides: STORY },
+    {
+      id: 'polling',
+      title: 'Validate on every open',
+      overrides: { ...ALONE, policy: 'check-on-open' },
+    },
+    { id: 'waiting', title: 'Callbacks', overrides: ALONE },
+    { id: 'silent', title: 'Silent reboot', overrides: { ...STORY, restart: 'silent' } },
+    { id: 'announced', title: 'Announced reboot', overrides: { ...STORY, restart: 'announced' } },
+  ],
   story: [
-    step('problem', 'Cache consistency', {
-      at: { ms: 0 },
-      text: 'Workstations cache whole files from the server F. When one of them changes a shared file, the other copies become stale. How do their owners find out?',
-      highlight: ['F: File', 'W*: Cache'],
+    step('problem', 'A cached copy goes stale', {
+      run: 'never',
+      from: { ms: 1000 },
+      at: opened(2),
+      text: 'Workstations cache whole files from the server F. W2 fetches version 0, and then W1 stores version 1. Nobody tells W2, so its next open returns the old copy: a **stale read**.',
+      highlight: ['stale read*', 'F: File'],
+      suggestions: [
+        { label: 'Validate on every open', set: { policy: 'check-on-open' } },
+        { label: 'Trust a copy for one second', set: { policy: 'time-out', timeoutSeconds: 1 } },
+      ],
     }),
     step('promised', 'A fetch leaves a callback', {
-      at: opened(1),
-      when: [CALLBACK, SHARING],
-      text: 'W2 fetches version 0. F records a **callback**: it undertakes to notify W2 when the file changes.',
-      highlight: ['W2: FETCH', 'DATA v0', 'F: Callbacks', 'W2: Cache'],
+      run: 'callbacks',
+      from: { ms: 1000 },
+      at: { kind: 'fileOpened', entity: 'W3.user' },
+      show: { lanes: ['F', 'W2', 'W3'] },
+      text: 'Now F records a **callback** for each workstation that fetches the file. It is a promise to notify that workstation when the file changes.',
+      highlight: ['F: Callbacks'],
     }),
     step('told', 'A store invalidates the other copies', {
+      run: 'callbacks',
+      from: SAVING,
       at: SAVED,
-      when: [CALLBACK, SHARING],
-      text: 'W1 stores version 1. F sends an **invalidation** to every other holder of a callback, and only then acknowledges the store.',
-      highlight: ['STORE', 'INVALIDATE', 'F: ACK', '* untrusted'],
-    }),
-    step('not-told', 'A stateless server notifies nobody', {
-      at: SAVED,
-      when: [{ ...CALLBACK, is: '!=' }],
-      text: 'W1 stores version 1. F keeps no callbacks, so any other cached copy is now stale.',
-      highlight: ['STORE', 'F: File', 'W*: Cache'],
+      text: 'W1 stores version 1. F sends an **invalidation** to every other holder of a callback, and acknowledges the store only when they have replied.',
+      highlight: ['INVALIDATE', '* untrusted'],
     }),
     step('fetched-again', 'The next open fetches the new version', {
+      run: 'callbacks',
+      from: SAVING,
       at: opened(2),
-      when: [CALLBACK, SHARING],
+      show: WITH_W2,
       text: 'W2’s copy was invalidated, so it fetches version 1 and gets a new callback. It trusts its cache for as long as it holds one.',
-      highlight: ['W2: FETCH', 'DATA v1', 'W2: Cache'],
+      highlight: ['DATA v1', 'W2: Cache'],
     }),
-    step('asked-again', 'Validate on every open', {
-      at: opened(2),
-      when: [is('policy', 'check-on-open'), SHARING],
-      text: 'W2 asks F for the latest version number. Its copy is older, so it fetches the file again.',
-      highlight: ['W2: VALIDATE', 'DATA v1'],
-    }),
-    step('young-enough', 'A time to live bounds staleness', {
-      at: opened(2),
-      when: [is('policy', 'time-out'), SHARING],
-      text: 'W2 trusts its copy for a **time to live** of {switch:timeoutSeconds}, and validates it only after that.',
-      highlight: ['W2: Cache', 'F: File'],
-    }),
-    step('old-copy', 'A stale read', {
-      at: { kind: 'violation', entity: 'current-at-open', where: { explanation: 'W2.user*' } },
-      when: [is('policy', 'none'), SHARING],
-      text: 'F has version 1, but W2 reads version 0 from its cache. Without validation or invalidation it never finds out.',
-      highlight: ['W2: Cache', 'F: File'],
-    }),
-    step('cost', 'The cost of consistency', {
-      at: { ms: 3800 },
-      text: 'Most opens find the file unchanged.',
-      highlight: ['W*: Cache'],
-      ask: 'unchanged',
+    step('cost', 'Callbacks cost nothing until a file changes', {
+      run: 'polling',
+      ...THREE_OPENS,
+      show: { lanes: ['F', 'W1'], cards: false },
+      compare: { run: 'waiting', ...THREE_OPENS, highlight: ['cache hit*'] },
+      text: 'W1 opens an unchanged file three times. Without callbacks, it must **validate** its copy with F at each open. With a callback, each open is a cache hit and sends nothing.',
+      highlight: ['VALIDATE'],
+      suggestions: [],
     }),
     step('state', 'Callbacks make the server stateful', {
-      at: { ms: 3900 },
-      text: 'The file is on disk, but the callback table is only in memory.',
-      highlight: ['F: Callbacks'],
-      ask: 'silent',
-    }),
-    step('restarted', 'F reboots silently', {
+      from: { ms: 2900 },
       at: { ms: 4900 },
-      when: [is('restart', 'silent'), CALLBACK],
-      text: 'F’s callback table is empty, but the workstations still rely on their callbacks.',
-      highlight: ['F: Callbacks', 'holds callback'],
+      text: 'F has rebooted without telling anyone. The file is on its disk, but the callback table was only in memory.',
+      highlight: ['holds callback'],
+      ask: 'silent',
+      suggestions: [],
     }),
     step('announced', 'F announces its restart', {
+      run: 'announced',
+      from: { ms: 3900 },
       at: { ms: 4900 },
-      when: [is('restart', 'announced'), CALLBACK],
-      text: 'F multicasts RESTARTED. Each workstation drops its callbacks, and will validate a copy before using it.',
-      highlight: ['RESTARTED', 'no callback'],
-    }),
-    step('end', 'The whole workload', {
-      at: { kind: 'runEnd' },
-      text: 'The users go on to open shared and private files, {metric:filesOpened} times in all.\n\nValidation frames: {metric:validationFrames}. Invalidations: {metric:callbacksBroken}. Stale reads: **{metric:staleReads}**.',
-      highlight: ['F: File', 'W*: Cache'],
+      text: 'This time F multicasts RESTARTED, three times in case one is lost. Each workstation drops its callbacks, and will validate its copy before using it again. No read is stale.',
+      highlight: ['RESTARTED', '* untrusted'],
+      suggestions: [],
     }),
   ],
   predictions: [
     {
-      id: 'unchanged',
-      question:
-        'With callbacks, W1 opens a file 100 times and nobody else changes it. How often does it validate its copy?',
-      ...assuming({
-        policy: 'callback',
-        restart: 'none',
-        workstations: 1,
-        opens: 98,
-        sharedPercent: 100,
-        savePercent: 0,
-      }),
-      reveal: {
-        from: { ms: 6000 },
-        to: { kind: 'fileOpened', nth: 100 },
-        highlight: ['cache hit*', 'holds callback'],
-      },
-      metric: 'validationFrames',
-      choices: [
-        answer('Never', '=', 0),
-        answerBetween('Now and then', 1, 140),
-        answer('On every open', '>', 140),
-      ],
-      because:
-        'While W1 holds the callback, an open is a cache hit and sends nothing. Validating on every open would cost a request and a reply each time.',
-    },
-    {
       id: 'silent',
-      question:
-        'F reboots without telling anyone. Then W1 stores version 2. What do W2 and W3, which hold callbacks, read next?',
-      overrides: { policy: 'callback', restart: 'silent', workstations: 3, opens: 0 },
-      premise: [
-        { occurs: { ...SAVED, where: { version: 2 }, after: REBOOT } },
-        { occurs: { kind: 'fileOpened', entity: 'W3.user', after: REBOOT } },
-      ],
+      question: 'W1 now stores version 2. What do W2 and W3 read at their next open?',
+      run: 'silent',
       reveal: {
         from: { ms: 3900 },
         to: { ms: 6500 },
-        highlight: ['STORE', 'stale read*', 'F: Callbacks'],
+        highlight: ['stale read*', 'F: Callbacks'],
       },
       metric: 'staleReads',
       choices: [
-        answer('Version 2, from F', '=', 0),
-        answer('Version 1, from their caches', '>', 0),
+        answer('Both read version 1', '>', 1),
+        answer('Only W2 reads version 1', '=', 1),
+        answer('Both read version 2', '=', 0),
       ],
       because:
         'F lost its table, so it sends no invalidation, and silence looks like “unchanged”. A server must announce its restart, or callbacks must expire like a **lease**.',
@@ -157,33 +120,47 @@ export const lesson: Lesson = {
       at: { ms: 1500 },
       when: [is('workstations', 3)],
     },
-    { label: 'Reboot F with a restart notice', set: { restart: 'announced', policy: 'callback' } },
-    { label: 'Validate on every open', set: { policy: 'check-on-open' } },
+    { label: 'Invalidate one after another', set: { fanOut: 'sequential' } },
   ],
   outcomes: [
     outcome('An invalidation does not arrive', {
       when: [STALE, { occurs: { kind: 'limit', where: { limit: 'invalidation-undelivered' } } }],
-      text: 'F times out, presumes the workstation dead and acknowledges the store. The workstation still trusts its callback. Stale reads: **{metric:staleReads}**.',
+      text: 'F times out, presumes the workstation dead and acknowledges the store. The workstation still trusts its callback. The number of stale reads is **{metric:staleReads}**.',
     }),
     outcome('The callback table is lost', {
       when: [STALE, CALLBACK, { occurs: REBOOT }],
-      text: 'F rebooted and forgot who caches the file. Stale reads: **{metric:staleReads}**.',
+      text: 'F rebooted and forgot who caches the file. The number of stale reads is **{metric:staleReads}**.',
     }),
     outcome('A workstation reads stale data', {
       when: [STALE],
-      text: 'Opens that returned an older version than the last acknowledged one: **{metric:staleReads}**.',
+      text: 'The number of opens that returned an older version than the last acknowledged one is **{metric:staleReads}**.',
     }),
     outcome('Some requests fail', {
       when: [{ occurs: { kind: 'note', entity: 'W*' } }],
       text: 'A workstation could not fetch or store a file and reported an error. No open returned stale data.',
     }),
-    outcome('The caches stay consistent', { when: [], text: 'No open returned stale data.' }),
+    outcome('Validation prevents stale reads', {
+      when: [is('policy', 'check-on-open')],
+      text: 'Each open asks F for the latest version number, and fetches the file again if its copy is older.',
+    }),
+    outcome('A time to live bounds staleness', {
+      when: [is('policy', 'time-out')],
+      text: 'A workstation validates a copy that is older than its time to live. No open fell between a store and that expiry in this run.',
+    }),
+    outcome('The caches stay consistent', {
+      when: [],
+      text: 'No open returned stale data. A store takes {metric:storeMs} on average, including any invalidations.',
+    }),
   ],
   takeaway: {
+    title: 'Poll, or be called back',
+    picture: 'told',
     text: 'Either clients poll or the server calls back. Callbacks cost nothing until a file changes, but a crash or a partition can lose them.',
     today:
       'NFSv4 delegations and SMB leases are callbacks. HTTP caches use a time to live and validation.',
-    omits: 'Callback expiry, cache eviction and directories.',
+    omits: 'The model omits callback expiry, cache eviction and directories.',
+    sources:
+      'Callbacks follow the Andrew File System (Howard et al. 1988). The messages, the workload and the times are our own.',
     next: 'andrew-or-nfs',
   },
 }

@@ -3,12 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message' },
   otherAnswers: [
-    {
-      prediction: 'unchanged',
-      parameters: { policy: 'check-on-open' },
-      answer: /^On every/,
-    },
-    { prediction: 'silent', parameters: { restart: 'announced' }, answer: /^Version 2/ },
+    { prediction: 'silent', parameters: { restart: 'announced' }, answer: /version 2/ },
   ],
   outage: [
     {
