@@ -2,22 +2,43 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
 
 function addGroupFigure(lesson: Lesson): void {
-  const hostsOf = (program: string): string[] => [
-    ...new Set(lesson.processes(program).map((process) => hostName(lesson.trace, process))),
+  const clients = [
+    ...new Set(lesson.processes('chorus-client').map((each) => hostName(lesson.trace, each))),
   ]
-  const clients = hostsOf('chorus-client')
-  const members = hostsOf('chorus-nucleus').map((site) => `port on ${site}`)
-  const group = 'port group G'
-  lesson.figure('group', () => ({
-    type: 'graph',
-    layout: 'right',
-    title: 'One name for several ports',
-    nodes: [...clients, group, ...members].map((id) => ({ id })),
-    edges: [
-      ...clients.map((from) => ({ from, to: group, label: 'sends to' })),
-      ...members.map((to) => ({ from: group, to, tone: 'pending' as const })),
-    ],
-  }))
+  const group = 'group G'
+  const records = lesson.records('portAttached', 'portDetached', 'portQueued', 'crash')
+  lesson.figure('group', (now) => {
+    const members = new Map<string, string[]>()
+    for (const record of now.past(records)) {
+      const { host } = record
+      if (record.type === 'portQueued') members.get(host)?.push(`m${record.message}`)
+      else if (record.type === 'portAttached' && record.port === 'G') members.set(host, [])
+      else if (record.type === 'crash' || record.port === 'G') members.delete(host)
+    }
+    const ports = [...members].sort().map(([site, got]) => ({ id: site, got }))
+    return {
+      type: 'graph',
+      layout: 'down',
+      title: 'One name for several ports',
+      nodes: [
+        ...[...clients, group].map((id) => ({ id })),
+        ...ports.map(({ id, got }) => ({
+          id,
+          note: got.slice(-3).join(', ') || 'nothing',
+          tone: got.length > 0 ? ('request' as const) : ('muted' as const),
+        })),
+      ],
+      edges: [
+        ...clients.map((from) => ({ from, to: group, tone: 'request' as const })),
+        ...ports.map(({ id, got }) => ({
+          from: group,
+          to: id,
+          tone: got.length > 0 ? ('request' as const) : ('pending' as const),
+          undirected: got.length === 0,
+        })),
+      ],
+    }
+  })
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -26,7 +47,12 @@ export function describeLesson(lesson: Lesson): void {
     ({ args }) => (args.addressing ?? 'port') !== 'port',
   )
   const name = usesGroup ? 'G' : 'P'
-  lesson.nameMessages(({ type, code, request, value }) => {
+  const answered = new Set(
+    lesson.packets.filter(({ isReply }) => isReply).map(({ exchange }) => exchange),
+  )
+  lesson.nameMessages(({ type, code, request, value, exchange, isRetransmission }) => {
+    // A search that nobody answers is drawn once.
+    if (code === 'locate port' && isRetransmission && !answered.has(exchange)) return null
     if (type === 'PORT-RESULT') return { label: 'RESULT', tone: 'reply' }
     if (code === 'port not here') return { label: 'NOT HERE', tone: 'loss' }
     if (type === 'REPLY') return request === 'locate port' ? 'HERE' : null

@@ -17,6 +17,7 @@ export const entry: LibraryEntry = {
     'dynamic reconfiguration',
     'message queue',
   ],
+  code: ['chorus/model/nucleus.ts', 'chorus/model/client.ts'],
   moment: { step: 'migrate', says: 'A port moves to another server with its queued messages.' },
   thumbnail: [
     machine(60, 56, 76, 56),

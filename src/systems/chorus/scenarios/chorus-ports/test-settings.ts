@@ -4,9 +4,8 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   scale: { messages: 50 },
   otherAnswers: [
-    { prediction: 'left', parameters: { serviceMs: 1 }, answer: /handled/ },
-    { prediction: 'functional', parameters: { addressing: 'broadcast' }, answer: /^All/ },
-    { prediction: 'associative', parameters: { addressing: 'functional' }, answer: /^Another/ },
+    { prediction: 'left', parameters: { serviceMs: 1 }, answer: /resends/ },
+    { prediction: 'associative', parameters: { addressing: 'functional' }, answer: /^Both/ },
   ],
   outage: [
     {
