@@ -134,6 +134,10 @@ export const lesson: Lesson = {
       text: 'A workstation has no disk and no second server to turn to. Throughput in this run: {metric:requestsPerSecond}.',
       lesson: 'price-of-consistency',
     }),
+    outcome('Every workstation waits for the server', {
+      when: [{ occurs: { kind: 'reboot', entity: 'F1' } }],
+      text: 'No request fails, because the workstations retransmit until F1 is back. Throughput is {metric:requestsPerSecond}, and the mean response time is {metric:responseMs}.',
+    }),
     outcome('With one thread, the demands add up', {
       when: [is('threads', 1)],
       text: 'The processor is idle while the disk works. Throughput is {metric:requestsPerSecond}, and the mean response time is {metric:responseMs}.',
