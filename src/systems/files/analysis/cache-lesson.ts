@@ -15,7 +15,7 @@ const REQUESTS: Readonly<Record<string, string>> = {
 function nameOf(packet: Packet): string | null | undefined {
   const name = REQUESTS[packet.request]
   if (!name) return undefined
-  // The server does not wait for the replies to its announcement.
+  // The server discards the replies to its announcement.
   if (isTransferDetail(packet) || (name === 'RESTARTED' && packet.isReply)) return null
   const [file, version] = [packet.value >> 16, packet.value & 0xffff]
   if (!packet.isReply) return file === 0 ? name : `${name} file ${file}`
