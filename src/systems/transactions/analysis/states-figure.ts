@@ -24,6 +24,24 @@ export const TWO_PHASE: StateMachine = {
   ],
 }
 
+export const THREE_PHASE: StateMachine = {
+  title: TWO_PHASE.title,
+  states: {
+    active: { at: [0, 0], tone: 'request' },
+    prepared: { at: [1, 1], tone: 'timer' },
+    precommitted: { at: [1, 2], tone: 'timer' },
+    aborted: { at: [0, 3], tone: 'loss' },
+    committed: { at: [1, 3], tone: 'strong' },
+  },
+  edges: [
+    { from: 'active', to: 'prepared', label: 'vote YES' },
+    { from: 'active', to: 'aborted', label: 'vote NO' },
+    { from: 'prepared', to: 'aborted', label: 'ABORT' },
+    { from: 'prepared', to: 'precommitted', label: 'PRECOMMIT' },
+    { from: 'precommitted', to: 'committed', label: 'COMMIT' },
+  ],
+}
+
 /** A machine that has crashed is in no state until it recovers from its log. */
 export function describeStates(
   lesson: Lesson,

@@ -3,6 +3,7 @@
 import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { describeBranches, describeLogs, describeMessages } from './lesson.ts'
+import { describeStates, THREE_PHASE, TWO_PHASE } from './states-figure.ts'
 
 const ONE_WAY: Readonly<Record<string, MessageStyle>> = {
   'GLOBAL-COMMIT': { label: 'COMMIT', tone: 'request' },
@@ -62,6 +63,10 @@ export function describeLesson(lesson: Lesson): void {
   describeLogs(lesson, lesson.records('commitBegun').length > 1)
   describeBranches(lesson)
   describeLedger(lesson, [...hosts])
+  const isThreePhase = Object.values(lesson.setup.programs ?? {}).some(
+    ({ args }) => args.variant === 'three-phase',
+  )
+  describeStates(lesson, [...hosts].slice(1), isThreePhase ? THREE_PHASE : TWO_PHASE)
   const precommit = lesson.packets.find(({ code }) => code === 'precommit')
   if (precommit) lesson.phase(precommit.sent, 'Precommit')
   const takeover = lesson.packets.find(({ code }) => code === 'state?')
@@ -83,7 +88,7 @@ export function describeLesson(lesson: Lesson): void {
     else if (type === 'commitBegun') lesson.phase(record, 'Voting')
     else if (type === 'decided' && record.source === 'votes') lesson.phase(record, 'Decision')
     else if (type === 'recordOf' && record.recordType === 'precommit')
-      lesson.status(record, host, 'precommitted', 'pending')
+      lesson.status(record, host, 'precommitted', 'timer')
     else if (type === 'logAppended' && /commit|abort/.test(record.contents))
       lesson.mark(
         record,

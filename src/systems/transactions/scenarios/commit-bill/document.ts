@@ -18,6 +18,18 @@ const count = (metric: string, variant: string, value: number, formula: string):
     tolerancePercent: 0,
   })
 
+const costSweep = (id: string, title: string, name: string) => ({
+  id,
+  title,
+  x: {
+    switch: 'variant',
+    values: ['presumed-abort', 'presumed-commit', 'delayed-commit', 'three-phase'],
+  },
+  metrics: [name],
+  seeds: 1,
+  set: { participants: 2, fanOut: 'parallel' },
+})
+
 export const commitBill: ScenarioDocument = {
   format: 1,
   id: 'commit-bill',
@@ -128,6 +140,8 @@ export const commitBill: ScenarioDocument = {
       seeds: 1,
       set: { participants: 1, forceMs: 30 },
     },
+    costSweep('messages', 'Messages per commit', 'messagesSent'),
+    costSweep('forces', 'Forced writes per commit', 'forcedWrites'),
   ],
   tolerates: [
     { fault: 'lose', highestRatePercent: 15 },

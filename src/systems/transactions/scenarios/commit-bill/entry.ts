@@ -24,6 +24,11 @@ export const entry: LibraryEntry = {
     'write-ahead logging',
     'commit latency',
   ],
+  code: [
+    'transactions/model/variants/variant.ts',
+    'transactions/model/variants/variant-coordinator.ts',
+    'transactions/model/variants/variant-participant.ts',
+  ],
   moment: {
     step: 'presumed-abort',
     says: 'Each participant forces COMMIT and acknowledges it, only so that the coordinator may forget.',

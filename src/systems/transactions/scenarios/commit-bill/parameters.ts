@@ -11,7 +11,7 @@ export const parameters: readonly Parameter[] = [
       'presumed-nothing': 'presumed nothing',
       'presumed-commit': 'presumed commit',
       'read-only': 'read-only optimisation',
-      'delayed-commit': 'delayed commit (Camelot)',
+      'delayed-commit': 'delayed commit',
       'three-phase': 'three-phase commit',
     },
   }),

@@ -4,11 +4,10 @@ export const settings: TestSettings = {
   scale: { transactions: 10 },
   otherAnswers: [
     { prediction: 'presumed-commit', parameters: { variant: 'presumed-abort' }, answer: /^None/ },
-    { prediction: 'delayed-commit', parameters: { variant: 'presumed-abort' }, answer: /own log/ },
     {
       prediction: 'three-phase',
-      parameters: { variant: 'presumed-abort', forceMs: 30 },
-      answer: /block/,
+      parameters: { variant: 'presumed-abort', forceMs: 30, fanOut: 'sequential' },
+      answer: /wait/,
     },
   ],
   outage: [
