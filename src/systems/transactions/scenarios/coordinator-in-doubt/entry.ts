@@ -25,6 +25,11 @@ export const entry: LibraryEntry = {
     'network partition',
     'distributed transaction',
   ],
+  code: [
+    'transactions/model/commitment/watcher.ts',
+    'transactions/model/commitment/participant.ts',
+    'transactions/model/commitment/coordinator.ts',
+  ],
   moment: {
     step: 'queue',
     says: 'Every processor is idle, and two clients wait for a lock that only a dead machine can free.',
