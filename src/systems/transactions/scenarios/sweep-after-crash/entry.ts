@@ -19,6 +19,10 @@ export const entry: LibraryEntry = {
     'orphaned resources',
     'volatile state',
   ],
+  code: [
+    'transactions/model/quicksilver/manager.ts',
+    'transactions/model/quicksilver/resources.ts',
+  ],
   moment: {
     step: 'sweep',
     says: 'One abort releases a window, a lock, a file and an update on three machines.',

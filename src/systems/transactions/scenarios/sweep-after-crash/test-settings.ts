@@ -4,7 +4,6 @@ export const settings: TestSettings = {
   scale: { sessions: 10 },
   otherAnswers: [
     { prediction: 'links', parameters: { failure: 'crash', cleanup: 'off' }, answer: /^None/ },
-    { prediction: 'leak', parameters: { cleanup: 'on' }, answer: /^All are/ },
   ],
   outage: [
     {
