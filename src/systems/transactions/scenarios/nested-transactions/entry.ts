@@ -22,6 +22,7 @@ export const entry: LibraryEntry = {
     'Argus',
     'Camelot',
   ],
+  code: ['transactions/model/nested/nested-site.ts', 'transactions/model/nested/trip-client.ts'],
   moment: { step: 'alternative', says: 'One child has aborted, and its siblings keep their work.' },
   thumbnail: [
     line('ink-l', 'M135 26 42 84M135 26 166 84M135 26 228 84'),

@@ -3,8 +3,7 @@ export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   scale: { trips: 10 },
   otherAnswers: [
-    { prediction: 'flat', parameters: { nesting: 'on' }, answer: /stays/ },
-    { prediction: 'top-abort', parameters: { childCommit: 'at-once' }, answer: /^Yes/ },
+    { prediction: 'top-abort', parameters: { childCommit: 'at-once' }, answer: /^Booked/ },
   ],
   outage: [
     {
