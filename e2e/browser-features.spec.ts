@@ -1,5 +1,6 @@
 // What browsers do to a page: translation, printing, forced colours and touch.
 import { expect, test } from './page.ts'
+import { libraryDocument } from './product.ts'
 
 test.beforeEach(async ({ app, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -24,7 +25,9 @@ test('a translated page keeps working and updating', async ({ app, page }) => {
     await page.keyboard.press('PageDown')
     await app.settled()
   }
-  await expect(app.story.locator('h2')).toHaveText('Takeaway')
+  await expect(app.story.locator('h2')).toHaveText(
+    libraryDocument('two-phase-commit').takeaway.title,
+  )
   await page.keyboard.press('Home')
   await app.details()
   for (const step of [2, 3, 4, 5]) {

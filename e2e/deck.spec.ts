@@ -4,7 +4,8 @@ import { expect, test } from '@playwright/test'
 import { preview } from 'vite'
 import { libraryDocument, toldStory } from './product.ts'
 
-const steps = toldStory(libraryDocument('two-phase-commit'))
+const lesson = libraryDocument('two-phase-commit')
+const steps = toldStory(lesson)
 const SCRIPT = /```js\n(.*?)```/s.exec(readFileSync('docs/sharing.md', 'utf8'))[1]
 const slide = (page) => page.locator('section.present')
 const command = (page, message) =>
@@ -65,7 +66,7 @@ test('a remote runs through the lesson and on into the deck', async ({ page }) =
     }
     await page.keyboard.press('PageDown')
   }
-  await expect(story.locator('h2')).toHaveText('Takeaway')
+  await expect(story.locator('h2')).toHaveText(lesson.takeaway.title)
   await received(page, 'ended').toBeUndefined()
   await page.keyboard.press('PageDown')
   await expect(slide(page)).toHaveText('After')
@@ -89,7 +90,7 @@ test('commands run in order, and a deck without the script gets the remote back'
   await command(page, { type: 'goto', step: steps.length })
   await command(page, { type: 'next' })
   await command(page, { type: 'next' })
-  await story.getByRole('heading', { name: 'Takeaway' }).click()
+  await story.getByRole('heading', { name: lesson.takeaway.title }).click()
   await page.keyboard.press('PageDown')
   await received(page, 'ended').toBeDefined()
   await page.keyboard.press('PageDown')

@@ -1,7 +1,7 @@
 // Details of files and transactions.
 
 import { expect, test } from './page.ts'
-import { libraryDocument } from './product.ts'
+import { encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
 test('a crash point of a transaction opens its run', async ({ app }) => {
   const { page } = app
@@ -39,17 +39,23 @@ test('a whole disk is a map: arrows walk its blocks, and each has a name', async
 
 test('a deadlock is named in the inspector', async ({ app }) => {
   const { page } = app
-  await app.open()
-  await app.scenario(/All of us or none/, 'key')
-  const faults = page.getByRole('combobox', { name: /Failure/ })
-  if (!(await faults.isVisible())) await page.getByText(/^Parameters/).press('Enter')
-  const before = (await app.fingerprint.textContent()) ?? ''
-  await faults.selectOption('deadlock')
-  await faults.blur()
-  // Until the new run is there, the old one's question would be answered.
-  await expect(app.fingerprint).not.toHaveText(before)
+  const { id: scenario, revision, story } = libraryDocument('two-phase-commit')
+  await app.open(
+    encodeLink({
+      inputs: {
+        scenario,
+        revision,
+        parameters: { happens: 'deadlock' },
+        seed: 1,
+        interventions: [],
+      },
+      cursor: { time: 0, ordinal: -1 },
+      selection: null,
+      view: { ...USUAL_VIEW, details: true },
+    }).replace(/^(#?s=)?/, 's='),
+  )
   await app.whole()
-  await app.playTo(libraryDocument('two-phase-commit').story.find(({ id }) => id === 'cycle').title)
+  await app.playTo(story.find(({ id }) => id === 'cycle').title)
   const inspector = page.getByRole('region', { name: 'Inspector' })
   await expect(inspector.getByText(/Deadlock: T5\d waits for T5\d/)).toBeVisible()
   expect(await app.barriers()).toEqual([])

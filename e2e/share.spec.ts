@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from './page.ts'
-import { libraryDocument, pcapng, toldStory, traceEvents, trial } from './product.ts'
+import { libraryDocument, namedInputs, pcapng, toldStory, traceEvents, trial } from './product.ts'
 
 const lesson = libraryDocument('two-phase-commit')
 const steps = toldStory(lesson)
@@ -38,7 +38,7 @@ test('the picture and the run are saved as files', async ({ page }) => {
   expect(svg).not.toMatch(/var\(|(fill|stroke)=""/)
   const png = await save('as PNG')
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([2000, 1320])
-  const { trace, setup } = trial(lesson)
+  const { trace, setup } = trial(lesson, namedInputs(lesson, steps[3].run))
   expect(await save('pcapng')).toEqual(Buffer.concat([...pcapng(trace, setup)]))
   expect(String(await save('Perfetto'))).toBe([...traceEvents(trace, setup)].join(''))
   expect(JSON.parse(await save('as a file')).id).toBe(lesson.id)

@@ -57,7 +57,7 @@ const FLOW = {
       await find(browser, '[data-settled=true] .choice.right')
       await browser.press(Key.pageDown)
     }
-    await find(browser, 'h2', 'Takeaway')
+    await find(browser, 'h2', lesson.takeaway.title)
     await find(browser, '.lesson-drawing text', 'COMMIT')
   },
   async export(browser) {

@@ -109,6 +109,14 @@ export function runKey(
  * The named run that a link's inputs stand for. A run with the defaults is the main run unless the link names a step that
  * stands over it.
  */
+/** Whether the inputs are those of a named run, apart from faults that the user has added. */
+function extendsRun(document: ScenarioDocument, inputs: RunInputs, id: string): boolean {
+  const named = namedInputs(document, id)
+  const given = named.interventions.map(written)
+  const interventions = inputs.interventions.filter((fault) => given.includes(written(fault)))
+  return runKey(document, { ...inputs, interventions }) === runKey(document, named)
+}
+
 export function namedRunOf(
   document: ScenarioDocument,
   inputs: RunInputs,
@@ -116,7 +124,7 @@ export function namedRunOf(
 ): string | null {
   const key = runKey(document, inputs)
   const isIt = (id: string): boolean => runKey(document, namedInputs(document, id)) === key
-  if (hint === null || (hint && isIt(hint))) return hint
+  if (hint === null || (hint && extendsRun(document, inputs, hint))) return hint
   if (key === runKey(document, defaultInputs(document))) return null
   const used = document.story.map((step) => runOfStep(document, step))
   return used.find((id) => id !== null && isIt(id)) ?? null

@@ -16,7 +16,7 @@ import { NOTHING_SELECTED } from './store/on-screen.ts'
 import { endReplay } from './store/replay.ts'
 import { showStep } from './store/step-runs.ts'
 import { hasTyped } from './store/typing.ts'
-import { afterRun, isReady, whenReady } from './store/when-ready.ts'
+import { isReady, whenReady } from './store/when-ready.ts'
 
 const NAMESPACE = 'one-machine'
 
@@ -47,12 +47,13 @@ function isAtEdge(state: Store, direction: 1 | -1): boolean {
   return state.finished || (stopsAtEnd && state.cursor.time >= endOf(state).time)
 }
 
-function goTo(store: StoreApi<Store>, step: unknown): void {
+function goTo(store: StoreApi<Store>, step: unknown, isUndone = false): void {
   const { getState } = store
   if (getState().trial || userFaults(getState()).length > 0) {
-    getState().undoFaults()
-    if (getState().refused === null) afterRun(store, () => goTo(store, step))
-    return
+    if (isUndone) return
+    // Undo queues a move of its own, which must come before this one.
+    store.setState(({ waiting }) => ({ waiting: [() => goTo(store, step, true), ...waiting] }))
+    return getState().undoFaults()
   }
   const steps = stepsOf(getState())
   const position = steps.findIndex(({ id }, i) => step === id || step === i + 1)

@@ -203,7 +203,8 @@ export function openedRun(opening: Opening): string | null {
 function openRun(store: StoreApi<Store>, runs: Runs, opening: Opening): void {
   const { document, authored } = opening
   const named = openedRun(opening)
-  const inputs = named === null ? opening.inputs : namedInputs(document, named)
+  const inputs =
+    named !== null && opensOnFirstStep(opening) ? namedInputs(document, named) : opening.inputs
   store.setState({
     ...NEW_SCENARIO,
     document,

@@ -4,7 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../analysis/steps.ts'
 import type { Suggestion } from '../../document/document.ts'
 import { isComposed } from '../../document/pictures.ts'
-import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
+import { type Intervention, type RunInputs, written } from '../../trace/run-inputs.ts'
 import type { Store } from './app-state.ts'
 import { givenFaults, stepHere, storyOf } from './asking.ts'
 import { inOrder } from './compared-runs.ts'
@@ -41,7 +41,8 @@ export function undoFaults(store: StoreApi<Store>, onlyLast = false): void {
   const state = store.getState()
   const { inputs, change, trial } = state
   const given = givenFaults(state)
-  const own = inputs?.interventions.filter((fault) => !given.includes(fault)) ?? []
+  const names = given.map(written)
+  const own = inputs?.interventions.filter((fault) => !names.includes(written(fault))) ?? []
   const kept = own.slice(0, onlyLast ? -1 : 0)
   change({ ...trial?.before.inputs, interventions: inOrder([...given, ...kept]) })
   store.setState({ cursor: { time: own[kept.length]?.time ?? 0, ordinal: -1 }, notice: null })

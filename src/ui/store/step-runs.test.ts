@@ -134,6 +134,16 @@ test.each([0, 1, 2, 4])(
   },
 )
 
+test('a link keeps a fault in a named run, and Undo returns to the step', () => {
+  state().applySuggestion({ label: '', action: 'crash', target: 'A', at: { ms: 0.5 } })
+  settle()
+  open(readLink(linkOf(state()), () => document).opening)
+  expect([state().named, userFaults(state()).map(({ target }) => target)]).toEqual(['crash', ['A']])
+  state().undoFaults()
+  settle()
+  expect([isChangedHere(state()), ...shown()]).toEqual([false, 'problem', 'crash'])
+})
+
 test('a link that names no step keeps its run and instant', () => {
   const cursor = { time: 2_000_000, ordinal: -1 }
   open({ inputs: defaultInputs(document), cursor })
