@@ -118,6 +118,7 @@ export const lesson: Lesson = {
         metricIs('silentLosses', '>', 0),
         { never: { kind: 'crash' } },
         { never: { kind: 'cableCut' } },
+        { never: { kind: 'isolated' } },
       ],
       text: 'A frame is damaged, but its sender finished before the other signal reached it, so it will not retry. The frame is too short for this cable.',
     }),
