@@ -1,5 +1,6 @@
 /** Host selection in the Lesson view: loads, offers and the choice. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { describeRunServer, hostsOf, type Loads } from './load-table.ts'
 
@@ -26,20 +27,41 @@ function describeLoads(lesson: Lesson, hosts: readonly string[]): Loads {
     if (type !== 'crash')
       lesson.status(record, host, load ? `load ${load}` : 'idle', load ? 'strong' : 'plain')
   }
+  // The width depends on the users, not on their placement, so that compared runs share a scale.
+  const ownersMax = [...history.values()]
+    .flat()
+    .reduce((most, { load, guests }) => Math.max(most, load - guests), 0)
+  const length = ownersMax + lesson.processes('host-user').length
   lesson.figure('load', (now) => ({
-    type: 'bars',
-    title: 'Load: programs running on each host',
-    unit: '',
+    type: 'slots',
+    title: 'Load: one box for each running program',
     rows: [...history].map(([label, entries]) => {
       const { load = 0, guests = 0 } = now.past(entries, 1)[0] ?? {}
-      const parts = [
-        { value: load - guests, label: 'owner’s programs', tone: 'muted' },
-        { value: guests, label: 'guests', tone: 'request' },
-      ] as const
-      return { label, parts: parts.filter(({ value }) => value > 0) }
+      const cell = (i: number): Chip | null => {
+        if (i >= load) return i === 0 ? { text: 'idle', tone: 'pending' } : null
+        return i < load - guests
+          ? { text: 'owner’s', tone: 'strong' }
+          : { text: 'guest', tone: 'request' }
+      }
+      return { label, cells: Array.from({ length }, (_, i) => cell(i)) }
     }),
   }))
   return history
+}
+
+/** From a query's delivery to the manager's decision. On a busy host, most of that is a wait for the CPU. */
+function describeDelays(lesson: Lesson): void {
+  const delivered = new Map<number, number>()
+  for (const record of lesson.records('received', 'hostOffered')) {
+    if (record.type === 'received') {
+      delivered.set(record.receiver, record.index)
+      continue
+    }
+    const { entity, host, load } = record
+    const label = load ? `load ${load}: waits for CPU` : 'idle'
+    const tone = load ? 'pending' : 'strong'
+    lesson.span(delivered.get(entity) ?? record, record, host, label, { tone })
+  }
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -47,6 +69,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'groups', 'repeats')
   lesson.group('Program managers', hosts, { pool: true })
   describeRunServer(lesson, describeLoads(lesson, hosts))
+  describeDelays(lesson)
   if (lesson.processes('run-poller').length === 0)
     for (const host of hostsOf(lesson, 'run-server'))
       lesson.node(host, { lane: false, card: false })

@@ -26,6 +26,11 @@ export const entry: LibraryEntry = {
     step: 'idlest',
     says: 'The idle host replies first because its program manager did not wait for the CPU.',
   },
+  code: [
+    'execution/model/host-user.ts',
+    'execution/model/program-manager.ts',
+    'execution/model/run-server.ts',
+  ],
   thumbnail: [
     ...[40, 78, 116, 154, 192, 230].flatMap((x) => [28, 84].map((y) => machine(x, y, 30, 24))),
     ...[40, 116, 154].map((x) => box('ink', x - 9, 23, 18, 10, 2)),

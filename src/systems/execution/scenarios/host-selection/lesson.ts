@@ -1,192 +1,118 @@
 import {
   answer,
-  defaultsOf,
+  answerBetween,
   is,
-  isNot,
   type Lesson,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
-import { parameters } from './parameters.ts'
 
-/** The explanations describe the default workload, so the questions fix it. */
-const DEFAULTS = defaultsOf(parameters)
+const ASKED = { kind: 'sendOpen', entity: 'U1.user/send1' }
+const LAST_OFFER = { kind: 'packetIn', entity: 'U1.user/send1/REPLY.4' }
+const ALL_PLACED = { kind: 'programStarted', nth: 5 }
+const STARTED = {
+  occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'started' } },
+}
+const FIVE_USERS = { hosts: 6, policy: 'polled', users: 5 }
+const LOADS = { figures: ['load'], show: { cards: false } }
+const COUNT_PLACEMENTS = { label: 'Let R count its placements', set: { placements: 'counted' } }
+const MULTICAST = { label: 'Let the five users multicast', set: { policy: 'delayed' } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'query', title: 'One multicast query', overrides: { hosts: 6 } },
+    {
+      id: 'lost',
+      title: 'The first offer is lost',
+      overrides: { hosts: 6, happens: 'reply-lost' },
+    },
+    {
+      id: 'naive',
+      title: 'R only polls',
+      overrides: { ...FIVE_USERS, placements: 'ignored' },
+    },
+    { id: 'counted', title: 'R also counts its placements', overrides: FIVE_USERS },
+  ],
   story: [
-    step('problem', 'The load balancing problem', {
-      at: { ms: 0 },
-      text: 'U1 wants to run a program on the least loaded of {switch:hosts} hosts.\n\nEach host has a **program manager** that knows its own load, and no other.',
-      highlight: ['U1', 'Program managers'],
+    step('problem', 'Which host is idle?', {
+      run: 'query',
+      at: ASKED,
+      text: 'U1 needs a host for a program. A host’s **load** is the number of programs that run on it, and only H6 is idle.\n\nU1 cannot see this chart. Each host has a **program manager** that knows its own load and no other.',
+      figures: ['load'],
+      highlight: ['U1', 'H6'],
     }),
-    step('asks', 'Loads keep changing', {
-      at: { kind: 'sendOpen', entity: 'U1.user/send1' },
-      text: 'The hosts’ owners start and stop programs. A host’s **load** is the number of programs running on it. U1 cannot see this chart.',
-      figure: 'load',
-      highlight: ['idle'],
-      look: ['*'],
+    step('idlest', 'The idle host replies first', {
+      run: 'query',
+      from: ASKED,
+      at: LAST_OFFER,
+      text: 'U1 **multicasts** a QUERY. A manager replies with an OFFER if its load is below 2.\n\nA manager must wait for the CPU like any other program, so the idle H6 replies before the busy hosts.',
+      show: { cards: false, axis: 'time', messages: ['QUERY', 'OFFER *', 'load *', 'idle'] },
+      highlight: ['OFFER H6'],
     }),
-    step('from-table', 'The run server uses its load table', {
-      at: { kind: 'hostChosen', entity: 'U1.user' },
-      when: [is('policy', 'polled')],
-      text: 'R polled the hosts {switch:pollSeconds} ago and chooses from those answers. Owners have come and gone since, so some estimates are **stale**.',
-      figure: 'load-table',
-      highlight: ['R', 'Estimate'],
-      look: ['*'],
-    }),
-    step('offered', 'One multicast asks every host', {
-      at: { kind: 'hostOffered' },
-      when: [isNot('policy', 'polled')],
-      text: 'U1 **multicasts** a QUERY to the group of program managers. Each will reply with an offer only if its load is below {switch:limit}.',
-      highlight: ['QUERY', 'Program managers'],
-      look: ['*'],
-    }),
-    step('lost', 'The first offer is lost', {
-      at: { kind: 'lost', entity: 'U1.user/send1/REPLY.1' },
-      when: [isNot('policy', 'polled'), is('happens', 'reply-lost')],
-      text: 'U1 does not notice. It takes the next offer, and retransmits only if none arrives.',
-      highlight: ['U1'],
-      look: ['*'],
-    }),
-    step('idlest', 'The first reply wins', {
-      at: { kind: 'hostChosen', entity: 'U1.user' },
-      when: [is('policy', 'delayed')],
-      text: 'A manager waits for the CPU like any other program, so a **lightly loaded host replies sooner**.\n\nU1 takes the first OFFER that arrives, without comparing loads.',
-      highlight: ['OFFER *', 'chose *'],
-      look: ['*'],
-    }),
-    step('any', 'Immediate replies say little about load', {
-      at: { kind: 'hostChosen', entity: 'U1.user' },
-      when: [is('policy', 'first')],
-      text: 'Here managers reply without waiting for the CPU. Contention on the Ethernet decides which OFFER is first, so a busy host may win.',
-      highlight: ['OFFER *', 'chose *'],
-      look: ['*'],
-    }),
-    step('taken', 'The chosen host accepts the program', {
-      at: { kind: 'programStarted' },
-      text: 'A START request goes to the chosen host alone. Its manager accepts the program, and its load rises by one.',
-      highlight: ['START', 'accept'],
-      look: ['*'],
-    }),
-    step('late', 'Later offers are discarded', {
+    step('taken', 'The first offer wins', {
+      run: 'query',
+      from: ASKED,
       at: { kind: 'sendClose', entity: 'U1.user/send2' },
-      when: [
-        is('policy', 'delayed'),
-        is('happens', 'nothing'),
-        is('offer', 'nothing'),
-        is('users', 1),
-      ],
-      text: 'Busier hosts reply later, and U1 discards their offers. An offer **reserves nothing**, so nothing has to be cancelled.\n\nAn offer can go out of date, so a host should check its load again when START arrives.',
-      highlight: ['OFFER *', 'STARTED'],
-      look: ['*'],
-    }),
-    step('place-kept', 'Reservations waste capacity', {
-      at: { kind: 'change:placeFor', nth: 2 },
-      when: [is('policy', 'delayed'), is('offer', 'place')],
-      text: 'In this variant every offer reserves a slot for 200 ms. Hosts that were not chosen may turn other users away meanwhile.',
-      highlight: ['Program managers'],
-      look: ['*'],
-    }),
-    step('asked-again', 'The offer was out of date', {
-      at: { kind: 'hostChosen', entity: 'U1.user', nth: 2 },
-      when: [is('policy', 'delayed'), is('happens', 'owner-returns'), is('atStart', 'looks-again')],
-      text: 'H6’s owner returned after the offer. H6 checked its load again and **refused**, so U1 repeated its QUERY.',
-      highlight: ['REFUSED', 'QUERY'],
-      look: ['*'],
-    }),
-    step('told', 'The chosen host crashes', {
-      at: { kind: 'change:text', entity: 'U1.user/outcome', where: { after: 'unknown' } },
-      when: [is('policy', 'delayed'), is('happens', 'host-dies'), is('unsure', 'told')],
-      text: 'START times out. The program may or may not have started, so U1 reports an **unknown outcome** instead of retrying.',
-      highlight: ['H6', 'outcome unknown'],
-      look: ['*'],
-    }),
-    step('elsewhere', 'The program starts twice', {
-      at: { kind: 'programStarted', where: { program: 1 }, nth: 2 },
-      when: [is('policy', 'delayed'), is('happens', 'host-dies'), is('unsure', 'elsewhere')],
-      text: 'After the timeout U1 tries another host. But H6 had accepted the program before it crashed.',
-      highlight: ['H6', 'accept'],
-      look: ['*'],
+      text: 'U1 sends START to the first host that offers, without comparing loads. H6 checks its load again and accepts the program.\n\nU1 discards the later offers. An offer reserves nothing, so nothing has to be cancelled.',
+      show: { messages: ['QUERY', 'OFFER *', 'START*', 'accept'] },
+      highlight: ['START', 'accept'],
     }),
     step('ask-lost', 'What if an offer is lost?', {
-      at: { kind: 'change:text', entity: 'U1.user/outcome' },
-      text: 'Offers are not acknowledged.',
-      highlight: ['U1'],
-      look: ['*'],
+      from: ASKED,
+      at: { kind: 'hostOffered' },
+      text: 'The same QUERY has reached all six hosts, and H6 is about to reply.',
+      show: { messages: ['QUERY', 'OFFER *', 'START', 'accept'] },
+      highlight: ['H6'],
+      suggestions: [{ label: 'Let only idle hosts offer', set: { limit: 1 } }],
       ask: 'first-response',
     }),
-    step('ask-five', 'The alternative: a central run server', {
-      at: { kind: 'change:text', entity: 'U1.user/outcome' },
-      text: 'Amoeba uses a **run server** instead, which polls these loads and adds 1 for each job it places.',
-      figure: 'load',
-      highlight: ['Program managers'],
-      look: ['*'],
-      ask: 'five-at-once',
-    }),
-    step('end', 'What if it did not count?', {
-      at: { kind: 'change:text', entity: 'U1.user/outcome' },
-      text: 'A naive run server updates its table only when it polls.',
-      figure: 'load',
-      highlight: ['Program managers'],
-      look: ['*'],
+    step('end', 'The alternative: a central load table', {
+      at: ASKED,
+      text: 'A **run server** R polls the hosts every 5 s and picks the lowest load in its table. This one changes the table only when it polls.',
+      figures: ['load-table'],
+      show: { cards: false },
+      highlight: ['Estimate'],
+      suggestions: [COUNT_PLACEMENTS, MULTICAST],
       ask: 'herd',
+    }),
+    step('ask-five', 'Counting placements avoids the herd', {
+      run: 'naive',
+      at: ALL_PLACED,
+      text: 'Amoeba’s run server adds 1 to a host’s estimate for each program that it places there. H2 then stops looking best, and the five guest programs spread out.\n\nR still misses what the owners have started or stopped since its poll.',
+      ...LOADS,
+      highlight: ['H2'],
+      compare: { run: 'counted', at: ALL_PLACED, highlight: ['H2'], place: 'below' },
+      suggestions: [MULTICAST],
     }),
   ],
   predictions: [
     {
       id: 'first-response',
-      question: 'H6 is the only idle host, and its offer is lost. Where does the program run?',
-      overrides: { ...DEFAULTS, happens: 'reply-lost' },
-      premise: [{ occurs: { kind: 'lost', entity: 'U1.user/send1/REPLY.1' } }],
-      reveal: {
-        from: { kind: 'sendOpen', entity: 'U1.user/send1' },
-        to: { kind: 'programStarted' },
-        highlight: ['lost', 'START'],
-      },
+      question: 'H6’s offer will be lost. Where does the program run?',
+      run: 'lost',
+      reveal: { to: { kind: 'programStarted' }, highlight: ['lost', 'START'] },
       metric: 'loadAtStart',
       choices: [
-        answer('On H6, after a retransmission', '=', 0),
-        answer('On a busier host, whose offer came next', '>', 0),
-        answer('Nowhere: the query fails', '=', 'none'),
+        answer('On H6, after U1 repeats the query', '=', 0),
+        answer('Nowhere, because the query fails', '=', 'none'),
+        answer('On a host that is already busy', '>', 0),
       ],
       because:
-        'U1 never knew of the lost offer. The loss costs a slightly worse placement, but no timeout.',
-    },
-    {
-      id: 'five-at-once',
-      question:
-        'Five users ask the run server at once. Its table shows one idle host. Where do their programs go?',
-      overrides: { ...DEFAULTS, policy: 'polled', users: 5 },
-      premise: [is('users', 5), { occurs: { kind: 'placementCounted', nth: 5 } }],
-      reveal: {
-        from: { kind: 'sendOpen', entity: 'U1.user/send1' },
-        to: { kind: 'programStarted', nth: 5 },
-        figure: 'load-table',
-        highlight: ['Placed since'],
-      },
-      metric: 'jobsOnBusiestHost',
-      choices: [answer('All to that host', '=', 5), answer('To several hosts', '<', 5)],
-      because:
-        'H2 was idle at the last poll. After one placement it looks no better than several others, so the programs spread out. R still misses what owners have started or stopped since.',
+        'U1 never learns of the lost offer and takes the next one, from H5. The loss costs a slightly worse placement, but no timeout.',
     },
     {
       id: 'herd',
-      question: 'The same five users ask the naive run server. Where do their programs go?',
-      overrides: { ...DEFAULTS, policy: 'polled', users: 5, placements: 'ignored' },
-      premise: [
-        { occurs: { kind: 'programStarted', entity: 'H2.*', nth: 5 } },
-        { never: { kind: 'placementCounted' } },
-      ],
-      reveal: {
-        from: { kind: 'sendOpen', entity: 'U1.user/send1' },
-        to: { kind: 'programStarted', nth: 5 },
-        figure: 'load',
-        highlight: ['guests'],
-      },
+      question: 'Five users ask R at once. How many of their programs go to the most popular host?',
+      run: 'naive',
+      reveal: { to: ALL_PLACED, figures: ['load'], highlight: ['H2', 'H6'] },
       metric: 'jobsOnBusiestHost',
-      choices: [answer('All to one host', '=', 5), answer('To several hosts', '<', 5)],
+      choices: [
+        answer('All five', '=', 5),
+        answerBetween('Three or four', 3, 4),
+        answer('One or two', '<', 3),
+      ],
       because:
-        'Every decision uses the same stale table, in which H2 is idle. It gets all five programs, while H6 really is idle. This is the **herd effect**.',
+        'Every decision uses the same stale table, in which H2 is idle. H2 gets all five guest programs, while H6 really is idle. This is the **herd effect**.',
     },
   ],
   invariants: ['starts-once', 'commands-finish'],
@@ -197,7 +123,7 @@ export const lesson: Lesson = {
       target: 'H6',
       at: { kind: 'programStarted' },
     },
-    { label: 'Let H6’s owner return', set: { happens: 'owner-returns', policy: 'delayed' } },
+    { label: 'Let H6’s owner return', set: { happens: 'owner-returns' } },
     { label: 'Ask a run server instead', set: { policy: 'polled' } },
   ],
   outcomes: [
@@ -210,8 +136,34 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'no-host' } } }],
       text: 'After five attempts the user gets an error.',
     }),
-    outcome('A host was still found', {
-      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'started' } } }],
+    outcome('The program starts twice', {
+      when: [{ occurs: { kind: 'violation', entity: 'starts-once' } }],
+      text: 'START got no reply, so the user tried another host. But the first host had already accepted the program.',
+      lesson: 'lost-reply',
+    }),
+    outcome('Reservations waste capacity', {
+      when: [{ occurs: { kind: 'violation', entity: 'reserves-nothing' } }, is('offer', 'place')],
+      text: 'Every offer reserves a slot for 200 ms. Hosts that were not chosen may turn other users away meanwhile.',
+    }),
+    outcome('The run server chose from its table', {
+      when: [is('policy', 'polled'), STARTED],
+      text: 'R knows only what it polled and, if it counts them, its own placements. Owners have come and gone since. The busiest host received {metric:jobsOnBusiestHost} of the programs.',
+      lesson: 'processor-pool',
+    }),
+    outcome('An offer went out of date', {
+      when: [
+        is('atStart', 'looks-again'),
+        STARTED,
+        { occurs: { kind: 'sendClose', entity: 'U*.user/send4' } },
+      ],
+      text: 'A host’s load can rise between its OFFER and the START. It then refuses the program, and the user repeats the query.',
+    }),
+    outcome('The query is repeated', {
+      when: [STARTED, { occurs: { kind: 'packetIn', entity: 'U*.user/send1/SEND.2' } }],
+      text: 'No offer arrived in time, so the user’s kernel retransmitted the query. Finding a host took {metric:selectionMs}.',
+    }),
+    outcome('A host was found', {
+      when: [STARTED],
       text: 'A host accepted a program and confirmed the start. Selection does not protect it from a later crash.',
       lesson: 'remote-execution',
     }),
@@ -221,10 +173,14 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    text: 'A multicast query finds a lightly loaded host with no central state. A central table needs fewer messages per job, but must count its own placements to avoid a herd.',
+    title: 'Ask every host, and take the first offer',
+    picture: 'idlest',
+    text: 'A multicast query finds a lightly loaded host without any central state, because that host replies first. A central table saves messages, but it goes stale and must count its own placements.',
+    sources:
+      'The multicast query follows Theimer, Lantz and Cheriton, “Preemptable Remote Execution Facilities for the V-System” (1985). The run server follows Amoeba’s. The time to create a process is set to the paper’s figure.',
     today:
       'Least-connections load balancers count their own placements; DHCP clients usually take the first offer.',
-    omits: 'Hosts of different speeds. The owners’ workload is invented.',
+    omits: 'All hosts have the same speed. The owners’ workload is invented.',
     next: 'processor-pool',
   },
 }
