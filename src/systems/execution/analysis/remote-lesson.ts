@@ -4,6 +4,7 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { hostsOf } from './load-table.ts'
+import { describeServers } from './servers-figure.ts'
 
 const FILES = ['', 'rates', 'input', 'report']
 /** The labels of each request and its successful reply. */
@@ -73,7 +74,7 @@ function describeProgram(lesson: Lesson): void {
       .records('environmentCleared')
       .find(({ index, host }) => index > record.index && host === record.host)
     for (const [part, label] of Object.entries({
-      names: 'Names',
+      names: 'Name server',
       terminal: 'Terminal',
       files: 'Input',
       user: 'User ID',
@@ -122,5 +123,6 @@ export function describeLesson(lesson: Lesson): void {
     if (woken) lesson.span(woken, states.at(-1), owner, 'owner computes')
   }
   describeProgram(lesson)
+  describeServers(lesson, ownerOf)
   nameMessages(lesson, ownerOf)
 }

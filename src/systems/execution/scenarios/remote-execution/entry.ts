@@ -21,10 +21,14 @@ export const entry: LibraryEntry = {
     'rexec',
   ],
   moment: {
-    step: 'stranger',
-    parameters: { leftBehind: 'names' },
-    says: 'The name resolves without an error, but to another user’s file.',
+    step: 'shown',
+    says: 'The program runs on G2, but uses its user’s name server, files and terminal.',
   },
+  code: [
+    'execution/model/command.ts',
+    'execution/model/execution-manager.ts',
+    'execution/model/guest-program.ts',
+  ],
   thumbnail: [
     machine(60, 56, 64, 58),
     machine(210, 56, 64, 58),

@@ -1,194 +1,100 @@
-import {
-  answer,
-  defaultsOf,
-  is,
-  isNot,
-  type Lesson,
-  outcome,
-  step,
-} from '../../../../document/shorthand.ts'
-import { parameters } from './parameters.ts'
+import { answer, is, isNot, type Lesson, outcome, step } from '../../../../document/shorthand.ts'
 
-/** The explanations describe the default workload, so the questions fix it. */
-const DEFAULTS = defaultsOf(parameters)
+const BEGUN = { kind: 'programBegun' }
+const FIRST_LINE = { kind: 'lineWritten' }
+const ENDED = { kind: 'change:text', entity: 'U.shell/outcome' }
+const DONE = { occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'done' } } }
+const REMOTE = isNot('place', 'here')
+const SERVERS = { figures: ['servers'], show: { cards: false } }
+const MACHINES = ['U', 'G2', 'F']
+const PASS_EVERYTHING = { label: 'Pass the whole environment', set: { leftBehind: 'nothing' } }
+const RUN_LOCALLY = { label: 'Run the program on U', set: { place: 'here' } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'complete', title: 'With U’s name server', overrides: { place: 'named' } },
+    {
+      id: 'no-terminal',
+      title: 'Without U’s terminal',
+      overrides: { place: 'named', leftBehind: 'terminal' },
+    },
+    {
+      id: 'no-names',
+      title: 'Without U’s name server',
+      overrides: { place: 'named', leftBehind: 'names' },
+    },
+    { id: 'crash', title: 'G2 crashes', overrides: { place: 'named', happens: 'guest-dies' } },
+  ],
   story: [
-    step('command', 'Transparent remote execution', {
-      at: { ms: 0 },
-      text: 'The user at U wants to run the program **report**, and the hosts G1 to G3 are idle.\n\nWherever it runs, it should use the same files on F and print on U’s screen. This is **network transparency**.',
-      highlight: ['U', 'G*'],
+    step('command', 'The output appears on the wrong screen', {
+      run: 'no-terminal',
+      at: FIRST_LINE,
+      text: 'The user at U runs the program **report** on the idle host G2. It multiplies numbers by the rate in the user’s file “rates”.\n\nNothing told the program which terminal to use, so it uses its host’s. The user sees nothing.',
+      ...SERVERS,
+      highlight: ['PRINT'],
+      suggestions: [PASS_EVERYTHING, RUN_LOCALLY],
     }),
-    step('chosen', 'Finding an idle host', {
-      at: { kind: 'hostChosen' },
-      when: [is('place', 'any')],
-      text: '“@ *” means any idle host. The shell multicasts a QUERY and takes the first OFFER.',
-      highlight: ['QUERY', 'OFFER'],
-      look: ['*'],
+    step('room', 'The environment travels with the request', {
+      run: 'complete',
+      from: { kind: 'sendOpen', entity: 'U.shell/send2' },
+      at: { kind: 'sendClose', entity: 'U.shell/send2' },
+      text: 'EXEC carries the **execution environment**: the user’s name server, terminal, open input file and user ID. For any part that is missing, G2 substitutes its own.\n\nG2 creates a process and loads the code from the file server F.',
+      show: { machines: MACHINES, messages: ['EXEC*', 'create process', 'LOAD', 'CODE*'] },
+      highlight: ['EXEC*', 'U’s'],
     }),
-    step('room', 'The shell sends the environment', {
-      at: { kind: 'environmentMade' },
-      when: [isNot('place', 'here')],
-      text: 'EXEC asks the host to create a process. The request carries the **execution environment**: what the program inherits from its user.',
-      highlight: ['EXEC*', 'create process'],
-      look: ['*'],
+    step('shown', 'The program uses its user’s servers', {
+      run: 'complete',
+      at: FIRST_LINE,
+      text: 'The program asks U’s name server which file “rates” means, reads that file on F, and prints on U’s terminal.\n\nAll I/O is message passing, so the same program runs on any host. This is **network transparency**.',
+      ...SERVERS,
+      highlight: ['LOOKUP', 'PRINT'],
     }),
-    step('loaded', 'The code comes from the file server', {
-      at: { kind: 'programLoaded' },
-      text: 'The host loads {switch:programKB} of code from F in {metric:loadMs}. The workstations have no disks, so loading takes as long on any of them.',
-      highlight: ['LOAD', 'CODE*'],
-      look: ['*'],
-    }),
-    step('begins', 'What the environment contains', {
-      at: { kind: 'programBegun' },
-      text: 'It says who resolves file **names**, which **terminal** to print on, which open file is the **input**, and the **user ID**.\n\nFor anything missing, the host substitutes its own.',
-      highlight: ['Names', 'Terminal', 'Input', 'User ID'],
-      look: ['*'],
-    }),
-    step('at-home', 'Names are resolved at U', {
-      at: { kind: 'sendClose', entity: 'G*.report/send3' },
-      when: [is('leftBehind', 'nothing'), isNot('place', 'here')],
-      text: 'Every user has a file called “rates”. The program sends its LOOKUP to U, so the name means the same file as it does there.',
-      highlight: ['LOOKUP rates', 'U’s rates'],
-      look: ['*'],
-    }),
-    step('shown', 'Output goes to the user’s screen', {
-      at: { kind: 'change:text', entity: 'U.screen/screen' },
-      when: [is('leftBehind', 'nothing'), isNot('place', 'here')],
-      text: 'The program reads a number from F, multiplies it by the rate, and sends the result to U. All I/O is message passing, so the program needs no changes to run remotely.',
-      highlight: ['READ', 'PRINT', 'U: Screen'],
-      look: ['*'],
-    }),
-    step('own-machine', 'Locally, the defaults are right', {
-      at: { kind: 'change:text', entity: 'U.screen/screen' },
-      when: [is('place', 'here')],
-      text: 'On U the host’s defaults are the user’s own, so an incomplete environment goes unnoticed.',
-      highlight: ['U'],
-      look: ['*'],
-    }),
-    step('stranger', 'The name resolves to the wrong file', {
-      at: { kind: 'nameResolved', entity: 'G*.own-names' },
-      when: [is('leftBehind', 'names'), isNot('place', 'here')],
-      text: 'Without its user’s naming context, the program asks the local host. That host’s owner also has a file “rates”, so there is **no error**, only a wrong result.',
-      highlight: ['Names', '*’s rates'],
-      look: ['*'],
-    }),
-    step('other-screen', 'Output appears on the wrong screen', {
-      at: { kind: 'change:text', entity: 'G*.own-screen/screen' },
-      when: [is('leftBehind', 'terminal'), isNot('place', 'here')],
-      text: 'The program prints on its host’s terminal. Its user sees nothing.',
-      highlight: ['Screen'],
-      look: ['*'],
-    }),
-    step('other-input', 'The program reads the wrong input', {
-      at: { kind: 'lineRead', nth: 2 },
-      when: [is('leftBehind', 'files'), isNot('place', 'here')],
-      text: 'Without its user’s file handle, it reads the input of the host’s owner.',
-      highlight: ['Input', 'READ'],
-      look: ['*'],
-    }),
-    step('refused', 'Permission denied', {
-      at: { kind: 'programExited', where: { status: 'notAllowed' } },
-      when: [is('leftBehind', 'user'), isNot('place', 'here')],
-      text: 'The program runs as the host’s owner, who may not open the file. At least this failure is visible.',
-      highlight: ['User ID', 'ERROR'],
-      look: ['*'],
-    }),
-    step('told', 'The remote host crashes', {
-      at: { kind: 'change:text', entity: 'U.shell/outcome', where: { after: 'no answer' } },
-      when: [is('happens', 'guest-dies'), isNot('place', 'here')],
-      text: 'The shell’s request times out. Any output already written stays, and nothing is restarted.',
-      highlight: ['G2', 'no answer'],
-      look: ['*'],
-    }),
-    step('interrupted', 'Interrupts follow the program', {
-      at: { kind: 'change:text', entity: 'U.shell/outcome', where: { after: 'interrupted' } },
-      when: [is('happens', 'interrupt')],
-      text: 'The user pressed the interrupt key. U’s terminal knows where the program runs and asks that host to kill it.',
-      highlight: ['interrupted'],
-      look: ['*'],
-    }),
-    step('owner', 'The owners return', {
-      at: { kind: 'processDestroyed', entity: 'G2.owner', where: { reason: 'exit' } },
-      when: [is('happens', 'owner-returns')],
-      text: 'The owners compute for 200 ms. A guest stays on its host, at a priority **{switch:guests}**.',
-      highlight: ['owner computes'],
-      look: ['*'],
-    }),
-    step('cleared', 'The host cleans up', {
-      at: { kind: 'change:text', entity: 'U.shell/outcome', where: { after: 'done' } },
-      when: [
-        is('leftBehind', 'nothing'),
-        isNot('place', 'here'),
-        is('afterwards', 'cleared'),
-        isNot('happens', 'guest-dies'),
-        isNot('happens', 'interrupt'),
-      ],
-      text: 'The program has written its output and exits. The host frees its memory and reports the exit to the waiting shell.',
-      highlight: ['free memory', 'EXITED', 'F: Output'],
-      look: ['*'],
-    }),
-    step('ask-names', 'What if the environment is incomplete?', {
-      at: { kind: 'runEnd' },
-      text: 'Every user has a file called “rates”.',
-      highlight: ['U'],
+    step('ask-names', 'What if the name server is left out?', {
+      at: BEGUN,
+      text: 'This time the environment does not include U’s name server.',
+      ...SERVERS,
+      highlight: ['report'],
+      suggestions: [RUN_LOCALLY, PASS_EVERYTHING],
       ask: 'names',
     }),
     step('end', 'What if the remote host crashes?', {
-      at: { kind: 'runEnd' },
-      text: 'The shell is blocked in WAIT, which its kernel retransmits to check that the host is alive.',
-      highlight: ['G2'],
+      from: { kind: 'sendOpen', entity: 'U.shell/send3' },
+      at: { kind: 'lineWritten', nth: 2 },
+      text: 'The shell has sent WAIT for the program’s exit. The program has printed two of its four lines and written them to F.',
+      show: { machines: MACHINES, messages: ['WAIT', 'PRINT', 'WRITE'] },
+      highlight: ['WAIT', 'F: Output'],
+      suggestions: [{ label: 'Interrupt the program instead', set: { happens: 'interrupt' } }],
       ask: 'crash',
     }),
   ],
   predictions: [
     {
       id: 'names',
-      question:
-        'The program runs on G2 without U’s naming context, and opens “rates”. What happens?',
-      overrides: { ...DEFAULTS, place: 'named', leftBehind: 'names' },
-      premise: [is('leftBehind', 'names'), { occurs: { kind: 'programBegun', entity: 'G2.*' } }],
-      reveal: {
-        from: { kind: 'programBegun' },
-        to: { kind: 'change:text', entity: 'U.screen/screen' },
-        highlight: ['Names', 'G2’s rates', 'U: Screen'],
-      },
+      question: 'The program now opens “rates”. What happens?',
+      run: 'no-names',
+      reveal: { to: FIRST_LINE, highlight: ['LOOKUP', 'G2’s rates', '12 × *'] },
       metric: 'outcomeState',
       choices: [
-        answer('It works as before', '=', 'done, 4 lines'),
-        answer('It fails with an error', '=', 'not allowed, 0 lines'),
-        answer('It silently uses the wrong file', '=', 'done, as a stranger, 4 lines'),
+        answer('It reads U’s file, as before', '=', 'done, 4 lines'),
+        answer('It stops with an error', '=', 'not allowed, 0 lines'),
+        answer('It reads another user’s file', '=', 'done, as a stranger, 4 lines'),
       ],
       because:
-        'G2 resolves the name to its own user’s file. The program reports no error, but multiplies by 8 instead of 3.',
+        'The program falls back on G2’s name server, for which “rates” means the file of G2’s owner. It reports no error, but multiplies by 8 instead of 3, and writes to that owner’s output file.',
     },
     {
       id: 'crash',
-      question: 'G2 crashes after the program has written two of its four lines. What happens?',
-      overrides: { ...DEFAULTS, place: 'named', happens: 'guest-dies' },
-      premise: [
-        {
-          occurs: {
-            kind: 'crash',
-            entity: 'G2',
-            after: { kind: 'lineWritten', where: { lines: 2 } },
-          },
-        },
-        { never: { kind: 'lineWritten', where: { lines: 3 } } },
-      ],
-      reveal: {
-        from: { kind: 'programBegun' },
-        to: { kind: 'change:text', entity: 'U.shell/outcome' },
-        highlight: ['G2', 'no answer', 'F: Output'],
-      },
+      question: 'G2 now crashes. What does the user find?',
+      run: 'crash',
+      reveal: { to: ENDED, highlight: ['no answer', 'F: Output'] },
       metric: 'outcomeState',
       choices: [
-        answer('The shell waits forever', '=', 'waiting, 2 lines'),
-        answer('The shell times out; two lines remain', '=', 'no answer, 2 lines'),
-        answer('The shell times out; the output is empty', '=', 'no answer, 0 lines'),
+        answer('An error, and half of the output', '=', 'no answer, 2 lines'),
+        answer('An error, and no output on F', '=', 'no answer, 0 lines'),
+        answer('A shell that waits forever', '=', 'waiting, 2 lines'),
       ],
       because:
-        'WAIT gets no response, so the shell reports an error. The partial output stays on F. Transparency ends at a **partial failure**.',
+        'U’s kernel retransmits WAIT, gets no response and gives up. Nothing undoes the two lines on F. Transparency ends at such a **partial failure**: the program has died, but its user’s machine has not.',
     },
   ],
   invariants: ['user-context', 'nothing-left', 'commands-finish'],
@@ -200,11 +106,45 @@ export const lesson: Lesson = {
       at: { kind: 'lineWritten' },
     },
     { label: 'Crash F during loading', action: 'crash', target: 'F', at: { ms: 200 } },
-    { label: 'Omit the terminal', set: { leftBehind: 'terminal', place: 'any' } },
+    { label: 'Leave out the user ID', set: { leftBehind: 'user' } },
   ],
   outcomes: [
+    outcome('Locally, the defaults are right', {
+      when: [DONE, is('place', 'here')],
+      text: 'On U the host’s servers are the user’s own, so an incomplete environment would go unnoticed.',
+    }),
+    outcome('The name resolves to the wrong file', {
+      when: [DONE, REMOTE, is('leftBehind', 'names')],
+      text: 'The program asks its host’s name server. That host’s owner also has a file “rates”, so there is no error, only a wrong result.',
+    }),
+    outcome('The output appears on the wrong screen', {
+      when: [DONE, REMOTE, is('leftBehind', 'terminal')],
+      text: 'The program prints on its host’s terminal, and its user sees nothing.',
+    }),
+    outcome('The program reads the wrong input', {
+      when: [DONE, REMOTE, is('leftBehind', 'files')],
+      text: 'Without its user’s open file, it reads the input of the host’s owner.',
+    }),
+    outcome('Permission is denied', {
+      when: [
+        is('leftBehind', 'user'),
+        { occurs: { kind: 'programExited', where: { status: 'notAllowed' } } },
+      ],
+      text: 'The program runs as the host’s owner, who may not open the user’s file. At least this failure is visible.',
+    }),
+    outcome('The interrupt follows the program', {
+      when: [
+        { occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'interrupted' } } },
+      ],
+      text: 'U’s terminal knows where the program runs, and asks that host to kill it.',
+    }),
+    outcome('The owners return', {
+      when: [DONE, REMOTE, is('happens', 'owner-returns')],
+      text: 'The owners compute for 200 ms. The guest program stays on its host, at a priority {switch:guests}.',
+      lesson: 'process-migration',
+    }),
     outcome('The command completes', {
-      when: [{ occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'done' } } }],
+      when: [DONE],
       text: 'The program exited normally, and the shell received its exit status.',
     }),
     outcome('The program became an orphan', {
@@ -237,10 +177,15 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'A program must take its environment along',
+    picture: 'shown',
+    sources:
+      'The design follows Theimer, Lantz and Cheriton, “Preemptable Remote Execution Facilities for the V-System” (1985). The time to create and destroy a process is set to the paper’s figure.',
     text: 'A program behaves the same on any host if its environment goes with it and all I/O uses messages. It then depends on several machines, and any of them can fail.',
     today:
       'Remote build execution, batch systems such as HTCondor, and containers that carry their environment.',
-    omits: 'Authentication, arguments and environment variables. The program is invented.',
+    omits:
+      'The model has no authentication, arguments or environment variables. The program is invented.',
     next: 'process-migration',
   },
 }

@@ -59,13 +59,13 @@ describe('an incomplete environment', () => {
   )
 })
 
-test('the story selects the name server that answered wrongly', () => {
-  const step = remoteExecution.story.find(({ id }) => id === 'stranger')
+test('a step can select the name server that answered wrongly', () => {
+  const step = { at: { kind: 'nameResolved', entity: 'G*.own-names' }, look: ['*'] }
   const seeds = [1, 2, 3, 4, 5, 6].map((seed) => {
     const { trace } = run({ leftBehind: 'names' }, { seed })
     const [made] = records(trace, Kind.environmentMade)
     const host = trace.nameOf(trace.parentOf(trace.entity(made as number)))
-    expect(step && lookedAt(trace, step)).toBe(`${host}.own-names`)
+    expect(lookedAt(trace, step)).toBe(`${host}.own-names`)
     return host
   })
   expect(new Set(seeds).size).toBeGreaterThan(1)
