@@ -1,5 +1,6 @@
 /** Parallel make in the Lesson view: the dependency graph, the schedule and its lower bounds. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/numbers.ts'
@@ -8,6 +9,14 @@ import { type GraphJob, jobGraph } from './make-graph.ts'
 import { madeName, makeIndex } from './make-index.ts'
 
 const NODES_PER_COLUMN = 6
+const WORKER_RECORDS = [
+  'jobOpen',
+  'inputRead',
+  'jobClose',
+  'processDestroyed',
+  'crash',
+  'reboot',
+] as const
 const baseName = (path: string): string => path.replace(/.*\/(?=.)/, '')
 
 /** Jobs with the same neighbours share a node; a crowded column keeps only its critical job apart. */
@@ -60,29 +69,62 @@ function describeGraph(lesson: Lesson): void {
   }))
 }
 
+/** By record index: the starts of the jobs that read files, and their last reads, after which they compute. */
+function readsOfJobs(lesson: Lesson): { reading: Set<number>; reads: Set<number> } {
+  const current = new Map<number, number>()
+  const lastRead = new Map<number, number>()
+  for (const { type, entity, index } of lesson.records('jobOpen', 'inputRead'))
+    if (type === 'jobOpen') current.set(lesson.trace.parentOf(entity), index)
+    else lastRead.set(current.get(entity) ?? -1, index)
+  return { reading: new Set(lastRead.keys()), reads: new Set(lastRead.values()) }
+}
+
+/** The build time counts from the first job, so the chart does too. */
+function describeSchedule(lesson: Lesson, schedule: Schedule): void {
+  const origin = lesson.records('jobOpen')[0]?.time ?? 0
+  const source = schedule.figure(
+    'Jobs on each worker (dark: critical path; grey: reading files)',
+    300,
+  )
+  lesson.figure('schedule', (now) => {
+    const chart = source(now)
+    return chart.type === 'gantt' && now.time > origin
+      ? { ...chart, origin, from: Math.max(origin, chart.from) }
+      : chart
+  })
+}
+
 function describeWorkers(lesson: Lesson, hosts: readonly string[]): Loads {
   const loads: Loads = new Map(hosts.map((host) => [host, []]))
   const schedule = new Schedule(hosts)
+  const { reads, reading } = readsOfJobs(lesson)
+  const critical = new Set(
+    jobGraph(lesson.trace)
+      .jobs.filter((job) => job.critical)
+      .map((job) => baseName(job.name)),
+  )
+  const toneOf = (name: string): Tone => (critical.has(name) ? 'strong' : 'request')
   const slots = new Map(
     hosts.map((host) => [host, [] as ({ worker: number; name: string } | null)[]]),
   )
-  for (const record of lesson.records(
-    'jobOpen',
-    'jobClose',
-    'processDestroyed',
-    'crash',
-    'reboot',
-  )) {
+  for (const record of lesson.records(...WORKER_RECORDS)) {
     const { type, host, entity, index } = record
     const jobs = slots.get(host)
     if (!jobs) continue
     const rowOf = (slot: number): string => (slot === 0 ? host : `${host} slot ${slot + 1}`)
+    if (type === 'inputRead') {
+      const slot = jobs.findIndex((job) => job?.worker === entity)
+      const name = jobs[slot]?.name
+      if (name && reads.has(index)) schedule.begin(record, rowOf(slot), name, toneOf(name))
+      continue
+    }
     const worker = type === 'processDestroyed' ? entity : lesson.trace.parentOf(entity)
     if (type === 'jobOpen') {
       const slot = [...jobs, null].indexOf(null)
       const name = baseName(record.label)
       jobs[slot] = { worker, name }
-      schedule.begin(record, rowOf(slot), name)
+      if (reading.has(index)) schedule.begin(record, rowOf(slot), '', 'muted')
+      else schedule.begin(record, rowOf(slot), name, toneOf(name))
       lesson.span(record, lesson.trace.closeOf(index), host, name)
     } else if (type === 'crash' || type === 'reboot') {
       for (const slot of [0, ...jobs.splice(0).keys()]) schedule.end(record, rowOf(slot))
@@ -103,7 +145,7 @@ function describeWorkers(lesson: Lesson, hosts: readonly string[]): Loads {
         names.length > 0 ? 'strong' : 'plain',
       )
   }
-  lesson.figure('schedule', schedule.figure('Jobs on each processor', 150))
+  describeSchedule(lesson, schedule)
   return loads
 }
 

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { defaultInputs } from '../../../runner/run.ts'
 import { decodeLink, encodeLink } from '../../../share/link.ts'
 import { USUAL_VIEW } from '../../../share/state.ts'
+import { slidesOf } from '../../../testing/library/slides.ts'
 import { trial } from '../../../testing/trial.ts'
 import { parallelMake } from '../scenarios/parallel-make/document.ts'
 import { makefileOf, withMakefile } from './own-makefile.ts'
@@ -23,6 +24,11 @@ describe('a makefile of one’s own', () => {
   })
   test('has no step that waits for more jobs than it has', () => {
     expect(own().story.find(({ id }) => id === 'made').at).toEqual({ kind: 'jobOpen', nth: 3 })
+  })
+  test('has a story about its own build only', async () => {
+    const slides = await slidesOf(own())
+    expect(slides.map(({ name }) => name)).toEqual(['graph', 'made', 'end', 'takeaway'])
+    for (const { text } of slides) expect(text).not.toMatch(/big\.o|[{}]/)
   })
   test('is carried by the link, and can be written over', () => {
     const document = own()

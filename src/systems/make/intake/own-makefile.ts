@@ -24,20 +24,7 @@ const PARAMETERS = [
   'pollSeconds',
   'answers',
 ]
-const STORY_STEPS = [
-  'graph',
-  'critical',
-  'given',
-  'named',
-  'shared',
-  'together',
-  'made',
-  'link',
-  'end-believed',
-  'end',
-  'due',
-  'up-to-date',
-]
+const WHOLE_SCHEDULE = { at: { kind: 'runEnd' }, figures: ['schedule'] }
 /** A document keeps each line as a text, and may not have many more parts. */
 const LINES_MAX = 40_000
 /** A recipe's time, ms, as the makefile may name it and the scenario's parameter turns it. */
@@ -118,7 +105,7 @@ export function givenBy(
 
 function written(base: ScenarioDocument, text: string, graph: MakeGraph): ScenarioDocument {
   const files = graph.files.length
-  const { pair: _, promisedWhen: __, figures: ___, ...rest } = base
+  const { pair: _, promisedWhen: __, figures: ___, runs: ____, takeaway, ...rest } = base
   return {
     ...rest,
     id: 'own-makefile',
@@ -144,25 +131,26 @@ function written(base: ScenarioDocument, text: string, graph: MakeGraph): Scenar
       x: { ...x, values: x.values.filter((value) => Number(value) <= PROCESSORS_MAX) },
     })),
     story: base.story
-      .filter(({ id }) => STORY_STEPS.includes(id))
+      .filter(({ run, ask }) => !run && !ask)
       .map((step) => fitted(plain(step), graph)),
     predictions: [],
+    outcomes: (base.outcomes ?? []).filter(({ when }) =>
+      when.every((fact) => !('switch' in fact) || PARAMETERS.includes(fact.switch)),
+    ),
+    ...(takeaway && { takeaway: { ...takeaway, picture: WHOLE_SCHEDULE } }),
     suggestions: (base.suggestions ?? []).filter(
       (each) => !('set' in each) || Object.keys(each.set).every((key) => PARAMETERS.includes(key)),
     ),
   }
 }
 
-/** A step that waits for the nth job or read must also occur in a small build. */
-function fitted(step: StoryStep, { order, files }: MakeGraph): StoryStep {
-  if (step.id === 'made')
-    return { ...step, at: { kind: 'jobOpen', nth: Math.min(12, order.length) } }
-  if (step.id !== 'together') return step
-  const reads = files.reduce((sum, file) => sum + file.reads.length, 0)
-  return { ...step, at: { kind: 'inputRead', nth: Math.min(4, reads || 1) } }
+/** A step that waits for the nth job must also occur in a small build. */
+function fitted(step: StoryStep, { order }: MakeGraph): StoryStep {
+  if (step.id !== 'made') return step
+  return { ...step, at: { kind: 'jobOpen', nth: Math.min(12, order.length) } }
 }
 
-function plain({ when = [], ask: _, ...step }: StoryStep): StoryStep {
+function plain({ when = [], ...step }: StoryStep): StoryStep {
   const kept = when.filter(({ switch: key }) => PARAMETERS.includes(key))
   return kept.length > 0 ? { ...step, when: kept } : step
 }

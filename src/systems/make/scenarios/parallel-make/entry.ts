@@ -33,6 +33,7 @@ export const entry: LibraryEntry = {
     step: 'biggest-last',
     says: 'Three processors are idle while the link waits for one long job.',
   },
+  code: ['make/model/make-master.ts', 'make/model/builder.ts', 'make/model/order.ts'],
   thumbnail: [
     ...lane('kern', 20, [
       [24, 28],

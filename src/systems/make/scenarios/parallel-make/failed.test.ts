@@ -53,10 +53,10 @@ describe.each(['asks', 'run-server'])('permanent file server crash: %s', (placem
     expect(told(t, Kind.makeEnded)).toEqual([])
     expect(t.summary.metrics).toMatchObject({ makespanSeconds: null, programState: null })
   })
-  test('the story omits the link step', () => {
+  test('the story omits the steps about a finished build', () => {
     const cursors = stepCursors(trace, parallelMake.story)
     const told = parallelMake.story.filter((_, i) => cursors[i]).map(({ id }) => id)
-    expect(told).not.toEqual(expect.arrayContaining(['link']))
+    expect(told).not.toEqual(expect.arrayContaining(['end']))
     expect(told).not.toEqual(expect.arrayContaining(['biggest-last']))
   })
   test('the graph and descriptions show the failure', () => {

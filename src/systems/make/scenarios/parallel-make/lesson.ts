@@ -1,212 +1,130 @@
 import {
   answer,
   answerBetween,
-  atLeast,
-  defaultsOf,
   is,
-  isNot,
   type Lesson,
   metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
-import { parameters } from './parameters.ts'
 
-/** The explanations describe the default workload, so the questions fix it. */
-const DEFAULTS = defaultsOf(parameters)
+const BUILT = { kind: 'makeEnded' }
+const SCHEDULE = { figures: ['schedule'], show: { cards: false } }
+const CRITICAL_FIRST = {
+  label: 'Schedule the critical path first',
+  set: { order: 'longest-first' },
+}
+const ENDED = { occurs: BUILT }
 
+/** A user's own makefile keeps the steps on the main run, so those must suit any makefile. */
 export const lesson: Lesson = {
+  runs: [
+    { id: 'as-given', title: 'Four workers, in the makefile’s order' },
+    {
+      id: 'critical-first',
+      title: 'Four workers, critical path first',
+      overrides: { order: 'longest-first' },
+    },
+    { id: 'many', title: '24 workers', overrides: { processors: 24 } },
+    {
+      id: 'crash',
+      title: 'P2 crashes',
+      interventions: [{ time: 9.9e9, action: 'crash', target: 'P2' }],
+    },
+  ],
   story: [
-    step('graph', 'Parallel make', {
-      at: { ms: 0 },
-      text: 'A makefile defines a **dependency graph** of jobs. The master M can give independent jobs to different workers. How much faster is the build?\n\nThe job times are invented, not measured.',
-      figure: 'dependencies',
-      highlight: ['M', 'Workers'],
-    }),
-    step('critical', 'The critical path', {
+    step('graph', 'A makefile is a graph of jobs', {
       at: { kind: 'makeBegun' },
-      text: 'A job is **ready** once its prerequisites are built.\n\nThe longest chain of dependent jobs is the **critical path**, drawn dark: {metric:criticalPathSeconds} out of {metric:workSeconds} of work. It cannot run in parallel.',
-      figure: 'dependencies',
-      highlight: ['M: Ready'],
-      look: ['*'],
-    }),
-    step('given', 'Idle workers ask for jobs', {
-      at: { kind: 'inputRead' },
-      when: [is('placement', 'asks')],
-      text: 'Each worker sends GET JOB, and M replies with a ready job. This **self-scheduling** needs no load information: a worker that asks is idle.',
-      figure: 'sequence',
-      highlight: ['GET JOB', 'BUILD *'],
-      look: ['*'],
-    }),
-    step('named', 'The run server places each job', {
-      at: { kind: 'jobTaken' },
-      when: [is('placement', 'run-server')],
-      text: 'M runs up to {switch:virtualProcessors} jobs at once, one per **virtual processor**. For each, the run server R picks a host from its load table. Its own placements are {switch:placements}.',
-      figure: 'sequence',
-      highlight: ['USE *', 'BUILD *'],
-      look: ['*'],
-    }),
-    step('together', 'All workers share one file server', {
-      at: { kind: 'inputRead', nth: 4 },
-      text: 'Each worker reads its input files from F. F has one disk, so simultaneous reads **queue**, however many workers there are.',
-      figure: 'sequence',
-      highlight: ['F: Reading', 'file *'],
-      look: ['*'],
-    }),
-    step('shared', 'Two jobs share one host', {
-      at: { kind: 'jobTaken', where: { jobs: 2 } },
-      when: [is('placement', 'run-server')],
-      text: 'R learns that a job has finished only when it polls. For {metric:idleWhileSharedPercent} of this build, one host has several jobs while another is idle.',
-      figure: 'load-table',
-      highlight: ['Estimate'],
-      look: ['*'],
-    }),
-    step('stale', 'A missing dependency is a race', {
-      at: { kind: 'violation', entity: 'prerequisites-first' },
-      when: [is('graph', 'missing')],
-      text: 'The makefile omits a dependency, so a job reads a generated file **before it is built**. It gets the old contents, with no error.',
-      highlight: ['Workers'],
+      text: 'A job is **ready** once its prerequisites are built, and ready jobs can run in parallel.\n\nThe longest chain of dependent jobs is the **critical path**, drawn dark. It takes {metric:criticalPathSeconds} of the {metric:workSeconds} of work.',
+      figures: ['dependencies'],
+      show: { cards: false },
     }),
     step('made', 'Workers stay busy while jobs are ready', {
       at: { kind: 'jobOpen', nth: 12 },
-      when: [is('placement', 'asks')],
-      text: 'A worker that finishes a job gets the next ready one at once. Long and short jobs even out without any planning.',
-      highlight: ['Workers', 'M: Ready'],
-      look: ['*'],
+      text: 'The master M gives each worker a ready job, and another as soon as that one is done.\n\nEach job first reads its inputs from the file server F, drawn grey, and then computes.',
+      figures: ['schedule'],
+      highlight: ['M: Ready'],
     }),
     step('biggest-last', 'A straggler holds up the build', {
-      at: { kind: 'change:value', entity: 'M.master/jobs*', where: { after: 2 } },
-      when: [
-        is('program', 'lesson'),
-        is('order', 'as-given'),
-        is('placement', 'asks'),
-        atLeast('processors', 2),
-        atLeast('biggestFactor', 2),
-      ],
-      text: 'big.o comes last in the makefile and is the longest job. No job is ready, because the final link needs big.o. The other workers are **idle**.',
-      highlight: ['big.o', 'idle'],
-      look: ['*'],
-    }),
-    step('biggest-first', 'Critical path first', {
-      at: { kind: 'jobDone', nth: 6 },
-      when: [is('program', 'lesson'), is('order', 'longest-first')],
-      text: 'M starts the job with the longest remaining chain first, so short jobs can run alongside it.',
+      run: 'as-given',
+      at: { kind: 'change:value', entity: 'M.master/jobs*', where: { after: 1 } },
+      text: 'big.o is the longest job, but it comes last in the makefile. The final link needs it, so no other job is ready.\n\nThree workers stand idle while they wait for this **straggler**.',
+      ...SCHEDULE,
       highlight: ['big.o'],
-      look: ['*'],
     }),
-    step('link', 'Idle workers limit the speedup', {
-      at: { kind: 'makeEnded' },
-      when: [is('answers', 'when-done')],
-      text: 'The gaps in the chart are idle workers: {metric:processorsIdlePercent} of the pool’s time.\n\nSome jobs, such as the final link, must run alone. But waiting for a long job that started late is a **scheduling loss**, which a better order avoids.',
-      highlight: ['Workers'],
-      look: ['*'],
-    }),
-    step('end-believed', 'M finishes too early', {
-      at: { kind: 'makeEnded' },
-      when: [is('placement', 'run-server'), is('answers', 'when-begun')],
-      text: 'In this faulty variant a host replies when it starts a job. M believes that the build is complete, and jobs read **outdated files**.',
-      highlight: ['M', 'Workers'],
-      look: ['*'],
+    step('biggest-first', 'Start the critical path first', {
+      run: 'as-given',
+      at: BUILT,
+      text: 'If M starts big.o first, the short jobs run beside it. The same workers finish in **{metric:makespanSeconds@critical-first}** instead of {metric:makespanSeconds@as-given}.\n\nMost of the idle time came from the order. Only the final link must run alone.',
+      ...SCHEDULE,
+      highlight: ['big.o'],
+      compare: { run: 'critical-first', at: BUILT, highlight: ['big.o'], place: 'below' },
     }),
     step('end', 'Two lower bounds', {
-      at: { kind: 'makeEnded' },
+      at: BUILT,
       when: [is('answers', 'when-done')],
-      text: 'From its first job, the build took **{metric:makespanSeconds}**. One processor would need at least the total work.\n\nNo schedule can beat the work divided by the processors, or the critical path. File I/O and the order of the jobs add to that.',
-      figure: 'bounds',
-      highlight: ['Build time'],
-      look: ['*'],
-    }),
-    step('due', 'An edit makes targets out of date', {
-      at: { kind: 'remakeBegun' },
-      when: [isNot('touched', 'nothing')],
-      text: 'M compares modification times. Targets that depend on the edited file must be rebuilt: {metric:jobsMadeAgain} of them.',
-      highlight: ['M'],
-      look: ['*'],
-    }),
-    step('up-to-date', 'An incremental build', {
-      at: { kind: 'remakeEnded' },
-      when: [isNot('touched', 'nothing')],
-      text: 'The rebuild took {metric:remakeSeconds}, and the full build {metric:makespanSeconds}.',
-      highlight: ['M'],
-      look: ['*'],
+      text: 'No schedule can beat the total work divided by the processors, and none can beat the critical path.\n\nThis build took **{metric:makespanSeconds}**, because file I/O and idle workers add to the larger bound.',
+      figures: ['bounds'],
+      show: { cards: false },
+      highlight: ['Work ÷ processors', 'Critical path'],
     }),
     step('ask-more', 'What if every job has a processor?', {
-      at: { kind: 'programRead', nth: -1 },
-      text: 'A job must still wait for its prerequisites.',
-      figure: 'dependencies',
+      at: { kind: 'makeBegun' },
+      text: 'The same makefile, with {metric:workSeconds} of work, is built by 24 workers.',
+      figures: ['dependencies'],
       highlight: ['Workers'],
-      look: ['*'],
+      suggestions: [{ label: 'Make big.o as short as the others', set: { biggestFactor: 1 } }],
       ask: 'unlimited',
     }),
     step('ask-crash', 'What if a worker crashes?', {
-      at: { kind: 'programRead', nth: -1 },
-      text: 'Finished files are on F, and M probes its busy workers.',
-      highlight: ['F: Built', 'Workers'],
-      look: ['*'],
+      at: { ms: 9890 },
+      text: 'P2 has written m7.o to F and is compiling m10.o.',
+      figures: ['schedule'],
+      highlight: ['P2'],
+      suggestions: [CRITICAL_FIRST],
       ask: 'crash',
     }),
   ],
   predictions: [
     {
       id: 'unlimited',
-      question:
-        'Our example has 72.5 s of work and a critical path of 13 s. How long does it take on 24 processors?',
-      overrides: { ...DEFAULTS, processors: 24 },
+      question: 'How long does the build take?',
+      run: 'many',
       unit: 's',
-      premise: [
-        metricIs('criticalPathSeconds', '=', 13),
-        metricIs('workSeconds', '>', 72),
-        metricIs('workSeconds', '<', 73),
-      ],
       reveal: {
-        from: { ms: 0 },
-        to: { kind: 'makeEnded' },
-        figure: 'bounds',
+        to: BUILT,
+        figures: ['bounds'],
+        show: { cards: false },
         highlight: ['Critical path', 'Build time'],
+        compare: { run: 'as-given', at: BUILT, highlight: ['Build time'], place: 'below' },
       },
       metric: 'makespanSeconds',
       choices: [
-        answer('About 3 s: the work divided by 24', '<', 13),
-        answerBetween('Somewhat more than 13 s', 13, 26),
-        answer('More than twice the critical path', '>', 26),
+        answer('Less than 6 s', '<', 6),
+        answerBetween('Between 6 and 12 s', 6, 12),
+        answer('More than 12 s', '>', 12),
       ],
       because:
-        'More workers cannot shorten the critical path: this is **Amdahl’s law**. The rest is file I/O, because all workers queue at F at the same time.',
+        'Six times as many workers still need {metric:makespanSeconds}. They cannot shorten the critical path, which is serial: this is **Amdahl’s law**. The rest is file I/O, because all workers queue at F.',
     },
     {
       id: 'crash',
-      question:
-        'P2, one of four workers, crashes during its second job and stays down. Which jobs run again?',
-      overrides: { ...DEFAULTS },
-      interventions: [{ time: 8000000000, action: 'crash', target: 'P2' }],
-      premise: [
-        {
-          occurs: {
-            kind: 'crash',
-            entity: 'P2',
-            after: { kind: 'jobOpen', entity: 'P2.builder/job2' },
-          },
-        },
-        { never: { kind: 'jobClose', entity: 'P2.builder/job2', where: { wasBuilt: true } } },
-      ],
-      reveal: {
-        from: { ms: 0 },
-        to: { kind: 'makeEnded' },
-        highlight: ['P2', 'm10.o', 'M: Requeued'],
-      },
+      question: 'P2 now crashes and stays down. Which jobs run again?',
+      run: 'crash',
+      reveal: { to: { ms: 21_500 }, highlight: ['m10.o', 'M: Requeued'] },
       metric: 'targetsRebuilt',
       choices: [
-        answer('None', '=', 0),
-        answer('Only the interrupted job', '=', 1),
-        answer('Both of P2’s jobs', '>', 1),
+        answer('Both m7.o and m10.o', '=', 2),
+        answer('Only m10.o', '=', 1),
+        answer('Neither of them', '=', 0),
       ],
       because:
-        'M’s probe times out, and it requeues the job for another worker. Compiling is **idempotent**, so the output is the same.',
+        'm7.o is safe on F. When M’s probe of P2 times out, M gives m10.o to another worker. Compiling is **idempotent**, so running a job again does no harm.',
     },
   ],
   invariants: ['prerequisites-first', 'same-output', 'make-finishes'],
   suggestions: [
-    { label: 'Schedule the critical path first', set: { order: 'longest-first' } },
+    CRITICAL_FIRST,
     { label: 'Crash the file server', action: 'crash', target: 'F', at: { kind: 'jobDone' } },
     { label: 'Omit a dependency', set: { graph: 'missing' } },
   ],
@@ -215,14 +133,38 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'makeFailed' } }],
       text: 'The file server, the run server or all workers stayed unavailable. After retrying, make reports a failure.',
     }),
+    outcome('M finishes too early', {
+      when: [ENDED, is('placement', 'run-server'), is('answers', 'when-begun')],
+      text: 'In this faulty variant a host replies when it starts a job. M takes the target as built, and later jobs may read outdated files.',
+    }),
+    outcome('A missing dependency is a race', {
+      when: [
+        is('graph', 'missing'),
+        { occurs: { kind: 'violation', entity: 'prerequisites-first' } },
+      ],
+      text: 'The makefile omits a dependency, so a job reads a generated file **before it is built**. It gets the old contents, and nobody reports an error.',
+    }),
     outcome('The build recovers', {
       when: [{ occurs: { kind: 'makeEnded' } }, metricIs('targetsRebuilt', '>', 0)],
-      text: 'M reassigned the work that it presumed lost. Jobs restarted: {metric:targetsRebuilt}. Build time: {metric:makespanSeconds}.',
+      text: 'M reassigned the work that it presumed lost, and the build took {metric:makespanSeconds}.',
       lesson: 'slow-or-dead',
+    }),
+    outcome('An edit needs only a partial build', {
+      when: [{ occurs: { kind: 'remakeEnded' } }],
+      text: 'M compares modification times and rebuilds only what depends on the edited file. That took {metric:remakeSeconds}, and the full build {metric:makespanSeconds}.',
+    }),
+    outcome('The run server places the jobs', {
+      when: [ENDED, is('placement', 'run-server')],
+      text: 'R learns that a job has finished only when it polls. For {metric:idleWhileSharedPercent} of this build, one host had several jobs while another was idle.',
+      lesson: 'processor-pool',
+    }),
+    outcome('The critical path starts first', {
+      when: [ENDED, is('order', 'longest-first')],
+      text: 'M starts the job with the longest remaining chain first, so that short jobs run beside it. The build took {metric:makespanSeconds}.',
     }),
     outcome('The build completes', {
       when: [{ occurs: { kind: 'makeEnded' } }],
-      text: 'No job ran twice. Build time: {metric:makespanSeconds}.',
+      text: 'The build took {metric:makespanSeconds}, and its critical path is {metric:criticalPathSeconds}. The workers were idle for {metric:processorsIdlePercent} of the time.',
     }),
     outcome('The master is a single point of failure', {
       when: [{ occurs: { kind: 'crash', entity: 'M' } }],
@@ -234,10 +176,14 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'Keep workers busy, and start the critical path first',
+    picture: { run: 'critical-first', at: BUILT, ...SCHEDULE },
+    sources:
+      'Parallel make on a processor pool follows Baalbergen’s work on Amoeba (1986). All job times are invented, so the speedups are illustrations. Times are counted from the first job, after make has read the makefile.',
     text: 'Speedup is limited by the number of processors, the critical path and any shared server. Idempotent jobs make recovery simple: run them again.',
     today: 'make -j, Bazel, and task scheduling in MapReduce and Spark.',
     omits:
-      'Real compilers: the workload is invented, so its speedups are illustrations. Failure timeouts are scaled down for teaching: 6 to 20 s, where Amoeba waited 220 s.',
+      'The model runs no real compiler. Failure timeouts are scaled down for teaching: 6 to 20 s, where Amoeba waited 220 s.',
     next: 'processor-pool',
   },
 }

@@ -3,11 +3,15 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message', fromMs: 2300 },
   otherAnswers: [
-    { prediction: 'unlimited', parameters: { ioMsPerCompile: 1980 }, answer: /^More/ },
+    {
+      prediction: 'unlimited',
+      parameters: { cpuMsPerCompile: 200, ioMsPerCompile: 60 },
+      answer: /^Less/,
+    },
     {
       prediction: 'crash',
       parameters: { files: 4, cpuMsPerCompile: 200, biggestFactor: 1, ioMsPerCompile: 60 },
-      answer: /^None/,
+      answer: /^Neither/,
     },
   ],
   outage: [
