@@ -3,6 +3,7 @@ import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.
 import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { describeRunServer, hostsOf, type Loads } from './load-table.ts'
+import { describeQueues } from './queues-figure.ts'
 
 interface Sample {
   readonly index: number
@@ -97,10 +98,27 @@ function plotWaiting(lesson: Lesson, all: readonly Sample[]): void {
       x: { label: 'Time (s)', max: now.until / 1e9 },
       y: { label: 'Count', min: 0 },
       series: [
-        { label: 'idle processors', points: points('idle'), tone: 'pending', stepped: true },
+        { label: 'idle processors', points: points('idle'), tone: 'request', stepped: true },
         { label: 'waiting jobs', points: points('waiting'), tone: 'loss', stepped: true },
       ],
     }
+  })
+}
+
+/** Rejected jobs get a row of marks, once there are any. */
+function describeSchedule(lesson: Lesson, schedule: Schedule): void {
+  const source = schedule.figure('Jobs on each processor, labelled by user', 90)
+  const refusals = lesson.records('jobRefused')
+  lesson.figure('jobs', (now) => {
+    const chart = source(now)
+    if (chart.type !== 'gantt') return chart
+    const bars = now
+      .past(refusals, 90)
+      .filter(({ time }) => time >= chart.from)
+      .map(({ time }) => ({ from: time, to: time, label: '', tone: 'loss' }) as const)
+    return bars.length > 0
+      ? { ...chart, rows: [...chart.rows, { label: 'Rejected', bars }] }
+      : chart
   })
 }
 
@@ -137,6 +155,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.mark(record, record.host, 'job rejected', 'loss')
   plotWaiting(lesson, describeJobs(lesson, loads, schedule))
   if (!workers.some((host) => users.includes(host))) describeUsers(lesson)
-  lesson.figure('jobs', schedule.figure('Jobs on each processor, labelled by user', 90))
+  describeSchedule(lesson, schedule)
+  describeQueues(lesson, workers)
   lesson.defaultFigure('jobs')
 }

@@ -28,10 +28,10 @@ export const entry: LibraryEntry = {
     'Amoeba',
   ],
   moment: {
-    step: 'refused',
-    parameters: { happens: 'server-dies' },
-    says: 'Processors are idle, yet jobs are rejected: the run server is a single point of failure.',
+    step: 'shared',
+    says: 'One user’s burst queues at a private processor, but spreads over a pool.',
   },
+  code: ['execution/model/pool.ts', 'execution/model/run-server.ts'],
   thumbnail: [
     ...[24, 56, 88].map((y) => machine(42, y, 40, 24)),
     box('ink', 32, 19, 20, 10, 2),

@@ -1,7 +1,6 @@
 import {
   answer,
   answerBetween,
-  defaultsOf,
   is,
   isNot,
   type Lesson,
@@ -9,213 +8,119 @@ import {
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
-import { parameters } from './parameters.ts'
 
-/** The explanations describe the default workload, so the questions fix it. */
-const DEFAULTS = defaultsOf(parameters)
+const BURST = { ms: 55_000 }
+const END = { kind: 'runEnd' }
+const NO_CARDS = { cards: false }
+const SHARE = { label: 'Pool the processors', set: { processors: 'pooled' } }
+const ONE_QUEUE = { label: 'Use one shared queue', set: { processors: 'one-queue' } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'private', title: 'Private processors', overrides: { processors: 'private' } },
+    { id: 'pooled', title: 'A pool with a run server' },
+    { id: 'one-queue', title: 'A pool with one queue', overrides: { processors: 'one-queue' } },
+    { id: 'crash', title: 'R crashes', overrides: { happens: 'server-dies' } },
+  ],
   story: [
-    step('idle', 'The processor pool model', {
-      at: { ms: 0 },
-      when: [isNot('processors', 'private')],
-      text: 'Demand for computing is bursty: a user needs nothing for a while, then several processors at once.\n\nA **processor pool** belongs to no user. Workstations handle editing and send long jobs to the pool.',
-      highlight: ['Workstations', 'Processor pool'],
+    step('own', 'Jobs wait while processors are idle', {
+      run: 'private',
+      at: BURST,
+      text: 'Ten users, W1 to W10, each have a **private processor**. Each box is a job, labelled with its user.\n\nDemand comes in bursts. W4’s jobs queue at one processor, while other processors have nothing to do.',
+      figures: ['queues'],
+      show: NO_CARDS,
+      highlight: ['P*: W4'],
+      suggestions: [SHARE, ONE_QUEUE],
     }),
-    step('own', 'One processor per user', {
-      at: { ms: 0 },
-      when: [is('processors', 'private')],
-      text: 'Demand for computing is bursty: a user needs nothing for a while, then several processors at once.\n\nHere each workstation always uses the same **private processor**.',
-      highlight: ['Workstations', 'Private processors'],
+    step('shared', 'In a pool, any processor serves any user', {
+      run: 'private',
+      at: BURST,
+      text: 'A **processor pool** belongs to no user. With the same processors and the same jobs, W4’s burst runs on several processors at once, and no job is waiting.',
+      figures: ['queues'],
+      show: NO_CARDS,
+      highlight: ['P*: W4'],
+      compare: { run: 'pooled', at: BURST, highlight: ['P*: W4'], place: 'right' },
+      suggestions: [SHARE, ONE_QUEUE],
     }),
-    step('polled', 'The run server polls the pool', {
-      at: { ms: 100 },
-      when: [is('processors', 'pooled'), is('compute', 'pool')],
-      text: 'The **run server** R allocates the processors. Every {switch:pollSeconds} it polls each one for its **load**, the number of jobs it has, and stores the answers in a load table.',
-      figure: 'load-table',
-      highlight: ['R', 'Last poll'],
-    }),
-    step('named', 'Placing a job', {
+    step('named', 'The run server places each job', {
+      run: 'pooled',
+      from: { kind: 'jobSubmitted' },
       at: { kind: 'sendClose', entity: 'W*.user/send2' },
-      when: [is('processors', 'pooled'), is('compute', 'pool')],
-      text: 'A workstation asks R which host to use. R picks the best processor in its table, preferring a low load.\n\nThe workstation then sends the job directly to that processor.',
-      figure: 'sequence',
-      highlight: ['WHICH HOST?', 'USE *', 'RUN JOB'],
-      look: ['*'],
-    }),
-    step('counted', 'R counts its own placement', {
-      at: { kind: 'sendClose', entity: 'W*.user/send2' },
-      when: [is('processors', 'pooled'), is('compute', 'pool'), is('placements', 'counted')],
-      text: 'R adds 1 to that processor’s estimate at once, without waiting for the next poll.\n\nOtherwise every job until then could be sent to the same “idle” processor: the **herd effect**.',
-      figure: 'load-table',
-      highlight: ['+1'],
-      look: ['*'],
-    }),
-    step('naive', 'The naive variant forgets its choice', {
-      at: { kind: 'sendClose', entity: 'W*.user/send2' },
-      when: [is('processors', 'pooled'), is('compute', 'pool'), is('placements', 'ignored')],
-      text: 'Unlike Amoeba’s, this run server waits for the next poll. The busy processor still looks idle, so more jobs may follow: the **herd effect**.',
-      figure: 'load-table',
-      highlight: ['* stale'],
-      look: ['*'],
-    }),
-    step('one-queue', 'One queue for all processors', {
-      at: { kind: 'jobStarted' },
-      when: [is('processors', 'one-queue'), is('compute', 'pool')],
-      text: 'Every job goes to a **shared queue** on R. An idle processor takes the next job, so no load table is needed.',
-      figure: 'sequence',
-      highlight: ['R', 'RUN JOB'],
-      look: ['*'],
-    }),
-    step('beside-editor', 'Jobs compete with the editor', {
-      at: { kind: 'jobStarted' },
-      when: [is('compute', 'workstation')],
-      text: 'Here a job runs on its user’s workstation, so keystrokes wait for the CPU. Their 95th-percentile latency is {metric:keystrokeP95Ms}.',
-      highlight: ['Workstations'],
-      look: ['*'],
+      text: 'A workstation asks the **run server** R which processor to use, and R picks a lightly loaded one.\n\nThe workstation then sends the job directly to that processor.',
+      figures: ['sequence'],
+      show: { lanes: ['W3', 'R', 'P1'] },
+      highlight: ['USE *', 'RUN JOB'],
     }),
     step('stale', 'Load information goes stale', {
+      run: 'pooled',
       at: { kind: 'jobFinished' },
-      when: [is('processors', 'pooled'), is('compute', 'pool'), is('placements', 'counted')],
-      text: 'A job has finished, but R learns that only at the next poll. Until then its estimate is **stale**, and it may pass over an idle processor.',
-      figure: 'load-table',
-      highlight: ['* stale'],
-      look: ['*'],
+      text: 'R polls each processor’s **load** every 5 s, and adds 1 for each job that it has placed since.\n\nP8 has just finished its job, but R learns that only at the next poll. Until then the estimate is **stale**.',
+      figures: ['load-table'],
+      highlight: ['* stale', 'P8'],
     }),
-    step('shared', 'Any processor serves any user', {
-      at: { ms: 55000 },
-      when: [isNot('processors', 'private'), is('compute', 'pool')],
-      text: 'Each bar is a job, labelled with its user’s workstation. A user with a burst of jobs gets several processors at once, while other users need none.',
-      highlight: ['W4', 'for W4', 'P*: W4'],
-    }),
-    step('own-queue', 'Jobs queue at their own processor', {
-      at: { ms: 55000 },
-      when: [is('processors', 'private'), is('compute', 'pool')],
-      text: 'A user’s jobs run one after another, even if other processors are idle. A processor’s “+1” is a job waiting in its queue.',
-      highlight: ['Private processors'],
-    }),
-    step('together', 'A burst of jobs', {
-      at: { ms: 60500 },
-      when: [is('happens', 'together')],
-      text: 'Every user submits a job at the same instant. The most jobs on one processor in this run: {metric:jobsOnBusiestHost}.',
-      highlight: ['Workstations'],
-    }),
-    step('server-dead', 'R crashes', {
-      at: { kind: 'crash', entity: 'R' },
-      when: [is('happens', 'server-dies')],
-      text: 'Running jobs continue: they do not depend on R.',
-      highlight: ['R'],
-      look: ['*'],
-    }),
-    step('refused', 'A single point of failure', {
-      at: { kind: 'jobRefused', where: { reason: 'serverSilent' } },
-      when: [is('happens', 'server-dies'), is('processors', 'pooled'), is('compute', 'pool')],
-      text: 'The processors still work, but only R allocates them. Requests time out, and {metric:jobsRefused} jobs are **rejected** in this run.',
-      highlight: ['R', 'rejected'],
-      look: ['*'],
-    }),
-    step('server-back', 'R restarts after 30 s', {
-      at: { kind: 'reboot', entity: 'R' },
-      when: [is('happens', 'server-returns')],
-      text: 'R has lost its memory. A load table can be rebuilt by polling; a shared queue cannot. Jobs rejected in this run: {metric:jobsRefused}.',
-      highlight: ['R'],
-      look: ['*'],
-    }),
-    step('processor-dead', 'P1 crashes', {
-      at: { kind: 'crash', entity: 'P1' },
-      when: [is('happens', 'processor-dies')],
-      text: 'Any job running or queued on P1 is lost. Nothing restarts it or tells its user.',
-      highlight: ['P1'],
-      look: ['*'],
-    }),
-    step('end', 'How well were the processors used?', {
-      at: { kind: 'runEnd' },
-      text: 'For **{metric:idleWhileQueuedPercent}** of the time, a job was waiting although a processor was idle.\n\nMean **response time**, from submission to completion: {metric:responseSeconds}. Unfinished jobs count up to the end of the run; rejected jobs do not count.',
-      figure: 'waiting',
-      highlight: ['waiting jobs', 'idle processors'],
-    }),
-    step('ask-private', 'What if nothing is shared?', {
-      at: { kind: 'runEnd' },
-      text: 'The capacity stays the same.',
-      highlight: ['Workstations'],
-      ask: 'private-or-shared',
+    step('end', 'Sharing shortens the response time', {
+      run: 'private',
+      at: END,
+      text: 'With private processors, a job waits beside an idle processor for {metric:idleWhileQueuedPercent@private} of the time. In the pool, that falls to {metric:idleWhileQueuedPercent@pooled}.\n\nThe mean **response time** falls from {metric:responseSeconds@private} to {metric:responseSeconds@pooled}.',
+      figures: ['waiting'],
+      show: NO_CARDS,
+      highlight: ['waiting jobs'],
+      compare: { run: 'pooled', at: END, highlight: ['waiting jobs'], place: 'below' },
+      suggestions: [SHARE, ONE_QUEUE],
     }),
     step('ask-queue', 'What if there is only one queue?', {
-      at: { kind: 'runEnd' },
-      text: 'A run server assigns a job to a processor on arrival, even if another becomes free sooner.',
-      highlight: ['R'],
+      at: BURST,
+      text: 'Now R keeps all jobs in one **shared queue**, and each processor asks it for the next job.',
+      figures: ['queues'],
+      show: NO_CARDS,
+      highlight: ['shared queue*'],
+      suggestions: [{ label: 'Let idle processors poll', set: { freeProcessor: 'asks-again' } }],
       ask: 'fresh-news',
     }),
     step('ask-crash', 'What if the run server crashes?', {
-      at: { kind: 'runEnd' },
-      text: 'R places jobs but does not run them.',
+      at: { ms: 59_900 },
+      text: 'The pool is back under the run server, and most of its processors are busy.',
+      figures: ['jobs'],
       highlight: ['R'],
+      suggestions: [{ label: 'Restart R after 30 s', set: { happens: 'server-returns' } }],
       ask: 'server-down',
     }),
   ],
   predictions: [
     {
-      id: 'private-or-shared',
-      question:
-        'Each of ten users gets one private processor, and submits the same jobs. How often does a job wait while a processor is idle?',
-      overrides: { ...DEFAULTS, processors: 'private' },
-      unit: '%',
-      premise: [is('processors', 'private'), is('users', 10), is('pool', 10)],
-      reveal: {
-        from: { ms: 0 },
-        to: { kind: 'runEnd' },
-        figure: 'waiting',
-        highlight: ['waiting jobs', 'idle processors'],
-      },
-      metric: 'idleWhileQueuedPercent',
-      choices: [
-        answer('Almost never: everyone has a processor', '<', 5),
-        answerBetween('Now and then', 5, 60),
-        answer('Most of the time', '>', 60),
-      ],
-      because:
-        'One user’s burst queues up while other users’ processors are idle. The mean response time rises to {metric:responseSeconds}.',
-    },
-    {
       id: 'fresh-news',
       question:
-        'All jobs now wait in one queue, and an idle processor takes the next one. How often does a job wait while a processor is idle?',
-      overrides: { ...DEFAULTS, processors: 'one-queue' },
+        'How often does a job wait while a processor is idle, compared with the run server?',
+      run: 'one-queue',
       unit: '%',
-      premise: [is('processors', 'one-queue'), is('freeProcessor', 'waits')],
       reveal: {
-        from: { ms: 0 },
-        to: { kind: 'runEnd' },
-        figure: 'waiting',
-        highlight: ['waiting jobs', 'idle processors'],
+        to: END,
+        figures: ['waiting'],
+        highlight: ['waiting jobs'],
+        compare: { run: 'pooled', at: END, highlight: ['waiting jobs'], place: 'below' },
       },
       metric: 'idleWhileQueuedPercent',
       choices: [
-        answer('Almost never', '<', 1),
-        answerBetween('Now and then', 1, 20),
-        answer('Often', '>', 20),
+        answer('Much less often', '<', 1),
+        answerBetween('About as often', 1, 20),
+        answer('Much more often', '>', 20),
       ],
       because:
-        'A job is assigned only when a processor is free, so jobs wait only while no processor is idle. Queueing theory calls this an M/M/c queue.',
+        'A run server commits a job to one processor on arrival, even if another becomes free sooner. From a shared queue, the first free processor takes it. Queueing theory calls this an M/M/c queue.',
     },
     {
       id: 'server-down',
-      question:
-        'The run server crashes after one minute and stays down. What happens to jobs submitted after that?',
-      overrides: { ...DEFAULTS, happens: 'server-dies' },
-      premise: [
-        { occurs: { kind: 'jobSubmitted', after: { kind: 'crash', entity: 'R' } } },
-        is('processors', 'pooled'),
-      ],
-      reveal: { from: { ms: 55000 }, to: { kind: 'runEnd' }, highlight: ['R', 'rejected'] },
+      question: 'R now crashes and stays down. What happens to the jobs that users submit later?',
+      run: 'crash',
+      reveal: { to: END, highlight: ['R', 'Rejected'] },
       metric: 'jobsRefused',
       choices: [
-        answer('They run: the processors still work', '=', 0),
-        answerBetween('A few are rejected', 1, 5),
-        answer('All are rejected', '>', 5),
+        answer('They run on the idle processors', '=', 0),
+        answerBetween('Only the first few are rejected', 1, 5),
+        answer('All of them are rejected', '>', 5),
       ],
       because:
-        'Jobs that were already placed finish, and the pool drains. Only R allocates processors: it is a **single point of failure**.',
+        'The jobs that were already placed finish, and the pool falls idle. Only R allocates processors, so {metric:jobsRefused} jobs are rejected. R is a **single point of failure**.',
     },
   ],
   invariants: ['job-on-one-processor', 'jobs-finish'],
@@ -230,7 +135,7 @@ export const lesson: Lesson = {
     { label: 'Crash P1 after a minute', action: 'crash', target: 'P1', at: { ms: 60000 } },
     {
       label: 'Use a naive run server',
-      set: { placements: 'ignored', processors: 'pooled', compute: 'pool' },
+      set: { placements: 'ignored' },
     },
   ],
   outcomes: [
@@ -243,32 +148,54 @@ export const lesson: Lesson = {
     }),
     outcome('No run server, no placement', {
       when: [{ occurs: { kind: 'jobRefused', where: { reason: 'serverSilent' } } }],
-      text: 'Workstations that could not reach R could not start their jobs. Jobs rejected: {metric:jobsRefused}.',
+      text: 'Workstations that could not reach R could not start their jobs, although the processors still work.',
       lesson: 'host-selection',
     }),
     outcome('A processor crashed', {
       when: [{ occurs: { kind: 'crash', entity: 'P*' } }],
-      text: 'Any job that it was running or had queued is lost, because the pool keeps no copy. Jobs rejected: {metric:jobsRefused}.',
+      text: 'Any job that it was running or had queued is lost, because the pool keeps no copy.',
       lesson: 'parallel-make',
     }),
     outcome('A job is lost', {
       when: [{ occurs: { kind: 'limit', where: { limit: 'job-lost' } } }],
-      text: 'The pool neither restarts the job nor tells its user. Jobs rejected: {metric:jobsRefused}.',
+      text: 'The pool neither restarts the job nor tells its user.',
       lesson: 'parallel-make',
     }),
     outcome('Some jobs were rejected', {
       when: [metricIs('jobsRefused', '>', 0)],
-      text: 'Submissions that failed or timed out: {metric:jobsRefused}.',
+      text: 'Of the submissions, {metric:jobsRefused} failed or timed out.',
+    }),
+    outcome('Jobs compete with the editor', {
+      when: [is('compute', 'workstation')],
+      text: 'A job runs on its user’s workstation, so keystrokes wait for the CPU. Their 95th-percentile latency is {metric:keystrokeP95Ms}.',
+    }),
+    outcome('The run server forgets its placements', {
+      when: [is('processors', 'pooled'), is('placements', 'ignored')],
+      text: 'A processor looks idle until the next poll, so more jobs may follow the first: the **herd effect**. For {metric:idleWhileQueuedPercent} of the time, a job waited while a processor was idle.',
+      lesson: 'host-selection',
+    }),
+    outcome('Jobs wait for the next poll', {
+      when: [is('processors', 'one-queue'), is('freeProcessor', 'asks-again')],
+      text: 'A processor that finds the queue empty sleeps before it asks again. For {metric:idleWhileQueuedPercent} of the time, a job waited while a processor was idle.',
+    }),
+    outcome('All users share the processors', {
+      when: [isNot('processors', 'private'), metricIs('jobsRefused', '=', 0)],
+      text: 'A burst of jobs can spread over the pool. The mean response time is at least {metric:responseSeconds}, and a job waited beside an idle processor for {metric:idleWhileQueuedPercent} of the time.',
     }),
     outcome('No job was rejected', {
       when: [metricIs('jobsRefused', '=', 0)],
-      text: 'Lower bound on the mean response time: {metric:responseSeconds}.',
+      text: 'The mean response time is at least {metric:responseSeconds}. For {metric:idleWhileQueuedPercent} of the time, a job waited while a processor was idle.',
     }),
   ],
   takeaway: {
+    title: 'A pool lends idle processors to busy users',
+    picture: 'shared',
+    sources:
+      'The pool and the run server’s scoring follow Amoeba. Arrivals are Poisson and service times are exponential. A response time runs from submission to completion; an unfinished job counts up to the end of the run, and a rejected job does not count.',
     text: 'Sharing processors shortens response times, because one user’s burst runs on capacity that others are not using. A central allocator must cope with stale load information, and it is a single point of failure.',
     today: 'Cluster schedulers such as Kubernetes and Slurm, and cloud computing in general.',
-    omits: 'Time-sharing within a processor, and restarting lost jobs. The workload is synthetic.',
+    omits:
+      'A processor runs one job at a time, and lost jobs are not restarted. The workload is synthetic.',
     next: 'remote-execution',
   },
 }
