@@ -97,6 +97,40 @@ function describeCopying(lesson: Lesson): void {
     lesson.row(record, record.host, 'Dirty', [`${record.after} KB`])
 }
 
+const CELLS_MAX = 256
+const DIRTY = { text: '×', tone: 'timer' } as const
+const COPIED = { text: '✓', tone: 'request' } as const
+const UNSENT = { text: '', tone: 'muted' } as const
+
+/** The trace counts pages but does not name them, so the cells are sorted by state. */
+function describeMemory(lesson: Lesson): void {
+  const migrations = lesson.records('migrationBegun')
+  const rounds = lesson.records('roundBegun')
+  const left = lesson.records('change:value').filter(({ name }) => name === 'KB to copy')
+  const dirty = lesson.records('change:pagesWritten')
+  lesson.figure('memory', (now) => {
+    const total = now.past(migrations, 1)[0]?.pages ?? migrations[0]?.pages ?? 0
+    const unit = Math.max(1, Math.ceil(total / CELLS_MAX))
+    const [round] = now.past(rounds, 1)
+    const [progress] = now.past(left, 1)
+    const toCopy = round && progress && progress.index > round.index ? progress.after : round?.pages
+    const length = Math.ceil(total / unit)
+    const sent = length - Math.ceil((toCopy ?? total) / unit)
+    const dirtied = Math.ceil((now.past(dirty, 1)[0]?.after ?? 0) / unit)
+    return {
+      type: 'grid',
+      title: `The program’s memory, sorted by state (${unit} KB per cell)`,
+      columns: 32,
+      cells: Array.from({ length }, (_, i) => (i >= sent ? UNSENT : i < dirtied ? DIRTY : COPIED)),
+      legend: [
+        { ...DIRTY, text: '× dirty' },
+        { ...COPIED, text: '✓ copied' },
+        { ...UNSENT, text: 'still to copy' },
+      ],
+    }
+  })
+}
+
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'timeouts', 'duplicates')
   for (const [program, role] of Object.entries({
@@ -129,4 +163,5 @@ export function describeLesson(lesson: Lesson): void {
   })
   describeProgram(lesson)
   describeCopying(lesson)
+  describeMemory(lesson)
 }

@@ -29,8 +29,9 @@ export const entry: LibraryEntry = {
   ],
   moment: {
     step: 'turned-back',
-    says: 'The first round is complete; only the pages dirtied meanwhile must be copied again.',
+    says: 'Each round copies only the pages dirtied during the one before, so the rounds shrink.',
   },
+  code: ['migration/model/mover.ts', 'migration/model/hand-over.ts'],
   thumbnail: [
     machine(58, 56, 70, 64),
     machine(212, 56, 70, 64),
