@@ -173,7 +173,9 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'REPLY') return code === 'ok' ? 'ACK' : 'BROKEN PIPE'
     return type === 'SEND' ? 'RECORD' : type === 'ENQUIRE' ? 'PROBE' : null
   })
-  lesson.figure('stages', schedule.figure('The record that each stage is working on', 24))
+  // A short stream is shown whole.
+  const inView = lastRecord <= 10 ? 50 : 18
+  lesson.figure('stages', schedule.figure('The record that each stage is working on', inView))
   lesson.defaultFigure('stages')
   describeWork(lesson, work)
 }

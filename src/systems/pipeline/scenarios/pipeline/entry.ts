@@ -26,6 +26,7 @@ export const entry: LibraryEntry = {
     step: 'pace',
     says: 'The slowest stage hardly ever waits, and all the others wait for it.',
   },
+  code: ['pipeline/model/pipeline.ts', 'pipeline/model/pipe.ts'],
   thumbnail: [
     ...lane('kern', 22, [
       [30, 26],

@@ -1,179 +1,124 @@
 import {
   answer,
   answerBetween,
-  atLeast,
   atMost,
-  defaultsOf,
   is,
   type Lesson,
   metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
-import { parameters } from './parameters.ts'
 
-/** The explanations describe the default workload, so the questions fix it. */
-const DEFAULTS = defaultsOf(parameters)
+const PRINTED = { kind: 'streamEnded', entity: '*.print' }
+const COMPLETE = [
+  { occurs: { kind: 'streamEnded', entity: '*.print*' } },
+  metricIs('recordsLost', '=', 0),
+]
+const STAGES = { figures: ['stages'], show: { cards: false } }
+const SLOW_FORMAT = { label: 'Make format three times as slow', set: { formatMs: 30 } }
+const ONE_PROCESSOR = { label: 'Use one processor', set: { processors: 1 } }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'balanced', title: 'Every stage takes 10 ms', overrides: { records: 10, formatMs: 10 } },
+    { id: 'short', title: 'Format takes 30 ms', overrides: { records: 10 } },
+    { id: 'usual', title: 'The other stages take 10 ms' },
+    {
+      id: 'faster',
+      title: 'The other stages take 5 ms',
+      overrides: { readMs: 5, checkMs: 5, printMs: 5 },
+    },
+    { id: 'restart', title: 'C reboots', overrides: { happens: 'check-restarts' } },
+  ],
   story: [
-    step('problem', 'Pipeline parallelism', {
-      at: { ms: 0 },
-      text: 'Every record passes through four **stages**: read, format, check and print.\n\nWith a processor for each stage, is the **pipeline** four times as fast?',
-      highlight: ['read', 'format', 'check', 'print'],
-    }),
-    step('first', 'Buffers connect the stages', {
-      at: { kind: 'sendClose', entity: 'A.read/send2' },
-      when: [is('processors', 4), atLeast('bufferRecords', 1)],
-      text: 'Read sends each RECORD to a **bounded buffer** on B, which holds {switch:bufferRecords}. The ACK means “buffered”, not “processed”, and lets read continue.',
-      figure: 'sequence',
-      highlight: ['RECORD', 'ACK', 'B: Buffer'],
-      look: ['*'],
-    }),
-    step('first-direct', 'No buffer: a rendezvous', {
-      at: { kind: 'recordTaken', entity: '*.format' },
-      when: [is('bufferRecords', 0)],
-      text: 'Read must wait until format takes each record.',
-      highlight: ['read', 'format'],
-      look: ['*'],
-    }),
-    step('staircase', 'The stages overlap', {
-      at: { kind: 'recordPassed', entity: '*.print' },
-      text: 'Record #1 has passed through all four stages in turn. Meanwhile the earlier stages have started on later records.',
+    step('staircase', 'The stages of a pipeline overlap', {
+      run: 'balanced',
+      at: { ms: 70 },
+      text: 'Every record passes through four **stages**, each on its own processor: read, format, check and print.\n\nWhile record #1 moves on, the earlier stages start on later records. Once the **pipeline** is full, all four work at once.',
+      figures: ['stages'],
       highlight: ['#1'],
-      look: ['*'],
-    }),
-    step('full', 'Backpressure', {
-      at: { kind: 'recordPassed', entity: '*.format', nth: 7 },
-      when: [
-        is('processors', 4),
-        atLeast('formatMs', 30),
-
-        atMost('recordBytes', 1024),
-        is('bufferRecords', 4),
-        atLeast('records', 20),
-        is('recordsPerMessage', 1),
-        atMost('readMs', 10),
-      ],
-      text: 'Read is faster than format, so B’s buffer fills up. B then withholds its ACK, and read is **blocked** until there is room. This is **backpressure**.',
-      highlight: ['blocked', 'B: Buffer'],
-      look: ['*'],
+      suggestions: [SLOW_FORMAT, ONE_PROCESSOR],
     }),
     step('pace', 'The slowest stage is the bottleneck', {
-      at: { kind: 'recordPassed', entity: '*.format', nth: 10 },
-      when: [
-        is('processors', 4),
-        atLeast('formatMs', 30),
-        atMost('readMs', 20),
-        atMost('checkMs', 20),
-        atMost('printMs', 20),
-        atMost('recordBytes', 1024),
-      ],
-      text: 'Format needs {switch:formatMs} per record and is almost never idle. The gaps show check and print waiting for it.\n\nThe **bottleneck** sets the throughput of the whole pipeline.',
+      run: 'balanced',
+      at: PRINTED,
+      ...STAGES,
       highlight: ['format'],
-      look: ['*'],
+      compare: { run: 'short', at: { ms: 166 }, highlight: ['format'], place: 'below' },
+      text: 'If format needs 30 ms per record, check and print spend most of their time waiting for it. In the same time, four records are printed instead of ten.\n\nThis **bottleneck** sets the throughput of the whole pipeline.',
+      suggestions: [SLOW_FORMAT, ONE_PROCESSOR],
     }),
-    step('restart', 'Check restarts', {
-      at: { kind: 'reboot', entity: 'C' },
-      when: [is('happens', 'check-restarts'), is('processors', 4)],
-      text: 'Any records in C’s memory are lost. They were already acknowledged, so format does not resend them.',
-      highlight: ['C'],
-      look: ['*'],
+    step('full', 'A full buffer slows the producer down', {
+      run: 'short',
+      at: { ms: 140 },
+      text: 'Records wait for format in a **bounded buffer** on B, which acknowledges each one as soon as it is stored.\n\nWhen the buffer is full, B withholds the acknowledgement, and read is blocked. This is **backpressure**.',
+      figures: ['stages'],
+      highlight: ['blocked', 'B: Buffer'],
+      suggestions: [{ label: 'Enlarge the buffers', set: { bufferRecords: 16 } }],
     }),
-    step('gone', 'A broken pipe propagates upstream', {
-      at: { kind: 'pipeBroken', entity: '*.read' },
-      when: [is('happens', 'print-goes'), is('processors', 4)],
-      text: 'D has crashed. Check times out and closes its input, which stops format and then read.',
-      highlight: ['D', 'broken pipe'],
-      look: ['*'],
-    }),
-    step('cut', 'A timeout aborts the stream', {
-      at: { kind: 'streamCut', entity: '*.print' },
-      when: [is('happens', 'format-unheard')],
-      text: 'Format cannot tell whether its record arrived, and stops. Later stages get an **error**, so they do not mistake a partial stream for a complete one.',
-      highlight: ['broken pipe', 'input aborted'],
-      look: ['*'],
-    }),
-    step('short', 'Both sides detect the partition', {
-      at: { kind: 'streamCut', entity: '*.print' },
-      when: [is('happens', 'cable-cut'), is('processors', 4)],
-      text: 'Format times out while sending. Check is only waiting, so its host probes format and aborts the input when that times out.',
-      highlight: ['partition', 'input aborted'],
-      look: ['*'],
-    }),
-    step('end', 'The speedup', {
-      at: { kind: 'streamEnded', entity: '*.print' },
-      when: [is('happens', 'nothing'), is('processors', 4)],
-      text: 'One processor would do the total work in sequence, so the **speedup** is about total work ÷ elapsed time.\n\nThe stream cannot finish sooner than its busiest stage. The speedup approaches four only if the stages are balanced.',
-      figure: 'work',
+    step('end', 'Four processors are not four times as fast', {
+      run: 'usual',
+      at: PRINTED,
+      text: 'One processor would do the total work for these 100 records in sequence. The **speedup** is therefore about total work ÷ elapsed time.\n\nIt approaches four only if the stages are balanced.',
+      figures: ['work'],
+      show: { cards: false },
       highlight: ['Total work', 'Elapsed time'],
-      look: ['*'],
-    }),
-    step('end-shared', 'Stages that share a processor take turns', {
-      at: { kind: 'streamEnded', entity: '*.print' },
-      when: [is('happens', 'nothing'), atMost('processors', 3)],
-      text: 'Their work adds up instead of overlapping. The stream of {switch:records} records took **{metric:makespanMs}**.',
-      highlight: ['print'],
-      look: ['*'],
     }),
     step('ask-faster', 'What if the other stages get faster?', {
-      at: { kind: 'runEnd' },
-      text: 'By default, format takes 30 ms per record and the others 10 ms each.',
-      highlight: ['read', 'check', 'print'],
+      at: { kind: 'recordPassed', entity: '*.print' },
+      text: 'Read, check and print are now twice as fast. Before, 100 records took {metric:makespanMs@usual}.',
+      ...STAGES,
+      highlight: ['#1'],
+      suggestions: [{ label: 'Speed up format too', set: { formatMs: 5 } }],
       ask: 'makespan',
     }),
     step('ask-restart', 'What if a stage restarts?', {
-      at: { kind: 'runEnd' },
-      text: 'Records are kept only in memory.',
-      highlight: ['check'],
+      at: { ms: 1499 },
+      text: 'Check has received record #45 from format and is working on it.',
+      figures: ['stages'],
+      highlight: ['check: #45', 'C'],
+      suggestions: [{ label: 'Crash the last stage instead', set: { happens: 'print-goes' } }],
       ask: 'restart',
     }),
   ],
   predictions: [
     {
       id: 'makespan',
-      question:
-        'Read, check and print become twice as fast. Format still takes 30 ms. How long do 100 records take?',
-      overrides: { ...DEFAULTS, readMs: 5, checkMs: 5, printMs: 5 },
+      question: 'How long do they take now?',
+      run: 'faster',
       unit: 'ms',
-      premise: [is('formatMs', 30), is('readMs', 5), is('records', 100)],
       reveal: {
-        from: { ms: 0 },
-        to: { kind: 'streamEnded', entity: '*.print' },
-        figure: 'work',
+        to: PRINTED,
+        figures: ['work'],
         highlight: ['format', 'Elapsed time'],
+        compare: {
+          run: 'usual',
+          at: PRINTED,
+          highlight: ['format', 'Elapsed time'],
+          place: 'below',
+        },
       },
       metric: 'makespanMs',
       choices: [
-        answer('About half as long', '<', 2200),
+        answer('About as long as before', '>', 3000),
         answerBetween('About a quarter less', 2200, 3000),
-        answer('As long as before: over 3 s', '>', 3000),
+        answer('About half as long', '<', 2200),
       ],
-      because: 'Format still needs 100 × 30 ms. The faster stages only wait longer.',
+      because: 'Format still needs 100 × 30 ms. The faster stages only wait longer for it.',
     },
     {
       id: 'restart',
-      question: 'C reboots while check is working on a record. What is missing from the output?',
-      overrides: { ...DEFAULTS, happens: 'check-restarts' },
-      premise: [
-        {
-          occurs: {
-            kind: 'reboot',
-            entity: 'C',
-            after: { kind: 'recordTaken', entity: 'C.check', where: { item: 45 } },
-          },
-        },
-        { never: { kind: 'recordTaken', entity: 'D.print', where: { item: 45 } } },
-      ],
-      reveal: { from: { ms: 1400 }, to: { ms: 1650 }, highlight: ['check: #45', 'down'] },
+      question: 'C reboots now. What is missing from the output?',
+      run: 'restart',
+      reveal: { to: { ms: 1600 }, highlight: ['check: #45', 'print'] },
       metric: 'recordsLost',
       choices: [
-        answer('Nothing: format resends the record', '=', 0),
+        answer('Nothing, because format resends', '=', 0),
         answerBetween('Only what was in C’s memory', 1, 20),
         answer('Everything after the reboot', '>', 20),
       ],
       because:
-        'Record #45 never reaches print. C had acknowledged it, so format does not resend it. Detecting the loss needs an **end-to-end** check.',
+        'Print goes from #44 to #46. C had acknowledged #45, so format does not resend it. Detecting the loss needs an **end-to-end** check.',
     },
   ],
   invariants: ['stream-whole', 'buffer-bounds', 'stages-finish'],
@@ -186,15 +131,16 @@ export const lesson: Lesson = {
       when: [is('processors', 4)],
     },
     { label: 'Balance the stages', set: { formatMs: 10 } },
-    { label: 'Use one processor', set: { processors: 1 } },
+    ONE_PROCESSOR,
   ],
   outcomes: [
+    outcome('Stages that share a processor take turns', {
+      when: [...COMPLETE, atMost('processors', 3)],
+      text: 'Their work adds up instead of overlapping. The {switch:records} records took **{metric:makespanMs}**.',
+    }),
     outcome('The stream completes', {
-      when: [
-        { occurs: { kind: 'streamEnded', entity: '*.print*' } },
-        metricIs('recordsLost', '=', 0),
-      ],
-      text: 'As many records were printed as were read, in {metric:makespanMs}.',
+      when: COMPLETE,
+      text: 'All {switch:records} records were printed in **{metric:makespanMs}**. The busiest stage sets that pace: it worked for {metric:stageBusyPercent} of the time.',
     }),
     outcome('The output is silently wrong', {
       when: [{ occurs: { kind: 'streamEnded', entity: '*.print*' } }],
@@ -203,7 +149,7 @@ export const lesson: Lesson = {
     }),
     outcome('The pipe is broken', {
       when: [{ occurs: { kind: 'pipeBroken' } }],
-      text: 'A stage could not deliver its output and stopped. Records read but never printed: {metric:recordsLost}.',
+      text: 'A stage could not deliver its output and stopped. It closes its input, which stops the stages before it in turn.',
       lesson: 'slow-or-dead',
     }),
     outcome('The stream is aborted', {
@@ -217,10 +163,14 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'The slowest stage sets the pace',
+    picture: 'pace',
+    sources:
+      'A pipe is a server process with a bounded buffer, which delays its reply while the buffer is full. The stage times are invented.',
     text: 'A pipeline runs at the speed of its slowest stage. Bounded buffers absorb variation and slow the producer down, but cannot remove a bottleneck.',
     today: 'Unix pipes, TCP flow control and stream processors such as Flink.',
     omits:
-      'Replay after a crash. Stage times are invented, and the failure timeout is scaled down for teaching: 10 s, where Amoeba waited 220 s.',
+      'Records are not replayed after a crash. The failure timeout is scaled down for teaching: 10 s, where Amoeba waited 220 s.',
     next: 'parallel-make',
   },
 }
