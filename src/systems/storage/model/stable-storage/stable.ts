@@ -19,10 +19,10 @@ const SECOND = 2
 /** True if at least one copy was written. */
 export function* StablePut(page: number, bytes: Uint8Array, options: StableOptions): Step<boolean> {
   const span = yield* OpenSpan('stablePutOpen', { page, digest: bytes }, 'put')
-  if (options.copies === 'concurrent') yield* DiskWriteAll(page, bytes, [FIRST, SECOND])
-  const written = options.copies === 'concurrent'
-  const first = yield* putCopy(page, bytes, FIRST, options, written)
-  const second = yield* putCopy(page, bytes, SECOND, options, written)
+  const written =
+    options.copies === 'concurrent' ? yield* DiskWriteAll(page, bytes, [FIRST, SECOND]) : []
+  const first = yield* putCopy(page, bytes, FIRST, options, written[0])
+  const second = yield* putCopy(page, bytes, SECOND, options, written[1])
   const done = first || second
   yield* Emit('stablePutClose', { outcome: done ? 'done' : 'lost' }, span)
   return done
@@ -33,10 +33,10 @@ function* putCopy(
   bytes: Uint8Array,
   disk: number,
   { readBack }: StableOptions,
-  written: boolean,
+  written: DiskAnswer | undefined,
 ): Step<boolean> {
   if (!written) return yield* CarefulPut(page, bytes, disk, readBack)
-  if (!readBack) return true
+  if (!readBack) return written.status === 'good'
   const back = yield* CarefulGet(page, disk)
   return back.bytes !== null && holds(back.bytes, bytes)
     ? true

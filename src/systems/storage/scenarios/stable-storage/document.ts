@@ -35,7 +35,7 @@ const STORE = { process: 'store' }
 export const stableStorage: ScenarioDocument = {
   format: 1,
   id: 'stable-storage',
-  revision: 1,
+  revision: 2,
   title: 'Stable storage',
   subtitle: 'Two bad disks make a good one',
   section: 'Fault tolerance',

@@ -13,6 +13,11 @@ export const settings: TestSettings = {
       expected: { diskOps: null, stablePutMs: null, recoveredState: { text: 'lost' } },
     },
     {
+      parameters: { cutAfter: 0, copies: 'concurrent', readBack: 'off' },
+      faults: ['1ms:wreck:S/disk1', '1ms:wreck:S/disk2'],
+      expected: { diskOps: null, stablePutMs: null, recoveredState: { text: 'lost' } },
+    },
+    {
       parameters: { cutAfter: 0 },
       faults: ['250ms:wreck:S/disk1', '250ms:wreck:S/disk2'],
       expected: {
