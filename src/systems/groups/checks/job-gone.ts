@@ -20,7 +20,7 @@ export const jobGone: Checker = {
       verdict.exercised()
       for (const [member, joinedAt] of joinTimes.get(group) ?? []) {
         const says = `${context.nameOf(entity)} considers ${context.nameOf(group)} destroyed, but ${context.nameOf(member)} is alive.`
-        if (destroys.get(member)?.timedOut)
+        if ((destroys.get(member) ?? destroys.get(group))?.timedOut)
           verdict.assumptionFailed({
             limit: 'presumed-dead',
             says: `${says} Every DESTROY sent to it timed out.`,

@@ -66,6 +66,7 @@ test.each([
     { members: 1, lossPercent: 0 },
     [at(0, 'delay', '*/SEND.1', 9e6)],
   ],
+  ['presumed-dead', jobAsAGroup, { suspendAtMs: 0, destroyAtMs: 200 }, [at(190, 'isolate', 'O')]],
   ['no-workers', jobAsAGroup, { workers: 1 }, [at(50, 'destroy', 'W1.worker')]],
   [
     'left-suspended',
@@ -86,4 +87,14 @@ test('a sender that is never resumed is a named limit, not a stuck Send', () => 
   })
   expect(summary.violations.map(({ check }) => check)).toEqual(['job-gone'])
   expect(summary.limits).toMatchObject([{ check: 'quiesces', limit: 'left-suspended' }])
+})
+
+test('one acknowledgement does not excuse a survivor across a partition', () => {
+  const parameters = { suspendAtMs: 0, destroyAtMs: 200 }
+  const interventions = [at(190, 'isolate', 'W1')]
+  const { summary } = trial(jobAsAGroup, { parameters, interventions })
+  expect(summary.violations.map(({ says }) => says)).toEqual([
+    expect.stringContaining('W1.master is alive'),
+    expect.stringContaining('W1.worker is alive'),
+  ])
 })
