@@ -6,6 +6,7 @@ import { trial } from '../trial.ts'
 
 test.each([
   ['immutable-versions', {}, '5s:wreck:F1/disk', 'saved-survives', 'disk-data-lost'],
+  ['swap-the-name', {}, '6s:wreck:D1/disk 6s:wreck:D2/disk', 'no-lost-update', 'disk-data-lost'],
   [
     'file-server-cache',
     { clients: 2, writes: 'through' },
@@ -13,8 +14,9 @@ test.each([
     'answered-survives',
     'only-copy-lost',
   ],
-])('%s names a lost disk', (id, parameters, fault, check, limit) => {
-  const { summary } = trial(libraryDocument(id), { parameters, interventions: [parseFault(fault)] })
+])('%s names a lost disk', (id, parameters, faults, check, limit) => {
+  const interventions = faults.split(' ').map(parseFault)
+  const { summary } = trial(libraryDocument(id), { parameters, interventions })
   expect(summary.violations).toEqual([])
   expect(summary.limits).toContainEqual(expect.objectContaining({ check, limit }))
 })

@@ -1,4 +1,5 @@
 import type { Checker } from '../../../trace/fold.ts'
+import type { EntityId } from '../../../trace/record.ts'
 import { watchDiskDamage, watchSplitBrain } from './storage-limits.ts'
 
 export const noLostUpdate: Checker = {
@@ -10,13 +11,23 @@ export const noLostUpdate: Checker = {
     const diskDamage = watchDiskDamage(context)
     const madeFrom = new Map<number, number>()
     const denotes = new Map<string, number>()
+    const holders = new Set<EntityId>()
     const isMadeFrom = (version: number, earlier: number): boolean => {
       for (let each: number | undefined = version; each; each = madeFrom.get(each))
         if (each === earlier) return true
       return earlier === 0
     }
     context.on('basedOn', ({ version, base }) => void madeFrom.set(version, base))
+    context.on(['diskLost', 'diskReplaced'], ({ entity, index }) => {
+      if (!holders.delete(context.parentOf(entity)) || holders.size > 0) return
+      verdict.assumptionFailed({
+        limit: 'disk-data-lost',
+        says: 'Every disk that held the directory is lost, and its updates with it.',
+        because: index,
+      })
+    })
     context.on('nameLinked', ({ entity, entry, version, index }) => {
+      holders.add(context.parentOf(entity))
       const key = `${context.parentOf(entity)} ${entry}`
       const before = denotes.get(key) ?? 0
       denotes.set(key, version)
