@@ -34,8 +34,8 @@ const frames: FaultKind['on'] = (targets) =>
 const micros = ({ random }: Draw): number =>
   within(random, 1, pick(random, [1e3, 1e4, 1e5, 1e6, 1e7]) ?? 1)
 
-/** Keyed by action, so that a new action does not compile until the sweep covers it. Its partitions are cuts. */
-const KINDS: Readonly<Record<Exclude<ActionName, 'heal' | 'type' | 'isolate'>, FaultKind>> = {
+/** Keyed by action, so that a new action does not compile until the sweep covers it. */
+const KINDS: Readonly<Record<Exclude<ActionName, 'heal' | 'type'>, FaultKind>> = {
   lose: { weight: 2, on: frames },
   corrupt: { weight: 1, on: frames },
   duplicate: { weight: 1, on: frames },
@@ -51,9 +51,14 @@ const KINDS: Readonly<Record<Exclude<ActionName, 'heal' | 'type' | 'isolate'>, F
     repair: { action: 'slow', amount: 100 },
   },
   cut: {
-    weight: 4,
+    weight: 2,
     on: ({ setup }) => networksOf(setup).map(({ name }) => name),
     amount: betweenHosts,
+    repair: { action: 'heal' },
+  },
+  isolate: {
+    weight: 2,
+    on: (targets) => (targets.setup.hosts.length > 1 ? hosts(targets) : []),
     repair: { action: 'heal' },
   },
   destroy: { weight: 2, on: ({ processes }) => processes },

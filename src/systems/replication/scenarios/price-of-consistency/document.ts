@@ -156,6 +156,7 @@ export const priceOfConsistency: ScenarioDocument = {
     linearizable: [...INTERSECTING_QUORUMS, is('writeBack', 'on')],
     'serves-only-when-current': [isNot('scheme', 'lazy'), is('catchUp', 'on')],
   },
+  swept: { fanOut: ['sequential', 'parallel'] },
   tolerates: [
     { fault: 'lose', highestRatePercent: 10 },
     { fault: 'delay', longestMs: 400 },

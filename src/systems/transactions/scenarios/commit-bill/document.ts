@@ -143,6 +143,7 @@ export const commitBill: ScenarioDocument = {
     costSweep('messages', 'Messages per commit', 'messagesSent'),
     costSweep('forces', 'Forced writes per commit', 'forcedWrites'),
   ],
+  swept: { fanOut: ['sequential', 'parallel'] },
   tolerates: [
     { fault: 'lose', highestRatePercent: 15 },
     { fault: 'duplicate' },

@@ -128,6 +128,7 @@ export const coordinatorInDoubt: ScenarioDocument = {
     outcome: 'decisionState',
     set: { crashPoint: 'never' },
   },
+  swept: { fanOut: ['sequential', 'parallel'] },
   tolerates: [
     { fault: 'lose', highestRatePercent: 15 },
     { fault: 'delay', longestMs: 400 },

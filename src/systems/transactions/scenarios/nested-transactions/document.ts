@@ -108,6 +108,7 @@ export const nestedTransactions: ScenarioDocument = {
     metric('bookingMs', 'Time for a trip', 'ms'),
     metric('recoveredState', 'The seat at the end'),
   ],
+  swept: { fanOut: ['sequential', 'parallel'] },
   tolerates: [
     { fault: 'lose', highestRatePercent: 15 },
     { fault: 'duplicate' },

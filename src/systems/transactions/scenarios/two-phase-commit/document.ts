@@ -166,6 +166,7 @@ export const twoPhaseCommit: ScenarioDocument = {
     outcome: 'participantState',
     set: { happens: 'nothing' },
   },
+  swept: { fanOut: ['sequential', 'parallel'] },
   tolerates: [
     { fault: 'lose', highestRatePercent: 15 },
     { fault: 'delay', longestMs: 400 },
