@@ -1,11 +1,16 @@
 // A lesson's conclusion must come from its stated cause: without the cause, the effect goes.
 import { expect, test } from 'vitest'
+import { library } from '../../registry/catalogue.ts'
 import { SETTINGS } from './settings.ts'
 import { runVariant } from './variant.ts'
 
 const cases = [...SETTINGS].flatMap(([id, { causes = [] }]) =>
   causes.map((each) => [id, each.claim, each]),
 )
+
+test.each(library.map(({ id }) => id))('%s: test-settings.ts declares a cause', (id) => {
+  expect(cases.map(([scenario]) => scenario)).toContain(id)
+})
 
 test.each(cases)('%s: %s', (id, _, { metric, effect, factor = 1.1, with: caused, without }) => {
   const parameters = { ...caused.parameters, ...without.parameters }

@@ -1,12 +1,16 @@
 // A failure must not look healthy: each scenario's service is destroyed, and every metric is accounted for.
 import { expect, test } from 'vitest'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { SETTINGS } from './settings.ts'
 import { runVariant } from './variant.ts'
 
 const cases = [...SETTINGS].flatMap(([id, { outage = [] }]) =>
   outage.map((each) => [id, each.faults.join(' '), each]),
 )
+
+test.each(library.map(({ id }) => id))('%s: test-settings.ts declares an outage', (id) => {
+  expect(cases.map(([scenario]) => scenario)).toContain(id)
+})
 
 test.each(cases)('%s: the metrics show the outage %s', (id, _, { expected, ...variant }) => {
   const { metrics, didNotApply } = runVariant(id, variant)

@@ -38,8 +38,8 @@ export interface Cause {
 }
 
 export interface TestSettings {
-  readonly outage?: readonly Outage[]
-  readonly causes?: readonly Cause[]
+  readonly outage: readonly [Outage, ...Outage[]]
+  readonly causes: readonly [Cause, ...Cause[]]
   /** The layer and start time of golden.txt. */
   readonly golden: { readonly layer: Layer; readonly fromMs?: number }
   /** For each question, parameters that change its answer: proof that the run computes it. */
