@@ -106,8 +106,8 @@ export function runKey(
 }
 
 /**
- * The named run that a link's inputs stand for. A run with the defaults is the main run unless the link names a step that
- * stands over it.
+ * The named run that a link's inputs stand for. A run with the defaults is the main run if that has steps, unless the
+ * link names a step that stands over a named run.
  */
 /** Whether the inputs are those of a named run, apart from faults that the user has added. */
 function extendsRun(document: ScenarioDocument, inputs: RunInputs, id: string): boolean {
@@ -125,7 +125,7 @@ export function namedRunOf(
   const key = runKey(document, inputs)
   const isIt = (id: string): boolean => runKey(document, namedInputs(document, id)) === key
   if (hint === null || (hint && extendsRun(document, inputs, hint))) return hint
-  if (key === runKey(document, defaultInputs(document))) return null
   const used = document.story.map((step) => runOfStep(document, step))
+  if (used.includes(null) && key === runKey(document, defaultInputs(document))) return null
   return used.find((id) => id !== null && isIt(id)) ?? null
 }

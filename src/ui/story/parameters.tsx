@@ -128,13 +128,17 @@ const TURN_MS = 120
 function NumberLine({ its, value }: LineProps<NumberParameter>): ReactElement {
   const store = useAppStore()
   const { key, label, says, min, max, step, unit } = its
-  const [shown, setShown] = useState(Number(value))
-  useEffect(() => setShown(Number(value)), [value])
+  // Only what the user has dragged to is sent: a step may change the value too.
+  const [dragged, setDragged] = useState<number | null>(null)
+  const shown = dragged ?? Number(value)
   useEffect(() => {
-    if (shown === Number(value)) return undefined
-    const timer = setTimeout(() => store.getState().turn(key, shown), TURN_MS)
+    if (dragged === null) return undefined
+    const timer = setTimeout(() => {
+      if (dragged !== Number(value)) store.getState().turn(key, dragged)
+      setDragged(null)
+    }, TURN_MS)
     return () => clearTimeout(timer)
-  }, [shown, value, key, store])
+  }, [dragged, value, key, store])
   return (
     <label className="switch" title={says}>
       <span className="switch-name">{label}</span>
@@ -146,7 +150,7 @@ function NumberLine({ its, value }: LineProps<NumberParameter>): ReactElement {
         step={step}
         value={shown}
         aria-valuetext={`${shown} ${unitFor(shown, unit)}`}
-        onChange={(event) => setShown(Number(event.target.value))}
+        onChange={(event) => setDragged(Number(event.target.value))}
       />
       <output className="num">
         {shown}
