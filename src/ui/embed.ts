@@ -51,9 +51,12 @@ function goTo(store: StoreApi<Store>, step: unknown, isUndone = false): void {
   const { getState } = store
   if (getState().trial || userFaults(getState()).length > 0) {
     if (isUndone) return
-    // Undo queues a move of its own, which must come before this one.
-    store.setState(({ waiting }) => ({ waiting: [() => goTo(store, step, true), ...waiting] }))
-    return getState().undoFaults()
+    // Undo replaces the queue with a move of its own, which must come before this one and later commands.
+    const later = [() => goTo(store, step, true), ...getState().waiting]
+    store.setState({ waiting: [] })
+    getState().undoFaults()
+    store.setState(({ waiting }) => ({ waiting: [...waiting, ...later] }))
+    return
   }
   const steps = stepsOf(getState())
   const position = steps.findIndex(({ id }, i) => step === id || step === i + 1)
