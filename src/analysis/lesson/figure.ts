@@ -87,6 +87,8 @@ export interface Bars {
   readonly type: 'bars'
   readonly unit: string
   readonly max?: number
+  /** False if the labels of the parts do not stand for colours. */
+  readonly legend?: boolean
   readonly markers?: readonly Marker[]
   readonly rows: readonly {
     readonly label: string

@@ -3,6 +3,7 @@
 import type { Figure, FigureSource } from '../../analysis/lesson/figure.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { countWhile } from '../../trace/search.ts'
+import { divide, type Figures, type Shown } from './division.ts'
 import { fitFigure } from './figures/figure.ts'
 import { onSharedAxes } from './figures/shared-axes.ts'
 import { heightOf, type Section, sectionsOf } from './machines/sections.ts'
@@ -33,8 +34,6 @@ export interface Panel {
 }
 
 const TITLE = 26
-/** Below this width, figures are stacked. */
-const NARROW = 560
 const PAN_PER_ITEM = 50
 /** What a diagram needs besides its lanes. */
 const DIAGRAM_CHROME = 60
@@ -69,11 +68,10 @@ function figureAt(
 }
 
 /** What one run's picture consists of, before it has a place. */
-interface Content {
+interface Content extends Shown {
   readonly title: string | undefined
-  readonly moment: Moment
-  /** The machines fill the picture if there is none. Null stands for the sequence diagram. */
-  readonly figures: readonly (Figure | null)[]
+  /** The machines fill the picture if there is none. */
+  readonly figures: Figures
 }
 
 function contentOf(
@@ -85,30 +83,21 @@ function contentOf(
   const step = run.step ?? given
   const model = withSubject(run.model, step?.show)
   const moment = momentOf({ ...run, model }, step)
-  const figures = (step?.figures?.length ? step.figures : [model.defaultFigure])
-    .filter((name) => name !== 'topology')
-    .map((name) => {
+  const names = (step?.figures?.length ? step.figures : [model.defaultFigure]).filter(
+    (name) => name !== 'topology',
+  )
+  const figuresAt = (at: Moment): Figures =>
+    names.map((name) => {
       const source = model.figures.get(name)
-      return run.plots?.get(name) ?? (source ? figureAt(source, moment, view, width) : null)
+      return run.plots?.get(name) ?? (source ? figureAt(source, at, view, width) : null)
     })
-  return { title: run.title, moment, figures }
-}
-
-/** The sequence diagram gets more of the width than a figure beside it. */
-const weightOf = (figure: Figure | null): number => (figure ? 1 : 1.9)
-
-function divide(box: Box, figures: Content['figures']): Box[] {
-  if (box.width < NARROW && box.height > box.width * 0.6) {
-    const height = box.height / figures.length
-    return figures.map((_, i) => ({ ...box, y: box.y + i * height, height }))
-  }
-  const unit = box.width / figures.reduce((sum, figure) => sum + weightOf(figure), 0)
-  let x = box.x
-  return figures.map((figure) => {
-    const width = unit * weightOf(figure)
-    x += width
-    return { ...box, x: x - width, width }
-  })
+  const figures = figuresAt(moment)
+  const { prefix, time } = moment.step ?? moment
+  const finalFigures =
+    names.length === 2 && prefix !== moment.prefix
+      ? figuresAt({ ...moment, prefix, time })
+      : figures
+  return { title: run.title, moment, figures, finalFigures }
 }
 
 function machinesOf(
@@ -122,7 +111,13 @@ function machinesOf(
   return sectionsOf(model, { width, height: most, fills: figures.length === 0 }, show.network)
 }
 
-function panelsOf(content: Content, box: Box, comparedRun: 1 | 2, view: View): Panel[] {
+function panelsOf(
+  content: Content,
+  other: Content | undefined,
+  box: Box,
+  comparedRun: 1 | 2,
+  view: View,
+): Panel[] {
   const { title, moment, figures } = content
   const panels: Panel[] = []
   const add = (
@@ -162,13 +157,16 @@ function panelsOf(content: Content, box: Box, comparedRun: 1 | 2, view: View): P
       sketch.line([0, section.height], [box.width, section.height], { stroke: 'line', weight: 1 })
   }
   const rest = Math.max(40, height - heightOf(sections))
-  for (const [i, part] of divide({ ...box, y, height: rest }, figures).entries()) {
+  for (const [i, part] of divide({ ...box, y, height: rest }, content, other).entries()) {
     const figure = figures[i]
     const mostScale = part.height / (DIAGRAM_CHROME + 2 * LANE_PITCH)
     const isRoomy = part.width > 800 && part.height > 150 * moment.model.lanes.length
     const scale = Math.min(2, view.zoom * (isRoomy ? 1.15 : 1), mostScale)
     if (figure) {
-      const fitted = fitFigure(moment, figure, part, Math.min(1, scale))
+      const [least, twin] = [Math.min(1, scale), other?.figures[i]]
+      // Compared figures have one type size, and so one scale on their axes.
+      const most = twin?.type === figure.type ? fitFigure(moment, twin, part, least).scale : 2
+      const fitted = fitFigure(moment, figure, part, least, most)
       add(figure.title, part, fitted.scale, fitted.sketch)
     } else
       drawSequence(
@@ -215,6 +213,6 @@ export function sceneOf(
     const figures = content.figures.map((each, n) =>
       onSharedAxes(each, contents[1 - i]?.figures[n]),
     )
-    return panelsOf({ ...content, moment, figures }, box, i === 0 ? 1 : 2, view)
+    return panelsOf({ ...content, moment, figures }, contents[1 - i], box, i === 0 ? 1 : 2, view)
   })
 }

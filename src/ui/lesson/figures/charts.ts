@@ -34,7 +34,7 @@ export function drawBars(whole: Canvas, bars: Bars): void {
     ),
   )
   const legend = [...named].map(([text, tone], i) => ({ text, tone: tone ?? seriesTone(i) }))
-  const canvas = belowMarkers(withLegend(whole, legend), markers)
+  const canvas = belowMarkers(withLegend(whole, bars.legend === false ? [] : legend), markers)
   const { sketch, box, highlights } = canvas
   const labels = bars.rows.map(({ label }) => label)
   const height = whole.box.height - box.height + 30 * labels.length
@@ -54,7 +54,7 @@ export function drawBars(whole: Canvas, bars: Bars): void {
     let x = box.x + left
     for (const { value, label = '', tone } of row.parts) {
       const place = { x, y: y(i) - pitch * 0.35, width: length(value), height: pitch * 0.7 }
-      const texts = label && pitch >= 20 ? [`${label} ${short(value)}`, label, short(value)] : []
+      const texts = label && pitch >= 20 ? [`${label}: ${short(value)}`, label, short(value)] : []
       const text = texts.find((each) => fits(each, place.width - 8)) ?? ''
       const colour = tone ?? legend.find((entry) => entry.text === label)?.tone ?? 'strong'
       sketch.keyed(`bar ${row.label} ${label}`, () =>

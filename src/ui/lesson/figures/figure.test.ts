@@ -91,3 +91,40 @@ test('a sweep is drawn as the means of its first metric, or else says why it fai
     ).fields[0].text,
   ).toBe('It failed.')
 })
+
+test('compared Gantt charts have one type size', () => {
+  const gantt = sample('Gantt chart')
+  const rows = (length) => Array.from({ length }, (_, i) => ({ label: `P${i}`, bars: [] }))
+  const [few, many] = sceneWith([1, 5].map((length) => ({ ...gantt, rows: rows(length) })))
+  expect(few.scale).toBe(many.scale)
+})
+
+test('a marker’s line is interrupted where it would cross a label', () => {
+  const [{ sketch }] = sceneWith([
+    {
+      type: 'bars',
+      title: 'Cost',
+      unit: 'ms',
+      markers: [{ at: 5, label: 'limit' }],
+      rows: [{ label: 'A', parts: [{ value: 10, label: 'work' }] }],
+    },
+  ])
+  const { box } = sketch.shapes.find(({ text }) => text === 'work: 10')
+  const [above, below] = sketch.shapes
+    .filter(({ d, dashed }) => d && dashed)
+    .map(({ d }) => d.match(/[\d.]+/g).map(Number))
+  expect(above[3]).toBeLessThan(box.y)
+  expect(below[1]).toBeGreaterThan(box.y + box.height)
+})
+
+test('a wide figure takes the width that its neighbour can spare', () => {
+  const code = (line) => ({ type: 'code', title: 'Code', lines: [line] })
+  const plots = new Map([
+    ['wide', code('x'.repeat(36))],
+    ['narrow', code('x')],
+  ])
+  const run = { model, cursor, step: { ...step, figures: [...plots.keys()] }, plots }
+  const [wide, narrow] = sceneOf([run], undefined, { width: 840, height: 600 })
+  expect(narrow.x).toBeGreaterThan(420)
+  expect(wide.scale).toBeGreaterThan(1)
+})

@@ -82,17 +82,18 @@ function attempt(
   return sketch
 }
 
-/** `least` is the scale below which charts and tables do not shrink. */
+/** `least` is the scale below which charts and tables do not shrink; no figure exceeds `most`. */
 export function fitFigure(
   moment: Moment,
   figure: Figure,
   panel: Box,
   least = 1,
+  most = 2,
 ): { readonly sketch: Sketch; readonly scale: number } {
   const isWhole = isStructure(figure)
   const last = isWhole ? 0.3 : least
   for (const scale of SCALES.filter(
-    (each) => each > last && each <= Math.max(1, panel.width / 230),
+    (each) => each > last && each <= Math.min(most, Math.max(1, panel.width / 230)),
   )) {
     const sketch = attempt(moment, figure, panel, scale, false)
     if (!sketch) continue

@@ -1,6 +1,6 @@
 /** Columns of boxes, with boundaries between their rows and a cable below. */
 import type { Edge, Layers } from '../../../analysis/lesson/figure.ts'
-import { centreOf, clamp, type Point } from '../sketch.ts'
+import { type Box, centreOf, clamp, type Point } from '../sketch.ts'
 import {
   captionBox,
   captionWidth,
@@ -22,7 +22,7 @@ import {
 } from './edges.ts'
 import type { Canvas } from './parts.ts'
 
-const CABLE = 52
+const CABLE = 62
 
 export function drawLayers(canvas: Canvas, layers: Layers): void {
   const { columns, boundaries = [], arrows = [], cable } = layers
@@ -57,7 +57,8 @@ export function drawLayers(canvas: Canvas, layers: Layers): void {
   const lowest = cable
     ? placed.filter(({ column, row }) => row === (columns[column]?.boxes.length ?? 0) - 1)
     : []
-  const routes = drawCable(canvas, nodes, lowest, arrows, y(rows - 1) + height + CABLE - 10)
+  const wire = { ...box, y: y(rows - 1) + height + CABLE - 10, height: 9 }
+  const routes = drawCable(canvas, nodes, lowest, arrows, wire)
   drawBoundaries(canvas, layers, x, (row) => (y(row) + height + y(row + 1)) / 2)
   drawRoutes(canvas, routes)
   columns.forEach(({ label: text = '' }, i) => {
@@ -67,7 +68,7 @@ export function drawLayers(canvas: Canvas, layers: Layers): void {
     const matches = matchesFor(canvas, each, each.owner)
     drawBox(canvas, `layer ${each.column} ${each.row}`, each.box, each, matches)
   }
-  const boxes = placed.map((each) => each.box)
+  const boxes = [...placed.map((each) => each.box), ...(cable ? [wire] : [])]
   if (!labelRoutes(canvas, routes, boxes)) canvas.lacks(Number.POSITIVE_INFINITY, 0)
   sketch.description = describe(layers) + describeRoutes(routes, nodes)
 }
@@ -133,13 +134,13 @@ function drawCable(
   nodes: ReadonlyMap<string, Placed>,
   attached: readonly Placed[],
   arrows: readonly Edge[],
-  y: number,
+  wire: Box,
 ): Route[] {
   const { sketch, box } = canvas
+  const { y } = wire
   for (const each of attached)
     sketch.line(centreOf(each.box), [centreOf(each.box)[0], y], { stroke: 'edge', weight: 2 })
-  if (attached.length > 0)
-    sketch.rect({ ...box, y, height: 9 }, { fill: 'sunken', stroke: 'edge' }, 3)
+  if (attached.length > 0) sketch.rect(wire, { fill: 'sunken', stroke: 'edge' }, 3)
   const isOnCable = ({ from, to }: Edge): boolean =>
     from !== to && [from, to].every((id) => attached.some((each) => each === nodes.get(id)))
   const onCable = arrows.filter(isOnCable).map((edge, i, { length }) => {
@@ -148,7 +149,7 @@ function drawCable(
     )
     const at = (end: number, other: number): Point => [
       end + 6 * Math.sign(other - end),
-      y - 10 - (length - 1 - i) * 20,
+      y - 13 - (length - 1 - i) * (length > 2 ? 20 : 24),
     ]
     return {
       edge,

@@ -2,7 +2,7 @@
 import type { ScaleLinear } from 'd3-scale'
 import { type Chip, chipText, chipTone, type Marker } from '../../../analysis/lesson/figure.ts'
 import type { Highlights } from '../../../analysis/lesson/highlights.ts'
-import { type Box, boxAround, type Point, type Sketch } from '../sketch.ts'
+import { along, type Box, boxAround, grown, overlap, type Point, type Sketch } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { TONES } from '../tones.ts'
 
@@ -72,7 +72,27 @@ export function belowMarkers(canvas: Canvas, markers: readonly Marker[]): Canvas
     : canvas
 }
 
-/** A dashed line, labelled near its end. */
+/** The parts of an upright or level line that cross no text. */
+function clearParts(sketch: Sketch, start: Point, end: Point): [Point, Point][] {
+  const isUpright = start[0] === end[0]
+  const [first, last] = isUpright ? [end[1], start[1]] : [start[0], end[0]]
+  const at = (value: number): Point => (isUpright ? [start[0], value] : [value, start[1]])
+  const whole = boxAround(along(start, end, 0.5), end[0] - start[0], start[1] - end[1])
+  const gaps = sketch.shapes
+    .flatMap((shape) => (shape.type === 'text' ? [grown(shape.box, 2)] : []))
+    .filter((box) => overlap(box, whole))
+    .map(({ x, y, width, height }): Point => (isUpright ? [y, y + height] : [x, x + width]))
+    .sort(([a], [b]) => a - b)
+  const parts: [Point, Point][] = []
+  let from = first
+  for (const [begins, ends] of [...gaps, [last, last] as const]) {
+    if (begins > from) parts.push([at(from), at(begins)])
+    from = Math.max(from, ends)
+  }
+  return parts
+}
+
+/** A dashed line, upwards or to the right, labelled near its end. */
 export function drawMarker(
   { sketch, highlights }: Canvas,
   { label, tone = 'loss' }: Marker,
@@ -86,7 +106,8 @@ export function drawMarker(
       shifts.map((dx) => boxAround([x + (dx * width) / 2, y + dy], width, 19)),
     ),
   )
-  sketch.line(start, [x, y], { stroke: TONES[tone].stroke, weight: 2, dashed: true })
+  for (const [from, to] of clearParts(sketch, start, [x, y]))
+    sketch.line(from, to, { stroke: TONES[tone].stroke, weight: 2, dashed: true })
   if (place) sketch.label(place, label, tone, highlights.of(label))
 }
 

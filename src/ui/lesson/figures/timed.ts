@@ -62,15 +62,16 @@ function labelNear(
   tone: Tone,
   matches: readonly string[],
   sides = SIDES,
+  gap = 7,
 ): void {
   const width = textWidth(text, 13) + 8
   const place = sketch.firstFree(
-    sides.map(([dx, dy]) => boxAround([x + dx * (width / 2 + 7), y + dy * 19], width, 18)),
+    sides.map(([dx, dy]) => boxAround([x + dx * (width / 2 + gap), y + dy * 19], width, 18)),
   )
   if (place && text) sketch.label(place, text, tone, matches)
 }
 
-const WIDEST_PITCH = 96
+const WIDEST_PITCH = 124
 const THICKEST_BAR = 40
 const CAPTION = 17
 
@@ -232,9 +233,11 @@ function drawGanttBars(canvas: Canvas, bars: PlacedBar[], pitch: number): void {
   const hasCaptions = pitch - THICKEST_BAR >= 2 * CAPTION
   for (const { place, tone, matches } of bars) sketch.chip(place, '', tone, matches, 3)
   for (const { place, label, tone, matches, isNew } of bars.reverse()) {
-    const room = place.width - 8
-    if (pitch >= 16 && fits(label, room) && sketch.firstFree([grown(place, -3)]))
-      sketch.text([place.x + 4, centreOf(place)[1]], label, {
+    const room = place.width - (fits(label, place.width - 8) ? 8 : 3)
+    const x = place.x + (place.width - room) / 2
+    const needed = { ...grown(place, -3), width: Math.min(place.width - 6, textWidth(label, 14)) }
+    if (pitch >= 16 && fits(label, room) && sketch.firstFree([needed]))
+      sketch.text([x, centreOf(place)[1]], label, {
         size: Math.min(14, place.height - 1),
         bold: true,
         room,
@@ -242,6 +245,6 @@ function drawGanttBars(canvas: Canvas, bars: PlacedBar[], pitch: number): void {
       })
     else if (hasCaptions) caption(canvas, place, label, tone)
     else if (isNew || tone === 'loss' || matches.length > 0)
-      labelNear(canvas, centreOf(place), label, tone, [], SIDES.slice(0, 2))
+      labelNear(canvas, centreOf(place), label, tone, [], SIDES.slice(0, 2), place.width / 2 + 4)
   }
 }

@@ -26,10 +26,12 @@ export const COMPRESSED: readonly Density[] = [
 export const FLOOR: Density = { size: 11, slant: 8, wraps: true, sharing: 'labels' }
 
 const WIDEST_SLANT = 240
+/** Below this width, labels are small. */
+export const NARROW_GRID = 400
 
 export function space(selection: Selection, grid: Grid, density: Density): Spacing {
   const { pitch, width } = grid
-  const size = Math.min(density.size, width < 400 || pitch < 42 ? 12 : pitch < 54 ? 14 : 16)
+  const size = Math.min(density.size, width < NARROW_GRID || pitch < 42 ? 12 : pitch < 54 ? 14 : 16)
   const wraps = density.wraps === true && pitch >= 4 * size + 12
   const entries = entriesOf(selection, density.sharing ?? 'neighbours')
   return spaceByOrder(entries, selection.until, grid, { size, wraps, slant: density.slant })

@@ -9,7 +9,17 @@ import { rangeName } from '../alike.ts'
 import type { Moment, Range } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import { widest } from '../text.ts'
-import { COMPRESSED, type Density, FLOOR, fitsIn, PLAIN, settled, stretched } from './fit.ts'
+import {
+  AMPLE,
+  COMPRESSED,
+  type Density,
+  FLOOR,
+  fitsIn,
+  NARROW_GRID,
+  PLAIN,
+  settled,
+  stretched,
+} from './fit.ts'
 import type { Grid, Spacing } from './grid.ts'
 import type { Selection } from './groups.ts'
 import { arrangeLanes } from './lanes.ts'
@@ -139,6 +149,18 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
         if (density) return { selection, grid, density: stretched(selection, grid, density) }
       }
     return undefined
+  })
+}
+
+/** Whether the step's range fits unfolded, with the largest labels and room between them. */
+export function isSpacious(moment: Moment, size: Size): boolean {
+  const { range, show } = moment
+  if (!range || show.axis === 'time') return false
+  return remembered(moment, size, ['spacious', range], () => {
+    const selection = selectionOf(moment, range)
+    if (selection.items.length > MOST_ITEMS) return false
+    const grid = gridOf(moment, size, selection.items)
+    return grid.width >= NARROW_GRID && fitsIn(selection, grid, AMPLE)
   })
 }
 
