@@ -55,7 +55,7 @@ export function divide(box: Box, own: Shown, other: Shown | undefined): Box[] {
     ? DIAGRAM_WEIGHTS.map((weight) => figures.map((figure) => (figure ? 1 : weight)))
     : FIGURE_WEIGHTS.map((weight) => figures.map((_, i) => (i === 0 ? weight : 1)))
   const [usual = [], ...others] = choices.map((weights) => sideBySide(box, weights))
-  if (figures.length !== 2 || !own.moment.step) return usual
+  if (figures.length !== 2) return usual
   const kinds = ({ finalFigures }: Shown): string => finalFigures.map((each) => each?.type).join()
   const runs = other && kinds(other) === kinds(own) ? [own, other] : [own]
   let best = { parts: usual, scale: legibility(usual, runs, true) }

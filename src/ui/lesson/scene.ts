@@ -92,7 +92,9 @@ function contentOf(
       return run.plots?.get(name) ?? (source ? figureAt(source, at, view, width) : null)
     })
   const figures = figuresAt(moment)
-  const { prefix, time } = moment.step ?? moment
+  const { prefix, time } = step
+    ? { prefix: model.trace.prefix(step.to), time: step.to.time }
+    : moment
   const finalFigures =
     names.length === 2 && prefix !== moment.prefix
       ? figuresAt({ ...moment, prefix, time })

@@ -2,6 +2,7 @@
 import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.ts'
 import type { Chip, GanttBar } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
+import { brief } from '../../../analysis/numbers.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 
 export const PACKET_BYTES = 1024
@@ -99,17 +100,27 @@ export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, Me
       if (copy !== undefined) add(`${at} copies`, copy, entity)
     }
   }
+  const drops = new Set<string>()
+  for (const { index, time, entity, receiver } of lesson.records('overrun')) {
+    const row = `${hostName(trace, receiver)} drops`
+    const label = styles.get(entity)?.label.replace('DATA #', '') ?? ''
+    drops.add(row)
+    bars.push({ index, row, from: time, to: time, label, tone: 'loss' })
+  }
   bars.sort((a, b) => a.index - b.index)
   const rows = lesson.setup.hosts.map(({ name }) => `${name} copies`).reverse()
+  const origin = lesson.records('sendOpen')[0]?.time ?? 0
   lesson.figure('stages', (now) => {
     const shown = now.past(bars, MOST_BARS)
     return {
       type: 'gantt',
-      title: 'Packets 1, 2, … and their ACKs (narrow bars)',
-      from: shown.length < MOST_BARS ? 0 : (shown[0]?.from ?? 0),
+      title: `Data packets (numbered) and ACKs, after ${brief(Math.max(0, now.time - origin) / 1e6)} ms`,
+      origin,
+      from: shown.length < MOST_BARS ? Math.min(origin, now.time) : (shown[0]?.from ?? 0),
       to: now.until,
       rows: rows
         .toSpliced(1, 0, 'Network')
+        .concat([...drops])
         .map((label) => ({ label, bars: shown.filter(({ row }) => row === label) })),
     }
   })

@@ -1,5 +1,5 @@
 /** Page access and bulk transfer in the Lesson view: granted segments and numbered data packets. */
-import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.ts'
+import type { Lesson, LessonRecord, MessageStyle } from '../../../analysis/lesson/description.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { describeCalls } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
@@ -17,6 +17,8 @@ interface Transfer {
   readonly received: Set<number>
   firstMissing: number
   highestArrived: number
+  /** The first packet since the last acknowledgement that arrived after a gap and was not kept. */
+  firstDiscarded?: LessonRecord<'packetIn'> | undefined
 }
 
 function describeSegments(lesson: Lesson): void {
@@ -42,10 +44,11 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
   const transfers = new Map<EntityId, Transfer>()
   const numbers = new Map<EntityId, number>()
   const styles = new Map<EntityId, MessageStyle>()
+  const kept = new Set(lesson.records('placed').map(({ entity }) => entity))
   for (const record of lesson.records('carried', 'packetIn', 'placed', 'packetOut')) {
     const { type, entity, name } = record
     const exchange = trace.parentOf(entity)
-    const transfer = transfers.get(exchange) ?? {
+    const transfer: Transfer = transfers.get(exchange) ?? {
       start: type === 'carried' ? record.address : 0,
       received: new Set<number>(),
       firstMissing: 1,
@@ -57,13 +60,18 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
       numbers.set(entity, number)
       styles.set(entity, { label: `DATA #${number}`, train: 'DATA' })
     } else if (type === 'packetIn') {
-      transfer.highestArrived = Math.max(transfer.highestArrived, numbers.get(entity) ?? 0)
+      const number = numbers.get(entity) ?? 0
+      transfer.highestArrived = Math.max(transfer.highestArrived, number)
+      if (number > transfer.firstMissing && !kept.has(entity)) transfer.firstDiscarded ??= record
     } else if (type === 'placed') {
       transfer.received.add(numbers.get(entity) ?? 0)
       while (transfer.received.has(transfer.firstMissing)) transfer.firstMissing++
       if (loaders.has(trace.parentOf(exchange)))
         lesson.row(record, exchange, 'Packets received', [String(transfer.received.size)])
     } else if (type === 'packetOut' && record.packetType === 'MOVE-ACK') {
+      const first = transfer.firstDiscarded
+      if (first) lesson.span(first, record, first.receiver, 'discarded', { tone: 'loss' })
+      transfer.firstDiscarded = undefined
       const hasGap = transfer.highestArrived >= transfer.firstMissing
       styles.set(entity, {
         label: hasGap ? `ACK, #${transfer.firstMissing} missing` : 'ACK',

@@ -88,9 +88,12 @@ function structureOf(lesson: Lesson): (now: Now) => Layers & { title: string } {
         }))
     const left = [{ id: client, label: 'client', note: resultOf(read) }, ...relays(hostOf(client))]
     const isInside = build === 'monolithic'
-    const right = [
+    const files = box(service, 'file service')
+    const right: (Layer | null)[] = [
       ...(isInside ? [null] : []),
-      box(service, 'file service'),
+      isInside && files.tone === 'plain'
+        ? { ...files, note: 'in the kernel', tone: 'strong' }
+        : files,
       ...relays(hostOf(service)).reverse(),
     ]
     const rows = Math.max(left.length, right.length)
@@ -118,11 +121,19 @@ function structureOf(lesson: Lesson): (now: Now) => Layers & { title: string } {
 export function describeStructure(lesson: Lesson): void {
   const structure = structureOf(lesson)
   lesson.figure('structures', structure)
-  // The server's machine alone is narrow enough to stand beside another run.
+  // The server's machine alone is small enough to share the picture with another run.
   lesson.figure('server', (now) => {
     const { columns, boundaries = [] } = structure(now)
     const result = columns[0]?.boxes[0]?.note ?? ''
     const title = result.startsWith('took') ? `The server; a read ${result}` : 'The server'
-    return { type: 'layers', title, columns: columns.slice(1), boundaries, arrows: [] }
+    const server = columns.slice(1)
+    // Both kernels take one row, so that the two machines look alike.
+    const isInside = server.some(
+      ({ boxes }) => boxes[0] === null && boxes[1]?.label === 'file service',
+    )
+    const folded = server.map(({ boxes: [user = null, , kernel] }) => ({
+      boxes: [user, kernel ? { ...kernel, label: 'kernel with file service' } : null],
+    }))
+    return { type: 'layers', title, columns: isInside ? folded : server, boundaries }
   })
 }

@@ -111,6 +111,7 @@ function describeBudget(lesson: Lesson, viewers: readonly string[], period: numb
     type: 'bars',
     title: 'Worst-case time needed in each period',
     unit: 'ms',
+    legend: false,
     markers: [{ at: period, label: `period: ${Math.round(period)} ms`, tone: 'timer' }],
     rows: viewers.map((viewer) => rowOf(viewer, now)),
   }))

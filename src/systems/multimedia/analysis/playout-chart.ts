@@ -61,7 +61,7 @@ function barsOf({ trace }: Lesson, frame: Frame, now: Now): GanttBar[] {
   }
   until(arrived, isLost ? 'lost' : 'in transit', isLost ? 'timer' : 'request')
   until(timeOf('videoDelivered'), 'held back', 'group', SHORT_NS)
-  until(timeOf('videoDecoding'), 'waits for processor', 'group', SHORT_NS)
+  until(timeOf('videoDecoding'), 'waits for processor', 'pending', SHORT_NS)
   until(Infinity, 'buffered', 'reply')
   if (due) {
     const tone = due.outcome === 'played' ? 'strong' : 'loss'

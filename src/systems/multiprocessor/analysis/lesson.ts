@@ -64,6 +64,7 @@ function describeCaches(lesson: Lesson): void {
     lesson.records('cpuStarted').map(({ entity, processor }) => [entity, `CPU ${processor} `]),
   )
   lesson.row(0, host, 'CPUs', cpus.map(String))
+  const nameOf = describeMachine(lesson, host, cpus.length, Number(lineBytes))
   const states = new Map<string, Chip>()
   const rows: { index: number; label: string; cells: Chip[] }[] = []
   const latest = new Map<number, number>()
@@ -89,7 +90,7 @@ function describeCaches(lesson: Lesson): void {
         index,
         label,
         cells: [
-          `${address} (line ${line})`,
+          `${nameOf(address)} in line ${line}`,
           chip,
           bus.join(', ') || 'hit',
           ...cpus.map((cpu) => states.get(`${line} ${cpu}`) ?? ABSENT),
@@ -99,14 +100,13 @@ function describeCaches(lesson: Lesson): void {
       bus = []
     }
   })
-  const columns = ['Address', 'Value', 'Bus', ...cpus.map((cpu) => `Cache ${cpu}`)]
+  const columns = ['Variable', 'Value', 'Bus', ...cpus.map((cpu) => `Cache ${cpu}`)]
   const empty = [{ label: 'at the start', cells: ['any', '0', 'idle', ...cpus.map(() => 'empty')] }]
-  describeMachine(lesson, host, cpus.length, Number(lineBytes))
   lesson.figure('caches', (now) => {
     const recent = now.past(rows, 6)
     return {
       type: 'table',
-      title: `${host}: state of the line after each access`,
+      title: 'The state of the line after each access',
       columns,
       rows: recent.length > 0 ? recent : empty,
     }

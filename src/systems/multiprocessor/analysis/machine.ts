@@ -160,12 +160,13 @@ function statesOf(access: Access | undefined, cpus: readonly number[]): Figure {
   }
 }
 
+/** Returns the name of the variable at an address. */
 export function describeMachine(
   lesson: Lesson,
   host: string,
   processors: number,
   lineBytes: number,
-): void {
+): (address: number) => string {
   const cpus = Array.from({ length: processors }, (_, i) => i + 1)
   const accesses = accessesOf(lesson, host)
   const addresses = [...new Set(accesses.map(({ address }) => address))]
@@ -208,4 +209,5 @@ export function describeMachine(
       arrows: busArrows(access, cpus),
     }
   })
+  return nameOf
 }

@@ -54,7 +54,7 @@ export function describeLesson(lesson: Lesson): void {
       own.size > 0 ? 'pending' : 'plain',
     )
     if (record.type === 'occamInput')
-      lesson.mark(record, record.host, `input ${record.value}`, 'strong')
+      lesson.mark(record, record.host, `inputs value ${record.value}`, 'strong')
     return { index: record.index, waits }
   })
   for (const record of lesson.records('occamFinished'))

@@ -1,4 +1,5 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { showCallStatus, transportStyle } from './calls.ts'
@@ -8,6 +9,8 @@ const NAMES: Readonly<Record<string, string>> = {
   amoeba: 'Amoeba',
   'birrell-nelson': 'Birrell–Nelson',
 }
+
+const TONES: Readonly<Record<string, Tone>> = { Amoeba: 'reply', 'Birrell–Nelson': 'group' }
 
 const LOOKUP: Readonly<Record<string, string>> = {
   GETPID: 'LOOKUP',
@@ -70,9 +73,70 @@ function addCallsFigure(lesson: Lesson, saved: ReadonlyMap<EntityId, Saved>): vo
       const held = from ? Math.min(to?.time ?? now.time, now.time) - from.time : 0
       return {
         label: `${protocolOf(lesson, host)}, ${name.replace('send', 'call ')}: ${length} packets`,
-        parts: [{ value: held / 1e6, tone: 'request' }],
+        parts: [{ value: held / 1e6, tone: TONES[protocolOf(lesson, host)] ?? 'request' }],
       }
     }),
+  }))
+}
+
+/** A saved reply that is discarded this soon after a packet arrives is discarded because of it. */
+const PROMPTLY_NS = 5e6
+
+/** Each protocol's packets in order, and which of them lets the server discard a saved reply. */
+function addPacketsFigure(lesson: Lesson, saved: ReadonlyMap<EntityId, Saved>): void {
+  const { trace } = lesson
+  const hasCrashed = (before: number): boolean =>
+    lesson.records('crash').some(({ index }) => index < before)
+  const rows = lesson.processes('service-client').map((client) => {
+    const isOwn = (exchange: EntityId): boolean =>
+      trace.parentOf(exchange) === client && /^send[12]$/.test(trace.localName(exchange))
+    const packets = lesson.packets.filter(({ exchange, type }) => isOwn(exchange) && !LOOKUP[type])
+    const freed = [...saved].flatMap(([exchange, { from, to }]) => {
+      if (!to || !isOwn(exchange)) return []
+      const cause = packets.findLast(
+        ({ sent, from: sender, arrivals: [arrival] }) =>
+          sent > from.index &&
+          sent < to.index &&
+          hostName(trace, sender) === from.host &&
+          to.time - trace.time(arrival?.at ?? sent) < PROMPTLY_NS,
+      )
+      return [{ index: to.index, cause, label: from.name.replace('send', 'frees reply ') }]
+    })
+    const cells = [
+      ...packets.map(({ sent, type, from }) => ({
+        index: sent,
+        text: type,
+        tone:
+          hostName(trace, from) === hostName(trace, client)
+            ? ('request' as const)
+            : ('reply' as const),
+      })),
+      ...freed.flatMap(({ index, cause }) =>
+        cause
+          ? []
+          : [
+              {
+                index,
+                text: hasCrashed(index) ? 'no packet' : 'timeout',
+                tone: 'pending' as const,
+              },
+            ],
+      ),
+    ].sort((a, b) => a.index - b.index)
+    return { label: protocolOf(lesson, hostName(trace, client)), cells, freed }
+  })
+  lesson.figure('packets', (now) => ({
+    type: 'slots',
+    title: 'Two calls: what lets the server discard each saved reply',
+    wrap: 6,
+    rows: rows.map(({ label, cells, freed }) => ({
+      label,
+      cells: now.past(cells).slice(0, 12),
+      outlines: now.past(freed).flatMap(({ index, cause, label }) => {
+        const at = cells.findIndex((cell) => cell.index === (cause?.sent ?? index))
+        return at < 12 ? [{ from: at, to: at, label, tone: 'timer' as const }] : []
+      }),
+    })),
   }))
 }
 
@@ -112,5 +176,7 @@ export function describeLesson(lesson: Lesson): void {
       )
   for (const record of lesson.records('executed'))
     lesson.status(record, record.server, record.name.replace('send', 'ran call '), 'strong')
-  addCallsFigure(lesson, showSavedReplies(lesson))
+  const saved = showSavedReplies(lesson)
+  addCallsFigure(lesson, saved)
+  addPacketsFigure(lesson, saved)
 }

@@ -31,7 +31,7 @@ function spanOf(
 }
 
 export const threadName = (name: string): string =>
-  name.replace(/^.*-([a-z]+)(\d+)(#\d+)?$/, '$1 $2')
+  name.replace(/^.*-([a-z]+)(\d+)(#\d+)?$/, '$1 $2').replace(/^task 1$/, 'buffer task')
 
 /** A stretch of one thread's work or waiting. Its ends are infinite if it never ends. */
 export interface ActivitySpan extends GanttBar {

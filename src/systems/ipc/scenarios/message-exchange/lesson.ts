@@ -50,7 +50,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RECEIVED,
       when: [REMOTE],
-      text: 'The server has been blocked in **Receive**, waiting for any client. Receive now returns the request, and the server runs.\n\nThe client stays blocked, so it never has more than one request outstanding.',
+      text: 'Go back to the request’s arrival. The server has been blocked in **Receive**, which now returns the request, and the server runs.\n\nThe client stays blocked, so it never has more than one request outstanding.',
       highlight: ['Receive() returns', 'blocked in Send'],
       look: ['S.server', 'A.client'],
       layer: 'message',

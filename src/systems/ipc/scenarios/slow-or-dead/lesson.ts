@@ -97,7 +97,7 @@ export const lesson: Lesson = {
       run: 'slow',
       reveal: {
         to: DISCARDED,
-        show: { ...TO_SCALE, messages: [...WITH_EFFECT.messages, 'orphaned'] },
+        show: { cards: false, messages: [...WITH_EFFECT.messages, 'orphaned'] },
         highlight: ['takes effect', 'discarded'],
       },
       metric: 'executions',
@@ -177,7 +177,7 @@ export const lesson: Lesson = {
     picture: {
       run: 'slow',
       from: CALLED,
-      at: DISCARDED,
+      at: { ms: 600 },
       show: WITH_EFFECT,
       highlight: ['call fails'],
       compare: {

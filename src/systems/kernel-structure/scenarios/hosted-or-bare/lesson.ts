@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       ...SERVER,
       run: 'micro',
       at: DONE,
-      compare: { run: 'mono', at: DONE, place: 'right', highlight: ['file service'] },
+      compare: { run: 'mono', at: DONE, place: 'below', highlight: ['*file service'] },
       text: 'A **monolithic kernel** contains the file service too, below the boundary between user and kernel mode. That saves a context switch.\n\nThe read is about a tenth faster than on the microkernel.',
       highlight: ['file service'],
       suggestions: [],
@@ -153,7 +153,7 @@ export const lesson: Lesson = {
       ...SERVER,
       run: 'micro-crash',
       at: AFTER_CRASH,
-      compare: { run: 'mono-crash', at: AFTER_CRASH, place: 'right' },
+      compare: { run: 'mono-crash', at: AFTER_CRASH, place: 'below' },
     },
     today:
       'Linux is monolithic; seL4 and QNX are microkernels; service meshes relay through daemons.',

@@ -61,10 +61,9 @@ export const lesson: Lesson = {
       run: 'reversed',
       from: waits(1),
       at: END,
-      show: { ...show, axis: 'time' },
+      show: { ...show, axis: 'time', messages: ['blocked*'] },
       compare: { run: 'par', from: waits(1), at: END, place: 'below' },
-      text: 'With one Transputer reversed, the outputs complete one after another.\n\nWith PAR, every value is input as soon as it arrives, and the exchange takes about half as long.',
-      highlight: ['ACK'],
+      text: 'With one Transputer reversed, the outputs complete one after another.\n\nWith PAR, all four complete together, and the exchange takes about half as long.',
       suggestions: [],
     }),
     step('product', 'A systolic matrix product', {

@@ -28,7 +28,7 @@ export const lesson: Lesson = {
     { id: 'v', title: 'V', overrides: { dialect: 'v' } },
     { id: 'amoeba', title: 'Amoeba', overrides: { dialect: 'amoeba' } },
     { id: 'busy', title: 'Birrell–Nelson', overrides: { dialect: 'birrell-nelson' } },
-    { id: 'all', title: 'V and Amoeba' },
+    { id: 'all', title: 'All three protocols' },
     {
       id: 'reboot',
       title: 'The server reboots',
@@ -149,19 +149,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'What acknowledges the reply?',
-    picture: {
-      run: 'all',
-      from: CALLED,
-      at: { ...RELEASED, entity: 'A1.*' },
-      show: { cards: false, machines: ['V*', 'A*'], messages: CALLS },
-      compare: {
-        run: 'busy',
-        from: CALLED,
-        at: RELEASED,
-        show: { cards: false, messages: CALLS },
-        place: 'below',
-      },
-    },
+    picture: { run: 'all', at: END, figures: ['packets'], show: { cards: false } },
     sources:
       'The protocols follow Cheriton and Zwaenepoel (1983), Birrell and Nelson (1984) and the Amoeba 5.3 source code. Each runs on processors fitted to its own published timings, so their call times are not comparable. All three refuse a call that is addressed to a server from before a reboot.',
     text: 'The reply acknowledges the request. What acknowledges the reply is a trade-off: an extra packet, the next call, or nothing, if the server saves it until a timeout.',

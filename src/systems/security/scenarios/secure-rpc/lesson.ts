@@ -9,6 +9,7 @@ const CALLED = { kind: 'secureAuthored' }
 const RETURNED = { kind: 'rpcEnded' }
 const PARTIES = { machines: ['A', 'S', 'Eve'], cards: false }
 const HONEST = { machines: ['A', 'S'], cards: false }
+const REPLAY = ['*CALL*', 'CHALLENGE*', '*RESPONSE*', 'restart', 'pay*', 'S: rejects*']
 const REBOOT = { time: 200e6, action: 'reboot', target: 'S' }
 const REPLAY_TWICE = { time: 200e6, action: 'duplicate', target: 'Eve.attacker/attack1/CALL.1' }
 
@@ -33,7 +34,7 @@ export const lesson: Lesson = {
     { id: 'secure', title: 'With every safeguard', overrides: { calls: 2 } },
     {
       id: 'unchallenged',
-      title: 'Without a challenge',
+      title: 'Without a challenge: the replay arrives twice',
       overrides: { challenge: 'off', calls: 1 },
       interventions: [REBOOT, REPLAY_TWICE],
     },
@@ -136,15 +137,13 @@ export const lesson: Lesson = {
       reveal: {
         from: { kind: 'crash' },
         to: END,
-        show: {
-          ...PARTIES,
-          messages: ['*CALL*', 'CHALLENGE*', '*RESPONSE*', 'pay*', 'S: rejects*'],
-        },
+        show: { machines: ['S', 'Eve'], cards: false, messages: REPLAY },
         highlight: ['pay 10 again'],
         compare: {
           run: 'challenged',
           from: { kind: 'crash' },
           at: END,
+          show: { ...PARTIES, messages: REPLAY },
           highlight: ['rejects*'],
           place: 'below',
         },

@@ -86,7 +86,7 @@ export const lesson: Lesson = {
       from: { kind: 'threadSignalled' },
       show: {
         ...show,
-        lanes: ['producer 1', 'task*', 'consumer 1'],
+        lanes: ['producer 1', 'buffer task', 'consumer 1'],
         messages: ['call*', 'entry call', 'return', 'put', 'take'],
       },
       run: 'rendezvous',
