@@ -31,6 +31,7 @@ function addMessages(lesson: Lesson, draft: Draft): Set<EntityId> {
     lesson.message(packet.sent, packet.from, packet.arrivals, {
       tone: packet.isReply ? 'reply' : packet.isMulticast ? 'group' : 'request',
       dashed: packet.isRetransmission,
+      isReply: packet.isReply,
       ...styleOf(named ?? defaultStyle(packet)),
     })
   }

@@ -64,6 +64,8 @@ export interface MessageStyle {
   readonly dashed?: boolean
   /** Lets differently labelled messages collapse: `DATA #1` … `DATA #64` become `DATA × 64`. */
   readonly train?: string
+  /** Keeps it with its request even if its tone is not `reply`. Reply packets have this by default. */
+  readonly isReply?: boolean
 }
 
 export interface NodeOptions {

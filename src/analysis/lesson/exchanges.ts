@@ -9,6 +9,9 @@ import { byRecord, type Intervals, pushTo } from './sorted.ts'
 const exchangeOf = (trace: Trace, { entity }: Item): EntityId =>
   entity < 0 || entity === NONE ? NONE : trace.within(entity, EntityType.exchange)
 
+/** A refusal is a reply too, although it has another tone. */
+export const isReply = (item: Item): boolean => item.isReply === true || item.tone === 'reply'
+
 /** A reply answers the last request of its exchange, or else of its receiver, that reached its sender. */
 export function withRequests(trace: Trace, items: readonly Item[]): Item[] {
   const reached = new Map<string, { at: RecordIndex; request: RecordIndex }[]>()
@@ -17,12 +20,12 @@ export function withRequests(trace: Trace, items: readonly Item[]): Item[] {
     `${client.id}\n${server.id}`,
   ]
   for (const item of items)
-    for (const { to, at, lost } of item.tone === 'reply' ? [] : item.arrivals)
+    for (const { to, at, lost } of isReply(item) ? [] : item.arrivals)
       for (const key of lost ? [] : keys(item, item.node, to))
         pushTo(reached, key, { at, request: item.at })
   for (const arrivals of reached.values()) arrivals.sort(byRecord)
   return items.map((item) => {
-    const client = item.tone === 'reply' ? item.arrivals[0]?.to : undefined
+    const client = isReply(item) ? item.arrivals[0]?.to : undefined
     const [key = ''] = client ? keys(item, client, item.node) : []
     const arrivals = reached.get(key) ?? []
     const request = arrivals[countWhile(arrivals, ({ at }) => at <= item.at) - 1]?.request
@@ -47,7 +50,7 @@ export function withWaits(trace: Trace, items: readonly Item[], takes: readonly 
     item.arrivals.map(({ to, at, lost }) => {
       if (lost) return at
       const key = `${exchangeOf(trace, item)} ${to.id}`
-      const take = item.tone === 'reply' ? at : Math.max(at, firstTakes.get(key) ?? at)
+      const take = isReply(item) ? at : Math.max(at, firstTakes.get(key) ?? at)
       if (take > at) firstTakes.delete(key)
       pushTo(happenings, to, take)
       return take
@@ -78,7 +81,7 @@ function link(items: readonly Item[]): Map<Item, Item[]> {
       pushTo(links, item, other)
       pushTo(links, other, item)
     }
-    if (item.type === 'message' && item.tone !== 'reply')
+    if (item.type === 'message' && !isReply(item))
       for (const { at } of item.repeats ?? [item]) messages.set(at, item)
   }
   return links

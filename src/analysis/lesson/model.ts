@@ -75,6 +75,7 @@ export interface Item extends Timed {
   readonly arrivals: readonly (Arrival<LessonNode> & { readonly taken?: RecordIndex })[]
   readonly dashed?: boolean
   readonly train?: string
+  readonly isReply?: boolean
   /** All the items that this one stands for, if it is a collapsed repeat. */
   readonly repeats?: readonly Item[]
   /** Shared by the items of a folded round. */

@@ -1,5 +1,7 @@
 /** The rules of the sequence diagram. Each lists what a picture does wrong, judged by its shapes and the trace. */
+
 import { fateOf } from '../../analysis/lesson/cable.ts'
+import { isReply } from '../../analysis/lesson/exchanges.ts'
 import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
@@ -86,7 +88,7 @@ function takenAt(
   { to, at, taken }: Item['arrivals'][number],
 ): number {
   const isOnlyLane = model.lanes.filter(({ host }) => host === to.host).length === 1
-  if (item.tone === 'reply' || item.dashed || !isOnlyLane) return taken ?? at
+  if (isReply(item) || item.dashed || !isOnlyLane) return taken ?? at
   return Math.max(at, takesOf(model.trace).get(`${exchangeOf(model, item)} ${to.host}`) ?? at)
 }
 
@@ -127,8 +129,7 @@ export function exchangesAreWhole(picture: SampledPicture): string[] {
   for (const item of model.unfolded.all) pushTo(exchanges, exchangeOf(model, item), item)
   exchanges.delete(NONE)
   return [...exchanges.values()].flatMap(([request, ...replies]) => {
-    if (!request || request.tone === 'reply' || replies.some(({ tone }) => tone !== 'reply'))
-      return []
+    if (!request || isReply(request) || !replies.every(isReply)) return []
     return replies.flatMap(({ at, label, node, arrivals }) => {
       const isAnswer =
         arrivals.length > 0 &&

@@ -44,19 +44,30 @@ export function drawSets(canvas: Canvas, { members, sets }: Sets): void {
   const half = (BOX + (hasValues ? LINE + 4 : 0)) / 2
   // Outlines take turns to reach up and down, each beyond the labels of those within it.
   const reach = (level: number): number => half + 22 + (level >> 1) * (LINE + 12)
-  const least = width + 16 + 4 * deepest
+  const least = width + 16 + 8 * deepest
   const needed = Math.max(
     members.length * least + MARGIN,
     ...sets.map(({ label }) => captionWidth(label)),
   )
-  if (canvas.lacks(needed, 2 * (reach(deepest) + LINE + 6))) return
+  if (canvas.lacks(needed, 2 * (reach(deepest) + LINE + 12))) return
   const y = box.y + box.height / 2
   const boxWidth = Math.min(pitch - (least - width), width + 22)
   const labels = outlines.map((outline, i) => {
     const level = levels[i] ?? 0
     const side = level % 2 ? 1 : -1
-    const [near, far] = [half + 11 + 2 * (level & ~1), reach(level)]
-    const pad = pitch / 2 - 2 - 2 * (deepest - level)
+    // A set that contains the sets before it goes round their labels instead of cutting through them.
+    const inner = outlines.filter(
+      ({ extent: [from, to] }, j) =>
+        levels[j] === 0 && from < outline.extent[1] && outline.extent[0] < to,
+    )
+    const encloses =
+      level === 1 &&
+      inner.every(({ extent: [from, to] }) =>
+        outline.stretches.some(([a, b]) => x(a) - pitch / 2 < from && to < x(b) + pitch / 2),
+      )
+    const near = encloses ? reach(0) + LINE + 10 : half + 11 + 2 * (level & ~1)
+    const far = reach(level)
+    const pad = pitch / 2 - 2 - 4 * (deepest - level)
     const paint = { stroke: lineColour(outline.tone), weight: 3, dashed: side > 0 }
     const middles = outline.stretches.map(([from, to]) => x((from + to) / 2))
     const edge = y + side * far

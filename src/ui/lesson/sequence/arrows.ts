@@ -2,7 +2,15 @@
 import { type Fate, fateOf, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
 import { type Moment, progressOf } from '../moment.ts'
-import { along, boxAround, overlap, type Point, pathThrough, type Sketch } from '../sketch.ts'
+import {
+  along,
+  boxAround,
+  centreOf,
+  overlap,
+  type Point,
+  pathThrough,
+  type Sketch,
+} from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
 import { crosses, type Grid, type Line, laneY, type Slot } from './grid.ts'
@@ -48,7 +56,7 @@ function laneBeyondPartition(
 
 export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: number): Ray[] {
   const { grid, axis } = layout
-  const { item, x, endXs, takenXs } = slot
+  const { item, x, endXs, takenXs, box } = slot
   const { prefix } = moment
   const own = grid.laneOf(item.node)
   const from: Point = [x, laneY(grid, item.node)]
@@ -65,9 +73,14 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
     const lost = fate === 'cut off' ? fate : fate && arrival.lost
     const height = Math.abs(to[1] - from[1])
     const lastGap = Math.abs(to[1] - grid.y(2 * lane + side))
-    // The sign is on the partition's line, unless the label is there.
-    const isAtPartition = beyond !== undefined && Math.abs(lane - own) > 1
-    const short = isAtPartition ? lastGap : fate === 'refused' ? 8 : 0.4 * lastGap
+    // The sign is just before the partition's line, unless the label is there.
+    const isCovered = box && Math.abs(centreOf(box)[1] - grid.y(2 * lane + side)) < box.height
+    const isAtPartition = beyond !== undefined && !isCovered
+    const short = isAtPartition
+      ? lastGap + Math.min(11, lastGap / 4)
+      : fate === 'refused'
+        ? 8
+        : 0.4 * lastGap
     // The tip must show beyond the label, which is in the first gap.
     const firstGap = Math.abs(grid.y(2 * own - side) - from[1])
     const least = Math.min(1.8 * firstGap, firstGap + 24) / height

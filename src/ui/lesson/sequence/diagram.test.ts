@@ -52,6 +52,14 @@ test('a subject keeps the replies to its requests, and says what it hides', () =
   expect(textsOf(sketch)).toContain('2 more machines and other events are not shown')
 })
 
+test('a subject keeps a reply that has the tone of a refusal', () => {
+  const refuse = ({ isReply }) => (isReply ? { label: 'NO', tone: 'loss' } : 'ASK')
+  const model = buildLessonModel(trial(exchange(1)), [(lesson) => lesson.nameMessages(refuse)])
+  const [request, reply] = model.unfolded.all
+  const [sketch] = diagramsOf([rangeOf(model, request, reply, { messages: ['ASK'] })])
+  expect(sketch.targets.map(({ label }) => label)).toEqual(['ASK', 'NO'])
+})
+
 test('idle lanes go before busy ones lose room', () => {
   const prepare = commit.unfolded.all.find(({ label }) => label === 'PREPARE')
   const run = rangeOf(commit, prepare, { end: prepare.at })

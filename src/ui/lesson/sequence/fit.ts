@@ -19,13 +19,14 @@ export const COMPRESSED: readonly Density[] = [
   { size: 14, slant: 14, wraps: true },
   { size: 13, slant: 12 },
   { size: 13, slant: 12, wraps: true },
-  { size: 14, slant: 14, wraps: true, sharing: 'labels' },
+  { size: 14, slant: 14, wraps: true, sharing: 'callers' },
   { size: 12, slant: 10, wraps: true },
+  { size: 12, slant: 10, wraps: true, sharing: 'callers' },
   { size: 12, slant: 10, wraps: true, sharing: 'labels' },
 ]
 export const FLOOR: Density = { size: 11, slant: 8, wraps: true, sharing: 'labels' }
 
-const WIDEST_SLANT = 240
+const WIDEST_SLANT = 360
 /** Below this width, labels are small. */
 export const NARROW_GRID = 400
 

@@ -1,4 +1,5 @@
 /** Decides which arrows share a label: a fan, the equal replies to it, and the sheaf of a burst. */
+import { isReply } from '../../../analysis/lesson/exchanges.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { countedLabel } from '../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
@@ -29,8 +30,8 @@ export interface Selection {
   matchesOf(item: Item): readonly string[]
 }
 
-/** Besides neighbours, all messages with one label may share it, or all those of one train. */
-export type Sharing = 'neighbours' | 'labels' | 'trains'
+/** Besides neighbours, a label may be shared within one caller's exchanges, by all equal messages, or by a train. */
+export type Sharing = 'neighbours' | 'callers' | 'labels' | 'trains'
 
 const SHEAF = 7
 
@@ -48,11 +49,27 @@ function samplesOf(members: readonly Item[]): Item[] {
 
 const receiverOf = ({ arrivals }: Item): unknown => arrivals.length === 1 && arrivals[0]?.to
 
-/** How `item` continues a group, given the items since the group's first. */
+const callerOf = (item: Item): unknown => (isReply(item) ? receiverOf(item) : item.node)
+
+function mayShare({ members: [first] }: Group, item: Item, sharing: Sharing): boolean {
+  if (sharing === 'callers') return first !== undefined && callerOf(first) === callerOf(item)
+  return sharing !== 'neighbours'
+}
+
+/** Replies that arrive before and after a mark, such as the caller's result, are counted apart. */
+function isMarkBetween(first: Item, item: Item, near: readonly Item[]): boolean {
+  const [a, b] = [first.arrivals[0]?.at ?? 0, item.arrivals[0]?.at ?? 0]
+  return near.some(
+    ({ type, node, at }) => type === 'mark' && node === receiverOf(item) && (at - a) * (at - b) < 0,
+  )
+}
+
+/** How `item` continues a group, given the items before and after it. */
 function joining(
   { type, members }: Group,
   item: Item,
   earlier: readonly Item[],
+  later: readonly Item[],
 ): Group['type'] | undefined {
   const [first] = members
   const to = receiverOf(item)
@@ -63,7 +80,10 @@ function joining(
     others.some((other) => other.at > first.at && other.node === node)
   if (first.node !== item.node) {
     const isNew = members.every(({ node }) => node !== item.node)
-    return may('replies') && isNew && receiverOf(first) === to && !sends(to) ? 'replies' : undefined
+    const isAnswered = sends(to) || isMarkBetween(first, item, later)
+    return may('replies') && isNew && receiverOf(first) === to && !isAnswered
+      ? 'replies'
+      : undefined
   }
   const isBetween = (at: number): boolean => first.at < at && at <= item.at
   const isInterrupted = others.some(
@@ -91,8 +111,12 @@ export function entriesOf({ items, until, matchesOf }: Selection, sharing: Shari
     const last = source.type === 'message' ? open.get(source.tone) : undefined
     const type =
       last?.key === key && members.length === 1
-        ? (joining(last.group, source, items.slice(Math.max(0, i - 96), i)) ??
-          (sharing === 'neighbours' ? undefined : 'alike'))
+        ? (joining(
+            last.group,
+            source,
+            items.slice(Math.max(0, i - 96), i),
+            items.slice(i, i + 8),
+          ) ?? (mayShare(last.group, source, sharing) ? 'alike' : undefined))
         : undefined
     if (last && type) {
       last.group.type = type

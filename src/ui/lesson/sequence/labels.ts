@@ -2,7 +2,8 @@
 import { type Box, boxAround, centreOf, clamp, overlap, type Point } from '../sketch.ts'
 import { crosses, type Grid, type Line, linesOf, pointAt, type Slot } from './grid.ts'
 
-const OUTSIDE = 14
+/** From a lane to a label beyond it. The first distance also clears a highlighted mark. */
+const OUTSIDE = [18, 14]
 
 export const touches = (box: Box, line: Line): boolean =>
   Math.abs(pointAt(line, centreOf(box)[1])[0] - centreOf(box)[0]) <= box.width / 2
@@ -30,7 +31,7 @@ export function outerPlaces(slot: Slot, slots: readonly Slot[], grid: Grid, size
       if (points.length === 0 || points.some((point) => point[1] !== y)) return []
       const middle = ((points[0]?.[0] ?? 0) + (points.at(-1)?.[0] ?? 0)) / 2
       const x = clamp(middle, grid.left + width / 2, grid.left + grid.width - width / 2)
-      return [boxAround([x, y + side * (OUTSIDE + height / 2)], width, height)]
+      return OUTSIDE.map((gap) => boxAround([x, y + side * (gap + height / 2)], width, height))
     }),
   )
 }
@@ -54,8 +55,13 @@ export function settleLabels(slots: readonly Slot[], grid: Grid): void {
     const line = box && lines.find((each) => crosses(each, centreOf(box)[1]))
     if (!box || !line) continue
     const isBundle = (group.type !== 'single' || lines.length > 1) && group.type !== 'alike'
+    // A partition's line runs through the middle of the gap, and the arrow must end before it.
+    const isCut = slot.item.arrivals.some(({ lost }) => lost === 'cut off')
+    const halfWay = (line[0][1] + centreOf(box)[1]) / 2
+    const isRoomy = Math.abs(halfWay - line[0][1]) > box.height + 4
     const places = [
       ...(isBundle && !source.cycle ? outerPlaces(slot, slots, grid, [box.width, box.height]) : []),
+      ...(isCut && isRoomy ? [boxAround(pointAt(line, halfWay), box.width, box.height)] : []),
       ...placesOn(line, box).slice(0, touches(box, line) ? 1 : undefined),
     ]
     slot.box = places.find((place) => isFree(place, slot, slots, grid)) ?? box

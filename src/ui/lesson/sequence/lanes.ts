@@ -21,13 +21,14 @@ export interface Lanes {
 }
 
 export const LANE_PITCH = 36
-const WIDEST_PITCH = 170
+/** For two lanes, three, and more. */
+const WIDEST_PITCHES = [290, 210, 170]
 /** Idle lanes take no room that the others need to be this far apart. */
 const GOOD_PITCH = 64
 const THIN = 20
 const LANE_END = 22
 /** With room for a label beyond the first and the last lane. */
-const WIDE_END = 38
+const WIDE_END = 44
 
 export const nodesOf = ({ node, arrivals }: Item): LessonNode[] => [
   node,
@@ -101,7 +102,8 @@ export function arrangeLanes(
   const thin = new Set(keepsIdle && !isRoomy ? idle : [])
   const wide = all.length - thin.size
   const end = pitchOf(wide, thin.size, WIDE_END) >= GOOD_PITCH ? WIDE_END : LANE_END
-  const pitch = clamp(pitchOf(wide, thin.size, end), LANE_PITCH, WIDEST_PITCH)
+  const widest = WIDEST_PITCHES[clamp(wide - 2, 0, 2)] as number
+  const pitch = clamp(pitchOf(wide, thin.size, end), LANE_PITCH, widest)
   const heights = all.map((lane) => (thin.has(lane) ? THIN : pitch))
   const gaps = heights.slice(1).map((each, i) => (each + (heights[i] ?? 0)) / 2)
   const wanted = gaps.reduce((sum, gap) => sum + gap, 0)

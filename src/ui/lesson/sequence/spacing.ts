@@ -142,7 +142,9 @@ class Bands {
   }
 
   private headOn(band: number): number {
-    return Math.max(this.free(band), this.spanLabels.get(band) ?? 0) + HEAD
+    const nearest = Math.max(this.free(band), this.spanLabels.get(band) ?? 0) + HEAD
+    // Spare room also separates arrowheads, so that the order of arrival can be seen.
+    return Math.max(nearest, (this.edges[band] ?? 0) + 1.5 * this.step)
   }
 
   /** An arrival of a message, or the end of a span. */
