@@ -5,8 +5,10 @@ import { trial } from '../../../testing/trial.ts'
 import { jobAsAGroup } from '../scenarios/job-as-a-group/document.ts'
 import { kOfNReplies } from '../scenarios/k-of-n-replies/document.ts'
 import { nobodyHoldsTheList } from '../scenarios/nobody-holds-the-list/document.ts'
+import { replyImplosion } from '../scenarios/reply-implosion/document.ts'
 import { describeLesson as describeJob } from './job-lesson.ts'
 import { describeLesson as describeMembership } from './membership-lesson.ts'
+import { describeLesson as describeQuery } from './query-lesson.ts'
 import { describeLesson as describeUpdates } from './update-lesson.ts'
 
 const named = (document, id) => trial(document, namedInputs(document, id))
@@ -26,6 +28,12 @@ test('the founder’s list keeps the crashed members, and no table does', () => 
     ['C.helper'],
     ['B.worker', 'B.worker2', 'C.helper'],
   ])
+})
+
+test('every reply of the burst has an arrow, and each overrun a cross', () => {
+  const { title, edges } = finalFigure(named(replyImplosion, 'burst'), describeQuery, 'replies')
+  expect(title).toBe('Replies to A: 7 arrived, 9 lost')
+  expect([edges.length, edges.filter(({ lost }) => lost).length]).toEqual([16, 9])
 })
 
 test('k replicas are marked as counted for each update', () => {

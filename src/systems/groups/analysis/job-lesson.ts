@@ -75,6 +75,8 @@ function describeMember(lesson: Lesson, { host, role, changes }: Member): void {
     if (state === 'suspended' && role === 'worker')
       lesson.span(index, end, host, state, { tone: 'pending' })
     if (state === 'destroyed') lesson.mark(index, host, `${role} ends`, 'muted')
+    if (state === 'orphan' && role === 'worker')
+      lesson.span(index, end, host, 'orphaned', { tone: 'loss' })
   }
 }
 
@@ -102,6 +104,23 @@ function describeAcknowledgements(lesson: Lesson): void {
     if (from) hosts.add(from)
     else hosts.clear()
     lesson.row(index, host, 'ACKs', [...hosts].sort())
+  }
+}
+
+/** The operator's list shows which processes to repeat an operation for, one by one. */
+function describeList(lesson: Lesson, members: readonly Member[]): void {
+  const asked = lesson.records('controlAsked')
+  for (const [i, { index, host, target }] of asked.entries()) {
+    if (!lesson.setup.groups.some(({ entity }) => entity === target)) continue
+    const later = asked.slice(i + 1)
+    const end = later.findIndex((each) => each.target === target)
+    const repeats = later.slice(0, end < 0 ? undefined : end)
+    const missing = members.filter(({ process }) => repeats.some((each) => each.target === process))
+    const timeout = lesson
+      .records('gotReply')
+      .find((each) => each.index > index && each.replier < 0)
+    if (timeout && missing.length > 0)
+      lesson.mark(timeout, host, `${missing.length} of ${members.length} missing`, 'loss')
   }
 }
 
@@ -171,6 +190,7 @@ export function describeLesson(lesson: Lesson): void {
   ]
   for (const member of members) describeMember(lesson, member)
   describeAcknowledgements(lesson)
+  describeList(lesson, members)
   nameMessages(lesson)
   addFigures(lesson, members)
 }

@@ -13,11 +13,11 @@ function nameMessages(lesson: Lesson): void {
     ({ type, arrivals, entity }) =>
       type === 'GROUP-QUERY' && arrivals.length === 0 && closes.has(entity),
   )
-  for (const { sent, from, entity } of unheard) {
+  for (const { sent, from, entity, isRetransmission: dashed } of unheard) {
     const arrivals = lesson.setup.hosts
       .filter(({ name }) => name !== hostName(lesson.trace, from))
       .map(({ name }) => ({ to: name, at: closes.get(entity) ?? sent, lost: 'ignored' }))
-    lesson.message(sent, from, arrivals, { label: 'PROBE', tone: 'group' })
+    lesson.message(sent, from, arrivals, { label: 'PROBE', tone: 'group', dashed })
   }
   const silent = new Set(unheard.map(({ exchange }) => exchange))
   for (const { index, entity, host, outcome } of lesson.records('timerEnd'))
@@ -33,8 +33,20 @@ function nameMessages(lesson: Lesson): void {
   })
 }
 
+/** A bar on the creator's lane, for as long as it belongs to its group. */
+function describeCreation(lesson: Lesson, record: LessonRecord<'joined'>): void {
+  const { entity, member } = record
+  const group = record.name.replace(/^group(?=\d)/, 'group ')
+  const end = lesson
+    .records('left')
+    .find((each) => each.entity === entity && each.member === member)
+  lesson.mark(record, member, `creates ${group}`, 'group')
+  lesson.span(record, end, member, `in ${group}`, { tone: 'group' })
+}
+
 function describeTables(lesson: Lesson): void {
   const { trace } = lesson
+  const creators = new Set(lesson.records('groupCreated').map(({ creator }) => creator))
   const tables = new Map<string, LessonRecord<'joined'>[]>()
   for (const record of lesson.records('joined', 'left')) {
     const host = hostName(trace, record.member)
@@ -52,7 +64,8 @@ function describeTables(lesson: Lesson): void {
       'Table',
       table.map(({ member }) => trace.localName(member)),
     )
-    if (record.type === 'joined')
+    if (record.type === 'joined' && creators.delete(record.member)) describeCreation(lesson, record)
+    else if (record.type === 'joined')
       lesson.mark(record, host, `${trace.localName(record.member)} joins`, 'group')
     else if (record.reason !== 'crash') lesson.mark(record, host, 'leave', 'muted')
   }

@@ -2,6 +2,7 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { describeBuffers } from './receive-buffers.ts'
+import { addReplyStar } from './reply-star.ts'
 
 function describeMembers(
   lesson: Lesson,
@@ -70,7 +71,10 @@ export function describeLesson(lesson: Lesson): void {
     lesson.role(client, 'client')
     lesson.row(0, client, 'Replies', ['0'])
   }
-  for (const client of lesson.processes('asker')) describeBuffers(lesson, client)
+  for (const client of lesson.processes('asker')) {
+    describeBuffers(lesson, client)
+    addReplyStar(lesson, client, members)
+  }
   for (const record of lesson.records('change:value'))
     if (record.name === 'replies')
       lesson.row(record, trace.parentOf(record.entity), 'Replies', [String(record.after)])

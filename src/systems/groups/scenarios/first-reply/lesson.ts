@@ -60,7 +60,8 @@ export const lesson: Lesson = {
       at: TEN_DONE,
       text: 'Now there are five replicas, and each loses one frame in five. The top row is all that A knows after ten updates; the other rows show what happened.\n\nEach loss leaves that replica’s x one too low, and nothing ever repairs it.',
       figure: 'updates',
-      highlight: ['A', 'x = *'],
+      show: { machines: ['S*'] },
+      highlight: ['x = *'],
     }),
   ],
   predictions: [

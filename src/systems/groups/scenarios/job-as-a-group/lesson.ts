@@ -11,7 +11,8 @@ import {
 const SMALL = { workers: 3, destroyAtMs: 250 }
 const LOST_AT_W1 = [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }]
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
-const ENDING = { messages: ['DESTROY', 'ACK', 'job ended', 'timeout'] }
+const ENDING = { messages: ['DESTROY', 'ACK', 'job ended', '* ends', 'orphaned'] }
+const CHECKING = { messages: ['DESTROY', 'job ended', 'timeout', '* missing', 'orphaned'] }
 const MORE_MACHINES = { label: 'Run the job on eight machines', set: { workers: 8 } }
 const END = { kind: 'runEnd' }
 
@@ -56,11 +57,11 @@ export const lesson: Lesson = {
       show: { cards: false },
       highlight: ['RESUME', 'DESTROY'],
     }),
-    step('destroy', 'O waits for one ACK', {
+    step('destroy', 'O does not wait for every ACK', {
       run: 'small',
       from: DESTROY,
       at: END,
-      text: 'Each kernel that receives DESTROY terminates its members and acknowledges.\n\nNo kernel knows how many members a group has, so a multicast is retransmitted only until the **first** ACK arrives. Then O’s call returns.',
+      text: 'Each kernel that receives DESTROY terminates its members and acknowledges.\n\nNo kernel knows how many members a group has, so a multicast is retransmitted only until the **first** ACK arrives. O declares the job ended without waiting for them all.',
       show: ENDING,
       highlight: ['DESTROY', 'job ended'],
     }),
@@ -78,8 +79,8 @@ export const lesson: Lesson = {
       from: DESTROY,
       at: END,
       text: 'DESTROY is lost at W1 again, but now O checks the ACKs against its own list of the four processes.\n\nAfter a timeout it sends DESTROY by unicast to the two that are unaccounted for. No orphan is left.',
-      show: ENDING,
-      highlight: ['timeout', 'W1: * destroyed'],
+      show: CHECKING,
+      highlight: ['* missing', 'W1: * destroyed'],
       suggestions: [MORE_MACHINES],
     }),
   ],
@@ -96,7 +97,7 @@ export const lesson: Lesson = {
       ],
       because:
         'Another kernel’s ACK completes the call, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
-      reveal: { to: END, highlight: ['* orphan', 'job ended'] },
+      reveal: { to: END, highlight: ['* orphan', 'orphaned', 'job ended'] },
     },
   ],
   invariants: ['job-gone', 'same-optimum', 'job-finishes'],
@@ -149,10 +150,15 @@ export const lesson: Lesson = {
       run: 'first-ack',
       from: DESTROY,
       at: END,
-      figures: ['job'],
-      show: { cards: false },
-      highlight: ['orphan'],
-      compare: { run: 'all-acks', at: END, place: 'below' },
+      show: { ...CHECKING, cards: false },
+      highlight: ['orphaned'],
+      compare: {
+        run: 'all-acks',
+        from: DESTROY,
+        at: END,
+        highlight: ['* missing'],
+        place: 'below',
+      },
     },
     today:
       'Unix has process groups and signals on one machine, and Slurm’s scancel ends a job across a cluster.',

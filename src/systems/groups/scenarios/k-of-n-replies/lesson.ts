@@ -128,7 +128,11 @@ export const lesson: Lesson = {
       ],
       because:
         'Nothing tells A about the crash. It retries R1 by unicast and gives up, and nothing undoes the update at R2 and R3. Waiting for all tolerates no crash; waiting for k of n tolerates n\u00a0−\u00a0k.',
-      reveal: { to: RESULT, highlight: ['A: failed', 'x = 1'] },
+      reveal: {
+        to: RESULT,
+        show: { messages: ['UPDATE *', 'failed'] },
+        highlight: ['A: failed', 'x = 1'],
+      },
     },
   ],
   invariants: ['k-distinct', 'counts-each-once', 'queries-finish'],

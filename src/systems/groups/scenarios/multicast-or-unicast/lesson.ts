@@ -32,19 +32,11 @@ export const lesson: Lesson = {
       highlight: ['A: Replies'],
     }),
     step('one-frame', 'One frame reaches every member', {
-      run: 'multicast',
       from: QUERY,
       at: { kind: 'received', entity: 'A.client/send2', nth: -1 },
-      text: 'With **multicast** A sends QUERY once, to the group’s address, without naming the members.\n\nThe frame passes every machine on the cable. Each member’s interface accepts it, and those of the bystanders filter it out.',
+      text: 'With **multicast** A sends QUERY once, to the group’s address. The members’ interfaces accept the frame, and those of the bystanders filter it out.',
       show: { lanes: ['A', 'M*'] },
       highlight: ['QUERY', 'Bystanders'],
-    }),
-    step('compare', 'What does the whole query cost?', {
-      from: QUERY,
-      at: { kind: 'received', entity: 'A.client/send2', nth: -1 },
-      text: 'A still needs an answer from each of the four members.',
-      show: MEMBERS,
-      highlight: ['QUERY'],
       ask: 'frames',
     }),
     step('end', 'Who else pays?', {

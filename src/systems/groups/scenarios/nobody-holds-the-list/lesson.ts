@@ -2,7 +2,7 @@ import { answer, type Lesson, metricIs, outcome, step } from '../../../../docume
 
 const JOINED = { ms: 850 }
 const END = { kind: 'runEnd' }
-const PROBING = ['PROBE', 'EXISTS', 'timeout', '* joins']
+const PROBING = ['PROBE', 'EXISTS', 'timeout', '* joins', 'creates *']
 const FIRST_GROUP = ['A', 'B', 'C']
 
 export const lesson: Lesson = {
@@ -33,7 +33,7 @@ export const lesson: Lesson = {
       at: { kind: 'joined', where: { member: 'A.*' } },
       text: 'A’s kernel picks a random **group identifier** and multicasts PROBE to it. Any host with a member would answer, but all of them ignore it.\n\nAfter two timeouts A takes the identifier to be free, and the founder becomes the first member.',
       show: { machines: FIRST_GROUP, lanes: FIRST_GROUP, messages: PROBING },
-      highlight: ['timeout', 'A: Table'],
+      highlight: ['creates *', 'A: Table'],
     }),
     step('workers', 'Joining changes one table', {
       run: 'usual',
@@ -41,7 +41,7 @@ export const lesson: Lesson = {
       at: JOINED,
       text: 'Two workers on B have joined, and now a helper on C does. C’s kernel checks with PROBE that the group EXISTS, and adds the helper to its own table.\n\nThe tables of A and B do not change.',
       show: { machines: FIRST_GROUP, messages: PROBING },
-      highlight: ['B: EXISTS', 'helper joins', 'C: Table'],
+      highlight: ['helper joins', 'C: Table'],
     }),
     step('predict', 'What if a host crashes?', {
       at: JOINED,
@@ -56,14 +56,14 @@ export const lesson: Lesson = {
       at: END,
       text: 'The founder also keeps a list of its own, to which each new member reports. Nothing reports a crash, so that list still has B’s two workers.\n\nKeeping a full list current takes a **failure detector**.',
       figures: ['member-list'],
-      show: { cards: false },
+      show: { machines: FIRST_GROUP },
       highlight: ['the founder’s list', 'crashed'],
     }),
     step('end', 'What if the network is partitioned?', {
       from: { ms: 940 },
       at: { ms: 1050 },
       text: 'In this run A’s group is 256, and D happens to pick 256 for a new group during a partition.',
-      show: { lanes: ['A', 'D'], messages: PROBING },
+      show: { lanes: ['A', 'D'], messages: [...PROBING, 'A: in group *'] },
       highlight: ['partition', 'A: group *'],
       ask: 'partition',
       suggestions: [{ label: 'Use 16,000 identifiers', set: { numbers: 16_000 } }],
@@ -98,7 +98,7 @@ export const lesson: Lesson = {
         'D cannot tell a partition from an unused identifier: both are silence. It creates a second group 256, and nothing checks again later. A large identifier space makes this unlikely, but not impossible.',
       reveal: {
         to: { kind: 'joined', where: { member: 'D.*' } },
-        highlight: ['A: group *', 'D: group *'],
+        highlight: ['A: group *', 'D: group *', 'creates *'],
       },
     },
   ],

@@ -22,10 +22,11 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'A multicast synchronises the members', {
       run: 'burst',
-      from: { kind: 'sendOpen' },
-      at: QUERIED,
-      text: 'Client A queries a group of sixteen members and wants every reply.\n\nQUERY reaches them all at almost the same instant. They do the same work, so their replies will be ready together.',
-      highlight: ['QUERY', 'Process group'],
+      at: { ms: 3.95 },
+      text: 'Client A queries a group of sixteen members and wants every reply.\n\nThe multicast reaches them all at almost the same instant. They do the same work, so all sixteen replies head for A together.',
+      figure: 'replies',
+      show: { cards: false },
+      highlight: ['A'],
     }),
     step('taken', 'Replies fill the buffers', {
       run: 'burst',
@@ -36,10 +37,19 @@ export const lesson: Lesson = {
     }),
     step('predict', 'Can A keep up?', {
       at: { ms: 4.2 },
-      text: 'Fourteen replies are still to come, and the cable itself loses nothing.',
-      figure: 'buffers',
-      highlight: ['Process group'],
+      text: 'Two replies fill the buffers, and fourteen more follow. The cable itself loses nothing.',
+      figure: 'replies',
+      show: { machines: ['A'], network: false },
+      highlight: ['A: Buffers'],
       ask: 'lost',
+    }),
+    step('implosion', 'The replies implode', {
+      run: 'burst',
+      at: END,
+      text: 'The Ethernet carries all sixteen replies to A, and A’s own interface drops {metric:repliesLost} of them.\n\nA larger group sends more replies, but A takes them no faster.',
+      figure: 'replies',
+      show: { cards: false },
+      highlight: ['A'],
     }),
     step('end', 'Does a random delay help?', {
       from: { kind: 'sendOpen' },
@@ -63,7 +73,7 @@ export const lesson: Lesson = {
       ],
       because:
         'A reply that finds both buffers full is dropped: an **overrun**. That happens to {metric:repliesLost} replies, and nobody retransmits them. This is **reply implosion**: the bottleneck is the receiver, not the network.',
-      reveal: { to: END, highlight: ['Overruns*', 'A: Replies'] },
+      reveal: { to: END, figures: ['buffers'], show: {}, highlight: ['Overruns*', 'A: Replies'] },
     },
     {
       id: 'jitter',

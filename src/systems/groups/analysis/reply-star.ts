@@ -1,0 +1,52 @@
+/** The members around their client, with an arrow for each reply. */
+import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Graph } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
+import type { EntityId } from '../../../trace/record.ts'
+
+/** The members that the circle has room for. */
+const SHOWN = 16
+
+export function addReplyStar(lesson: Lesson, client: EntityId, members: readonly EntityId[]): void {
+  const { trace } = lesson
+  const centre = hostName(trace, client)
+  const all = [...new Set(members.map((each) => hostName(trace, each)))]
+  const hosts = all.filter((host) => host !== centre).slice(0, SHOWN)
+  const changes = lesson.packets
+    .filter(({ type, program }) => type === 'REPLY' && program === 'asker')
+    .flatMap(({ sent, from, arrivals }) =>
+      [
+        { index: sent, state: 'pending' },
+        ...arrivals.map(({ at, lost }) => ({ index: at, state: lost ? 'lost' : 'arrived' })),
+      ].map((change) => ({ ...change, host: hostName(trace, from) })),
+    )
+    .sort((a, b) => a.index - b.index)
+  lesson.figure('replies', ({ past }) => {
+    const states = new Map(past(changes).map(({ host, state }) => [host, state]))
+    const counts = ['pending', 'arrived', 'lost'].flatMap((wanted) => {
+      const { length } = [...states.values()].filter((state) => state === wanted)
+      return length > 0 ? `${length} ${wanted}` : []
+    })
+    const toneOf = (host: string) =>
+      states.get(host) === 'lost' ? 'loss' : states.get(host) === 'arrived' ? 'reply' : 'plain'
+    const nodes = hosts.map((id, i): Graph['nodes'][number] => {
+      const angle = (2 * Math.PI * i) / hosts.length
+      return { id, at: [Math.sin(angle), -Math.cos(angle)], tone: toneOf(id) }
+    })
+    const shown = all.length > SHOWN ? ` (${SHOWN} members shown)` : ''
+    return {
+      type: 'graph',
+      title: `Replies to ${centre}: ${counts.join(', ') || 'none yet'}${shown}`,
+      nodes: [{ id: centre, note: 'client', at: [0, 0], tone: 'strong' }, ...nodes],
+      edges: hosts
+        .filter((host) => states.has(host))
+        .map((from) => ({
+          from,
+          to: centre,
+          bend: 0,
+          tone: states.get(from) === 'lost' ? 'loss' : 'reply',
+          lost: states.get(from) === 'lost',
+        })),
+    }
+  })
+}
