@@ -93,6 +93,7 @@ function describeDeliveries(lesson: Lesson, members: readonly string[]): void {
 function describeHoldBack(lesson: Lesson): void {
   const queues = new Map<number, Map<string, number>>()
   const delivered = new Set<string>()
+  const numbers = new Set<string>()
   for (const record of lesson.records('held', 'logged', 'historyCut')) {
     const { type, entity } = record
     const queue = queues.get(entity) ?? new Map<string, number>()
@@ -104,6 +105,12 @@ function describeHoldBack(lesson: Lesson): void {
       for (const [each, sequence] of queue) if (sequence > record.timestamp) queue.delete(each)
     } else if (!delivered.has(`${entity} ${record.message}`))
       queue.set(record.message, record.sequence)
+    if (type === 'held') {
+      const { sequence } = record
+      if (sequence > 1 && !numbers.has(`${entity} ${sequence - 1}`))
+        lesson.mark(record, record.host, `holds #${sequence}`, 'pending')
+      numbers.add(`${entity} ${sequence}`)
+    }
     lesson.row(
       record,
       entity,

@@ -1,10 +1,17 @@
 /** The token list as a ring: where the token is, and which numbered messages each site holds. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Graph } from '../../../analysis/lesson/figure.ts'
+import type { Graph, Place } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 
 /** The sequence numbers that a site's box has room for. */
 const SHOWN = 3
+/** A square leaves four sites more room in a narrow panel than a diamond does. */
+const CORNERS: readonly Place[] = [
+  [0, 0],
+  [1, 0],
+  [1, 1],
+  [0, 1],
+]
 
 export function addTokenRing(lesson: Lesson): void {
   const { trace } = lesson
@@ -31,24 +38,35 @@ export function addTokenRing(lesson: Lesson): void {
   })
   lesson.figure('token-ring', ({ past }) => {
     const [move] = past(moves, 1)
+    const pass = past(moves, 2).findLast(({ type }) => type === 'tokenPassed')
     const [install] = past(installs, 1)
     const view = past(installs).filter((each) => each.view === install?.view)
     const ring = install ? sites.filter((site) => view.some(({ host }) => host === site)) : sites
     const nodes = sites.map((id, i): Graph['nodes'][number] => {
+      const node = { id, ...(sites.length === CORNERS.length && { at: CORNERS[i] as Place }) }
       const failure = past(failures).find(({ host }) => host === id)
-      if (failure) return { id, note: failure.type === 'crash' ? 'crashed' : 'left', tone: 'loss' }
+      if (failure)
+        return { ...node, note: failure.type === 'crash' ? 'crashed' : 'left', tone: 'loss' }
       const note = past(histories[i] ?? [], 1)[0]?.note || 'empty'
       const hasToken = move?.type === 'tokenAccepted' && move.host === id
-      return hasToken ? { id, label: `${id}: token`, note, tone: 'strong' } : { id, note }
+      return hasToken ? { ...node, label: `${id}: token`, note, tone: 'strong' } : { ...node, note }
     })
     const edges = ring.map((from, i): Graph['edges'][number] => {
       const to = ring[(i + 1) % ring.length] ?? from
-      const isPassing = move?.type === 'tokenPassed' && move.host === from
+      const bend = ring.length === CORNERS.length ? 0.5 : 0
       const lost = past(failures).some(({ host }) => host === from || host === to)
-      return isPassing
-        ? { from, to, label: 'token', tone: 'reply', lost }
-        : { from, to, tone: 'muted' }
+      const edge = { from, to, ...(bend > 0 && { bend }) }
+      // The last pass stays marked after the successor has taken the token.
+      return pass?.host === from
+        ? { ...edge, label: `ACK #${pass.timestamp}`, tone: 'reply', lost }
+        : { ...edge, tone: 'muted' }
     })
-    return { type: 'graph', layout: 'ring', title: 'Token ring and histories', nodes, edges }
+    return {
+      type: 'graph',
+      layout: 'ring',
+      title: 'The ring and each site’s history',
+      nodes,
+      edges,
+    }
   })
 }

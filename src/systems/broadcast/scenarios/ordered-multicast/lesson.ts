@@ -16,6 +16,7 @@ const OWN = { kind: 'broadcast', entity: 'R1.member/letter1' }
 const DEGREE_TWO = { label: 'Store each message at two other members', set: { resilience: 2 } }
 const END = { kind: 'runEnd' }
 const only = (...messages: string[]) => ({ cards: false, lanes: ['R*'], messages })
+const REPAIR = only('DATA *', 'NACK *', 'gap *', 'holds *', 'R4: deliver *')
 
 export const lesson: Lesson = {
   runs: [
@@ -64,7 +65,7 @@ export const lesson: Lesson = {
       at: { ms: 22.69 },
       text: 'R4 has missed #1, and #2 is about to reach it.',
       figures: ['sequence', 'histories'],
-      show: only('DATA *', 'NACK *', 'gap *', 'R4: deliver *'),
+      show: REPAIR,
       highlight: ['DATA #1 *'],
       ask: 'gap',
       suggestions: [{ label: 'Lose one frame in five', set: { lossPercent: 20 } }],
@@ -113,7 +114,12 @@ export const lesson: Lesson = {
       ],
       because:
         'The number shows R4 a **gap**. It holds #2 back and sends a negative acknowledgement (NACK). R1 retransmits its history from #1 on, and R4 delivers both in order. Without loss, nobody acknowledges.',
-      reveal: { to: ROUND, figures: ['sequence'], highlight: ['gap at #1', 'NACK #1'] },
+      reveal: {
+        to: ROUND,
+        figures: ['sequence'],
+        show: { ...REPAIR, lanes: ['R1', 'R4'] },
+        highlight: ['holds #2', 'NACK #1'],
+      },
     },
     {
       id: 'survives',

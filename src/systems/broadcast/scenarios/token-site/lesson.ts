@@ -49,9 +49,9 @@ export const lesson: Lesson = {
     }),
     step('delivered', 'Taking the token proves receipt', {
       run: 'clean',
-      from: sent('R3'),
+      from: sent('R2'),
       at: { ms: 35 },
-      text: 'A site takes the token only if it has every numbered message. R2’s ACK for the next message therefore proves that R2 has B1 too.\n\nA site **delivers** a message once it knows of L + 1 copies. Here L = 1, so R1, R3 and R4 now deliver B1.',
+      text: 'A site **delivers** a message once it knows of L + 1 copies; here L = 1. R2 knows of R1’s and its own, so it delivers B1 first.\n\nOnly a site with every numbered message takes the token. R2’s ACK #2 thus proves the second copy to the others.',
       figures: RING,
       show: only('DATA *', 'ACK *', 'deliver B1'),
       highlight: ['ACK #2 *', 'deliver B1'],
@@ -118,11 +118,11 @@ export const lesson: Lesson = {
         answer('No site, not even R1', '=', 0),
       ],
       because:
-        'R1 never learned of a second copy, so it did not deliver X1. After repeated timeouts the survivors, a majority, form a new ring with a new token. They never saw X1 and continue without it.',
+        'R1 never learned of a second copy, so it did not deliver X1. After repeated timeouts the survivors, a majority, form a new ring with a new token. They never saw X1, so #1 goes to another message.',
       reveal: {
         from: { kind: 'suspected' },
         to: { kind: 'installed', nth: 3 },
-        show: only('suspects *', 'REFORM', 'JOIN', 'NEW-LIST'),
+        show: only('suspects *', 'REFORM', 'JOIN', 'NEW-LIST', '* members'),
         figures: RING,
         highlight: ['NEW-LIST'],
       },
