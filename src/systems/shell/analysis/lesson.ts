@@ -5,6 +5,7 @@ import type { Chip, FigureSource } from '../../../analysis/lesson/figure.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { type Activity, activityFigure } from './activity.ts'
 import { commandTable } from './command-table.ts'
+import { describeHints } from './hints.ts'
 import { messageNamer } from './message-names.ts'
 import { describeTracks } from './tracks.ts'
 import { commandOf, commandTopic, packetTopics, shortLabel } from './work.ts'
@@ -205,6 +206,7 @@ export function describeLesson(lesson: Lesson): void {
     ),
   ]
   describeServers(lesson)
+  describeHints(lesson)
   describeTracks(lesson)
   const topicsOf = packetTopics(trace, lesson.packets)
   for (const packet of lesson.packets) lesson.topic(packet.sent, ...topicsOf(packet))

@@ -33,7 +33,10 @@ export const lesson: Lesson = {
       when: [ON_TOUR],
       text: 'The command names no server. W1 sends the file to the replicas, collects their votes, and commits it on all of them with **two-phase commit**.',
       figures: ['sequence'],
-      show: { messages: ['WRITE *', 'PREPARE', 'COMMIT', 'T*', 'commit *', 'in doubt'] },
+      show: {
+        cards: false,
+        messages: ['WRITE *', 'PREPARE', 'COMMIT', 'T*', 'commit *', 'in doubt'],
+      },
       highlight: ['YES'],
     }),
     step('read', 'A read chooses the newest version', {
@@ -42,7 +45,7 @@ export const lesson: Lesson = {
       at: READ,
       text: 'F1 was cut off during the second write. W2 reads from a **majority** and takes the higher version. Writes need a majority too, so one reply is always current.',
       figures: ['sequence'],
-      show: { topic: 'command 3' },
+      show: { cards: false, topic: 'command 3' },
       highlight: ['v1', 'v2'],
     }),
     step('group', 'A job is a process group', {
@@ -51,6 +54,7 @@ export const lesson: Lesson = {
       at: { kind: 'commandEnded', where: { command: 3 } },
       text: 'The three programs of this pipeline run on three processors, as one **process group**. One multicast to the group kills them all.',
       figures: ['sequence'],
+      show: { cards: false },
       highlight: ['KILL'],
     }),
     step('make', 'make spreads over the pool', {
@@ -111,7 +115,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Many machines act as one',
-    picture: 'crash',
+    picture: { run: 'build', at: BUILT, show: { cards: false }, highlight: ['F2', 'F3'] },
     sources:
       'The structure is the typical system of Mullender’s 1988 survey, and the kernel follows V. The shell, the file servers and their costs are our own design, and are not fitted to measurements.',
     text: 'Location-free names, replication and transactions let many machines act as one that survives crashes.',
