@@ -27,6 +27,6 @@ export function describeHints(lesson: Lesson): void {
     if (change.type === 'serversSought') servers.clear()
     else if (change.type === 'answer') servers.add(hostName(trace, change.server))
     else servers.delete(hostName(trace, change.server))
-    lesson.row(change, change.host, 'Hint', [...servers])
+    lesson.row(change, change.host, 'Hint', [...servers].sort())
   }
 }

@@ -39,6 +39,14 @@ export const lesson: Lesson = {
       highlight: ['QUERY', 'Bystanders'],
       ask: 'frames',
     }),
+    step('compare', 'The round trips overlap', {
+      run: 'unicast',
+      from: QUERY,
+      at: ANSWERED,
+      text: 'On one time scale, unicast takes four round trips in a row.\n\nWith multicast the members work at the same time, and only their replies take turns on the cable.',
+      show: { ...MEMBERS, cards: false, axis: 'time' },
+      compare: { run: 'multicast', from: QUERY, at: ANSWERED, place: 'below' },
+    }),
     step('end', 'Who else pays?', {
       from: QUERY,
       at: { kind: 'transmitClose', entity: 'A.client/send2/*' },

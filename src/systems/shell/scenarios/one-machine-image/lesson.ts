@@ -48,7 +48,7 @@ export const lesson: Lesson = {
     step('end', 'The hinted server crashes', {
       from: { ms: 3900 },
       at: { kind: 'quorumReadBegun', after: { kind: 'crash' } },
-      text: 'Now three servers have copies, and F1 is the first in W’s hint.',
+      text: 'Now three servers have copies, and W’s hint still includes F1.',
       figures: ['topology'],
       show: { machines: ['W', 'F*'], lanes: ['W', 'F*'] },
       highlight: ['F1', 'W: Hint'],
