@@ -6,6 +6,9 @@ import type { EntityId } from '../../../trace/record.ts'
 
 /** The members that the circle has room for. */
 const SHOWN = 16
+/** For half a turn, in sixteenths. Math.sin differs between browsers. */
+const SINES = [0, 0.383, Math.SQRT1_2, 0.924, 1, 0.924, Math.SQRT1_2, 0.383]
+const sine = (place: number): number => (SINES[place % 8] ?? 0) * (place % 16 < 8 ? 1 : -1)
 
 export function addReplyStar(lesson: Lesson, client: EntityId, members: readonly EntityId[]): void {
   const { trace } = lesson
@@ -30,8 +33,8 @@ export function addReplyStar(lesson: Lesson, client: EntityId, members: readonly
     const toneOf = (host: string) =>
       states.get(host) === 'lost' ? 'loss' : states.get(host) === 'arrived' ? 'reply' : 'plain'
     const nodes = hosts.map((id, i): Graph['nodes'][number] => {
-      const angle = (2 * Math.PI * i) / hosts.length
-      return { id, at: [Math.sin(angle), -Math.cos(angle)], tone: toneOf(id) }
+      const place = Math.floor((SHOWN * i) / hosts.length)
+      return { id, at: [sine(place), -sine(place + 4)], tone: toneOf(id) }
     })
     const shown = all.length > SHOWN ? ` (${SHOWN} members shown)` : ''
     return {

@@ -56,15 +56,7 @@ export function drawSets(canvas: Canvas, { members, sets }: Sets): void {
     const level = levels[i] ?? 0
     const side = level % 2 ? 1 : -1
     // A set that contains the sets before it goes round their labels instead of cutting through them.
-    const inner = outlines.filter(
-      ({ extent: [from, to] }, j) =>
-        levels[j] === 0 && from < outline.extent[1] && outline.extent[0] < to,
-    )
-    const encloses =
-      level === 1 &&
-      inner.every(({ extent: [from, to] }) =>
-        outline.stretches.some(([a, b]) => x(a) - pitch / 2 < from && to < x(b) + pitch / 2),
-      )
+    const encloses = level === 1 && enclosesAll(outline, outlines, levels, (i) => x(i) - pitch / 2)
     const near = encloses ? reach(0) + LINE + 10 : half + 11 + 2 * (level & ~1)
     const far = reach(level)
     const pad = pitch / 2 - 2 - 4 * (deepest - level)
@@ -98,6 +90,22 @@ export function drawSets(canvas: Canvas, { members, sets }: Sets): void {
     members.map(({ label, text }) => (text ? `${label}: ${text}` : label)).join(', '),
     ...sets.map((set) => `${set.label}: ${set.members.join(', ') || 'none'}`),
   ].join('. ')
+}
+
+type Outline = ReturnType<typeof outlinesOf>[number]
+
+/** Whether every innermost outline that meets this one lies within it, label included. */
+function enclosesAll(
+  { extent, stretches }: Outline,
+  outlines: readonly Outline[],
+  levels: readonly number[],
+  leftOf: (member: number) => number,
+): boolean {
+  return outlines
+    .filter(({ extent: [from, to] }, i) => levels[i] === 0 && from < extent[1] && extent[0] < to)
+    .every(({ extent: [from, to] }) =>
+      stretches.some(([a, b]) => leftOf(a) < from && to < leftOf(b + 1)),
+    )
 }
 
 function outlinesOf(
