@@ -39,6 +39,10 @@ export function addTokenRing(lesson: Lesson): void {
   lesson.figure('token-ring', ({ past }) => {
     const [move] = past(moves, 1)
     const pass = past(moves, 2).findLast(({ type }) => type === 'tokenPassed')
+    const hasMessage = past(held).some(
+      (each) => each.type === 'held' && each.sequence === pass?.timestamp,
+    )
+    const label = hasMessage ? `ACK #${pass?.timestamp}` : 'token'
     const [install] = past(installs, 1)
     const view = past(installs).filter((each) => each.view === install?.view)
     const ring = install ? sites.filter((site) => view.some(({ host }) => host === site)) : sites
@@ -58,7 +62,7 @@ export function addTokenRing(lesson: Lesson): void {
       const edge = { from, to, ...(bend > 0 && { bend }) }
       // The last pass stays marked after the successor has taken the token.
       return pass?.host === from
-        ? { ...edge, label: `ACK #${pass.timestamp}`, tone: 'reply', lost }
+        ? { ...edge, label, tone: 'reply', lost }
         : { ...edge, tone: 'muted' }
     })
     return {
