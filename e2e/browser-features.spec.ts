@@ -69,6 +69,7 @@ test('a remote’s start button returns to the presentation', async ({ page }) =
 
 test('a pinch zooms the timeline and leaves the cursor', async ({ app, page, context }) => {
   await app.details()
+  const time = await page.getByRole('timer').textContent()
   const device = await context.newCDPSession(page)
   const strip = page.locator('.place-time canvas').first()
   const drawn = () => strip.evaluate((canvas) => canvas.toDataURL())
@@ -87,6 +88,6 @@ test('a pinch zooms the timeline and leaves the cursor', async ({ app, page, con
         touchPoints: offsets.map((offset, id) => ({ id, x: x + width * 0.4 + offset, y: level })),
       })
     await expect.poll(drawn).not.toBe(before)
-    await expect(page.getByRole('timer')).toContainText(/^0\.000\s000/)
+    await expect(page.getByRole('timer')).toHaveText(time)
   }
 })

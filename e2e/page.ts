@@ -148,6 +148,7 @@ export class AppPage {
       }
       if (await end.isVisible()) return asked
       await this.page.keyboard.press('PageDown')
+      await this.whole()
     }
     throw new Error(`“${last}” never came.`)
   }

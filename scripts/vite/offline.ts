@@ -10,7 +10,7 @@ export function offline(): Plugin[] {
     manifest: false,
     workbox: {
       mode: 'production',
-      globPatterns: ['**/*.{html,js,css,json,png,svg}'],
+      globPatterns: ['**/*.{html,js,css,json,png,svg,gif}'],
       globIgnores: [SINGLE_FILE],
       maximumFileSizeToCacheInBytes: 8 * 1024 * 1024,
       // ?embed=1 and ?path= are the same page.

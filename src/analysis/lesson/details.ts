@@ -38,6 +38,8 @@ function addHardware(trace: Trace, host: HostSetup, { chips }: ChipDraft): void 
   }
   const stateAt = (prefix: number): readonly [string, Tone] => interfaceState(trace, host, prefix)
   chips.push({ ...always, where: host.interface, text: 'interface', stateAt })
+  for (const { entity } of host.disks ?? [])
+    chips.push({ ...always, where: entity, text: trace.localName(entity) })
 }
 
 /** A station has no processes, but counts its frames. */

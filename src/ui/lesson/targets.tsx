@@ -34,7 +34,8 @@ function areaOf({ type, box }: Target): Box {
 function isSelected({ type, entity, record }: Target, { panel, selection }: Props): boolean {
   if (!selection || (selection.comparedRun ?? 1) !== panel.comparedRun) return false
   if (type === 'more' || type === 'partition') return false
-  if (type === 'chip') return selection.entity === entity
+  if (type === 'chip')
+    return selection.entity === entity || selection.entity.startsWith(`${entity}/block`)
   if (type === 'event') return selection.record === record
   if (type === 'message') return `${selection.entity}/`.startsWith(`${entity}/`)
   return !selection.entity.includes('/') && selection.entity.split('.')[0] === entity

@@ -24,7 +24,7 @@ import { endReplay, startReplay } from './replay.ts'
 import type { Runs } from './runs.ts'
 import { inRunOfStep, showStep, showTakeaway } from './step-runs.ts'
 import { hasTyped, typeAtCursor } from './typing.ts'
-import { runWaitingMoves, whenReady } from './when-ready.ts'
+import { afterEarlierMoves, runWaitingMoves, whenReady } from './when-ready.ts'
 
 export function withLesson(
   store: StoreApi<Store>,
@@ -50,7 +50,8 @@ export function withLesson(
       if (get().challenge && get().lecture && direction > 0 && isAtEnd(get()))
         return openSuccessor(get())
       if (!hasStory(get())) return whenReady(store, () => stepWithoutStory(store, direction))
-      if (!isLesson(get()) && !get().replay) return details.storyStep(direction)
+      if (!isLesson(get()) && !get().replay)
+        return afterEarlierMoves(store, () => details.storyStep(direction))
       // A slide remote cannot reach Dismiss. A notice that offers an action stays.
       if (get().run && get().notice && !get().notice?.action) get().say(null)
       whenReady(store, () => {

@@ -31,6 +31,12 @@ export function whenReady(store: StoreApi<Store>, move: () => void): void {
   store.setState(({ waiting }) => ({ waiting: [...waiting, move] }))
 }
 
+/** In Details a move is made at once, unless an earlier one still waits for its run. */
+export function afterEarlierMoves(store: StoreApi<Store>, move: () => void): void {
+  if (store.getState().needed === null) move()
+  else whenReady(store, move)
+}
+
 export function runWaitingMoves(store: StoreApi<Store>): void {
   let running = false
   store.subscribe(() => {
