@@ -23,10 +23,12 @@ import {
 } from './run-request.ts'
 import { planSweep, type SweepPlan, type SweepPoint, seriesOf, sweepRequests } from './sweep.ts'
 
-/** An upper bound: constant at the metric of `run`, or y = x without one. */
+/** A theoretical curve: `metric` at each swept value, or y = x without a metric. */
 export interface PlotBound {
   readonly name: string
-  readonly run: (RunConfig & { readonly metric: string }) | null
+  readonly metric?: string
+  /** A bound that sets the swept parameter has the same run everywhere, and so is flat. */
+  readonly runs: readonly { readonly x: ParameterValue; readonly run: RunConfig }[]
 }
 
 export interface PlotLinePlan {
@@ -111,22 +113,28 @@ function boundOf(
   part: SweepPart,
   { name, metric, set }: SweepBound,
 ): PlotBound {
-  if (metric === undefined) return { name, run: null }
-  const run = plainRun(document, valuesOf(document, { ...part.set, ...set }))
-  return { name, run: { ...run, metric } }
+  if (metric === undefined) return { name, runs: [] }
+  const runs = part.x.values.map((x) => ({
+    x,
+    run: plainRun(document, valuesOf(document, { ...part.set, [part.x.switch]: x, ...set })),
+  }))
+  return { name, metric, runs }
 }
 
-/** Empty while the bound's run is pending. */
+/** A point is missing while its run is pending. */
 export function boundPoints(
-  { run }: PlotBound,
+  { metric, runs }: PlotBound,
   xs: readonly number[],
   seed: number,
   results: RunResults,
 ): readonly { readonly x: number; readonly y: number }[] {
-  if (!run) return xs.map((x) => ({ x, y: x }))
-  const result = results.get(keyOf({ scenario: run.scenario, parameters: run.parameters, seed }))
-  const y = result && 'metrics' in result ? result.metrics[run.metric] : null
-  return typeof y === 'number' ? xs.map((x) => ({ x, y })) : []
+  if (metric === undefined) return xs.map((x) => ({ x, y: x }))
+  return xs.flatMap((x) => {
+    const at = runs.find((each) => each.x === x)
+    const result = at && results.get(keyOf({ ...at.run, seed }))
+    const y = result && 'metrics' in result ? result.metrics[metric] : null
+    return typeof y === 'number' ? [{ x, y }] : []
+  })
 }
 
 function parameterOf(document: ScenarioDocument, key: string): Parameter {
@@ -153,8 +161,8 @@ function valueName(axis: SweepAxis, its: Parameter, place: number): string {
 }
 
 export function plotRequests({ lines, bounds, seeds }: PlotPlan): readonly RunRequest[] {
-  const ofBounds = bounds.flatMap(({ run }) =>
-    run ? withSeeds({ scenario: run.scenario, parameters: run.parameters }, seeds.slice(0, 1)) : [],
+  const ofBounds = bounds.flatMap(({ runs }) =>
+    runs.flatMap(({ run }) => withSeeds(run, seeds.slice(0, 1))),
   )
   return distinct([...ofBounds, ...lines.flatMap(({ sweeps }) => sweeps.flatMap(sweepRequests))])
 }

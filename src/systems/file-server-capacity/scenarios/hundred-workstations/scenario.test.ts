@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { boundPoints, planPlot, plotRequests } from '../../../../lab/plot-plan.ts'
+import { keyOf } from '../../../../lab/run-request.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { meanValueAnalysis } from '../../../../trace/server-load.ts'
@@ -9,6 +11,20 @@ test('mean-value analysis of the published demands', () => {
   expect(curve[0].responseMs).toBeCloseTo(62.4)
   expect(curve[9].perSecond).toBeCloseTo(9.77, 2)
   expect(curve[39].responseMs).toBeCloseTo(664, 0)
+})
+
+test.each([
+  ['throughput', 'mvaRequestsPerSecond'],
+  ['response', 'mvaResponseMs'],
+])('the analysis in the %s sweep is read from the run at each point', (id, metric) => {
+  const plan = planPlot(hundredWorkstations, id)
+  const requests = plotRequests(plan)
+  const results = new Map(
+    requests.map((run) => [keyOf(run), { metrics: { [metric]: run.parameters.workstations } }]),
+  )
+  const xs = [1, 20, 40, 100]
+  expect(boundPoints(plan.bounds[0], xs, 1, results)).toEqual(xs.map((x) => ({ x, y: x })))
+  expect(requests).toHaveLength(plan.lines[0].sweeps[0].values.length)
 })
 
 test.each([1, 2])('100 workstations saturate %i servers as the analysis predicts', (servers) => {
