@@ -45,7 +45,7 @@ export function drawOrders(lesson: Lesson, isSigned: boolean): void {
     const votes = drawn.flatMap(({ vote }) => vote)
     return {
       type: 'graph',
-      title: `${observer} holds ${votes.join(', ') || 'no order yet'}`,
+      title: `Votes at ${observer}: ${votes.join(', ') || 'none yet'}`,
       nodes: generals.map(({ general, host: id, loyalty }) => {
         const at = placeOf(general, generals.length)
         const label = general === 1 ? `Commander ${id}` : id

@@ -9,7 +9,7 @@ import {
 } from '../../../../document/shorthand.ts'
 
 const FORTY = { workstations: 40, seconds: 9 }
-const START = { ms: 200 }
+const START = { ms: 585 }
 const END = { kind: 'runEnd' }
 const NO_CARDS = { cards: false }
 const UPGRADES = [
@@ -31,7 +31,7 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'How far does a file server scale?', {
       run: 'ten',
-      at: { ms: 585 },
+      at: START,
       figure: 'network',
       show: NO_CARDS,
       text: 'Each diskless workstation pauses for a **think time** of about a second, sends a READ and waits for the DATA. Its request queues for the server’s processor and its disk. This loop is a **closed queueing network**.',
@@ -54,7 +54,8 @@ export const lesson: Lesson = {
     }),
     step('more', 'Add workstations', {
       at: START,
-      figure: 'topology',
+      figure: 'network',
+      show: NO_CARDS,
       text: 'Forty workstations each think for about a second. A request needs 40 ms of processor, 19 ms of disk and 4 ms of network.',
       ask: 'forty',
       suggestions: UPGRADES,
@@ -72,7 +73,7 @@ export const lesson: Lesson = {
       figure: 'queues',
       show: NO_CARDS,
       compare: { run: 'forty', at: END, place: 'below' },
-      text: 'Before the upgrade, forty workstations wait {metric:responseMs@forty} for each reply. The run with faster workstations is about to begin.',
+      text: 'Before the upgrade, forty workstations wait {metric:responseMs@forty} for each reply. The run with faster workstations has just begun.',
       ask: 'upgrade',
       suggestions: UPGRADES,
     }),

@@ -40,9 +40,9 @@ export const lesson: Lesson = {
   story: [
     step('miss', 'Every read waits for the disk', {
       run: 'no-cache',
-      ...reads(2, 3),
+      ...reads(2),
       show: { ...toScale('C1'), messages: ['READ', 'disk read'] },
-      text: 'The client C1 reads two blocks from the file server F. F keeps no blocks in memory, so each READ waits for the disk before DATA comes back.',
+      text: 'The client C1 reads a block from the file server F. F keeps no blocks in memory, so every READ waits for the disk before DATA comes back.',
       highlight: ['disk read'],
       suggestions: [],
     }),
@@ -68,7 +68,7 @@ export const lesson: Lesson = {
       at: { ms: 2500 },
       figure: 'cache',
       show: { cards: false },
-      text: 'This cache is twice as large, and is just filling. The working set is still 64 blocks (256 KB), out of 2 MB of files.',
+      text: 'This cache has 256 blocks (1,024 KB) instead of 128 (512 KB), and is just filling. The working set is still 64 blocks, out of 512.',
       ask: 'doubled',
       suggestions: [],
     }),
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
         answer('It falls by a half', '<', 0.6),
       ],
       because:
-        'The read time falls steeply until the cache holds the working set with room to spare, and then levels off. The other blocks are rarely read twice, so more memory adds few hits.',
+        'The read time falls steeply until the cache holds the working set with room to spare, and then levels off. The other blocks are rarely read twice, so more memory adds few hits. These times include queueing behind nine other clients.',
     },
     {
       id: 'lost',

@@ -30,7 +30,7 @@ export const lesson: Lesson = {
       run: 'plain',
       from: START,
       at: localPage(2),
-      show: { cards: false, axis: 'time' },
+      show: { cards: false, axis: 'time', messages: ['disk read', 'page*', 'DATA'] },
       text: 'W reads a file from its own small disk, at 40 ms a page. D is a **diskless workstation**: it reads over the Ethernet from F, whose large disk takes 20 ms. D has three pages when W has two.',
       highlight: ['D: page 3', 'W: page 2'],
     }),

@@ -77,7 +77,7 @@ export const lesson: Lesson = {
       run: 'majority',
       at: B_READS,
       ...SETS,
-      compare: { run: 'all', at: B_READS, highlight: ['S5'], place: 'right' },
+      compare: { run: 'all', at: B_READS, highlight: ['S5'], place: 'below' },
       text: 'Both choices satisfy R + W > N. With R = 1, a read asks one replica instead of three.\n\nBut then a write needs all five, so a single crash stops all writes. Majorities tolerate two crashes.',
       highlight: ['S3'],
       suggestions: [
