@@ -105,10 +105,6 @@ export function runKey(
   return JSON.stringify([seed, changed, faults])
 }
 
-/**
- * The named run that a link's inputs stand for. A run with the defaults is the main run if that has steps, unless the
- * link names a step that stands over a named run.
- */
 /** Whether the inputs are those of a named run, apart from faults that the user has added. */
 function extendsRun(document: ScenarioDocument, inputs: RunInputs, id: string): boolean {
   const named = namedInputs(document, id)
@@ -117,6 +113,10 @@ function extendsRun(document: ScenarioDocument, inputs: RunInputs, id: string): 
   return runKey(document, { ...inputs, interventions }) === runKey(document, named)
 }
 
+/**
+ * The named run that a link's inputs stand for. A run without faults is the main run if that has steps, unless the
+ * link names a step that stands over a named run.
+ */
 export function namedRunOf(
   document: ScenarioDocument,
   inputs: RunInputs,
@@ -126,6 +126,6 @@ export function namedRunOf(
   const isIt = (id: string): boolean => runKey(document, namedInputs(document, id)) === key
   if (hint === null || (hint && extendsRun(document, inputs, hint))) return hint
   const used = document.story.map((step) => runOfStep(document, step))
-  if (used.includes(null) && key === runKey(document, defaultInputs(document))) return null
+  if (used.includes(null) && inputs.interventions.length === 0) return null
   return used.find((id) => id !== null && isIt(id)) ?? null
 }

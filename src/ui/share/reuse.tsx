@@ -32,7 +32,8 @@ export function Reuse(): ReactElement {
       storySteps: [],
       finished: false,
     }
-    const start = hasFaults ? {} : fromStart
+    // Parameters that were changed in a named run are not those of the main run.
+    const start = hasFaults || (now.trial && now.named !== null) ? {} : fromStart
     await addLinks([linkOf({ ...state, ...start })])
     now.show('lecture')
   }

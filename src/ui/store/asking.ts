@@ -13,6 +13,7 @@ import {
   type Picture,
   runOfStep,
   stepPicture,
+  TAKEAWAY,
   takeawayPicture,
 } from '../../document/pictures.ts'
 import { toldStory } from '../../document/told.ts'
@@ -112,6 +113,14 @@ export function pictureHere(state: AppState): Picture | null {
 export function givenFaults({ document, named }: AppState): readonly Intervention[] {
   return document && named !== null ? namedInputs(document, named).interventions : []
 }
+
+/** Compared by value, because a link holds copies. */
+export const isGivenFault = (state: AppState, fault: Intervention): boolean =>
+  givenFaults(state).some((given) => written(given) === written(fault))
+
+/** The id of the page on screen, to which Undo returns. */
+export const pageHere = (state: AppState): string | undefined =>
+  state.finished && state.document?.takeaway?.picture ? TAKEAWAY : stepHere(state)?.id
 
 /** The user's faults that took effect. Those of a revealed question are not the user's. */
 export function userFaults(state: AppState): readonly Intervention[] {

@@ -21,7 +21,7 @@ import { USUAL_VIEW } from '../../share/state.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import { notLoaded } from '../load-failure.ts'
 import type { AppActions, AppState, FindScenario, Opening, RunView, Store } from './app-state.ts'
-import { askedInputs, draftOf, hasStory, predictionOf, stepHere } from './asking.ts'
+import { askedInputs, draftOf, hasStory, pageHere, predictionOf } from './asking.ts'
 import { openLecture } from './lecture.ts'
 import { rememberPresenting } from './memory.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
@@ -140,7 +140,7 @@ function trialAfter(state: AppState, inputs: RunInputs): AppState['trial'] {
   const [old, now] = [before.inputs, inputs].map((each) =>
     runKey(document, { ...each, interventions: [] }),
   )
-  return old === now ? null : (trial ?? { before, step: stepHere(state)?.id, hasStep: false })
+  return old === now ? null : (trial ?? { before, step: pageHere(state), hasStep: false })
 }
 
 function leave(store: StoreApi<Store>, to: Pick<AppState, 'screen'> & Partial<AppState>): void {

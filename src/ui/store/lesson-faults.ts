@@ -3,15 +3,15 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../analysis/steps.ts'
 import type { Suggestion } from '../../document/document.ts'
-import { isComposed } from '../../document/pictures.ts'
-import { type Intervention, type RunInputs, written } from '../../trace/run-inputs.ts'
+import { isComposed, TAKEAWAY } from '../../document/pictures.ts'
+import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import type { Store } from './app-state.ts'
-import { givenFaults, stepHere, storyOf } from './asking.ts'
+import { givenFaults, isGivenFault, pageHere, stepHere, storyOf } from './asking.ts'
 import { inOrder } from './compared-runs.ts'
 import { endOf, finishApproach, jump, playTo, scaleOf } from './lesson-playback.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 import { cursorOf, endReplay } from './replay.ts'
-import { showStep } from './step-runs.ts'
+import { showStep, showTakeaway } from './step-runs.ts'
 import { hasTyped, playLive, playScene, typeAtCursor } from './typing.ts'
 import { afterRun } from './when-ready.ts'
 
@@ -41,8 +41,7 @@ export function undoFaults(store: StoreApi<Store>, onlyLast = false): void {
   const state = store.getState()
   const { inputs, change, trial } = state
   const given = givenFaults(state)
-  const names = given.map(written)
-  const own = inputs?.interventions.filter((fault) => !names.includes(written(fault))) ?? []
+  const own = inputs?.interventions.filter((fault) => !isGivenFault(state, fault)) ?? []
   const kept = own.slice(0, onlyLast ? -1 : 0)
   change({ ...trial?.before.inputs, interventions: inOrder([...given, ...kept]) })
   store.setState({ cursor: { time: own[kept.length]?.time ?? 0, ordinal: -1 }, notice: null })
@@ -57,6 +56,7 @@ function returnToStep(store: StoreApi<Store>, id: string | undefined, mayStay = 
     const index = storyOf(state).findIndex((step) => step.id === id)
     const begin = state.storySteps[index]
     if (state.trial?.hasStep === false) jump(store, endOf(state))
+    else if (id === TAKEAWAY) showTakeaway(store)
     else if (begin) jump(store, begin, index)
     else if (!mayStay) showStep(store, 0)
   })
@@ -75,7 +75,7 @@ export function setParameter(store: StoreApi<Store>, turn: () => void): void {
 function tryParameters(store: StoreApi<Store>, parameters: RunInputs['parameters']): void {
   const state = store.getState()
   const before = storyOf(state)
-  const trial = state.trial ?? (state.run && { before: state.run, step: stepHere(state)?.id })
+  const trial = state.trial ?? (state.run && { before: state.run, step: pageHere(state) })
   state.change({ parameters: { ...state.inputs?.parameters, ...parameters } })
   afterRun(store, () => {
     const now = store.getState()

@@ -7,8 +7,9 @@ import { isAnswerShown, isChangedHere, stepHere, storyOf, userFaults } from './a
 import { playLesson } from './lesson-playback.ts'
 import { linkOf, readLink } from './link.ts'
 import { Runs } from './runs.ts'
-import { runToPrepare } from './step-runs.ts'
+import { mainInputs, runToPrepare } from './step-runs.ts'
 import { createAppStore } from './store.ts'
+import { hasTyped } from './typing.ts'
 
 globalThis.requestAnimationFrame ??= () => 0
 
@@ -175,4 +176,50 @@ test('the main run keeps the parameters of the user, and named runs do not take 
   expect(state().inputs.parameters).toEqual({})
   press(-1)
   expect([...shown(), state().inputs.parameters]).toEqual(['reply', null, { size: 3 }])
+})
+
+test('Undo returns to the takeaway if the parameter was tried there', () => {
+  press(1, 4)
+  state().applySuggestion({ label: '', set: { size: 3 } })
+  settle()
+  press(-1)
+  expect([state().finished, state().inputs.parameters]).toEqual([true, { size: 2 }])
+})
+
+test('parameters that equal those of a named run still apply to the main run', () => {
+  const story = [...document.story, step('last', { kind: 'runEnd' }, { run: 'larger' })]
+  const inputs = { ...defaultInputs(document), parameters: { size: 2 } }
+  state().openRun({ document: { ...document, story }, authored: false, inputs })
+  expect(mainInputs(state(), document).parameters).toEqual({ size: 2 })
+})
+
+test('the lines of a named run are not the user’s after a reload', () => {
+  const line = { time: 0, action: 'type', target: 'A', text: 'ls' }
+  const typed = { ...document, runs: [{ id: 'crash', interventions: [line] }] }
+  const inputs = { ...defaultInputs(document), interventions: [{ ...line }] }
+  state().openRun({ document: typed, authored: false, inputs, step: 'problem' })
+  expect([state().named, hasTyped(state())]).toEqual(['crash', false])
+})
+
+test('a move to another run waits for the run that is being simulated', () => {
+  press()
+  state().setView('details')
+  state().turn('size', 3)
+  state().goToStep(0)
+  expect(state().inputs.parameters).toEqual({ size: 3 })
+  settle()
+  expect(shown()).toEqual(['problem', 'crash'])
+})
+
+test('refused parameters are dropped on leaving the main run, so that it can be shown again', () => {
+  press()
+  store.setState({ inputs: { ...state().inputs, parameters: { size: 9 } }, refused: 'Too large.' })
+  state().storyStep(1)
+  expect([state().named, state().refused, state().main.parameters]).toEqual(['crash', null, {}])
+})
+
+test('an answer that is still being simulated is asked for again after a change of run', () => {
+  store.setState({ companions: { pending: null, known: {} } })
+  press()
+  expect(state().companions).toEqual({ known: {} })
 })

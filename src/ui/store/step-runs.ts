@@ -15,6 +15,7 @@ import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { AppState, RunView, Store } from './app-state.ts'
 import { adjacentStep, hasStory, storyOf, userFaults } from './asking.ts'
 import { endOf, jump, playTo } from './lesson-playback.ts'
+import { isWhole } from './moves.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 import { afterRun } from './when-ready.ts'
 
@@ -52,7 +53,14 @@ function inRun(store: StoreApi<Store>, named: string | null, move: () => void): 
   const isThere =
     named === state.named && (named === null || !(trial || userFaults(state).length > 0))
   if (!document || !run || isThere) return move()
-  const main = mainInputs(state, document)
+  // The rest of a run that is still arriving would replace the one shown here.
+  if (!isWhole(state) && state.refused === null)
+    return afterRun(store, () => inRun(store, named, move))
+  // Refused parameters have no run to return to.
+  const main = mainInputs(
+    state.refused === null ? state : { ...state, inputs: run.inputs },
+    document,
+  )
   const wanted = named === null ? main : namedInputs(document, named)
   const prepared = new Map(state.prepared)
   if (run.summary) prepared.set(runKey(document, run.inputs), run)
@@ -74,6 +82,9 @@ function inRun(store: StoreApi<Store>, named: string | null, move: () => void): 
     run: found,
     storySteps: stepCursors(found.trace, placesIn(document, storyOf(next), named)),
     placed: true,
+    refused: null,
+    // A pending answer is discarded when it arrives in another run, so it must be asked for again.
+    companions: Object.fromEntries(Object.entries(state.companions).filter(([, known]) => known)),
     cursor: BEGIN,
     ...{ trial: null, other: null, apart: null, approach: null, hover: null, veilFrom: null },
   })

@@ -14,16 +14,15 @@ import {
 import { TYPED_LINES_MAX } from '../../trace/terminal.ts'
 import type { TypedFault } from '../../trace/typed-faults.ts'
 import type { AppState, Store } from './app-state.ts'
-import { givenFaults } from './asking.ts'
+import { isGivenFault } from './asking.ts'
 import { inOrder } from './compared-runs.ts'
 import { endOf, jump, prefersStill, scaleOf } from './lesson-playback.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
 import { afterRun } from './when-ready.ts'
 
 export const hasTyped = (state: AppState): boolean =>
-  state.inputs?.interventions.some(
-    (each) => isFromTerminal(each) && !givenFaults(state).includes(each),
-  ) ?? false
+  state.inputs?.interventions.some((each) => isFromTerminal(each) && !isGivenFault(state, each)) ??
+  false
 
 const LONG_SESSION = 20
 const RECENT_LINES = 3
@@ -113,10 +112,9 @@ export function typeAtCursor(
 ): void {
   const state = store.getState()
   // Typing takes over from a named run, as it does from the tour.
-  const given = givenFaults(state)
   const before =
     state.inputs?.interventions.filter(
-      (each) => each.time <= state.cursor.time || !given.includes(each),
+      (each) => each.time <= state.cursor.time || !isGivenFault(state, each),
     ) ?? []
   if (!fault && before.filter(isTyped).length >= TYPED_LINES_MAX)
     return state.say({

@@ -8,7 +8,7 @@ import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import { Bold } from '../bold.tsx'
 import { Button } from '../button.tsx'
 import { lessonModelOf } from '../lesson/load-model.ts'
-import { givenFaults, isLesson } from '../store/asking.ts'
+import { isGivenFault, isLesson } from '../store/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
 export function Done(): ReactElement | null {
@@ -16,8 +16,8 @@ export function Done(): ReactElement | null {
   const list = useApp((s) => s.inputs?.interventions)
   const run = useApp((s) => s.run)
   const model = useApp((s) => (isLesson(s) ? lessonModelOf(s.run) : null))
-  const given = givenFaults(store.getState())
-  const isOthers = (what: Intervention): boolean => isTyped(what) || given.includes(what)
+  const isOthers = (what: Intervention): boolean =>
+    isTyped(what) || isGivenFault(store.getState(), what)
   if (!list || list.every(isOthers) || !run) return null
   const sentence = (i: number): string => {
     const what = list[i]
