@@ -95,6 +95,8 @@ export interface Bars {
     readonly parts: readonly {
       readonly value: number
       readonly label?: string
+      /** Written in the part instead of its label, and not listed in the legend. */
+      readonly text?: string
       readonly tone?: Tone
     }[]
   }[]
@@ -151,6 +153,8 @@ export interface Graph {
     readonly who?: readonly string[]
   }[]
   readonly edges: readonly Edge[]
+  /** Labelled borders around nodes in fixed places, such as the machines of a site. */
+  readonly outlines?: readonly { readonly label: string; readonly members: readonly string[] }[]
   readonly captions?: readonly { readonly at: Place; readonly text: string; readonly tone?: Tone }[]
 }
 

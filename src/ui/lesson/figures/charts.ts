@@ -52,14 +52,23 @@ export function drawBars(whole: Canvas, bars: Bars): void {
   drawRowLabels(canvas, rows, bars.rows, y, left, pitch)
   rows.forEach((row, i) => {
     let x = box.x + left
-    for (const { value, label = '', tone } of row.parts) {
+    for (const { value, label = '', tone, text: own } of row.parts) {
       const place = { x, y: y(i) - pitch * 0.35, width: length(value), height: pitch * 0.7 }
       const texts = label && pitch >= 20 ? [`${label}: ${short(value)}`, label, short(value)] : []
-      const text = texts.find((each) => fits(each, place.width - 8)) ?? ''
+      const text = (own ? [] : texts).find((each) => fits(each, place.width - 8)) ?? ''
       const colour = tone ?? legend.find((entry) => entry.text === label)?.tone ?? 'strong'
       sketch.keyed(`bar ${row.label} ${label}`, () =>
         sketch.chip(place, text, colour, highlights.of(label, row.label), 2),
       )
+      const room = place.width - 1
+      if (own && fits(own, room))
+        sketch.text(centreOf(place), own, {
+          size: 14,
+          bold: true,
+          anchor: 'middle',
+          room,
+          ink: TONES[colour].ink,
+        })
       x += place.width
     }
     sketch.keyed(`total ${row.label}`, () =>
@@ -72,7 +81,7 @@ export function drawBars(whole: Canvas, bars: Bars): void {
   }
   noteOmitted(canvas, rows.length, bars.rows.length, 'rows')
   const partsOf = ({ parts }: Row): string[] =>
-    parts.flatMap(({ label, value }) => (label ? [`${label} ${short(value)}`] : []))
+    parts.flatMap(({ text, label = text, value }) => (label ? [`${label} ${short(value)}`] : []))
   sketch.description = [
     ...rows.map((row) => [`${row.label}: ${textOf(row)}`, ...partsOf(row)].join(', ')),
     ...markers.map(describe),

@@ -15,6 +15,8 @@ import type { Canvas } from './parts.ts'
 
 type Node = Graph['nodes'][number]
 
+const OUTLINE = 8
+
 /** Each node lies one layer beyond its deepest parent, near its parents. An edge that closes a cycle is ignored. */
 function layersOf({ nodes, edges }: Graph): Node[][] {
   const parentsOf = (id: string): string[] =>
@@ -100,8 +102,12 @@ function placeNodes({ box }: Canvas, graph: Graph) {
     }),
   )
   const points = [...places.values(), ...captions.map(({ at }) => at)]
-  const detour = graph.layout === 'torus' ? 22 : 0
-  const above = loops.some(({ bend = 1 }) => bend >= 0) ? LOOP + LINE : 0
+  const detour = graph.layout === 'torus' ? 22 : graph.outlines ? OUTLINE : 0
+  const above = loops.some(({ bend = 1 }) => bend >= 0)
+    ? LOOP + LINE
+    : graph.outlines
+      ? LINE + OUTLINE
+      : 0
   const below = loops.some(({ bend = 1 }) => bend < 0)
     ? LOOP + LINE
     : graph.nodes.some(({ who }) => who !== undefined)
@@ -144,6 +150,17 @@ function placeNodes({ box }: Canvas, graph: Graph) {
   }
 }
 
+function drawOutline({ sketch }: Canvas, label: string, boxes: readonly Box[]): void {
+  if (boxes.length === 0) return
+  const x = Math.min(...boxes.map((box) => box.x))
+  const y = Math.min(...boxes.map((box) => box.y)) - LINE - OUTLINE
+  const width = Math.max(...boxes.map((box) => box.x + box.width)) - x
+  const height = Math.max(...boxes.map((box) => box.y + box.height)) - y
+  sketch.rect(grown({ x, y, width, height }, OUTLINE), { stroke: 'edge', dashed: true }, 12)
+  sketch.text([x + width / 2, y + OUTLINE], label, { size: 16, bold: true, anchor: 'middle' })
+  sketch.description += `${label}. `
+}
+
 export function drawGraph(canvas: Canvas, graph: Graph): void {
   const { sketch, box, highlights } = canvas
   const { nodes, captions } = placeNodes(canvas, graph)
@@ -182,6 +199,12 @@ export function drawGraph(canvas: Canvas, graph: Graph): void {
     )
   )
     return
+  for (const { label, members } of graph.outlines ?? [])
+    drawOutline(
+      canvas,
+      label,
+      members.flatMap((id) => byId.get(id)?.box ?? []),
+    )
   const routes = routesOf(canvas, byId, graph.edges)
   drawRoutes(canvas, routes)
   for (const node of nodes) {

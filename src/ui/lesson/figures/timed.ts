@@ -74,9 +74,11 @@ function labelNear(
 const WIDEST_PITCH = 124
 const THICKEST_BAR = 40
 const CAPTION = 17
+/** A row repeats a caption only after this distance. */
+const REPEAT_GAP = 150
 
 /** Names a bar that is too short for its label. It goes below or above the bar, if there is room. */
-function caption({ sketch }: Canvas, bar: Box, text: string, tone: Tone): void {
+function caption({ sketch }: Canvas, bar: Box, text: string, tone: Tone): boolean {
   const [x, y] = centreOf(bar)
   const distance = (bar.height + CAPTION) / 2 + 2
   const place = sketch.firstFree(
@@ -85,6 +87,7 @@ function caption({ sketch }: Canvas, bar: Box, text: string, tone: Tone): void {
     ),
   )
   if (place && text) sketch.label(place, text, tone)
+  return place !== undefined
 }
 
 export function drawGantt(whole: Canvas, gantt: Gantt): void {
@@ -230,6 +233,7 @@ interface PlacedBar {
 
 function drawGanttBars(canvas: Canvas, bars: PlacedBar[], pitch: number): void {
   const { sketch } = canvas
+  const captioned = new Map<string, number>()
   const hasCaptions = pitch - THICKEST_BAR >= 2 * CAPTION
   for (const { place, tone, matches } of bars) sketch.chip(place, '', tone, matches, 3)
   for (const { place, label, tone, matches, isNew } of bars.reverse()) {
@@ -243,8 +247,11 @@ function drawGanttBars(canvas: Canvas, bars: PlacedBar[], pitch: number): void {
         room,
         ink: TONES[tone].ink,
       })
-    else if (hasCaptions) caption(canvas, place, label, tone)
-    else if (isNew || tone === 'loss' || matches.length > 0)
+    else if (hasCaptions) {
+      const key = `${place.y} ${label}`
+      const isRepeat = (captioned.get(key) ?? Number.POSITIVE_INFINITY) - place.x < REPEAT_GAP
+      if (!isRepeat && caption(canvas, place, label, tone)) captioned.set(key, place.x)
+    } else if (isNew || tone === 'loss' || matches.length > 0)
       labelNear(canvas, centreOf(place), label, tone, [], SIDES.slice(0, 2), place.width / 2 + 4)
   }
 }

@@ -14,6 +14,7 @@ export interface TimeAxis {
 
 export const AXIS_HEIGHT = 26
 const INSET = 8
+const BURST_GAP = 44
 const ATTEMPTS: readonly (readonly [number, Sharing])[] = [
   [15, 'neighbours'],
   [13, 'neighbours'],
@@ -59,6 +60,16 @@ function placesOf(slot: Slot, slots: readonly Slot[], grid: Grid, textSize: numb
   return [...(isInside ? [at(x + width / 2, y)] : []), ...beside]
 }
 
+/** Equal arrows that are closer than a label is wide need only one label. */
+const continuesBurst = ({ item, x, group }: Slot, other: Slot): boolean =>
+  item.type === 'message' &&
+  item.label === other.item.label &&
+  item.node === other.item.node &&
+  item.dashed === other.item.dashed &&
+  item.arrivals[0]?.to === other.item.arrivals[0]?.to &&
+  group.matches.length === 0 &&
+  Math.abs(x - other.x) < BURST_GAP
+
 function attempt(
   selection: Selection,
   grid: Grid,
@@ -83,10 +94,16 @@ function attempt(
   const leads = [...new Map(slots.toReversed().map((slot) => [slot.group, slot])).values()]
   const placed: Slot[] = []
   const unlabelled: Slot[] = []
+  const named: Slot[] = []
   for (const slot of leads.reverse().sort((a, b) => rank(a) - rank(b) || a.x - b.x)) {
+    if (named.some((other) => continuesBurst(slot, other))) {
+      named.push(slot)
+      continue
+    }
     slot.box = placesOf(slot, slots, grid, textSize).find((box) => isFree(box, slot, placed, grid))
     const isLike = ({ item }: Slot): boolean =>
       sharing !== 'neighbours' && item.label === slot.item.label
+    if (slot.box && slot.group.type === 'single') named.push(slot)
     if (slot.box) placed.push(slot)
     else if (!placed.some(isLike)) unlabelled.push(slot)
   }
