@@ -1,7 +1,6 @@
 import type { Lesson, MessageStyle, Packet } from '../../../analysis/lesson/description.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { hostName } from '../../../analysis/names.ts'
-import { length } from '../../../analysis/numbers.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { addWindowFigure } from '../../circuits/analysis/window-figure.ts'
 import { addFirewallFigure, addProtocolsFigure } from './site-figures.ts'
@@ -80,9 +79,7 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of calls)
     lesson.status(record, record.host, `calls service ${record.service}`, 'pending')
   for (const record of lesson.records('siteCallEnded')) {
-    const began = callOf.get(record.entity)?.time ?? 0
-    const took = hasFile ? ` in ${length(Number((record.time - began).toPrecision(3)))}` : ''
-    if (record.outcome === 'ok') lesson.status(record, record.host, `done${took}`, 'reply')
+    if (record.outcome === 'ok') lesson.status(record, record.host, 'done', 'reply')
     else lesson.status(record, record.host, record.outcome, 'loss')
   }
 
@@ -105,6 +102,8 @@ export function describeLesson(lesson: Lesson): void {
   if (hasFile) {
     for (const record of lesson.records('linkState'))
       lesson.row(record, record.host, 'Circuit', [record.state])
+    if (lesson.processes('gateway-proxy').length === 0)
+      for (const bridge of lesson.processes('learning-bridge')) lesson.role(bridge, 'bridge')
     addProgress(lesson)
     addProtocolsFigure(lesson)
     addWindowFigure(lesson, 'gateway-agent')

@@ -1,6 +1,6 @@
 /** The structure of two sites: the protocols between them, and what their firewall lets through. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Edge, Graph, Layer } from '../../../analysis/lesson/figure.ts'
+import type { Edge, Graph, Layer, Now } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 
 function programsOf({ setup }: Lesson, name: string) {
@@ -50,6 +50,38 @@ function stormOutcomes(lesson: Lesson, gateway: string) {
     )
 }
 
+/** The storm's arrows, and the broadcasts that are queued or dropped at the near gateway. */
+function stormOf(lesson: Lesson, source: string, [near, far]: [string, string], blocks: boolean) {
+  const { trace } = lesson
+  const outcomes = stormOutcomes(lesson, near)
+  const sends = lesson
+    .records('transmitOpen')
+    .filter(
+      ({ entity, sender }) =>
+        hostName(trace, sender) === near &&
+        trace.localName(trace.parentOf(entity)).startsWith('BROADCAST'),
+    )
+  return (now: Now) => {
+    const past = now.past(outcomes)
+    const count = (outcome: string): number =>
+      past.filter((each) => each.outcome === outcome).length
+    const sent = now.past(sends).length
+    const label = `${past.length} broadcasts${blocks ? ' blocked' : ''}`
+    const edges: Edge[] = []
+    if (past.length > 0) edges.push({ from: source, to: near, label, tone: 'group', lost: blocks })
+    if (sent > 0)
+      edges.push({ from: near, to: far, label: `${sent} sent`, tone: 'group', bend: -1 })
+    const waiting = [
+      [count('forwarded') - sent, 'queued', 'group'],
+      [count('dropped'), 'dropped', 'loss'],
+    ] as const
+    const captions = waiting.flatMap(([number, text, tone], i) =>
+      number > 0 ? [{ at: [1.3, 2.15 + 0.4 * i] as const, text: `${number} ${text}`, tone }] : [],
+    )
+    return { edges, captions }
+  }
+}
+
 export function addFirewallFigure(lesson: Lesson): void {
   const [proxy] = programsOf(lesson, 'gateway-proxy')
   const [agent] = programsOf(lesson, 'gateway-agent')
@@ -58,7 +90,6 @@ export function addFirewallFigure(lesson: Lesson): void {
   const services = Math.min(4, Number(proxy.args.services ?? 1))
   const calls = lesson.records('siteCallBegan').filter(({ service }) => service <= services)
   const verdicts = lesson.records('siteCallFiltered')
-  const outcomes = stormOutcomes(lesson, near)
   const [storm] = programsOf(lesson, 'broadcast-storm')
   const callers = new Set(programsOf(lesson, 'site-client').map(({ host }) => host))
   const inside = [...callers, ...(storm ? [storm.host] : [])]
@@ -69,54 +100,39 @@ export function addFirewallFigure(lesson: Lesson): void {
   const rowOf = (i: number, count: number): number => (count > 1 ? (3 * i) / (count - 1) : 1.5)
   const nodes: Graph['nodes'] = [
     ...inside.map((id, i) => ({ id, note: roleOf(id), at: [0, rowOf(i, inside.length)] as const })),
-    { id: near, note: blocks ? 'outbound filter' : 'no filter', tone: 'strong', at: [1.05, 1.5] },
-    { id: far, note: filters ? 'inbound filter' : 'no filter', tone: 'strong', at: [2.4, 1.5] },
+    { id: near, note: blocks ? 'outbound filter' : 'no filter', tone: 'strong', at: [1.3, 1.5] },
+    { id: far, note: filters ? 'inbound filter' : 'no filter', tone: 'strong', at: [2.6, 1.5] },
     ...Array.from({ length: services }, (_, i) => ({
       id: `service ${i + 1}`,
       note: i < Number(agent.args.published) ? 'published' : 'private',
-      at: [3.3, rowOf(i, services)] as const,
+      at: [3.6, rowOf(i, services)] as const,
     })),
   ]
+  const ids = nodes.map(({ id }) => id)
+  const stormAt = stormOf(lesson, storm?.host ?? '', [near, far], blocks)
   lesson.figure('firewall', (now) => {
     const latest = new Map(now.past(calls).map((call) => [call.host, call]))
     const edges = [...latest.values()].flatMap(({ host, entity, service }, i): Edge[] => {
       const outcome = now.past(verdicts).findLast((each) => each.entity === entity)?.outcome
       const tone = service > Number(agent.args.published) ? 'loss' : 'request'
-      const call = { from: host, to: near, label: `call ${service}`, tone } as const
+      const call = { from: host, to: near, label: `to service ${service}`, tone } as const
       if (!outcome) return [call]
       const lost = outcome === 'denied'
-      const line = { from: near, to: far, label: `call ${service} ${outcome}`, bend: 1 - i, lost }
-      const admitted = lost ? [] : [{ ...call, from: far, to: `service ${service}` }]
+      const line = { from: near, to: far, label: outcome, bend: 1 - i, lost }
+      const admitted = lost ? [] : [{ from: far, to: `service ${service}`, tone } as const]
       return [call, { ...line, tone }, ...admitted]
     })
-    const count = (outcome: string): number =>
-      now.past(outcomes).filter((each) => each.outcome === outcome).length
-    const total = now.past(outcomes).length
-    const label = `${total} broadcasts${blocks ? ' blocked' : ''}`
-    if (storm && total > 0)
-      edges.push({ from: storm.host, to: near, label, tone: 'group', lost: blocks })
-    if (count('forwarded') > 0)
-      edges.push({
-        from: near,
-        to: far,
-        label: `${count('forwarded')} forwarded`,
-        tone: 'group',
-        bend: -1,
-      })
-    const captions: Graph['captions'] = [
-      { at: [0.5, -0.6], text: 'Site 1' },
-      { at: [1.65, -0.6], text: 'slow line', tone: 'muted' },
-      { at: [2.8, -0.6], text: 'Site 2' },
-      ...(count('dropped') > 0
-        ? [
-            {
-              at: [1.2, 2.7],
-              text: `${count('dropped')} dropped at ${near}`,
-              tone: 'loss',
-            } as const,
-          ]
-        : []),
-    ]
-    return { type: 'graph', title: 'What passes the gateways', nodes, edges, captions }
+    const broadcasts = stormAt(now)
+    return {
+      type: 'graph',
+      title: 'What passes the gateways',
+      nodes,
+      edges: [...edges, ...broadcasts.edges],
+      captions: [{ at: [1.9, 0.6], text: 'slow line', tone: 'muted' }, ...broadcasts.captions],
+      outlines: [
+        { label: 'Site 1', members: ids.slice(0, ids.indexOf(far)) },
+        { label: 'Site 2', members: ids.slice(ids.indexOf(far)) },
+      ],
+    }
   })
 }

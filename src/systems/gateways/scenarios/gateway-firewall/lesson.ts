@@ -42,10 +42,10 @@ export const lesson: Lesson = {
       at: PROBE,
       text: 'With an **inbound filter**, G2 admits calls to published services and denies all others. X’s call never reaches service 2.\n\nThe check belongs at G2, because a site cannot trust another site’s gateway.',
       ...FIREWALL,
-      highlight: ['*denied', 'G2'],
+      highlight: ['G2'],
     }),
     step('ask-storm', 'A broadcast storm', {
-      at: { ms: 430 },
+      at: { ms: 440 },
       text: 'A faulty machine N sends 100 broadcasts in 200 ms. The line carries one every 10 ms, and G1 can queue 32.',
       ...FIREWALL,
       highlight: ['N'],
@@ -71,8 +71,8 @@ export const lesson: Lesson = {
         answerBetween('About 50 of them', 36, 75),
       ],
       because:
-        'About 20 cross during the storm, and 32 more are queued when it ends. G1 drops the rest. One faulty machine has occupied the line for half a second, and real calls must wait.',
-      reveal: { to: STORM_OVER, highlight: ['*forwarded'] },
+        'About 20 are sent during the storm, and a full queue follows them. G1 drops the rest. One faulty machine occupies the line for half a second, and real calls must wait.',
+      reveal: { to: STORM_OVER, highlight: ['*queued'] },
     },
   ],
   invariants: ['no-broadcast-outside', 'published-only', 'at-most-once-end-to-end'],
@@ -112,7 +112,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A firewall filters in both directions',
-    picture: { run: 'filtered', at: STORM_OVER, ...FIREWALL, highlight: ['*blocked', '*denied'] },
+    picture: { run: 'filtered', at: STORM_OVER, ...FIREWALL, highlight: ['G1', 'G2'] },
     sources:
       'The scenario follows Mullender (1988) on private networks behind gateways. The proxies are written from memory of Amoeba’s wide-area gateways. Formats, timers and the workload are invented.',
     text: 'Broadcasts stay inside, and only calls to published services get in. Proxies hide the gateways from clients and servers.',

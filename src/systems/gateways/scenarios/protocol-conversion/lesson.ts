@@ -25,7 +25,7 @@ const BOTH_TRANSFERS = {
   from: EXECUTED,
   at: DONE,
   show: LINE,
-  compare: { run: 'convert', from: EXECUTED, at: acknowledged(5), place: 'below' },
+  compare: { run: 'convert', from: EXECUTED, at: DONE, place: 'below' },
 } as const
 
 export const lesson: Lesson = {
@@ -67,8 +67,8 @@ export const lesson: Lesson = {
       run: 'convert',
       from: EXECUTED,
       at: DONE,
-      text: 'S still waits for an ACK after each packet, but it now comes from G2 on the same Ethernet. The file and a header then cross the line in one burst.\n\nThe whole call takes **{metric:transferMs@convert}** instead of {metric:transferMs@bridge}.',
-      show: { axis: 'time', messages: TO_SCALE.messages },
+      text: 'S still waits for an ACK after each packet, but it now comes from G2 on the same Ethernet. The file and a header then cross the line in one burst.\n\nThe file arrives in about **a quarter** of the time.',
+      show: TO_SCALE,
     }),
     step('window', 'A sliding window on the line', {
       run: 'window',
@@ -76,7 +76,7 @@ export const lesson: Lesson = {
       at: { kind: 'packetIn', entity: 'G2.agent/link1/DATA.8' },
       text: 'With a window of four, G2 sends four packets and then waits.\n\nEach ACK from G1 slides the window by one. Four ACKs have arrived, so G2 has sent packets 5 to 8.',
       figures: ['sequence', 'window'],
-      show: { axis: 'time', messages: TO_SCALE.messages, lanes: ['G1', 'G2'] },
+      show: LINE,
       highlight: ['window'],
     }),
     step('ask-speed', 'What limits the rate?', {
@@ -97,7 +97,7 @@ export const lesson: Lesson = {
     }),
     step('reboot', 'The price is state in the gateways', {
       from: { kind: 'packetFilled', entity: 'G1.*' },
-      at: { kind: 'reboot' },
+      at: { ms: 95 },
       text: 'S has executed the request when G2 reboots and forgets the call. Each hop filters its own duplicates.',
       show: {
         cards: false,
@@ -122,7 +122,7 @@ export const lesson: Lesson = {
         answer('About twice as long', '>', 490),
       ],
       because:
-        'G2 spends most of its time waiting for ACKs, and sends four packets per round trip on either line. The transfer takes **{metric:transferMs@slow}** instead of {metric:transferMs@window}.',
+        'G2 spends most of its time waiting for ACKs, and sends four packets per round trip on either line. Half the bandwidth adds only about **a tenth** to the time.',
       reveal: { to: acknowledged(12) },
     },
     {
