@@ -12,22 +12,32 @@ const STATE_TONES: Readonly<Record<string, Tone>> = {
 const ROWS_MAX = 7
 const PIECES_MAX = 12
 
-type Row = Bars['rows'][number] & { readonly index: number }
+interface Row {
+  readonly index: number
+  readonly label: string
+  readonly parts: readonly (Bars['rows'][number]['parts'][number] & { readonly write: number })[]
+}
 
 /** Cuts the stream of writes into the given packets or reads. */
 function rowsOf(
   writes: readonly LessonRecord<'linkWritten' | 'packetFilled' | 'linkRead'>[],
   pieces: readonly LessonRecord<'linkWritten' | 'packetFilled' | 'linkRead'>[],
   name: string,
+  most = ROWS_MAX,
 ): Row[] {
   let write = 0
   let used = 0
-  return pieces.slice(0, ROWS_MAX).map((piece, i) => {
+  return pieces.slice(0, most).map((piece, i) => {
     const parts: Row['parts'][number][] = []
     for (let rest = piece.bytes; rest > 0 && write < writes.length; ) {
       const length = writes[write]?.bytes ?? 0
       const value = Math.min(rest, length - used)
-      parts.push({ value, label: `w${write + 1}`, tone: TONES[write % TONES.length] ?? 'plain' })
+      parts.push({
+        write,
+        value,
+        label: `w${write + 1}`,
+        tone: TONES[write % TONES.length] ?? 'plain',
+      })
       rest -= value
       used = (used + value) % length
       if (used === 0) write++
@@ -54,13 +64,15 @@ function addFigures(lesson: Lesson): void {
   ] as const
   lesson.figure('stream', (now) => ({
     type: 'bars',
-    title: 'The same bytes, as written, sent and read',
+    title: 'Which writes (a, b, …) each packet and each read contains',
     unit: 'B',
     rows: cuts.map(([label, pieces, tone]) => ({
       label,
-      parts: now
-        .past<{ index: number; bytes: number }>(pieces.slice(0, PIECES_MAX))
-        .map(({ bytes }) => ({ value: bytes, tone })),
+      parts: now.past(rowsOf(writes, pieces, '', PIECES_MAX)).map(({ parts }) => ({
+        value: parts.reduce((sum, { value }) => sum + value, 0),
+        text: parts.map(({ write }) => String.fromCharCode(97 + (write % 26))).join(''),
+        tone,
+      })),
     })),
   }))
   if (reads[0]) lesson.mark(reads[0], reads[0].host, 'first read')

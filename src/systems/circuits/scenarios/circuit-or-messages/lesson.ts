@@ -47,8 +47,8 @@ export const lesson: Lesson = {
     step('packets', 'A byte stream has no boundaries', {
       run: 'circuit',
       at: LAST_READ,
-      text: 'A **virtual circuit** joins A’s six writes into one **byte stream**. It fills each packet with the next bytes, and B reads whatever has arrived, up to 350 bytes.\n\nThe reads do not match the writes, so B needs its own **framing** to find them.',
-      figures: ['stream'],
+      text: 'A **virtual circuit** joins A’s six writes, a to f, into one **byte stream**. It fills each packet with the next bytes, and B reads whatever has arrived, up to 350 bytes.\n\nThe reads do not match the writes, so B needs its own **framing** to find them.',
+      ...STREAM,
     }),
     step('whole', 'Messages keep their boundaries', {
       ...BOTH_STREAMS,
@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       text: 'B has buffers for a **sliding window** of three packets, so A sends three and waits, even after they are acknowledged.\n\nOnly when B has read them does a second ACK slide the window. This **flow control** keeps a fast writer from overrunning a slow reader.',
       figures: ['sequence', 'window'],
       show: { messages: ['DATA*', 'ACK', 'first read'] },
-      highlight: ['window', 'first read'],
+      highlight: ['window', 'first read', 'B: Buffers'],
     }),
     step('open', 'A circuit must be opened and closed', {
       run: 'call-on-circuit',
@@ -101,7 +101,8 @@ export const lesson: Lesson = {
     },
     {
       id: 'half-open',
-      question: 'A reboots. What happens to the eight buffers that B has reserved for the circuit?',
+      question:
+        'Suppose that A now reboots. What happens to the eight buffers that B has reserved for the circuit?',
       run: 'half-open',
       metric: 'buffersHeld',
       choices: [
