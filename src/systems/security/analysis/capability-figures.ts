@@ -1,6 +1,6 @@
 /** A capability's fields, how the server computes its check, and the F-boxes. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Edge, Figure, Layer } from '../../../analysis/lesson/figure.ts'
+import type { Edge, Figure, Layer, Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 
 const RIGHTS: Readonly<Record<string, string>> = { ff: 'all', '01': 'read', '03': 'read, write' }
@@ -100,7 +100,7 @@ function addCheckFigure(lesson: Lesson): void {
     const secret: Layer = { label: 'secret R', note: checkOf(owner), tone: 'group' }
     const hashed: Layer = {
       id: 'F',
-      label: 'F(R xor rights)',
+      label: 'F',
       note: shortened(expected),
       tone: 'strong',
     }
@@ -118,6 +118,83 @@ function addCheckFigure(lesson: Lesson): void {
         ...(isOwners ? [] : path('rights', 'xor')),
         ...path('check', 'comparison'),
       ],
+    }
+  })
+}
+
+/** What the attacker was given, what she presents instead, and the server's verdict. */
+function addForgeryFigure(lesson: Lesson): void {
+  const [attack] = lesson.records('attackTried')
+  const given = lesson.records('capabilityHeld').find(({ host }) => host === attack?.host)
+  const presented = lesson
+    .records('capabilityPresented')
+    .filter(({ client }) => hostName(lesson.trace, client) === attack?.host)
+  const verdicts = lesson.records('capabilityAccepted', 'capabilityRefused')
+  lesson.figure('forgery', (now) => {
+    const [record] = now.past(presented, 1)
+    const title = `The capability that ${attack?.host ?? 'the attacker'} is given (top) and the one she presents`
+    if (!given || !record) return missing(title)
+    const verdict = now.past(verdicts).find(({ index }) => index > record.index)
+    const result = verdict?.type === 'capabilityAccepted' ? 'accepted' : 'refused'
+    const forged = fieldsOf(record).map(
+      (field): Layer => ({
+        ...field,
+        id: `forged ${field.label}`,
+        tone: field.label === 'rights' ? 'loss' : 'request',
+      }),
+    )
+    const decision: Layer = {
+      id: 'verdict',
+      label: 'WRITE',
+      note: verdict ? result : '…',
+      tone: 'strong',
+    }
+    return {
+      type: 'layers',
+      title,
+      columns: columnsOf([fieldsOf(given), forged, [null, null, decision]]).slice(0, 3),
+      boundaries: [{ below: 1, label: `server ${record.host}` }],
+      arrows: [
+        { from: 'rights', to: 'forged rights', label: 'edited', tone: 'loss' },
+        ...path('port', 'forged port'),
+        ...path('object', 'forged object'),
+        ...path('forged rights', 'verdict'),
+      ],
+    }
+  })
+}
+
+/** The owner's capability crosses the cable in the RESTRICT request, where it can be copied. */
+function addTapFigure(lesson: Lesson): void {
+  const held = lesson.records('capabilityHeld')
+  const issued = lesson.records('capabilityIssued')
+  const copies = lesson.records('attackTried').filter(({ attack }) => attack === 'use a copy')
+  lesson.figure('tap', (now) => {
+    const [[owner], [secret, restricted], [copy]] = [
+      now.past(held),
+      now.past(issued),
+      now.past(copies),
+    ]
+    const title = 'Every interface on the cable can read a request'
+    if (!owner || !secret) return missing(title)
+    const holding = (label: string, tone: Tone): Layer[] => [
+      { id: label, label: `${rightsOf(owner)} rights`, note: `R = ${checkOf(owner)}`, tone },
+    ]
+    return {
+      type: 'layers',
+      title,
+      columns: [
+        { label: `Owner ${owner.host}`, boxes: holding('owner', 'request') },
+        ...(copy ? [{ label: `${copy.host}’s copy`, boxes: holding('copy', 'loss') }] : []),
+        {
+          label: `Server ${secret.host}`,
+          boxes: [{ label: 'secret R', note: checkOf(secret), tone: 'group' }],
+        },
+      ],
+      arrows: restricted
+        ? [{ from: 'owner', to: 'secret R', label: 'RESTRICT, unencrypted', tone: 'request' }]
+        : [],
+      cable: true,
     }
   })
 }
@@ -160,5 +237,7 @@ function addPortsFigure(lesson: Lesson): void {
 export function addCapabilityFigures(lesson: Lesson): void {
   addIssueFigures(lesson)
   addCheckFigure(lesson)
+  addForgeryFigure(lesson)
+  addTapFigure(lesson)
   addPortsFigure(lesson)
 }

@@ -12,7 +12,8 @@ const ATTACK_ENDS = { kind: 'rpcEnded', entity: 'Mallory.*' }
 const FRIEND_READS = { kind: 'rpcEnded', entity: 'B.*' }
 
 const ATTACK = { kind: 'attackTried' }
-const CHECK = { figures: ['capabilities'], show: { network: false } }
+const CHECK = { figures: ['capabilities'], show: { cards: false } }
+const WITH_CARDS = { ...CHECK, show: { network: false, machines: ['S', 'Mallory'] } }
 
 export const lesson: Lesson = {
   runs: [
@@ -25,11 +26,11 @@ export const lesson: Lesson = {
   story: [
     step('forged', 'Users hold their own rights', {
       run: 'unchecked',
-      from: ATTACK,
       at: ATTACK_ENDS,
       text: 'The file server S serves anyone who presents a **capability**, a token that names a file and some rights.\n\nMallory may only read, but her capability is in her own memory. She sets the write bit, and a trusting S lets her overwrite the file.',
-      show: { machines: ['S', 'Mallory'], messages: ['WRITE', 'claims*', 'file overwritten'] },
-      highlight: ['claims*', 'Mallory: Rights'],
+      figures: ['forgery'],
+      show: { cards: false },
+      highlight: ['read, write'],
     }),
     step('create', 'The owner’s capability', {
       run: 'checked',
@@ -64,17 +65,16 @@ export const lesson: Lesson = {
     step('guess', 'Can Mallory guess the check?', {
       at: { kind: 'capabilityRefused' },
       text: 'Suppose that the check has only 8 bits. Mallory tries one value after another.',
-      ...CHECK,
+      ...WITH_CARDS,
       highlight: ['check'],
       ask: 'guess',
     }),
     step('copy', 'Can Mallory copy a capability?', {
-      from: { kind: 'capabilityHeld' },
-      at: { kind: 'capabilityHeld', nth: 2 },
+      at: ATTACK,
       text: 'Mallory taps the Ethernet and copies A’s own capability from the unencrypted RESTRICT request.',
-      figures: ['sequence', 'layout'],
-      show: { machines: ['A', 'S', 'Mallory'], lanes: ['A', 'S'], messages: ['RESTRICT'] },
-      highlight: ['RESTRICT', 'Mallory'],
+      figures: ['tap'],
+      show: { cards: false },
+      highlight: ['RESTRICT*'],
       ask: 'copy',
     }),
     step('impostor', 'Mallory cannot pose as the server', {
@@ -113,7 +113,7 @@ export const lesson: Lesson = {
       ],
       because:
         'The copy is genuine, and a capability does not name its holder. The check stops forgery, not theft. On a network that can be tapped, capabilities must be encrypted.',
-      reveal: { to: END, ...CHECK, highlight: ['equal', 'S: File 1'] },
+      reveal: { to: END, ...WITH_CARDS, highlight: ['equal', 'S: File 1'] },
     },
   ],
   invariants: ['rights-shrink', 'port-matches'],
