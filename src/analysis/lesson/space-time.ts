@@ -10,6 +10,8 @@ import { indexesOf, recordsOf } from './records.ts'
 
 const TRANSMISSIONS_IN_VIEW = 6
 const MARKS_IN_VIEW = 24
+const DETAILED_CROSSINGS = 12
+const DETECTED = 'collision detected'
 /** With more stations, their labels would hide the signals. */
 const STATIONS_LABELLED = 6
 
@@ -27,7 +29,7 @@ function marksOf({ trace, setup }: LessonRun): (SpaceTime['marks'][number] & { i
     if (type === 'collision')
       return {
         ...at(senders.get(trace.parentOf(entity))),
-        label: 'collision detected',
+        label: DETECTED,
         tone: 'loss',
       }
     if (type === 'backoffOpen')
@@ -48,6 +50,7 @@ function indexed(run: LessonRun): FigureSource {
   index.update()
   const windows = new WireWindows(index)
   const starts = indexesOf(trace, 'transmitOpen')
+  const { metres } = setup.cable
   const isCrowded = setup.hosts.length > STATIONS_LABELLED
   const marks = isCrowded ? [] : marksOf(run)
   return ({ prefix, time, until, past }) => {
@@ -55,24 +58,27 @@ function indexed(run: LessonRun): FigureSource {
     const from = trace.time(starts[first] ?? 0)
     const to = Math.max(first === 0 ? until : time, from + 2 * index.across)
     const { waves, overlaps } = windows.show(from, to, time + 1)
+    // In a long view a collision is too narrow for the labels of its parts.
+    const isLong = to - from > DETAILED_CROSSINGS * index.across
     return {
       type: 'space-time',
-      title: 'Signals on the cable',
+      title: `Signals on a cable of ${metres < 1000 ? `${metres} m` : `${metres / 1000} km`}`,
       from,
       to,
-      metres: setup.cable.metres,
+      metres,
       stations: setup.hosts.map(({ name, metre }) => ({ label: name, metre })),
       signals: [
         ...waves.flatMap(({ host, polygons, strips }) =>
           polygons.map((polygon, i) => ({
             polygon,
-            label: strips[i]?.jam ? 'jam' : isCrowded ? 'frame' : `frame from ${host.name}`,
+            label:
+              strips[i]?.jam && !isLong ? 'jam' : isCrowded ? 'frame' : `frame from ${host.name}`,
             tone: host.ordinal % 2 ? ('reply' as const) : ('request' as const),
           })),
         ),
         ...overlaps.map((polygon) => ({ polygon, label: 'collision', tone: 'loss' as const })),
       ],
-      marks: past(marks, MARKS_IN_VIEW),
+      marks: past(marks, MARKS_IN_VIEW).filter(({ label }) => !isLong || label !== DETECTED),
     }
   }
 }

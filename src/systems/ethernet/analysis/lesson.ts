@@ -21,11 +21,15 @@ export function describeLesson(lesson: Lesson): void {
   const isCrowded = stations.length > MOST_CARDS
   if (isCrowded) lesson.group('Stations', stations, { pool: true })
   for (const station of stations) lesson.status(0, station, 'idle', 'muted')
+  const backedOff = new Set<string>()
   for (const record of lesson.records(...EVENTS)) {
     const { type, host, name } = record
     lesson.status(record, host, ...stateAfter(record))
     if (isCrowded) continue
     if (type === 'transmitOpen') lesson.row(record, host, 'Attempt', [name.replace('try', '')])
+    if (type === 'transmitOpen' && name === 'try1' && backedOff.delete(host))
+      lesson.row(record, host, 'Backoff slots', [])
+    if (type === 'backoffOpen') backedOff.add(host)
     if (type === 'backoffOpen')
       lesson.row(record, host, 'Backoff slots', [
         `${record.slots} (${record.window > 1 ? `range 0–${record.window - 1}` : 'fixed'})`,

@@ -2,10 +2,13 @@
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { FigureSource } from '../../../analysis/lesson/figure.ts'
 import { Schedule } from '../../../analysis/lesson/schedule.ts'
+import { count } from '../../../analysis/numbers.ts'
+import { NONE } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
 
 const SAMPLES = 80
 const ROWS_MAX = 6
+const LONG_WAIT_BITS = 512
 
 const countUntil = (records: readonly LessonRecord[], ns: number): number =>
   countWhile(records, ({ time }) => time <= ns)
@@ -78,7 +81,7 @@ function backoffFigure(lesson: Lesson): FigureSource {
       unit: `of ${stations.length}`,
       max: stations.length,
       rows: Array.from({ length: (Math.max(16, ...ranges) - 1).toString(2).length }, (_, i) => ({
-        label: `0–${(2 << i) - 1} slots`,
+        label: `${count(i + 1, 'collision')}: 0–${(2 << i) - 1} slots`,
         parts: [{ value: ranges.filter((range) => range === 2 << i).length, tone: 'timer' }],
       })),
     }
@@ -90,27 +93,30 @@ function contentionFigure(lesson: Lesson): FigureSource {
   const stations = lesson.setup.hosts.slice(0, ROWS_MAX).map(({ name }) => name)
   const collided = new Set(lesson.records('collision').map(({ entity }) => entity))
   const schedule = new Schedule(stations)
+  const { trace, setup } = lesson
+  // Waiting out the gap between frames is too short to draw.
+  const isLong = ({ index, time }: LessonRecord): boolean =>
+    trace.closeOf(index) === NONE ||
+    trace.time(trace.closeOf(index)) - time > LONG_WAIT_BITS * setup.cable.bitNs
   for (const record of lesson.records(
     'transmitOpen',
     'transmitClose',
     'backoffOpen',
     'backoffClose',
+    'deferOpen',
     'crash',
   )) {
     const { type, host, entity } = record
     if (!stations.includes(host)) continue
     if (type === 'backoffOpen' && record.slots > 0)
-      schedule.begin(
-        record,
-        host,
-        `backoff ${record.slots}${record.window > 1 ? ` of 0–${record.window - 1}` : ''}`,
-        'pending',
-      )
+      schedule.begin(record, host, count(record.slots, 'slot'), 'timer')
+    else if (type === 'deferOpen' && isLong(record))
+      schedule.begin(record, host, 'defers', 'pending')
     else if (type !== 'transmitOpen') schedule.end(record, host)
-    else if (collided.has(entity)) schedule.begin(record, host, '×', 'loss')
+    else if (collided.has(entity)) schedule.begin(record, host, 'collision', 'loss')
     else schedule.begin(record, host, 'frame', 'request')
   }
-  return schedule.figure('Frames, collisions (×) and backoff in slots', 90)
+  return schedule.figure('Frames, collisions and backoffs (in slots)', 90)
 }
 
 export function addLoadFigures(lesson: Lesson): void {

@@ -36,7 +36,7 @@ export const lesson: Lesson = {
     step('all-at-once', 'Stations contend for the cable', {
       run: 'short',
       at: sent(3),
-      text: 'Four stations all have frames to send: the network is **saturated**. They start together, collide (×), and each waits a random **backoff**.\n\nOnce one station starts alone, the others defer until its frame ends.',
+      text: 'Four stations all have frames to send: the network is **saturated**. They start together, collide, and each waits a random number of slots: its **backoff**.\n\nOnce one station starts alone, the others defer until its frame ends.',
       ...CONTENTION,
       highlight: ['frame'],
     }),
@@ -45,7 +45,7 @@ export const lesson: Lesson = {
       at: { kind: 'backoffOpen', where: { window: 16 } },
       text: 'With 24 stations there are many more collisions. Each one doubles the range from which a station draws its backoff.\n\nThe retries spread out, although no station knows how many others there are.',
       figures: ['backoff'],
-      highlight: ['0–15 slots'],
+      show: { cards: false },
     }),
     step('first-frame', 'Does Ethernet collapse?', {
       at: { ms: 0.6 },
@@ -59,7 +59,7 @@ export const lesson: Lesson = {
       text: 'Every frame pays for its header and for the contention before it. Long frames spread that cost over more data.\n\nMore stations lower the goodput only slowly. With the shortest frames, about half of the capacity is overhead.',
     }),
     step('fair', 'Is the cable shared fairly?', {
-      at: { kind: 'collision', entity: 'S1/frame1/try3' },
+      at: { kind: 'collision', entity: 'S2/frame2/try1' },
       text: 'A success resets the winner’s backoff range, while the loser’s keeps growing.',
       figures: ['contention'],
       highlight: ['*: Attempt'],
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
         answerBetween('Either, about equally', 0.4, 0.6),
       ],
       because:
-        'The winner draws from 2 slots and the loser from 8, so the winner tends to win again. This is the **capture effect**: one line climbs for many frames while the other stays flat.',
+        'The winner draws from 2 slots and the loser from 8, so the winner tends to win again. This is the **capture effect**: one station sends hundreds of frames in a row while the other sends none.',
     },
   ],
   invariants: ['channel-progress', 'no-intact-overlap'],
