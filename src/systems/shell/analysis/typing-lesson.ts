@@ -1,9 +1,15 @@
 /** Keyboard input in the Lesson view: where the line is buffered, who has the focus, and what crosses the network. */
-import type { Lesson, MessageStyle, Packet } from '../../../analysis/lesson/description.ts'
-import type { Layer } from '../../../analysis/lesson/figure.ts'
+import type {
+  Lesson,
+  LessonRecord,
+  MessageStyle,
+  Packet,
+} from '../../../analysis/lesson/description.ts'
+import type { Layer, Now } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 
-const tail = (text: string): string => (text.length > 16 ? `…${text.slice(-15)}` : text)
+const tail = (text: string, most = 16): string =>
+  text.length > most ? `…${text.slice(1 - most)}` : text
 const head = (text: string): string => `${text.split(' ', 2).join(' ')} …`
 
 function nameOf({
@@ -26,6 +32,30 @@ function nameOf({
   return { label: `${train} ${text.trim()}`.trim(), train }
 }
 
+type InputRecord = LessonRecord<
+  'keyPressed' | 'lineDelivered' | 'inputAwaited' | 'readerWithdrawn' | 'focusChanged' | 'crash'
+>
+
+function terminalAfter({ trace }: Lesson, records: readonly InputRecord[], terminal?: string) {
+  const waiting = new Set<string>()
+  let lines = ['']
+  let focus = ''
+  for (const record of records) {
+    if (record.type === 'focusChanged') focus = hostName(trace, record.focus)
+    else if (record.type === 'inputAwaited') waiting.add(hostName(trace, record.reader))
+    else if (record.type === 'keyPressed')
+      lines.push(record.key === '\n' ? '' : `${lines.pop() ?? ''}${record.key}`)
+    else if (record.type !== 'crash') {
+      waiting.delete(hostName(trace, record.reader))
+      if (record.type === 'lineDelivered') lines.shift()
+    } else if (record.host === terminal) {
+      waiting.clear()
+      lines = ['']
+    }
+  }
+  return { waiting, lines, focus }
+}
+
 /** The terminal server's state: its input, and the programs that wait for a line. */
 function addTerminalFigure(lesson: Lesson): void {
   const { trace } = lesson
@@ -41,25 +71,13 @@ function addTerminalFigure(lesson: Lesson): void {
     ...new Set(lesson.processes('line-reader').map((each) => hostName(trace, each))),
   ]
   const terminal = lesson.records('keyPressed')[0]?.host
+  const outages = lesson.records('crash', 'reboot')
+  const isDown = (name: string, now: Now): boolean =>
+    now.past(outages).findLast(({ host }) => host === name)?.type === 'crash'
   lesson.figure('terminal', (now) => {
-    const waiting = new Set<string>()
-    let lines = ['']
-    let focus = ''
-    for (const record of now.past(records)) {
-      if (record.type === 'focusChanged') focus = hostName(trace, record.focus)
-      else if (record.type === 'inputAwaited') waiting.add(hostName(trace, record.reader))
-      else if (record.type === 'keyPressed')
-        lines.push(record.key === '\n' ? '' : `${lines.pop() ?? ''}${record.key}`)
-      else if (record.type !== 'crash') {
-        waiting.delete(hostName(trace, record.reader))
-        if (record.type === 'lineDelivered') lines.shift()
-      } else if (record.host === terminal) {
-        waiting.clear()
-        lines = ['']
-      }
-    }
+    const { waiting, lines, focus } = terminalAfter(lesson, now.past(records), terminal)
     const [first = ''] = lines
-    const text = lines.length > 1 ? `${head(first)} Enter` : tail(first)
+    const text = lines.length > 1 ? `${head(first)} Enter` : tail(first, 28)
     const shared: Layer[] = [
       { label: 'keyboard and screen', span: programs.length },
       { label: 'line buffer', note: text || 'empty', tone: 'strong', span: programs.length },
@@ -68,12 +86,22 @@ function addTerminalFigure(lesson: Lesson): void {
       boxes: [
         ...shared.map((box) => (i === 0 ? box : null)),
         waiting.has(name)
-          ? { id: `request ${name}`, label: 'GET LINE', tone: 'pending' as const }
+          ? {
+              id: `request ${name}`,
+              label: 'GET LINE',
+              tone: 'pending' as const,
+              ...(name === focus && !isDown(name, now)
+                ? { note: 'gets the line', tone: 'reply' as const }
+                : {}),
+            }
           : { id: `request ${name}`, label: 'no request', tone: 'muted' as const },
         {
-          label: name,
+          id: name,
+          label:
+            `${lesson.setup.hosts.find((host) => host.name === name)?.roleLabel ?? ''} ${name}`.trim(),
           note: name === focus ? 'has the focus' : 'no focus',
           tone: name === focus ? ('request' as const) : ('plain' as const),
+          ...(isDown(name, now) ? { note: 'crashed', tone: 'loss' as const } : {}),
         },
       ],
     }))
@@ -84,6 +112,15 @@ function addTerminalFigure(lesson: Lesson): void {
       boundaries: [{ below: 2, label: 'network' }],
       arrows: [
         { from: 'keyboard and screen', to: 'line buffer', label: 'keys, echoed at once' },
+        ...(waiting.has(focus) && !isDown(focus, now)
+          ? [
+              {
+                from: 'line buffer',
+                to: `request ${focus}`,
+                tone: 'reply' as const,
+              },
+            ]
+          : []),
         ...[...waiting].map((name) => ({ from: name, to: `request ${name}` })),
       ],
     }
