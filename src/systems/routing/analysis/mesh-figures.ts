@@ -5,6 +5,7 @@ import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import type { RouteOf } from './routes.ts'
 
 interface Line {
   readonly entity: EntityId
@@ -12,7 +13,7 @@ interface Line {
 }
 
 /** Columns by distance from the source. */
-function placesOf(
+export function placesOf(
   gateways: readonly string[],
   source: string,
   lines: readonly Line[],
@@ -49,7 +50,7 @@ function copiesOf({ trace, packets }: Lesson, rejected: ReadonlyMap<EntityId, { 
 export function addMeshFigures(
   lesson: Lesson,
   gateways: readonly string[],
-  nextHopOf: (gateway: string, now: Now) => string | undefined,
+  routeOf: RouteOf,
   rejected: ReadonlyMap<EntityId, { index: number }>,
 ): void {
   const { trace, setup } = lesson
@@ -78,7 +79,7 @@ export function addMeshFigures(
   })
   lesson.figure('tree', (now) => {
     const arrows = gateways.flatMap((from): Edge[] => {
-      const to = nextHopOf(from, now) ?? ''
+      const to = routeOf(from, now)?.next ?? ''
       return gateways.includes(to) ? [{ from, to, tone: 'request' }] : []
     })
     const title = `Each arrow is a next hop to the source ${source}`
@@ -95,6 +96,7 @@ export function addMeshFigures(
         from,
         to,
         tone: isDiscarded ? 'loss' : 'reply',
+        ...(isDiscarded && !byLine.has(`${to} ${from}`) ? { bend: -0.3 } : {}),
         ...(isDiscarded || same.length > 1 ? { label: isDiscarded ? 'ø' : `${same.length}` } : {}),
       })),
     )

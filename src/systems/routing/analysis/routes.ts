@@ -6,6 +6,8 @@ import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 
+export type RouteOf = (gateway: string, now: Now) => { next: string; distance: string } | undefined
+
 const NO_ROUTE = { next: 'none', distance: '∞' }
 
 function routeOf(
@@ -30,11 +32,7 @@ function routeOf(
 }
 
 /** The cards show the next hop to the `featured` network, and the result looks it up. */
-export function describeRoutes(
-  lesson: Lesson,
-  featured: number,
-  label: string,
-): (gateway: string, now: Now) => string | undefined {
+export function describeRoutes(lesson: Lesson, featured: number, label: string): RouteOf {
   const changes = lesson.records('routeChanged')
   const networks = [...new Set(changes.map(({ network }) => network))].sort((a, b) => a - b)
   const gateways = lesson.setup.hosts
@@ -85,7 +83,7 @@ export function describeRoutes(
       record.reason,
       'loss',
     )
-  return (gateway, now) => now.past(history.get(`${gateway} ${featured}`) ?? [], 1)[0]?.next
+  return (gateway, now) => now.past(history.get(`${gateway} ${featured}`) ?? [], 1)[0]
 }
 
 /** The frame whose arrival led to a record within a few causes. */

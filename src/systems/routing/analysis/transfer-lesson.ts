@@ -3,6 +3,7 @@ import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
+import { addMaps } from './maps.ts'
 import { arrivalBefore, describeRoutes } from './routes.ts'
 
 const numberOf = ({ trace }: Lesson, packet: EntityId): string =>
@@ -25,11 +26,15 @@ function addTransmissions(lesson: Lesson): void {
     }))
   lesson.figure('transmissions', (now) => {
     const from = now.past(messages, 1)[0]?.time ?? 0
-    const rows = new Map<string, typeof bars>()
+    // Every hop of the message has its row from the start, so that two runs can be compared.
+    const next = messages[now.past(messages).length]?.time ?? Number.POSITIVE_INFINITY
+    const hops = bars.filter((bar) => bar.from >= from && bar.from < next)
+    const rows = new Map<string, typeof bars>(hops.map(({ row }) => [row, []]))
     for (const bar of now.past(bars, 200)) if (bar.to >= from) pushTo(rows, bar.row, bar)
     return {
       type: 'gantt',
-      title: 'Who is transmitting, to scale',
+      title: 'When each machine transmits each packet',
+      origin: from,
       from,
       to: now.until,
       rows: [...rows].map(([label, own]) => ({ label, bars: own })),
@@ -103,7 +108,7 @@ export function describeLesson(lesson: Lesson): void {
   const { trace, setup } = lesson
   const sender = Object.values(setup.programs ?? {}).find(({ program }) => program === 'pup-sender')
   const network = Number(sender?.args.toNetwork)
-  describeRoutes(lesson, network, 'Next')
+  addMaps(lesson, network, describeRoutes(lesson, network, 'Next'))
   // Periodic updates would bury the data: show those that changed the featured route.
   const changes = new Set(
     lesson
