@@ -21,5 +21,5 @@ test.each([
   const run = trial(swapTheName, { parameters: { comparison } })
   const figure = buildLessonModel(run, [describeLesson]).figures.get('versions')
   const { nodes } = figure({ past: (records) => records })
-  expect(nodes.filter(({ note }) => note === 'edit lost')).toHaveLength(lost)
+  expect(nodes.filter(({ note }) => note.endsWith('edit lost'))).toHaveLength(lost)
 })

@@ -3,10 +3,8 @@ import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import { directoryFigure, partsFigure, type VersionLabel, versionsFigure } from './figures.ts'
 
-type VersionLabel = (version: number) => string
-
-const PARTS = 16
 const ROLES = {
   'immutable-store': 'file server',
   directory: 'directory',
@@ -36,8 +34,12 @@ function nameMessages(lesson: Lesson, label: VersionLabel): void {
       .map(({ exchange }) => exchange),
   )
   const edits = lesson.records('basedOn')
+  const isUnconditional = Object.values(lesson.setup.programs ?? {}).some(
+    ({ program, args }) => program === 'directory' && args.compares === 'off',
+  )
   const swapOf = (editor: EntityId, sent: number): string => {
     const edit = edits.findLast(({ entity, index }) => entity === editor && index < sent)
+    if (edit && isUnconditional) return `SET ${label(edit.version)}`
     return edit?.base ? `SWAP ${label(edit.base)}→${label(edit.version)}` : 'SWAP'
   }
   lesson.nameMessages(
@@ -147,7 +149,7 @@ function describeStores(lesson: Lesson, label: VersionLabel): void {
 
 function describeDirectories(lesson: Lesson, label: VersionLabel): void {
   for (const record of lesson.records('rolledForward'))
-    lesson.mark(record, record.host, record.isRecovery ? 'redo' : 'apply')
+    lesson.mark(record, record.host, record.isRecovery ? 'redo' : 'directory block')
   for (const record of lesson.records('directoryMode')) {
     const text = { waits: 'awaits partner', oneCopy: 'serves alone', twoCopies: '' }[record.mode]
     lesson.status(record, record.host, text, 'pending')
@@ -156,42 +158,11 @@ function describeDirectories(lesson: Lesson, label: VersionLabel): void {
     if (record.isOwn) lesson.mark(record, record.host, 'commit block')
   const readers = lesson.processes('name-reader')
   if (readers.length > 1) lesson.group('Readers', readers, { fold: true })
-  const edits = lesson.records('basedOn')
-  const links = lesson
-    .records('nameLinked')
-    .filter(({ entry, version }) => entry === 1 && version !== 0)
-  for (const record of edits)
+  for (const record of lesson.records('basedOn'))
     if (record.base !== 0)
       lesson.row(record, record.host, 'Edit', [`${label(record.base)} → ${label(record.version)}`])
-  lesson.figure('versions', ({ past }) => {
-    const made = past(edits)
-    const named = new Set(past(links).map(({ version }) => version))
-    const current = [...new Map(past(links).map(({ host, version }) => [host, version]))]
-    // An edit survives if a current version descends from it.
-    const kept = new Set(current.map(([, version]) => version))
-    for (const { version, base } of made.toReversed()) if (kept.has(version)) kept.add(base)
-    return {
-      type: 'graph',
-      title: 'Which version each edit started from',
-      layout: 'right',
-      nodes: made.map(({ version }) => {
-        const at = current.filter(([, each]) => each === version).map(([host]) => host)
-        const id = label(version)
-        if (at.length > 0) return { id, note: `current at ${at.sort().join(', ')}`, tone: 'strong' }
-        if (!named.has(version)) return { id, note: 'not named', tone: 'pending' }
-        return kept.has(version)
-          ? { id, note: 'replaced', tone: 'plain' }
-          : { id, note: 'edit lost', tone: 'loss' }
-      }),
-      edges: made
-        .filter(({ base }) => base !== 0)
-        .map(({ version, base, host }) => ({
-          from: label(base),
-          to: label(version),
-          label: `${host} edits`,
-        })),
-    }
-  })
+  lesson.figure('versions', versionsFigure(lesson, label))
+  lesson.figure('directory', directoryFigure(lesson, label))
 }
 
 function describeReads(lesson: Lesson, label: VersionLabel): void {
@@ -218,27 +189,7 @@ function describeReads(lesson: Lesson, label: VersionLabel): void {
     if (type === 'versionReading')
       lesson.status(record, host, `reading ${label(version)}`, 'pending')
   }
-  lesson.figure('parts', ({ past }) => {
-    const rows = [...reads].map(([host, records]) => {
-      const parts = partsOf(past(records, PARTS + 1))
-      return {
-        label: host,
-        cells: parts.map(
-          ({ digest }): Chip => ({
-            text: `save ${saveOf.get(digest) ?? '?'}`,
-            tone: saveOf.get(digest) === 1 ? 'plain' : 'strong',
-          }),
-        ),
-      }
-    })
-    const length = Math.max(0, ...rows.map(({ cells }) => cells.length))
-    return {
-      type: 'table',
-      title: 'Where each part of the latest read came from',
-      columns: Array.from({ length }, (_, i) => `Part ${i + 1}`),
-      rows,
-    }
-  })
+  lesson.figure('parts', partsFigure(lesson, label))
 }
 
 function describeClients(lesson: Lesson, label: VersionLabel): void {

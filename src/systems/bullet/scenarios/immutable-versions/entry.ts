@@ -24,9 +24,10 @@ export const entry: LibraryEntry = {
     'Amoeba',
   ],
   moment: {
-    step: 'one-colour',
-    says: 'The file was saved while it was being read, and the reader has one version of it, whole.',
+    step: 'name',
+    says: 'The new version is stored beside the old one, which a reader is still using.',
   },
+  code: ['bullet/model/immutable-store/server.ts', 'bullet/model/version-users.ts'],
   thumbnail: [
     ...page('box', 62, 18, 46, 60),
     ...page('box', 114, 28, 46, 60),

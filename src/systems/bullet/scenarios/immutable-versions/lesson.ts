@@ -1,154 +1,129 @@
 import {
   answer,
   atLeast,
-  is,
   type Lesson,
   metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const IMMUTABLE = is('files', 'immutable')
-const IN_PLACE = is('files', 'in-place')
-const SEVERAL = atLeast('replicas', 2)
-const CALM = is('cutAtMs', 0)
-const CRASH = atLeast('cutAtMs', 1)
+const READ = { kind: 'versionRead', entity: 'R1.reader' }
+const SAVED = { kind: 'saveEnded', where: { save: 2 } }
+const READING = { ms: 4000 }
+const PARTS = {
+  figures: ['sequence', 'parts'],
+  show: { cards: false, machines: ['F1', 'R1'], messages: ['READ *', 'LOOKUP', 'name → *'] },
+}
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'immutable', title: 'Immutable versions' },
+    { id: 'in-place', title: 'Overwriting in place', overrides: { files: 'in-place' } },
+    {
+      id: 'crash',
+      title: 'F1 crashes',
+      overrides: { replyAfterDisk: 'off', replicas: 1 },
+      interventions: [
+        { time: 6000e6, action: 'crash', target: 'F1' },
+        { time: 6500e6, action: 'reboot', target: 'F1' },
+      ],
+    },
+  ],
   story: [
-    step('problem', 'Copies of a changing file go stale', {
-      at: { ms: 0 },
-      text: 'W writes a file that three readers cache. If it can be overwritten, every copy must be kept consistent.\n\nAmoeba’s **Bullet server** avoids the problem with **immutable files**: once committed, a file never changes.',
-      highlight: ['W', 'F*: Files', 'R*: Cache'],
-    }),
-    step('committed', 'Create, write, commit', {
-      at: { kind: 'saveEnded' },
-      when: [CALM],
-      text: 'W creates a file on F1, writes its contents and **commits** it as version v1. LINK then makes the file’s name refer to v1.',
-      highlight: ['CREATE', 'COMMIT v1', 'LINK v1', 'F1: Name'],
-    }),
-    step('copied', 'Replication is just copying', {
-      at: { kind: 'versionCommitted', entity: 'F2.files' },
-      when: [SEVERAL, CALM],
-      text: 'F1 copies v1 to F2 in the background. Both hold the same bytes under the same identifier, so a reader may use either server.',
-      highlight: ['COPY v1', 'F2: Files'],
-    }),
-    step('reading', 'A reader looks up the name once', {
-      at: { ms: 4100 },
-      when: [CALM],
-      text: 'R1’s LOOKUP returns v1. R1 then READs that version in parts of up to 29 KB, pausing between them.',
-      highlight: ['R1: LOOKUP', 'R1: READ v1'],
+    step('problem', 'Overwriting a file tears a read', {
+      run: 'in-place',
+      from: READING,
+      at: READ,
+      text: 'R1 reads a file in three parts. Meanwhile W overwrites it in place.\n\nR1 ends up with old and new parts. This **torn read** returns a file that nobody ever wrote.',
+      ...PARTS,
+      show: {
+        cards: false,
+        machines: ['F1', 'W', 'R1'],
+        messages: ['READ *', 'WRITE *', 'torn read'],
+      },
+      highlight: ['torn read', 'R1 has read'],
+      suggestions: [{ label: 'Make the files immutable', set: { files: 'immutable' } }],
     }),
     step('name', 'An update creates a new version', {
-      at: { kind: 'saveEnded', where: { save: 2 } },
-      when: [IMMUTABLE, CALM],
-      text: 'W saves again. F1 stores v2 **beside** v1, and LINK switches the name to v2. Nothing in v1 is touched.',
-      highlight: ['LINK v2', 'F1: Files', 'F1: Name'],
+      run: 'immutable',
+      from: { kind: 'saveBegun', where: { save: 2 } },
+      at: SAVED,
+      text: 'In Amoeba’s Bullet server, a committed file is **immutable**: it never changes. So W writes a new file and commits it as v2, beside the v1 that R1 is reading.\n\nLINK then points the name at v2. In Amoeba, a separate directory server keeps the names.',
+      ...PARTS,
+      show: { cards: false, machines: ['F1', 'W'], messages: ['WRITE *', 'COMMIT *', 'LINK *'] },
+      highlight: ['LINK v2', 'name → v2'],
     }),
-    step('overwritten', 'An update overwrites the file', {
-      at: { kind: 'saveEnded', where: { save: 2 } },
-      when: [IN_PLACE, CALM],
-      text: 'W writes new bytes into v1 on every server. The same identifier now refers to different contents.',
-      highlight: ['W: WRITE v1'],
-    }),
-    step('crash', 'F1 crashes', {
-      at: { kind: 'crash', entity: 'F1' },
-      when: [CRASH],
-      text: 'Files that were only in RAM are lost. F1 writes a file’s inode last, so a partly written file never appears.',
-      highlight: ['F1'],
-    }),
-    step('one-colour', 'A reader always gets one version', {
-      at: { kind: 'versionRead', entity: 'R1.reader' },
-      when: [IMMUTABLE],
-      text: 'R1 asks for every part by its version, not by the file’s name. All parts therefore come from the same save, even if the name has moved on.\n\nNo lock was needed, and nobody had to notify R1.',
-      highlight: ['R1'],
-      figure: 'parts',
-      look: ['R1.reader'],
-    }),
-    step('parts', 'What if files could be overwritten?', {
-      at: { kind: 'versionRead', entity: 'R3.reader' },
-      text: 'The table shows which save wrote each part that a reader received.',
-      highlight: ['R*'],
-      figure: 'parts',
+    step('parts', 'The name changes during a read', {
+      from: READING,
+      at: { ms: 5000 },
+      text: 'R1 looked up the name and has read two parts. Now the name refers to v2.',
+      ...PARTS,
+      highlight: ['name → v2'],
       ask: 'mixed',
     }),
-    step('own-copy', 'A cached version is never stale', {
-      at: { kind: 'versionRead', entity: 'R1.reader', where: { outcome: 'ownCopy' } },
-      when: [IMMUTABLE],
-      text: 'LOOKUP returns a version that R1 has read before, so R1 uses its **cache**. Only the name needs checking; the contents need no validation or invalidation.',
-      highlight: ['R1: Cache', 'cache hit *'],
+    step('copied', 'Replication is just copying', {
+      run: 'immutable',
+      from: SAVED,
+      at: { ms: 5400 },
+      text: 'F1 copies v2 to F2 in the background. A copy of a version can never go stale, so a reader may use any server that has it.',
+      show: { machines: ['F1', 'F2'], messages: ['COPY *', 'COMMIT *'] },
+      highlight: ['COPY v2', 'F2: Files'],
     }),
-    step('end', 'Immutable does not mean durable', {
-      at: { kind: 'runEnd' },
-      text: 'A server can acknowledge COMMIT sooner if it writes the file to disk later.',
-      highlight: ['F1: Files'],
+    step('own-copy', 'A cached version needs no validation', {
+      run: 'immutable',
+      from: { ms: 14_000 },
+      at: { ...READ, where: { outcome: 'ownCopy' } },
+      text: 'R1 reads v2 and keeps it in its **cache**. Later, LOOKUP returns v2 again, so R1 uses its copy.\n\nOnly the name is checked. The contents need no validation or invalidation.',
+      show: { machines: ['F1', 'R1'] },
+      highlight: ['R1: Cache', 'cache hit *'],
+      suggestions: [{ label: 'Overwrite the file in place', set: { files: 'in-place' } }],
+    }),
+    step('end', 'Is an immutable file durable?', {
+      from: { kind: 'saveBegun', where: { save: 2 } },
+      at: { ms: 5990 },
+      text: 'To reply sooner, this lone server keeps new files in RAM for up to a minute. Names go to disk at once.',
+      show: {
+        machines: ['F1', 'W', 'R1'],
+        lanes: ['F1', 'W'],
+        messages: ['COMMIT *', 'LINK *', 'name → *'],
+      },
+      highlight: ['F1: Files', 'F1: Name'],
+      suggestions: [{ label: 'Reply only after the disk write', set: { replyAfterDisk: 'on' } }],
       ask: 'survives',
     }),
   ],
   predictions: [
     {
       id: 'mixed',
-      question:
-        'Suppose W overwrites the file in place after R1 has read the first of three parts. What does R1 get?',
-      overrides: { files: 'in-place', fileKB: 64, saveAfterMs: 300, cutAtMs: 0 },
-      premise: [
-        {
-          occurs: {
-            kind: 'saveBegun',
-            where: { save: 2 },
-            after: { kind: 'versionPart', entity: 'R1.reader' },
-          },
-        },
-        is('files', 'in-place'),
-      ],
+      question: 'What does R1 get when it asks for the third part?',
+      run: 'immutable',
       metric: 'versionsMixed',
       choices: [
-        answer('All old or all new contents', '=', 1),
-        answer('A mixture of old and new', '=', 2),
-        answer('An error', '=', 0),
+        answer('The old part, from v1', '=', 1),
+        answer('The new part, from v2', '=', 2),
+        answer('An error: v1 is out of date', '=', 0),
       ],
       because:
-        'R1’s first part comes from save 1 and its last from save 2. This **torn read** returns a file that nobody ever wrote. Mutable files need locks to prevent it.',
-      reveal: {
-        from: { kind: 'versionReading' },
-        to: { kind: 'versionRead', entity: 'R3.reader' },
-        highlight: ['R1', 'R1: torn read'],
-        figure: 'parts',
-      },
+        'R1 asks for each part by its version, not by the name, and v1 is untouched. R1 gets a consistent **snapshot** without any lock.',
+      reveal: { to: READ, highlight: ['R1 has read'] },
     },
     {
       id: 'survives',
-      question:
-        'A single server keeps new files in RAM, but writes names to disk at once. It crashes after W saves v2, and restarts. What does a reader get?',
-      overrides: {
-        files: 'immutable',
-        replyAfterDisk: 'off',
-        replicas: 1,
-        cutAtMs: 0,
-        saveAfterMs: 300,
-        fileKB: 64,
-      },
-      interventions: [
-        { time: 6000000000, action: 'crash', target: 'F1' },
-        { time: 6500000000, action: 'reboot', target: 'F1' },
-      ],
-      premise: [
-        {
-          occurs: { kind: 'crash', entity: 'F1', after: { kind: 'saveEnded', where: { save: 2 } } },
-        },
-      ],
+      question: 'F1 now crashes and restarts. What does R1’s next read return?',
+      run: 'crash',
       metric: 'recoveredState',
       choices: [
-        answer('The new version', '=', 'new'),
-        answer('The old version', '=', 'old'),
-        answer('An error: the file is gone', '=', 'lost'),
+        answer('The new version, v2', '=', 'new'),
+        answer('The old version, v1', '=', 'old'),
+        answer('An error: no such file', '=', 'lost'),
       ],
       because:
         'The name survived and refers to v2, but v2 was only in RAM. A file must be on disk, or on another server, before a name refers to it.',
       reveal: {
-        from: { kind: 'saveEnded', where: { save: 2 } },
-        to: { kind: 'versionRead', where: { outcome: 'failed' } },
-        highlight: ['NOT FOUND', 'read failed', 'F1: Name'],
+        from: { kind: 'crash' },
+        to: { ...READ, where: { outcome: 'failed' } },
+        show: { machines: ['F1', 'W', 'R1'], lanes: ['F1', 'R1'] },
+        highlight: ['NOT FOUND', 'F1: Name'],
       },
     },
   ],
@@ -199,10 +174,22 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'Only the name changes',
+    picture: {
+      run: 'in-place',
+      at: READ,
+      figures: ['parts'],
+      show: { cards: false },
+      highlight: ['R1 has read'],
+      compare: { run: 'immutable', at: READ, place: 'right', highlight: ['R1 has read'] },
+    },
+    sources:
+      'The file server follows Amoeba’s Bullet server. The size of a request, the sweep that writes files to disk and the lifetime of unnamed files come from the Amoeba 5 sources.',
     text: 'Immutable files can be replicated and cached without a consistency protocol. All change moves into the mapping from names to versions.',
     today:
       'Git objects, container image layers and the files of log-structured databases are immutable.',
-    omits: 'Access rights in capabilities, and Amoeba’s own transport. Only F1 stores names.',
+    omits:
+      'The model has no access rights and does not use Amoeba’s own transport. F1 stores the names, which in Amoeba belong to the directory server of the next lesson.',
     next: 'swap-the-name',
   },
 }

@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'message', fromMs: 4000 },
   otherAnswers: [
-    { prediction: 'mixed', parameters: { files: 'immutable' }, answer: /^All old/ },
+    { prediction: 'mixed', parameters: { files: 'in-place' }, answer: /^The new/ },
     { prediction: 'survives', parameters: { replyAfterDisk: 'on' }, answer: /^The new/ },
   ],
   outage: [

@@ -24,9 +24,10 @@ export const entry: LibraryEntry = {
     'Amoeba',
   ],
   moment: {
-    step: 'both-know',
-    says: 'One block on the disk of each server is written, and the name refers to another file.',
+    step: 'refused',
+    says: 'Two editors expect the same version, and only the first swap succeeds.',
   },
+  code: ['bullet/model/editors.ts', 'bullet/model/directory/server.ts'],
   thumbnail: [
     box('kern', 32, 44, 62, 24, 6),
     line('box', 'M48 53h30v6h-30z'),

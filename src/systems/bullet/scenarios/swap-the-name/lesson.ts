@@ -1,128 +1,100 @@
-import {
-  answer,
-  atLeast,
-  is,
-  type Lesson,
-  metricIs,
-  outcome,
-  step,
-} from '../../../../document/shorthand.ts'
+import { answer, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
 
-const PAIR = is('servers', 2)
-const UP = is('partner', 'there')
-const CALM = is('crashAtMs', 0)
-const CRASH = atLeast('crashAtMs', 1)
-const SEVERAL = atLeast('editors', 2)
-const COMPARES = is('comparison', 'on')
-const BLIND = is('comparison', 'off')
-const DOWN = is('partner', 'dies')
-const PARTITIONED = is('partner', 'cut-off')
+const ALONE = { servers: 1, editors: 1 }
+const BOTH_EDITED = { kind: 'basedOn', nth: 3 }
+const BOTH_ANSWERED = { kind: 'saveEnded', nth: 3 }
+const EDITED = { kind: 'basedOn', nth: 2 }
+const SAVED = { kind: 'saveEnded', nth: 2 }
+const END = { kind: 'runEnd' }
+const SWAPS = {
+  figures: ['sequence', 'versions'],
+  show: {
+    cards: false,
+    machines: ['D1', 'E*'],
+    messages: ['SWAP *', 'SET *', 'CONFLICT', 'name → *'],
+  },
+}
+const BLOCKS = {
+  figures: ['sequence', 'directory'],
+  show: {
+    cards: false,
+    machines: ['D1', 'E1'],
+    messages: ['SWAP *', '* block', 'redo'],
+  },
+}
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'one-editor', title: 'One editor', overrides: ALONE },
+    { id: 'compared', title: 'Compare-and-swap', overrides: { servers: 1 } },
+    {
+      id: 'unconditional',
+      title: 'Without the comparison',
+      overrides: { servers: 1, comparison: 'off' },
+    },
+    {
+      id: 'crash',
+      title: 'D1 crashes',
+      overrides: ALONE,
+      interventions: [
+        { time: 4140e6, action: 'crash', target: 'D1' },
+        { time: 4640e6, action: 'reboot', target: 'D1' },
+      ],
+    },
+  ],
   story: [
     step('problem', 'Only the name can change', {
-      at: { ms: 0 },
-      text: 'Files are immutable, so an editor stores a new file and asks a **directory server** to point the name at it.\n\nThis update must be **atomic**, despite crashes and concurrent editors.',
-      highlight: ['D*: Name', 'F*: Files'],
-    }),
-    step('named', 'The name refers to version 1', {
-      at: { kind: 'saveEnded' },
-      when: [CALM],
-      text: 'E1 commits the first version, v1, on a file server. Its SWAP then makes the directory map the name to v1.',
-      highlight: ['COMMIT v1', 'SWAP', 'D1: Name', 'F1: Files'],
-    }),
-    step('race', 'Editors work without locks', {
-      at: { kind: 'basedOn', nth: 3 },
-      when: [CALM, UP, SEVERAL],
-      text: 'Each editor has read v1 and commits its own edit as a new file. The name still refers to v1, so readers see neither edit.',
-      highlight: ['E*: COMMIT *', 'E*: Edit'],
-    }),
-    step('swap', 'Compare-and-swap the name', {
-      at: { kind: 'intentionKept', where: { updates: 2 } },
-      when: [UP, CALM],
-      text: 'SWAP carries the version that the editor started from, and its new one. It means: “if the name still refers to v1, point it at my file.”\n\nThe server compares and updates in one atomic step: **compare-and-swap**.',
-      highlight: ['SWAP v1*'],
-    }),
-    step('partner-first', 'The partner stores the update first', {
-      at: { kind: 'intentionKept', where: { updates: 2, isOwn: false } },
-      when: [PAIR, UP, CALM],
-      text: 'The directory has two replicas. Before a server commits a swap, it sends this **intention** to its partner, which writes it to disk.\n\nIf two intentions cross, D1’s wins and D2’s is REFUSED.',
-      highlight: ['INTENTION', 'D2: Name'],
-    }),
-    step('both-know', 'One disk write commits the update', {
-      at: {
-        kind: 'saveEnded',
-        after: { kind: 'intentionKept', where: { updates: 2, isOwn: true } },
+      run: 'one-editor',
+      from: { kind: 'saveBegun', nth: 2 },
+      at: SAVED,
+      text: 'Files are immutable, so the editor E1 commits its edit of v1 as a new file, v2. It then asks the **directory server** D1 to point the name at v2.\n\nA reader gets all of v1 or all of v2, so the update is **atomic**.',
+      ...SWAPS,
+      show: {
+        cards: false,
+        machines: ['D1', 'F1', 'E1'],
+        messages: ['COMMIT *', 'SWAP *', 'name → *'],
       },
-      when: [UP, CALM],
-      text: 'The server writes the intention to a single **commit block** and replies OK. The name now refers to the new version. The directory’s other blocks are updated later.',
-      highlight: ['commit block', 'D*: OK', 'D*: Name'],
-      look: ['D1.names'],
+      highlight: ['name', 'name → v2'],
     }),
-    step('refused', 'The second swap fails', {
-      at: { kind: 'saveEnded', where: { version: 0 } },
-      when: [COMPARES, SEVERAL, UP, CALM],
-      text: 'The other editor also expected v1, but the name has changed. It gets a CONFLICT instead of overwriting the first edit.',
-      highlight: ['CONFLICT', 'not saved'],
-    }),
-    step('retried', 'The loser retries on the new version', {
-      at: { kind: 'intentionKept', where: { updates: 3, isOwn: true } },
-      when: [COMPARES, SEVERAL, UP, CALM],
-      text: 'It reads the current version, repeats its edit and swaps again. The result builds on both edits. This is **optimistic concurrency control**.',
-      highlight: ['D*: Name'],
-      figure: 'versions',
-    }),
-    step('written-over', 'The second swap replaces the first', {
-      at: { kind: 'intentionKept', where: { updates: 3, isOwn: true } },
-      when: [BLIND, SEVERAL, UP, CALM],
-      text: 'Without the comparison both swaps succeed. The current version was made from v1, so the first edit is a **lost update**.',
-      highlight: ['D*: Name'],
-      figure: 'versions',
-    }),
-    step('alone', 'D1 continues alone', {
-      at: { kind: 'directoryMode', entity: 'D1.names', where: { mode: 'oneCopy' } },
-      when: [DOWN, PAIR],
-      text: 'D2 has not answered for {switch:partnerTimeoutSeconds}. D1 assumes that it crashed and commits alone. D2 must catch up before it serves again.',
-      highlight: ['serves alone'],
-    }),
-    step('fork', 'Split brain', {
-      at: { kind: 'directoryMode', where: { mode: 'oneCopy' }, nth: 2 },
-      when: [PARTITIONED, PAIR, SEVERAL],
-      text: 'Each server mistakes the **partition** for a crash and serves alone. The name now refers to a different version on each side.',
-      highlight: ['serves alone', 'D*: Name'],
-      figure: 'versions',
-    }),
-    step('one-again', 'One side’s update is lost', {
-      at: { kind: 'directoryMode', where: { mode: 'twoCopies' }, nth: 4 },
-      when: [PARTITIONED, PAIR, SEVERAL],
-      text: 'After the partition heals, one server adopts the other’s directory and discards its own update. A majority of three servers would have prevented this.',
-      highlight: ['D*: Name'],
-      figure: 'versions',
-    }),
-    step('crash', 'D1 crashes', {
-      at: { kind: 'crash', entity: 'D1' },
-      when: [CRASH],
-      text: 'D1 writes two commit blocks in turn. If the crash tears one, the previous one is still intact.',
-      highlight: ['D1'],
-    }),
-    step('back', 'D1 recovers', {
-      at: { kind: 'directoryMode', entity: 'D1.names#*' },
-      when: [CRASH],
-      text: 'D1 has redone any intention in its commit block. If it has a partner, it compares directories with it before serving.',
-      highlight: ['D1'],
-    }),
-    step('compare', 'Is the comparison necessary?', {
-      at: { kind: 'runEnd' },
-      text: 'Swaps rejected with a CONFLICT in this run: **{metric:swapsRefused}**.',
-      highlight: ['D*: Name'],
-      figure: 'versions',
+    step('race', 'Two editors work at once', {
+      at: BOTH_EDITED,
+      text: 'E1 and E2 have both read v1, and each has stored its edit as a new file.',
+      figures: ['versions'],
+      show: { cards: false },
       ask: 'lost',
     }),
-    step('end', 'What if the server crashes?', {
-      at: { kind: 'runEnd' },
-      text: 'After the commit block, the server still has to apply the update to the directory itself.',
-      highlight: ['D1'],
-      figure: 'versions',
+    step('refused', 'Compare-and-swap detects the conflict', {
+      run: 'compared',
+      from: EDITED,
+      at: BOTH_ANSWERED,
+      text: 'SWAP v1→v2 means: “if the name still refers to v1, point it at v2.” D1 does this **compare-and-swap** in one atomic step.\n\nE1 also expects v1, but the name has changed. It gets a CONFLICT, and E2’s edit is safe.',
+      ...SWAPS,
+      highlight: ['CONFLICT'],
+    }),
+    step('retried', 'The loser retries on the new version', {
+      run: 'compared',
+      from: BOTH_ANSWERED,
+      at: { kind: 'saveEnded', nth: 4 },
+      text: 'E1 discards v3, looks up the name again and repeats its edit on v2. This time the swap succeeds, and v4 contains both edits.\n\nNobody held a lock: this is **optimistic concurrency control**.',
+      ...SWAPS,
+      show: { cards: false, machines: ['D1', 'E1'], messages: ['LOOKUP', 'SWAP *', 'name → *'] },
+      highlight: ['SWAP v2→v4', 'v4'],
+    }),
+    step('both-know', 'One disk write commits the swap', {
+      run: 'one-editor',
+      from: EDITED,
+      at: SAVED,
+      text: 'The swap must also be atomic on disk. D1 records it in a single **commit block** and replies OK.\n\nThe directory block, where the name is normally kept, is updated afterwards.',
+      ...BLOCKS,
+      highlight: ['commit block', 'Commit block'],
+    }),
+    step('end', 'D1 crashes between the two writes', {
+      from: EDITED,
+      at: { ms: 4600 },
+      text: 'D1 has lost its memory, and the two blocks on its disk disagree.',
+      ...BLOCKS,
+      highlight: ['crashed'],
+      suggestions: [],
       ask: 'after-crash',
     }),
   ],
@@ -130,59 +102,33 @@ export const lesson: Lesson = {
     {
       id: 'lost',
       question:
-        'Two editors start from v1, and the server swaps without comparing. What happens to their edits?',
-      overrides: { comparison: 'off', editors: 2, partner: 'there', crashAtMs: 0 },
-      premise: [
-        { occurs: { kind: 'basedOn', entity: 'E2.editor' } },
-        { never: { kind: 'swapRefused' } },
-      ],
+        'Suppose that D1 simply sets the name for each editor in turn. Which edits does the named file contain in the end?',
+      run: 'unconditional',
       metric: 'lostUpdates',
       choices: [
-        answer('Both are kept', '=', 0),
-        answer('One is silently lost', '=', 1),
-        answer('Both are lost', '>', 1),
+        answer('Only one of the two edits', '=', 1),
+        answer('Both of the edits', '=', 0),
+        answer('Neither of the edits', '>', 1),
       ],
       because:
-        'Both editors get OK, but the current version was made from v1 and lacks the other edit. An atomic swap alone does not prevent this **lost update**.',
-      reveal: {
-        from: { kind: 'basedOn', nth: 2 },
-        to: { kind: 'saveEnded', nth: 3 },
-        highlight: ['D*: Name'],
-        figure: 'versions',
-      },
+        'Both editors get OK. But v3 was made from v1, so it lacks E2’s edit. Setting the name atomically does not prevent this **lost update**.',
+      reveal: { from: EDITED, to: BOTH_ANSWERED, ...SWAPS, highlight: ['v2'] },
     },
     {
       id: 'after-crash',
-      question:
-        'D1 is the only server. It writes the commit block for v2 and crashes before applying it. What does the name refer to after the restart?',
-      overrides: { editors: 1, servers: 1, partner: 'there', crashAtMs: 0, crashAgainMs: 0 },
-      interventions: [
-        { time: 4140000000, action: 'crash', target: 'D1' },
-        { time: 4640000000, action: 'reboot', target: 'D1' },
-      ],
-      premise: [
-        {
-          occurs: {
-            kind: 'crash',
-            entity: 'D1',
-            after: { kind: 'intentionKept', where: { updates: 2 } },
-          },
-        },
-        { never: { kind: 'rolledForward', where: { updates: 2, isRecovery: false } } },
-      ],
+      question: 'What does the name refer to after D1 restarts?',
+      run: 'crash',
       metric: 'recoveredState',
       choices: [
         answer('The old version, v1', '=', 'old'),
+        answer('Nothing: it is damaged', '=', 'nothing'),
         answer('The new version, v2', '=', 'new'),
-        answer('Nothing: the entry is damaged', '=', 'nothing'),
       ],
       because:
-        'Recovery finds the intention in the commit block and **redoes** it. Redo is idempotent, so another crash during recovery would do no harm.',
+        'Recovery finds the swap in the commit block and **redoes** it in the directory block. The OK that E1 received stays true.',
       reveal: {
-        from: { kind: 'basedOn', nth: 2 },
         to: { kind: 'directoryMode', entity: 'D1.names#*' },
-        highlight: ['commit block', 'redo', 'D1: Name'],
-        figure: 'sequence',
+        highlight: ['redo', 'Directory block'],
       },
     },
   ],
@@ -195,8 +141,8 @@ export const lesson: Lesson = {
       at: { kind: 'intentionKept', where: { updates: 2 } },
       restartMs: 500,
     },
-    { label: 'Crash D2 permanently', set: { partner: 'dies', servers: 2 } },
-    { label: 'Partition the directory servers', set: { partner: 'cut-off', servers: 2 } },
+    { label: 'Use two directory servers, and crash one', set: { partner: 'dies', servers: 2 } },
+    { label: 'Partition two directory servers', set: { partner: 'cut-off', servers: 2 } },
   ],
   outcomes: [
     outcome('Split brain', {
@@ -230,11 +176,21 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'Write a new version, then compare-and-swap',
+    picture: {
+      run: 'unconditional',
+      at: END,
+      figures: ['versions'],
+      show: { cards: false },
+      compare: { run: 'compared', at: END, place: 'right' },
+    },
+    sources:
+      'The directory follows Amoeba’s directory server, SOAP, and the files follow its Bullet server. The steps use one directory server. By default the model has two, and each stores an update before the other commits it. Their timeout of 30 s comes from the Amoeba 5 sources.',
     text: 'Write the new version first, then switch the name with one atomic compare-and-swap. Readers see the old or the new version, and a concurrent editor must retry.',
     today:
       'Git updates branches this way, and Apache Iceberg commits tables by swapping one pointer.',
     omits:
-      'Nested directories and access rights. Two servers tolerate a crash, but not a partition.',
+      'The model has no nested directories or access rights. Its two servers tolerate a crash, but not a partition.',
     next: 'two-phase-commit',
   },
 }
