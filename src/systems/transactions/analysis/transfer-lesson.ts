@@ -1,12 +1,19 @@
 /** A transfer of several writes in the Lesson view: which of them have reached the disk. */
 
-import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
-import type { Chip, Tone } from '../../../analysis/lesson/figure.ts'
+import type { Lesson, LessonRecord, Where } from '../../../analysis/lesson/description.ts'
 import type { RecordName } from '../../../trace/named-record.ts'
 import type { EntityId } from '../../../trace/record.ts'
+import {
+  addFigures,
+  type Contents,
+  cellOf,
+  ITEMS,
+  nameOf,
+  type Store,
+  type Value,
+  type ValueText,
+} from './transfer-figures.ts'
 
-/** The model calls the third item `log`, which a student would confuse with the journal. */
-const ITEMS = ['debit', 'credit', 'history', 'receipt', 'index', 'counter']
 const REQUESTS: Readonly<Record<string, string>> = {
   'begin transaction': 'BEGIN',
   'commit transaction': 'COMMIT',
@@ -24,14 +31,19 @@ function filesOf({ packets }: Lesson): number[] {
   ]
 }
 
-const chip = (item: number, value: number | string | undefined, tone: Tone): Chip => ({
-  text: `${['X', 'Y'][item] ?? ITEMS[item]} = ${value ?? '?'}`,
-  tone,
-})
+/** Records what one of a host's stores holds. */
+type Hold = (
+  index: number,
+  where: Where,
+  store: Store,
+  values: Iterable<readonly [number, Value]>,
+) => void
+
+const asNew = (items: Iterable<number>) => [...items].map((item) => [item, 'new'] as const)
 
 const accessOf = ({ trace }: Lesson, close: LessonRecord) => trace.read(close.span, 'diskOpen')
 
-function describeDisk(lesson: Lesson, host: string, files: readonly number[]): void {
+function describeDisk(lesson: Lesson, host: string, files: readonly number[], hold: Hold): void {
   const own = <K extends RecordName>(...types: K[]) =>
     lesson.records(...types).filter((record) => record.host === host)
   const accesses = own('diskOpen')
@@ -44,11 +56,10 @@ function describeDisk(lesson: Lesson, host: string, files: readonly number[]): v
           access === 'read' && accesses[i - 1]?.block === file + 1 && block > file + 2,
       )?.block,
   )
-  const [before, planned] = [lesson.records('workBefore'), lesson.records('workPlanned')]
-  const disk = files.map((_, item) => chip(item, before[item]?.value, 'plain'))
+  const disk = files.map((): Value => 'old')
   const hashes = new Map<number, number>()
   const dirty = new Set<number>()
-  lesson.row(0, host, 'Disk', disk, { durable: true })
+  hold(0, host, 'Disk', disk.entries())
   for (const record of own(
     'diskClose',
     'blockTorn',
@@ -63,41 +74,30 @@ function describeDisk(lesson: Lesson, host: string, files: readonly number[]): v
     const block =
       type === 'diskClose' ? accessOf(lesson, record).block : 'block' in record ? record.block : -1
     const item = blocks.indexOf(block)
-    if (type === 'crash') dirty.clear()
-    else if (type === 'diskLost' || type === 'diskReplaced')
-      disk.fill({ text: 'lost', tone: 'loss' })
+    if (type === 'crash') {
+      if (dirty.size > 0) hold(record.index, host, 'Cache', [])
+      dirty.clear()
+    } else if (type === 'diskLost' || type === 'diskReplaced') disk.fill('lost')
     else if (item < 0) continue
     else if (type === 'blockDirty' || type === 'blockClean') {
       dirty[type === 'blockDirty' ? 'add' : 'delete'](item)
-      lesson.row(
-        record,
-        host,
-        'Cache',
-        [...dirty].map((each) => chip(each, planned[each]?.value, 'pending')),
-      )
-    } else if (type !== 'diskClose') disk[item] = chip(item, 'corrupt', 'loss')
+      hold(record.index, host, 'Cache', asNew(dirty))
+    } else if (type !== 'diskClose') disk[item] = 'corrupt'
     else if (record.outcome === 'done' || record.outcome === 'powerLost') {
       if (!hashes.has(item)) hashes.set(item, record.hash)
       if (accessOf(lesson, record).access === 'read' || record.hash === hashes.get(item)) continue
-      disk[item] = chip(item, planned[item]?.value, 'strong')
+      disk[item] = 'new'
       lesson.mark(record, host, `${ITEMS[item]} on disk`)
     }
-    lesson.row(record, host, 'Disk', disk, { durable: true })
+    hold(record.index, host, 'Disk', disk.entries())
   }
 }
 
-function describeJournal(lesson: Lesson, files: readonly number[]): void {
-  const planned = lesson.records('workPlanned')
+function describeJournal(lesson: Lesson, files: readonly number[], hold: Hold): void {
   for (const record of lesson.records('intentionsKept')) {
     const { host } = record
     lesson.mark(record, host, 'journal on disk', 'strong')
-    lesson.row(
-      record,
-      host,
-      'Journal',
-      files.map((_, item) => chip(item, planned[item]?.value, 'plain')),
-      { durable: true },
-    )
+    hold(record.index, host, 'Journal', asNew(files.keys()))
     const journal = lesson
       .records('diskOpen')
       .findLast((each) => each.host === host && each.index < record.index)?.block
@@ -111,27 +111,46 @@ function describeJournal(lesson: Lesson, files: readonly number[]): void {
           accessOf(lesson, each).block === journal &&
           accessOf(lesson, each).access === 'write',
       )
-    if (erased) lesson.row(erased, host, 'Journal', [], { durable: true })
+    if (erased) hold(erased.index, host, 'Journal', [])
   }
 }
 
 /** A transaction's writes wait in memory until they are in the journal. */
-function describeBuffer(lesson: Lesson, files: readonly number[]): void {
-  const planned = lesson.records('workPlanned')
-  const buffers = new Map<EntityId, Map<number, Chip>>()
+function describeBuffer(lesson: Lesson, files: readonly number[], hold: Hold): void {
+  const buffers = new Map<EntityId, Set<number>>()
   for (const { code, text, from, arrivals } of lesson.packets) {
     const arrival = arrivals.find(({ lost }) => !lost)
-    if (code === 'begin transaction') buffers.set(from, new Map())
+    if (code === 'begin transaction') buffers.set(from, new Set())
     const buffer = buffers.get(from)
     if (!arrival || !buffer) continue
     const item = files.indexOf(Number.parseInt(text, 10))
-    if (code === 'abort transaction') lesson.row(arrival.at, arrival.to, 'Memory', [])
+    if (code === 'abort transaction') hold(arrival.at, arrival.to, 'Memory', [])
     if (code !== 'put number' || buffer.has(item)) continue
-    buffer.set(item, chip(item, planned[item]?.value, 'pending'))
-    lesson.row(arrival.at, arrival.to, 'Memory', [...buffer.values()])
+    hold(arrival.at, arrival.to, 'Memory', asNew(buffer.add(item)))
   }
-  for (const record of lesson.records('intentionsKept'))
-    lesson.row(record, record.host, 'Memory', [])
+  const servers = new Set(lesson.records('mounted').map(({ host }) => host))
+  for (const { index, host } of lesson.records('intentionsKept', 'crash'))
+    if (buffers.size > 0 && servers.has(host)) hold(index, host, 'Memory', [])
+}
+
+function describeStores(lesson: Lesson, files: readonly number[]): void {
+  const numbers = { old: lesson.records('workBefore'), new: lesson.records('workPlanned') }
+  const text: ValueText = (item, value) =>
+    value === 'old' || value === 'new' ? `${numbers[value][item]?.value ?? '?'}` : value
+  const changes: Contents[] = []
+  const hold: Hold = (index, where, store, entries) => {
+    const values = new Map(entries)
+    changes.push({ index, store, values })
+    const chips = [...values].map(([item, value]) =>
+      cellOf(`${nameOf(item)} = ${text(item, value)}`, value, store),
+    )
+    lesson.row(index, where, store, chips, { durable: store === 'Disk' || store === 'Journal' })
+  }
+  for (const host of new Set(lesson.records('mounted').map(({ host }) => host)))
+    describeDisk(lesson, host, files, hold)
+  describeJournal(lesson, files, hold)
+  describeBuffer(lesson, files, hold)
+  addFigures(lesson, changes, text)
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -143,10 +162,7 @@ export function describeLesson(lesson: Lesson): void {
     if (code !== 'put number') return REQUESTS[code]
     return ITEMS[files.indexOf(Number.parseInt(text, 10))]?.toUpperCase()
   })
-  for (const host of new Set(lesson.records('mounted').map(({ host }) => host)))
-    describeDisk(lesson, host, files)
-  describeJournal(lesson, files)
-  describeBuffer(lesson, files)
+  describeStores(lesson, files)
   let found: string[] = []
   for (const record of lesson.records('workEnded', 'mounted', 'numberFound', 'audited')) {
     const { type, host } = record

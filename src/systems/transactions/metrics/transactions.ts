@@ -58,6 +58,9 @@ function books(run: FoldContext): Books {
   })
   context.on('diskReplaced', ({ entity }) => void lostDisks.delete(entity))
   context.on('crash', () => now.clear())
+  context.on(['stablePutClose', 'stableGetClose'], ({ outcome }) => {
+    if (outcome === 'lost') now.clear()
+  })
   context.on('transactionOpen', ({ entity }) => {
     const name = context.localName(entity)
     if (name === last) return

@@ -14,7 +14,7 @@ import {
   Show,
 } from '../../../kernel/api.ts'
 import type { WorkEnd } from '../records.ts'
-import { NEVER_WRITTEN } from './number-server/server.ts'
+import { FROM_DISK, NEVER_WRITTEN } from './number-server/server.ts'
 import { Request } from './protocol.ts'
 
 /** Two accounts, then bookkeeping. */
@@ -36,8 +36,8 @@ const fileOf = ({ writes, files }: Work, item: number): number =>
   Math.floor(((item + 0.5) * files) / writes)
 
 /** Null on failure. */
-function* getItem(server: Pid, work: Work, item: number): Step<number | null> {
-  const answer = yield* Send(server, message(Request.getNumber, fileOf(work, item)))
+function* getItem(server: Pid, work: Work, item: number, text = ''): Step<number | null> {
+  const answer = yield* Send(server, message(Request.getNumber, fileOf(work, item), text))
   const { message: said } = answer
   if (said?.code !== Result.ok) return null
   if (said.text !== NEVER_WRITTEN) return said.value
@@ -117,7 +117,7 @@ export function* auditor(work: Work): Program {
 function* readAll(server: Pid, work: Work): Step<(number | null)[] | null> {
   const found: (number | null)[] = []
   for (let item = 0; item < work.writes; item++) {
-    const number = yield* getItem(server, work, item)
+    const number = yield* getItem(server, work, item, FROM_DISK)
     if (number === null) return null
     found.push(number)
   }

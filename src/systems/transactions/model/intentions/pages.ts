@@ -33,16 +33,15 @@ function written(...words: readonly number[]): Uint8Array {
   })
   return bytes
 }
-/** An unreadable page reads as zeros. */
-function wordAt(page: Uint8Array | null, i: number): number {
-  if (!page || page.length < 4 * i + 4) return 0
+function wordAt(page: Uint8Array, i: number): number {
+  if (page.length < 4 * i + 4) return 0
   return new DataView(page.buffer, page.byteOffset).getInt32(4 * i)
 }
 
 export function flagBytes({ set, transaction, entries, committed }: Flag): Uint8Array {
   return written(set ? 1 : 0, transaction, entries, committed ? 1 : 0)
 }
-export function readFlag(page: Uint8Array | null): Flag {
+export function readFlag(page: Uint8Array): Flag {
   return {
     set: wordAt(page, 0) === 1,
     transaction: wordAt(page, 1),
@@ -54,7 +53,7 @@ export function readFlag(page: Uint8Array | null): Flag {
 export function intentionBytes({ transaction, account, absolute, amount }: Intention): Uint8Array {
   return written(transaction, account, absolute ? 1 : 0, amount)
 }
-export function readIntention(page: Uint8Array | null): Intention {
+export function readIntention(page: Uint8Array): Intention {
   return {
     transaction: wordAt(page, 0),
     account: wordAt(page, 1),
@@ -70,7 +69,7 @@ export interface Account {
 export function balanceBytes({ opening }: Account, balance: number): Uint8Array {
   return written(balance - opening)
 }
-export function readBalance({ opening }: Account, page: Uint8Array | null): number {
+export function readBalance({ opening }: Account, page: Uint8Array): number {
   return opening + wordAt(page, 0)
 }
 

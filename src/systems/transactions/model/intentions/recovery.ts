@@ -2,7 +2,7 @@
 import type { Shown, Step } from '../../../../kernel/api.ts'
 import { Emit, GetTime, Note, OpenSpan, Show } from '../../../../kernel/api.ts'
 import { EntityType } from '../../../../trace/entities.ts'
-import { Cleanup, StableGet, StablePut } from '../../../storage/model/stable-storage/stable.ts'
+import { Cleanup } from '../../../storage/model/stable-storage/stable.ts'
 import type { RecoveryFound } from '../../records.ts'
 import { traceState } from '../commitment/transaction.ts'
 import type { ListOptions } from './options.ts'
@@ -23,6 +23,7 @@ import {
   readFlag,
   readIntention,
 } from './pages.ts'
+import { getPage, putPage } from './storage.ts'
 
 /** Volatile state, rebuilt from stable storage. */
 export interface Ledger {
@@ -40,8 +41,8 @@ export function* recover(accounts: readonly Account[], options: ListOptions): St
   yield* nameAll(accounts, options.room)
   const span = yield* OpenSpan('recoveryOpen', {}, 'recovery')
   yield* Cleanup(pagesOf(accounts, options.room), options.stable)
-  const flag = readFlag(yield* StableGet(FLAG_PAGE))
-  const first = readIntention(yield* StableGet(intentionPage(1)))
+  const flag = readFlag(yield* getPage(FLAG_PAGE))
+  const first = readIntention(yield* getPage(intentionPage(1)))
   const ledger: Ledger = {
     accounts,
     balances: [],
@@ -96,7 +97,7 @@ function* replay(
   )
   yield* traceState(transaction, 'committed', true)
   for (let entry = 1; entry <= entries; entry++) {
-    const intention = entry === 1 ? first : readIntention(yield* StableGet(intentionPage(entry)))
+    const intention = entry === 1 ? first : readIntention(yield* getPage(intentionPage(entry)))
     if (intention.transaction === transaction) {
       yield* explainIntention(entry, intention, ledger.accounts)
       yield* apply(ledger, span, entry, intention, options)
@@ -107,7 +108,7 @@ function* replay(
 
 function* readBalances({ accounts, balances }: Ledger, span: Shown): Step<void> {
   for (const [i, account] of accounts.entries()) {
-    const balance = readBalance(account, yield* StableGet(accountPage(i)))
+    const balance = readBalance(account, yield* getPage(accountPage(i)))
     balances[i] = balance
     yield* Emit('balanceIs', { page: accountPage(i), balance }, span)
     yield* Show(account.name, balance)
@@ -118,7 +119,7 @@ function* readBalances({ accounts, balances }: Ledger, span: Shown): Step<void> 
 export function* setFlag(span: Shown, flag: Flag, { stable }: ListOptions): Step<void> {
   yield* explainFlag(flag)
   yield* Emit('flagBegun', { entries: flag.entries }, span)
-  yield* StablePut(FLAG_PAGE, flagBytes(flag), stable)
+  yield* putPage(FLAG_PAGE, flagBytes(flag), stable)
   yield* Emit('flagSet', {}, span)
   yield* traceState(flag.transaction, 'committed', true)
 }
@@ -133,9 +134,9 @@ export function* apply(
 ): Step<void> {
   const account = accounts[place] as Account
   const page = accountPage(place)
-  const balance = absolute ? amount : readBalance(account, yield* StableGet(page)) + amount
+  const balance = absolute ? amount : readBalance(account, yield* getPage(page)) + amount
   yield* explainBalance(place, account, balance)
-  yield* StablePut(page, balanceBytes(account, balance), stable)
+  yield* putPage(page, balanceBytes(account, balance), stable)
   balances[place] = balance
   yield* Emit('carriedOut', { entry, digest: balanceBytes(account, balance) }, span)
   yield* Emit('balanceIs', { page, balance }, span)
@@ -161,5 +162,5 @@ function* clearFlag(
 ): Step<void> {
   const flag: Flag = { set: false, transaction, entries: 0, committed }
   yield* explainFlag(flag)
-  yield* StablePut(FLAG_PAGE, flagBytes(flag), stable)
+  yield* putPage(FLAG_PAGE, flagBytes(flag), stable)
 }

@@ -7,6 +7,7 @@ import {
   Emit,
   Executed,
   message,
+  Note,
   OpenSpan,
   Receive,
   Reply,
@@ -15,7 +16,6 @@ import {
   Show,
 } from '../../../../kernel/api.ts'
 import { EntityType } from '../../../../trace/entities.ts'
-import { StablePut } from '../../../storage/model/stable-storage/stable.ts'
 import { traceState } from '../commitment/transaction.ts'
 import { Request } from '../protocol.ts'
 import { readOperation } from './interface.ts'
@@ -30,6 +30,7 @@ import {
   intentionPage,
 } from './pages.ts'
 import { apply, finish, type Ledger, recover, setFlag } from './recovery.ts'
+import { PageLost, putPage } from './storage.ts'
 
 interface Active {
   readonly id: number
@@ -40,7 +41,17 @@ interface Active {
   readonly balances: number[]
 }
 
+/** It stops if stable storage fails: a failed write of the flag may have taken effect, so no reply would be safe. */
 export function* transactionServer(accounts: readonly Account[], options: ListOptions): Program {
+  try {
+    yield* serveAll(accounts, options)
+  } catch (error) {
+    if (!(error instanceof PageLost)) throw error
+    yield* Note(`The server stops, because ${error.message}.`)
+  }
+}
+
+function* serveAll(accounts: readonly Account[], options: ListOptions): Step<void> {
   const ledger = yield* recover(accounts, options)
   let active: Active | null = null
   for (;;) {
@@ -150,7 +161,7 @@ function* intend(
 ): Step<void> {
   const intention = list[entry - 1] as Intention
   yield* explainIntention(entry, intention, accounts)
-  yield* StablePut(intentionPage(entry), intentionBytes(intention), stable)
+  yield* putPage(intentionPage(entry), intentionBytes(intention), stable)
   const account = accounts[intention.account] as Account
   const after = balanceBytes(account, balances[intention.account] ?? 0)
   yield* Emit('intended', { entry, digest: after }, span)

@@ -54,8 +54,8 @@ export class NumberFiles {
   /** Returns the number of blocks scanned. */
   private *recover(): Step<number> {
     const list = readIntentions((yield* this.readBlock(this.intentionsAt)) ?? new Uint8Array(4))
-    yield* this.apply(list)
-    if (list.length > 0) yield* Emit('intentionsReplayed', { items: list.length })
+    if (list.length > 0 && (yield* this.apply(list)))
+      yield* Emit('intentionsReplayed', { items: list.length })
     if (this.options.recovery === 'replay') return 1
     for (let file = 0; file < this.label.files; file++) yield* this.readBlock(FIRST_INODE + file)
     return 1 + this.label.files
@@ -94,24 +94,34 @@ export class NumberFiles {
     return (yield* this.find(file))?.number
   }
 
+  /** Like `get`, but a cached copy cannot hide a damaged block. */
+  *getFromDisk(file: number): Step<number | null | undefined> {
+    const cached = this.cache.get(file)
+    if (!cached) return yield* this.get(file)
+    const bytes = yield* this.readBlock(cached.block)
+    if (!bytes) return undefined
+    return cached.dirty ? cached.number : readNumber(bytes)
+  }
+
   *put(file: number, number: number): Step<boolean> {
     const its = yield* this.find(file)
     if (!its) return false
+    const isThrough = this.options.writes === 'through'
+    if (isThrough && !(yield* this.writeBlock(its.block, numberBlock(number)))) return false
     its.number = number
-    if (this.options.writes === 'through')
-      return yield* this.writeBlock(its.block, numberBlock(number))
+    if (isThrough) return true
     its.dirty = true
     yield* Emit('blockDirty', { block: its.block })
     yield* this.showDirty()
     return true
   }
 
-  /** Writes dirty blocks in elevator order. */
-  *flush(): Step<void> {
+  /** Writes dirty blocks in elevator order. False if a write fails. */
+  *flush(): Step<boolean> {
     for (;;) {
       const next = this.nextInSweep()
-      if (!next) return
-      if (!(yield* this.writeBlock(next.block, numberBlock(next.number ?? 0)))) return
+      if (!next) return true
+      if (!(yield* this.writeBlock(next.block, numberBlock(next.number ?? 0)))) return false
       next.dirty = false
       yield* Emit('blockClean', { block: next.block })
       yield* this.showDirty()
@@ -137,13 +147,13 @@ export class NumberFiles {
     return true
   }
 
-  /** Applies the journal, then erases it. Idempotent. */
-  *apply(list: readonly Intention[]): Step<void> {
+  /** Applies the journal, then erases it. Idempotent. False if a write fails. */
+  *apply(list: readonly Intention[]): Step<boolean> {
     for (const { file, number } of list) {
       const its = yield* this.find(file)
-      if (!its || !(yield* this.writeBlock(its.block, numberBlock(number)))) return
+      if (!its || !(yield* this.writeBlock(its.block, numberBlock(number)))) return false
       its.number = number
     }
-    if (list.length > 0) yield* this.writeBlock(this.intentionsAt, intentionsBlock([]))
+    return list.length === 0 || (yield* this.writeBlock(this.intentionsAt, intentionsBlock([])))
   }
 }

@@ -25,6 +25,8 @@ const REFUSED = message(Result.refused)
 const OK = message(Result.ok)
 /** The reply text for an empty file. */
 export const NEVER_WRITTEN = 'never written'
+/** The request text for a read that bypasses the cache. */
+export const FROM_DISK = 'from disk'
 
 export function* numberServer(options: ServerOptions): Program {
   yield* SetPid(options.logicalId, 'both')
@@ -61,12 +63,11 @@ class NumberServer {
   *answer({ code, value, text }: Message): Step<Answered> {
     switch (code) {
       case Request.getNumber:
-        return yield* this.get(value)
+        return yield* this.get(value, text)
       case Request.putNumber:
         return yield* this.put(value, text)
       case Request.sync:
-        yield* this.files.flush()
-        return said(OK)
+        return said((yield* this.files.flush()) ? OK : REFUSED)
       case Request.begin:
         this.open.set(++this.last, [])
         yield* Show('transaction', `${this.last} has begun`)
@@ -87,8 +88,8 @@ class NumberServer {
     return said(REFUSED)
   }
 
-  private *get(file: number): Step<Answered> {
-    const number = yield* this.files.get(file)
+  private *get(file: number, text: string): Step<Answered> {
+    const number = yield* text === FROM_DISK ? this.files.getFromDisk(file) : this.files.get(file)
     if (number === undefined) return yield* this.refuse('to read file', file, NO_FILE)
     return said(number === null ? message(Result.ok, 0, NEVER_WRITTEN) : message(Result.ok, number))
   }

@@ -26,7 +26,7 @@ const fault = (action: string, target: string, what?: string, laterMs = 0): Plac
 export const halfDoneWork: ScenarioDocument = {
   format: 1,
   id: 'half-done-work',
-  revision: 1,
+  revision: 2,
   title: 'Crash atomicity',
   subtitle: 'How many ways to wake up?',
   section: 'Fault tolerance',

@@ -23,10 +23,10 @@ export const entry: LibraryEntry = {
     'fault tolerance',
   ],
   moment: {
-    step: 'power',
-    parameters: { atomic: 'off' },
+    step: 'problem',
     says: 'The debit is on the disk, the credit is not, and recovery cannot tell.',
   },
+  code: ['transactions/model/number-server/number-files.ts', 'transactions/model/transfer.ts'],
   thumbnail: [
     line('ink-l', 'M22 56H108M108 56c28 0 28-27 54-27h18M108 56c28 0 28 27 54 27h18'),
     box('dash', 38, 49, 14, 14, 2),

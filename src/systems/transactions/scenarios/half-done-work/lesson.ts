@@ -2,150 +2,114 @@ import {
   answer,
   answerBetween,
   is,
-  isNot,
   type Lesson,
   metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
 
-const ATOMIC = is('atomic', 'on')
-const DIRECT = is('atomic', 'off')
-const COMMITS = [ATOMIC, is('ending', 'commit')]
-const DIRECT_RUN = {
-  atomic: 'off',
-  writesPerJob: 3,
-  failure: 'power',
-  filesOnDisk: 100,
-  recovery: 'replay',
-}
+const DIRECT = { atomic: 'off' }
+const BEGUN = { kind: 'workBegun' }
+const END = { kind: 'runEnd' }
+const STORES = { figures: ['sequence', 'stores'], show: { cards: false } }
+const STATES = { figures: ['states'], show: { cards: false } }
+const WRITES = { cards: false, messages: ['DEBIT', 'CREDIT', 'HISTORY', '* on disk'] }
+const COMMIT = { cards: false, messages: ['COMMIT', '* on disk'] }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'direct', title: 'A crash without a transaction', overrides: DIRECT },
+    { id: 'in-order', title: 'Without a transaction', overrides: { ...DIRECT, failAtMs: 0 } },
+    {
+      id: 'write-back',
+      title: 'With a write-back cache',
+      overrides: { ...DIRECT, writePolicy: 'back', armAt: 'second', failAtMs: 0 },
+    },
+    { id: 'transaction', title: 'With a transaction', overrides: { recovery: 'replay' } },
+  ],
   story: [
-    step('problem', 'The crash atomicity problem', {
-      at: { ms: 0 },
-      text: 'Client C moves $5 from account X to account Y. For the file server F that is {switch:writesPerJob} separate disk writes, starting with a debit and a credit.\n\n**Atomicity** demands that all of them happen or none, even if F crashes in between.',
-      highlight: ['F: Disk'],
-      look: ['F'],
+    step('problem', 'A crash leaves a transfer half done', {
+      run: 'direct',
+      from: BEGUN,
+      at: { ms: 200 },
+      text: 'C moves $5 from account X to account Y. That takes three writes: a debit, a credit and a history entry.\n\nF crashes after the debit, and $5 has vanished. Nothing on the disk says that a transfer was in progress.',
+      ...STORES,
+      show: WRITES,
+      highlight: ['crashed', '$195'],
+      suggestions: [{ label: 'Use a transaction', set: { atomic: 'on' } }],
     }),
-
+    step('first-write', 'A crash can come after any write', {
+      run: 'in-order',
+      at: { kind: 'workEnded' },
+      text: 'When the writes reach the disk in order, a crash can leave any of these four rows.\n\n**Atomicity** allows only the first and the last: all of the writes, or none.',
+      figures: ['history'],
+      show: { cards: false },
+      highlight: ['write debit', 'write credit'],
+      suggestions: [{ label: 'Use a transaction', set: { atomic: 'on' } }],
+    }),
+    step('write-back', 'A cache changes the order', {
+      from: BEGUN,
+      at: { kind: 'workEnded' },
+      text: 'With a **write-back** cache, F replies at once and later writes the blocks in any order.',
+      ...STORES,
+      highlight: ['Cache'],
+      suggestions: [{ label: 'Use a transaction', set: { atomic: 'on' } }],
+      ask: 'states',
+    }),
     step('buffered', 'A transaction groups the writes', {
+      run: 'transaction',
+      from: BEGUN,
       at: { kind: 'change:value', entity: 'C.client/written', nth: -1 },
-      when: [ATOMIC],
       text: 'C sends BEGIN and then its writes. F only collects them in memory.\n\nThe disk is unchanged, so a crash now would leave the state **before** the transfer.',
-      highlight: ['BEGIN', 'F: Memory'],
+      ...STORES,
+      highlight: ['BEGIN', 'Memory'],
     }),
     step('committed', 'One write commits them all', {
-      at: { kind: 'intentionsKept' },
-      when: [...COMMITS],
-      text: 'On COMMIT, F writes all the new values to a **journal** in one sector, which this disk writes atomically.\n\nThis is the **commit point**. Only afterwards does F update the accounts.',
-      highlight: ['COMMIT', 'journal on disk', 'F: Journal'],
-      look: ['F/disk'],
+      run: 'transaction',
+      from: { kind: 'change:value', entity: 'C.client/written', nth: -1 },
+      at: { kind: 'workEnded' },
+      text: 'On COMMIT, F writes all the new values to a **journal**. It fits in one sector, which the disk writes atomically.\n\nThis write is the **commit point**. Only afterwards does F update the accounts.',
+      ...STORES,
+      highlight: ['journal on disk', 'Journal'],
     }),
-    step('first-write', 'The debit is on disk', {
-      at: { kind: 'change:value', entity: 'C.client/written' },
-      when: [DIRECT, is('writePolicy', 'through')],
-      text: 'F updates X in place. Until the last write is on disk, a crash leaves the transfer **half done**.',
-      highlight: ['debit on disk', 'F: Disk'],
-    }),
-    step('answered', 'Acknowledged, but not durable', {
-      at: { kind: 'workEnded', where: { outcome: 'done' } },
-      when: [DIRECT, is('writePolicy', 'back')],
-      text: 'With **write-back** caching, F replies before it writes. C believes that the transfer is done, but it exists only in the cache.',
-      highlight: ['F: Cache', 'C: Outcome'],
-    }),
-    step('power', 'F crashes and reboots', {
-      at: { kind: 'reboot', entity: 'F' },
-      when: [isNot('failure', 'disk')],
-      text: 'F has lost its memory, including how far it had got. Recovery has only the disk to go by, which may hold some of the writes without the others.',
-      highlight: ['crashed', 'F: Disk'],
-      look: ['F'],
-    }),
-    step('disk', 'The disk fails', {
-      at: { kind: 'diskLost' },
-      when: [is('failure', 'disk')],
-      text: 'A **media failure** destroys the accounts and the journal together. Only a second copy would help.',
-      highlight: ['F: Disk'],
-    }),
-    step('recovered', 'Recovery replays the journal', {
-      at: { kind: 'intentionsReplayed' },
-      when: [...COMMITS, isNot('failure', 'disk')],
-      text: 'F finds the committed transfer in its journal, repeats every write and erases the journal.\n\nThe disk now holds the state **after** the transfer.',
-      highlight: ['* on disk', 'F: Disk'],
-    }),
-    step('looked', 'No money is lost', {
-      at: { kind: 'audited' },
-      when: [ATOMIC, isNot('failure', 'disk')],
-      text: 'An audit reads X and Y, and they still add up to $200.\n\nWith a transaction, a crash at any instant leaves one of two states: before or after.',
-      highlight: ['C: Audit', 'F: Disk'],
-      look: ['C.auditor'],
-    }),
-    step('looked-direct', 'An audit reads the accounts', {
-      at: { kind: 'audited' },
-      when: [DIRECT, isNot('failure', 'disk')],
-      text: 'X and Y should add up to $200. The sum is off by **{metric:balanceErrorUnits}**.\n\nWithout a transaction, the result depends on the instant of the crash.',
-      highlight: ['C: Audit', 'F: Disk'],
-      look: ['C.auditor'],
-    }),
-    step('unprotected', 'What if there is no transaction?', {
-      at: { kind: 'runEnd' },
-      text: 'X and Y should always add up to $200.',
-      highlight: ['F: Disk'],
+    step('power', 'F crashes after the debit again', {
+      from: { kind: 'change:value', entity: 'C.client/written', nth: -1 },
+      at: { ms: 200 },
+      text: 'Once more, the accounts on the disk are $5 short.',
+      ...STORES,
+      show: COMMIT,
+      highlight: ['crashed', '$195'],
       ask: 'cut',
-    }),
-    step('write-back', 'What if F also caches writes?', {
-      at: { kind: 'runEnd' },
-      text: 'A write-back cache flushes its blocks in any order.',
-      highlight: ['F: Disk'],
-      ask: 'states',
     }),
   ],
   predictions: [
     {
-      id: 'cut',
-      question:
-        'F writes straight to disk, with no transaction, and crashes between the debit and the credit. What is found after it reboots?',
-      overrides: { ...DIRECT_RUN, writePolicy: 'through', failAtMs: 170 },
-      premise: [
-        { occurs: { kind: 'crash', after: { kind: 'change:value', entity: 'C.client/written' } } },
-        { occurs: { kind: 'workEnded', where: { outcome: 'interrupted' } } },
-      ],
-      reveal: {
-        from: { kind: 'workBegun' },
-        to: { kind: 'audited' },
-        highlight: ['debit on disk', 'crashed', 'F: Disk'],
-      },
-      metric: 'recoveredState',
-      choices: [
-        answer('Recovery has undone the debit', '=', 'before'),
-        answer('Only the debit: $5 has vanished', '=', 'debit-only'),
-        answer('Recovery has finished the transfer', '=', 'after'),
-      ],
-      because:
-        'Every block is valid, and nothing on the disk says that a transfer was in progress. Recovery can neither undo it nor finish it.',
-    },
-    {
       id: 'states',
-      question:
-        'Three writes, a write-back cache and no transaction. How many different states can a crash leave on the disk?',
-      overrides: { ...DIRECT_RUN, writePolicy: 'back', armAt: 'second', failAtMs: 820 },
-      premise: [
-        { occurs: { kind: 'blockDirty', nth: 3 } },
-        metricIs('recoveredState', '=', 'credit-only'),
-      ],
-      reveal: {
-        from: { kind: 'workBegun' },
-        to: { kind: 'audited' },
-        highlight: ['* on disk', 'F: Disk'],
-      },
+      question: 'How many different states can a crash now leave on the disk?',
+      run: 'write-back',
       metric: 'statesReachable',
       choices: [
-        answer('Two: before or after', '<=', 2),
-        answerBetween('Four: the first 0, 1, 2 or 3 writes', 3, 4),
-        answer('Eight: any subset of the writes', '>=', 5),
+        answer('Two states', '<=', 2),
+        answerBetween('Four states', 3, 4),
+        answer('Eight states', '>=', 5),
       ],
       because:
-        'Each write can reach the disk without the others: 2 × 2 × 2 = 8, counted by trying every crash point. This run shows one of them, a credit without its debit.',
+        'Each write can reach the disk without the others, which gives 2 × 2 × 2 = 8 states. Six are half done. In this run the credit comes first, and a crash would create $5.',
+      reveal: { to: END, ...STATES, highlight: ['credit'] },
+    },
+    {
+      id: 'cut',
+      question: 'What do the accounts hold after F has recovered?',
+      run: 'transaction',
+      metric: 'recoveredState',
+      choices: [
+        answer('X = 95 and Y = 105', '=', 'after'),
+        answer('X = 95 and Y = 100', '=', 'debit-only'),
+        answer('X = 100 and Y = 100', '=', 'before'),
+      ],
+      because:
+        'Recovery finds the transfer in the journal and **redoes** every write. The disk holds the state **after** the transfer.',
+      reveal: { to: { ms: 335 }, highlight: ['credit on disk', '$200'] },
     },
   ],
   invariants: ['atomic-outcome', 'transaction-requests-finish'],
@@ -188,9 +152,20 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'A transaction leaves only two states',
+    picture: {
+      run: 'in-order',
+      at: END,
+      ...STATES,
+      figures: ['path'],
+      compare: { run: 'transaction', at: END, place: 'right', highlight: ['journal write'] },
+    },
+    sources:
+      'The argument that transactions reduce the number of states after a crash follows Tanenbaum and van Renesse, “Distributed Operating Systems” (1985). The number of states is counted by simulating a crash at every point.',
     text: 'A crash can stop a series of writes anywhere. A transaction reduces all those states to two, by making one atomic write decide.',
     today: 'Journaling file systems such as ext4 and NTFS, and database transactions.',
-    omits: 'Concurrent transactions, and journals longer than one sector.',
+    omits:
+      'The model has no concurrent transactions, and its journal is never longer than one sector.',
     next: 'stable-storage',
   },
 }

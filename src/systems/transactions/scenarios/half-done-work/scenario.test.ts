@@ -127,6 +127,13 @@ describe('what is lost', () => {
     expect(summary.metrics.recoveredState).toBe('before')
     expect(summary.violations[0]?.says).toContain('reported as complete')
   })
+  test('the cache does not hide a failed disk from the audit', () => {
+    const { summary } = run({ failAtMs: 0 }, [{ time: 400e6, action: 'wreck', target: 'F/disk' }])
+    expect(summary.metrics).toMatchObject({
+      recoveredState: 'nothing-left',
+      balanceErrorUnits: null,
+    })
+  })
   test('a full scan grows with the files, a replay does not', () => {
     const ms = (recovery: string, filesOnDisk: number) =>
       Number(metrics({ recovery, filesOnDisk }).recoveryMs)

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   otherAnswers: [
     { prediction: 'states', parameters: { failure: 'disk' }, answer: /^Two/ },
-    { prediction: 'cut', parameters: { atomic: 'on' }, answer: /finished/ },
+    { prediction: 'cut', parameters: { atomic: 'off' }, answer: /^X = 95 and Y = 100/ },
   ],
   outage: [
     {

@@ -22,6 +22,21 @@ const at = (ms: number, action: string, target = 'F'): Intervention => ({
   target,
 })
 
+describe('with both disks wrecked', () => {
+  const wrecked = (ms: number) => [at(ms, 'wreck', 'F/disk1'), at(ms, 'wreck', 'F/disk2')]
+  test.each([600, 1350, 1420])('at %d ms, the server reports no commit', (ms) => {
+    const { trace, summary } = run({ cutAfter: 0 }, wrecked(ms))
+    expect(records(trace, Kind.flagSet)).toEqual([])
+    expect(records(trace, Kind.reported)).toEqual([])
+    expect(summary.metrics).toMatchObject({ recoveredState: 'unread', commitMs: null })
+    expect(summary.violations).toEqual([])
+  })
+  test('recovery does not take unreadable pages for the opening balances', () => {
+    const { trace } = run({}, wrecked(1620))
+    expect(records(trace, Kind.recoveryClose)).toHaveLength(1)
+  })
+})
+
 describe('a transaction', () => {
   test('that commits moves five dollars, once, and its list is thrown away', () => {
     const { summary, trace } = run({ cutAfter: 0 })

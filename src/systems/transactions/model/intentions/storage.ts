@@ -1,0 +1,20 @@
+/** Stable storage as the transaction server uses it: losing both copies of a page is fatal. */
+import type { Step } from '../../../../kernel/api.ts'
+import {
+  StableGet,
+  type StableOptions,
+  StablePut,
+} from '../../../storage/model/stable-storage/stable.ts'
+
+export class PageLost extends Error {}
+
+export function* putPage(page: number, bytes: Uint8Array, options: StableOptions): Step<void> {
+  if (!(yield* StablePut(page, bytes, options)))
+    throw new PageLost(`page ${page} cannot be written to either disk`)
+}
+
+export function* getPage(page: number): Step<Uint8Array> {
+  const bytes = yield* StableGet(page)
+  if (!bytes) throw new PageLost(`page ${page} cannot be read from either disk`)
+  return bytes
+}
