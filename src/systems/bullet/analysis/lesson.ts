@@ -26,6 +26,18 @@ function refusalOf(text: string): string {
   return text.startsWith('no such') ? 'NOT FOUND' : 'REFUSED'
 }
 
+function swapLabels(lesson: Lesson, label: VersionLabel) {
+  const edits = lesson.records('basedOn')
+  const isUnconditional = Object.values(lesson.setup.programs ?? {}).some(
+    ({ program, args }) => program === 'directory' && args.compares === 'off',
+  )
+  return (editor: EntityId, sent: number): string => {
+    const edit = edits.findLast(({ entity, index }) => entity === editor && index < sent)
+    if (edit && isUnconditional) return `SET ${label(edit.version)}`
+    return edit?.base ? `SWAP ${label(edit.base)}→${label(edit.version)}` : 'SWAP'
+  }
+}
+
 function nameMessages(lesson: Lesson, label: VersionLabel): void {
   const hasDirectory = lesson.processes('directory').length > 0
   const lossy = new Set(
@@ -33,15 +45,7 @@ function nameMessages(lesson: Lesson, label: VersionLabel): void {
       .filter(({ arrivals }) => arrivals.length === 0 || arrivals.some(({ lost }) => lost))
       .map(({ exchange }) => exchange),
   )
-  const edits = lesson.records('basedOn')
-  const isUnconditional = Object.values(lesson.setup.programs ?? {}).some(
-    ({ program, args }) => program === 'directory' && args.compares === 'off',
-  )
-  const swapOf = (editor: EntityId, sent: number): string => {
-    const edit = edits.findLast(({ entity, index }) => entity === editor && index < sent)
-    if (edit && isUnconditional) return `SET ${label(edit.version)}`
-    return edit?.base ? `SWAP ${label(edit.base)}→${label(edit.version)}` : 'SWAP'
-  }
+  const swapOf = swapLabels(lesson, label)
   lesson.nameMessages(
     ({
       from,

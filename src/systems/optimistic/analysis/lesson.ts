@@ -1,8 +1,9 @@
 /** Optimistic concurrency control in the Lesson view: page trees and the chain of versions. */
 
 import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Now } from '../../../analysis/lesson/figure.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { advance, type TreeState, treeGraph } from './trees.ts'
+import { accessSets, advance, type TreeState, treeGraph } from './trees.ts'
 
 const STATUSES = {
   committed: ['committed', 'strong'],
@@ -94,17 +95,16 @@ function describeTrees(lesson: Lesson, clerks: readonly EntityId[]): void {
     Object.values(lesson.setup.programs ?? {}).find(({ program }) => program === 'tree-server')
       ?.args.pages,
   )
-  lesson.figure('trees', (now) => {
+  const concurrent = (now: Now): TreeState[] => {
     const latest = [...histories.values()].flatMap((history) => now.past(history, 1))
     const recent = latest.toSorted((a, b) => b.index - a.index).slice(0, 2)
-    const concurrent = latest.filter(
-      (tree) => recent.includes(tree) && tree.base === recent[0]?.base,
-    )
-    return {
-      title: 'Page trees (R read, W written, S searched, M modified)',
-      ...treeGraph(concurrent, pages),
-    }
-  })
+    return latest.filter((tree) => recent.includes(tree) && tree.base === recent[0]?.base)
+  }
+  lesson.figure('trees', (now) => ({ title: 'Page trees', ...treeGraph(concurrent(now), pages) }))
+  lesson.figure('accesses', (now) => ({
+    title: 'Read and write sets',
+    ...accessSets(concurrent(now)),
+  }))
 }
 
 export function describeLesson(lesson: Lesson): void {

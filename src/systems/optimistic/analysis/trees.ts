@@ -1,8 +1,15 @@
-/** Draws the page trees of the two most recently active versions. */
+/** Draws concurrent versions: their page trees, and the pages that they have read and written. */
 import type { LessonRecord } from '../../../analysis/lesson/description.ts'
-import type { Graph, Tone } from '../../../analysis/lesson/figure.ts'
+import type { Chip, Graph, Slots } from '../../../analysis/lesson/figure.ts'
 import { FAN_OUT } from '../records.ts'
 import { rangeName } from './descriptions.ts'
+
+interface Copy {
+  readonly value: number
+  /** The seats sold when the page was first read. */
+  readonly read: number | undefined
+  readonly isWritten: boolean
+}
 
 export interface TreeState {
   readonly index: number
@@ -10,70 +17,122 @@ export interface TreeState {
   readonly base: string
   readonly outcome: 'open' | 'committed' | 'aborted'
   /** By `first count`, the root first. */
-  readonly copies: ReadonlyMap<string, { note: string; tone: Tone }>
+  readonly copies: ReadonlyMap<string, Copy>
   /** The clerk whose copy each merged subtree is. */
   readonly merged: ReadonlyMap<string, string>
+  /** The range on which validation failed. */
+  readonly conflict?: string
 }
 
 const ROOT_TONES = { open: 'pending', committed: 'strong', aborted: 'loss' } as const
+const firstOf = (range: string): number => Number.parseInt(range, 10)
+const isLeaf = (range: string): boolean => range.endsWith(' 1')
 
-/** The first version, before any clerk has copied it. */
-function initialGraph(pages: number): Graph {
-  let span = FAN_OUT
-  while (span * FAN_OUT < pages) span *= FAN_OUT
-  const ranges = Array.from({ length: Math.ceil(pages / span) }, (_, i) => `${i * span} ${span}`)
-  return {
-    type: 'graph',
-    layout: 'down',
-    nodes: [
-      { id: 'v0', label: 'v0', note: 'committed', tone: 'strong' },
-      ...ranges.map((id) => ({ id, label: rangeName(id), note: '0 sold' })),
-    ],
-    edges: ranges.map((to) => ({ from: 'v0', to })),
-  }
+function childrenOf(range: string, pages: number): string[] {
+  const span = Number(range.split(' ')[1]) / FAN_OUT
+  return Array.from(
+    { length: span < 1 ? 0 : FAN_OUT },
+    (_, i) => `${firstOf(range) + i * span} ${span}`,
+  ).filter((child) => firstOf(child) < pages)
 }
 
+/** The base and its subtrees stand above. Each version has its own part of the width below, with pages in order. */
 export function treeGraph(trees: readonly TreeState[], pages: number): Graph {
-  if (trees.length === 0) return initialGraph(pages)
-  const nodes = new Map<string, Graph['nodes'][number]>()
-  const edges: Graph['edges'][number][] = []
-  for (const { clerk, base, outcome, copies, merged } of trees) {
-    const visit = (from: string, range: string): void => {
-      const [first = 0, count = 1] = range.split(' ').map(Number)
-      for (
-        let at = first;
-        count > 1 && at < Math.min(pages, first + count);
-        at += count / FAN_OUT
-      ) {
-        const child = `${at} ${count / FAN_OUT}`
+  let span = FAN_OUT
+  while (span < pages) span *= FAN_OUT
+  const shared = childrenOf(`0 ${span}`, pages)
+  const base = trees[0]?.base ?? 'v0'
+  const nodes: Graph['nodes'][number][] = [
+    { id: base, label: `${base}, the base`, tone: 'strong', at: [0.5, 0] },
+    ...shared.map((id, i) => ({
+      id,
+      label: rangeName(id),
+      at: [(i + 0.5) / shared.length, 1] as const,
+    })),
+  ]
+  const edges: Graph['edges'][number][] = shared.map((to) => ({ from: base, to }))
+  for (const [side, { clerk, outcome, copies, merged, conflict }] of trees.entries()) {
+    const width = 1 / Math.max(2, trees.length)
+    const visit = (from: string, range: string, left: number, room: number, y: number): void => {
+      const children = childrenOf(range, pages)
+      const copied = children.filter((child) => copies.has(child))
+      for (const child of children) {
         const [copy, source] = [copies.get(child), merged.get(child)]
-        // Shared subtrees are drawn only below the root.
-        if (!copy && !source && from !== clerk) continue
-        const id = `${copy ? clerk : (source ?? base)} ${child}`
-        if (copy || !nodes.has(id))
-          nodes.set(id, {
-            id,
-            label: rangeName(child),
-            ...(copy ?? { note: source ? `from ${source}` : `in ${base}`, tone: 'muted' }),
-          })
-        edges.push({
-          from,
-          to: id,
-          ...(source ? { label: 'merged', tone: 'reply' } : { tone: copy ? 'plain' : 'muted' }),
+        if (source) edges.push({ from, to: `${source} ${child}`, label: 'merged', tone: 'reply' })
+        else if (!copy && from === clerk) edges.push({ from, to: child, tone: 'muted' })
+        if (!copy || source) continue
+        const [id, share] = [`${clerk} ${child}`, room / copied.length]
+        const x = left + share * copied.indexOf(child)
+        const label = isLeaf(child) ? rangeName(child) : `copy of ${rangeName(child)}`
+        const note = isLeaf(child) ? { note: `${copy.value} sold` } : {}
+        nodes.push({
+          id,
+          label,
+          ...note,
+          tone: child === conflict ? 'loss' : 'request',
+          at: [x + share / 2, y],
         })
-        if (copy) visit(id, child)
+        edges.push({ from, to: id, tone: 'request' })
+        visit(id, child, x, share, y + 1)
       }
     }
-    nodes.set(clerk, {
+    nodes.push({
       id: clerk,
       label: `${clerk}’s version`,
-      note: `${outcome}, base ${base}`,
+      note: outcome,
       tone: ROOT_TONES[outcome],
+      at: [(side + 0.5) * width, 2.4],
     })
-    const [root] = copies.keys()
-    if (root) visit(clerk, root)
+    visit(clerk, `0 ${span}`, side * width, width, 3.5)
   }
-  return { type: 'graph', layout: 'down', nodes: [...nodes.values()], edges }
+  const ids = new Set(nodes.map(({ id }) => id))
+  return { type: 'graph', nodes, edges: edges.filter(({ to }) => ids.has(to)) }
+}
+
+/** Each version's read set and write set. */
+export function accessSets(trees: readonly TreeState[]): Slots {
+  const leaves = [
+    ...new Set(trees.flatMap(({ copies }) => [...copies.keys()].filter(isLeaf))),
+  ].sort((a, b) => firstOf(a) - firstOf(b))
+  const conflict = trees.find((tree) => tree.conflict)?.conflict
+  const cell = (seats: number | undefined, tone: 'request' | 'strong' | 'loss'): Chip =>
+    seats === undefined ? '' : { text: `${seats} sold`, tone }
+  return {
+    type: 'slots',
+    columns: leaves.map(rangeName),
+    rows: trees.flatMap(({ clerk, copies, outcome }) => [
+      {
+        label: `${clerk} read`,
+        cells: leaves.map((leaf) =>
+          cell(
+            copies.get(leaf)?.read,
+            leaf === conflict && outcome === 'aborted' ? 'loss' : 'request',
+          ),
+        ),
+      },
+      {
+        label: `${clerk} wrote`,
+        cells: leaves.map((leaf) => {
+          const copy = copies.get(leaf)
+          return cell(
+            copy?.isWritten ? copy.value : undefined,
+            leaf === conflict && outcome === 'committed' ? 'loss' : 'strong',
+          )
+        }),
+        captions:
+          leaves.length === 0
+            ? []
+            : [
+                {
+                  from: 0,
+                  to: leaves.length - 1,
+                  label: `${clerk}: ${outcome}`,
+                  tone: outcome === 'aborted' ? 'loss' : 'plain',
+                },
+              ],
+      },
+    ]),
+  }
 }
 
 /** The state after a record about this version. */
@@ -87,18 +146,13 @@ export function advance(
   const { type, index } = record
   if (type === 'treeOvertaken') return { ...tree, index }
   if (type === 'treeCommitted') return { ...tree, index, outcome: 'committed' }
-  const [first, count, flags = '', value] = record.pages.split(' ')
+  const [first, count, flags = '', seats] = record.pages.split(' ')
   const range = `${first} ${count}`
-  const withCopy = (note: string, tone: Tone): TreeState => ({
-    ...tree,
-    index,
-    copies: new Map(tree.copies).set(range, { note, tone }),
-  })
-  if (type === 'treeFlagged')
-    return withCopy(
-      count === '1' ? `${value} sold · ${flags.slice(1)}` : `copy · ${flags.slice(1)}`,
-      'plain',
-    )
-  if (type === 'treeConflict') return { ...withCopy('conflict', 'loss'), outcome: 'aborted' }
-  return { ...tree, index, merged: new Map(tree.merged).set(range, successor) }
+  if (type === 'treeConflict') return { ...tree, index, conflict: range, outcome: 'aborted' }
+  if (type === 'treeMerged')
+    return { ...tree, index, merged: new Map(tree.merged).set(range, successor) }
+  const value = Number(seats)
+  const read = tree.copies.get(range)?.read ?? (flags.includes('R') ? value : undefined)
+  const copy = { value, read, isWritten: flags.includes('W') }
+  return { ...tree, index, copies: new Map(tree.copies).set(range, copy) }
 }

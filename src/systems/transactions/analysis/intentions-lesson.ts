@@ -54,6 +54,7 @@ function describePages(lesson: Lesson): void {
   const first = lesson.records('blockNamed')[0]?.host ?? ''
   const history = historyOf(lesson, first)
   const accounts = new Set<string>()
+  const rows: { index: number; label: string; cells: Chip[] }[] = []
   const hosts = new Map<string, Map<string, Map<EntityId, BlockChange>>>()
   for (const change of blockChanges(lesson)) {
     const { record, label } = change
@@ -74,6 +75,7 @@ function describePages(lesson: Lesson): void {
       )
     lesson.row(change.since, record.host, rowOf(label), chips, { durable: true })
     if (record.host !== first) continue
+    rows.push({ index: change.since || -1, label: rowOf(label), cells: chips })
     const texts = chips.map(chipText)
     if (rowOf(label) !== 'Accounts') {
       history.set(
@@ -91,6 +93,14 @@ function describePages(lesson: Lesson): void {
     }
     history.set(change.since, 'Total', Number.isNaN(total) ? '?' : `${total}`)
   }
+  lesson.figure('pages', ({ past }) => ({
+    type: 'slots',
+    title: 'Stable storage',
+    rows: ['List', 'Flag', 'Accounts'].map((label) => ({
+      label,
+      cells: past(rows).findLast((row) => row.label === label)?.cells ?? [],
+    })),
+  }))
   lesson.figure(
     'history',
     history.figure('Stable storage after each write', ['List', 'Flag', ...accounts, 'Total']),
@@ -99,7 +109,13 @@ function describePages(lesson: Lesson): void {
 
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'states', 'timeouts', 'duplicates')
-  for (const process of lesson.processes('transfer-client')) lesson.role(process, 'client')
+  const clients = lesson.processes('transfer-client')
+  for (const process of clients) {
+    // The host's name, A, is also that of an account.
+    if (clients.length === 1)
+      lesson.node(lesson.trace.parentOf(process), { name: 'Client', role: '' })
+    else lesson.role(process, 'client')
+  }
   const delayed = new Set(
     lesson.packets.filter(({ type }) => type === 'REPLY-PENDING').map(({ exchange }) => exchange),
   )

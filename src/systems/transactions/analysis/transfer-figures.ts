@@ -94,7 +94,7 @@ function statesFigure(
 ): FigureSource {
   const items = allItems.slice(0, 3)
   const writesOf = (state: number) => items.filter((item) => state & (1 << item))
-  const states = Array.from({ length: 2 ** items.length }, (_, state) => state)
+  const states = Array.from({ length: 1 << items.length }, (_, state) => state)
   return ({ past }) => {
     const path = [{ state: 0, label: '' }]
     for (const { store, values } of past(changes)) {

@@ -21,9 +21,10 @@ export const entry: LibraryEntry = {
     'Amoeba File Service',
   ],
   moment: {
-    step: 'conflict',
-    says: 'Two versions touch the same page, and the second fails validation.',
+    step: 'merge',
+    says: 'Two versions changed different pages, so the second is merged with the first.',
   },
+  code: ['optimistic/model/tree-server.ts', 'optimistic/model/version.ts'],
   thumbnail: [
     line('wire', 'M50 84 95 28 135 84 175 28 220 84'),
     ...[95, 175].map((x) => box('ink', x - 16, 18, 32, 20, 3)),

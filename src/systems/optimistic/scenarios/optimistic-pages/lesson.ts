@@ -1,9 +1,6 @@
-import type { StoryStep } from '../../../../document/document.ts'
 import {
   answer,
   answerBetween,
-  assuming,
-  atLeast,
   is,
   type Lesson,
   metricIs,
@@ -11,131 +8,124 @@ import {
   step,
 } from '../../../../document/shorthand.ts'
 
-const CORRECT = [is('validation', 'reads-and-writes'), is('testAndSet', 'atomic')]
-const TOUR = [
-  ...CORRECT,
-  is('workload', 'alternating'),
-  is('clerks', 2),
-  is('slowMs', 0),
-  atLeast('pages', 16),
-]
-const TWO = { clerks: 2, pages: 20, slowMs: 0, testAndSet: 'atomic' }
-const committed = (nth: number): StoryStep['at'] => ({
-  kind: 'bookingEnded',
-  where: { outcome: 'committed' },
-  nth,
-})
+const committed = (nth: number) => ({ kind: 'bookingEnded', where: { outcome: 'committed' }, nth })
+const ABORTED = { kind: 'bookingEnded', where: { outcome: 'conflict' } }
 const END = { kind: 'runEnd' }
+const TREES = { figures: ['trees'], show: { cards: false } }
+const SETS = { figures: ['accesses'], show: { cards: false } }
+const ONE_PAGE = { workload: 'same-page', pagesTouched: 1, rounds: 1 }
+const CLERKS = {
+  figures: ['sequence', 'accesses'],
+  show: { cards: false, machines: ['C*', 'F'], messages: ['READ *', 'WRITE *', 'COMMIT', 'ABORT'] },
+}
 
 export const lesson: Lesson = {
+  runs: [
+    {
+      id: 'unvalidated',
+      title: 'Without validation',
+      overrides: { ...ONE_PAGE, validation: 'off' },
+    },
+    { id: 'apart', title: 'Different pages', overrides: { rounds: 1 } },
+    {
+      id: 'skew',
+      title: 'C2 read what C1 wrote',
+      overrides: { workload: 'write-skew', rounds: 1 },
+    },
+    { id: 'same-page', title: 'The same page', overrides: ONE_PAGE },
+    { id: 'random', title: 'Random pages', overrides: { workload: 'random', rounds: 50 } },
+  ],
   story: [
-    step('problem', 'Transactions without locks', {
-      at: { ms: 0 },
-      text: 'Clerks book seats in one file, with a page for each flight. Under **optimistic concurrency control** F takes no locks: it checks for conflicts at commit. B stores the chain of committed versions.',
-      figure: 'trees',
-      highlight: ['C*', 'B: Chain'],
+    step('problem', 'Two bookings, but one seat sold', {
+      run: 'unvalidated',
+      from: { kind: 'bookingBegun' },
+      at: committed(2),
+      text: 'Each page of a file counts the seats sold on one flight. Two clerks read 0, write 1 and commit: one booking is a **lost update**.\n\n**Optimistic concurrency control** prevents this without locks, by checking at commit.',
+      ...CLERKS,
+      highlight: ['1 sold'],
+      suggestions: [{ label: 'Turn validation on', set: { validation: 'reads-and-writes' } }],
     }),
-    step('copy', 'A private version', {
-      at: { ms: 139 },
-      text: 'The file is a tree of pages. C1’s version copies only the pages that it touches and the path to them, and shares the rest with its base, v0. Flags record each access.',
-      figure: 'trees',
-      highlight: ['C1’s version'],
-    }),
-    step('concurrent', 'A concurrent version', {
+    step('concurrent', 'Each clerk works on a private version', {
+      run: 'apart',
       at: { ms: 179 },
-      text: 'C2 starts from the same base. Neither clerk waits for the other or sees the other’s changes.',
-      figure: 'trees',
-      highlight: ['C2’s version'],
+      text: 'The file is a tree of pages. A version copies only the pages that it touches and the path to them. It shares the rest with its base, v0.\n\nNeither clerk waits for the other or sees the other’s changes.',
+      ...TREES,
+      highlight: ['C*’s version'],
     }),
     step('test-and-set', 'One test-and-set decides the order', {
+      run: 'apart',
+      from: { ms: 179 },
+      at: { kind: 'bookingEnded' },
+      text: 'To commit, F asks B to make the version the successor of v0, unless there already is one.\n\nC1’s version gets SET and becomes v1. C2’s gets TAKEN, so F must **validate** it against v1.',
+      show: { messages: ['COMMIT', 'TEST-AND-SET', 'SET', 'TAKEN'] },
+      highlight: ['SET', 'TAKEN', 'B: Chain'],
+    }),
+    step('validate', 'Validation compares reads with writes', {
+      run: 'apart',
       at: { kind: 'treeOvertaken' },
-      when: CORRECT,
-      text: 'To commit, F asks B to make the version the successor of its base, unless there already is one. The first request gets SET. The second gets TAKEN, so F must validate that version against the first.',
-      highlight: ['TEST-AND-SET', 'SET', 'TAKEN', 'B: Chain'],
+      text: 'C2 is valid if it could have run after C1 with the same result.\n\nThat holds here: no page in C1’s **write set** is in C2’s **read set**.',
+      ...SETS,
+      highlight: ['C1 wrote', 'C2 read'],
     }),
-    step('merge', 'Validate, then merge', {
+    step('merge', 'A valid version is merged', {
+      run: 'apart',
       at: committed(2),
-      when: TOUR,
-      text: 'C1 wrote no page that C2 read, so C2 could have run after it. F merges C1’s changes into C2’s tree, and commits that as v2.',
-      figure: 'trees',
-      highlight: ['merged', 'C2’s version', 'B: Chain'],
+      text: 'F links C1’s changed pages into C2’s tree and commits it. The newest version contains the bookings of both clerks.',
+      ...TREES,
+      highlight: ['merged'],
     }),
-    step('same-page', 'What validation prevents', {
-      at: committed(2),
-      text: 'Two clerks may book the same flight.',
-      figure: 'trees',
+    step('skew', 'The clerks write different pages', {
+      at: { kind: 'treeCommitted' },
+      text: 'Both clerks read pages 0 and 1, and each writes one of them. C1 has committed.',
+      ...SETS,
       ask: 'lost',
     }),
-    step('conflict', 'A conflict aborts', {
-      at: { kind: 'replied', after: { kind: 'treeConflict' } },
-      when: [...TOUR, atLeast('rounds', 2)],
-      text: 'Now both clerks book the same flights. C1 commits first, and has written a page that C2 read. C2’s version fails validation and is discarded.',
-      figure: 'trees',
-      highlight: ['page 0', 'C2’s version'],
-    }),
     step('retry', 'The loser retries', {
-      at: committed(4),
-      when: [...TOUR, atLeast('rounds', 2)],
-      text: 'C2 starts again from the newest version, reads C1’s bookings and adds its own. The result equals that of a serial execution.',
-      figure: 'trees',
-      highlight: ['page 0', 'B: Chain'],
-    }),
-    step('skew', 'Write skew', {
-      at: END,
-      when: [
-        is('workload', 'write-skew'),
-        is('validation', 'writes'),
-        is('clerks', 2),
-        is('slowMs', 0),
-      ],
-      text: 'Each clerk read the page that the other wrote. Their writes do not overlap, so both commit, but no serial order explains their reads.',
-      figure: 'trees',
-      highlight: ['page *'],
+      run: 'same-page',
+      from: { ms: 179 },
+      at: committed(2),
+      text: 'Here both clerks booked the same flight, and C2 was aborted. It starts again from the newest version, reads C1’s booking and writes 2.\n\nThe result equals that of a serial execution.',
+      ...CLERKS,
+      show: { ...CLERKS.show, machines: ['C2', 'F'] },
+      highlight: ['ABORT', '2 sold'],
     }),
     step('odds', 'When optimism pays', {
-      at: END,
+      at: { ms: 179 },
       text: 'Each conflict wastes a transaction’s work, so the method pays only if conflicts are rare.',
-      figure: 'validations',
+      ...SETS,
       ask: 'odds',
     }),
   ],
   predictions: [
     {
       id: 'lost',
-      question:
-        'Validation is off. Two concurrent clerks each read 0 seats sold from page 0, add one and commit. What does the page hold?',
-      overrides: { ...TWO, validation: 'off', workload: 'same-page', pagesTouched: 1, rounds: 1 },
-      premise: [
-        { occurs: { kind: 'bookingRead', entity: 'C*', where: { page: 0, value: 0 }, nth: 2 } },
-        metricIs('commits', '=', 2),
+      question: 'What happens when F validates C2?',
+      run: 'skew',
+      reveal: { to: ABORTED, highlight: ['page 0'] },
+      metric: 'aborts',
+      choices: [
+        answer('C2 commits as well', '=', 0),
+        answer('Both clerks are aborted', '>', 1),
+        answer('Only C2 is aborted', '=', 1),
       ],
-      reveal: { to: END, figure: 'trees', highlight: ['page 0'] },
-      metric: 'lostUpdates',
-      choices: [answer('2 seats sold', '=', 0), answer('1 seat sold', '=', 1)],
       because:
-        'Both versions say 1, and the second replaces the first. Two customers have a ticket, but one booking is a **lost update**.',
+        'C1 wrote page 0, which C2 read, so C2 acted on an outdated value. Comparing only the writes would let both commit, an anomaly called **write skew**.',
     },
     {
       id: 'odds',
       question:
         'Two concurrent clerks each update 2 random pages of 20. How often do they conflict?',
-      ...assuming({
-        ...TWO,
-        validation: 'reads-and-writes',
-        workload: 'random',
-        pagesTouched: 2,
-        rounds: 50,
-      }),
-      reveal: { to: END, figure: 'validations', highlight: ['Conflict'] },
+      run: 'random',
+      reveal: { to: END, figures: ['validations'], highlight: ['Conflict'] },
       metric: 'conflictPercent',
       unit: '%',
       choices: [
         answer('About once in a hundred', '<', 5),
         answerBetween('About once in five', 5, 45),
-        answer('Most of the time', '>', 45),
+        answer('More than half of the time', '>', 45),
       ],
       because:
-        'The second clerk avoids the first one’s pages with probability 18/20 × 17/19, so 19.5% conflict on average; the chart shows one sample of 50. Larger transactions conflict far more often.',
+        'The second clerk avoids the first one’s pages with probability 18/20 × 17/19, so 19.5% conflict on average. The chart shows one sample of 50. Larger transactions conflict far more often.',
     },
   ],
   invariants: ['serializable-versions', 'one-chain'],
@@ -148,6 +138,15 @@ export const lesson: Lesson = {
     outcome('Updates are lost', {
       when: [metricIs('lostUpdates', '>', 0)],
       text: 'Acknowledged bookings missing from the final version: {metric:lostUpdates}.',
+    }),
+    outcome('Write skew', {
+      when: [
+        is('validation', 'writes'),
+        is('workload', 'write-skew'),
+        metricIs('aborts', '=', 0),
+        metricIs('commits', '>', 1),
+      ],
+      text: 'Each clerk read the page that the other wrote. Their writes do not overlap, so both commit, but no serial order explains their reads.',
     }),
     outcome('A clerk does not learn the outcome', {
       when: [{ occurs: { kind: 'bookingEnded', where: { outcome: 'unknown' } } }],
@@ -168,10 +167,20 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'Work first, validate at commit',
+    picture: {
+      run: 'apart',
+      at: committed(2),
+      ...SETS,
+      compare: { run: 'skew', at: ABORTED, place: 'right' },
+    },
+    sources:
+      'The page trees, the test-and-set and the merge follow Mullender and Tanenbaum, “A Distributed File Service Based on Optimistic Concurrency Control” (1985). The booking workload is this model’s own.',
     text: 'Work on a private version, validate at commit, and retry after a conflict. Nobody waits or deadlocks, but frequent conflicts waste work.',
     today:
       'FoundationDB validates reads at commit. Apache Iceberg commits a copied tree with one atomic swap.',
-    omits: 'Garbage collection of old versions, and Amoeba’s locks for updates that span files.',
+    omits:
+      'The model has no garbage collection of old versions, and none of Amoeba’s locks for updates that span files.',
     next: 'swap-the-name',
   },
 }

@@ -3,8 +3,8 @@ export const settings: TestSettings = {
   golden: { layer: 'message' },
   scale: { rounds: 20 },
   otherAnswers: [
-    { prediction: 'lost', parameters: { validation: 'reads-and-writes' }, answer: /^2/ },
-    { prediction: 'odds', parameters: { pagesTouched: 8, rounds: 5 }, answer: /^Most/ },
+    { prediction: 'lost', parameters: { validation: 'writes' }, answer: /commits/ },
+    { prediction: 'odds', parameters: { pagesTouched: 8, rounds: 5 }, answer: /^More/ },
   ],
   outage: [
     {

@@ -27,9 +27,10 @@ export const entry: LibraryEntry = {
     'Lampson and Sturgis',
   ],
   moment: {
-    step: 'cut',
+    step: 'problem',
     says: 'One copy is torn, the other is whole: what was there is not lost.',
   },
+  code: ['storage/model/stable-storage/stable.ts', 'storage/model/stable-storage/careful.ts'],
   thumbnail: [
     drum(86, 58, 46, 56),
     drum(184, 58, 46, 56),

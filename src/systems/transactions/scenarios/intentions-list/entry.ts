@@ -28,6 +28,7 @@ export const entry: LibraryEntry = {
     step: 'flag',
     says: 'No account has changed, yet the transaction is committed.',
   },
+  code: ['transactions/model/intentions/server.ts', 'transactions/model/intentions/recovery.ts'],
   thumbnail: [
     ...page('box', 40, 22, 66, 68),
     line('loss', 'M112 24v30M112 24l24 8-24 8z'),

@@ -1,111 +1,89 @@
 import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
 
-const COMMITS = is('end', 'commit')
-const LIST_FIRST = is('flag', 'after')
-/** One crash while the list is applied, and one during the redo. */
-const TWICE = {
-  cutAfter: 8,
-  cutAgainAfter: 18,
-  end: 'commit',
-  entries: 2,
-  flag: 'after',
-  reply: 'after',
-}
-const REDONE_TWICE = [
-  { occurs: { kind: 'crash', nth: 2, after: { kind: 'flagSet' } } },
-  metricIs('replays', '=', 2),
-]
-const REVEAL = {
-  from: { kind: 'flagSet' },
-  to: { kind: 'transactionClose' },
-  figure: 'history',
-  highlight: ['update A*', 'redo A*', 'F: Accounts'],
-}
+const SECOND_CRASH = { kind: 'crash', nth: 2 }
+const FINISHED = { kind: 'transactionClose' }
+const LISTED = { kind: 'commitAsked' }
+const PAGES = { figures: ['sequence', 'pages'], show: { cards: false } }
+const HISTORY = { figures: ['history'], show: { cards: false } }
+const REVEAL = { to: FINISHED, highlight: ['update A*', 'redo A*'] }
 
 export const lesson: Lesson = {
+  runs: [
+    { id: 'once', title: 'One crash' },
+    { id: 'twice', title: 'Two crashes', overrides: { cutAgainAfter: 18 } },
+    {
+      id: 'relative',
+      title: 'Entries that add',
+      overrides: { cutAfter: 9.5, cutAgainAfter: 18, intentions: 'relative' },
+    },
+  ],
   story: [
     step('begin', 'Updating several pages atomically', {
-      at: { ms: 0 },
-      text: 'The client wants to move $5 from one account to another. Stable storage makes one page write atomic, but each account is a page of its own.\n\nAn **intentions list**, or redo log, extends atomicity to the whole transaction.',
-      highlight: ['F: Accounts'],
-      look: ['F.server'],
+      run: 'once',
+      at: { ms: 1100 },
+      text: 'A client wants to move $5 from account A to account B. Stable storage makes one page write atomic, but each account has its own page.\n\nAn **intentions list**, or redo log, and a flag make the whole transaction atomic.',
+      figures: ['pages'],
+      show: { cards: false },
+      highlight: ['Accounts'],
     }),
     step('intended', 'Write the intentions first', {
-      at: { kind: 'intended', nth: -1 },
-      when: [LIST_FIRST],
-      text: 'For each update, F adds an entry to the list on stable storage. The accounts are not touched.\n\nTo abort, F would only have to ignore the list.',
-      highlight: ['log entry *', 'F: List'],
-      look: ['F.server/T1'],
-    }),
-    step('told-early', 'F replies too early', {
-      at: { kind: 'reported', where: { outcome: 'committed' } },
-      when: [COMMITS, is('reply', 'before')],
-      text: 'F reports the commit before the flag is set. A crash now would discard a transaction that the client believes committed.',
-      highlight: ['F: Flag'],
+      run: 'once',
+      from: { ms: 1100 },
+      at: LISTED,
+      text: 'For each update, F adds the new balance to the list on stable storage. The accounts are not touched.\n\nTo abort, F would only have to ignore the list.',
+      ...PAGES,
+      show: { cards: false, messages: ['A −5', 'B +5', 'log entry *'] },
+      highlight: ['log entry *', 'List'],
     }),
     step('flag', 'The commit point', {
-      at: { kind: 'flagSet' },
-      when: [COMMITS, LIST_FIRST],
+      run: 'once',
+      from: { ms: 1350 },
+      at: { kind: 'change:text', entity: 'A.client/outcome' },
       text: 'On COMMIT, F sets the **commit flag** with one atomic write.\n\nNo account has changed, yet the transaction is committed: after a crash, recovery applies the list if the flag is set, and discards it otherwise.',
-      highlight: ['set flag', 'F: Flag'],
-      look: ['F.server/T1'],
-    }),
-    step('too-early', 'The flag is set too early', {
-      at: { kind: 'flagSet' },
-      when: [COMMITS, is('flag', 'before')],
-      text: 'The flag says committed, but the list is still empty. After a crash, recovery could not know what to apply.',
-      highlight: ['F: Flag', 'F: List'],
+      ...PAGES,
+      show: { cards: false, messages: ['COMMIT', 'set flag'] },
+      highlight: ['set flag', 'Flag'],
     }),
     step('cut', 'F crashes half-way through the list', {
+      run: 'once',
       at: { kind: 'crash', entity: 'F' },
-      when: [COMMITS, LIST_FIRST, is('cutAfter', 8), is('entries', 2)],
       text: 'F has updated account A but not account B, so $5 is missing.\n\nThe list and the flag survive on stable storage.',
-      figure: 'history',
+      ...HISTORY,
       highlight: ['*crash', 'Total'],
-      look: ['F'],
     }),
     step('again', 'Recovery redoes the list', {
-      at: { kind: 'transactionClose', entity: 'F.server#*/T1' },
-      when: [COMMITS],
+      run: 'once',
+      at: FINISHED,
       text: 'F finds the flag set. It cannot tell how far it had got, so it **redoes** the list from the first entry. Only then does it clear the flag.',
-      figure: 'history',
-      highlight: ['redo *', 'F: Accounts'],
-    }),
-    step('discarded', 'An abort changes nothing', {
-      at: { kind: 'transactionClose' },
-      when: [is('end', 'abort')],
-      text: 'The flag was never set and no account was written, so there is nothing to undo.',
-      highlight: ['discard list', 'F: Accounts'],
+      ...HISTORY,
+      highlight: ['redo *'],
     }),
     step('crash-again', 'What if recovery crashes too?', {
-      at: { kind: 'runEnd' },
-      text: 'The flag stays set until the whole list is applied.',
-      figure: 'history',
-      highlight: ['Flag'],
+      at: SECOND_CRASH,
+      text: 'F crashes while it applies the list, and again during the redo.',
+      ...HISTORY,
+      highlight: ['*crash'],
       ask: 'twice',
     }),
     step('end', 'Why store the new value?', {
-      at: { kind: 'runEnd' },
-      text: 'An entry could hold the change instead.',
-      figure: 'history',
-      highlight: ['F: List'],
+      at: { kind: 'crash' },
+      text: 'Here each entry holds the amount to add, and F crashes after updating A.',
+      ...HISTORY,
+      highlight: ['List'],
       ask: 'relative',
     }),
   ],
   predictions: [
     {
       id: 'twice',
-      question:
-        'The list changes A from 10 to 5 and B from 15 to 20. F crashes while applying it, and again during the redo. What are the final balances?',
-      overrides: { ...TWICE, intentions: 'absolute' },
-      premise: REDONE_TWICE,
+      question: 'What are the balances after the next recovery?',
+      run: 'twice',
       reveal: REVEAL,
       metric: 'recoveredState',
       choices: [
-        answer('A = 10, B = 15', '=', 'before'),
-        answer('A = 5, B = 15', '=', 'half'),
         answer('A = 5, B = 20', '=', 'after'),
-        answer('Something else', '=', 'wrong'),
+        answer('A = 10, B = 15', '=', 'before'),
+        answer('A is less than 5', '=', 'wrong'),
       ],
       because:
         'Writing A := 5 three times has the same effect as writing it once. Redo is **idempotent**, so recovery can simply start again.',
@@ -113,9 +91,8 @@ export const lesson: Lesson = {
     {
       id: 'relative',
       question:
-        'The entries say “A: add −5” and “B: add 5”. Twice, F crashes just after updating A. How much money is missing in the end?',
-      overrides: { ...TWICE, intentions: 'relative', cutAfter: 9.5 },
-      premise: REDONE_TWICE,
+        'The first redo also crashes after updating A, and the second finishes. How much money is missing in the end?',
+      run: 'relative',
       reveal: REVEAL,
       metric: 'balanceErrorUnits',
       unit: 'dollars',
@@ -143,6 +120,11 @@ export const lesson: Lesson = {
       text: 'Both copies of a page are bad. An intentions list cannot recover from that.',
       lesson: 'stable-storage',
     }),
+    outcome('F stops: it cannot write', {
+      when: [{ occurs: { kind: 'stablePutClose', where: { outcome: 'lost' } } }],
+      text: 'Neither disk accepts a write. F stops instead of reporting a commit that it cannot record.',
+      lesson: 'stable-storage',
+    }),
     outcome('The transfer completes', {
       when: [metricIs('recoveredState', '=', 'after')],
       text: 'The commit flag reached stable storage, and every entry of the list has been applied.',
@@ -161,9 +143,13 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
+    title: 'One flag commits many writes',
+    picture: { run: 'once', at: FINISHED, ...HISTORY, highlight: ['set flag'] },
+    sources:
+      'The intentions list and the opening balances follow Lampson and Sturgis, “Crash Recovery in a Distributed Data Storage System” (1979).',
     text: 'Write the intentions, set one flag, then apply them. Because redo is idempotent, any number of crashes leaves all of the transaction or none.',
     today: 'The write-ahead logs of PostgreSQL and SQLite, and file system journals.',
-    omits: 'Concurrent transactions, undo logging and checkpoints.',
+    omits: 'The model has no concurrent transactions, undo logging or checkpoints.',
     next: 'two-phase-commit',
   },
 }

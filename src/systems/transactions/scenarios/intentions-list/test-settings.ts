@@ -6,7 +6,7 @@ export const settings: TestSettings = {
     {
       prediction: 'twice',
       parameters: { intentions: 'relative' },
-      answer: /^Something/,
+      answer: /less than 5/,
     },
     { prediction: 'relative', parameters: { intentions: 'absolute' }, answer: /^None/ },
   ],
