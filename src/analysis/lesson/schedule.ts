@@ -11,6 +11,28 @@ interface Bar extends GanttBar {
   to: number
 }
 
+/** A shorter gap, as a share of the chart's width, has no room for a label. */
+const IDLE_SHARE = 1 / 12
+
+/** Labels the long gaps that follow a row's bars, except the gap after a failure. */
+export function withIdleTime(source: FigureSource): FigureSource {
+  return (now) => {
+    const chart = source(now)
+    if (chart.type !== 'gantt') return chart
+    const shortest = (Math.max(chart.to, now.time) - chart.from) * IDLE_SHARE
+    const rows = chart.rows.map(({ label, bars }) => ({
+      label,
+      bars: bars.flatMap((bar, i): GanttBar[] => {
+        const to = bars[i + 1]?.from ?? now.time
+        return to - bar.to > shortest && bar.tone !== 'loss'
+          ? [bar, { from: bar.to, to, label: 'idle', tone: 'plain' }]
+          : [bar]
+      }),
+    }))
+    return { ...chart, rows }
+  }
+}
+
 /** Call `begin` and `end` in trace order. A row has one open bar at a time. */
 export class Schedule {
   private readonly rows: Set<string>

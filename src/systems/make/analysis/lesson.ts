@@ -1,7 +1,7 @@
 /** Parallel make in the Lesson view: the dependency graph, the schedule and its lower bounds. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Tone } from '../../../analysis/lesson/figure.ts'
-import { Schedule } from '../../../analysis/lesson/schedule.ts'
+import { Schedule, withIdleTime } from '../../../analysis/lesson/schedule.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { describeRunServer, hostsOf, type Loads } from '../../execution/analysis/load-table.ts'
@@ -82,15 +82,19 @@ function readsOfJobs(lesson: Lesson): { reading: Set<number>; reads: Set<number>
 /** The build time counts from the first job, so the chart does too. */
 function describeSchedule(lesson: Lesson, schedule: Schedule): void {
   const origin = lesson.records('jobOpen')[0]?.time ?? 0
-  const source = schedule.figure(
-    'Jobs on each worker (dark: critical path; grey: reading files)',
-    300,
+  const source = withIdleTime(
+    schedule.figure('Jobs (dark: critical path; grey: reading files)', 300),
   )
+  const ends = lesson.records('makeEnded')
   lesson.figure('schedule', (now) => {
     const chart = source(now)
-    return chart.type === 'gantt' && now.time > origin
-      ? { ...chart, origin, from: Math.max(origin, chart.from) }
-      : chart
+    if (chart.type !== 'gantt' || now.time <= origin) return chart
+    const markers = now.past(ends, 1).map(({ time }) => ({
+      at: time,
+      label: `built in ${Number(((time - origin) / 1e9).toPrecision(3))} s`,
+      tone: 'strong' as const,
+    }))
+    return { ...chart, origin, from: Math.max(origin, chart.from), markers }
   })
 }
 

@@ -1,7 +1,7 @@
 /** A pipeline in the Lesson view: what each stage is doing, and what its buffer holds. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Tone } from '../../../analysis/lesson/figure.ts'
-import { Schedule } from '../../../analysis/lesson/schedule.ts'
+import { Schedule, withIdleTime } from '../../../analysis/lesson/schedule.ts'
 
 interface Stage {
   readonly name: string
@@ -175,7 +175,10 @@ export function describeLesson(lesson: Lesson): void {
   })
   // A short stream is shown whole.
   const inView = lastRecord <= 10 ? 50 : 18
-  lesson.figure('stages', schedule.figure('The record that each stage is working on', inView))
+  lesson.figure(
+    'stages',
+    withIdleTime(schedule.figure('The record that each stage is working on', inView)),
+  )
   lesson.defaultFigure('stages')
   describeWork(lesson, work)
 }

@@ -50,7 +50,7 @@ export const lesson: Lesson = {
       at: { kind: 'change:value', entity: 'M.master/jobs*', where: { after: 1 } },
       text: 'big.o is the longest job, but it comes last in the makefile. The final link needs it, so no other job is ready.\n\nThree workers stand idle while they wait for this **straggler**.',
       ...SCHEDULE,
-      highlight: ['big.o'],
+      highlight: ['big.o', 'idle'],
     }),
     step('biggest-first', 'Start the critical path first', {
       run: 'as-given',
@@ -93,10 +93,8 @@ export const lesson: Lesson = {
       unit: 's',
       reveal: {
         to: BUILT,
-        figures: ['bounds'],
-        show: { cards: false },
-        highlight: ['Critical path', 'Build time'],
-        compare: { run: 'as-given', at: BUILT, highlight: ['Build time'], place: 'below' },
+        ...SCHEDULE,
+        highlight: ['big.o'],
       },
       metric: 'makespanSeconds',
       choices: [

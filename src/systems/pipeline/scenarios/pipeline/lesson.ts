@@ -110,7 +110,7 @@ export const lesson: Lesson = {
       id: 'restart',
       question: 'C reboots now. What is missing from the output?',
       run: 'restart',
-      reveal: { to: { ms: 1600 }, highlight: ['check: #45', 'print'] },
+      reveal: { to: { ms: 1546 }, highlight: ['check: #45', 'print: #44', 'print: #46'] },
       metric: 'recordsLost',
       choices: [
         answer('Nothing, because format resends', '=', 0),
