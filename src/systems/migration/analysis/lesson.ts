@@ -1,7 +1,7 @@
 /** Migration in the Lesson view: where the program runs, and what is left to copy. */
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
-import type { Tone } from '../../../analysis/lesson/figure.ts'
+import type { GanttBar, Tone } from '../../../analysis/lesson/figure.ts'
 import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { EntityType } from '../../../trace/entities.ts'
@@ -58,7 +58,23 @@ function describeProgram(lesson: Lesson): void {
     if (type === 'guestFrozen' || type === 'guestThawed')
       lesson.mark(record, host, type === 'guestFrozen' ? 'freeze' : 'resume', 'strong')
   }
-  lesson.figure('timeline', schedule.figure('Where the program runs, to scale', 60))
+  describeTimeline(lesson, schedule)
+}
+
+/** A freeze is labelled with its length once the program has resumed. */
+function describeTimeline(lesson: Lesson, schedule: Schedule): void {
+  const source = schedule.figure('Where the program runs, to scale', 60)
+  const thaws = lesson.records('guestThawed')
+  lesson.figure('timeline', (now) => {
+    const chart = source(now)
+    if (chart.type !== 'gantt') return chart
+    const timed = (bar: GanttBar): GanttBar => {
+      const thaw = now.past(thaws).find(({ time }) => time > bar.from && time <= bar.to)
+      if (bar.label !== 'frozen' || !thaw) return bar
+      return { ...bar, label: `frozen ${Number(((thaw.time - bar.from) / 1e6).toPrecision(3))} ms` }
+    }
+    return { ...chart, rows: chart.rows.map((row) => ({ ...row, bars: row.bars.map(timed) })) }
+  })
 }
 
 function describeCopying(lesson: Lesson): void {
@@ -80,6 +96,8 @@ function describeCopying(lesson: Lesson): void {
         { label: inRound.has(source) ? 'PAGES' : 'KERNEL STATE', tone: 'group' },
       )
   }
+  const [first] = lesson.records('migrationBegun')
+  if (first) lesson.row(0, first.host, 'To copy', [`${first.pages} KB`])
   const rounds = lesson.records('roundBegun')
   for (const round of rounds)
     lesson.phase(round, round.round === 0 ? 'Frozen' : `Pre-copy round ${round.round}`)

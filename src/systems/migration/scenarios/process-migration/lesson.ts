@@ -32,7 +32,7 @@ export const lesson: Lesson = {
       at: { kind: 'change:value', entity: 'C.client/heard', nth: 3 },
       text: 'A program on Old counts the ADD requests of its client C. Old’s owner wants the machine back, so the program must **migrate** to New with its 256 KB of memory.\n\nC should notice only a short pause.',
       show: { messages: ['ADD'] },
-      highlight: ['Old: Count', 'New'],
+      highlight: ['Old: To copy', 'New'],
     }),
     step('round', 'Pre-copy: copy while the program runs', {
       run: 'pre-copy',
@@ -67,9 +67,9 @@ export const lesson: Lesson = {
       ask: 'freeze',
     }),
     step('ask-crash', 'What if the destination crashes?', {
-      at: { kind: 'roundEnded' },
-      text: 'Pre-copy has finished round 1, so New has a version of every page.',
-      figures: ['timeline'],
+      at: { ms: 1550 },
+      text: 'Pre-copy has finished round 1, so New has a version of every page. Round 2 is sending the dirty pages again.',
+      figures: ['rounds'],
       highlight: ['New'],
       suggestions: [{ label: 'Crash Old after the move instead', set: { happens: 'old-dies' } }],
       ask: 'crash',
@@ -84,8 +84,8 @@ export const lesson: Lesson = {
       reveal: {
         to: { ms: 2300 },
         ...TIMELINE,
-        highlight: ['frozen'],
-        compare: { run: 'pre-copy', at: { ms: 2300 }, highlight: ['frozen'], place: 'below' },
+        highlight: ['frozen*'],
+        compare: { run: 'pre-copy', at: { ms: 2300 }, highlight: ['frozen*'], place: 'below' },
       },
       metric: 'freezeMs',
       choices: [
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
       id: 'crash',
       question: 'New crashes during round 2. Where does the program run afterwards?',
       run: 'crash',
-      reveal: { to: { ms: 2500 }, highlight: ['Old: running'] },
+      reveal: { to: { ms: 2500 }, figures: ['timeline'], highlight: ['Old: running'] },
       metric: 'runningCopyState',
       choices: [
         answer('On Old, as before', '=', 'Old'),
