@@ -105,6 +105,33 @@ function plotWaiting(lesson: Lesson, all: readonly Sample[]): void {
   })
 }
 
+/** As in the metric, an unfinished job counts with its age, and a rejected job does not count. */
+function describeResponse(lesson: Lesson): void {
+  const records = lesson.records('jobSubmitted', 'jobStarted', 'jobFinished', 'jobRefused')
+  lesson.figure('response', (now) => {
+    const jobs = new Map<number, Record<string, number>>()
+    for (const { type, job, time } of now.past(records))
+      jobs.set(job, { ...jobs.get(job), [type]: time })
+    const accepted = [...jobs.values()].filter((job) => job.jobRefused === undefined)
+    const mean = (from: string, to: string): number =>
+      accepted.reduce((sum, job) => sum + (job[to] ?? now.time) - (job[from] ?? now.time), 0) /
+      (Math.max(1, accepted.length) * 1e9)
+    return {
+      type: 'bars',
+      title: 'Mean time per job',
+      unit: 's',
+      rows: [
+        { label: 'Waiting', parts: [{ value: mean('jobSubmitted', 'jobStarted'), tone: 'loss' }] },
+        { label: 'Running', parts: [{ value: mean('jobStarted', 'jobFinished'), tone: 'muted' }] },
+        {
+          label: 'Response time',
+          parts: [{ value: mean('jobSubmitted', 'jobFinished'), tone: 'strong' }],
+        },
+      ],
+    }
+  })
+}
+
 /** Rejected jobs get a row of marks, once there are any. */
 function describeSchedule(lesson: Lesson, schedule: Schedule): void {
   const source = schedule.figure('Jobs on each processor, labelled by user', 90)
@@ -157,5 +184,6 @@ export function describeLesson(lesson: Lesson): void {
   if (!workers.some((host) => users.includes(host))) describeUsers(lesson)
   describeSchedule(lesson, schedule)
   describeQueues(lesson, workers)
+  describeResponse(lesson)
   lesson.defaultFigure('jobs')
 }

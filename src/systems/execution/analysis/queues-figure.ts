@@ -71,17 +71,22 @@ function sharedQueue(
     type: 'graph',
     title: 'One queue for all processors',
     nodes: [
-      { id: 'users', label: 'all users', at: [middle, 0] },
+      { id: 'users', label: 'all users', at: [0, middle / 3] },
       {
         id: host,
         label: `shared queue on ${host}`,
         note: `${count(waiting.length, 'job')} waiting`,
         tone: 'request',
-        at: [middle, 1],
+        at: [0, middle],
       },
       ...processors.map(
         ({ host: id, running }, i) =>
-          ({ id, note: textOf(running, ownerOf), tone: toneOf(running), at: [i, 3] }) as const,
+          ({
+            id,
+            label: `${id}: ${textOf(running, ownerOf)}`,
+            tone: toneOf(running),
+            at: [1, i],
+          }) as const,
       ),
     ],
     edges: [

@@ -34,7 +34,7 @@ function describeLoads(lesson: Lesson, hosts: readonly string[]): Loads {
   const length = ownersMax + lesson.processes('host-user').length
   lesson.figure('load', (now) => ({
     type: 'slots',
-    title: 'Load: one box for each running program',
+    title: 'Running programs: the host owner’s, and guests',
     rows: [...history].map(([label, entries]) => {
       const { load = 0, guests = 0 } = now.past(entries, 1)[0] ?? {}
       const cell = (i: number): Chip | null => {
@@ -59,7 +59,7 @@ function describeDelays(lesson: Lesson): void {
     }
     const { entity, host, load } = record
     const label = load ? `load ${load}: waits for CPU` : 'idle'
-    const tone = load ? 'pending' : 'strong'
+    const tone = load ? 'pending' : 'plain'
     lesson.span(delivered.get(entity) ?? record, record, host, label, { tone })
   }
 }

@@ -10,6 +10,7 @@ import {
 } from '../../../../document/shorthand.ts'
 
 const BURST = { ms: 55_000 }
+const AFTER_PEAK = { ms: 112_000 }
 const END = { kind: 'runEnd' }
 const NO_CARDS = { cards: false }
 const SHARE = { label: 'Pool the processors', set: { processors: 'pooled' } }
@@ -58,14 +59,24 @@ export const lesson: Lesson = {
       figures: ['load-table'],
       highlight: ['* stale', 'P8'],
     }),
-    step('end', 'Sharing shortens the response time', {
+    step('end', 'Sharing wastes less capacity', {
       run: 'private',
       at: END,
-      text: 'With private processors, a job waits beside an idle processor for {metric:idleWhileQueuedPercent@private} of the time. In the pool, that falls to {metric:idleWhileQueuedPercent@pooled}.\n\nThe mean **response time** falls from {metric:responseSeconds@private} to {metric:responseSeconds@pooled}.',
+      text: 'With private processors, a job waits beside an idle processor for {metric:idleWhileQueuedPercent@private} of the time. In the pool, that falls to {metric:idleWhileQueuedPercent@pooled}.',
       figures: ['waiting'],
       show: NO_CARDS,
       highlight: ['waiting jobs'],
       compare: { run: 'pooled', at: END, highlight: ['waiting jobs'], place: 'below' },
+      suggestions: [SHARE, ONE_QUEUE],
+    }),
+    step('response', 'Sharing shortens the response time', {
+      run: 'private',
+      at: END,
+      text: 'A job’s **response time** is its wait plus its running time. The processors are no faster in the pool, but jobs hardly wait.\n\nCounting each job up to the end of the run, the mean falls from {metric:responseSeconds@private} to {metric:responseSeconds@pooled}.',
+      figures: ['response'],
+      show: NO_CARDS,
+      highlight: ['Waiting'],
+      compare: { run: 'pooled', at: END, highlight: ['Waiting'], place: 'below' },
       suggestions: [SHARE, ONE_QUEUE],
     }),
     step('ask-queue', 'What if there is only one queue?', {
@@ -94,10 +105,9 @@ export const lesson: Lesson = {
       run: 'one-queue',
       unit: '%',
       reveal: {
-        to: END,
-        figures: ['waiting'],
-        highlight: ['waiting jobs'],
-        compare: { run: 'pooled', at: END, highlight: ['waiting jobs'], place: 'below' },
+        to: AFTER_PEAK,
+        highlight: ['shared queue*'],
+        compare: { run: 'pooled', at: AFTER_PEAK, highlight: ['P5'], place: 'right' },
       },
       metric: 'idleWhileQueuedPercent',
       choices: [
