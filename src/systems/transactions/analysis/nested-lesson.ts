@@ -15,6 +15,7 @@ const TONES: Readonly<Record<string, Tone>> = {
   tentative: 'pending',
   aborted: 'loss',
   undone: 'loss',
+  'no reply': 'loss',
 }
 
 /** The server at which each subtransaction books. */
@@ -32,7 +33,28 @@ function serversOf(lesson: Lesson): ReadonlyMap<string, string> {
   return servers
 }
 
-type TreeRecord = LessonRecord<'treeNodeBegun' | 'bookingMade' | 'clientEnded'>
+interface Unanswered {
+  readonly type: 'unanswered'
+  readonly index: number
+  readonly label: string
+}
+type TreeRecord = LessonRecord<'treeNodeBegun' | 'bookingMade' | 'clientEnded'> | Unanswered
+
+/** The bookings that timed out, each labelled with its transaction and its server. */
+function unansweredOf(lesson: Lesson): Unanswered[] {
+  const targets = new Map(lesson.records('sendOpen').map((each) => [each.entity, each.destination]))
+  const paths = new Map(
+    lesson.packets
+      .filter(({ code }) => code === 'book')
+      .map(({ exchange, text }) => [exchange, text.split(' ')[0]]),
+  )
+  return lesson.records('sendClose').flatMap(({ entity, index, result }) => {
+    const target = targets.get(entity) ?? -1
+    if (result !== 'noAnswer' || !paths.has(entity) || target < 0) return []
+    const label = `${paths.get(entity)} ${hostName(lesson.trace, target)}`
+    return [{ type: 'unanswered', index, label } as const]
+  })
+}
 
 function treeOf(records: readonly TreeRecord[], servers: ReadonlyMap<string, string>): Figure {
   const outcomes = new Map(
@@ -65,9 +87,10 @@ function treeOf(records: readonly TreeRecord[], servers: ReadonlyMap<string, str
       if (type === 'treeNodeBegun')
         return [{ id: path, label, parent: parentOf(path), note: stateOf(path) }]
       // A flat transaction has operations instead of children.
-      return path === parentOf(path)
-        ? [{ id: text, label: task, parent: path, note: under(path, 'tentative') }]
-        : []
+      if (path !== parentOf(path)) return []
+      return type === 'unanswered'
+        ? [{ id: text, label: `book at ${task}`, parent: path, note: 'no reply' }]
+        : [{ id: text, label: task, parent: path, note: under(path, 'tentative') }]
     })
   return {
     type: 'graph',
@@ -138,5 +161,6 @@ export function describeLesson(lesson: Lesson): void {
       lesson.mark(record, record.host, `abort ${record.transaction}`, 'loss')
   }
   const servers = serversOf(lesson)
-  lesson.figure('tree', (now) => treeOf(now.past(records, RECORDS_SHOWN), servers))
+  const changes = [...records, ...unansweredOf(lesson)].sort((a, b) => a.index - b.index)
+  lesson.figure('tree', (now) => treeOf(now.past(changes, RECORDS_SHOWN), servers))
 }

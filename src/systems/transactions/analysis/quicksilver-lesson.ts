@@ -1,6 +1,6 @@
 /** QuickSilver in the Lesson view: the resources tagged with each transaction, and the tree of managers. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
-import type { Chip, Figure, Tone } from '../../../analysis/lesson/figure.ts'
+import type { Chip, Edge, Figure, Place, Tone } from '../../../analysis/lesson/figure.ts'
 import { capital, hostName } from '../../../analysis/names.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { describeBranches, describeLogs, describeMessages } from './lesson.ts'
@@ -28,35 +28,70 @@ function describeResources(lesson: Lesson): void {
   }
 }
 
+interface TreeNode {
+  readonly id: string
+  readonly label: string
+  readonly note: string
+  readonly tone: Tone
+}
+
+/** The leaves stand side by side, and each manager is centred above its children. */
+function placesOf(ids: readonly string[], edges: readonly Edge[]): Map<string, Place> {
+  const places = new Map<string, Place>()
+  let leaves = 0
+  const place = (id: string, depth: number): number => {
+    places.set(id, [0, depth])
+    const xs = edges
+      .filter(({ from, to }) => from === id && !places.has(to))
+      .map(({ to }) => place(to, depth + 1))
+    const x = xs.length > 0 ? (Math.min(...xs) + Math.max(...xs)) / 2 : leaves++
+    places.set(id, [x, depth])
+    return x
+  }
+  const roots = ids.filter((id) => edges.every(({ to }) => to !== id))
+  for (const id of [...roots, ...ids]) if (!places.has(id)) place(id, 0)
+  return places
+}
+
 function treeOf(
   { trace }: Lesson,
   all: readonly LessonRecord<'superiorIs' | 'serverJoined'>[],
+  changes: readonly LessonRecord<'crash' | 'reboot' | 'resourceHeld' | 'resourceReleased'>[],
 ): Figure {
   const records = all.filter(({ name }) => name === all.at(-1)?.name)
-  const nodes = new Map<string, { id: string; label: string; note: string; tone: Tone }>()
-  const edges = new Map<string, { from: string; to: string }>()
+  const nodes = new Map<string, TreeNode>()
+  const edges = new Map<string, Edge>()
+  const isDown = (id: string): boolean =>
+    changes.filter(({ host }) => host === id).at(-1)?.type === 'crash'
   for (const record of records) {
     const { type, host } = record
     const process = type === 'superiorIs' ? record.superior : record.server
     if (process < 0) continue
     const from = type === 'superiorIs' ? hostName(trace, process) : host
     const to = type === 'superiorIs' ? host : trace.nameOf(process)
-    for (const id of [from, host])
-      nodes.set(id, { id, label: `Manager ${id}`, note: '', tone: 'strong' })
-    if (type === 'serverJoined')
+    for (const id of [from, host]) {
+      const [note, tone] = isDown(id) ? (['crashed', 'loss'] as const) : (['', 'strong'] as const)
+      nodes.set(id, { id, label: `Manager ${id}`, note, tone })
+    }
+    if (type === 'serverJoined') {
+      const isReleased =
+        changes.filter(({ entity }) => entity === process).at(-1)?.type === 'resourceReleased'
+      const [protocol = ''] = PROTOCOL_LABELS[record.participation].split(' ')
+      const tone = protocol === 'two-phase' ? 'request' : 'plain'
       nodes.set(to, {
         id: to,
         label: trace.localName(process),
-        note: PROTOCOL_LABELS[record.participation],
-        tone: 'plain',
+        note: isReleased ? 'released' : protocol,
+        tone: isReleased ? 'reply' : tone,
       })
+    }
     if (from !== to) edges.set(to, { from, to })
   }
+  const places = placesOf([...nodes.keys()], [...edges.values()])
   return {
     type: 'graph',
     title: 'Transaction managers and their servers',
-    layout: 'right',
-    nodes: [...nodes.values()],
+    nodes: [...nodes.values()].map((node) => ({ ...node, at: places.get(node.id) ?? [0, 0] })),
     edges: [...edges.values()],
   }
 }
@@ -85,5 +120,8 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('ownerLost'))
     lesson.mark(record, record.host, 'abort', 'loss')
   const records = lesson.records('superiorIs', 'serverJoined')
-  lesson.figure('managers', (now) => treeOf(lesson, now.past(records, RECORDS_SHOWN)))
+  const changes = lesson.records('crash', 'reboot', 'resourceHeld', 'resourceReleased')
+  lesson.figure('managers', (now) =>
+    treeOf(lesson, now.past(records, RECORDS_SHOWN), now.past(changes)),
+  )
 }

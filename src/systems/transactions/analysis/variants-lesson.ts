@@ -1,6 +1,7 @@
 /** Commit variants in the Lesson view: the protocol, and a ledger of what it has cost each site. */
 
 import type { Lesson, MessageStyle } from '../../../analysis/lesson/description.ts'
+import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { describeBranches, describeLogs, describeMessages } from './lesson.ts'
 import { describeStates, THREE_PHASE, TWO_PHASE } from './states-figure.ts'
@@ -44,6 +45,51 @@ function describeLedger(lesson: Lesson, hosts: readonly string[]): void {
   }))
 }
 
+const LOG_ROWS = ['log PREPARED', 'log COMMIT']
+
+/** One participant to scale: how long it holds its lock, and when its records reach the disk. */
+function describeLockTime(lesson: Lesson, host: string): void {
+  const schedule = new Schedule(['Lock', ...LOG_ROWS])
+  const records = lesson
+    .records('change:lockHolder', 'logForced', 'logAppended', 'logWritten', 'crash')
+    .filter((record) => record.host === host)
+  for (const record of records) {
+    const { type } = record
+    if (type === 'change:lockHolder' && record.after >= 0)
+      schedule.begin(record, 'Lock', 'held', 'timer')
+    else if (type === 'logForced' || type === 'logAppended') {
+      const row = `log ${record.contents.split(' ')[1]?.toUpperCase()}`
+      const [label, tone] =
+        type === 'logForced' ? (['forced', 'strong'] as const) : (['unforced', 'pending'] as const)
+      if (LOG_ROWS.includes(row)) schedule.begin(record, row, label, tone)
+    }
+    if (type === 'crash' || type === 'logWritten')
+      for (const row of LOG_ROWS) schedule.end(record, row)
+    if (type === 'crash' || (type === 'change:lockHolder' && record.after < 0))
+      schedule.end(record, 'Lock')
+  }
+  const source = schedule.figure(`${host}’s lock and log writes (dark: forced)`, 12)
+  const origin = records.find(({ type }) => type === 'change:lockHolder')?.time ?? 0
+  const acks = lesson.packets
+    .filter(
+      ({ type, request, isReply, from }) =>
+        (type === 'DECISION-ACK' || (isReply && request === 'commit')) &&
+        hostName(lesson.trace, from) === host,
+    )
+    .map(({ sent }) => ({
+      index: sent,
+      at: lesson.trace.time(sent),
+      label: 'ACK sent',
+      tone: 'reply' as const,
+    }))
+  lesson.figure('lock-time', (now) => {
+    const chart = source(now)
+    return chart.type === 'gantt' && now.time > origin
+      ? { ...chart, origin, from: Math.max(origin, chart.from), markers: now.past(acks, 1) }
+      : chart
+  })
+}
+
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables')
   const hosts = new Set<string>()
@@ -63,6 +109,7 @@ export function describeLesson(lesson: Lesson): void {
   describeLogs(lesson, lesson.records('commitBegun').length > 1)
   describeBranches(lesson)
   describeLedger(lesson, [...hosts])
+  describeLockTime(lesson, [...hosts][1] ?? '')
   const isThreePhase = Object.values(lesson.setup.programs ?? {}).some(
     ({ args }) => args.variant === 'three-phase',
   )

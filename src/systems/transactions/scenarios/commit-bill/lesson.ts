@@ -75,9 +75,10 @@ export const lesson: Lesson = {
       run: 'delayed',
       at: FORGOTTEN,
       ...PROTOCOL,
-      compare: BASELINE,
-      text: 'A participant releases its locks without forcing COMMIT, and delays its ACK until the record is on disk. If it crashes first, C still knows the decision.\n\nLocks are held for {metric:lockHoldMs@delayed} instead of {metric:lockHoldMs@presumed-abort}.',
-      highlight: ['unforced COMMIT'],
+      figures: ['lock-time'],
+      compare: { ...BASELINE, highlight: ['held'] },
+      text: 'A participant releases its locks without forcing COMMIT, and delays its ACK until the record is on disk. If it crashes first, C still knows the decision.\n\nOn average, locks are held for {metric:lockHoldMs@delayed} instead of {metric:lockHoldMs@presumed-abort}.',
+      highlight: ['held'],
     }),
     step('precommit', 'Three-phase commit adds a round', {
       run: 'three-phase',

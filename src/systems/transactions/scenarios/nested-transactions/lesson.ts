@@ -23,7 +23,7 @@ export const lesson: Lesson = {
       run: 'flat',
       at: FORGOTTEN,
       ...TREE,
-      text: 'W books a flight, a hotel and a car: all or none. Hotel B does not reply.\n\nA **flat** transaction cannot undo just that step. W must abort the whole trip, give up its seat, and book the flight again in a second transaction.',
+      text: 'W books a flight, a hotel and a car: all or none. Hotel B does not reply.\n\nA **flat** transaction cannot undo just that step. W must abort the whole trip, give up its seat, and book the flight again in a second transaction, T725.',
       highlight: ['flight'],
       suggestions: [],
       look: ['W'],
@@ -38,9 +38,10 @@ export const lesson: Lesson = {
     step('inherit', 'The parent inherits the lock', {
       run: 'nested',
       from: { ms: 0 },
-      at: { kind: 'lockInherited', entity: 'A.server' },
-      show: { lanes: ['W', 'A'] },
-      text: 'The child commits, but only **provisionally**. A logs nothing and passes the lock from T50.1 to its parent, T50.\n\nIts siblings may now see the seat; other transactions may not.',
+      at: { kind: 'clientEnded', where: { outcome: 'committed' } },
+      figures: ['sequence', 'tree'],
+      show: { machines: ['W', 'A'] },
+      text: 'The child commits, but only **provisionally**. A logs nothing and passes the lock from T50.1 to its parent, T50.\n\nIts siblings, such as T50.2, may now see the seat; other transactions may not.',
       highlight: ['SUBCOMMIT', 'A: Lock'],
     }),
     step('child-aborts', 'Only the failed child aborts', {

@@ -25,13 +25,14 @@ export const lesson: Lesson = {
       from: START,
       at: { ms: 150 },
       text: 'QuickSilver runs every program in a transaction, here T40. A server tags what it hands out with that id, and passes the id on when it calls another server.\n\nIt also registers with its node’s **transaction manager**.',
-      highlight: ['* T40'],
+      show: { lanes: ['W', 'B', 'R1'], messages: ['UPDATE *'] },
+      highlight: ['UPDATE T40', 'B: Update', 'R1: Update'],
     }),
     step('tree', 'The managers form a tree', {
       run: 'crash',
       at: { ms: 200 },
       ...TREE,
-      text: 'A manager knows only its own servers and its neighbours in the tree.\n\nA server with recoverable state votes in **two-phase commit**. One with volatile state is only notified of the end, early or late: **one-phase commit**.',
+      text: 'A manager knows only its own servers and its neighbours in the tree.\n\nA server with recoverable state votes in **two-phase commit**. One with volatile state is only notified of the end: **one-phase commit**.',
       highlight: ['Manager *'],
     }),
     step('links', 'What does a normal commit cost?', {
@@ -77,7 +78,7 @@ export const lesson: Lesson = {
         to: { kind: 'clientEnded' },
         figures: ['sequence'],
         show: { cards: false, messages: ['PREPARE', 'END', 'log *', 'free window', 'free lock'] },
-        highlight: ['W: END', 'A: ACK'],
+        highlight: ['W: END', 'A: ACK', 'A'],
       },
       metric: 'fewestLinkMessages',
       choices: [
@@ -119,7 +120,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Transactions as the unit of clean-up',
-    picture: 'sweep',
+    picture: { run: 'crash', at: RELEASED, ...TREE },
     text: 'If every request carries a transaction id, one mechanism cleans up after any client. Servers with only volatile state take part without voting or logging.',
     today:
       'ZooKeeper sessions, etcd leases and Kubernetes owner references tie resources to an owner’s lifetime.',
