@@ -1,9 +1,9 @@
 /** The token list as a ring: where the token is, and which numbered messages each site holds. */
-import type { Lesson } from '../../../analysis/lesson/description.ts'
+import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Graph, Place } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 
-/** The sequence numbers that a site's box has room for. */
+/** The messages that a site's box has room for. */
 const SHOWN = 3
 /** A square leaves four sites more room in a narrow panel than a diamond does. */
 const CORNERS: readonly Place[] = [
@@ -22,16 +22,16 @@ export function addTokenRing(lesson: Lesson): void {
   const installs = lesson.records('installed')
   const held = lesson.records('held', 'historyCut')
   const histories = sites.map((site) => {
-    let numbers: number[] = []
+    let kept: LessonRecord<'held'>[] = []
     return held
       .filter(({ host }) => host === site)
       .map((record) => {
-        numbers =
+        kept =
           record.type === 'held'
-            ? [...numbers, record.sequence]
-            : numbers.filter((each) => each <= record.timestamp)
-        numbers = numbers.sort((a, b) => a - b).slice(-SHOWN - 1)
-        const texts = numbers.map((each) => `#${each}`)
+            ? [...kept, record]
+            : kept.filter(({ sequence }) => sequence <= record.timestamp)
+        kept = kept.sort((a, b) => a.sequence - b.sequence).slice(-SHOWN - 1)
+        const texts = kept.map(({ message }) => message)
         const note = (texts.length > SHOWN ? ['…', ...texts.slice(1 - SHOWN)] : texts).join(' ')
         return { index: record.index, note }
       })
