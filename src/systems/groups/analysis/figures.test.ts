@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { chipText } from '../../../analysis/lesson/figure.ts'
 import { namedInputs } from '../../../document/pictures.ts'
 import { finalFigure } from '../../../testing/lesson-labels.ts'
 import { trial } from '../../../testing/trial.ts'
@@ -19,6 +20,25 @@ test.each([
 ])('the orphans of the run %s', (id, orphans) => {
   const { members } = finalFigure(named(jobAsAGroup, id), describeJob, 'job')
   expect(members.filter(({ text }) => text === 'orphan').map(({ label }) => label)).toEqual(orphans)
+})
+
+test('the operator’s list shows which processes needed a unicast', () => {
+  const { rows } = finalFigure(named(jobAsAGroup, 'all-acks'), describeJob, 'job-list')
+  expect(rows.map(({ label, cells }) => [label, ...cells.map(chipText)])).toEqual([
+    ['W1 master', 'missing', 'ACK'],
+    ['W1 worker', 'missing', 'ACK'],
+    ['W2 worker', 'ACK', ''],
+    ['W3 worker', 'ACK', ''],
+  ])
+})
+
+test('a group that is created during a partition is drawn apart from the first', () => {
+  const { sets } = finalFigure(
+    named(nobodyHoldsTheList, 'partitioned'),
+    describeMembership,
+    'tables',
+  )
+  expect(sets.at(-1)).toMatchObject({ label: 'another group 256', members: ['D.founder2'] })
 })
 
 test('the founder’s list keeps the crashed members, and no table does', () => {

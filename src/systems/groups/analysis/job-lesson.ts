@@ -1,6 +1,6 @@
 /** Job control in the Lesson view: a master, its workers, and operations on the whole group. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Tone } from '../../../analysis/lesson/figure.ts'
+import type { Chip, Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 
@@ -22,6 +22,12 @@ interface Member {
   readonly host: string
   readonly role: string
   readonly changes: readonly Change[]
+}
+interface Acknowledgement {
+  readonly index: number
+  readonly host: string
+  readonly from: string
+  readonly exchange: EntityId
 }
 
 function nameMessages(lesson: Lesson): void {
@@ -80,25 +86,32 @@ function describeMember(lesson: Lesson, { host, role, changes }: Member): void {
   }
 }
 
-/** The kernels that have acknowledged the current operation, by multicast or by unicast. */
-function describeAcknowledgements(lesson: Lesson): void {
+/** The ACKs that reach the operator, each with the operation that it answers. */
+function acknowledgements(lesson: Lesson): Acknowledgement[] {
   const { trace } = lesson
-  const asked = lesson.records('controlAsked')
-  const exchanges = new Set(asked.map(({ entity }) => entity))
-  const starts = asked
-    .filter(({ target }) => lesson.setup.groups.some(({ entity }) => entity === target))
-    .map(({ index, host }) => ({ index, host, from: '' }))
-  const replies = lesson.packets
+  const exchanges = new Set(lesson.records('controlAsked').map(({ entity }) => entity))
+  return lesson.packets
     .filter(({ type, exchange }) => type === 'REPLY' && exchanges.has(exchange))
-    .flatMap(({ from, arrivals }) =>
+    .flatMap(({ from, exchange, arrivals }) =>
       arrivals
         .filter(({ lost }) => !lost)
         .map(({ at, to }) => ({
           index: at,
           host: hostName(trace, to),
           from: hostName(trace, from),
+          exchange,
         })),
     )
+    .sort((a, b) => a.index - b.index)
+}
+
+/** The kernels that have acknowledged the current operation, by multicast or by unicast. */
+function describeAcknowledgements(lesson: Lesson): void {
+  const asked = lesson.records('controlAsked')
+  const starts = asked
+    .filter(({ target }) => lesson.setup.groups.some(({ entity }) => entity === target))
+    .map(({ index, host }) => ({ index, host, from: '' }))
+  const replies = acknowledgements(lesson)
   const hosts = new Set<string>()
   for (const { index, host, from } of [...starts, ...replies].sort((a, b) => a.index - b.index)) {
     if (from) hosts.add(from)
@@ -122,6 +135,37 @@ function describeList(lesson: Lesson, members: readonly Member[]): void {
     if (timeout && missing.length > 0)
       lesson.mark(timeout, host, `${missing.length} of ${members.length} missing`, 'loss')
   }
+}
+
+/** The operator's list, checked against the ACKs of its latest operation. */
+function addChecklist(lesson: Lesson, members: readonly Member[]): void {
+  const asked = lesson.records('controlAsked')
+  const replies = acknowledgements(lesson)
+  lesson.figure('job-list', ({ past }) => {
+    const multicast = past(asked).findLast(({ target }) =>
+      lesson.setup.groups.some(({ entity }) => entity === target),
+    )
+    const repeats = past(asked).filter(({ index }) => index > (multicast?.index ?? 0))
+    const cell = (call: typeof multicast, host: string): Chip => {
+      if (!call) return ''
+      if (past(replies).some(({ exchange, from }) => exchange === call.entity && from === host))
+        return { text: 'ACK', tone: 'reply' }
+      return repeats.some(({ index }) => index > call.index)
+        ? { text: 'missing', tone: 'loss' }
+        : { text: 'waiting', tone: 'pending' }
+    }
+    return {
+      type: 'table',
+      title: 'The operator’s list',
+      columns: ['Multicast', 'Unicast'],
+      rows: members.map(({ process, host, role }) => ({
+        label: `${host} ${role}`,
+        cells: [multicast, repeats.findLast(({ target }) => target === process)].map((call) =>
+          cell(call, host),
+        ),
+      })),
+    }
+  })
 }
 
 function addFigures(lesson: Lesson, members: readonly Member[]): void {
@@ -193,4 +237,5 @@ export function describeLesson(lesson: Lesson): void {
   describeList(lesson, members)
   nameMessages(lesson)
   addFigures(lesson, members)
+  addChecklist(lesson, members)
 }

@@ -100,17 +100,26 @@ function listChanges(lesson: Lesson): { index: number; host: string; list: Entit
 
 function addFigures(lesson: Lesson): void {
   const { trace } = lesson
-  // The figures follow the group that was created first.
+  // The figures follow the identifier that was created first.
   const changes = lesson
     .records('joined', 'left')
-    .filter(({ entity }, _, all) => entity === all[0]?.entity)
+    .filter(({ name }, _, all) => name === all[0]?.name)
+  const rivals = new Set(
+    lesson
+      .records('groupCreated')
+      .slice(1)
+      .map(({ creator }) => creator),
+  )
   const lists = listChanges(lesson)
   const membersOf = (past: Readonly<typeof changes>) =>
     [...new Map(past.map((record) => [record.member, record])).values()]
       .map((record) => ({
         label: trace.nameOf(record.member),
         host: hostName(trace, record.member),
-        group: record.name.replace(/^group(?=\d)/, 'group '),
+        group: record.name.replace(
+          /^group(?=\d)/,
+          rivals.has(record.member) ? 'another group ' : 'group ',
+        ),
         state: record.type === 'joined' ? 'member' : record.reason === 'crash' ? 'crashed' : 'left',
       }))
       .sort((a, b) => Number(a.host > b.host) - Number(a.host < b.host))
@@ -131,7 +140,7 @@ function addFigures(lesson: Lesson): void {
     members.map(({ label, state }) => ({
       label,
       text: state,
-      tone: state === 'member' ? 'plain' : 'loss',
+      tone: state === 'member' ? 'group' : 'loss',
     }))
   lesson.figure('tables', ({ past }) => {
     const members = membersOf(past(changes))

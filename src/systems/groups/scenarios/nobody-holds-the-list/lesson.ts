@@ -7,7 +7,8 @@ const FIRST_GROUP = ['A', 'B', 'C']
 
 export const lesson: Lesson = {
   runs: [
-    { id: 'usual', title: 'The members join' },
+    { id: 'usual', title: 'The members have joined' },
+    { id: 'later', title: 'Host B has crashed, and no other table has changed' },
     {
       id: 'partitioned',
       title: 'D is partitioned from the others',
@@ -61,8 +62,8 @@ export const lesson: Lesson = {
     }),
     step('end', 'What if the network is partitioned?', {
       from: { ms: 940 },
-      at: { ms: 1050 },
-      text: 'In this run A’s group is 256, and D happens to pick 256 for a new group during a partition.',
+      at: { ms: 1150 },
+      text: 'In this run A’s group is 256. During a partition, D happens to pick 256 for a new group, and probes for it.',
       show: { lanes: ['A', 'D'], messages: [...PROBING, 'A: in group *'] },
       highlight: ['partition', 'A: group *'],
       ask: 'partition',
@@ -98,7 +99,8 @@ export const lesson: Lesson = {
         'D cannot tell a partition from an unused identifier: both are silence. It creates a second group 256, and nothing checks again later. A large identifier space makes this unlikely, but not impossible.',
       reveal: {
         to: { kind: 'joined', where: { member: 'D.*' } },
-        highlight: ['A: group *', 'D: group *', 'creates *'],
+        figures: ['tables'],
+        highlight: ['A: group *', 'D: group *', 'another group *'],
       },
     },
   ],
@@ -149,7 +151,13 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Nobody holds the list',
     text: 'If each kernel knows only its local members, a join changes one table and a crash needs no recovery. In return, no host can say who is in the group.',
-    picture: { run: 'usual', at: JOINED, figures: ['tables'], show: { machines: FIRST_GROUP } },
+    picture: {
+      run: 'usual',
+      at: JOINED,
+      figures: ['tables'],
+      show: { cards: false },
+      compare: { run: 'later', at: END, place: 'below' },
+    },
     today: 'In IP multicast, hosts join locally and senders do not know the receivers.',
     sources:
       'The tables and the probing follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The number of probes and their timeout are our own.',
