@@ -2,12 +2,16 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
 
+/** Several workstations are tiles without rows. A shell that names hosts keeps no hints. */
+export function showsHints(lesson: Lesson): boolean {
+  const shells = Object.values(lesson.setup.programs ?? {}).filter(({ args }) => 'hints' in args)
+  const { hints, naming } = shells[0]?.args ?? {}
+  return shells.length === 1 && naming === 'distributed' && hints !== 'off' && Boolean(hints)
+}
+
 export function describeHints(lesson: Lesson): void {
   const { trace, packets } = lesson
-  const shells = Object.values(lesson.setup.programs ?? {}).filter(({ args }) => 'hints' in args)
-  // Several workstations are tiles without rows. A shell that names hosts keeps no hints.
-  const { hints: setting, naming } = shells[0]?.args ?? {}
-  if (shells.length !== 1 || naming !== 'distributed' || setting === 'off' || !setting) return
+  if (!showsHints(lesson)) return
   const answers = lesson.records('serversSought').flatMap(({ index, entity, host }) => {
     const query = packets.find(({ sent, from }) => sent > index && from === entity)
     return packets

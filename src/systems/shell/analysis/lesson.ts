@@ -5,7 +5,7 @@ import type { Chip, FigureSource } from '../../../analysis/lesson/figure.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import { type Activity, activityFigure } from './activity.ts'
 import { commandTable } from './command-table.ts'
-import { describeHints } from './hints.ts'
+import { describeHints, showsHints } from './hints.ts'
 import { messageNamer } from './message-names.ts'
 import { describeTracks } from './tracks.ts'
 import { commandOf, commandTopic, packetTopics, shortLabel } from './work.ts'
@@ -109,7 +109,9 @@ function describePrograms(lesson: Lesson): Activity[] {
 }
 
 function describeServers(lesson: Lesson): void {
-  const isScarce = lesson.records('replicaAssigned').some(({ replica }) => replica === 0)
+  // Where the files are matters if a server has none, or if a single shell shows its hints.
+  const showsFiles =
+    lesson.records('replicaAssigned').some(({ replica }) => replica === 0) || showsHints(lesson)
   for (const record of lesson.records('replicaAssigned'))
     lesson.status(
       record,
@@ -118,7 +120,7 @@ function describeServers(lesson: Lesson): void {
         ? `now ${record.machine}`
         : record.replica === 0
           ? 'no files'
-          : isScarce
+          : showsFiles
             ? 'has files'
             : '',
       record.replica > 0 ? 'plain' : 'muted',
@@ -185,10 +187,7 @@ function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource
       }))
     return {
       type: 'table',
-      title:
-        written.size > 0
-          ? 'Versions of the changed files on each server'
-          : 'Versions on each file server',
+      title: written.size > 0 ? 'Versions of changed files' : 'Versions on each file server',
       columns: servers,
       rows,
     }

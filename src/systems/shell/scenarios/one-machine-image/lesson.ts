@@ -23,8 +23,8 @@ export const lesson: Lesson = {
     }),
     step('moved', 'The files move to F2', {
       at: { ms: 4900 },
-      text: 'An administrator moves the files from F1 to F2.',
-      figures: ['topology'],
+      text: 'An administrator moves the files from F1 to F2. The table shows how the commands went before the move.',
+      figures: ['commands'],
       show: USED,
       highlight: ['F1', 'F2'],
       ask: 'move',

@@ -35,6 +35,7 @@ export const lesson: Lesson = {
       figures: ['sequence'],
       show: {
         cards: false,
+        lanes: ['Transaction*', 'W1', 'F*'],
         messages: ['WRITE *', 'PREPARE', 'COMMIT', 'T*', 'commit *', 'in doubt'],
       },
       highlight: ['YES'],
@@ -44,8 +45,8 @@ export const lesson: Lesson = {
       from: { kind: 'quorumReadBegun', entity: 'W2.*' },
       at: READ,
       text: 'F1 was cut off during the second write. W2 reads from a **majority** and takes the higher version. Writes need a majority too, so one reply is always current.',
-      figures: ['sequence'],
-      show: { cards: false, topic: 'command 3' },
+      figures: ['sequence', 'replicas'],
+      show: { cards: false, lanes: ['W2', 'F*'], topic: 'command 3' },
       highlight: ['v1', 'v2'],
     }),
     step('group', 'A job is a process group', {
@@ -54,7 +55,7 @@ export const lesson: Lesson = {
       at: { kind: 'commandEnded', where: { command: 3 } },
       text: 'The three programs of this pipeline run on three processors, as one **process group**. One multicast to the group kills them all.',
       figures: ['sequence'],
-      show: { cards: false },
+      show: { cards: false, lanes: ['Group*', 'W1', 'P1', 'P2', 'P4'] },
       highlight: ['KILL'],
     }),
     step('make', 'make spreads over the pool', {
