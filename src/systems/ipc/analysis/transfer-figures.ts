@@ -25,11 +25,17 @@ export function addMemoryFigure(lesson: Lesson): void {
       if (filled.has(i)) return { text: number, tone: 'request' }
       return i < highest ? { text: '?', tone: 'loss' } : ''
     })
+    const next = cells.findIndex((_, i) => !filled.has(i))
     return {
       type: 'slots',
       title: `${grant.host}’s memory: ${filled.size} of ${length} KB`,
-      wrap: length <= 8 ? 2 : Math.ceil(Math.sqrt(length * 0.55)),
-      rows: [{ cells }],
+      wrap: length <= 8 ? length : Math.ceil(Math.sqrt(length * 0.55)),
+      rows: [
+        {
+          cells,
+          pointers: length <= 8 && next >= 0 ? [{ at: next, label: `expects #${next + 1}` }] : [],
+        },
+      ],
     }
   })
 }
@@ -114,7 +120,7 @@ export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, Me
     const shown = now.past(bars, MOST_BARS)
     return {
       type: 'gantt',
-      title: `Data packets (numbered) and ACKs, after ${brief(Math.max(0, now.time - origin) / 1e6)} ms`,
+      title: `Data packets (numbered) and ACKs (narrow), after ${brief(Math.max(0, now.time - origin) / 1e6)} ms`,
       origin,
       from: shown.length < MOST_BARS ? Math.min(origin, now.time) : (shown[0]?.from ?? 0),
       to: now.until,

@@ -11,14 +11,16 @@ import {
 } from './transfer-figures.ts'
 
 const CLIENTS = ['page-client', 'program-loader']
+const KEPT = ['kept', 'reply'] as const
+const DISCARDED = ['discarded', 'loss'] as const
 
 interface Transfer {
   readonly start: number
   readonly received: Set<number>
   firstMissing: number
   highestArrived: number
-  /** The first packet since the last acknowledgement that arrived after a gap and was not kept. */
-  firstDiscarded?: LessonRecord<'packetIn'> | undefined
+  /** The first packet since the last acknowledgement that arrived after a gap. */
+  firstAfterGap?: LessonRecord<'packetIn'> | undefined
 }
 
 function describeSegments(lesson: Lesson): void {
@@ -62,16 +64,19 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
     } else if (type === 'packetIn') {
       const number = numbers.get(entity) ?? 0
       transfer.highestArrived = Math.max(transfer.highestArrived, number)
-      if (number > transfer.firstMissing && !kept.has(entity)) transfer.firstDiscarded ??= record
+      if (number > transfer.firstMissing) transfer.firstAfterGap ??= record
     } else if (type === 'placed') {
       transfer.received.add(numbers.get(entity) ?? 0)
       while (transfer.received.has(transfer.firstMissing)) transfer.firstMissing++
       if (loaders.has(trace.parentOf(exchange)))
         lesson.row(record, exchange, 'Packets received', [String(transfer.received.size)])
     } else if (type === 'packetOut' && record.packetType === 'MOVE-ACK') {
-      const first = transfer.firstDiscarded
-      if (first) lesson.span(first, record, first.receiver, 'discarded', { tone: 'loss' })
-      transfer.firstDiscarded = undefined
+      const first = transfer.firstAfterGap
+      if (first) {
+        const [label, tone] = kept.has(first.entity) ? KEPT : DISCARDED
+        lesson.span(first, record, first.receiver, label, { tone })
+      }
+      transfer.firstAfterGap = undefined
       const hasGap = transfer.highestArrived >= transfer.firstMissing
       styles.set(entity, {
         label: hasGap ? `ACK, #${transfer.firstMissing} missing` : 'ACK',

@@ -15,7 +15,10 @@ const MOVED = { kind: 'moveClose' }
 const EIGHT_PACKETS = { transferKB: 8, network: 'eth10' }
 const SLOW_RECEIVER = [{ time: 0, action: 'slow', target: 'W', amount: 40 }]
 const TO_SCALE = { cards: false, axis: 'time' } as const
-const WITH_MEMORY = { figures: ['sequence', 'memory'], show: { network: false } }
+const DATA_AND_ACKS = ['DATA*', 'ACK*']
+const THIRD_PLACED = { kind: 'placed', nth: 3 }
+const GAP_REPORTED = { kind: 'packetIn', entity: 'W.loader/send1/MOVE-ACK.1' }
+const MEMORY_BELOW = { figures: ['memory'], place: 'below' as const }
 
 export const lesson: Lesson = {
   runs: [
@@ -54,15 +57,16 @@ export const lesson: Lesson = {
     step('ask', 'More data than a packet holds', {
       run: 'stop-and-wait',
       from: CALLED,
-      at: { kind: 'placed', nth: 3 },
+      at: THIRD_PLACED,
       text: 'Workstation W loads an 8 KB program from server F, but a packet carries only 1 KB.\n\nThe simplest **bulk transfer** protocol is **stop-and-wait**: F sends one packet, and waits for its acknowledgement (ACK) before it sends the next.',
-      ...WITH_MEMORY,
+      show: { cards: false },
+      compare: { at: THIRD_PLACED, ...MEMORY_BELOW },
       highlight: ['ACK'],
     }),
     step('stages', 'Stop-and-wait does one thing at a time', {
       run: 'stop-and-wait',
       at: RETURNED,
-      text: 'Every packet passes three stages: F copies it to its interface, the network carries it, and W copies it into memory.\n\nWhile one stage works, the other two are idle. The load takes **{metric:loadMs}**.',
+      text: 'Every packet passes three stages: F copies it to its interface, the network carries it, and W copies it into memory. Its short ACK returns the same way.\n\nWhile one stage works, the other two are idle. The load takes **{metric:loadMs}**.',
       figures: ['stages'],
       show: { cards: false },
     }),
@@ -76,10 +80,10 @@ export const lesson: Lesson = {
     }),
     step('acknowledged', 'A packet of the blast is lost', {
       from: MOVING,
-      at: { kind: 'packetIn', entity: 'W.loader/send1/MOVE-ACK.1' },
+      at: GAP_REPORTED,
       text: 'Packet 5 is lost. W accepts packets only in order, and its ACK is **cumulative**: it names the first missing packet.',
-      figures: ['sequence', 'memory'],
-      show: { cards: false, messages: ['DATA*', 'ACK*'] },
+      show: { cards: false, messages: DATA_AND_ACKS },
+      compare: { at: GAP_REPORTED, ...MEMORY_BELOW },
       highlight: ['lost'],
       ask: 'resent',
     }),
@@ -87,7 +91,7 @@ export const lesson: Lesson = {
       run: 'overrun',
       from: MOVING,
       at: MOVED,
-      text: 'A slow W has only two receive buffers. A blast overruns them, so W drops packets and F must retransmit {metric:packetsResent}.\n\nA **sliding window** provides **flow control**: with at most two packets unacknowledged, none is dropped.',
+      text: 'A slow W has only two receive buffers. A blast overruns them, so W drops packets, and F needs two more rounds to deliver them.\n\nA **sliding window** provides **flow control**: with at most two packets unacknowledged, none is dropped.',
       figures: ['stages'],
       show: { cards: false },
       highlight: ['W drops'],
@@ -97,7 +101,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: { kind: 'sendClose', entity: 'W.loader/send1', where: { result: 'replied' } },
       text: 'W reserves memory for all {switch:transferKB} before it asks, so every packet goes straight to its place.\n\nThe load takes **{metric:loadMs}**, at {metric:throughputKBps}. Change the protocol or the loss rate to compare.',
-      ...WITH_MEMORY,
+      figures: ['sequence', 'memory'],
       show: { cards: false },
       highlight: ['DATA'],
       look: ['W.loader'],
@@ -171,7 +175,7 @@ export const lesson: Lesson = {
       run: 'stop-and-wait',
       from: CALLED,
       at: RETURNED,
-      show: TO_SCALE,
+      show: { ...TO_SCALE, messages: DATA_AND_ACKS },
       compare: { run: 'blast', from: CALLED, at: RETURNED, place: 'below' },
     },
     sources:
