@@ -12,6 +12,9 @@ const STATES: Readonly<Record<string, readonly [string, Tone]>> = {
   dead: ['exited', 'muted'],
 }
 
+export const stateLabel = (state: string): readonly [string, Tone] =>
+  STATES[state] ?? ['running', 'strong']
+
 /** Variable names are part of the fingerprint, so they are relabelled here. */
 const VARIABLES: Readonly<Record<string, string>> = {
   answers: 'Replies',
@@ -35,7 +38,7 @@ function describeStates(
     names.set(host, (names.get(host) ?? new Set<string>()).add(baseName(name)))
   const withLane = new Set<EntityId>()
   for (const record of records) {
-    const [text, tone] = STATES[record.after] ?? ['running', 'strong']
+    const [text, tone] = stateLabel(record.after)
     if (names.get(record.host)?.size === 1) lesson.status(record, record.entity, text, tone)
     else {
       withLane.add(record.entity)

@@ -1,8 +1,8 @@
 /** Send, Receive and Reply in the Lesson view. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Edge, Layer } from '../../../analysis/lesson/figure.ts'
+import type { Edge, Layer, Now } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
-import { describeCalls } from './calls.ts'
+import { describeCalls, stateLabel } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
 
 /** The first exchange, as calls to the kernels and packets between them. */
@@ -34,13 +34,25 @@ function addKernelsFigure(lesson: Lesson): void {
     tone: 'muted',
     span: near === far ? 2 : 1,
   })
+  const changes = lesson.records('change:state')
+  const [ofClient = [], ofServer = []] = [client, server].map((process) =>
+    changes.filter(({ entity }) => entity === process),
+  )
+  const box = (label: string, states: typeof changes, now: Now): Layer => {
+    if (now.past(own, 1)[0]?.type === 'sendClose') return { label }
+    const [note, tone] = stateLabel(now.past(states, 1)[0]?.after ?? '')
+    return { label, note, tone: tone === 'pending' ? tone : 'plain' }
+  }
   lesson.figure('kernels', (now) => ({
     type: 'layers',
     title: 'One message exchange',
     cable: near !== far,
     columns: [
-      { label: `Machine ${near}`, boxes: [{ label: 'client' }, kernel(near)] },
-      { label: `Machine ${far}`, boxes: [{ label: 'server' }, near === far ? null : kernel(far)] },
+      { label: `Machine ${near}`, boxes: [box('client', ofClient, now), kernel(near)] },
+      {
+        label: `Machine ${far}`,
+        boxes: [box('server', ofServer, now), near === far ? null : kernel(far)],
+      },
     ],
     arrows: now
       .past(own)
