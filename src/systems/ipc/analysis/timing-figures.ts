@@ -107,10 +107,56 @@ export function addTimingFigures(lesson: Lesson): void {
       })),
     }
   })
-  lesson.figure('latency', (now) => {
+  lesson.figure('costs', (now) => {
+    const [shown, origin] = [ofLatestCall(now), latestCall(now)?.time ?? 0]
+    return {
+      type: 'gantt',
+      title: 'The call so far, to scale',
+      origin,
+      from: shown[0]?.from ?? now.time,
+      to: now.until,
+      rows: rows.map((label) => ({
+        label,
+        bars: joinAdjacent(shown.filter(({ row }) => row === label)).map((bar) => ({
+          ...bar,
+          label: `${bar.label} ${brief((bar.to - bar.from) / 1000)} µs`,
+        })),
+      })),
+    }
+  })
+  addTotalsFigures(lesson, ofLatestCall)
+}
+
+function addTotalsFigures(lesson: Lesson, ofLatestCall: (now: Now) => Activity[]): void {
+  /** µs, by activity. */
+  const totalsAt = (now: Now): Map<string, number> => {
     const totals = new Map<string, number>()
     for (const { label, from, to } of ofLatestCall(now))
       totals.set(label, (totals.get(label) ?? 0) + (Math.min(to, now.time) - from) / 1000)
+    return totals
+  }
+  lesson.figure('shares', (now) => {
+    const onNetwork = new Set(
+      ofLatestCall(now).flatMap(({ row, label }) => (row === 'Network' ? [label] : [])),
+    )
+    const parts = [...totalsAt(now)].map(([label, value]) => ({
+      label,
+      value,
+      tone: TONES[label] ?? 'reply',
+    }))
+    return {
+      type: 'bars',
+      title: 'The same time, added up',
+      unit: 'µs',
+      legend: false,
+      rows: [
+        { label: 'Software', parts: parts.filter(({ label }) => !onNetwork.has(label)) },
+        { label: 'Network', parts: parts.filter(({ label }) => onNetwork.has(label)) },
+      ],
+    }
+  })
+  lesson.figure('latency', (now) => {
+    const totals = totalsAt(now)
     const total = [...totals.values()].reduce((sum, each) => sum + each, 0)
     return {
       type: 'bars',

@@ -12,6 +12,7 @@ const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
 const CALLED = { kind: 'sendOpen', entity: 'A.client/send1' }
 const TIMING = { figures: ['timing'], show: { cards: false } }
+const COSTS = { ...TIMING, figures: ['costs'] }
 const BASELINE = { run: 'ethernet', at: RETURNED, place: 'below' } as const
 
 export const lesson: Lesson = {
@@ -25,23 +26,23 @@ export const lesson: Lesson = {
       from: CALLED,
       at: REPLIED,
       text: 'Client A makes a **null RPC**: server S does no work and replies at once. The call still takes **{metric:nullRpcMs}**, all of it overhead.\n\nEach packet is on the cable for only {metric:frameMicros}. Where does the rest go?',
-      show: { cards: false, axis: 'time', messages: ['REQUEST', 'REPLY', 'Re*()*'] },
+      show: { cards: false, axis: 'time', messages: ['REQUEST', 'Reply()', 'REPLY'] },
       look: ['A.client'],
       layer: 'message',
     }),
     step('wire', 'The protocol and the hardware', {
       at: { kind: 'change:buffersUsed', entity: 'S/interface', where: { after: 0 } },
       text: 'A’s kernel builds the packet. The **protocol** costs {switch:protocolMicros} per message, half at each end: only {metric:instructionsInBudget} instructions.\n\nThe **hardware**, two interfaces and the cable, then takes {switch:hardwareMicros} to carry it to S.',
-      ...TIMING,
-      highlight: ['hardware'],
+      ...COSTS,
+      highlight: ['hardware*'],
       look: ['cable'],
       layer: 'frame',
     }),
     step('scheduling', 'Scheduling the server', {
       at: { kind: 'received', entity: 'A.client/send1' },
       text: 'S’s kernel runs its half of the protocol, then wakes the server process. This **scheduling**, a context switch, costs {switch:schedulingMicros}.\n\nOnly now does the server see the request.',
-      ...TIMING,
-      highlight: ['scheduling'],
+      ...COSTS,
+      highlight: ['scheduling*'],
       look: ['S.server'],
       layer: 'packet',
     }),
@@ -112,6 +113,7 @@ export const lesson: Lesson = {
       run: 'ethernet',
       at: RETURNED,
       ...TIMING,
+      compare: { at: RETURNED, figures: ['shares'], place: 'below' },
     },
     sources:
       'The three costs are inputs, taken from Mullender’s 1988 survey of distributed operating systems. The cost of scheduling a heavyweight process is an assumption.',
