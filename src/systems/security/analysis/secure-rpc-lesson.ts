@@ -41,17 +41,17 @@ export function describeLesson(lesson: Lesson): void {
       .processes('secure-client', 'secure-server')
       .map((process) => hostName(lesson.trace, process)),
   )
-  for (const host of principals) lesson.row(0, host, 'Secret', [`${host}’s`], { durable: true })
+  for (const host of principals) lesson.row(0, host, 'Secret key', [`${host}’s`], { durable: true })
   for (const authority of lesson.processes('key-authority'))
     lesson.row(
       0,
       authority,
-      'Secret',
+      'Secret keys',
       [...principals].map((host) => `${host}’s`),
       { durable: true },
     )
   for (const record of lesson.records('conversationKey'))
-    lesson.row(record, record.host, 'Key', [record.key])
+    lesson.row(record, record.host, 'Conversation key', [record.key])
   for (const record of lesson.records('overheard')) {
     lesson.row(record, record.host, 'Hears', [record.message])
     lesson.mark(record, record.host, `hears “${record.message}”`, 'muted')

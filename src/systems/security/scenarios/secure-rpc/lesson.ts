@@ -39,6 +39,12 @@ export const lesson: Lesson = {
       interventions: [REBOOT, REPLAY_TWICE],
     },
     {
+      id: 'replayed',
+      title: 'Without a challenge',
+      overrides: { challenge: 'off', calls: 1 },
+      interventions: [REBOOT],
+    },
+    {
       id: 'challenged',
       title: 'With a challenge',
       overrides: { calls: 1 },
@@ -85,7 +91,7 @@ export const lesson: Lesson = {
       at: { kind: 'rpcBegun', nth: 2 },
       text: 'S remembers the key and the last sequence number.',
       show: { machines: ['A', 'S'] },
-      highlight: ['S: Key', 'S: Last number'],
+      highlight: ['S: Conversation key', 'S: Last number'],
       ask: 'packets',
     }),
     step('replay', 'Sequence numbers stop a replay', {
@@ -104,6 +110,22 @@ export const lesson: Lesson = {
       highlight: ['crashed'],
       suggestions: [{ label: 'Turn the challenge on', set: { challenge: 'on' } }],
       ask: 'reboot',
+    }),
+    step('fresh', 'A challenge survives a reboot', {
+      run: 'replayed',
+      from: { kind: 'crash' },
+      at: END,
+      text: 'A server that has forgotten the conversation cannot tell an old call from a new one, unless it sends a new nonce.\n\nThe CHALLENGE is addressed to A. Eve hears it and answers, but she cannot encrypt the nonce, so S does not pay.',
+      show: { ...PARTIES, lanes: PARTIES.machines, messages: REPLAY },
+      highlight: ['pay 10 again'],
+      compare: {
+        run: 'challenged',
+        from: { kind: 'crash' },
+        at: END,
+        highlight: ['rejects*'],
+        place: 'below',
+      },
+      suggestions: [],
     }),
   ],
   predictions: [
@@ -133,20 +155,12 @@ export const lesson: Lesson = {
         answer('Only the first', '=', 1),
       ],
       because:
-        'The reboot erased the last sequence number, and the recorded ticket is still genuine. S pays once, and only then knows #1 again.\n\nA challenge stops even the first copy, because Eve cannot encrypt a new nonce.',
+        'The reboot erased the last sequence number, and the recorded ticket is still genuine. S pays once, and only then knows #1 again.',
       reveal: {
         from: { kind: 'crash' },
         to: END,
-        show: { machines: ['S', 'Eve'], cards: false, messages: REPLAY },
-        highlight: ['pay 10 again'],
-        compare: {
-          run: 'challenged',
-          from: { kind: 'crash' },
-          at: END,
-          show: { ...PARTIES, messages: REPLAY },
-          highlight: ['rejects*'],
-          place: 'below',
-        },
+        show: { machines: ['S', 'Eve'], messages: REPLAY },
+        highlight: ['pay 10 again', 'S: Paid'],
       },
     },
   ],
