@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Bars, Now } from '../../../analysis/lesson/figure.ts'
+import type { Bars, Now, Tone } from '../../../analysis/lesson/figure.ts'
 import { Schedule } from '../../../analysis/lesson/schedule.ts'
 import { hostName } from '../../../analysis/names.ts'
 import { describeQueue } from './disk-queue.ts'
@@ -99,13 +99,12 @@ function describeBudget(lesson: Lesson, viewers: readonly string[], period: numb
   const rowOf = (viewer: string, now: Now): Bars['rows'][number] => {
     const place = now.past(admissions).findIndex(({ label }) => label === viewer)
     if (place >= 0) return { label: `${viewer} admitted`, parts: admissions.slice(0, place + 1) }
-    if (!now.past(refusals).some(({ host }) => host === viewer))
-      return { label: `${viewer} waiting`, parts: [] }
     // The first reservation includes the network, so only the second tells what one more stream costs.
-    const own = admissions
-      .slice(1, 2)
-      .map(({ value }) => ({ label: viewer, value, tone: 'loss' as const }))
-    return { label: `${viewer} refused`, parts: [...admissions, ...own] }
+    const own = (tone: Tone) =>
+      admissions.slice(1, 2).map(({ value }) => ({ label: viewer, value, tone }))
+    return now.past(refusals).some(({ host }) => host === viewer)
+      ? { label: `${viewer} refused`, parts: [...admissions, ...own('loss')] }
+      : { label: `${viewer} asks for`, parts: own('pending') }
   }
   lesson.figure('budget', (now) => ({
     type: 'bars',

@@ -82,14 +82,14 @@ export function describeQueue(lesson: Lesson, periodNs: number): void {
     const head = Math.floor(((now.past(accesses, 1)[0]?.block ?? 0) / extent) * ZONES)
     return {
       type: 'slots',
-      title: 'The disk, and its requests in order of arrival',
+      title: 'Where the disk reads now, and the requests in order of arrival',
       rows: [
         {
-          label: 'disk',
+          label: 'tracks',
           cells: Array.from({ length: ZONES }, (_, i) =>
-            i === head && reading ? chip(reading) : '',
+            i === head && reading ? chip(reading) : { text: '', tone: 'muted' },
           ),
-          pointers: [{ at: head, label: 'head' }],
+          pointers: [{ at: head, label: 'disk head' }],
         },
         {
           label: 'queue',

@@ -53,7 +53,7 @@ export const lesson: Lesson = {
       at: { ms: 100 },
       figure: 'queue',
       show,
-      compare: { run: 'edf', at: { ms: 100 }, place: 'below', highlight: ['disk: V1'] },
+      compare: { run: 'edf', at: { ms: 100 }, place: 'below', highlight: ['tracks: V1'] },
       text: 'Under FIFO, V1 and V2 are at the back of the queue, although only they have deadlines.\n\n**Earliest deadline first** (EDF) moves the head to the most urgent request, so V1’s read overtakes all the bulk reads.',
       highlight: ['queue: V1'],
       suggestions: [],
