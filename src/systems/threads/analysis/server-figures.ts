@@ -33,7 +33,7 @@ export function describeSection(lesson: Lesson, spans: readonly ActivitySpan[]):
       const slot = Math.max(0, next - SLOTS_SHOWN) + i
       const own = writes.filter((each) => each.slot === slot).map(({ block }) => `b${block}`)
       if (own.length > 1)
-        return { text: `slot ${slot}: ${own.at(-1)}, ${own.at(-2)} lost`, tone: 'loss' }
+        return { text: `slot ${slot}: ${own.at(-1)} (${own.at(-2)} is lost)`, tone: 'loss' }
       return { text: `slot ${slot}: ${own[0] ?? 'empty'}`, tone: own[0] ? 'reply' : 'muted' }
     })
     const omission = now.past(omissions, 1).filter(({ index }) => index > since)

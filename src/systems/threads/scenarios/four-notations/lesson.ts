@@ -97,6 +97,7 @@ export const lesson: Lesson = {
     }),
     step('implicit', 'Implicit parallelism needs coarse grains', {
       run: 'fine',
+      when: [is('notation', 'implicit')],
       at: ENDED,
       figure: 'processors',
       show,
@@ -171,7 +172,7 @@ export const lesson: Lesson = {
     today:
       'Java’s wait and notify, Go’s select, and fork-join libraries such as Rayon descend from these notations.',
     sources:
-      'Mullender (1988) names the four notations. Their semantics are written from memory of Modula-2+, Algol 68 and Ada. The listings are pseudocode, and all times are illustrative.',
+      'Mullender (1988) names the four notations. Their semantics are written from memory of Modula-2+, Algol 68 and Ada. The fourth, implicit parallelism, has a step of its own when it is the chosen notation. The listings are pseudocode, and all times are illustrative.',
     omits:
       'The model omits the languages’ syntax, Hoare monitors, and rendezvous across a network.',
     next: 'pipeline',

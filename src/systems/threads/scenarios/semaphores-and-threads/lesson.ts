@@ -90,7 +90,7 @@ export const lesson: Lesson = {
         answer('Only one of the blocks', '=', 1),
         answer('Neither of the blocks', '=', 2),
       ],
-      reveal: { to: FILLED, highlight: ['overwrites*', '* lost'] },
+      reveal: { to: FILLED, highlight: ['overwrites*', '* lost)'] },
       because:
         'Thread 2 also picks slot 0, and its write replaces b1. This **race condition** needs no second processor: preemption is enough.',
     },
