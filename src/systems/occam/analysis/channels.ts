@@ -34,6 +34,7 @@ const PLACES: readonly Place[] = [
   [1, 1],
   [0, 1],
 ]
+const CORNERS = PLACES.filter(([x]) => x % 3 === 0)
 
 /** `stuckAt` is the record after which the ring is deadlocked. */
 export function describeRing(lesson: Lesson, order: string, stuckAt: number): void {
@@ -44,6 +45,21 @@ export function describeRing(lesson: Lesson, order: string, stuckAt: number): vo
     type: 'code',
     title: `The program of every Transputer${order === 'one-reversed' ? ' but the first' : ''}`,
     lines: [order === 'par' ? 'PAR' : 'SEQ', ...steps],
+  }))
+  lesson.figure('ring', () => ({
+    type: 'graph',
+    layout: 'ring',
+    title: 'Each channel leads to the next Transputer',
+    nodes: hosts.map((id, i) => {
+      const at = hosts.length === CORNERS.length ? CORNERS[i] : undefined
+      return { id, ...(at && { at }) }
+    }),
+    edges: hosts.map((from, i) => ({
+      from,
+      to: hosts[(i + 1) % hosts.length] ?? from,
+      label: 'channel',
+      tone: 'request',
+    })),
   }))
   lesson.figure('wait-for', (now) => {
     const states = new Map<string, State>()
