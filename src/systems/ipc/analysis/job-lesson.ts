@@ -26,7 +26,7 @@ function describeJobs(lesson: Lesson): void {
       lesson.span(first(entity, 'sendOpen'), first(entity, 'sendClose'), entity, 'waiting', {
         tone: 'pending',
       })
-      if (abandoned < end) lesson.mark(abandoned, server, 'orphaned', 'pending')
+      if (abandoned < end) lesson.span(abandoned, end, server, 'orphaned', { tone: 'group' })
     }
   }
 }

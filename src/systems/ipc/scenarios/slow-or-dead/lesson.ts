@@ -17,8 +17,9 @@ const SHORT = { serviceMs: 800, retriesMax: 2 }
 const HEARTBEAT = { ...SHORT, serviceMs: 450, liveness: 'reply-pending' }
 const REBOOT = { serviceMs: 600, liveness: 'probe', world: 'client-dies' }
 const CALL = ['RUN', 'REPLY*', 'waiting', 'job', 'call fails']
-const TO_SCALE = { cards: false, axis: 'time', messages: CALL } as const
-const WITH_EFFECT = { ...TO_SCALE, messages: [...CALL, 'takes effect', 'discarded'] }
+const TO_SCALE = { cards: false, axis: 'time' as const, messages: [...CALL, 'timeout'] }
+const WITH_EFFECT = { ...TO_SCALE, messages: [...CALL, 'timeout', 'takes effect', 'discarded'] }
+const WITH_ORPHAN = { ...TO_SCALE, messages: [...WITH_EFFECT.messages, 'orphaned'] }
 const ORPHANS = { cards: false, messages: ['RUN', 'job', 'orphan*', 'restart', 'discarded'] }
 
 export const lesson: Lesson = {
@@ -41,11 +42,12 @@ export const lesson: Lesson = {
   ],
   story: [
     step('begun', 'How long should a client wait?', {
+      run: 'slow',
       from: CALLED,
-      at: { kind: 'received', entity: JOB },
+      at: { ms: 90 },
       text: 'Client A asks server S to run a long job, and blocks. It should not wait forever if S crashes.\n\nA needs a **failure detector**, but all that it can observe is messages and silence.',
-      show: { messages: CALL },
-      highlight: ['RUN', 'blocked in Send'],
+      show: { axis: 'time', messages: CALL },
+      highlight: ['waiting'],
       look: ['S.server'],
       layer: 'message',
     }),
@@ -97,7 +99,7 @@ export const lesson: Lesson = {
       run: 'slow',
       reveal: {
         to: DISCARDED,
-        show: { cards: false, messages: [...WITH_EFFECT.messages, 'orphaned'] },
+        show: { cards: false, messages: WITH_ORPHAN.messages },
         highlight: ['takes effect', 'discarded'],
       },
       metric: 'executions',
@@ -115,11 +117,13 @@ export const lesson: Lesson = {
       run: 'orphan',
       reveal: {
         to: { kind: 'sendClose', where: { result: 'replied' }, entity: 'A.client*/send*' },
+        show: { ...TO_SCALE, messages: ['RUN', 'job', 'orphan*', 'discarded'] },
         highlight: ['orphaned'],
         compare: {
           run: 'exterminated',
           from: CALLED,
           at: { kind: 'sendClose', where: { result: 'replied' }, entity: 'A.client*/send*' },
+          show: { ...TO_SCALE, messages: ['RUN', 'job', 'orphan killed'] },
           highlight: ['orphan killed'],
           place: 'below',
         },
@@ -178,7 +182,7 @@ export const lesson: Lesson = {
       run: 'slow',
       from: CALLED,
       at: { ms: 600 },
-      show: WITH_EFFECT,
+      show: WITH_ORPHAN,
       highlight: ['call fails'],
       compare: {
         run: 'crashed',
