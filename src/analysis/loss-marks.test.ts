@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { machinesInDetails } from '../testing/details-picture.ts'
 import { exchange, records, trial } from '../testing/trial.ts'
 import { DamageReason, Kind } from '../trace/kinds.ts'
-import { machinesInDetails } from '../testing/details-picture.ts'
 import { TimelineIndex } from './timeline/index.ts'
 import { PointKind } from './timeline/points.ts'
 

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest'
 import { records, room, type Trial, trial } from '../testing/trial.ts'
 import { EntityType } from '../trace/entities.ts'
 import { Kind } from '../trace/kinds.ts'
-import { meetOf, type Sent } from './meets.ts'
 import { buildLessonModel } from './lesson/build.ts'
 import { signalsAt } from './lesson/cable.ts'
+import { meetOf, type Sent } from './meets.ts'
 import { isAt, stripsOf } from './strips.ts'
 import { WireIndex } from './wire/wire-index.ts'
 import { type WireWave, type WireWindow, WireWindows } from './wire/wire-window.ts'
@@ -76,7 +76,9 @@ describe('on a cable with repeaters', () => {
     for (let time = 1; time < 600_000; time += 1109) {
       const stage = signalsAt(model, trace.prefix({ time, ordinal: -1 }), time)
       for (let metre = 12.5; metre < 1000; metre += 125) {
-        const here = stage.filter(({ stretches }) => stretches.some(({ from, to }) => from < metre && metre < to))
+        const here = stage.filter(({ stretches }) =>
+          stretches.some(({ from, to }) => from < metre && metre < to),
+        )
         const wire = waves.filter(({ strips }) => isAt(strips, nsPerMetre, time, metre))
         expect(here.map(({ frame }) => frame).sort()).toEqual(wire.map(({ frame }) => frame).sort())
         most = Math.max(most, here.length)

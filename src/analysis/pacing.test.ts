@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { smallRun } from '../testing/run-by-hand.ts'
 import { Fixture } from '../testing/handwritten-trace.ts'
+import { smallRun } from '../testing/run-by-hand.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { advance, type Pacing, paceOf, ratioWords, SPEEDS, usualSpeed } from './pacing.ts'
 

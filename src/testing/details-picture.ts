@@ -8,10 +8,14 @@ import { sceneOf } from '../ui/lesson/scene.ts'
 export async function machinesInDetails(run: LessonRun, cursor: Cursor) {
   const model = detailsOf(await loadLessonModel(run))
   const step = { to: cursor, figures: ['topology'] }
-  const sketches = sceneOf([{ model, cursor }], step, { width: 1000, height: 420 }).map(({ sketch }) => sketch)
+  const sketches = sceneOf([{ model, cursor }], step, { width: 1000, height: 420 }).map(
+    ({ sketch }) => sketch,
+  )
   const targets = sketches.flatMap(({ targets }) => targets).filter(({ type }) => type !== 'more')
   return {
-    texts: sketches.flatMap(({ shapes }) => shapes.flatMap((shape) => (shape.type === 'text' ? shape.text : []))),
+    texts: sketches.flatMap(({ shapes }) =>
+      shapes.flatMap((shape) => (shape.type === 'text' ? shape.text : [])),
+    ),
     /** The description of an entity's target. */
     said: (name: string) => targets.find(({ entity }) => entity === name)?.description,
   }

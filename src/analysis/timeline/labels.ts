@@ -67,7 +67,10 @@ export function spanTexts(
     return [`serves ${client}, ${operation(trace, entity)}`, `serves ${client}`]
   }
   if (kind === SpanKind.request || kind === SpanKind.reply) {
-    const name = messageLabel(trace, entity) || PACKET_NAMES[index.frames.typeOf(entity)] || frameShort(trace, entity)
+    const name =
+      messageLabel(trace, entity) ||
+      PACKET_NAMES[index.frames.typeOf(entity)] ||
+      frameShort(trace, entity)
     const { copy } = copyOf(trace, entity)
     return copy > 1 ? [`${name}, copy ${copy}`, name] : [name]
   }

@@ -1,6 +1,6 @@
+import { duration } from '../../analysis/durations.ts'
 import { capital, entityTitle } from '../../analysis/names.ts'
 import { count, length } from '../../analysis/numbers.ts'
-import { duration } from '../../analysis/durations.ts'
 import type { Parameter } from '../../document/document.ts'
 import { EntityType } from '../../trace/entities.ts'
 import type { ActionName } from '../../trace/kinds.ts'

@@ -45,7 +45,8 @@ export function Stage(): ReactElement {
   const step = { to: cursor, figures: ['topology'], place: 'right' } as const
   const runOf = (model: LessonModel, i: number): PictureRun => {
     const [own, beside] = i === 0 ? [run, other] : [other, run]
-    const title = own && beside && `Run ${i + 1}: ${comparedRunTitle(own, beside, parameters)[0] ?? ''}`
+    const title =
+      own && beside && `Run ${i + 1}: ${comparedRunTitle(own, beside, parameters)[0] ?? ''}`
     return { model: detailsOf(model), cursor, step, title: title ?? undefined }
   }
   const pick = ({ type, entity, record, comparedRun, wantsMenu }: Picked): void => {
@@ -54,7 +55,11 @@ export function Stage(): ReactElement {
       intervene({ time: Math.round(cursor.time), action: 'heal', target: entity })
       return
     }
-    select({ entity, ...(record === undefined ? {} : { record }), ...(comparedRun === 2 ? { comparedRun } : {}) })
+    select({
+      entity,
+      ...(record === undefined ? {} : { record }),
+      ...(comparedRun === 2 ? { comparedRun } : {}),
+    })
     if (wantsMenu) show('what-if')
   }
   return (
@@ -63,7 +68,8 @@ export function Stage(): ReactElement {
       className="stage-view"
       aria-label="Stage"
       onClick={({ target }) => {
-        if (!(target as Element).closest('.lesson-target, .lesson-hidden, button')) store.getState().select(null)
+        if (!(target as Element).closest('.lesson-target, .lesson-hidden, button'))
+          store.getState().select(null)
       }}
     >
       {first ? (

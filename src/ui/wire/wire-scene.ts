@@ -4,11 +4,11 @@ import type { Tick } from '../../analysis/timeline/ticks.ts'
 import type { WireHost, WireIndex } from '../../analysis/wire/wire-index.ts'
 import type { WireWindow } from '../../analysis/wire/wire-window.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
-import { spread } from './spread.ts'
 import type { AppState, Mark } from '../store/app-state.ts'
 import type { Pen } from '../theme/canvas-signs.ts'
 import type { Palette } from '../theme/palette.ts'
 import { entityOf } from '../timeline/scene.ts'
+import { spread } from './spread.ts'
 
 export interface WireScene {
   readonly pen: Pen

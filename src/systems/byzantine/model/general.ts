@@ -21,7 +21,11 @@ export const GENERAL_ARGS = {
   order: arg.oneOf(['attack', 'retreat'], 'the commander’s order'),
   commander: arg.oneOf(['loyal', 'traitor'], 'the commander’s loyalty', 'loyal'),
   traitors: arg.number('how many of the last lieutenants are traitors', 0),
-  strategy: arg.oneOf(['split', 'silent', 'random', 'conspiring', 'late'], 'what traitors send', 'split'),
+  strategy: arg.oneOf(
+    ['split', 'silent', 'random', 'conspiring', 'late'],
+    'what traitors send',
+    'split',
+  ),
   verification: arg.flag('whether signatures are checked', 'on'),
   timeout: arg.flag('whether round 1 can end without an order', 'on'),
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { inspect } from '../../../analysis/inspect.ts'
-import { machinesInDetails } from '../../../testing/details-picture.ts'
 import { whyChain } from '../../../analysis/why.ts'
 import { recordSentence } from '../../../analysis/words.ts'
+import { machinesInDetails } from '../../../testing/details-picture.ts'
 import { type Room, records, room, type Trial, trial } from '../../../testing/trial.ts'
 import { CHANGE, Field } from '../../../trace/fields.ts'
 import { Kind } from '../../../trace/kinds.ts'
@@ -128,7 +128,14 @@ describe('delivery by member', () => {
       'Group team: 3 members, 2 messages. Received 6 times; delivered 6 times.',
     )
     const held = (records(t.trace, CHANGE + Field.tokenHeld, /R2/)[0] as number) + 1
-    const tokens = [1, 2, 3].map((n) => t.trace.value(t.trace.entity(records(t.trace, Kind.processCreated, new RegExp(`^R${n}`))[0]), Field.tokenHeld, held) === 1)
+    const tokens = [1, 2, 3].map(
+      (n) =>
+        t.trace.value(
+          t.trace.entity(records(t.trace, Kind.processCreated, new RegExp(`^R${n}`))[0]),
+          Field.tokenHeld,
+          held,
+        ) === 1,
+    )
     expect(tokens).toEqual([false, true, false])
   })
   test('who joins later was no member of what was sent before', () => {
@@ -169,7 +176,8 @@ describe('membership on the stage', () => {
     const t = trial(query(3, {}), {
       interventions: [{ time: 200_000_000, action: 'crash', target: 'S2' }],
     })
-    const at = async (record) => (await machinesInDetails(t, t.trace.cursorAfter(record))).said('fs')
+    const at = async (record) =>
+      (await machinesInDetails(t, t.trace.cursorAfter(record))).said('fs')
     expect(await at(0)).toBeUndefined()
     expect(await at(records(t.trace, Kind.joined)[1])).toBe('Group ① fs: S1, S2')
     expect(await at(t.trace.length - 1)).toBe('Group ① fs: S1, S3')

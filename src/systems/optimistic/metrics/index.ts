@@ -55,8 +55,7 @@ const lostUpdates = metricPerInstance(
           for (const page of written.get(entity) ?? []) sold.set(page, (sold.get(page) ?? 0) + 1)
       })
       context.on('bookingRead', ({ entity, page, value }) => {
-        if (entity === audit?.entity)
-          lost += Math.max(0, (audit.sold.get(page) ?? 0) - value)
+        if (entity === audit?.entity) lost += Math.max(0, (audit.sold.get(page) ?? 0) - value)
       })
       return () => (isAudited ? lost : null)
     },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { machinesInDetails } from '../../../testing/details-picture.ts'
 import { TimelineIndex } from '../../../analysis/timeline/index.ts'
+import { machinesInDetails } from '../../../testing/details-picture.ts'
 import { records, type Trial, trial } from '../../../testing/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { coordinatorInDoubt } from '../scenarios/coordinator-in-doubt/document.ts'

@@ -60,7 +60,10 @@ function magnified<T extends Pick<Topology, 'cards' | 'height' | 'isWhole'>>(
       .cards.map(({ form }) => form)
       .join()
   const scale =
-    (space.fills && !isDetailed && SCALES.find((each) => at(each).isWhole && forms(each) === forms(1))) || 1
+    (space.fills &&
+      !isDetailed &&
+      SCALES.find((each) => at(each).isWhole && forms(each) === forms(1))) ||
+    1
   const layout = at(scale)
   return { layout, scale, height: layout.height * scale }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { machinesInDetails } from '../../../../testing/details-picture.ts'
 import { bindDocument } from '../../../../document/bind.ts'
 import { parseFault } from '../../../../runner/mutants.ts'
+import { machinesInDetails } from '../../../../testing/details-picture.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { ParameterValue } from '../../../../trace/run-inputs.ts'
