@@ -16,6 +16,8 @@ interface Row {
   readonly label: string
   /** Where its write ends; NONE if it never does. */
   readonly end: RecordIndex
+  /** The column that it writes, which is marked even if the value stays the same. */
+  readonly target?: string | undefined
   /** The crash that interrupts it. */
   crash?: RecordIndex
 }
@@ -25,8 +27,8 @@ export class DiskHistory {
   private readonly rows: Row[] = [{ index: -1, label: 'start', end: 0 }]
   private readonly columns = new Map<string, { index: RecordIndex; chip: Chip }[]>()
 
-  addRow(index: RecordIndex, label: string, end: RecordIndex = index): void {
-    this.rows.push({ index, label, end })
+  addRow(index: RecordIndex, label: string, end: RecordIndex = index, target?: string): void {
+    this.rows.push({ index, label, end, target })
   }
 
   /** A crash during a write shares its row, which would otherwise look like a write without effect. */
@@ -53,16 +55,17 @@ export class DiskHistory {
       columns,
       rows: now
         .past(this.rows, ROWS_SHOWN)
-        .map(({ index, label, crash = now.prefix }, i, rows) => ({
+        .map(({ index, label, end, target, crash = now.prefix }, i, rows) => ({
           label: crash < now.prefix ? `${label}, crash` : label,
           cells: columns.map((column) => {
             const chip = before(column, rows[i + 1]?.index ?? now.prefix) ?? ''
             const text = chipText(chip)
             if (chipTone(chip) === 'loss') return chip
-            return {
-              text,
-              tone: text === chipText(before(column, index) ?? text) ? 'plain' : 'strong',
-            }
+            if (text !== chipText(before(column, index) ?? text)) return { text, tone: 'strong' }
+            const hasCrashed = label === 'crash' || crash < now.prefix
+            if (column !== target) return { text, tone: hasCrashed ? 'muted' : 'plain' }
+            if (hasCrashed) return { text: `still ${text}`, tone: 'pending' }
+            return { text, tone: end !== NONE && end < now.prefix ? 'strong' : 'pending' }
           }),
         })),
     })

@@ -24,3 +24,10 @@ test('the history shows both copies and the readable value after each step', asy
 test('a disk that fails before the server starts is drawn as lost', async () => {
   expect(await history('10us:wreck:S/disk2')).toContain('write disk 1: 100 lost 100')
 })
+
+test('a write that a crash prevents is shown as having no effect', async () => {
+  const run = trial(stableStorage, { parameters: { cutAfter: 2.5 } })
+  const { rows } = (await figureOf(run, 'history'))()
+  const { cells } = rows.find(({ label }) => label === 'write disk 2, crash')
+  expect(cells.map(chipText)).toEqual(['70', 'still 100', '70'])
+})

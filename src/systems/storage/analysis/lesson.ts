@@ -81,30 +81,56 @@ function describeHistory(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): 
     'diskReplaced',
   )) {
     const { type, entity, index } = record
-    const fault = FAULTS[type]
+    const [fault, disk] = [FAULTS[type], disks.get(entity)]
     if (record.host !== trace.nameOf(host)) continue
     if (fault) history.addRow(index, fault)
     else if (type === 'crash') history.addCrash(index)
     else if (type !== 'diskOpen') verb = type === 'cleanupOpen' ? 'repair' : 'write'
     else if (record.access === 'write')
-      history.addRow(index, `${verb} ${disks.get(entity)?.toLowerCase()}`, trace.closeOf(index))
+      history.addRow(index, `${verb} ${disk?.toLowerCase()}`, trace.closeOf(index), disk)
   }
+  const copies: { index: RecordIndex; disk: string; chip: Chip }[] = []
   const good = new Map<string, string | undefined>()
   for (const { record, since, text, isGood } of blockChanges(lesson)) {
     const disk = disks.get(trace.parentOf(record.entity))
     if (!disk) continue
     good.set(disk, isGood ? text : undefined)
     const lost: Chip = { text: 'nothing', tone: 'loss' }
-    history.set(since, disk, isGood ? text : { text, tone: 'loss' })
+    const chip: Chip = isGood ? text : { text, tone: 'loss' }
+    copies.push({ index: since || -1, disk, chip })
+    history.set(since, disk, chip)
     history.set(since, READ, [...good.values()].find(Boolean) ?? lost)
   }
+  lesson.figure('copies', ({ past }) => ({
+    type: 'slots',
+    title: 'The two copies now',
+    rows: [...disks.values()].map((label) => ({
+      label,
+      cells: [past(copies).findLast(({ disk }) => disk === label)?.chip ?? ''],
+    })),
+  }))
   lesson.figure(
     'history',
-    history.figure('The two copies after each step, and what StableGet would return', [
-      ...disks.values(),
-      READ,
-    ]),
+    history.figure('The copies, and what a read would return', [...disks.values(), READ]),
   )
+}
+
+/** A crash before the head reaches the block leaves the copy as it was. */
+function markIfUnwritten(lesson: Lesson, write: LessonRecord, lane: string): void {
+  const { trace } = lesson
+  const close = trace.closeOf(write.index)
+  const crash = lesson
+    .records('crash')
+    .find(({ host, index }) => host === write.host && index > write.index)
+  if (!crash || close === NONE || close < crash.index) return
+  // A tear is recorded after the end of its write, at the same instant.
+  const isChanged = lesson
+    .records('change:blockState', 'change:blockContent')
+    .some(
+      ({ entity, index, time }) =>
+        trace.parentOf(entity) === write.entity && index > write.index && time <= crash.time,
+    )
+  if (!isChanged) lesson.mark(close, lane, 'not written', 'loss')
 }
 
 function describeAccesses(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): void {
@@ -131,6 +157,7 @@ function describeAccesses(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>):
       if (record.access === 'write') {
         written.add(entity)
         lesson.span(record, close, lane, `write ${putting.get(host) ?? value}`, { tone: 'strong' })
+        markIfUnwritten(lesson, record, lane)
       } else if (end?.outcome === 'badChecksum')
         lesson.span(record, close, lane, 'bad read', { tone: 'loss' })
       else

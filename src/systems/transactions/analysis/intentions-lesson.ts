@@ -18,7 +18,7 @@ const rowOf = (label: string): string =>
 function chipOf({ label, text, isGood }: BlockChange): Chip {
   const account = rowOf(label) === 'Accounts' ? `${label.slice(-1)} = ` : ''
   return {
-    text: account + text.replace(' becomes ', ' := '),
+    text: account + text.replace(' becomes ', ' := ').replace('-', '−'),
     tone: !isGood ? 'loss' : text === 'set' ? 'strong' : text === 'empty' ? 'muted' : 'plain',
   }
 }
@@ -43,7 +43,8 @@ function historyOf(lesson: Lesson, host: string): DiskHistory {
         List: `log entry ${page.slice(-1)}`,
         Accounts: `${isRedo ? 'redo' : 'update'} ${page.slice(-1)}`,
       }
-      history.addRow(index, labels[rowOf(page)] ?? '', lesson.trace.closeOf(index))
+      const target = rowOf(page) === 'Accounts' ? `Account ${page.slice(-1)}` : undefined
+      history.addRow(index, labels[rowOf(page)] ?? '', lesson.trace.closeOf(index), target)
     }
   }
   return history
@@ -54,6 +55,7 @@ function describePages(lesson: Lesson): void {
   const first = lesson.records('blockNamed')[0]?.host ?? ''
   const history = historyOf(lesson, first)
   const accounts = new Set<string>()
+  let opening = 0
   const rows: { index: number; label: string; cells: Chip[] }[] = []
   const hosts = new Map<string, Map<string, Map<EntityId, BlockChange>>>()
   for (const change of blockChanges(lesson)) {
@@ -89,9 +91,13 @@ function describePages(lesson: Lesson): void {
     for (const [name, balance = ''] of texts.map((text) => text.split(' = '))) {
       accounts.add(`Account ${name}`)
       history.set(change.since, `Account ${name}`, balance)
-      total += Number(balance)
+      total += Number(balance.replace('−', '-'))
     }
-    history.set(change.since, 'Total', Number.isNaN(total) ? '?' : `${total}`)
+    if (change.since === 0) opening = total
+    history.set(change.since, 'Total', {
+      text: Number.isNaN(total) ? '?' : `${total}`,
+      tone: total === opening ? 'plain' : 'loss',
+    })
   }
   lesson.figure('pages', ({ past }) => ({
     type: 'slots',

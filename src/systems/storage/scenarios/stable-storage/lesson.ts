@@ -4,6 +4,8 @@ const SECOND_PUT = { kind: 'stablePutOpen', nth: 2 }
 const RECOVERED = { kind: 'cleanupClose', nth: 2 }
 const DOWN = { kind: 'reboot', entity: 'S' }
 const HISTORY = { figures: ['history'], show: { cards: false } }
+const COPIES = { figures: ['sequence', 'copies'], show: { cards: false, lanes: ['S', 'Disk *'] } }
+const TO_SCALE = { ...COPIES, show: { ...COPIES.show, axis: 'time' as const } }
 const VALUES = [
   answer('100, the old value', '=', 'old'),
   answer('70, the new value', '=', 'new'),
@@ -12,7 +14,7 @@ const VALUES = [
 
 export const lesson: Lesson = {
   runs: [
-    { id: 'in-order', title: 'One after the other' },
+    { id: 'in-order', title: 'A crash during the first write' },
     { id: 'at-once', title: 'Both at once', overrides: { copies: 'concurrent' } },
     { id: 'between', title: 'A crash between the writes', overrides: { cutAfter: 2.5 } },
   ],
@@ -21,8 +23,8 @@ export const lesson: Lesson = {
       run: 'in-order',
       from: SECOND_PUT,
       at: { ms: 345 },
-      text: 'S crashes while it changes a balance from 100 to 70. The block is **torn**: part old, part new, and its checksum no longer matches.\n\n**Stable storage** survives this by keeping a copy on each of two disks.',
-      show: { axis: 'time', lanes: ['S', 'Disk *'] },
+      text: 'The server S crashes while it changes a balance from 100 to 70. The block is **torn**: part old, part new, and its checksum no longer matches.\n\n**Stable storage** survives this by keeping a copy on each of two disks.',
+      ...TO_SCALE,
       highlight: ['torn'],
     }),
     step('first-safe', 'Write one copy, then the other', {
@@ -30,7 +32,7 @@ export const lesson: Lesson = {
       from: { kind: 'stablePutOpen' },
       at: { kind: 'stablePutClose' },
       text: 'Earlier, StablePut stored the 100. It wrote disk 1 and **verified** the block by reading it back, because a disk may not report a bad write.\n\nOnly then did it write and verify disk 2.',
-      show: { lanes: ['S', 'Disk *'] },
+      ...COPIES,
       highlight: ['write *'],
     }),
     step('cleanup', 'Recovery repairs the bad copy', {
@@ -38,13 +40,14 @@ export const lesson: Lesson = {
       from: DOWN,
       at: RECOVERED,
       text: 'After the crash, **Cleanup** reads both copies. Disk 1 fails its checksum on each attempt, so Cleanup overwrites it from disk 2.\n\nThe balance is 100, as if the write had never begun.',
-      highlight: ['copy 2 → 1', 'S: Disk 1'],
+      ...COPIES,
+      highlight: ['copy 2 → 1'],
     }),
     step('second-put', 'Why not write both at once?', {
       from: SECOND_PUT,
       at: { ms: 324 },
       text: 'To save time, S writes 70 to both disks at once.',
-      show: { axis: 'time', lanes: ['S', 'Disk *'] },
+      ...TO_SCALE,
       highlight: ['write *'],
       ask: 'concurrent',
     }),
@@ -59,7 +62,8 @@ export const lesson: Lesson = {
       at: DOWN,
       text: 'This time S crashes after it has written 70 to disk 1, while disk 2 still holds 100.',
       from: SECOND_PUT,
-      highlight: ['S: Disk *'],
+      ...COPIES,
+      highlight: ['crashed'],
       ask: 'between',
     }),
   ],
@@ -117,7 +121,13 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Two copies make one write atomic',
-    picture: 'always-one',
+    picture: {
+      run: 'in-order',
+      at: RECOVERED,
+      ...HISTORY,
+      highlight: ['repair *'],
+      compare: { run: 'between', at: RECOVERED, place: 'right', highlight: ['repair *'] },
+    },
     sources:
       'The operations follow Lampson and Sturgis, “Crash Recovery in a Distributed Data Storage System” (1979). The limits of three reads and sixteen writes are this model’s own.',
     text: 'Two checksummed copies, written one after the other, make a write atomic: recovery always has one complete value to restore.',
