@@ -41,6 +41,7 @@ function storesFigure(
   const stores = (['Memory', 'Cache', 'Journal', 'Disk'] as const).filter((store) =>
     changes.some((change) => change.store === store && change.values.size > 0),
   )
+  const firstDurable = stores.findIndex((store) => store === 'Journal' || store === 'Disk')
   return ({ past }) => {
     const held = new Map(
       [...changes.slice(0, 1), ...past(changes)].map(({ store, values }) => [store, values]),
@@ -53,13 +54,20 @@ function storesFigure(
     return {
       type: 'slots',
       title: 'At the file server',
-      columns: stores,
+      columns: stores.map((store) => (store === 'Disk' ? 'Files' : store)),
       rows: [
         ...items.map((item) => ({
           label: nameOf(item),
           cells: stores.map((store) => cell(item, store)),
         })),
-        { label: 'X + Y', cells: stores.map((store) => (store === 'Disk' ? sum : null)) },
+        {
+          label: 'X + Y',
+          cells: stores.map((store) => (store === 'Disk' ? sum : null)),
+          captions:
+            firstDurable < 0
+              ? []
+              : [{ from: firstDurable, to: stores.length - 1, label: 'on disk' }],
+        },
       ],
     }
   }

@@ -47,6 +47,7 @@ function describeDisk(lesson: Lesson, host: string, files: readonly number[], ho
   const own = <K extends RecordName>(...types: K[]) =>
     lesson.records(...types).filter((record) => record.host === host)
   const accesses = own('diskOpen')
+  const boots = own('reboot', 'mounted')
 
   // A file's data block is read right after its inode, which is block 1 + file.
   const blocks = files.map(
@@ -87,7 +88,8 @@ function describeDisk(lesson: Lesson, host: string, files: readonly number[], ho
       if (!hashes.has(item)) hashes.set(item, record.hash)
       if (accessOf(lesson, record).access === 'read' || record.hash === hashes.get(item)) continue
       disk[item] = 'new'
-      lesson.mark(record, host, `${ITEMS[item]} on disk`)
+      const isRedo = boots.findLast(({ index }) => index < record.index)?.type === 'reboot'
+      lesson.mark(record, host, isRedo ? `redo ${ITEMS[item]}` : `${ITEMS[item]} on disk`)
     }
     hold(record.index, host, 'Disk', disk.entries())
   }

@@ -14,7 +14,7 @@ const END = { kind: 'runEnd' }
 const STORES = { figures: ['sequence', 'stores'], show: { cards: false } }
 const STATES = { figures: ['states'], show: { cards: false } }
 const WRITES = { cards: false, messages: ['DEBIT', 'CREDIT', 'HISTORY', '* on disk'] }
-const COMMIT = { cards: false, messages: ['COMMIT', '* on disk'] }
+const COMMIT = { cards: false, messages: ['COMMIT', '* on disk', 'redo *'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -32,7 +32,7 @@ export const lesson: Lesson = {
       run: 'direct',
       from: BEGUN,
       at: { ms: 200 },
-      text: 'C moves $5 from account X to account Y. That takes three writes: a debit, a credit and a history entry.\n\nF crashes after the debit, and $5 has vanished. Nothing on the disk says that a transfer was in progress.',
+      text: 'The client C moves $5 from account X to account Y. That takes three writes: a debit, a credit and a history entry.\n\nThe file server F crashes after the debit, and $5 has vanished. Nothing on the disk says that a transfer was in progress.',
       ...STORES,
       show: WRITES,
       highlight: ['crashed', '$195'],
@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       ],
       because:
         'Recovery finds the transfer in the journal and **redoes** every write. The disk holds the state **after** the transfer.',
-      reveal: { to: { ms: 335 }, highlight: ['credit on disk', '$200'] },
+      reveal: { to: { ms: 335 }, highlight: ['redo *', '$200'] },
     },
   ],
   invariants: ['atomic-outcome', 'transaction-requests-finish'],
