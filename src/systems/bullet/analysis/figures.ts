@@ -28,6 +28,9 @@ export function versionsFigure(lesson: Lesson, label: VersionLabel): FigureSourc
     continued.add(base)
     authors.set(version, base === 0 ? [] : [...(authors.get(base) ?? []), host])
   }
+  // A history without branches is a straight line, with the name beside it.
+  const isLinear = columns === 2
+  if (isLinear) for (const [version, [, y]] of places) places.set(version, [0, y])
   return ({ past }) => {
     const made = past(edits)
     const named = new Set(past(links).map(({ version }) => version))
@@ -42,18 +45,22 @@ export function versionsFigure(lesson: Lesson, label: VersionLabel): FigureSourc
       const note = by.length > 1 ? `${by.join(' + ')} edits` : by[0] ? `${host}’s edit` : 'original'
       const node = { id: label(version), at: places.get(version) ?? [0, 0], note }
       if (current.includes(version)) return { ...node, tone: 'strong' }
-      if (!named.has(version)) return { ...node, tone: 'pending' }
+      const isLatest = made.findLast((edit) => edit.host === host)?.version === version
+      if (!named.has(version))
+        return isLatest
+          ? { ...node, tone: 'pending' }
+          : { ...node, note: 'discarded', tone: 'muted' }
       return kept.has(version) ? node : { ...node, note: `${note} lost`, tone: 'loss' }
     })
     const names = current.map((version, i): Graph['nodes'][number] => ({
       id: `name ${i}`,
       label: 'name',
-      note: `at ${[...byHost.keys()]
+      note: `in directory ${[...byHost.keys()]
         .filter((host) => byHost.get(host) === version)
         .sort()
         .join(', ')}`,
       tone: 'request',
-      at: [1 + i, bottom],
+      at: [1 + i, isLinear ? (bottom - 1) / 2 : bottom],
     }))
     return {
       type: 'graph',
@@ -115,7 +122,7 @@ export function directoryFigure(lesson: Lesson, label: VersionLabel): FigureSour
           ],
         },
       ],
-      boundaries: [{ below: 0, label: 'disk' }],
+      boundaries: [{ below: 0, label: 'disk ↓' }],
     }
   }
 }
@@ -146,6 +153,8 @@ export function partsFigure(lesson: Lesson, label: VersionLabel): FigureSource {
       }
     }
     const named = past(links, 1)[0]?.version
+    const isTorn = new Set(read.map(chipText).filter(Boolean)).size > 1
+    const all = { from: 0, to: length - 1 }
     return {
       type: 'slots',
       title: `The file on ${server}, and what ${reader} has read`,
@@ -158,7 +167,8 @@ export function partsFigure(lesson: Lesson, label: VersionLabel): FigureSource {
         {
           label: `${reader} has read`,
           cells: read,
-          outlines: [{ from: 0, to: length - 1, tone: 'reply' }],
+          outlines: [{ ...all, tone: isTorn ? 'loss' : 'reply' }],
+          captions: isTorn ? [{ ...all, label: 'a mixture', tone: 'loss' }] : [],
         },
       ],
     }

@@ -1,5 +1,5 @@
 /** Immutable files and directories in the Lesson view. Versions are numbered in order of their first commit. */
-import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Arrival, Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import type { EntityId } from '../../../trace/record.ts'
@@ -38,6 +38,19 @@ function swapLabels(lesson: Lesson, label: VersionLabel) {
   }
 }
 
+/** A reply to READ says which contents it carries, in the words of the figure of parts. */
+function partLabels(lesson: Lesson) {
+  const saveOf = new Map(lesson.records('savePart').map(({ save, digest }) => [digest, save]))
+  const seen = lesson.records('versionPart', 'versionRead')
+  return (arrivals: readonly Arrival<EntityId>[]): string => {
+    const arrival = arrivals.find(({ lost }) => !lost)
+    const part =
+      arrival && seen.find(({ entity, index }) => entity === arrival.to && index >= arrival.at)
+    if (part?.type !== 'versionPart') return 'DATA'
+    return saveOf.get(part.digest) === 1 ? 'old' : 'new'
+  }
+}
+
 function nameMessages(lesson: Lesson, label: VersionLabel): void {
   const hasDirectory = lesson.processes('directory').length > 0
   const lossy = new Set(
@@ -45,10 +58,11 @@ function nameMessages(lesson: Lesson, label: VersionLabel): void {
       .filter(({ arrivals }) => arrivals.length === 0 || arrivals.some(({ lost }) => lost))
       .map(({ exchange }) => exchange),
   )
-  const swapOf = swapLabels(lesson, label)
+  const [swapOf, partOf] = [swapLabels(lesson, label), partLabels(lesson)]
   lesson.nameMessages(
     ({
       from,
+      arrivals,
       sent,
       program,
       type,
@@ -77,7 +91,7 @@ function nameMessages(lesson: Lesson, label: VersionLabel): void {
         return (
           {
             'look up name': version,
-            'read part': 'DATA',
+            'read part': hasDirectory ? 'DATA' : partOf(arrivals),
             intention: 'ACK',
             'swap names': 'OK',
             'commit version': 'OK',
@@ -204,7 +218,7 @@ function describeClients(lesson: Lesson, label: VersionLabel): void {
     if (!writers.has(entity)) continue
     if (type === 'saveBegun') lesson.status(record, host, `save ${save} …`, 'pending')
     else if (record.version === 0) lesson.status(record, host, `save ${save} failed`, 'loss')
-    else lesson.status(record, host, `save ${save} is ${label(record.version)}`, 'plain')
+    else lesson.status(record, host, `has saved ${label(record.version)}`, 'plain')
   }
   const caches = new Map(
     lesson.processes('version-reader').map((reader) => [reader, new Set<string>()]),

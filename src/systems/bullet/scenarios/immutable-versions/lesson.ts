@@ -34,7 +34,7 @@ export const lesson: Lesson = {
       run: 'in-place',
       from: READING,
       at: READ,
-      text: 'R1 reads a file in three parts. Meanwhile W overwrites it in place.\n\nR1 ends up with old and new parts. This **torn read** returns a file that nobody ever wrote.',
+      text: 'R1 reads a file from the server F1 in three parts. Meanwhile W overwrites it in place.\n\nR1 ends up with old and new parts. This **torn read** returns a file that nobody ever wrote.',
       ...PARTS,
       show: {
         cards: false,
@@ -50,8 +50,12 @@ export const lesson: Lesson = {
       at: SAVED,
       text: 'In Amoeba’s Bullet server, a committed file is **immutable**: it never changes. So W writes a new file and commits it as v2, beside the v1 that R1 is reading.\n\nLINK then points the name at v2. In Amoeba, a separate directory server keeps the names.',
       ...PARTS,
-      show: { cards: false, machines: ['F1', 'W'], messages: ['WRITE *', 'COMMIT *', 'LINK *'] },
-      highlight: ['LINK v2', 'name → v2'],
+      show: {
+        cards: false,
+        machines: ['F1', 'W'],
+        messages: ['WRITE *', 'COMMIT *', 'LINK *', 'name → *'],
+      },
+      highlight: ['name → v2'],
     }),
     step('parts', 'The name changes during a read', {
       from: READING,

@@ -47,7 +47,7 @@ export const lesson: Lesson = {
       run: 'one-editor',
       from: { kind: 'saveBegun', nth: 2 },
       at: SAVED,
-      text: 'Files are immutable, so the editor E1 commits its edit of v1 as a new file, v2. It then asks the **directory server** D1 to point the name at v2.\n\nA reader gets all of v1 or all of v2, so the update is **atomic**.',
+      text: 'Files are immutable, so the editor E1 commits its edit of v1 to the file server F1 as a new file, v2. Its SWAP then asks the **directory server** D1 to point the name at v2.\n\nA reader gets all of v1 or all of v2, so the update is **atomic**.',
       ...SWAPS,
       show: {
         cards: false,
