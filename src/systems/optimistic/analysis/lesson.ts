@@ -3,7 +3,7 @@
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import type { Now } from '../../../analysis/lesson/figure.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { accessSets, advance, type TreeState, treeGraph } from './trees.ts'
+import { accessSets, advance, pageGrid, type TreeState, treeGraph } from './trees.ts'
 
 const STATUSES = {
   committed: ['committed', 'strong'],
@@ -27,9 +27,9 @@ function nameMessages(lesson: Lesson): void {
       return { label: text === 'conflict' ? 'ABORT' : 'ERROR', tone: 'loss' }
     if (request === 'commit tree') return isReply ? 'COMMITTED' : 'COMMIT'
     if (request === 'test-and-set' && isReply)
-      return value === proposed.get(exchange) ? 'SET' : 'TAKEN'
+      return value === proposed.get(exchange) ? 'SET' : { label: 'TAKEN', tone: 'loss' }
     proposed.set(exchange, Number(text))
-    if (isReply) return null
+    if (isReply) return request === 'read leaf' ? `${value} sold` : null
     return request.endsWith('leaf')
       ? `${request.slice(0, -5).toUpperCase()} p${text.split(' ')[0]}`
       : request.toUpperCase()
@@ -101,6 +101,10 @@ function describeTrees(lesson: Lesson, clerks: readonly EntityId[]): void {
     return latest.filter((tree) => recent.includes(tree) && tree.base === recent[0]?.base)
   }
   lesson.figure('trees', (now) => ({ title: 'Page trees', ...treeGraph(concurrent(now), pages) }))
+  lesson.figure('pages', (now) => ({
+    title: 'The pages that each clerk updates',
+    ...pageGrid(concurrent(now), pages),
+  }))
   lesson.figure('accesses', (now) => ({
     title: 'Read and write sets',
     ...accessSets(concurrent(now)),
@@ -121,16 +125,18 @@ export function describeLesson(lesson: Lesson): void {
       lesson.status(record, record.host, status[0], status[1])
   }
   const [compared, conflicts] = [lesson.records('treeOvertaken'), lesson.records('treeConflict')]
-  lesson.figure('validations', (now) => ({
-    type: 'bars',
-    title: 'Validations against a concurrent commit',
-    unit: '',
-    rows: [
-      {
-        label: 'Merged',
-        parts: [{ value: now.past(compared).length - now.past(conflicts).length }],
-      },
-      { label: 'Conflict', parts: [{ value: now.past(conflicts).length, tone: 'loss' }] },
-    ],
-  }))
+  lesson.figure('validations', (now) => {
+    const [all, failed] = [now.past(compared).length, now.past(conflicts).length]
+    const percent = (count: number): number => Math.round((100 * count) / Math.max(1, all))
+    return {
+      type: 'bars',
+      title: `Validations against a concurrent commit: ${all}`,
+      unit: '%',
+      max: 100,
+      rows: [
+        { label: 'Merged', parts: [{ value: percent(all - failed) }] },
+        { label: 'Conflict', parts: [{ value: percent(failed), tone: 'loss' }] },
+      ],
+    }
+  })
 }

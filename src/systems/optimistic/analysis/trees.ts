@@ -1,6 +1,6 @@
 /** Draws concurrent versions: their page trees, and the pages that they have read and written. */
 import type { LessonRecord } from '../../../analysis/lesson/description.ts'
-import type { Chip, Graph, Slots } from '../../../analysis/lesson/figure.ts'
+import type { Chip, Graph, Grid, Slots } from '../../../analysis/lesson/figure.ts'
 import { FAN_OUT } from '../records.ts'
 import { rangeName } from './descriptions.ts'
 
@@ -89,6 +89,18 @@ export function treeGraph(trees: readonly TreeState[], pages: number): Graph {
   return { type: 'graph', nodes, edges: edges.filter(({ to }) => ids.has(to)) }
 }
 
+/** A row for the pages on which two committed versions have written the same count. */
+function lostUpdates(trees: readonly TreeState[], leaves: readonly string[]): Slots['rows'] {
+  const committed = trees.filter(({ outcome }) => outcome === 'committed')
+  const cells = leaves.map((leaf): Chip | null => {
+    const [first, second] = committed.map(({ copies }) => copies.get(leaf))
+    const isLost = first?.isWritten && second?.isWritten && first.value === second.value
+    return isLost ? { text: `${first.value} sold`, tone: 'loss' } : null
+  })
+  const caption = { from: 0, to: leaves.length - 1, label: 'lost update', tone: 'loss' } as const
+  return cells.some(Boolean) ? [{ label: 'Result', cells, captions: [caption] }] : []
+}
+
 /** Each version's read set and write set. */
 export function accessSets(trees: readonly TreeState[]): Slots {
   const leaves = [
@@ -100,39 +112,53 @@ export function accessSets(trees: readonly TreeState[]): Slots {
   return {
     type: 'slots',
     columns: leaves.map(rangeName),
-    rows: trees.flatMap(({ clerk, copies, outcome }) => [
-      {
-        label: `${clerk} read`,
-        cells: leaves.map((leaf) =>
-          cell(
-            copies.get(leaf)?.read,
-            leaf === conflict && outcome === 'aborted' ? 'loss' : 'request',
+    rows: [
+      ...trees.flatMap(({ clerk, copies, outcome }): Slots['rows'] => [
+        {
+          label: `${clerk} read`,
+          cells: leaves.map((leaf) =>
+            cell(
+              copies.get(leaf)?.read,
+              leaf === conflict && outcome === 'aborted' ? 'loss' : 'request',
+            ),
           ),
-        ),
-      },
-      {
-        label: `${clerk} wrote`,
-        cells: leaves.map((leaf) => {
-          const copy = copies.get(leaf)
-          return cell(
-            copy?.isWritten ? copy.value : undefined,
-            leaf === conflict && outcome === 'committed' ? 'loss' : 'strong',
-          )
-        }),
-        captions:
-          leaves.length === 0
-            ? []
-            : [
-                {
-                  from: 0,
-                  to: leaves.length - 1,
-                  label: `${clerk}: ${outcome}`,
-                  tone: outcome === 'aborted' ? 'loss' : 'plain',
-                },
-              ],
-      },
-    ]),
+        },
+        {
+          label: `${clerk} wrote`,
+          cells: leaves.map((leaf) => {
+            const copy = copies.get(leaf)
+            return cell(
+              copy?.isWritten ? copy.value : undefined,
+              leaf === conflict && outcome === 'committed' ? 'loss' : 'strong',
+            )
+          }),
+          captions:
+            leaves.length === 0
+              ? []
+              : [
+                  {
+                    from: 0,
+                    to: leaves.length - 1,
+                    label: `${clerk}: ${outcome}`,
+                    tone: outcome === 'aborted' ? 'loss' : 'plain',
+                  },
+                ],
+        },
+      ]),
+      ...lostUpdates(trees, leaves),
+    ],
   }
+}
+
+/** Every page of the file, with the clerks that have written it. */
+export function pageGrid(trees: readonly TreeState[], pages: number): Grid {
+  const cells = Array.from({ length: pages }, (_, page): Chip => {
+    const clerks = trees.filter(({ copies }) => copies.get(`${page} 1`)?.isWritten)
+    if (clerks.length === 0) return { text: `p${page}`, tone: 'muted' }
+    const text = `p${page}: ${clerks.map(({ clerk }) => clerk).join(', ')}`
+    return { text, tone: clerks.length > 1 ? 'loss' : 'strong' }
+  })
+  return { type: 'grid', columns: Math.ceil(Math.sqrt(pages)), cells }
 }
 
 /** The state after a record about this version. */

@@ -42,7 +42,7 @@ export const lesson: Lesson = {
       at: committed(2),
       text: 'Each page of a file counts the seats sold on one flight. Two clerks read 0, write 1 and commit: one booking is a **lost update**.\n\n**Optimistic concurrency control** prevents this without locks, by checking at commit.',
       ...CLERKS,
-      highlight: ['1 sold'],
+      highlight: ['Result'],
       suggestions: [{ label: 'Turn validation on', set: { validation: 'reads-and-writes' } }],
     }),
     step('concurrent', 'Each clerk works on a private version', {
@@ -56,7 +56,7 @@ export const lesson: Lesson = {
       run: 'apart',
       from: { ms: 179 },
       at: { kind: 'bookingEnded' },
-      text: 'To commit, F asks B to make the version the successor of v0, unless there already is one.\n\nC1’s version gets SET and becomes v1. C2’s gets TAKEN, so F must **validate** it against v1.',
+      text: 'To commit, F asks the block server B to make the version the successor of v0, unless there already is one.\n\nC1’s version gets SET and becomes v1. C2’s gets TAKEN, so F must **validate** it against v1.',
       show: { messages: ['COMMIT', 'TEST-AND-SET', 'SET', 'TAKEN'] },
       highlight: ['SET', 'TAKEN', 'B: Chain'],
     }),
@@ -93,6 +93,7 @@ export const lesson: Lesson = {
       at: { ms: 179 },
       text: 'Each conflict wastes a transaction’s work, so the method pays only if conflicts are rare.',
       ...SETS,
+      figures: ['pages'],
       ask: 'odds',
     }),
   ],
@@ -104,8 +105,8 @@ export const lesson: Lesson = {
       reveal: { to: ABORTED, highlight: ['page 0'] },
       metric: 'aborts',
       choices: [
-        answer('C2 commits as well', '=', 0),
-        answer('Both clerks are aborted', '>', 1),
+        answer('C2 is merged and commits', '=', 0),
+        answer('C1 is undone, and both retry', '>', 1),
         answer('Only C2 is aborted', '=', 1),
       ],
       because:
