@@ -19,6 +19,7 @@ function describeSharedFile(lesson: Lesson): void {
   for (const record of lesson.records(
     'vnodeStored',
     'contentsRead',
+    'contentsWriting',
     'contentsWritten',
     'fileCallBegun',
     'fileServerCalled',
@@ -34,7 +35,10 @@ function describeSharedFile(lesson: Lesson): void {
     const version = versions.indexOf(record.digest)
     const text = version < 0 ? 'partial' : `v${version}`
     if (type === 'vnodeStored') lesson.row(record, host, 'File', [text], { durable: true })
-    else if (call && type === 'contentsWritten') {
+    else if (type === 'contentsWriting') {
+      if (version > 0)
+        lesson.row(record, host, 'Wrote', [{ text: `${text} pending`, tone: 'pending' }])
+    } else if (call && type === 'contentsWritten') {
       newest = version
       lesson.row(record, host, 'Wrote', [text])
     } else if (call) {

@@ -9,6 +9,12 @@ const SHARED = { group: { process: 'clients' }, ...bound('design', 'callbackSeco
 const CLIENT = { ...SHARED, server: { process: 'files' } }
 const PARTITION = { target: 'cable', when: [is('happens', 'partition')] }
 
+const SCALING = {
+  x: { switch: 'loadUnits', values: [1, 4, 7, 10] },
+  lines: [{ switch: 'design', values: ['nfs', 'afs-2'], names: ['NFS', 'AFS-2'] }],
+  seeds: 1,
+}
+
 /** Benchmark times recalled from the paper. The processor costs below are fitted to them. */
 const TIMES = [
   ['afs-1', 'sun2', 1, 1789],
@@ -183,14 +189,8 @@ export const andrewOrNfs: ScenarioDocument = {
       seeds: 1,
       note: 'Processor costs are fitted to recalled measurements.',
     },
-    {
-      id: 'scaling',
-      title: 'Benchmark time as workstations are added',
-      x: { switch: 'loadUnits', values: [1, 4, 7, 10] },
-      lines: [{ switch: 'design', values: ['nfs', 'afs-2'], names: ['NFS', 'AFS-2'] }],
-      metrics: ['benchmarkSeconds'],
-      seeds: 1,
-    },
+    { ...SCALING, id: 'scaling', title: 'Benchmark time', metrics: ['benchmarkSeconds'] },
+    { ...SCALING, id: 'saturation', title: 'Load on the server', metrics: ['serverCpuPercent'] },
   ],
   ...lesson,
 }

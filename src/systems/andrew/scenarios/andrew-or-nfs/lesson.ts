@@ -98,7 +98,9 @@ export const lesson: Lesson = {
         'R opens the file once during the partition, and again 15 s after it heals. Which reads are stale?',
       run: 'partition',
       reveal: {
+        from: { ms: 23_000 },
         to: read(5),
+        show: { ...READER, messages: ['BreakCallback', 'Fetch', '*read v*'] },
         highlight: ['stale read*', 'read v2'],
       },
       metric: 'staleReads',
@@ -114,7 +116,7 @@ export const lesson: Lesson = {
       id: 'nfs',
       question: 'Ten workstations now run the benchmark at once. Which design finishes first?',
       run: 'nfs-ten',
-      reveal: { to: DONE, figures: ['plot:scaling'], show: { cards: false } },
+      reveal: { to: DONE, figures: ['plot:scaling', 'plot:saturation'], show: { cards: false } },
       metric: 'afsRatio',
       choices: [
         answer('NFS is still clearly ahead', '<', 0.92),
