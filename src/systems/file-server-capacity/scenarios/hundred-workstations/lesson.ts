@@ -20,7 +20,8 @@ const UPGRADES = [
 export const lesson: Lesson = {
   runs: [
     { id: 'ten', title: 'Ten workstations', overrides: { seconds: 15 } },
-    { id: 'forty', title: 'Before the upgrade', overrides: FORTY },
+    { id: 'forty', title: 'Forty workstations', overrides: FORTY },
+    { id: 'before', title: 'Before the upgrade', overrides: FORTY },
     {
       id: 'clients',
       title: 'Workstations twice as fast',
@@ -41,7 +42,7 @@ export const lesson: Lesson = {
       from: { kind: 'loadRequested' },
       at: { kind: 'loadAnswered' },
       show: { machines: ['F1', 'W3'], cards: false, axis: 'time' },
-      text: 'One READ needs 40 ms of the server’s processor, 19 ms of its disk and 4 ms of the network. These times are its **service demands**. The server has threads, so other requests can use whichever resource is free.',
+      text: 'One READ needs the server’s processor for 40 ms in all, and its disk for 19 ms. READ and DATA occupy the network for 4 ms. These times are its **service demands**. The server has threads, so other requests can use whichever resource is free.',
       highlight: ['processor', 'disk read'],
     }),
     step('utilization', 'Utilization = throughput × demand', {
@@ -70,9 +71,9 @@ export const lesson: Lesson = {
     }),
     step('upgrade', 'Which upgrade helps?', {
       at: START,
-      figure: 'queues',
+      figure: 'network',
       show: NO_CARDS,
-      compare: { run: 'forty', at: END, place: 'below' },
+      compare: { run: 'before', at: END, figures: ['queues'], place: 'below' },
       text: 'Before the upgrade, forty workstations wait {metric:responseMs@forty} for each reply. The run with faster workstations has just begun.',
       ask: 'upgrade',
       suggestions: UPGRADES,
@@ -85,7 +86,8 @@ export const lesson: Lesson = {
       run: 'forty',
       reveal: {
         to: END,
-        figures: ['queues', 'utilization'],
+        figure: 'utilization',
+        compare: { run: 'forty', at: END, figures: ['queues'], place: 'below' },
         show: NO_CARDS,
         highlight: ['Processor*'],
       },
@@ -104,6 +106,7 @@ export const lesson: Lesson = {
       run: 'clients',
       reveal: {
         to: END,
+        figure: 'queues',
         highlight: ['Processor'],
         compare: { run: 'server', at: END, place: 'below', highlight: ['Processor'] },
       },
