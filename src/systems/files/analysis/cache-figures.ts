@@ -108,7 +108,10 @@ function describeContents(lesson: Lesson, host: string, capacity: number): void 
   const { histories } = slotsOf(lesson, host, capacity)
   const length = Math.min(capacity, SLOTS_SHOWN)
   const part = length < capacity ? `the first ${length} of ` : ''
-  const legend = Object.entries(TONES).map(([text, tone]): Chip => ({ text, tone }))
+  const canBeDirty = lesson.records('blockDirty').length > 0
+  const legend = Object.entries(TONES)
+    .filter(([state]) => state !== 'dirty' || canBeDirty)
+    .map(([text, tone]): Chip => ({ text, tone }))
   lesson.figure('cache', (now) => ({
     type: 'grid',
     title: `${host}’s cache: ${part}${capacity} blocks`,

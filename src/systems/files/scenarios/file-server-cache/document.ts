@@ -206,7 +206,7 @@ export const fileServerCache: ScenarioDocument = {
   sweeps: [
     {
       id: 'size',
-      title: 'Read time versus cache size',
+      title: 'Ten clients with a working set of 256 KB',
       x: { switch: 'cacheKB', values: [0, 128, 256, 512, 1024] },
       set: { clients: 10, power: 'stays' },
       metrics: ['readMs'],
