@@ -2,7 +2,7 @@
 
 import type { Lesson } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import type { EntityId, RecordIndex } from '../../../trace/record.ts'
 import { describeCacheFigures } from './cache-figures.ts'
 import { describeDisks, isTransferDetail } from './transfers.ts'
 
@@ -127,6 +127,30 @@ function blocksRead(lesson: Lesson): ReadonlyMap<EntityId, number> {
   return blocks
 }
 
+/** The disk reads that serve the unmeasured clients, with the host of each. */
+function otherReaders(lesson: Lesson): ReadonlyMap<RecordIndex, string> {
+  const measured = new Set(lesson.records('passBegun').map(({ host }) => host))
+  const senders = new Map<EntityId, string>()
+  for (const { exchange, type, program, from } of lesson.packets)
+    if (type === 'SEND' && program === 'file-reader')
+      senders.set(exchange, hostName(lesson.trace, from))
+  const serving = new Map<EntityId, string | undefined>()
+  const wanted = new Map<string, string | undefined>()
+  const readers = new Map<RecordIndex, string>()
+  for (const record of lesson.records('received', 'cacheMiss', 'fetchedAhead', 'diskOpen')) {
+    if (record.type === 'received') {
+      serving.set(record.receiver, senders.get(record.entity))
+      continue
+    }
+    const key = `${record.host} ${record.block}`
+    const reader = wanted.get(key)
+    if (record.type !== 'diskOpen') wanted.set(key, serving.get(record.entity))
+    else if (wanted.delete(key) && reader && !measured.has(reader))
+      readers.set(record.index, reader)
+  }
+  return readers
+}
+
 export function describeLesson(lesson: Lesson): void {
   const blocks = blocksRead(lesson)
   lesson.omit('variables')
@@ -140,7 +164,11 @@ export function describeLesson(lesson: Lesson): void {
     if (!packet.isReply) return isRead ? 'READ' : 'WRITE'
     return packet.code !== 'ok' ? 'ERROR' : isRead ? 'DATA' : 'ACK'
   })
-  describeDisks(lesson, lesson.records('readBegun', 'writeBegun')[0]?.index ?? 0)
+  describeDisks(
+    lesson,
+    lesson.records('readBegun', 'writeBegun')[0]?.index ?? 0,
+    otherReaders(lesson),
+  )
   describeCache(lesson)
   describeCacheFigures(lesson)
   describeClients(lesson)

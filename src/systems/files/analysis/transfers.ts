@@ -17,8 +17,12 @@ function flushesOf(lesson: Lesson): ReadonlySet<RecordIndex> {
   return flushes
 }
 
-/** Gives each disk a lane with its accesses from record `from` on. */
-export function describeDisks(lesson: Lesson, from: number): void {
+/** Gives each disk a lane with its accesses from record `from` on. `readers` names the clients of some reads. */
+export function describeDisks(
+  lesson: Lesson,
+  from: number,
+  readers?: ReadonlyMap<RecordIndex, string>,
+): void {
   const disks = new Set<EntityId>()
   const flushes = flushesOf(lesson)
   const prefetched = new Map<string, number>()
@@ -34,12 +38,14 @@ export function describeDisks(lesson: Lesson, from: number): void {
     } else if (index >= from && !rebooted.has(host)) {
       const isAhead = prefetched.get(host) === record.block && prefetched.delete(host)
       const write = flushes.has(index) ? 'flush older block' : 'disk write'
+      const reader = readers?.get(index)
+      const read = reader ? `for ${reader}` : isAhead ? 'read-ahead' : 'disk read'
       disks.add(entity)
       lesson.span(
         record,
         lesson.trace.closeOf(index),
         entity,
-        record.access === 'write' ? write : isAhead ? 'read-ahead' : 'disk read',
+        record.access === 'write' ? write : read,
         { tone: isAhead ? 'group' : 'strong' },
       )
     }
