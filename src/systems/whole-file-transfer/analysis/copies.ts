@@ -1,6 +1,6 @@
 /** Which pages of the first file are on a server and on its client, for page and whole-file transfer. */
-import type { Lesson, Packet } from '../../../analysis/lesson/description.ts'
-import type { Chip } from '../../../analysis/lesson/figure.ts'
+import type { Lesson, LessonRecord, Packet } from '../../../analysis/lesson/description.ts'
+import type { CellRange, Chip } from '../../../analysis/lesson/figure.ts'
 import { BLOCK_BYTES } from '../../andrew/records.ts'
 
 const SERVICES = [
@@ -26,8 +26,24 @@ interface Copies {
 /** The page that a READ or WRITE names, counted from 0. */
 export const pageOf = ({ text }: Packet): number => Math.floor(Number(text) / BLOCK_BYTES)
 
+/** The call that begins the edit, which follows the last read. */
+export function editOf(lesson: Lesson): LessonRecord | undefined {
+  const lastOpen = lesson.records('sampleOpening').at(-1)
+  return lesson
+    .records('fileCallBegun')
+    .find(({ index, entity }) => lastOpen && index > lastOpen.index && entity === lastOpen.entity)
+}
+
+/** An outline around the first pages, unless they are the whole file. */
+function outline(pages: number, total: number, label: string): CellRange[] {
+  return pages > 0 && pages < total ? [{ from: 0, to: pages - 1, label, tone: 'group' }] : []
+}
+
+const bytesOf = (lesson: Lesson, path: string): number =>
+  lesson.records('sampleOpened').find((each) => each.path === path)?.bytes ?? 0
+
 function historyOf(lesson: Lesson, path: string, server: string, client: string): Copies[] {
-  const bytes = lesson.records('sampleOpened').find((each) => each.path === path)?.bytes ?? 0
+  const bytes = bytesOf(lesson, path)
   const all = (page: Page): Page[] => Array(Math.ceil(bytes / BLOCK_BYTES)).fill(page)
   const isPaged = path.startsWith('pages')
   const requests = lesson.packets.filter(
@@ -86,10 +102,19 @@ export function describeCopies(lesson: Lesson): void {
       ([, each]) => each.program === 'sample-client',
     ) ?? []
   const [client = ''] = identity.split('.')
-  const editing = lesson.records('sampleEdited')[0]?.index ?? Number.POSITIVE_INFINITY
+  const readShare = Number(program?.args.readPercent) / 100
+  const editing = editOf(lesson)?.index ?? Number.POSITIVE_INFINITY
   for (const { service, argument, figure, title } of SERVICES) {
     const [server = ''] = String(program?.args[argument]).split('.')
-    const history = historyOf(lesson, `${service}:/f1`, server, client)
+    const path = `${service}:/f1`
+    const history = historyOf(lesson, path, server, client)
+    const total = history[0]?.server.length ?? 0
+    const needed = outline(
+      Math.ceil((bytesOf(lesson, path) * readShare) / BLOCK_BYTES),
+      total,
+      'needed',
+    )
+    const firstHalf = outline(Math.ceil(total / 2), total, 'first half')
     lesson.figure(figure, (now) => {
       const copies = now.past(history, 1)[0] ?? history[0]
       const cell = (page: Page, i: number): Chip => {
@@ -105,7 +130,11 @@ export function describeCopies(lesson: Lesson): void {
             label: copies?.hasCrashed ? `${client} crashed` : `Client ${client}`,
             cells: copies?.client.map(cell) ?? [],
           },
-          { label: `Server ${server}`, cells: copies?.server.map(cell) ?? [] },
+          {
+            label: `Server ${server}`,
+            cells: copies?.server.map(cell) ?? [],
+            outlines: now.prefix > editing ? firstHalf : needed,
+          },
         ],
       }
     })

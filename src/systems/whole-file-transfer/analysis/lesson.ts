@@ -5,7 +5,7 @@ import { count } from '../../../analysis/numbers.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { messageName } from '../../andrew/analysis/messages.ts'
 import { SERVICES } from '../records.ts'
-import { describeCopies, pageOf } from './copies.ts'
+import { describeCopies, editOf, pageOf } from './copies.ts'
 
 const TITLES = ['Pages', 'Whole file', 'Immutable file']
 type AboutPath = LessonRecord & { readonly path: string }
@@ -67,12 +67,7 @@ function describeReads(lesson: Lesson): void {
     })
     return { type: 'bars', title: 'Time to open and read a file', unit: 'ms', rows }
   })
-  const lastOpen = lesson.records('sampleOpening').at(-1)
-  const edit =
-    lastOpen &&
-    lesson
-      .records('fileCallBegun')
-      .find(({ index, entity }) => index > lastOpen.index && entity === lastOpen.entity)
+  const edit = editOf(lesson)
   if (edit) lesson.phase(edit, 'Rewriting the file')
 }
 

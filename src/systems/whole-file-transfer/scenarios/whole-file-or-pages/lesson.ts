@@ -20,6 +20,13 @@ const withServer = (server: string): NonNullable<StoryStep['show']> => ({
   machines: ['C', server],
   cards: false,
 })
+const END = { kind: 'runEnd' }
+const wholeFileBelow = (at: StoryStep['at']): NonNullable<StoryStep['compare']> => ({
+  run: 'crash',
+  at,
+  figures: ['whole-file-copies'],
+  place: 'below',
+})
 const CRASH = [
   { label: 'Crash C before it closes', action: 'crash', target: 'C', at: { ms: 220_000 } },
 ] as const
@@ -90,7 +97,8 @@ export const lesson: Lesson = {
     }),
     step('edit', 'A crash in the middle of an edit', {
       at: { ms: 200_001 },
-      figures: ['page-copies', 'whole-file-copies'],
+      figure: 'page-copies',
+      compare: wholeFileBelow({ ms: 200_001 }),
       show: { cards: false },
       text: 'P and A hold the same file, and C is about to rewrite both copies.',
       ask: 'crash',
@@ -117,7 +125,7 @@ export const lesson: Lesson = {
       id: 'crash',
       question: 'C writes the first half, and crashes before closing. What do the servers hold?',
       run: 'crash',
-      reveal: { to: { kind: 'runEnd' }, highlight: ['new'] },
+      reveal: { to: END, highlight: ['new'], compare: wholeFileBelow(END) },
       metric: 'recoveredState',
       choices: [
         answer('P has a mixture, and A the old file', '=', 'mixed-old-old'),
