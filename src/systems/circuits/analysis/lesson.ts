@@ -1,4 +1,4 @@
-import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Lesson, LessonRecord, Packet } from '../../../analysis/lesson/description.ts'
 import type { Bars, Tone } from '../../../analysis/lesson/figure.ts'
 import { addWindowFigure } from './window-figure.ts'
 
@@ -79,16 +79,32 @@ function addFigures(lesson: Lesson): void {
   addWindowFigure(lesson, 'link-writer')
 }
 
+/** The ACKs that acknowledge nothing new, and only give the sender more room. */
+function windowUpdates({ packets }: Lesson): Set<number> {
+  const updates = new Set<number>()
+  const latest = new Map<string, Packet>()
+  for (const packet of packets) {
+    const before = latest.get(packet.program)
+    latest.set(packet.program, packet)
+    if (packet.type !== 'ACK' || !before) continue
+    const growth = (name: string): number => packet.field(name) - before.field(name)
+    if (growth('expected') === 0 && growth('credit') > 0) updates.add(packet.sent)
+  }
+  return updates
+}
+
 export function describeLesson(lesson: Lesson): void {
   for (const role of ['writer', 'reader'])
     for (const process of lesson.processes(`link-${role}`)) {
       lesson.role(process, role)
       lesson.row(0, process, 'Buffers', ['0'])
     }
-  lesson.nameMessages(({ type, field, program }) => {
+  const updates = windowUpdates(lesson)
+  lesson.nameMessages(({ type, field, program, sent }) => {
     const tone = type === 'RESET' ? 'loss' : program === 'link-writer' ? 'request' : 'reply'
     const train = program === 'link-writer' ? 'DATA' : 'REPLY'
     if (type === 'DATA') return { label: `${train} #${field('sequence')}`, tone, train }
+    if (updates.has(sent)) return { label: 'WINDOW UPDATE', tone: 'group', dashed: false }
     return type === 'ACK' ? { label: type, tone, dashed: false } : { label: type, tone }
   })
   const isCircuit = lesson.records('linkCreated')[0]?.service === 'circuit'

@@ -18,7 +18,8 @@ const BOTH_STREAMS = {
   ...STREAM,
   compare: { run: 'messages', at: LAST_READ, place: 'below' },
 } as const
-const PACKETS = ['OPEN', 'ACCEPT', 'DATA*', 'REPLY*', 'ACK', 'CLOSE']
+const PACKETS = ['OPEN', 'ACCEPT', 'DATA*', 'REPLY*', 'ACK', 'WINDOW UPDATE', 'CLOSE']
+const REBOOT = [{ time: 50e6, action: 'reboot', target: 'A' }] as const
 const CALL = { workload: 'question-and-answer' }
 
 export const lesson: Lesson = {
@@ -38,9 +39,15 @@ export const lesson: Lesson = {
     },
     {
       id: 'half-open',
-      title: 'A reboots',
+      title: 'Without keepalive probes',
       overrides: { workload: 'remote-login', keepalive: 'off' },
-      interventions: [{ time: 50e6, action: 'reboot', target: 'A' }],
+      interventions: REBOOT,
+    },
+    {
+      id: 'keepalive',
+      title: 'With keepalive probes',
+      overrides: { workload: 'remote-login', keepalive: 'on' },
+      interventions: REBOOT,
     },
   ],
   story: [
@@ -58,10 +65,10 @@ export const lesson: Lesson = {
       run: 'slow-reader',
       from: { kind: 'linkWritten' },
       at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.6' },
-      text: 'B has buffers for a **sliding window** of three packets, so A sends three and waits, even after they are acknowledged.\n\nOnly when B has read them does a second ACK slide the window. This **flow control** keeps a fast writer from overrunning a slow reader.',
+      text: 'B has buffers for a **sliding window** of three packets, so A sends three and waits, even after they are acknowledged.\n\nOnly when B has read them does it send a WINDOW UPDATE, which slides the window. This **flow control** keeps a fast writer from overrunning a slow reader.',
       figures: ['sequence', 'window'],
-      show: { messages: ['DATA*', 'ACK', 'first read'] },
-      highlight: ['window', 'first read', 'B: Buffers'],
+      show: { messages: ['DATA*', 'ACK', 'WINDOW UPDATE', 'first read'] },
+      highlight: ['window', 'WINDOW UPDATE', 'B: Buffers'],
     }),
     step('open', 'A circuit must be opened and closed', {
       run: 'call-on-circuit',
@@ -87,6 +94,14 @@ export const lesson: Lesson = {
       highlight: ['B: Buffers'],
       ask: 'half-open',
     }),
+    step('keepalive', 'A probe finds the half-open circuit', {
+      run: 'keepalive',
+      from: START,
+      at: END,
+      text: 'With **keepalive**, B sends a PROBE after two seconds of silence.\n\nNothing on A knows the circuit any more, so every PROBE is discarded (ø). B gives up and frees its buffers.',
+      show: { messages: [...PACKETS, 'PROBE', 'restart'] },
+      highlight: ['PROBE', 'B: Buffers'],
+    }),
   ],
   predictions: [
     {
@@ -111,7 +126,7 @@ export const lesson: Lesson = {
         answerBetween('B frees those that are empty', 1, 7),
       ],
       because:
-        'A has forgotten the circuit and will never send CLOSE. To B it looks merely idle, so it stays **half-open**. Only a **keepalive** probe would reveal that A no longer has it.',
+        'A has forgotten the circuit and will never send CLOSE. To B it looks merely idle, so it stays **half-open**.',
       reveal: { to: END, highlight: ['B: Buffers', 'circuit open'] },
     },
   ],
@@ -156,7 +171,19 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Streams for long transfers, messages for requests',
-    picture: BOTH_STREAMS,
+    picture: {
+      run: 'call-on-circuit',
+      from: START,
+      at: END,
+      show: { cards: false, messages: PACKETS },
+      highlight: ['OPEN', 'ACCEPT', 'CLOSE'],
+      compare: {
+        run: 'call-as-messages',
+        from: START,
+        at: { kind: 'packetIn', nth: -1 },
+        place: 'below',
+      },
+    },
     sources:
       'The comparison follows Mullender (1988) on virtual circuits, messages and buffer management. Both protocols, their packet format and the workloads are invented; the circuit resembles TCP but is not TCP.',
     text: 'A circuit suits long transfers: it fills its packets and pays for set-up once. Messages suit requests and replies: they keep their boundaries and need no connection.',
