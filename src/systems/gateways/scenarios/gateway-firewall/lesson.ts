@@ -38,7 +38,7 @@ export const lesson: Lesson = {
       highlight: ['CALL', '*admitted'],
     }),
     step('denied', 'The inbound filter', {
-      run: 'filtered',
+      run: 'storm',
       at: PROBE,
       text: 'With an **inbound filter**, G2 admits calls to published services and denies all others. X’s call never reaches service 2.\n\nThe check belongs at G2, because a site cannot trust another site’s gateway.',
       ...FIREWALL,

@@ -43,7 +43,10 @@ export const lesson: Lesson = {
       id: 'reboot',
       title: 'G2 reboots',
       overrides: { fileKB: 1, onReset: 'retry' },
-      interventions: [{ time: 93e6, action: 'reboot', target: 'G2' }],
+      interventions: [
+        { time: 93e6, action: 'crash', target: 'G2' },
+        { time: 100e6, action: 'reboot', target: 'G2' },
+      ],
     },
   ],
   story: [
@@ -97,8 +100,8 @@ export const lesson: Lesson = {
     }),
     step('reboot', 'The price is state in the gateways', {
       from: { kind: 'packetFilled', entity: 'G1.*' },
-      at: { ms: 95 },
-      text: 'S has executed the request when G2 reboots and forgets the call. Each hop filters its own duplicates.',
+      at: { kind: 'packetIn', entity: 'G1.proxy/link2/DATA.1' },
+      text: 'S has executed the request when G2 reboots and forgets the call, so S fails to deliver its DATA. Each hop filters only its own duplicates.',
       show: {
         cards: false,
         machines: ['G1', 'G2', 'S'],
@@ -128,12 +131,12 @@ export const lesson: Lesson = {
     {
       id: 'reboot',
       question:
-        'G1 gets no result, and repeats the CALL on a new connection. How often does S execute the request in all?',
+        'G1 gets a RESET, and repeats the CALL on a new connection. How often does S execute the request in all?',
       run: 'reboot',
       metric: 'executions',
       choices: [
         answer('Once: S detects the duplicate', '=', 1),
-        answer('Three times: once for each hop', '=', 3),
+        answer('Endlessly: each retry is reset', '>', 2),
         answer('Twice: the request looks new', '=', 2),
       ],
       because:
@@ -175,7 +178,7 @@ export const lesson: Lesson = {
     picture: BOTH_TRANSFERS,
     sources:
       'The scenario follows Mullender (1988) on protocol conversion. The gateways are written from memory of Amoeba’s wide-area gateways. Formats, timers and workloads are invented, and no published figure is reproduced.',
-    text: 'Throughput is at most one window per round trip. With converting gateways, stop-and-wait stays on the Ethernets and the file crosses the line in one burst. But the gateways hold state that a crash destroys.',
+    text: 'Throughput is at most one window per round trip. Through bridges, every packet waits for a round trip on the line; converting gateways send the file in one burst. But the gateways hold state that a crash destroys.',
     today: 'Split TCP on satellite links, WAN accelerators and CDN edge servers.',
     omits:
       'The model has no congestion control or adaptive timeouts. Its gateways buffer a whole reply before forwarding it.',
