@@ -27,8 +27,9 @@ export function describeLesson(lesson: Lesson): void {
     lesson.status(record, host, ...stateAfter(record))
     if (isCrowded) continue
     if (type === 'transmitOpen') lesson.row(record, host, 'Attempt', [name.replace('try', '')])
-    if (type === 'transmitOpen' && name === 'try1' && backedOff.delete(host))
-      lesson.row(record, host, 'Backoff slots', [])
+    // A draw applies to one attempt only.
+    const isOver = type === 'collision' || (type === 'transmitOpen' && name === 'try1')
+    if (isOver && backedOff.delete(host)) lesson.row(record, host, 'Backoff slots', [])
     if (type === 'backoffOpen') backedOff.add(host)
     if (type === 'backoffOpen')
       lesson.row(record, host, 'Backoff slots', [

@@ -45,6 +45,7 @@ export const lesson: Lesson = {
       at: { kind: 'backoffOpen', where: { window: 16 } },
       text: 'With 24 stations there are many more collisions. Each one doubles the range from which a station draws its backoff.\n\nThe retries spread out, although no station knows how many others there are.',
       figures: ['backoff'],
+      show: { cards: false },
     }),
     step('first-frame', 'Does Ethernet collapse?', {
       at: { ms: 0.6 },
@@ -61,7 +62,7 @@ export const lesson: Lesson = {
       at: { kind: 'collision', entity: 'S2/frame2/try1' },
       text: 'A success resets the winner’s backoff range, while the loser’s keeps growing.',
       figures: ['contention'],
-      highlight: ['*: Attempt'],
+      highlight: ['*: Attempt', 'collision'],
       ask: 'capture',
     }),
   ],
