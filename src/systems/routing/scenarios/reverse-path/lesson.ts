@@ -44,8 +44,8 @@ export const lesson: Lesson = {
     }),
     step('ask-count', 'What does it cost?', {
       at: { kind: 'pupDelivered', nth: 2 },
-      text: 'Each gateway forwards once, on every line but the one to the source.',
-      ...MESH,
+      text: 'Each gateway forwards once, on every line but the one to its next hop. The arrows show the next hops.',
+      ...TREE,
       ask: 'count',
     }),
     step('ask-extended', 'Send only what will be accepted', {
@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       choices: [7, 12, 17, 24].map((value) => answer(String(value), '=', value)),
       because:
         'The 7 lines of the tree carry one copy each. The other 5 carry one in each direction, and those 10 are discarded.',
-      reveal: { to: { ms: 4400 } },
+      reveal: { to: { ms: 4400 }, ...MESH },
     },
     {
       id: 'stale',
