@@ -32,7 +32,7 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('capabilityHeld')) {
     const chips = [...(held.get(record.entity) ?? []), rightsOf(record)]
     held.set(record.entity, chips)
-    lesson.row(record, record.host, 'Rights', chips)
+    lesson.row(record, record.host, 'Rights given', chips)
   }
   for (const record of lesson.records('capabilityIssued'))
     if (rightsOf(record) === 'all') lesson.row(record, record.host, 'Secret R', [checkOf(record)])
