@@ -89,6 +89,7 @@ function addTerminalFigure(lesson: Lesson): void {
           ? {
               id: `request ${name}`,
               label: 'GET LINE',
+              note: 'waits',
               tone: 'pending' as const,
               ...(name === focus && !isDown(name, now)
                 ? { note: 'gets the line', tone: 'reply' as const }
