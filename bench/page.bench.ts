@@ -61,7 +61,7 @@ async function compare(browser: Browser, sites: string[], id: string): Promise<v
     for (const [i, site] of sites.entries()) samples[i].push(await open(browser, site, id))
   for (const from of ['link', 'card']) {
     const [now, release] = samples.map((times) => median(times.map((each) => each[from])))
-    const note = `goal: at most 1.5; ${now.toFixed(0)} ms and ${release.toFixed(0)} ms, medians of ${ROUNDS}`
+    const note = `goal: at most ${from === 'card' ? 1.2 : 1.5}; ${now.toFixed(0)} ms and ${release.toFixed(0)} ms, medians of ${ROUNDS}`
     row(`Opening ${id} from a ${from}, against the release`, `${(now / release).toFixed(2)}×`, note)
   }
 }

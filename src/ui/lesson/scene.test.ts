@@ -116,7 +116,9 @@ test.each([
   const { box: span } = shapes.find(({ radius }) => radius === 8)
   const beyond = span.x + span.width - (mark.x + mark.width)
   expect(beyond > -4).toBe(isEnclosed)
-  expect(beyond).toBeLessThan(4)
+  // It ends with the mark or with the arrival, whichever is drawn further right.
+  const tip = Number(/L([\d.]+)/.exec(targets.find(({ type }) => type === 'message').path)[1])
+  expect(span.x + span.width - Math.max(tip, mark.x + mark.width)).toBeLessThan(4)
 })
 
 test('a multicast stops at a partition, and reaches the lanes before it', async () => {
@@ -132,7 +134,10 @@ test('a multicast stops at a partition, and reaches the lanes before it', async 
   const tips = (path) => [...path.matchAll(/L[\d.]+ ([\d.]+)/g)].map(([, y]) => Number(y))
   const ends = tips(sketch.targets.find(({ label }) => label === data.label).path)
   expect(ends).toHaveLength(2)
-  expect(Math.max(...ends)).toBeCloseTo(tips(partition.d)[0], 0)
+  // The sign for "cut off" stands just before the line.
+  const gap = tips(partition.d)[0] - Math.max(...ends)
+  expect(gap).toBeGreaterThan(0)
+  expect(gap).toBeLessThanOrEqual(11)
 })
 
 test('a Gantt bar that is too short for its label has it underneath', () => {
