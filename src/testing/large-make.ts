@@ -29,13 +29,14 @@ export function largeMake(objects: number, processors: number): ScenarioDocument
     },
     builder: small,
   }
-  const { pair: _, promisedWhen: __, figures: ___, ...most } = parallelMake
+  const { pair: _, promisedWhen: __, figures: ___, takeaway: ________, ...most } = parallelMake
   const { sweeps: ____, swept: _____, suggestions: ______, outcomes: _______, ...rest } = most
   return {
     ...rest,
     id: 'large-make',
     title: `${objects} objects`,
     switches: [],
+    runs: [],
     story: [],
     predictions: [],
     kernel: {
