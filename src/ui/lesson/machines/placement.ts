@@ -244,7 +244,8 @@ function cardsIn(block: Block, box: Box, height: number, busY: number): PlacedCa
       width,
       height,
     }
-    const wired = members.length > columns ? box : card
+    // Below the network, a drop cable to the card would cross its group's heading.
+    const wired = members.length > columns || box.y > busY ? box : card
     const x = wired.x + wired.width / 2
     const port: Point = [x, box.y < busY ? wired.y + wired.height : wired.y]
     return { node, form: formAt(form, height), box: card, port, tap: [x, busY] }
