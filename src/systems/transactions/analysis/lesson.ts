@@ -18,7 +18,7 @@ const TONES: Readonly<Record<string, Tone>> = {
   aborted: 'loss',
 }
 
-export function describeLogs(lesson: Lesson, withIds = true): void {
+export function describeLogs(lesson: Lesson, withIds = true, onCards = true): void {
   let writing: { record: LessonRecord<'logForced'>; word: string }[] = []
   const logs = new Map<string, { entries: string[]; durable: number }>()
   for (const record of lesson.records(
@@ -51,7 +51,7 @@ export function describeLogs(lesson: Lesson, withIds = true): void {
     const chips = log.entries.map(
       (text, i): Chip => ({ text, tone: i < log.durable ? 'plain' : 'pending' }),
     )
-    lesson.row(record, host, 'Log', chips, { durable: true })
+    if (onCards) lesson.row(record, host, 'Log', chips, { durable: true })
   }
 }
 

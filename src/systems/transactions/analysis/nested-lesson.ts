@@ -56,7 +56,15 @@ function unansweredOf(lesson: Lesson): Unanswered[] {
   })
 }
 
-function treeOf(records: readonly TreeRecord[], servers: ReadonlyMap<string, string>): Figure {
+interface TreeNode {
+  readonly id: string
+  readonly parent: string
+  readonly label: string
+  readonly note: string
+  readonly tone: Tone
+}
+
+function nodesOf(records: readonly TreeRecord[], servers: ReadonlyMap<string, string>): TreeNode[] {
   const outcomes = new Map(
     records
       .filter((each) => each.type === 'clientEnded')
@@ -92,11 +100,33 @@ function treeOf(records: readonly TreeRecord[], servers: ReadonlyMap<string, str
         ? [{ id: text, label: `book at ${task}`, parent: path, note: 'no reply' }]
         : [{ id: text, label: task, parent: path, note: under(path, 'tentative') }]
     })
+  return nodes.map((node) => ({ ...node, tone: TONES[node.note] ?? 'plain' }))
+}
+
+/** A flat transaction is one box around its operations, so that they do not look like children. */
+function flatFigure(nodes: readonly TreeNode[]): Figure {
+  return {
+    type: 'message',
+    title: 'A flat transaction is one sequence of operations',
+    stacked: true,
+    fields: nodes
+      .filter(({ id, parent }) => id === parent)
+      .map((top) => ({
+        text: `${top.label}: ${top.note}`,
+        tone: top.tone === 'loss' ? 'loss' : 'plain',
+        fields: nodes
+          .filter((node) => node !== top && node.parent === top.id)
+          .map(({ label, note, tone }) => ({ text: label, note, tone })),
+      })),
+  }
+}
+
+function treeFigure(nodes: readonly TreeNode[]): Figure {
   return {
     type: 'graph',
     title: 'Transaction tree',
     layout: 'down',
-    nodes: nodes.map((node) => ({ ...node, tone: TONES[node.note] ?? 'plain' })),
+    nodes,
     edges: nodes
       .filter(({ id, parent }) => id !== parent)
       .map(({ id, parent }) => ({ from: parent, to: id })),
@@ -149,7 +179,7 @@ export function describeLesson(lesson: Lesson): void {
     return isReply && request === 'read item' && code === 'ok' ? `${value} booked` : undefined
   })
   describeServers(lesson)
-  describeLogs(lesson, false)
+  describeLogs(lesson, false, false)
   describeBranches(lesson)
   describePhases(lesson)
   const records = lesson.records('treeNodeBegun', 'bookingMade', 'clientEnded')
@@ -162,5 +192,7 @@ export function describeLesson(lesson: Lesson): void {
   }
   const servers = serversOf(lesson)
   const changes = [...records, ...unansweredOf(lesson)].sort((a, b) => a.index - b.index)
-  lesson.figure('tree', (now) => treeOf(now.past(changes, RECORDS_SHOWN), servers))
+  const isNested = records.some((each) => each.type === 'treeNodeBegun' && each.depth > 0)
+  const draw = isNested ? treeFigure : flatFigure
+  lesson.figure('tree', (now) => draw(nodesOf(now.past(changes, RECORDS_SHOWN), servers)))
 }

@@ -103,9 +103,10 @@ export function describeLesson(lesson: Lesson): void {
       lesson.row(0, host, 'Log', [], { durable: true })
     }
   describeMessages(lesson)
-  lesson.nameMessages(({ type, code, isReply }) =>
-    isReply && code === 'preabort' ? 'PREABORTED' : ONE_WAY[type],
-  )
+  lesson.nameMessages(({ type, code, request, isReply }) => {
+    if (request === 'state?' && isReply && code === 'precommit') return 'PRECOMMITTED'
+    return isReply && code === 'preabort' ? 'PREABORTED' : ONE_WAY[type]
+  })
   describeLogs(lesson, lesson.records('commitBegun').length > 1)
   describeBranches(lesson)
   describeLedger(lesson, [...hosts])

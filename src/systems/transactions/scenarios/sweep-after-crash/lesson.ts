@@ -2,13 +2,21 @@ import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../do
 
 const START = { ms: 0 }
 const RELEASED = { kind: 'resourceReleased', nth: -1 }
+const COMMIT = { from: { kind: 'ownerCommits' }, figures: ['sequence'] }
+const ENDED = { kind: 'clientEnded' }
+const linkTo = (node: string) => ({
+  cards: false,
+  lanes: ['W', node],
+  messages: ['PREPARE', 'END', 'log *', 'free window', 'free lock'],
+})
 const TREE = { figures: ['managers'], show: { cards: false } }
 
 export const lesson: Lesson = {
   runs: [
     { id: 'leak', title: 'Without clean-up', overrides: { cleanup: 'off' } },
     { id: 'crash', title: 'With clean-up' },
-    { id: 'commit', title: 'W commits', overrides: { failure: 'none' } },
+    { id: 'commit', title: 'W commits: its link to A', overrides: { failure: 'none' } },
+    { id: 'commit-at-b', title: 'W commits: its link to B', overrides: { failure: 'none' } },
   ],
   story: [
     step('problem', 'Who cleans up after a client?', {
@@ -55,6 +63,7 @@ export const lesson: Lesson = {
       from: { kind: 'crash' },
       at: RELEASED,
       text: 'B times out too, and its ABORT travels down the tree. Every server releases what bears the id and discards any unfinished update.\n\nClean-up is complete {metric:cleanupMs@crash} after the crash.',
+      show: { messages: ['ABORT', 'timeout', 'abort', 'free *'] },
       highlight: ['released', 'ABORT'],
       suggestions: [
         {
@@ -74,11 +83,11 @@ export const lesson: Lesson = {
       question: 'How many commit messages pass between W and A?',
       run: 'commit',
       reveal: {
-        from: { kind: 'ownerCommits' },
-        to: { kind: 'clientEnded' },
-        figures: ['sequence'],
-        show: { cards: false, messages: ['PREPARE', 'END', 'log *', 'free window', 'free lock'] },
-        highlight: ['W: END', 'A: ACK', 'A'],
+        ...COMMIT,
+        to: ENDED,
+        show: linkTo('A'),
+        highlight: ['END', 'ACK'],
+        compare: { run: 'commit-at-b', ...COMMIT, at: ENDED, show: linkTo('B'), place: 'below' },
       },
       metric: 'fewestLinkMessages',
       choices: [
