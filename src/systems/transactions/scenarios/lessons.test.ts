@@ -27,7 +27,9 @@ test.each([
     const lines = rows.map(
       ({ label, cells }) => `${label}: ${cells.slice(2).map(chipText).join(' ')}`,
     )
-    expect(lines.at(-4)).toMatch(/crash: 5 15 20$/)
+    expect(lines.at(-4)).toMatch(
+      intentions === 'absolute' ? /crash: 5 still 15 20$/ : /crash: 5 15 20$/,
+    )
     expect(lines.slice(-3)).toEqual([redo, `redo B: ${end}`, `clear flag: ${end}`])
   },
 )
