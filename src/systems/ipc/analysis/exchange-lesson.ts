@@ -20,14 +20,17 @@ function addKernelsFigure(lesson: Lesson): void {
       { from: far, to: 'server', label: 'Receive() returns', tone: 'request' },
     ],
     replied: [{ from: 'server', to: far, label: 'Reply()', tone: 'reply' }],
-    sendClose: [
-      { from: far, to: near, label: 'REPLY', tone: 'reply' },
-      { from: near, to: 'client', label: 'Send() returns', tone: 'reply' },
-    ],
+    packet: [{ from: far, to: near, label: 'REPLY', tone: 'reply' }],
+    sendClose: [{ from: near, to: 'client', label: 'Send() returns', tone: 'reply' }],
   }
   const own = steps.filter(
     (step) => step.entity === exchange && (step.type !== 'sendClose' || step.result === 'replied'),
   )
+  const reply = lesson.packets
+    .filter((packet) => packet.exchange === exchange && packet.type === 'REPLY')
+    .filter(({ arrivals }) => arrivals.some(({ lost }) => !lost))
+    .slice(0, 1)
+    .map(({ sent }) => ({ index: sent, type: 'packet' }))
   const kernel = (id: string): Layer => ({
     id,
     label: 'kernel',
@@ -54,8 +57,7 @@ function addKernelsFigure(lesson: Lesson): void {
         boxes: [box('server', ofServer, now), near === far ? null : kernel(far)],
       },
     ],
-    arrows: now
-      .past(own)
+    arrows: [...now.past(own), ...now.past(reply)]
       .flatMap(({ type }) => edges[type] ?? [])
       .filter(({ from, to }) => from !== to),
   }))

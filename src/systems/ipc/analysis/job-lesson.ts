@@ -1,5 +1,6 @@
 /** Failure detection in the Lesson view: a long job, which becomes an orphan once its client stops waiting. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
+import { hostName } from '../../../analysis/names.ts'
 import type { RecordName } from '../../../trace/named-record.ts'
 import { NONE } from '../../../trace/record.ts'
 import { describeCalls } from './calls.ts'
@@ -34,10 +35,13 @@ function describeJobs(lesson: Lesson): void {
 export function describeLesson(lesson: Lesson): void {
   describeCalls(lesson, 'job-client', 'job-server')
   describeJobs(lesson)
-  lesson.nameMessages(({ program, type, code, arrivals }) => {
+  const hosts = lesson.processes('job-client').map((client) => hostName(lesson.trace, client))
+  const hasRestarted = lesson.records('reboot').some(({ host }) => hosts.includes(host))
+  lesson.nameMessages(({ program, type, code, arrivals, field }) => {
     if (program !== 'job-client') return undefined
     if (type.startsWith('GETPID')) return arrivals.some(({ lost }) => lost) ? undefined : null
-    if (type === 'SEND') return code.startsWith('run') ? 'RUN' : 'PING'
+    if (type === 'SEND' && !code.startsWith('run')) return 'PING'
+    if (type === 'SEND') return hasRestarted ? `RUN, boot ${field('boot')}` : 'RUN'
     return { label: type, dashed: false }
   })
   for (const record of lesson.records('ignored'))

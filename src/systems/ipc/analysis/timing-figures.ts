@@ -1,6 +1,6 @@
 /** Where a call's time goes: processors and network to scale, and the totals by activity. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
-import type { GanttBar, Now, Tone } from '../../../analysis/lesson/figure.ts'
+import type { Figure, GanttBar, Now, Tone } from '../../../analysis/lesson/figure.ts'
 import { brief } from '../../../analysis/numbers.ts'
 import { NONE } from '../../../trace/record.ts'
 
@@ -125,6 +125,29 @@ export function addTimingFigures(lesson: Lesson): void {
     }
   })
   addTotalsFigures(lesson, ofLatestCall)
+  lesson.figure('processors', (now) =>
+    processorTime(ofLatestCall(now), latestCall(now)?.time ?? now.time, now.time),
+  )
+}
+
+/** The processor time of all machines, beside the time that the call has taken. */
+function processorTime(activities: readonly Activity[], start: number, end: number): Figure {
+  const totals = new Map<string, number>()
+  for (const { row, from, to } of activities)
+    if (row !== 'Network') totals.set(row, (totals.get(row) ?? 0) + Math.min(to, end) - from)
+  return {
+    type: 'bars',
+    title: 'Added up',
+    unit: 'ms',
+    legend: false,
+    rows: [
+      {
+        label: 'Processor time',
+        parts: [...totals].map(([label, ns]) => ({ label, value: ns / 1e6, tone: 'request' })),
+      },
+      { label: 'Duration of the call', parts: [{ value: (end - start) / 1e6, tone: 'pending' }] },
+    ],
+  }
 }
 
 function addTotalsFigures(lesson: Lesson, ofLatestCall: (now: Now) => Activity[]): void {

@@ -57,12 +57,12 @@ export function describeLesson(lesson: Lesson): void {
   describeScreen(lesson, viewers, period)
 }
 
-const PERIODS_SHOWN = 3.2
-
 /** The chart, with the deadlines of the first viewer's reads. */
 function describeStreams(lesson: Lesson, chart: Schedule, periodNs: number): void {
   const { trace } = lesson
-  const [first] = lesson.processes('film-viewer')
+  const [first, ...others] = lesson.processes('film-viewer')
+  // More viewers make shorter bars, whose labels need a larger scale.
+  const periodsShown = others.length < 3 ? 3.2 : 2.5
   const blocks = new Set<number>()
   const deadlines = lesson.packets.flatMap(({ type, from, sent, field }) => {
     const block = field('sequence')
@@ -71,16 +71,23 @@ function describeStreams(lesson: Lesson, chart: Schedule, periodNs: number): voi
     const label = `${hostName(trace, from)} #${block} due`
     return [{ index: sent, at: trace.time(sent) + periodNs, label, tone: 'timer' as const }]
   })
+  const hasBulk = lesson.records('filmReadBegan').some(({ viewer, entity }) => viewer === entity)
+  const request = deadlines.slice(0, hasBulk ? 1 : 0).map(({ index, at, label }) => ({
+    index,
+    at: at - periodNs,
+    label: label.replace(/due$/, 'requested'),
+    tone: 'request' as const,
+  }))
   const source = chart.figure('What the disk reads, and what each viewer plays', 200)
   lesson.figure('streams', (now) => {
-    const from = Math.max(0, now.time - PERIODS_SHOWN * periodNs)
+    const from = Math.max(0, now.time - periodsShown * periodNs)
     const to = Math.max(
       now.time,
-      Math.min(Math.max(now.until, 1.3 * periodNs), PERIODS_SHOWN * periodNs),
+      Math.min(Math.max(now.until, 1.3 * periodNs), periodsShown * periodNs),
     )
     const figure = source(now)
     return figure.type === 'gantt'
-      ? { ...figure, from, to, markers: now.past(deadlines, 5) }
+      ? { ...figure, from, to, markers: [...now.past(request), ...now.past(deadlines, 5)] }
       : figure
   })
 }

@@ -22,13 +22,18 @@ export function describeLesson(lesson: Lesson): void {
   const attackers = lesson.processes('eavesdropper')
   const servers = lesson.processes('secure-server')
   const isReplay = lesson.records('attackTried')[0]?.attack === 'replay'
+  const [client] = lesson.processes('secure-client')
+  const args =
+    client === undefined ? {} : lesson.setup.programs?.[lesson.trace.nameOf(client)]?.args
+  const isUnchallenged = args?.challenge === 'off'
+  const ticket = isUnchallenged && args?.encryption !== 'off' ? ' + ticket' : ''
   lesson.nameMessages(({ type, from, exchange }) => {
     if (attackers.includes(from))
       return {
-        label: type === 'CALL' && isReplay ? 'replayed CALL #1' : `forged ${type}`,
+        label: type === 'CALL' && isReplay ? `replayed CALL #1${ticket}` : `forged ${type}`,
         tone: 'loss',
       }
-    if (type === 'CALL') return lesson.trace.localName(exchange).replace('call', 'CALL #')
+    if (type === 'CALL') return lesson.trace.localName(exchange).replace('call', 'CALL #') + ticket
     return {
       label: LABELS[type] ?? type,
       tone: ['KEY', 'RESULT', 'RESPONSE'].includes(type) ? 'reply' : 'request',
@@ -42,6 +47,8 @@ export function describeLesson(lesson: Lesson): void {
       .map((process) => hostName(lesson.trace, process)),
   )
   for (const host of principals) lesson.row(0, host, 'Secret key', [`${host}’s`], { durable: true })
+  if (isUnchallenged)
+    for (const server of servers) lesson.row(0, server, 'Challenges', ['never'], { durable: true })
   for (const authority of lesson.processes('key-authority'))
     lesson.row(
       0,
@@ -58,6 +65,11 @@ export function describeLesson(lesson: Lesson): void {
   }
   for (const record of lesson.records('secureRejected'))
     lesson.mark(record, record.host, `rejects: ${record.reason}`, 'loss')
+  describePayments(lesson, isReplay)
+}
+
+function describePayments(lesson: Lesson, isReplay: boolean): void {
+  const servers = lesson.processes('secure-server')
   const executed = new Map<string, Chip[]>()
   for (const record of lesson.records('secureAccepted')) {
     const { entity, host, message } = record

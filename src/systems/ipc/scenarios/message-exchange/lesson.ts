@@ -10,11 +10,11 @@ import { failedSends, OTHER_OUTCOMES } from '../shared.ts'
 
 const CALLED = { kind: 'sendOpen', entity: 'A.client/send1' }
 const KERNELS = { figures: ['kernels'], show: { cards: false } }
-const REMOTE = is('place', 'remote')
 const LOCAL = is('place', 'local')
 const BLOCKED = { kind: 'packetOut', entity: 'A.client/send1/SEND.1' }
 const RECEIVED = { kind: 'received', entity: 'A.client/send1' }
 const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'replied' } }
+const REPLY_ON_WIRE = { ms: 2.15 }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
 
 export const lesson: Lesson = {
@@ -38,37 +38,38 @@ export const lesson: Lesson = {
       layer: 'message',
     }),
     step('blocked', 'Send blocks the client', {
+      run: 'remote',
       from: CALLED,
       at: BLOCKED,
       text: 'Send is **synchronous**: the client waits until the server has received the request and replied.',
       highlight: ['blocked in Send'],
       look: ['A.client'],
       layer: 'message',
-      ask: 'frames',
     }),
     step('received', 'The server receives the message', {
       at: RECEIVED,
-      when: [REMOTE],
       ...KERNELS,
-      text: 'Now look inside the machines. The server has been blocked in **Receive**. When the REQUEST arrives, its kernel lets Receive return, and the server runs.\n\nThe client stays blocked, so it never has more than one request outstanding.',
+      text: 'The server has been blocked in **Receive**. When the REQUEST arrives, Receive returns and the server runs.',
       highlight: ['Receive() returns', 'client'],
       look: ['S.server', 'A.client'],
       layer: 'message',
+      ask: 'frames',
     }),
     step('received-here', 'The server receives the message', {
       from: CALLED,
       at: RECEIVED,
       when: [LOCAL],
-      text: 'The kernel hands the REQUEST over without using the network. **Receive** returns, and the server runs.',
+      text: 'On one machine, the kernel hands the REQUEST over without using the network. **Receive** returns, and the server runs.',
       highlight: ['Receive() returns', 'REQUEST'],
       look: ['A.server', 'A.client'],
       layer: 'message',
     }),
     step('reply', 'The server replies', {
-      at: { kind: 'packetOut', entity: 'A.client/send1/REPLY.1' },
-      ...KERNELS,
-      text: '**Reply** does not block, so the server is already back in Receive. Each kernel sends its packet first and cleans up afterwards.',
-      highlight: ['Reply()'],
+      at: REPLY_ON_WIRE,
+      figures: ['timing'],
+      show: { cards: false },
+      text: 'The REPLY is on the network. Each kernel copies its packet out first, and cleans up afterwards.',
+      highlight: ['REPLY'],
       look: ['S.server'],
       layer: 'message',
       ask: 'overlap',
@@ -100,7 +101,7 @@ export const lesson: Lesson = {
       question:
         'The client’s kernel must learn that the request arrived. How many Ethernet frames does one exchange need?',
       run: 'remote',
-      reveal: { to: RETURNED, highlight: ['REQUEST', 'REPLY'] },
+      reveal: { to: REPLY_ON_WIRE, ...KERNELS, highlight: ['REQUEST', 'REPLY'] },
       metric: 'framesPerExchange',
       choices: [
         answer('Two: the request and the reply', '=', 2),
@@ -109,14 +110,20 @@ export const lesson: Lesson = {
         answer('None: it is copied in memory', '=', 0),
       ],
       because:
-        'The REPLY also acknowledges the REQUEST, so two frames are enough. If no reply comes, the client’s kernel sends the request again.',
+        'The REPLY also acknowledges the REQUEST, so two frames are enough.\n\n**Reply** does not block, so the server is already back in Receive.',
     },
     {
       id: 'overlap',
       question:
-        'Add up the processor time on both machines. How does it compare with the duration of the call?',
+        'Add up the processor time on both machines until Send returns. How does it compare with the duration of the call?',
       run: 'remote',
-      reveal: { to: RETURNED, figures: ['timing'], show: { cards: false }, highlight: ['cleanup'] },
+      reveal: {
+        to: RETURNED,
+        figures: ['timing'],
+        show: { cards: false },
+        highlight: ['cleanup', 'REQUEST', 'REPLY'],
+        compare: { at: RETURNED, figures: ['processors'], place: 'below' },
+      },
       metric: 'cpuOverlapMs',
       unit: 'ms',
       choices: [

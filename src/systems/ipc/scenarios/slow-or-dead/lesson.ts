@@ -15,12 +15,16 @@ const RETURNED = { kind: 'sendClose', entity: JOB }
 const DISCARDED = { kind: 'ignored', entity: 'A.client/send1/REPLY.1' }
 const SHORT = { serviceMs: 800, retriesMax: 2 }
 const HEARTBEAT = { ...SHORT, serviceMs: 450, liveness: 'reply-pending' }
-const REBOOT = { serviceMs: 600, liveness: 'probe', world: 'client-dies' }
-const CALL = ['RUN', 'REPLY*', 'waiting', 'job', 'call fails']
+const REBOOT = { serviceMs: 600, liveness: 'probe' }
+const OUTAGE = [
+  { time: 200e6, action: 'crash', target: 'A' },
+  { time: 380e6, action: 'reboot', target: 'A' },
+]
+const CALL = ['RUN*', 'REPLY*', 'waiting', 'job', 'call fails']
 const TO_SCALE = { cards: false, axis: 'time' as const, messages: [...CALL, 'timeout'] }
 const WITH_EFFECT = { ...TO_SCALE, messages: [...CALL, 'timeout', 'takes effect', 'discarded'] }
 const WITH_ORPHAN = { ...TO_SCALE, messages: [...WITH_EFFECT.messages, 'orphaned'] }
-const ORPHANS = { cards: false, messages: ['RUN', 'job', 'orphan*', 'restart', 'discarded'] }
+const ORPHANS = { ...TO_SCALE, messages: ['RUN*', 'job', 'orphan*', 'restart', 'discarded'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -37,8 +41,9 @@ export const lesson: Lesson = {
       id: 'orphan',
       title: 'Without extermination',
       overrides: { ...REBOOT, orphanExtermination: 'off' },
+      interventions: OUTAGE,
     },
-    { id: 'exterminated', title: 'With extermination', overrides: REBOOT },
+    { id: 'exterminated', title: 'With extermination', overrides: REBOOT, interventions: OUTAGE },
   ],
   story: [
     step('begun', 'How long should a client wait?', {
@@ -78,14 +83,14 @@ export const lesson: Lesson = {
       run: 'slow-heard',
       from: CALLED,
       at: RETURNED,
-      text: 'V’s kernel answers each retransmission with REPLY-PENDING. This **heartbeat** resets A’s retry count, so A waits as long as the job takes.\n\nIf S crashes, the heartbeats stop and A gives up. A partition would look just the same.',
+      text: 'Now S’s kernel answers each retransmission with REPLY-PENDING. This **heartbeat** resets A’s retry count, so A waits as long as the job takes.\n\nIf S crashes, the heartbeats stop and A gives up. A partition would look just the same.',
       show: { cards: false, messages: CALL },
       compare: { run: 'crashed-heard', from: CALLED, at: RETURNED, place: 'below' },
     }),
     step('end', 'Clients crash too', {
       from: CALLED,
       at: { kind: 'sendOpen', after: { kind: 'reboot' } },
-      text: 'A reboots halfway through the job and submits it again. S does not check for restarted clients.',
+      text: 'Every request carries its sender’s **boot number**, but here S does not check for restarted clients. A crashes, restarts, and is about to submit the job again.',
       show: ORPHANS,
       highlight: ['restart'],
       suggestions: [{ label: 'Turn orphan extermination on', set: { orphanExtermination: 'on' } }],
@@ -117,26 +122,25 @@ export const lesson: Lesson = {
       run: 'orphan',
       reveal: {
         to: { kind: 'sendClose', where: { result: 'replied' }, entity: 'A.client*/send*' },
-        show: { ...TO_SCALE, messages: ['RUN', 'job', 'orphan*', 'discarded'] },
+        show: ORPHANS,
         highlight: ['orphaned'],
         compare: {
           run: 'exterminated',
           from: CALLED,
           at: { kind: 'sendClose', where: { result: 'replied' }, entity: 'A.client*/send*' },
-          show: { ...TO_SCALE, messages: ['RUN', 'job', 'orphan killed'] },
-          highlight: ['orphan killed'],
+          highlight: ['RUN, boot 2', 'orphan killed'],
           place: 'below',
         },
       },
       metric: 'orphanCpuMs',
       unit: 'ms',
       choices: [
-        answer('It runs on to its end', '>', 250),
-        answerBetween('It stops after a timeout', 20, 250),
-        answer('It stops almost at once', '<', 20),
+        answer('It runs on to its end', '>', 350),
+        answerBetween('It stops after a timeout', 250, 350),
+        answer('The new RUN stops it', '<', 250),
       ],
       because:
-        'The orphan runs for another {metric:orphanCpuMs@orphan}, and the new request waits behind it.\n\nWith **extermination**, S sees a new boot number in A’s first packet and kills the orphan. The new job starts at once.',
+        'The orphan runs for {metric:orphanCpuMs@orphan} after the crash, and the new request waits behind it.\n\nWith **extermination**, S sees the higher boot number and kills the orphan. The new job starts at once.',
     },
   ],
   invariants: ['refused-not-done', 'requests-finish'],

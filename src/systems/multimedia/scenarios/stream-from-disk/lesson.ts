@@ -42,9 +42,9 @@ export const lesson: Lesson = {
     }),
     step('problem', 'A late block freezes the film', {
       run: 'fifo',
-      at: { ms: 690 },
+      at: { ms: 670 },
       show,
-      text: 'Now a bulk reader, such as a backup, shares the disk, which serves requests in order of arrival (**FIFO**).\n\nThe viewers’ reads wait behind eight bulk reads and miss their deadlines. Both screens freeze.',
+      text: 'Now a bulk reader, such as a backup, shares the disk, which serves requests in order of arrival (**FIFO**).\n\nThe viewers’ reads wait behind all the bulk reads that were requested earlier, and miss their deadlines. Both screens freeze.',
       highlight: ['frozen'],
       suggestions: [ELEVATOR, { label: 'Stop the bulk reader', set: { bulk: 'off' } }],
     }),
@@ -60,10 +60,10 @@ export const lesson: Lesson = {
     }),
     step('edf', 'EDF meets the deadlines', {
       run: 'fifo',
-      at: { ms: 690 },
+      at: { ms: 670 },
       show,
-      compare: { run: 'edf', at: { ms: 690 }, place: 'below', highlight: ['disk: V*'] },
-      text: 'The disk is equally busy in both runs. EDF reads the viewers’ blocks first in each period and gives the rest of it to the bulk reader.\n\nFIFO delivers {metric:glitches@fifo} blocks late, whereas EDF delivers every block in time.',
+      compare: { run: 'edf', at: { ms: 670 }, place: 'below', highlight: ['disk: V*'] },
+      text: 'The disk is equally busy in both runs. EDF reads the viewers’ blocks first in each period and gives the rest of it to the bulk reader.\n\nUnder FIFO, block #1 is late for both viewers. Under EDF, every block is in time.',
       highlight: ['frozen'],
       suggestions: [],
     }),
@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       ],
       because:
         'Four reads take longer than a period, and each late read delays the next. No order of reads can cure an **overload**.',
-      reveal: { to: { ms: 770 }, highlight: ['frozen'] },
+      reveal: { to: { ms: 1160 }, highlight: ['frozen'] },
     },
     {
       id: 'admitted',
@@ -162,10 +162,10 @@ export const lesson: Lesson = {
     text: 'Scheduling decides who goes first; only admission control ensures that there is time for everyone. Its price is that some viewers are refused while the disk is partly idle.',
     picture: {
       run: 'overload',
-      at: { ms: 770 },
+      at: { ms: 1160 },
       show,
       highlight: ['frozen'],
-      compare: { run: 'fast', at: { ms: 770 }, place: 'below' },
+      compare: { run: 'fast', at: { ms: 1160 }, place: 'below' },
     },
     today:
       'Linux’s SCHED_DEADLINE, reserved IOPS in cloud storage, and load shedding use the same ideas.',

@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: { kind: 'secureRejected' },
       text: 'Eve needs no key to send a recording of CALL #1. It is genuine, so encryption cannot stop this **replay attack**.\n\nIts sequence number does: S has already passed #1, and does not pay again.',
-      show: { machines: PARTIES.machines, messages: ['*CALL*', 'RESULT', 'pay*', 'rejects*'] },
+      show: { machines: PARTIES.machines, messages: [...REPLAY, 'RESULT'] },
       highlight: ['replayed CALL*', 'S: Last number'],
     }),
     step('reboot', 'Is the challenge needed?', {
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       at: { kind: 'attackTried' },
       text: 'Here A sends the ticket with each call, and S checks sequence numbers but never challenges. Then S reboots.',
       show: { machines: PARTIES.machines, lanes: PARTIES.machines },
-      highlight: ['crashed'],
+      highlight: ['CALL #1 + ticket', 'S: Challenges'],
       suggestions: [{ label: 'Turn the challenge on', set: { challenge: 'on' } }],
       ask: 'reboot',
     }),
