@@ -5,7 +5,7 @@ import { EntityType } from '../trace/entities.ts'
 import { Kind } from '../trace/kinds.ts'
 import { buildLessonModel } from './lesson/build.ts'
 import { signalsAt } from './lesson/cable.ts'
-import { meetOf, type Sent } from './meets.ts'
+import { meetOf } from './meets.ts'
 import { isAt, stripsOf } from './strips.ts'
 import { WireIndex } from './wire/wire-index.ts'
 import { type WireWave, type WireWindow, WireWindows } from './wire/wire-window.ts'
@@ -36,7 +36,7 @@ describe('on a cable with repeaters', () => {
   const { trace, setup } = run
   const { nsPerMetre } = setup.cable
   const { index, window } = wireOf(run)
-  const { waves, meets } = window
+  const { waves } = window
   const metreOf = (host: number) => setup.hosts.find(({ entity }) => entity === host)?.metre ?? -1
 
   test('a signal leaves a tap when the simulator has all of its frame there', () => {
