@@ -16,6 +16,14 @@ const isAck = (type: string): boolean => type.endsWith('ACK') && type !== 'NACK'
 const wasReceived = (trace: Lesson['trace'], { exchange, sent }: Packet): boolean =>
   trace.recordsOf(exchange, 0, sent).some((i) => trace.read(i).type === 'received')
 
+/** The header on the line pushes a file's last few bytes into a short packet of their own. */
+function isShort(trace: Lesson['trace'], { entity }: Packet): boolean {
+  return trace.recordsOf(entity).some((i) => {
+    const record = trace.read(i)
+    return record.type === 'packetOut' && (trace.bytes(record.contents)?.data.length ?? 0) < 128
+  })
+}
+
 function styleOf(
   { trace }: Lesson,
   packet: Packet,
@@ -30,7 +38,7 @@ function styleOf(
     return program === 'gateway-proxy'
       ? 'CALL'
       : hasFile
-        ? { label: 'DATA', tone: 'group' }
+        ? { label: isShort(trace, packet) ? 'END' : 'DATA', tone: 'group' }
         : { label: 'RESULT', tone: 'reply' }
   }
   // A waiting client repeats its request as a probe.
@@ -110,6 +118,7 @@ export function describeLesson(lesson: Lesson): void {
     return
   }
   addFirewallFigure(lesson)
+  for (const proxy of lesson.processes('gateway-proxy')) lesson.role(proxy, 'proxy')
   for (const record of lesson.records('broadcastFiltered'))
     lesson.row(record, record.host, `Broadcasts ${record.outcome}`, [String(record.count)])
   const denied = lesson.records('siteCallFiltered').filter(({ outcome }) => outcome === 'denied')

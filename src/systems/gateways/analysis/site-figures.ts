@@ -100,7 +100,13 @@ export function addFirewallFigure(lesson: Lesson): void {
   const rowOf = (i: number, count: number): number => (count > 1 ? (3 * i) / (count - 1) : 1.5)
   const nodes: Graph['nodes'] = [
     ...inside.map((id, i) => ({ id, note: roleOf(id), at: [0, rowOf(i, inside.length)] as const })),
-    { id: near, note: blocks ? 'outbound filter' : 'no filter', tone: 'strong', at: [1.3, 1.5] },
+    {
+      id: near,
+      label: `proxy ${near}`,
+      note: blocks ? 'outbound filter' : 'no filter',
+      tone: 'strong',
+      at: [1.3, 1.5],
+    },
     { id: far, note: filters ? 'inbound filter' : 'no filter', tone: 'strong', at: [2.6, 1.5] },
     ...Array.from({ length: services }, (_, i) => ({
       id: `service ${i + 1}`,
@@ -128,7 +134,7 @@ export function addFirewallFigure(lesson: Lesson): void {
       title: 'What passes the gateways',
       nodes,
       edges: [...edges, ...broadcasts.edges],
-      captions: [{ at: [1.9, 0.6], text: 'slow line', tone: 'muted' }, ...broadcasts.captions],
+      captions: [{ at: [1.93, 0.6], text: 'slow line', tone: 'muted' }, ...broadcasts.captions],
       outlines: [
         { label: 'Site 1', members: ids.slice(0, ids.indexOf(far)) },
         { label: 'Site 2', members: ids.slice(ids.indexOf(far)) },

@@ -33,9 +33,9 @@ export const lesson: Lesson = {
       run: 'filtered',
       from: { kind: 'siteCallBegan' },
       at: FIRST_CALL,
-      text: 'A broadcasts LOCATE to find service 1. A **proxy** on G1 answers HERE, takes the REQUEST and sends a CALL over the line.\n\nG2 calls the server S as a local client would. Every call from outside therefore passes through G2.',
+      text: 'A broadcasts LOCATE to find service 1. G1 is a **proxy** for it: G1 answers HERE, takes the REQUEST and sends a CALL over the line.\n\nG2 calls the server S as a local client would. Every call from outside therefore passes through G2.',
       show: { cards: false, machines: ['A', 'G1', 'G2', 'S'], messages: ['A: LOCATE', ...CALL] },
-      highlight: ['CALL', '*admitted'],
+      highlight: ['HERE', 'CALL'],
     }),
     step('denied', 'The inbound filter', {
       run: 'storm',
@@ -46,7 +46,7 @@ export const lesson: Lesson = {
     }),
     step('ask-storm', 'A broadcast storm', {
       at: { ms: 440 },
-      text: 'A faulty machine N sends 100 broadcasts in 200 ms. The line carries one every 10 ms, and G1 can queue 32.',
+      text: 'The faulty server N has begun to send 100 broadcasts in 200 ms. The line carries one every 10 ms, and G1 can queue 32.',
       ...FIREWALL,
       highlight: ['N'],
       ask: 'storm',
@@ -56,13 +56,13 @@ export const lesson: Lesson = {
       at: STORM_OVER,
       text: 'With an **outbound filter**, G1 blocks every broadcast. The storm stays inside site 1, and the line is free for calls.\n\nClients still find remote services, because the proxy answers for them locally.',
       ...FIREWALL,
-      highlight: ['*blocked', 'G1'],
+      highlight: ['*blocked', '*G1'],
     }),
   ],
   predictions: [
     {
       id: 'storm',
-      question: 'G1 has no filter. How many of the broadcasts does it forward to site 2?',
+      question: 'G1 has no filter. How many of the broadcasts does it send to site 2 in all?',
       run: 'storm',
       metric: 'wanBroadcasts',
       choices: [
@@ -71,8 +71,8 @@ export const lesson: Lesson = {
         answerBetween('About 50 of them', 36, 75),
       ],
       because:
-        'About 20 are sent during the storm, and a full queue follows them. G1 drops the rest. One faulty machine occupies the line for half a second, and real calls must wait.',
-      reveal: { to: STORM_OVER, highlight: ['*queued'] },
+        'G1 sends about 20 during the storm, and then about 30 more from its queue. It drops the rest. One faulty machine has occupied the line for half a second.',
+      reveal: { to: { ms: 1000 }, highlight: ['* sent'] },
     },
   ],
   invariants: ['no-broadcast-outside', 'published-only', 'at-most-once-end-to-end'],
@@ -112,10 +112,10 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A firewall filters in both directions',
-    picture: { run: 'filtered', at: STORM_OVER, ...FIREWALL, highlight: ['G1', 'G2'] },
+    picture: { run: 'filtered', at: STORM_OVER, ...FIREWALL, highlight: ['*G1', 'G2'] },
     sources:
       'The scenario follows Mullender (1988) on private networks behind gateways. The proxies are written from memory of Amoeba’s wide-area gateways. Formats, timers and the workload are invented.',
-    text: 'Broadcasts stay inside, and only calls to published services get in. Proxies hide the gateways from clients and servers.',
+    text: 'Broadcasts stay inside, and only calls to published services get in. The proxy makes a remote service look local to its clients.',
     today: 'Reverse proxies, API gateways and default-deny security groups.',
     omits: 'The model has no authentication, encryption or protocol for publishing services.',
     next: 'protocol-conversion',

@@ -17,7 +17,7 @@ const acknowledged = (packet: number) => ({
   kind: 'packetIn',
   entity: `G1.proxy/link1/ACK.${packet}`,
 })
-const TO_SCALE = { cards: false, axis: 'time', messages: ['DATA', 'ACK'] } as const
+const TO_SCALE = { cards: false, axis: 'time', messages: ['DATA', 'ACK', 'REPLY'] } as const
 const LINE = { ...TO_SCALE, machines: ['G1', 'G2'] }
 const SMALL_WINDOW = { fileKB: 11, windowPackets: 4 }
 const BOTH_TRANSFERS = {
@@ -44,7 +44,7 @@ export const lesson: Lesson = {
       title: 'G2 reboots',
       overrides: { fileKB: 1, onReset: 'retry' },
       interventions: [
-        { time: 93e6, action: 'crash', target: 'G2' },
+        { time: 95.9e6, action: 'crash', target: 'G2' },
         { time: 100e6, action: 'reboot', target: 'G2' },
       ],
     },
@@ -54,8 +54,8 @@ export const lesson: Lesson = {
       run: 'bridge',
       from: EXECUTED,
       at: DONE,
-      text: 'A reads 4 KB from S by **stop-and-wait**: S sends 1 KB, then waits for the ACK.\n\nG1 and G2 are **bridges**, which copy frames unchanged. Every packet therefore costs a round trip of 50 ms over the line between them.',
-      show: { axis: 'time', messages: TO_SCALE.messages },
+      text: 'A reads 4 KB from S by **stop-and-wait**: S sends 1 KB, then waits for the ACK. A REPLY ends the call.\n\nG1 and G2 are **bridges**, which copy frames unchanged. Every packet therefore costs a round trip over the long line between them.',
+      show: { axis: 'time', lanes: LINE.machines, messages: TO_SCALE.messages },
       highlight: ['wan'],
     }),
     step('convert', 'Convert the protocol at the gateways', {
@@ -70,8 +70,8 @@ export const lesson: Lesson = {
       run: 'convert',
       from: EXECUTED,
       at: DONE,
-      text: 'S still waits for an ACK after each packet, but it now comes from G2 on the same Ethernet. The file and a header then cross the line in one burst.\n\nThe file arrives in about **a quarter** of the time.',
-      show: TO_SCALE,
+      text: 'S still waits for an ACK after each packet, but it now comes from G2 on the same Ethernet. The file then crosses the line in one burst, and G1 passes it to A.\n\nThe file arrives in about **a quarter** of the time.',
+      show: { ...TO_SCALE, messages: ['DATA', 'ACK'] },
     }),
     step('window', 'A sliding window on the line', {
       run: 'window',
@@ -101,12 +101,12 @@ export const lesson: Lesson = {
     step('reboot', 'The price is state in the gateways', {
       from: { kind: 'packetFilled', entity: 'G1.*' },
       at: { kind: 'packetIn', entity: 'G1.proxy/link2/DATA.1' },
-      text: 'S has executed the request when G2 reboots and forgets the call, so S fails to deliver its DATA. Each hop filters only its own duplicates.',
+      text: 'S executes the request and replies, but G2 reboots before it can pass the result on. Each hop filters only its own duplicates.',
       show: {
         cards: false,
         machines: ['G1', 'G2', 'S'],
         lanes: ['G1', 'G2', 'S'],
-        messages: ['CALL', 'REQUEST', 'RESET', 'execute', 'restart'],
+        messages: ['CALL', 'REQUEST', 'RESET', 'PROBE', 'execute', 'restart'],
       },
       highlight: ['execute'],
       ask: 'reboot',
@@ -131,7 +131,7 @@ export const lesson: Lesson = {
     {
       id: 'reboot',
       question:
-        'G1 gets a RESET, and repeats the CALL on a new connection. How often does S execute the request in all?',
+        'G1’s PROBE is answered with RESET, so it repeats the CALL on a new connection. How often does S execute the request in all?',
       run: 'reboot',
       metric: 'executions',
       choices: [
@@ -177,7 +177,7 @@ export const lesson: Lesson = {
     title: 'Each network gets a protocol that suits it',
     picture: BOTH_TRANSFERS,
     sources:
-      'The scenario follows Mullender (1988) on protocol conversion. The gateways are written from memory of Amoeba’s wide-area gateways. Formats, timers and workloads are invented, and no published figure is reproduced.',
+      'The scenario follows Mullender (1988) on protocol conversion. The gateways are written from memory of Amoeba’s wide-area gateways. Formats, timers and workloads are invented, and no published figure is reproduced. The slides leave out a short last packet, END, which carries the bytes that the header displaces.',
     text: 'Throughput is at most one window per round trip. Through bridges, every packet waits for a round trip on the line; converting gateways send the file in one burst. But the gateways hold state that a crash destroys.',
     today: 'Split TCP on satellite links, WAN accelerators and CDN edge servers.',
     omits:

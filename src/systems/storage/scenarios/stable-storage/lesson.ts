@@ -4,8 +4,10 @@ const SECOND_PUT = { kind: 'stablePutOpen', nth: 2 }
 const RECOVERED = { kind: 'cleanupClose', nth: 2 }
 const DOWN = { kind: 'reboot', entity: 'S' }
 const HISTORY = { figures: ['history'], show: { cards: false } }
-const COPIES = { figures: ['sequence', 'copies'], show: { cards: false, lanes: ['S', 'Disk *'] } }
-const TO_SCALE = { ...COPIES, show: { ...COPIES.show, axis: 'time' as const } }
+const LANES = { cards: false, lanes: ['S', 'Disk *'] }
+const TO_SCALE = { ...LANES, axis: 'time' as const }
+const WITH_COPIES = { ...TO_SCALE, cards: true, network: false }
+const IN_ORDER = { run: 'one-by-one', from: SECOND_PUT, at: { ms: 345 }, place: 'below' } as const
 const VALUES = [
   answer('100, the old value', '=', 'old'),
   answer('70, the new value', '=', 'new'),
@@ -15,8 +17,9 @@ const VALUES = [
 export const lesson: Lesson = {
   runs: [
     { id: 'in-order', title: 'A crash during the first write' },
-    { id: 'at-once', title: 'Both at once', overrides: { copies: 'concurrent' } },
-    { id: 'between', title: 'A crash between the writes', overrides: { cutAfter: 2.5 } },
+    { id: 'one-by-one', title: 'One disk after the other' },
+    { id: 'at-once', title: 'Both disks at once', overrides: { copies: 'concurrent' } },
+    { id: 'between', title: 'A crash between the writes', overrides: { cutAfter: 1.5 } },
   ],
   story: [
     step('problem', 'Disk writes are not atomic', {
@@ -24,7 +27,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { ms: 345 },
       text: 'The server S crashes while it changes a balance from 100 to 70. The block is **torn**: part old, part new, and its checksum no longer matches.\n\n**Stable storage** survives this by keeping a copy on each of two disks.',
-      ...TO_SCALE,
+      show: WITH_COPIES,
       highlight: ['torn'],
     }),
     step('first-safe', 'Write one copy, then the other', {
@@ -32,22 +35,23 @@ export const lesson: Lesson = {
       from: { kind: 'stablePutOpen' },
       at: { kind: 'stablePutClose' },
       text: 'Earlier, StablePut stored the 100. It wrote disk 1 and **verified** the block by reading it back, because a disk may not report a bad write.\n\nOnly then did it write and verify disk 2.',
-      ...COPIES,
+      show: { network: false, lanes: ['Disk *'], axis: 'time' },
       highlight: ['write *'],
     }),
     step('cleanup', 'Recovery repairs the bad copy', {
       run: 'in-order',
       from: DOWN,
-      at: RECOVERED,
+      at: { ms: 524 },
       text: 'After the crash, **Cleanup** reads both copies. Disk 1 fails its checksum on each attempt, so Cleanup overwrites it from disk 2.\n\nThe balance is 100, as if the write had never begun.',
-      ...COPIES,
+      show: LANES,
       highlight: ['copy 2 → 1'],
     }),
     step('second-put', 'Why not write both at once?', {
       from: SECOND_PUT,
       at: { ms: 324 },
-      text: 'To save time, S writes 70 to both disks at once.',
-      ...TO_SCALE,
+      text: 'To save time, S writes 70 to both disks at once (top), instead of one after the other (bottom).',
+      show: TO_SCALE,
+      compare: IN_ORDER,
       highlight: ['write *'],
       ask: 'concurrent',
     }),
@@ -56,13 +60,13 @@ export const lesson: Lesson = {
       at: RECOVERED,
       text: 'With the writes in order, a crash tears at most one copy. StableGet reads disk 1, and disk 2 only if that copy is bad.\n\nSo the balance changes at one instant, when the write to disk 1 completes.',
       ...HISTORY,
-      highlight: ['*crash'],
+      highlight: ['torn'],
     }),
     step('end', 'What if both copies are good?', {
-      at: DOWN,
-      text: 'This time S crashes after it has written 70 to disk 1, while disk 2 still holds 100.',
       from: SECOND_PUT,
-      ...COPIES,
+      at: { ms: 357 },
+      text: 'This time S crashes after it has written 70 to disk 1, and before it begins to write disk 2.',
+      show: WITH_COPIES,
       highlight: ['crashed'],
       ask: 'between',
     }),
