@@ -6,6 +6,7 @@ import { groupName, hostName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { addOrderFigures } from './order-figures.ts'
+import { copiesNeeded, describeCopies } from './token-copies.ts'
 import { addTokenRing } from './token-ring.ts'
 
 const PROGRAMS = ['ordered-member', 'token-site']
@@ -53,7 +54,12 @@ function describeDeliveries(lesson: Lesson, members: readonly string[]): void {
       pushTo(logs, host, record)
       pushTo(current, host, record.message)
       lesson.row(record, host, 'Delivered', current.get(host) ?? [])
-      lesson.mark(record, host, `deliver ${record.message}`)
+      const copies = copiesNeeded(lesson, record)
+      lesson.mark(
+        record,
+        host,
+        `${copies > 1 ? `${copies} copies: ` : ''}deliver ${record.message}`,
+      )
     }
   }
   const crashes = lesson.records('crash')
@@ -189,6 +195,7 @@ export function describeLesson(lesson: Lesson): void {
   for (const site of lesson.processes('token-site')) lesson.role(site, 'site')
   describeToken(lesson)
   addTokenRing(lesson)
+  describeCopies(lesson)
   for (const record of lesson.records('gapSeen'))
     lesson.mark(record, record.host, `gap at #${record.first}`, 'timer')
   for (const record of lesson.records('suspected'))

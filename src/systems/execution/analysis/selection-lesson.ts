@@ -64,6 +64,23 @@ function describeDelays(lesson: Lesson): void {
   }
 }
 
+/** The host that each user has chosen, and what came of it. */
+function describeChoices(lesson: Lesson): void {
+  const chosen = new Map<string, string>()
+  for (const record of lesson.records('hostChosen', 'change:text')) {
+    const { host } = record
+    if (record.type === 'hostChosen') {
+      chosen.set(host, hostName(lesson.trace, record.manager))
+      lesson.status(record, host, `chose ${chosen.get(host)}`, 'pending')
+    } else if (record.name === 'outcome') {
+      const { after } = record
+      const text =
+        after === 'started' && chosen.has(host) ? `started on ${chosen.get(host)}` : after
+      lesson.status(record, host, OUTCOMES[after] ?? text, after in OUTCOMES ? 'loss' : 'strong')
+    }
+  }
+}
+
 export function describeLesson(lesson: Lesson): void {
   const hosts = hostsOf(lesson, 'program-manager')
   lesson.omit('variables', 'groups', 'repeats')
@@ -77,16 +94,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.role(user, 'user')
     lesson.status(0, user, 'needs a host', 'pending')
   }
-  for (const record of lesson.records('hostChosen'))
-    lesson.status(record, record.host, `chose ${hostName(lesson.trace, record.manager)}`, 'pending')
-  for (const record of lesson.records('change:text'))
-    if (record.name === 'outcome')
-      lesson.status(
-        record,
-        record.host,
-        OUTCOMES[record.after] ?? record.after,
-        record.after in OUTCOMES ? 'loss' : 'strong',
-      )
+  describeChoices(lesson)
   for (const record of lesson.records('programStarted'))
     lesson.mark(record, record.host, 'accept', 'strong')
   lesson.nameMessages(({ request, type, code, from }) => {

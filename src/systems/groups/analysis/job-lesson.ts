@@ -30,8 +30,14 @@ interface Acknowledgement {
   readonly exchange: EntityId
 }
 
+/** An ACK that arrives after the operator has declared the job ended is not used. */
+function isLate(lesson: Lesson, arrival: number): boolean {
+  return lesson.records('jobEnded').some(({ index }) => index < arrival)
+}
+
 function nameMessages(lesson: Lesson): void {
-  lesson.nameMessages(({ program, type, request, code, value, isRetransmission, field }) => {
+  lesson.nameMessages((packet) => {
+    const { program, type, request, code, value, isRetransmission, field, arrivals } = packet
     if (type === 'BOUND') return { label: `BOUND ${field('data', 0)}`, train: 'BOUND' }
     if (request === 'get task' && type === 'SEND') return 'GET TASK'
     if (request === 'get task' && type === 'REPLY')
@@ -39,7 +45,11 @@ function nameMessages(lesson: Lesson): void {
     if (program === 'search-master')
       return type === 'QUERY' ? 'ALIVE?' : type === 'REPLY' ? 'YES' : undefined
     if (program !== 'job-operator') return undefined
-    if (request === '') return type === 'REPLY' ? 'ACK' : undefined
+    if (request === '' && type !== 'REPLY') return undefined
+    if (request === '')
+      return arrivals.some(({ at }) => isLate(lesson, at))
+        ? { label: 'late ACK', tone: 'muted' }
+        : 'ACK'
     if (type === 'REPLY-PENDING' || (type === 'SEND' && isRetransmission)) return null
     return type === 'SEND' ? 'GET RESULT' : type === 'REPLY' ? `RESULT ${value}` : undefined
   })
@@ -73,11 +83,20 @@ function memberOf(lesson: Lesson, process: EntityId, role: string): Member {
   return { process, host, role, changes }
 }
 
-function describeMember(lesson: Lesson, { host, role, changes }: Member): void {
+function describeMember(lesson: Lesson, member: Member, members: readonly Member[]): void {
+  const { host, role, changes } = member
+  // A card lists chips by age, so all of a host's chips are renewed together to keep their order.
+  const renewals = members
+    .filter((each) => each.host === host)
+    .flatMap((each) => each.changes.map(({ index }) => index))
   for (const [i, { index, state }] of changes.entries()) {
     const end = changes[i + 1]?.index
     if (state === 'crashed') continue
-    lesson.chip(index, end, host, `${role} ${state}`, { tone: TONES[state] })
+    const starts = [...new Set(renewals)]
+      .filter((at) => at >= index && at < (end ?? Infinity))
+      .sort((a, b) => a - b)
+    for (const [n, start] of starts.entries())
+      lesson.chip(start, starts[n + 1] ?? end, host, `${role} ${state}`, { tone: TONES[state] })
     if (state === 'suspended' && role === 'worker')
       lesson.span(index, end, host, state, { tone: 'pending' })
     if (state === 'destroyed') lesson.mark(index, host, `${role} ends`, 'muted')
@@ -111,7 +130,7 @@ function describeAcknowledgements(lesson: Lesson): void {
   const starts = asked
     .filter(({ target }) => lesson.setup.groups.some(({ entity }) => entity === target))
     .map(({ index, host }) => ({ index, host, from: '' }))
-  const replies = acknowledgements(lesson)
+  const replies = acknowledgements(lesson).filter(({ index }) => !isLate(lesson, index))
   const hosts = new Set<string>()
   for (const { index, host, from } of [...starts, ...replies].sort((a, b) => a.index - b.index)) {
     if (from) hosts.add(from)
@@ -232,7 +251,7 @@ export function describeLesson(lesson: Lesson): void {
     ...masters.map((process) => memberOf(lesson, process, 'master')),
     ...workers.map((process) => memberOf(lesson, process, 'worker')),
   ]
-  for (const member of members) describeMember(lesson, member)
+  for (const member of members) describeMember(lesson, member, members)
   describeAcknowledgements(lesson)
   describeList(lesson, members)
   nameMessages(lesson)

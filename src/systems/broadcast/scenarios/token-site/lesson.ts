@@ -27,6 +27,11 @@ export const lesson: Lesson = {
       title: 'The token site crashes',
       overrides: { ...SMALL, happens: 'token-site-crashes' },
     },
+    {
+      id: 'short-crash',
+      title: 'The token site crashes; two messages follow',
+      overrides: { ...SMALL, happens: 'token-site-crashes', letters: 2 },
+    },
   ],
   story: [
     step('problem', 'Only the token site acknowledges', {
@@ -51,10 +56,10 @@ export const lesson: Lesson = {
       run: 'clean',
       from: sent('R2'),
       at: { ms: 35 },
-      text: 'To survive L crashes, a site **delivers** a message only when it knows of L + 1 copies; here L = 1. R2 knows of R1’s and its own, so it delivers B1 first.\n\nOnly a site with every numbered message takes the token. R2’s ACK #2 thus proves the second copy to the others.',
-      figures: RING,
-      show: only('DATA C1', 'ACK *', 'deliver B1'),
-      highlight: ['ACK #2 *', 'deliver B1'],
+      text: 'To survive L crashes, a site **delivers** a message only when it knows of L + 1 copies; here L = 1. R1 knows only of its own. R2 knows of R1’s too, so it delivers B1 first.\n\nOnly a site with every numbered message takes the token, so R2’s ACK for the next message proves the second copy to all.',
+      figures: ['sequence'],
+      show: only('ACK *', '*hold B1', '*deliver B1'),
+      highlight: ['*deliver B1'],
     }),
     step('logs', 'What does a broadcast cost?', {
       from: sent('R4'),
@@ -79,14 +84,14 @@ export const lesson: Lesson = {
       at: { ms: 15 },
       text: 'R1 broadcasts its own message X1 and numbers it, but both frames are lost and R1 crashes.',
       figures: RING,
-      show: only('DATA X1', 'ACK * X1', 'deliver X1'),
+      show: only('DATA X1', 'ACK * X1', '*deliver X1'),
       highlight: ['crashed'],
       ask: 'survives',
     }),
     step('new-list', 'The logs agree', {
       run: 'crash',
       at: { kind: 'runEnd' },
-      text: 'The token has gone round the three survivors, which have delivered the same messages in the same order. X1 is in no log.\n\nWhatever a site delivers has L + 1 copies, so it survives L crashes.',
+      text: 'With more messages the token goes round the three survivors, which deliver the same messages in the same order. X1 is in no log.\n\nWhatever a site delivers has L + 1 copies, so it survives L crashes.',
       figures: ['delivery-logs', 'token-ring'],
       show: { cards: false },
       highlight: ['R1 crashed'],
@@ -109,7 +114,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'survives',
-      run: 'crash',
+      run: 'short-crash',
       question: 'With L = 1, which sites deliver X1?',
       metric: 'messagesLost',
       choices: [
@@ -118,13 +123,13 @@ export const lesson: Lesson = {
         answer('No site, not even R1', '=', 0),
       ],
       because:
-        'R1 never learned of a second copy, so it did not deliver X1. After repeated timeouts the survivors, a majority, form a new ring with a new token. They never saw X1, so #1 goes to B1.',
+        'R1 never learned of a second copy, so it did not deliver X1. After repeated timeouts the survivors, a majority, form a new ring (NEW-LIST) with a new token. They never saw X1, so #1 goes to B1.',
       reveal: {
-        from: { kind: 'suspected' },
-        to: { kind: 'installed', nth: 3 },
-        show: only('suspects *', 'REFORM', 'JOIN', 'NEW-LIST', 'ACK #1 B1'),
+        from: { kind: 'numbered' },
+        to: { ms: 585 },
+        show: only('X1 numbered*', 'NEW-LIST', 'ACK #1 B1', 'ACK #2 C1', 'R4: token'),
         figures: RING,
-        highlight: ['ACK #1*'],
+        highlight: ['X1 numbered*', 'ACK #1 B1'],
       },
     },
   ],

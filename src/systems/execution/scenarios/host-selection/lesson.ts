@@ -14,7 +14,8 @@ const STARTED = {
   occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'started' } },
 }
 const FIVE_USERS = { hosts: 6, policy: 'polled', users: 5 }
-const LOADS = { figures: ['load'], show: { cards: false } }
+const USERS = { machines: ['U*', 'R'] }
+const ALL_STARTED = { ...STARTED.occurs, nth: 5 }
 const COUNT_PLACEMENTS = { label: 'Let R count its placements', set: { placements: 'counted' } }
 const MULTICAST = { label: 'Let the five users multicast', set: { policy: 'delayed' } }
 
@@ -70,18 +71,18 @@ export const lesson: Lesson = {
       at: ASKED,
       text: 'A **run server** R polls the hosts every 5 s and picks the lowest load in its table. This one changes the table only when it polls.',
       figures: ['load-table'],
-      show: { cards: false },
+      show: USERS,
       highlight: ['Estimate'],
       suggestions: [COUNT_PLACEMENTS, MULTICAST],
       ask: 'herd',
     }),
     step('ask-five', 'Counting placements avoids the herd', {
-      run: 'naive',
-      at: ALL_PLACED,
-      text: 'Amoeba’s run server adds 1 to a host’s estimate for each program that it places there. H2 then stops looking best, and the five guest programs spread out.\n\nR still misses what the owners have started or stopped since its poll.',
-      ...LOADS,
-      highlight: ['H2'],
-      compare: { run: 'counted', at: ALL_PLACED, highlight: ['H2'], place: 'below' },
+      run: 'counted',
+      at: ALL_STARTED,
+      text: 'Amoeba’s run server adds 1 to a host’s estimate for each program that it places there. H2 then stops looking best, and the five programs spread out.\n\nR still misses what the owners have started or stopped since its poll.',
+      figures: ['load-table'],
+      show: USERS,
+      highlight: ['Placed since'],
       suggestions: [MULTICAST],
     }),
   ],
@@ -90,7 +91,7 @@ export const lesson: Lesson = {
       id: 'first-response',
       question: 'H6’s offer will be lost. Where does the program run?',
       run: 'lost',
-      reveal: { to: { kind: 'programStarted' }, highlight: ['lost', 'START'] },
+      reveal: { to: { kind: 'sendClose', entity: 'U1.user/send2' }, highlight: ['lost', 'START'] },
       metric: 'loadAtStart',
       choices: [
         answer('On H6, after U1 repeats the query', '=', 0),

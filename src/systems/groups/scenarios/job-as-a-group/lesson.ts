@@ -11,14 +11,18 @@ import {
 const SMALL = { workers: 3, destroyAtMs: 250 }
 const LOST_AT_W1 = [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }]
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
-const ENDING = { messages: ['DESTROY', 'ACK', 'job ended', '* ends', 'orphaned'] }
-const CHECKING = { messages: ['DESTROY', 'job ended', 'timeout', '* missing', 'orphaned'] }
+const ENDING = { messages: ['DESTROY', 'ACK', 'late ACK', 'job ended', '* ends', 'orphaned'] }
+const CHECKING = {
+  messages: ['DESTROY', 'late ACK', 'job ended', 'timeout', '* missing', 'orphaned'],
+}
 const MORE_MACHINES = { label: 'Run the job on eight machines', set: { workers: 8 } }
 const END = { kind: 'runEnd' }
 
 export const lesson: Lesson = {
   runs: [
     { id: 'small', title: 'No frame is lost', overrides: SMALL },
+    // With this seed O's process runs between the first ACK of DESTROY and the second.
+    { id: 'late-acks', title: 'Two ACKs are late', overrides: SMALL, seed: 17 },
     {
       id: 'first-ack',
       title: 'DESTROY is lost at W1; O waits for one ACK',
@@ -58,12 +62,12 @@ export const lesson: Lesson = {
       highlight: ['RESUME', 'DESTROY'],
     }),
     step('destroy', 'O does not wait for every ACK', {
-      run: 'small',
+      run: 'late-acks',
       from: DESTROY,
       at: END,
-      text: 'Each kernel that receives DESTROY terminates its members and acknowledges.\n\nNo kernel knows how many members a group has, so a multicast is retransmitted only until the **first** ACK arrives. O declares the job ended without waiting for them all.',
-      show: ENDING,
-      highlight: ['DESTROY', 'job ended'],
+      text: 'Each kernel that receives DESTROY terminates its members and acknowledges.\n\nNo kernel knows how many members a group has, so a multicast is retransmitted only until the **first** ACK arrives. O then declares the job ended, and ignores the late ACKs.',
+      show: { ...ENDING, network: false },
+      highlight: ['ACK', 'job ended'],
     }),
     step('loss', 'What if DESTROY is lost?', {
       from: DESTROY,
