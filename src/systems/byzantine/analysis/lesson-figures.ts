@@ -17,7 +17,7 @@ function placeOf(general: number, count: number): Place {
 }
 
 /** The commander's orders, and what the other lieutenants relay to one of them. */
-export function drawOrders(lesson: Lesson, isSigned: boolean): void {
+export function drawOrders(lesson: Lesson, isSigned: boolean, rounds: number): void {
   const generals = lesson.records('generalStarted').toSorted((a, b) => a.general - b.general)
   const hostOf = (general: number): string => generals[general - 1]?.host ?? ''
   const observer = hostOf(OBSERVER)
@@ -45,7 +45,10 @@ export function drawOrders(lesson: Lesson, isSigned: boolean): void {
     const votes = drawn.flatMap(({ vote }) => vote)
     return {
       type: 'graph',
-      title: `Votes at ${observer}: ${votes.join(', ') || 'none yet'}`,
+      title:
+        rounds > 1
+          ? `Votes at ${observer}: ${votes.join(', ') || 'none yet'}`
+          : 'The commander’s orders',
       nodes: generals.map(({ general, host: id, loyalty }) => {
         const at = placeOf(general, generals.length)
         const label = general === 1 ? `Commander ${id}` : id

@@ -56,7 +56,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.mark(record, record.entity, `${record.order}s`, 'strong')
   }
   drawCost(lesson, round)
-  drawOrders(lesson, isSigned)
+  drawOrders(lesson, isSigned, round)
   drawTree(lesson, round)
   lesson.figure('votes', (now) => ({
     type: 'table',

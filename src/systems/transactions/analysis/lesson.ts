@@ -8,7 +8,6 @@ import { describeStates, TWO_PHASE } from './states-figure.ts'
 const MESSAGES: Readonly<Record<string, string>> = {
   'decision request': 'DECISION?',
   'peer decision request': 'DECISION?',
-  acknowledge: 'ACK',
   'read only': 'READ-ONLY',
   'read item': 'READ',
 }
@@ -90,12 +89,19 @@ export function describeBranches(lesson: Lesson): void {
 export function describePhases(lesson: Lesson): void {
   // With concurrent transactions the heading follows the one that began last.
   let current: number | undefined
-  for (const record of lesson.records('commitBegun', 'decided', 'forgotten')) {
-    if (record.type === 'commitBegun') {
+  const forced = new Map<string, LessonRecord>()
+  for (const record of lesson.records('commitBegun', 'logForced', 'decided', 'forgotten')) {
+    if (record.type === 'logForced') forced.set(`${record.host} ${record.contents}`, record)
+    else if (record.type === 'commitBegun') {
       current = record.entity
       lesson.phase(record, 'Phase 1: voting')
-    } else if (record.entity === current)
-      lesson.phase(record, record.type === 'decided' ? 'Phase 2: decision' : '')
+    } else if (record.entity === current) {
+      // Phase 2 begins with the write of the COMMIT record, unless a crash interrupted it.
+      const write = forced.get(`${record.host} ${record.name} commit`)
+      if (record.type === 'decided')
+        lesson.phase(write && record.decision === 'commit' ? write : record, 'Phase 2: decision')
+      else lesson.phase(record, '')
+    }
   }
 }
 
@@ -165,6 +171,7 @@ export function describeMessages(lesson: Lesson): void {
       code !== 'refused' &&
       ['commit', 'abort', 'precommit'].includes(request)
     if (code === 'no') return { label: 'NO', tone: 'loss' }
+    if (code === 'acknowledge') return { label: 'ACK', tone: 'reply' }
     return isAck ? 'ACK' : MESSAGES[code]
   })
 }
@@ -178,6 +185,8 @@ export function describeLesson(lesson: Lesson): void {
       lesson.status(0, process, 'idle', 'muted')
     }
   describeMessages(lesson)
+  // Presumed abort has no ACK for an ABORT: the reply only completes the kernel's Send.
+  lesson.nameMessages(({ isReply, request }) => (isReply && request === 'abort' ? null : undefined))
   // A transaction's number says nothing unless there are several.
   const withIds = new Set(lesson.records('change:branchState').map(({ name }) => name)).size > 1
   describeLogs(lesson, withIds)

@@ -68,7 +68,8 @@ export function describeStates(
       const who = histories
         .filter(({ own }) => now.past(own, 1)[0]?.state === id)
         .map(({ host }) => host)
-      return { id, at, who, tone: who.length > 0 ? tone : 'muted' }
+      // Names below a state would cut the arrows that leave it.
+      return who.length > 0 ? { id, at, tone, note: who.join(', ') } : { id, at, tone: 'muted' }
     }),
     edges,
   }))

@@ -36,9 +36,16 @@ export const lesson: Lesson = {
       run: 'commander',
       at: DECIDED,
       ...ORDERS,
-      figures: ['orders', 'votes'],
-      text: 'In a second round, each lieutenant tells the others what G1 said. The arrows show what reaches G2.\n\nAll three now hold the same votes, so they find the same **majority**. A tie or a missing message counts as RETREAT.',
+      text: 'In a second round, each lieutenant tells the others what G1 said. Only the relays to G2 are drawn.\n\nG2 counts each message as a vote, and follows the **majority**. A tie or a missing message counts as RETREAT.',
       highlight: ['G2'],
+      suggestions: [],
+    }),
+    step('majority', 'The same votes give the same decision', {
+      run: 'commander',
+      at: DECIDED,
+      figures: ['votes'],
+      show: { cards: false },
+      text: 'Each row holds one lieutenant’s votes. Loyal lieutenants relay truthfully, so the rows are equal, whatever G1 said.\n\nAll three attack: even G3, which was ordered to retreat.',
       suggestions: [],
     }),
     step('lie', 'A lying lieutenant is outvoted', {

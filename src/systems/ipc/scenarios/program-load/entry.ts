@@ -27,8 +27,8 @@ export const entry: LibraryEntry = {
     'acknowledgement',
   ],
   moment: {
-    step: 'loaded',
-    says: 'The sender transmits packets back to back, without waiting for acknowledgements.',
+    step: 'placed-window',
+    says: 'A blast overruns a slow receiver, and a window of two packets does not.',
   },
   code: ['ipc/model/program-loader.ts', 'ipc/model/move-image.ts'],
   thumbnail: [

@@ -97,16 +97,6 @@ export const lesson: Lesson = {
       highlight: ['W drops'],
       compare: { run: 'window', from: MOVING, at: MOVED, place: 'below' },
     }),
-    step('loaded', 'A whole program', {
-      from: CALLED,
-      at: { kind: 'sendClose', entity: 'W.loader/send1', where: { result: 'replied' } },
-      text: 'W reserves memory for all {switch:transferKB} before it asks, so every packet goes straight to its place.\n\nThe load takes **{metric:loadMs}**, at {metric:throughputKBps}. Change the protocol or the loss rate to compare.',
-      figures: ['sequence', 'memory'],
-      show: { cards: false },
-      highlight: ['DATA'],
-      look: ['W.loader'],
-      layer: 'message',
-    }),
   ],
   predictions: [
     {
@@ -179,7 +169,7 @@ export const lesson: Lesson = {
       compare: { run: 'blast', from: CALLED, at: RETURNED, place: 'below' },
     },
     sources:
-      'The protocols follow Zwaenepoel, “Protocols for Large Data Transfers over Local Networks” (1985), whose copy costs the 8 KB runs use. The 64 KB load follows Cheriton and Zwaenepoel (1983). Both sets of figures are recalled, and the processor costs are fitted to them.',
+      'The protocols follow Zwaenepoel, “Protocols for Large Data Transfers over Local Networks” (1985), whose copy costs the 8 KB runs use. The default 64 KB load, on a slower network and slower machines, follows Cheriton and Zwaenepoel (1983). Both sets of figures are recalled, and the processor costs are fitted to them.',
     text: 'Stop-and-wait pays for a round trip after every packet. A blast waits once, so the sender and the receiver work in parallel. It is fastest when losses are rare and the receiver can keep up.',
     today: 'TCP and QUIC combine a sliding window with selective acknowledgements.',
     omits: 'The model has no congestion control, routers or disk time.',

@@ -88,7 +88,7 @@ export const lesson: Lesson = {
       run: 'commit',
       at: C_COMMITS,
       ...WITH_STATES,
-      text: 'Every vote is YES, so C forces a COMMIT record to its log. From this **commit point** on, the transaction is committed, even if every machine crashes.\n\nSo far only C knows.',
+      text: 'Every vote is YES, so C begins phase 2: it forces a COMMIT record to its log. From this **commit point** on, the transaction is committed, even if every machine crashes.\n\nSo far only C knows.',
       highlight: ['C: Log', 'log COMMIT'],
       suggestions: [
         CRASH_C,
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
         answer('Nothing: the crash erased it', '=', 'nothing'),
       ],
       because:
-        'P3 finds PREPARED in its log, so it is still in doubt and may not decide alone. It asks for the decision, and C answers COMMITTED from its own log.',
+        'C’s COMMIT to P3 times out. After rebooting, P3 finds PREPARED in its log, so it is still in doubt and may not decide alone. It asks for the decision, and C answers COMMITTED from its own log.',
     },
     {
       id: 'blocking',
@@ -215,7 +215,7 @@ export const lesson: Lesson = {
     today:
       'XA transactions and PostgreSQL’s PREPARE TRANSACTION. Spanner replicates the coordinator so that one crash does not block it.',
     omits:
-      'The model has no group commit, and no operator resolves a blocked transaction by hand. Presumed abort needs no ACK for an ABORT, but here every request has a reply.',
+      'The model has no group commit, and no operator resolves a blocked transaction by hand. Presumed abort needs no ACK for an ABORT, but here every request has a reply, which the Lesson view leaves out.',
     sources:
       'The protocol is two-phase commit with presumed abort, as in Camelot and in Lampson and Lomet’s account. The lesson’s coordinator calls the participants in parallel; by default it calls them one after another. The time of a forced write is a parameter, not a measurement.',
     next: 'coordinator-in-doubt',
