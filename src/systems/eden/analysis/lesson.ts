@@ -13,7 +13,7 @@ export function describeLesson(lesson: Lesson): void {
     if (!firstToArrive.has(exchange) && arrivals.some(({ lost }) => !lost))
       firstToArrive.set(exchange, entity)
   lesson.nameMessages(
-    ({ entity, exchange, type, code, request, value, text, isRetransmission }) => {
+    ({ entity, exchange, type, code, request, value, text, isRetransmission, arrivals }) => {
       if (
         type === 'REPLY-PENDING' ||
         (isRetransmission && type !== 'REPLY' && firstToArrive.get(exchange) !== entity)
@@ -22,9 +22,11 @@ export function describeLesson(lesson: Lesson): void {
       if (type === 'QUERY') return 'PROBE'
       if (code === 'ok' && request === 'claim object') return 'STATE'
       if (code === 'ok') return request === 'count mail' ? `COUNT = ${value}` : 'OK'
+      // With equal labels, a retry at another node would be drawn as one multicast.
+      const node = arrivals[0] && trace.nameOf(arrivals[0].to).replace(/\..*/, '')
       return {
         'deliver mail': `DELIVER m${value}`,
-        'count mail': 'READ',
+        'count mail': node ? `READ at ${node}` : 'READ',
         'move object': 'MOVE',
         'claim object': value > 0 ? 'TAKE OVER' : 'CLAIM',
         'checkpoint object': 'CHECKPOINT',
@@ -46,7 +48,10 @@ export function describeLesson(lesson: Lesson): void {
     lesson.row(record, record.host, 'Disk', messagesIn(record.contents), { durable: true })
   for (const record of lesson.records('ejectAssigned'))
     lesson.row(record, record.host, 'Holder', [hostName(record.holder)], { durable: true })
-  describeObject(lesson)
+  const capability = lesson.packets.find(({ program }) => program === 'eden-client')?.text ?? ''
+  for (const client of lesson.processes('eden-client'))
+    lesson.row(0, client, 'Capability', [capability])
+  describeObject(lesson, capability)
   for (const record of lesson.records('ejectActivated'))
     lesson.mark(record, record.host, 'activate', 'strong')
   const storing = new Map<string, number>()

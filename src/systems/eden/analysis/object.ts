@@ -18,7 +18,7 @@ function boxes(messages: readonly string[], tone: Tone): Field[] {
   return shown.map((text) => ({ text, tone }))
 }
 
-export function describeObject(lesson: Lesson): void {
+export function describeObject(lesson: Lesson, capability: string): void {
   const records = lesson.records(
     'ejectActivated',
     'ejectChanged',
@@ -53,10 +53,14 @@ export function describeObject(lesson: Lesson): void {
       } else {
         const messages = messagesIn(record.contents)
         active.set(host, messages)
+        const state = boxes(messages, 'strong')
         forms.set(host, {
           text: `Active form in ${host}’s memory`,
           tone: 'request',
-          fields: [OPERATIONS, { text: 'state', fields: boxes(messages, 'strong') }],
+          // Beside another form only the state matters.
+          fields: [...forms.keys()].some((other) => other !== host)
+            ? state
+            : [OPERATIONS, { text: 'state', fields: state }],
         })
       }
     }
@@ -64,7 +68,7 @@ export function describeObject(lesson: Lesson): void {
       type: 'message',
       title: 'The mailbox',
       stacked: true,
-      fields: [...forms.values(), passive],
+      fields: [{ text: `Clients’ capability: “${capability}”` }, ...forms.values(), passive],
     }
   })
 }

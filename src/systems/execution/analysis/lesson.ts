@@ -122,7 +122,6 @@ function describeResponse(lesson: Lesson): void {
       unit: 's',
       rows: [
         { label: 'Waiting', parts: [{ value: mean('jobSubmitted', 'jobStarted'), tone: 'loss' }] },
-        { label: 'Running', parts: [{ value: mean('jobStarted', 'jobFinished'), tone: 'muted' }] },
         {
           label: 'Response time',
           parts: [{ value: mean('jobSubmitted', 'jobFinished'), tone: 'strong' }],

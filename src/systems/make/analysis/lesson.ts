@@ -1,6 +1,6 @@
 /** Parallel make in the Lesson view: the dependency graph, the schedule and its lower bounds. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Tone } from '../../../analysis/lesson/figure.ts'
+import type { FigureSource, Gantt, Tone } from '../../../analysis/lesson/figure.ts'
 import { Schedule, withIdleTime } from '../../../analysis/lesson/schedule.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/numbers.ts'
@@ -9,6 +9,8 @@ import { type GraphJob, jobGraph } from './make-graph.ts'
 import { madeName, makeIndex } from './make-index.ts'
 
 const NODES_PER_COLUMN = 6
+const LEGEND = '(dark: critical path; grey: reading files)'
+const OTHER_ROWS = 3
 const WORKER_RECORDS = [
   'jobOpen',
   'inputRead',
@@ -82,11 +84,9 @@ function readsOfJobs(lesson: Lesson): { reading: Set<number>; reads: Set<number>
 /** The build time counts from the first job, so the chart does too. */
 function describeSchedule(lesson: Lesson, schedule: Schedule): void {
   const origin = lesson.records('jobOpen')[0]?.time ?? 0
-  const source = withIdleTime(
-    schedule.figure('Jobs (dark: critical path; grey: reading files)', 300),
-  )
+  const source = withIdleTime(schedule.figure(`Jobs ${LEGEND}`, 300))
   const ends = lesson.records('makeEnded')
-  lesson.figure('schedule', (now) => {
+  const whole: FigureSource = (now) => {
     const chart = source(now)
     if (chart.type !== 'gantt' || now.time <= origin) return chart
     const markers = now.past(ends, 1).map(({ time }) => ({
@@ -95,8 +95,26 @@ function describeSchedule(lesson: Lesson, schedule: Schedule): void {
       tone: 'strong' as const,
     }))
     return { ...chart, origin, from: Math.max(origin, chart.from), markers }
+  }
+  lesson.figure('schedule', whole)
+  lesson.figure('schedule-excerpt', (now) => {
+    const chart = whole(now)
+    return chart.type === 'gantt' ? { ...chart, ...excerptOf(chart.rows) } : chart
   })
 }
+
+/** The workers on the critical path, and a few of those that began together. */
+function excerptOf(all: Gantt['rows']): { title: string; rows: Gantt['rows'] } {
+  const critical = all.filter(({ bars }) => bars.some(({ tone }) => tone === 'strong'))
+  const others = all
+    .filter((row) => !critical.includes(row))
+    .toSorted((a, b) => Math.round(startOf(a) / 1e9) - Math.round(startOf(b) / 1e9))
+    .slice(0, OTHER_ROWS)
+  const rows = [...others, ...critical.toSorted((a, b) => startOf(a) - startOf(b))]
+  return { title: `${rows.length} of ${count(all.length, 'worker')} ${LEGEND}`, rows }
+}
+
+const startOf = ({ bars }: Gantt['rows'][number]): number => bars[0]?.from ?? Number.MAX_VALUE
 
 function describeWorkers(lesson: Lesson, hosts: readonly string[]): Loads {
   const loads: Loads = new Map(hosts.map((host) => [host, []]))
@@ -146,7 +164,7 @@ function describeWorkers(lesson: Lesson, hosts: readonly string[]): Loads {
         record,
         host,
         names.length > 1 ? count(names.length, 'job') : (names[0] ?? 'idle'),
-        names.length > 0 ? 'strong' : 'plain',
+        names.some((name) => critical.has(name)) ? 'strong' : names[0] ? 'request' : 'plain',
       )
   }
   describeSchedule(lesson, schedule)
@@ -216,16 +234,16 @@ function describeBounds(lesson: Lesson, processors: number): void {
       begun < 0 ? 0 : Math.min(time, ended < 0 ? time : trace.time(ended)) - trace.time(begun)
     return {
       type: 'bars',
-      title: 'Build time and its lower bounds',
+      title: `Build time on ${count(processors, 'processor')}, and its lower bounds`,
       unit: 's',
       rows: [
-        { label: 'Total work', parts: [{ value: work, tone: 'muted' }] },
+        { label: 'Total work', parts: [{ value: work, tone: 'request' }] },
         { label: 'Work ÷ processors', parts: [{ value: work / processors, tone: 'request' }] },
         {
           label: 'Critical path',
-          parts: [{ value: jobGraph(trace).longestMs / 1000, tone: 'request' }],
+          parts: [{ value: jobGraph(trace).longestMs / 1000, tone: 'strong' }],
         },
-        { label: 'Build time', parts: [{ value: Math.max(0, elapsed) / 1e9, tone: 'strong' }] },
+        { label: 'Build time', parts: [{ value: Math.max(0, elapsed) / 1e9, tone: 'reply' }] },
       ],
     }
   })

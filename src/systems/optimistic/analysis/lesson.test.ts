@@ -14,3 +14,9 @@ test.each([
     expect(rows.some(({ label }) => label === 'Result')).toBe(isLost)
   },
 )
+
+test('two random pages of twenty are expected to conflict in 37 of 190 cases', async () => {
+  const run = trial(optimisticPages, { parameters: { workload: 'random', rounds: 1 } })
+  const { rows } = (await figureOf(run, 'validations'))()
+  expect(rows[0].parts[0].value).toBeCloseTo((100 * 37) / 190)
+})

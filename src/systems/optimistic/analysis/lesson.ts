@@ -15,7 +15,7 @@ const STATUSES = {
 
 function nameMessages(lesson: Lesson): void {
   const proposed = new Map<EntityId, number>()
-  lesson.nameMessages(({ program, request, type, code, text, value, exchange, isReply }) => {
+  lesson.nameMessages(({ program, request, type, code, text, value, exchange, isReply, from }) => {
     if (
       program === 'booking-auditor' ||
       type === 'REPLY-PENDING' ||
@@ -25,7 +25,9 @@ function nameMessages(lesson: Lesson): void {
       return null
     if (isReply && code !== 'ok')
       return { label: text === 'conflict' ? 'ABORT' : 'ERROR', tone: 'loss' }
-    if (request === 'commit tree') return isReply ? 'COMMITTED' : 'COMMIT'
+    // Equal labels would be counted on one clerk's arrow.
+    if (request === 'commit tree')
+      return isReply ? 'COMMITTED' : `COMMIT ${lesson.trace.nameOf(from).replace(/\..*/, '')}`
     if (request === 'test-and-set' && isReply)
       return value === proposed.get(exchange) ? 'SET' : { label: 'TAKEN', tone: 'loss' }
     proposed.set(exchange, Number(text))
@@ -124,18 +126,39 @@ export function describeLesson(lesson: Lesson): void {
     if (status && clerks.includes(record.entity))
       lesson.status(record, record.host, status[0], status[1])
   }
+  describeValidations(lesson)
+}
+
+/** The probability in percent that two clerks' random pages overlap; undefined for other workloads. */
+function expectedConflicts({ setup }: Lesson): number | undefined {
+  const args = Object.values(setup.programs ?? {}).find(
+    ({ program }) => program === 'booking-clerk',
+  )?.args
+  if (args?.workload !== 'random') return undefined
+  const [pages, touched] = [Number(args.pages), Number(args.pagesTouched)]
+  let disjoint = 1
+  for (let i = 0; i < touched; i++) disjoint *= Math.max(0, pages - touched - i) / (pages - i)
+  return 100 * (1 - disjoint)
+}
+
+function describeValidations(lesson: Lesson): void {
   const [compared, conflicts] = [lesson.records('treeOvertaken'), lesson.records('treeConflict')]
+  const expected = expectedConflicts(lesson)
   lesson.figure('validations', (now) => {
     const [all, failed] = [now.past(compared).length, now.past(conflicts).length]
-    const percent = (count: number): number => Math.round((100 * count) / Math.max(1, all))
     return {
       type: 'bars',
-      title: `Validations against a concurrent commit: ${all}`,
+      title: 'How often two concurrent clerks conflict',
       unit: '%',
       max: 100,
       rows: [
-        { label: 'Merged', parts: [{ value: percent(all - failed) }] },
-        { label: 'Conflict', parts: [{ value: percent(failed), tone: 'loss' }] },
+        ...(expected === undefined
+          ? []
+          : [{ label: 'Expected', parts: [{ value: expected, tone: 'loss' as const }] }]),
+        {
+          label: `This run: ${failed} of ${all}`,
+          parts: [{ value: (100 * failed) / Math.max(1, all), tone: 'muted' }],
+        },
       ],
     }
   })

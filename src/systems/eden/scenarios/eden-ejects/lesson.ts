@@ -20,15 +20,15 @@ export const lesson: Lesson = {
       run: 'every',
       at: { kind: 'ejectReturned', nth: 2 },
       ...OBJECT,
-      text: 'In Eden a mailbox is an object, or **Eject**: operations together with their state. Its **active form** runs in the memory of some node. Its **passive form** is a copy of the state on the disk of K, its **checksite**.',
+      text: 'In Eden a mailbox is an object, or **Eject**: operations together with their state. Its **active form** runs in the memory of some node. Its **passive form** is a copy of the state on the disk of K, its **checksite**.\n\nClients hold only a **capability**, a name that includes no location.',
     }),
     step('activate', 'An invocation activates the object', {
       run: 'every',
       from: { kind: 'ejectInvoked' },
       at: { kind: 'ejectReturned' },
       show: DELIVERY,
-      text: 'At first the mailbox is only passive. A invokes DELIVER through a **capability**, a name that includes no location. K records the node H1 as the holder and sends it the state. H1 activates the mailbox, which keeps the message m1 in memory.',
-      highlight: ['STATE', 'H1: Memory'],
+      text: 'At first the mailbox is only passive. A invokes DELIVER through its capability. K records the node H1 as the holder and sends it the state. H1 activates the mailbox, which keeps the message m1 in memory.',
+      highlight: ['A: Capability', 'STATE', 'H1: Memory'],
     }),
     step('checkpoint', 'The object checkpoints itself', {
       run: 'every',
@@ -45,6 +45,14 @@ export const lesson: Lesson = {
       text: 'The mailbox has acknowledged a third message, m3.',
       highlight: ['DELIVER m3'],
       ask: 'recovered',
+    }),
+    step('reactivated', 'The same capability finds it on another node', {
+      run: 'every',
+      from: BEFORE_CRASH,
+      at: { kind: 'ejectReturned', entity: 'A*', nth: -1 },
+      show: { machines: ['A', 'H1', 'H2', 'K'] },
+      text: 'A’s READ gets no answer from H1, so A tries H2 with the same capability. H2 finds H1 silent too, takes over and **reactivates** the mailbox from the state on K’s disk.',
+      highlight: ['A: Capability', 'TAKE OVER', 'activate'],
     }),
     step('durable', 'Checkpoint before replying', {
       run: 'every',
@@ -73,7 +81,7 @@ export const lesson: Lesson = {
       ],
       reveal: { to: DONE, ...OBJECT, highlight: ['m3'] },
       because:
-        'The same capability still works: the invocation **reactivates** the mailbox on H2, from its last checkpoint. But m3 was only in H1’s memory, so it is lost although A received an OK.',
+        'The mailbox comes back on H2, from its last checkpoint. But m3 was only in H1’s memory, so it is lost although A received an OK.',
     },
   ],
   invariants: ['last-checkpoint', 'one-incarnation', 'capability-works'],

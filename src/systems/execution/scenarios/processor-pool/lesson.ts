@@ -10,7 +10,8 @@ import {
 } from '../../../../document/shorthand.ts'
 
 const BURST = { ms: 55_000 }
-const AFTER_PEAK = { ms: 112_000 }
+const PEAK = { ms: 102_000 }
+const BUSY = { users: 6, pool: 4 }
 const END = { kind: 'runEnd' }
 const NO_CARDS = { cards: false }
 const SHARE = { label: 'Pool the processors', set: { processors: 'pooled' } }
@@ -20,8 +21,13 @@ export const lesson: Lesson = {
   runs: [
     { id: 'private', title: 'Private processors', overrides: { processors: 'private' } },
     { id: 'pooled', title: 'A pool with a run server' },
-    { id: 'one-queue', title: 'A pool with one queue', overrides: { processors: 'one-queue' } },
-    { id: 'crash', title: 'R crashes', overrides: { happens: 'server-dies' } },
+    { id: 'busy', title: 'A pool with a run server', overrides: BUSY },
+    {
+      id: 'one-queue',
+      title: 'A pool with one queue',
+      overrides: { ...BUSY, processors: 'one-queue' },
+    },
+    { id: 'crash', title: 'R crashes', overrides: { users: 4, pool: 4, happens: 'server-dies' } },
   ],
   story: [
     step('own', 'Jobs wait while processors are idle', {
@@ -59,20 +65,10 @@ export const lesson: Lesson = {
       figures: ['load-table'],
       highlight: ['* stale', 'P8'],
     }),
-    step('end', 'Sharing wastes less capacity', {
-      run: 'private',
-      at: END,
-      text: 'With private processors, a job waits beside an idle processor for {metric:idleWhileQueuedPercent@private} of the time. In the pool, that falls to {metric:idleWhileQueuedPercent@pooled}.',
-      figures: ['waiting'],
-      show: NO_CARDS,
-      highlight: ['waiting jobs'],
-      compare: { run: 'pooled', at: END, highlight: ['waiting jobs'], place: 'below' },
-      suggestions: [SHARE, ONE_QUEUE],
-    }),
     step('response', 'Sharing shortens the response time', {
       run: 'private',
       at: END,
-      text: 'A job’s **response time** is its wait plus its running time. The processors are no faster in the pool, but jobs hardly wait.\n\nCounting each job up to the end of the run, the mean falls from {metric:responseSeconds@private} to {metric:responseSeconds@pooled}.',
+      text: 'In the pool jobs hardly wait, so the mean **response time**, from submission to completion, falls from {metric:responseSeconds@private} to {metric:responseSeconds@pooled}.\n\nJobs count only until the run ends. Private processors leave more work undone, so the true gain is larger.',
       figures: ['response'],
       show: NO_CARDS,
       highlight: ['Waiting'],
@@ -80,8 +76,8 @@ export const lesson: Lesson = {
       suggestions: [SHARE, ONE_QUEUE],
     }),
     step('ask-queue', 'What if there is only one queue?', {
-      at: BURST,
-      text: 'Now R keeps all jobs in one **shared queue**, and each processor asks it for the next job.',
+      at: { ms: 58_000 },
+      text: 'Six users now share only four processors. R keeps all waiting jobs in one **shared queue**, and each processor asks it for the next job.',
       figures: ['queues'],
       show: NO_CARDS,
       highlight: ['shared queue*'],
@@ -90,7 +86,7 @@ export const lesson: Lesson = {
     }),
     step('ask-crash', 'What if the run server crashes?', {
       at: { ms: 59_900 },
-      text: 'The pool is back under the run server, and most of its processors are busy.',
+      text: 'The run server R is placing the jobs of four users on four processors.',
       figures: ['jobs'],
       highlight: ['R'],
       suggestions: [{ label: 'Restart R after 30 s', set: { happens: 'server-returns' } }],
@@ -105,24 +101,24 @@ export const lesson: Lesson = {
       run: 'one-queue',
       unit: '%',
       reveal: {
-        to: AFTER_PEAK,
+        to: PEAK,
         highlight: ['shared queue*'],
-        compare: { run: 'pooled', at: AFTER_PEAK, highlight: ['P5'], place: 'right' },
+        compare: { run: 'busy', at: PEAK, highlight: ['P*: idle'], place: 'right' },
       },
       metric: 'idleWhileQueuedPercent',
       choices: [
-        answer('Much less often', '<', 1),
-        answerBetween('About as often', 1, 20),
-        answer('Much more often', '>', 20),
+        answer('Much less often', '<', 10),
+        answerBetween('About as often', 10, 60),
+        answer('Much more often', '>', 60),
       ],
       because:
-        'A run server commits a job to one processor on arrival, even if another becomes free sooner. From a shared queue, the first free processor takes it. Queueing theory calls this an M/M/c queue.',
+        'A run server commits a job to one processor on arrival, so jobs wait beside an idle one for {metric:idleWhileQueuedPercent@busy} of the time. In a shared queue (M/M/c in queueing theory), a job waits only while all processors are busy.',
     },
     {
       id: 'server-down',
       question: 'R now crashes and stays down. What happens to the jobs that users submit later?',
       run: 'crash',
-      reveal: { to: END, highlight: ['R', 'Rejected'] },
+      reveal: { to: END, show: NO_CARDS, highlight: ['R', 'Rejected'] },
       metric: 'jobsRefused',
       choices: [
         answer('They run on the idle processors', '=', 0),

@@ -3,7 +3,11 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   otherAnswers: [
-    { prediction: 'fresh-news', parameters: { freeProcessor: 'asks-again' }, answer: /^Much more/ },
+    {
+      prediction: 'fresh-news',
+      parameters: { freeProcessor: 'asks-again', pollSeconds: 30 },
+      answer: /^About/,
+    },
     { prediction: 'server-down', parameters: { users: 1, jobsPerMinute: 1 }, answer: /^Only/ },
   ],
   outage: [

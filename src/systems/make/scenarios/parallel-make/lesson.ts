@@ -52,6 +52,14 @@ export const lesson: Lesson = {
       ...SCHEDULE,
       highlight: ['big.o', 'idle'],
     }),
+    step('end', 'Two lower bounds', {
+      at: BUILT,
+      when: [is('answers', 'when-done')],
+      text: 'No schedule can beat the total work divided by the processors, and none can beat the critical path.\n\nThe build takes **{metric:makespanSeconds}**, because file I/O and idle workers add to the larger bound.',
+      figures: ['bounds'],
+      show: { cards: false },
+      highlight: ['Work ÷ processors', 'Critical path'],
+    }),
     step('biggest-first', 'Start the critical path first', {
       run: 'as-given',
       at: BUILT,
@@ -59,14 +67,6 @@ export const lesson: Lesson = {
       ...SCHEDULE,
       highlight: ['big.o'],
       compare: { run: 'critical-first', at: BUILT, highlight: ['big.o'], place: 'below' },
-    }),
-    step('end', 'Two lower bounds', {
-      at: BUILT,
-      when: [is('answers', 'when-done')],
-      text: 'No schedule can beat the total work divided by the processors, and none can beat the critical path.\n\nThis build took **{metric:makespanSeconds}**, because file I/O and idle workers add to the larger bound.',
-      figures: ['bounds'],
-      show: { cards: false },
-      highlight: ['Work ÷ processors', 'Critical path'],
     }),
     step('ask-more', 'What if every job has a processor?', {
       at: { kind: 'makeBegun' },
@@ -94,6 +94,7 @@ export const lesson: Lesson = {
       reveal: {
         to: BUILT,
         ...SCHEDULE,
+        figures: ['schedule-excerpt'],
         highlight: ['big.o'],
       },
       metric: 'makespanSeconds',
@@ -103,7 +104,7 @@ export const lesson: Lesson = {
         answer('More than 12 s', '>', 12),
       ],
       because:
-        'Six times as many workers still need {metric:makespanSeconds}. They cannot shorten the critical path, which is serial: this is **Amdahl’s law**. The rest is file I/O, because all workers queue at F.',
+        'Six times as many workers still need {metric:makespanSeconds}. They cannot shorten the critical path, which is serial: this is **Amdahl’s law**. The grey rest is file I/O, as all workers queue at F.',
     },
     {
       id: 'crash',

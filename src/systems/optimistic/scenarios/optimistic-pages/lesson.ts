@@ -16,7 +16,11 @@ const SETS = { figures: ['accesses'], show: { cards: false } }
 const ONE_PAGE = { workload: 'same-page', pagesTouched: 1, rounds: 1 }
 const CLERKS = {
   figures: ['sequence', 'accesses'],
-  show: { cards: false, machines: ['C*', 'F'], messages: ['READ *', 'WRITE *', 'COMMIT', 'ABORT'] },
+  show: {
+    cards: false,
+    machines: ['C*', 'F'],
+    messages: ['READ *', 'WRITE *', 'COMMIT *', 'ABORT'],
+  },
 }
 
 export const lesson: Lesson = {
@@ -57,7 +61,7 @@ export const lesson: Lesson = {
       from: { ms: 179 },
       at: { kind: 'bookingEnded' },
       text: 'To commit, F asks the block server B to make the version the successor of v0, unless there already is one.\n\nC1’s version gets SET and becomes v1. C2’s gets TAKEN, so F must **validate** it against v1.',
-      show: { messages: ['COMMIT', 'TEST-AND-SET', 'SET', 'TAKEN'] },
+      show: { messages: ['COMMIT *', 'TEST-AND-SET', 'SET', 'TAKEN'] },
       highlight: ['SET', 'TAKEN', 'B: Chain'],
     }),
     step('validate', 'Validation compares reads with writes', {
@@ -117,7 +121,7 @@ export const lesson: Lesson = {
       question:
         'Two concurrent clerks each update 2 random pages of 20. How often do they conflict?',
       run: 'random',
-      reveal: { to: END, figures: ['validations'], highlight: ['Conflict'] },
+      reveal: { to: END, figures: ['validations'], highlight: ['Expected'] },
       metric: 'conflictPercent',
       unit: '%',
       choices: [
@@ -126,7 +130,7 @@ export const lesson: Lesson = {
         answer('More than half of the time', '>', 45),
       ],
       because:
-        'The second clerk avoids the first one’s pages with probability 18/20 × 17/19, so 19.5% conflict on average. The chart shows one sample of 50. Larger transactions conflict far more often.',
+        'The second clerk avoids the first one’s pages with probability 18/20 × 17/19, so 19.5% conflict on average. A sample of only 50 scatters around that value. Larger transactions conflict far more often.',
     },
   ],
   invariants: ['serializable-versions', 'one-chain'],
