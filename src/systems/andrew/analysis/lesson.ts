@@ -68,6 +68,7 @@ function describeCalls(lesson: Lesson): void {
     lesson.phase(record, `${host} ${action}`)
     seen.add(entity)
   }
+  for (const record of lesson.records('cableHealed')) lesson.phase(record, 'Partition healed')
 }
 
 function describeServerTime(lesson: Lesson): void {
@@ -169,6 +170,33 @@ function describeBenchmark(lesson: Lesson): void {
   }))
 }
 
+/** The benchmark's workstations in two rows, with the server between them. */
+function describeSharing(lesson: Lesson): void {
+  const phases = lesson.records('benchmarkPhase')
+  const hosts = [...new Set(phases.map(({ host }) => host))].sort(
+    (a, b) => a.length - b.length || (a < b ? -1 : 1),
+  )
+  const start = phases[0]?.time ?? 0
+  const calls = lesson
+    .records('fileServerCalled')
+    .filter(({ time, host }) => time >= start && hosts.includes(host))
+  const perRow = Math.max(1, Math.ceil(hosts.length / 2))
+  lesson.figure('sharing', (now) => ({
+    type: 'graph',
+    title: `${Math.max(0, Math.round((now.time - start) / 1e9))} s into the benchmark`,
+    nodes: [
+      {
+        id: 'Server',
+        at: [(perRow - 1) / 2, 1],
+        tone: 'strong',
+        note: `${now.past(calls).length} calls so far`,
+      },
+      ...hosts.map((id, i) => ({ id, at: [i % perRow, i < perRow ? 0 : 2] as const })),
+    ],
+    edges: hosts.map((from) => ({ from, to: 'Server', tone: 'request' })),
+  }))
+}
+
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'groups', 'states', 'duplicates')
   // The server is slow to reply while it waits for a break; the client's repeats add nothing.
@@ -191,4 +219,5 @@ export function describeLesson(lesson: Lesson): void {
   describeCalls(lesson)
   describeBenchmark(lesson)
   describeServerTime(lesson)
+  describeSharing(lesson)
 }

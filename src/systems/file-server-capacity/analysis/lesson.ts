@@ -9,12 +9,14 @@ import {
   ServerLoad,
   type Totals,
 } from '../../../trace/server-load.ts'
-import { describeDisks, isTransferDetail } from '../../files/analysis/transfers.ts'
+import {
+  describeDisks,
+  describeProcessing,
+  isTransferDetail,
+} from '../../files/analysis/transfers.ts'
 import { describeQueues } from './queues.ts'
 
 const WARM_UP_NS = 5e9
-/** Bursts of the processor with shorter gaps are drawn as one bar. */
-const GAP_NS = 1e6
 const RESOURCES = [
   ['Processor', 'processor'],
   ['Disk', 'disk'],
@@ -98,23 +100,6 @@ function describeRequests(lesson: Lesson): void {
   }
 }
 
-function describeProcessing(lesson: Lesson): void {
-  const bursts = lesson.records('burstOpen', 'burstClose')
-  for (const { processor, role } of lesson.setup.hosts) {
-    if (role !== 'file-server') continue
-    const own = bursts.filter(({ entity }) => entity === processor)
-    let first = own[0]
-    own.forEach((record, i) => {
-      const next = own[i + 1]
-      if (!first || record.type === 'burstOpen' || (next && next.time - record.time < GAP_NS))
-        return
-      if (record.time - first.time >= GAP_NS)
-        lesson.span(first, record, record.host, 'processor', { tone: 'strong' })
-      first = next
-    })
-  }
-}
-
 export function describeLesson(lesson: Lesson): void {
   const clients = lesson.processes('thinking-client')
   lesson.omit('variables', 'repeats')
@@ -127,6 +112,6 @@ export function describeLesson(lesson: Lesson): void {
   })
   describeDisks(lesson, lesson.records('mapRead')[0]?.index ?? 0)
   describeRequests(lesson)
-  describeProcessing(lesson)
+  describeProcessing(lesson, { label: 'processor', tone: 'strong', gapNs: 1e6 })
   describeFigures(lesson)
 }

@@ -79,6 +79,15 @@ export function describeQueues(lesson: Lesson, responseMs: (now: Now) => number 
       { from: 'Server disk', to: 'Thinking', label: 'DATA', tone: 'reply' },
     ],
   }))
+  lesson.figure('response', (now) => {
+    const ms = responseMs(now)
+    const text = `A reply takes ${ms === null ? '?' : Math.round(ms)} ms`
+    return {
+      type: 'message',
+      title: ms === null ? 'Not measured yet' : 'Mean response time',
+      fields: [{ text, tone: ms === null ? 'pending' : 'strong' }],
+    }
+  })
   lesson.figure('queues', (now) => {
     const ms = responseMs(now)
     return {

@@ -28,3 +28,12 @@ test('the dirty blocks drawn before a crash are the data that it loses', async (
   expect(dirty).toBeGreaterThan(1)
   expect(dirty * 4096).toBe(run.summary.metrics.bytesLost)
 })
+
+test('a warm cache holds nearly all 64 blocks of the working set', async () => {
+  const parameters = { clients: 4, power: 'stays' }
+  const run = trial(fileServerCache, { parameters }, 'everything', { derived: false })
+  const cache = await figureOf(run, 'cache')
+  const held = count(cache(records(run.trace, Kind.readDone).at(-1)), 'strong')
+  expect(held).toBeGreaterThan(56)
+  expect(held).toBeLessThanOrEqual(64)
+})

@@ -1,15 +1,17 @@
 /** Figures of the first file server's block cache: what it holds, and its hit ratio over time. */
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
 import type { Chip, Tone } from '../../../analysis/lesson/figure.ts'
-import type { RecordIndex } from '../../../trace/record.ts'
+import type { EntityId, RecordIndex } from '../../../trace/record.ts'
 
 const SLOTS_SHOWN = 512
 const RATIO_WINDOW = 40
 const POINTS_SHOWN = 1000
+/** The default of the file worker's `hotFiles`. */
+const HOT_FILES = 4
 const TONES = {
   free: 'plain',
-  'no hit yet': 'request',
-  'hit at least once': 'strong',
+  'working set': 'strong',
+  'other block': 'request',
   dirty: 'timer',
 } as const satisfies Record<string, Tone>
 type SlotState = keyof typeof TONES
@@ -17,8 +19,10 @@ type SlotState = keyof typeof TONES
 /** The history of each place in the cache. The trace has evictions, but admissions must be inferred. */
 class Slots {
   readonly histories: { index: RecordIndex; state: SlotState }[][] = []
+  /** Whether the request being served is for the working set. */
+  isHot = false
   private readonly capacity: number
-  private readonly blocks = new Map<number, { slot: number; wasHit: boolean; isDirty: boolean }>()
+  private readonly blocks = new Map<number, { slot: number; isHot: boolean }>()
   /** Read from the disk, and waiting for an eviction. */
   private incoming: number | null = null
   /** The place that the last eviction freed. */
@@ -32,16 +36,15 @@ class Slots {
     if (this.blocks.has(block)) return
     this.incoming = this.blocks.size < this.capacity ? null : block
     if (this.incoming !== null) return
-    this.blocks.set(block, { slot: this.vacant ?? this.blocks.size, wasHit: false, isDirty: false })
+    this.blocks.set(block, { slot: this.vacant ?? this.blocks.size, isHot: this.isHot })
     this.vacant = null
-    this.change(index, block, {})
+    this.change(index, block, false)
   }
 
-  change(index: RecordIndex, block: number, change: { wasHit?: boolean; isDirty?: boolean }): void {
+  change(index: RecordIndex, block: number, isDirty: boolean): void {
     const held = this.blocks.get(block)
     if (!held) return
-    const { slot, wasHit, isDirty } = Object.assign(held, change)
-    this.set(index, slot, isDirty ? 'dirty' : wasHit ? 'hit at least once' : 'no hit yet')
+    this.set(index, held.slot, isDirty ? 'dirty' : held.isHot ? 'working set' : 'other block')
   }
 
   evict(index: RecordIndex, block: number): void {
@@ -66,14 +69,28 @@ class Slots {
   }
 }
 
+/** The exchanges that ask for a page of the files that the workers favour. */
+function hotRequests(lesson: Lesson): ReadonlySet<EntityId> {
+  const { args } =
+    Object.values(lesson.setup.programs ?? {}).find(({ program }) => program === 'file-worker') ??
+    {}
+  const hotFiles = args && args.localityPercent !== 0 ? Number(args.hotFiles ?? HOT_FILES) : 0
+  return new Set(
+    lesson.packets
+      .filter(({ type, value }) => type === 'SEND' && value >> 16 < hotFiles)
+      .map(({ exchange }) => exchange),
+  )
+}
+
 function slotsOf(lesson: Lesson, host: string, capacity: number): Slots {
   const slots = new Slots(capacity)
   const servers = lesson.processes('file-server')
   // Inodes bypass the cache; a written page is recognised by its hash.
   const pages = new Set(lesson.records('writeBegun', 'writeDone').map(({ digest }) => digest))
+  const hot = hotRequests(lesson)
   let wanted: number | null = null
   for (const record of lesson.records(
-    'cacheHit',
+    'received',
     'cacheMiss',
     'fetchedAhead',
     'blockDirty',
@@ -83,9 +100,12 @@ function slotsOf(lesson: Lesson, host: string, capacity: number): Slots {
     'processDestroyed',
   )) {
     const { type, index, entity, span } = record
+    if (type === 'received') {
+      if (servers.includes(record.receiver)) slots.isHot = hot.has(entity)
+      continue
+    }
     if (record.host !== host) continue
     if (type === 'cacheMiss' || type === 'fetchedAhead') wanted = record.block
-    else if (type === 'cacheHit') slots.change(index, record.block, { wasHit: true })
     else if (type === 'blockEvicted') slots.evict(index, record.block)
     else if (type === 'processDestroyed') {
       if (servers.includes(entity)) slots.clear(index)
@@ -98,7 +118,7 @@ function slotsOf(lesson: Lesson, host: string, capacity: number): Slots {
         slots.admit(index, block)
     } else {
       slots.admit(index, record.block)
-      slots.change(index, record.block, { isDirty: type === 'blockDirty' })
+      slots.change(index, record.block, type === 'blockDirty')
     }
   }
   return slots

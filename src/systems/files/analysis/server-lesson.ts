@@ -4,7 +4,7 @@ import type { Lesson } from '../../../analysis/lesson/description.ts'
 import { hostName } from '../../../analysis/names.ts'
 import type { EntityId, RecordIndex } from '../../../trace/record.ts'
 import { describeCacheFigures } from './cache-figures.ts'
-import { describeDisks, isTransferDetail } from './transfers.ts'
+import { describeDisks, describeProcessing, isTransferDetail } from './transfers.ts'
 
 function describeCache(lesson: Lesson): void {
   const hasWrites = lesson.records('writeBegun').length > 0
@@ -169,6 +169,9 @@ export function describeLesson(lesson: Lesson): void {
     lesson.records('readBegun', 'writeBegun')[0]?.index ?? 0,
     otherReaders(lesson),
   )
+  // One bar covers a request's processing, including the pause while its block crosses the network.
+  if (lesson.processes('file-worker').length > 0)
+    describeProcessing(lesson, { label: 'processing', tone: 'request', gapNs: 1.85e6 })
   describeCache(lesson)
   describeCacheFigures(lesson)
   describeClients(lesson)

@@ -1,7 +1,10 @@
 /** Lesson parts that the file systems share. */
 
 import type { Lesson, Packet } from '../../../analysis/lesson/description.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 import type { EntityId, RecordIndex } from '../../../trace/record.ts'
+
+const SHORTEST_BAR_NS = 1e6
 
 /** A transfer is drawn as its request and reply, without the packets in between. */
 export const isTransferDetail = ({ type }: Packet): boolean =>
@@ -15,6 +18,26 @@ function flushesOf(lesson: Lesson): ReadonlySet<RecordIndex> {
     if (type === 'diskOpen') last.set(host, index)
     else flushes.add(last.get(host) ?? index)
   return flushes
+}
+
+/** Draws the time that each file server's processor is busy. Bursts less than `gapNs` apart form one bar. */
+export function describeProcessing(
+  lesson: Lesson,
+  { label, tone, gapNs }: { label: string; tone: Tone; gapNs: number },
+): void {
+  const bursts = lesson.records('burstOpen', 'burstClose')
+  for (const { processor, role } of lesson.setup.hosts) {
+    if (role !== 'file-server') continue
+    const own = bursts.filter(({ entity }) => entity === processor)
+    let first = own[0]
+    own.forEach((record, i) => {
+      const next = own[i + 1]
+      if (!first || record.type === 'burstOpen' || (next && next.time - record.time < gapNs)) return
+      if (record.time - first.time >= SHORTEST_BAR_NS)
+        lesson.span(first, record, record.host, label, { tone })
+      first = next
+    })
+  }
 }
 
 /** Gives each disk a lane with its accesses from record `from` on. `readers` names the clients of some reads. */

@@ -4,16 +4,24 @@ import type { CellRange, Chip } from '../../../analysis/lesson/figure.ts'
 import { BLOCK_BYTES } from '../../andrew/records.ts'
 
 const SERVICES = [
-  { service: 'pages', argument: 'pages', figure: 'page-copies', title: 'Pages on demand' },
+  {
+    service: 'pages',
+    argument: 'pages',
+    figure: 'page-copies',
+    title: 'Pages on demand',
+    memory: 'buffer',
+  },
   {
     service: 'whole-file',
     argument: 'wholeFile',
     figure: 'whole-file-copies',
     title: 'Whole file',
+    memory: 'cache',
   },
 ] as const
 
-type Page = 'absent' | 'old' | 'new'
+/** A `lost` page was new, and only in the client's cache when it crashed. */
+type Page = 'absent' | 'old' | 'new' | 'lost'
 interface Copies {
   readonly index: number
   readonly server: readonly Page[]
@@ -41,6 +49,9 @@ function outline(pages: number, total: number, label: string): CellRange[] {
 
 const bytesOf = (lesson: Lesson, path: string): number =>
   lesson.records('sampleOpened').find((each) => each.path === path)?.bytes ?? 0
+
+const afterCrash = ({ client, server }: Copies): Page[] =>
+  client.map((page, i) => (page === 'new' && server[i] !== 'new' ? 'lost' : 'absent'))
 
 function historyOf(lesson: Lesson, path: string, server: string, client: string): Copies[] {
   const bytes = bytesOf(lesson, path)
@@ -75,7 +86,7 @@ function historyOf(lesson: Lesson, path: string, server: string, client: string)
     if (record.type === 'vnodeStored') {
       if (host === server && isCurrent) set({ index, server: transfer(last.server, 'new', index) })
     } else if (host !== client) continue
-    else if (record.type === 'crash') set({ index, client: all('absent'), hasCrashed: true })
+    else if (record.type === 'crash') set({ index, client: afterCrash(last), hasCrashed: true })
     else if (record.type === 'fileCallBegun') {
       isCurrent = record.path === path
       begun = record.time
@@ -83,8 +94,9 @@ function historyOf(lesson: Lesson, path: string, server: string, client: string)
     } else if (!isCurrent) continue
     else if (record.type === 'sampleRead') set({ index, readMs: (record.time - begun) / 1e6 })
     else if (record.type === 'fileServerCalled') {
+      // The page client has no cache: each page replaces the one before.
       if (record.call === 'read' && record.bytes > 0)
-        set({ index, client: transfer(last.client, 'old', index) })
+        set({ index, client: transfer(all('absent'), 'old', index) })
     } else if (!isPaged) {
       const written = record.isClosed ? bytes : bytes >> 1
       set({
@@ -104,7 +116,7 @@ export function describeCopies(lesson: Lesson): void {
   const [client = ''] = identity.split('.')
   const readShare = Number(program?.args.readPercent) / 100
   const editing = editOf(lesson)?.index ?? Number.POSITIVE_INFINITY
-  for (const { service, argument, figure, title } of SERVICES) {
+  for (const { service, argument, figure, title, memory } of SERVICES) {
     const [server = ''] = String(program?.args[argument]).split('.')
     const path = `${service}:/f1`
     const history = historyOf(lesson, path, server, client)
@@ -119,16 +131,21 @@ export function describeCopies(lesson: Lesson): void {
       const copies = now.past(history, 1)[0] ?? history[0]
       const cell = (page: Page, i: number): Chip => {
         if (page === 'absent') return ''
+        if (page === 'lost') return { text: 'new', tone: 'loss' }
         if (page === 'new') return { text: 'new', tone: 'strong' }
         return { text: now.prefix > editing ? 'old' : `${i + 1}`, tone: 'request' }
       }
+      const lost = copies?.client.filter((page) => page === 'lost').length ?? 0
       return {
         type: 'slots',
         title: copies?.readMs ? `${title}: ${Math.round(copies.readMs)} ms` : title,
         rows: [
           {
-            label: copies?.hasCrashed ? `${client} crashed` : `Client ${client}`,
+            label: copies?.hasCrashed ? `${client} crashed` : `${client}’s ${memory}`,
             cells: copies?.client.map(cell) ?? [],
+            outlines: lost
+              ? [{ from: 0, to: lost - 1, label: 'never sent, lost', tone: 'loss' }]
+              : [],
           },
           {
             label: `Server ${server}`,

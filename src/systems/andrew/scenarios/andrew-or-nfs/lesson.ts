@@ -12,6 +12,7 @@ import {
 
 const read = (nth: number): StoryStep['at'] => ({ kind: 'contentsRead', entity: 'R.reader', nth })
 const DONE = { kind: 'benchmarkPhase', where: { phase: 'done' }, nth: -1 }
+const UNDER_WAY = { ms: 90_000 }
 const TWO_OPENS = { from: { kind: 'fileCallBegun', entity: 'R.reader' }, at: read(2) }
 const READER = { machines: ['R', 'S'] }
 const SHARERS = { machines: ['R', 'S', 'E'] }
@@ -24,7 +25,8 @@ export const lesson: Lesson = {
   runs: [
     { id: 'nfs', title: 'NFS', overrides: { design: 'nfs' } },
     { id: 'afs', title: 'AFS-2' },
-    { id: 'partition', title: 'AFS-2 with a partition', overrides: { happens: 'partition' } },
+    { id: 'partition', title: 'During the partition', overrides: { happens: 'partition' } },
+    { id: 'healed', title: 'After the partition heals', overrides: { happens: 'partition' } },
     { id: 'nfs-ten', title: 'NFS, ten workstations', overrides: { design: 'nfs', loadUnits: 10 } },
     { id: 'afs-ten', title: 'AFS-2, ten workstations', overrides: { loadUnits: 10 } },
   ],
@@ -82,12 +84,20 @@ export const lesson: Lesson = {
       suggestions: BENCHMARK_SUGGESTIONS,
     }),
     step('nfs', 'Ten workstations share the server', {
-      at: { ms: 80_030 },
-      figure: 'topology',
-      show: { machines: ['S', 'W*'] },
+      at: UNDER_WAY,
+      figure: 'sharing',
+      show: { cards: false },
+      compare: { run: 'afs-ten', at: UNDER_WAY },
       text: 'Alone, a workstation needed 45 s under NFS and 54 s under AFS-2. The server was busy for 8 s and 4 s of that.',
-      highlight: ['S'],
       ask: 'nfs',
+      suggestions: BENCHMARK_SUGGESTIONS,
+    }),
+    step('scaling', 'The curves cross', {
+      run: 'nfs-ten',
+      at: DONE,
+      figures: ['plot:scaling', 'plot:saturation'],
+      show: { cards: false },
+      text: 'These times are means over the workstations. NFS is faster for a few of them, but each adds more load to its server. From about four workstations on, AFS-2 is ahead.',
       suggestions: BENCHMARK_SUGGESTIONS,
     }),
   ],
@@ -99,9 +109,10 @@ export const lesson: Lesson = {
       run: 'partition',
       reveal: {
         from: { ms: 23_000 },
-        to: read(5),
-        show: { ...READER, messages: ['BreakCallback', 'Fetch', '*read v*'] },
-        highlight: ['stale read*', 'read v2'],
+        to: read(4),
+        show: { ...READER, cards: false, messages: ['BreakCallback', 'Fetch', '*read v*'] },
+        highlight: ['stale read*'],
+        compare: { run: 'healed', from: { ms: 35_001 }, at: read(5), highlight: ['read v2'] },
       },
       metric: 'staleReads',
       choices: [
@@ -116,7 +127,12 @@ export const lesson: Lesson = {
       id: 'nfs',
       question: 'Ten workstations now run the benchmark at once. Which design finishes first?',
       run: 'nfs-ten',
-      reveal: { to: DONE, figures: ['plot:scaling', 'plot:saturation'], show: { cards: false } },
+      reveal: {
+        to: DONE,
+        figure: 'server-time',
+        highlight: ['Elapsed time'],
+        compare: { run: 'afs-ten', at: DONE, place: 'below', highlight: ['Elapsed time'] },
+      },
       metric: 'afsRatio',
       choices: [
         answer('NFS is still clearly ahead', '<', 0.92),

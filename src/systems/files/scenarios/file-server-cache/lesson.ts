@@ -41,7 +41,7 @@ export const lesson: Lesson = {
     step('miss', 'Every read waits for the disk', {
       run: 'no-cache',
       ...reads(2),
-      show: { ...toScale('C1'), messages: ['READ', 'disk read'] },
+      show: { ...toScale('C1'), messages: ['READ', 'disk read', 'processing'] },
       text: 'The client C1 reads a block from the file server F. F keeps no blocks in memory, so every READ waits for the disk before DATA comes back. The remaining time goes into processing the request and sending the block.',
       highlight: ['disk read'],
       suggestions: [],
@@ -78,7 +78,7 @@ export const lesson: Lesson = {
       at: SAVED,
       show: toScale('S'),
       compare: { run: 'delayed', from: SAVING, at: SAVED, highlight: ['block dirty'] },
-      text: 'With **write-through**, F sends the ACK only after the disk write. With a **delayed write**, F replies at once and writes the block up to 30 s later. Until then the block is **dirty**: newer in memory than on disk.',
+      text: 'With **write-through**, F sends the ACK only after the disk write. With a **delayed write**, F replies as soon as it has the block in memory, and writes it to disk up to 30 s later. Until then the block is **dirty**: newer in memory than on disk.',
       highlight: ['disk write'],
     }),
     step('saved', 'What does an ACK guarantee?', {

@@ -46,7 +46,7 @@ export const lesson: Lesson = {
       at: { kind: 'fileServerCalled', where: { call: 'read' }, nth: 2 },
       figures: ['sequence', 'page-copies'],
       show: withServer('P'),
-      text: 'A program on C reads a file of four pages. In the **remote access model**, the file stays on the server P. C looks up the name, and then sends one READ for each page as the program needs it.',
+      text: 'A program on C reads a file of four pages. In the **remote access model**, the file stays on the server P. C looks up the name, and then sends one READ for each page as the program needs it. C has no cache, so it holds only the current page.',
       highlight: ['READ*'],
     }),
     step('whole-file', 'The whole file at open', {
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
       figure: 'page-copies',
       compare: wholeFileBelow({ ms: 200_001 }),
       show: { cards: false },
-      text: 'P and A hold the same file, and C is about to rewrite both copies.',
+      text: 'P and A hold the same file, and C is about to rewrite it on both. C has cached A’s file, but keeps no pages of P’s.',
       ask: 'crash',
       suggestions: [{ label: 'Let C finish the edit', set: { happens: 'nothing' } }],
     }),
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
         answer('Both of them have the new file', '=', 'new-new-new'),
       ],
       because:
-        'Each WRITE changed P’s file at once, so it is now half new and half old. The changes for A were only in C’s copy, so A’s file is intact.',
+        'Each WRITE changed P’s file at once, so it is now half new and half old. The changes for A were only in C’s cache and are lost with it, so A’s file is intact.',
     },
   ],
   invariants: ['services-agree', 'atomic-close', 'cached-open-is-local'],
