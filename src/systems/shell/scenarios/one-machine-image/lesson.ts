@@ -67,12 +67,12 @@ export const lesson: Lesson = {
     {
       id: 'move',
       run: 'network',
-      question: 'Four of the five commands use a file. What happens when they run again?',
+      question: 'The same five commands run again. How many of them fail?',
       metric: 'commandsFailed',
       choices: [
-        answer('All five still work', '=', 0),
-        answer('Only the first one fails', '=', 1),
-        answer('Those four fail', '>=', 4),
+        answer('None of them', '=', 0),
+        answer('One of them', '=', 1),
+        answer('Four of them', '>=', 4),
       ],
       because:
         'Each name still points to F1, which no longer has the files. Every script with such a name must be edited.',

@@ -3,7 +3,7 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
   golden: { layer: 'transaction' },
   otherAnswers: [
-    { prediction: 'move', parameters: { regime: 'distributed' }, answer: /^All five/ },
+    { prediction: 'move', parameters: { regime: 'distributed' }, answer: /^None/ },
     { prediction: 'dead-hint', parameters: { change: 'none' }, answer: /^It goes/ },
   ],
   outage: [

@@ -44,7 +44,7 @@ export const lesson: Lesson = {
       run: 'stale',
       from: { kind: 'quorumReadBegun', entity: 'W2.*' },
       at: READ,
-      text: 'F1 has missed the second write. W2 reads from a **majority** and takes the higher version. Writes need a majority too, so one reply is always current.',
+      text: 'In another session, F1 has missed a second write. W2 reads from a **majority** and takes the higher version. Writes need a majority too, so one reply is always current.',
       figures: ['sequence', 'replicas'],
       show: { cards: false, lanes: ['W2', 'F*'], topic: 'command 3' },
       highlight: ['v1', 'v2'],
