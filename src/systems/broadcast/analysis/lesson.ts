@@ -24,7 +24,7 @@ const STOPPED = {
 
 function nameMessages(lesson: Lesson): void {
   const texts = new Map(lesson.records('broadcast').map(({ entity, message }) => [entity, message]))
-  lesson.nameMessages(({ program, type, exchange, field }) => {
+  lesson.nameMessages(({ program, type, exchange, field, isRetransmission }) => {
     if (!PROGRAMS.includes(program)) return undefined
     if (HOUSEKEEPING.includes(type)) return null
     const text = texts.get(exchange) ?? ''
@@ -39,6 +39,7 @@ function nameMessages(lesson: Lesson): void {
     if (type === 'RETRANS' || type === 'LETTER-NACK')
       return { label: `NACK ${number}`, tone: 'request' }
     if (type === 'ORDERED' || type === 'REPAIR') return `DATA ${number} ${text}`.trim()
+    if (program === 'token-site' && type === 'BROADCAST' && isRetransmission) return `retry ${text}`
     if (type === 'UNORDERED' || type === 'BROADCAST') return `DATA ${text}`
     return ['ACCEPT', 'ACK'].includes(type) ? `${type} ${number}` : `${type} ${text}`.trim()
   })
@@ -198,8 +199,11 @@ export function describeLesson(lesson: Lesson): void {
   describeCopies(lesson)
   for (const record of lesson.records('gapSeen'))
     lesson.mark(record, record.host, `gap at #${record.first}`, 'timer')
-  for (const record of lesson.records('suspected'))
-    lesson.mark(record, record.host, `suspects ${hostName(lesson.trace, record.suspect)}`, 'timer')
+  for (const record of lesson.records('suspected')) {
+    const cause = lesson.processes('token-site').includes(record.entity) ? 'timeout: ' : ''
+    const suspect = hostName(lesson.trace, record.suspect)
+    lesson.mark(record, record.host, `${cause}suspects ${suspect}`, 'timer')
+  }
   for (const record of lesson.records('installed'))
     lesson.mark(record, record.host, count(record.members, 'member'), 'group')
   for (const record of lesson.records('memberStopped')) {

@@ -29,7 +29,7 @@ export function describeCopies(lesson: Lesson): void {
       lesson.mark(record, host, `1 copy: hold ${text}`, 'pending')
       const crash = crashes.find((each) => each.host === host && each.index > index)
       if (crash && !delivered.has(text))
-        lesson.mark(crash.index - 1, host, `${text} numbered, never delivered`, 'loss')
+        lesson.mark(crash.index - 1, host, `${text} undelivered`, 'loss')
     }
     text = undefined
   }

@@ -16,6 +16,7 @@ const only = (...messages: string[]) => ({ cards: false, lanes: ['R*'], messages
 export const lesson: Lesson = {
   runs: [
     { id: 'clean', title: 'No frame is lost', overrides: SMALL },
+    { id: 'idle', title: 'One message at a time', overrides: { ...SMALL, broadcastsPerSecond: 1 } },
     {
       id: 'gap',
       title: 'R3 misses a message',
@@ -53,18 +54,18 @@ export const lesson: Lesson = {
       highlight: ['ACK #1 *', 'R2: token'],
     }),
     step('delivered', 'Taking the token proves receipt', {
-      run: 'clean',
+      run: 'idle',
       from: sent('R2'),
-      at: { ms: 35 },
-      text: 'To survive L crashes, a site **delivers** a message only when it knows of L + 1 copies; here L = 1. R1 knows only of its own. R2 knows of R1’s too, so it delivers B1 first.\n\nOnly a site with every numbered message takes the token, so R2’s ACK for the next message proves the second copy to all.',
+      at: { kind: 'logged', nth: 4 },
+      text: 'To survive L crashes, a site **delivers** a message only when it knows of L + 1 copies; here L = 1. R1 knows only of its own. R2 knows of R1’s too, so it delivers B1 first.\n\nR2 has nothing more to acknowledge, so it sends CONFIRM. An ACK from R2 would prove its copy just as well.',
       figures: ['sequence'],
-      show: only('ACK *', '*hold B1', '*deliver B1'),
+      show: only('DATA *', 'ACK *', 'CONFIRM', '*hold B1', '*deliver B1'),
       highlight: ['*deliver B1'],
     }),
     step('logs', 'What does a broadcast cost?', {
       from: sent('R4'),
       at: { ms: 41 },
-      text: 'The four sites keep broadcasting, and nothing is lost.',
+      text: 'Now the four sites keep broadcasting, so no token site is idle, and nothing is lost.',
       figures: RING,
       show: only('DATA *', 'ACK *', 'token'),
       highlight: ['DATA *'],
@@ -123,13 +124,13 @@ export const lesson: Lesson = {
         answer('No site, not even R1', '=', 0),
       ],
       because:
-        'R1 never learned of a second copy, so it did not deliver X1. After repeated timeouts the survivors, a majority, form a new ring (NEW-LIST) with a new token. They never saw X1, so #1 goes to B1.',
+        'R1 never learned of a second copy, so it did not deliver X1. B1 gets no ACK, so R2 times out and suspects R1. The survivors, a majority, form a new ring (NEW-LIST). They never saw X1, so #1 goes to B1.',
       reveal: {
         from: { kind: 'numbered' },
         to: { ms: 585 },
-        show: only('X1 numbered*', 'NEW-LIST', 'ACK #1 B1', 'ACK #2 C1', 'R4: token'),
-        figures: RING,
-        highlight: ['X1 numbered*', 'ACK #1 B1'],
+        show: only('X1 undelivered', 'DATA B1', 'timeout*', 'NEW-LIST', 'ACK #1 B1'),
+        figures: ['sequence'],
+        highlight: ['X1 undelivered', 'ACK #1 B1'],
       },
     },
   ],

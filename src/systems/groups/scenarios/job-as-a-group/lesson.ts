@@ -12,9 +12,6 @@ const SMALL = { workers: 3, destroyAtMs: 250 }
 const LOST_AT_W1 = [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }]
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
 const ENDING = { messages: ['DESTROY', 'ACK', 'late ACK', 'job ended', '* ends', 'orphaned'] }
-const CHECKING = {
-  messages: ['DESTROY', 'late ACK', 'job ended', 'timeout', '* missing', 'orphaned'],
-}
 const MORE_MACHINES = { label: 'Run the job on eight machines', set: { workers: 8 } }
 const END = { kind: 'runEnd' }
 
@@ -42,7 +39,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 10.5 },
       text: 'The master on W1 hands out the tasks of a parallel search to three workers. How can operator O stop a job that is spread over several machines?\n\nAll four processes join one **process group**, so that one identifier names the whole job.',
-      show: { messages: ['GET TASK', 'TASK*'], lanes: ['W*'] },
+      show: { messages: ['TASK*'], lanes: ['W*'] },
       highlight: ['Process group*'],
     }),
     step('suspend', 'One multicast suspends the job', {
@@ -152,18 +149,11 @@ export const lesson: Lesson = {
     title: 'One name for the job, and a list to be sure',
     text: 'A process group gives a distributed job one name, so one multicast can suspend, resume or destroy it. To be sure that the operation reached every process, the sender needs a list of the members.',
     picture: {
-      run: 'first-ack',
+      run: 'all-acks',
       from: DESTROY,
       at: END,
-      show: { ...CHECKING, cards: false },
-      highlight: ['orphaned'],
-      compare: {
-        run: 'all-acks',
-        from: DESTROY,
-        at: END,
-        highlight: ['* missing'],
-        place: 'below',
-      },
+      show: { messages: ['DESTROY', '* missing', 'job ended'], network: false },
+      highlight: ['* missing'],
     },
     today:
       'Unix has process groups and signals on one machine, and Slurm’s scancel ends a job across a cluster.',
