@@ -33,6 +33,7 @@ export function describeRunServer(lesson: Lesson, loads: Loads): void {
     const polled = type === 'hostNews' ? (load < 0 ? null : load) : (entries?.at(-1)?.polled ?? 0)
     entries?.push({ index, polled, placed: type === 'hostNews' ? 0 : load - (polled ?? 0) })
   }
+  const countsPlacements = lesson.records('placementCounted').length > 0
   lesson.figure('load-table', (now) => {
     const hosts = [...table].map(([host, entries]) => ({
       polled: null,
@@ -46,13 +47,14 @@ export function describeRunServer(lesson: Lesson, loads: Loads): void {
         : polled + placed === actual
           ? String(actual)
           : { text: `${polled + placed} stale`, tone: 'loss' }
+    const placements = hosts.map(({ placed }) => (placed ? `+${placed}` : '–'))
     return {
       type: 'table',
       title: 'The run server’s load table (jobs per host)',
       columns: [...table.keys()],
       rows: [
         { label: 'Last poll', cells: hosts.map(({ polled }) => String(polled ?? '?')) },
-        { label: 'Placed since', cells: hosts.map(({ placed }) => (placed ? `+${placed}` : '–')) },
+        ...(countsPlacements ? [{ label: 'Placed since', cells: placements }] : []),
         { label: 'Estimate', cells: hosts.map(estimate) },
         {
           label: 'Actual load',

@@ -86,7 +86,7 @@ export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, Me
   const add = (row: string, index: number, frame: EntityId): void => {
     const [style, end] = [styles.get(frame), trace.closeOf(index)]
     if (!style || end === NONE) return
-    const number = /^DATA #(\d+)/.exec(style.label)?.[1]
+    const number = /^#(\d+)/.exec(style.label)?.[1]
     const [from, to] = [trace.time(index), trace.time(end)]
     bars.push({ index, row, from, to, label: number ?? '', tone: number ? 'request' : 'reply' })
   }
@@ -109,7 +109,7 @@ export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, Me
   const drops = new Set<string>()
   for (const { index, time, entity, receiver } of lesson.records('overrun')) {
     const row = `${hostName(trace, receiver)} drops`
-    const label = styles.get(entity)?.label.replace('DATA #', '') ?? ''
+    const label = styles.get(entity)?.label.replace('#', '') ?? ''
     drops.add(row)
     bars.push({ index, row, from: time, to: time, label, tone: 'loss' })
   }

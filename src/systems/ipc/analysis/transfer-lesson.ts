@@ -9,6 +9,7 @@ import {
   addStagesFigure,
   PACKET_BYTES,
 } from './transfer-figures.ts'
+import { addWindowFigure } from './window-figure.ts'
 
 const CLIENTS = ['page-client', 'program-loader']
 const KEPT = ['kept', 'reply'] as const
@@ -45,6 +46,7 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
   const loaders = new Set(lesson.processes('program-loader'))
   const transfers = new Map<EntityId, Transfer>()
   const numbers = new Map<EntityId, number>()
+  const acks = new Map<EntityId, number>()
   const styles = new Map<EntityId, MessageStyle>()
   const kept = new Set(lesson.records('placed').map(({ entity }) => entity))
   for (const record of lesson.records('carried', 'packetIn', 'placed', 'packetOut')) {
@@ -60,7 +62,7 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
       transfers.set(exchange, transfer)
       const number = Math.floor((record.address - transfer.start) / PACKET_BYTES) + 1
       numbers.set(entity, number)
-      styles.set(entity, { label: `DATA #${number}`, train: 'DATA' })
+      styles.set(entity, { label: `#${number}`, train: 'DATA' })
     } else if (type === 'packetIn') {
       const number = numbers.get(entity) ?? 0
       transfer.highestArrived = Math.max(transfer.highestArrived, number)
@@ -77,13 +79,15 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
         lesson.span(first, record, first.receiver, label, { tone })
       }
       transfer.firstAfterGap = undefined
+      acks.set(entity, transfer.firstMissing - 1)
       const hasGap = transfer.highestArrived >= transfer.firstMissing
       styles.set(entity, {
-        label: hasGap ? `ACK, #${transfer.firstMissing} missing` : 'ACK',
+        label: hasGap ? `ACK ${transfer.firstMissing}` : 'ACK',
         dashed: false,
       })
     }
   }
+  addWindowFigure(lesson, numbers, acks)
   return styles
 }
 

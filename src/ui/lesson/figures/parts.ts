@@ -38,8 +38,10 @@ export function drawRowLabel(
   pitch: number,
 ): void {
   const height = Math.min(24, pitch)
+  // The halo reaches 4 beyond its box, and the margin of an enlarged figure is narrow.
+  const x = Math.max(5, box.x - 4)
   sketch.highlight(
-    { x: box.x - 4, y: y - height / 2, width: width - 4, height },
+    { x, y: y - height / 2, width: box.x + width - 8 - x, height },
     highlights.ofName(label),
   )
   sketch.text([box.x, y], label, { size: Math.min(14, pitch - 2), bold: true, room: width - 12 })

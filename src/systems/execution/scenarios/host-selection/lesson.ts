@@ -105,7 +105,12 @@ export const lesson: Lesson = {
       id: 'herd',
       question: 'Five users ask R at once. How many of their programs go to the most popular host?',
       run: 'naive',
-      reveal: { to: ALL_PLACED, figures: ['load'], highlight: ['H2', 'H6'] },
+      reveal: {
+        to: ALL_PLACED,
+        figures: ['load'],
+        show: { machines: ['R'] },
+        highlight: ['H2', 'H6'],
+      },
       metric: 'jobsOnBusiestHost',
       choices: [
         answer('All five', '=', 5),

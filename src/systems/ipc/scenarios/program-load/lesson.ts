@@ -15,9 +15,10 @@ const MOVED = { kind: 'moveClose' }
 const EIGHT_PACKETS = { transferKB: 8, network: 'eth10' }
 const SLOW_RECEIVER = [{ time: 0, action: 'slow', target: 'W', amount: 40 }]
 const TO_SCALE = { cards: false, axis: 'time' } as const
-const DATA_AND_ACKS = ['DATA*', 'ACK*']
+const DATA_AND_ACKS = ['#*', 'ACK*']
 const THIRD_PLACED = { kind: 'placed', nth: 3 }
 const GAP_REPORTED = { kind: 'packetIn', entity: 'W.loader/send1/MOVE-ACK.1' }
+const FOURTH_ARRIVED = { kind: 'transmitClose', nth: 7 }
 const MEMORY_BELOW = { figures: ['memory'], place: 'below' as const }
 
 export const lesson: Lesson = {
@@ -58,7 +59,7 @@ export const lesson: Lesson = {
       run: 'stop-and-wait',
       from: CALLED,
       at: THIRD_PLACED,
-      text: 'Workstation W loads an 8 KB program from server F, but a packet carries only 1 KB.\n\nThe simplest **bulk transfer** protocol is **stop-and-wait**: F sends one packet, and waits for its acknowledgement (ACK) before it sends the next.',
+      text: 'Workstation W loads an 8 KB program from server F, but a packet carries only 1 KB.\n\nThe simplest **bulk transfer** protocol is **stop-and-wait**: F sends packet #1, and waits for its acknowledgement (ACK) before it sends #2.',
       show: { cards: false },
       compare: { at: THIRD_PLACED, ...MEMORY_BELOW },
       highlight: ['ACK'],
@@ -81,7 +82,7 @@ export const lesson: Lesson = {
     step('acknowledged', 'A packet of the blast is lost', {
       from: MOVING,
       at: GAP_REPORTED,
-      text: 'Packet 5 is lost. W accepts packets only in order, and its ACK is **cumulative**: it names the first missing packet.',
+      text: 'Packet 5 is lost. W accepts packets only in order, and its ACK is **cumulative**: “ACK 5” says that W has everything before packet 5.',
       show: { cards: false, messages: DATA_AND_ACKS },
       compare: { at: GAP_REPORTED, ...MEMORY_BELOW },
       highlight: ['lost'],
@@ -89,13 +90,12 @@ export const lesson: Lesson = {
     }),
     step('placed-window', 'A slow receiver needs a window', {
       run: 'overrun',
-      from: MOVING,
-      at: MOVED,
-      text: 'A slow W has only two receive buffers. A blast overruns them, so W drops packets, and F needs two more rounds to deliver them.\n\nA **sliding window** provides **flow control**: with at most two packets unacknowledged, none is dropped.',
-      figures: ['stages'],
+      at: { kind: 'overrun' },
+      text: 'A slow W has only two receive buffers. In a blast, both are still full when packet 4 arrives, so W drops it.\n\nA **sliding window** provides **flow control**: F may have only two packets unacknowledged, and each ACK moves the window on. Packet 4 now finds a free buffer.',
+      figures: ['window'],
       show: { cards: false },
-      highlight: ['W drops'],
-      compare: { run: 'window', from: MOVING, at: MOVED, place: 'below' },
+      highlight: ['dropped'],
+      compare: { run: 'window', at: FOURTH_ARRIVED, place: 'below' },
     }),
   ],
   predictions: [
@@ -121,7 +121,8 @@ export const lesson: Lesson = {
         to: MOVED,
         figures: ['sequence'],
         show: TO_SCALE,
-        compare: { run: 'selective', from: MOVING, at: MOVED, place: 'below' },
+        highlight: ['ACK*'],
+        compare: { run: 'selective', from: MOVING, at: MOVED, place: 'below', highlight: ['ACK*'] },
       },
       metric: 'packetsResent',
       choices: [
@@ -166,7 +167,8 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       show: { ...TO_SCALE, messages: DATA_AND_ACKS },
-      compare: { run: 'blast', from: CALLED, at: RETURNED, place: 'below' },
+      highlight: ['ACK'],
+      compare: { run: 'blast', from: CALLED, at: RETURNED, place: 'below', highlight: ['ACK'] },
     },
     sources:
       'The protocols follow Zwaenepoel, “Protocols for Large Data Transfers over Local Networks” (1985), whose copy costs the 8 KB runs use. The default 64 KB load, on a slower network and slower machines, follows Cheriton and Zwaenepoel (1983). Both sets of figures are recalled, and the processor costs are fitted to them.',
