@@ -11,7 +11,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
   'read only': 'READ-ONLY',
   'read item': 'READ',
 }
-const TONES: Readonly<Record<string, Tone>> = {
+export const TONES: Readonly<Record<string, Tone>> = {
   prepared: 'timer',
   committed: 'strong',
   aborted: 'loss',

@@ -3,7 +3,7 @@ import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.
 import type { Chip, Edge, Figure, Place, Tone } from '../../../analysis/lesson/figure.ts'
 import { capital, hostName } from '../../../analysis/names.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { describeBranches, describeLogs, describeMessages } from './lesson.ts'
+import { describeBranches, describeLogs, describeMessages, TONES } from './lesson.ts'
 import { PROTOCOL_LABELS } from './manager-descriptions.ts'
 
 const RECORDS_SHOWN = 64
@@ -57,22 +57,24 @@ function treeOf(
   { trace }: Lesson,
   all: readonly LessonRecord<'superiorIs' | 'serverJoined'>[],
   changes: readonly LessonRecord<'crash' | 'reboot' | 'resourceHeld' | 'resourceReleased'>[],
+  states: readonly LessonRecord<'change:branchState'>[],
 ): Figure {
   const records = all.filter(({ name }) => name === all.at(-1)?.name)
   const nodes = new Map<string, TreeNode>()
   const edges = new Map<string, Edge>()
-  const isDown = (id: string): boolean =>
-    changes.filter(({ host }) => host === id).at(-1)?.type === 'crash'
+  const stateOf = (id: string): Pick<TreeNode, 'note' | 'tone'> => {
+    if (changes.filter(({ host }) => host === id).at(-1)?.type === 'crash')
+      return { note: 'crashed', tone: 'loss' }
+    const note = states.filter(({ host, after }) => host === id && after !== 'none').at(-1)?.after
+    return { note: note ?? '', tone: TONES[note ?? 'active'] ?? 'plain' }
+  }
   for (const record of records) {
     const { type, host } = record
     const process = type === 'superiorIs' ? record.superior : record.server
     if (process < 0) continue
     const from = type === 'superiorIs' ? hostName(trace, process) : host
     const to = type === 'superiorIs' ? host : trace.nameOf(process)
-    for (const id of [from, host]) {
-      const [note, tone] = isDown(id) ? (['crashed', 'loss'] as const) : (['', 'strong'] as const)
-      nodes.set(id, { id, label: `Manager ${id}`, note, tone })
-    }
+    for (const id of [from, host]) nodes.set(id, { id, label: `Manager ${id}`, ...stateOf(id) })
     if (type === 'serverJoined') {
       const isReleased =
         changes.filter(({ entity }) => entity === process).at(-1)?.type === 'resourceReleased'
@@ -121,7 +123,8 @@ export function describeLesson(lesson: Lesson): void {
     lesson.mark(record, record.host, 'abort', 'loss')
   const records = lesson.records('superiorIs', 'serverJoined')
   const changes = lesson.records('crash', 'reboot', 'resourceHeld', 'resourceReleased')
+  const states = lesson.records('change:branchState')
   lesson.figure('managers', (now) =>
-    treeOf(lesson, now.past(records, RECORDS_SHOWN), now.past(changes)),
+    treeOf(lesson, now.past(records, RECORDS_SHOWN), now.past(changes), now.past(states)),
   )
 }

@@ -1,17 +1,10 @@
-import {
-  answer,
-  answerBetween,
-  is,
-  type Lesson,
-  metricIs,
-  outcome,
-  step,
-} from '../../../../document/shorthand.ts'
+import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
 import { failedSends } from '../shared.ts'
 
 const JOB = 'A.client/send1'
 const CALLED = { kind: 'sendOpen', entity: JOB }
 const RETURNED = { kind: 'sendClose', entity: JOB }
+const REPLIED = { kind: 'sendClose', where: { result: 'replied' }, entity: 'A.client*/send*' }
 const DISCARDED = { kind: 'ignored', entity: 'A.client/send1/REPLY.1' }
 const SHORT = { serviceMs: 800, retriesMax: 2 }
 const HEARTBEAT = { ...SHORT, serviceMs: 450, liveness: 'reply-pending' }
@@ -84,17 +77,24 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       text: 'Now S’s kernel answers each retransmission with REPLY-PENDING. This **heartbeat** resets A’s retry count, so A waits as long as the job takes.\n\nIf S crashes, the heartbeats stop and A gives up. A partition would look just the same.',
-      show: { cards: false, messages: CALL },
+      show: TO_SCALE,
       compare: { run: 'crashed-heard', from: CALLED, at: RETURNED, place: 'below' },
     }),
     step('end', 'Clients crash too', {
+      run: 'orphan',
       from: CALLED,
-      at: { kind: 'sendOpen', after: { kind: 'reboot' } },
-      text: 'Every request carries its sender’s **boot number**, but here S does not check for restarted clients. A crashes, restarts, and is about to submit the job again.',
+      at: REPLIED,
+      text: 'A crashes, restarts and submits the job again. Above, the new request waits behind the orphan.\n\nEvery request carries its sender’s **boot number**. With **extermination**, S sees the higher number and kills the orphan, so the new job starts at once.',
       show: ORPHANS,
-      highlight: ['restart'],
+      highlight: ['orphaned'],
+      compare: {
+        run: 'exterminated',
+        from: CALLED,
+        at: REPLIED,
+        highlight: ['RUN, boot 2', 'orphan killed'],
+        place: 'below',
+      },
       suggestions: [{ label: 'Turn orphan extermination on', set: { orphanExtermination: 'on' } }],
-      ask: 'orphan',
     }),
   ],
   predictions: [
@@ -115,32 +115,6 @@ export const lesson: Lesson = {
       ],
       because:
         'A timeout cancels nothing. The job is now an **orphan**, a computation that nobody waits for. It takes effect, and its reply is discarded.\n\nSo a failed call may still have been executed.',
-    },
-    {
-      id: 'orphan',
-      question: 'What happens to the first job?',
-      run: 'orphan',
-      reveal: {
-        to: { kind: 'sendClose', where: { result: 'replied' }, entity: 'A.client*/send*' },
-        show: ORPHANS,
-        highlight: ['orphaned'],
-        compare: {
-          run: 'exterminated',
-          from: CALLED,
-          at: { kind: 'sendClose', where: { result: 'replied' }, entity: 'A.client*/send*' },
-          highlight: ['RUN, boot 2', 'orphan killed'],
-          place: 'below',
-        },
-      },
-      metric: 'orphanCpuMs',
-      unit: 'ms',
-      choices: [
-        answer('It runs on to its end', '>', 350),
-        answerBetween('It stops after a timeout', 250, 350),
-        answer('The new RUN stops it', '<', 250),
-      ],
-      because:
-        'The orphan runs for {metric:orphanCpuMs@orphan} after the crash, and the new request waits behind it.\n\nWith **extermination**, S sees the higher boot number and kills the orphan. The new job starts at once.',
     },
   ],
   invariants: ['refused-not-done', 'requests-finish'],

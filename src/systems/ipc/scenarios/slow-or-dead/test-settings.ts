@@ -4,7 +4,6 @@ export const settings: TestSettings = {
   golden: { layer: 'packet' },
   otherAnswers: [
     { prediction: 'executed', parameters: { world: 'dead-before' }, answer: /^Never/ },
-    { prediction: 'orphan', parameters: { orphanExtermination: 'on' }, answer: /new RUN/ },
   ],
   outage: [
     {

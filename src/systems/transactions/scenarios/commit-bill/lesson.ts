@@ -33,6 +33,8 @@ export const lesson: Lesson = {
     },
     { id: 'delayed', title: 'Delayed commit', overrides: { ...TWO, variant: 'delayed-commit' } },
     { id: 'three-phase', title: 'Three-phase commit', overrides: THREE_PHASE },
+    { id: 'network', title: 'Network cost with two participants', overrides: TWO },
+    { id: 'disk', title: 'Disk cost with two participants', overrides: TWO },
     {
       id: 'takeover',
       title: 'C crashes in three-phase commit',
@@ -47,14 +49,6 @@ export const lesson: Lesson = {
       ...PROTOCOL,
       text: 'With two participants, a commit takes {metric:messagesSent@presumed-abort} messages and {metric:forcedWrites@presumed-abort} **forced** log writes, each of which waits for the disk.\n\nThe ACKs only tell C that nobody will ask for the decision again, so that it may forget the transaction.',
       highlight: ['ACK'],
-    }),
-    step('prepare', 'Updates need no force of their own', {
-      run: 'presumed-abort',
-      from: { ms: 700 },
-      at: { ms: 792 },
-      show: { machines: ['C', 'P1'] },
-      text: 'P1’s UPDATE record stays in memory until the force of PREPARED takes it to disk.\n\nA changed page may go to disk only after its record. This is **write-ahead logging**.',
-      highlight: ['P1: Log', 'P1: Page'],
     }),
     step('cheap-abort', 'Presumed abort makes aborts cheap', {
       run: 'basic',
@@ -183,10 +177,11 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Pay only for what recovery needs',
     picture: {
-      run: 'presumed-abort',
+      run: 'network',
       at: FORGOTTEN,
-      figures: ['plot:messages', 'plot:forces'],
+      figures: ['plot:messages'],
       show: { cards: false },
+      compare: { run: 'disk', at: FORGOTTEN, figures: ['plot:forces'], place: 'below' },
     },
     text: 'The presumed outcome needs no acknowledgement, and a record that recovery can ask for again needs no force. Avoiding blocking costs an extra round.',
     today: 'XA uses presumed abort and read-only votes. PostgreSQL and MySQL use group commit.',

@@ -4,19 +4,13 @@ const START = { ms: 0 }
 const RELEASED = { kind: 'resourceReleased', nth: -1 }
 const COMMIT = { from: { kind: 'ownerCommits' }, figures: ['sequence'] }
 const ENDED = { kind: 'clientEnded' }
-const linkTo = (node: string) => ({
-  cards: false,
-  lanes: ['W', node],
-  messages: ['PREPARE', 'END', 'log *', 'free window', 'free lock'],
-})
 const TREE = { figures: ['managers'], show: { cards: false } }
 
 export const lesson: Lesson = {
   runs: [
     { id: 'leak', title: 'Without clean-up', overrides: { cleanup: 'off' } },
     { id: 'crash', title: 'With clean-up' },
-    { id: 'commit', title: 'W commits: its link to A', overrides: { failure: 'none' } },
-    { id: 'commit-at-b', title: 'W commits: its link to B', overrides: { failure: 'none' } },
+    { id: 'commit', title: 'W commits', overrides: { failure: 'none' } },
   ],
   story: [
     step('problem', 'Who cleans up after a client?', {
@@ -85,9 +79,12 @@ export const lesson: Lesson = {
       reveal: {
         ...COMMIT,
         to: ENDED,
-        show: linkTo('A'),
+        show: {
+          cards: false,
+          lanes: ['W', 'A', 'B'],
+          messages: ['PREPARE', 'END', 'log *', 'free window', 'free lock'],
+        },
         highlight: ['END', 'ACK'],
-        compare: { run: 'commit-at-b', ...COMMIT, at: ENDED, show: linkTo('B'), place: 'below' },
       },
       metric: 'fewestLinkMessages',
       choices: [
