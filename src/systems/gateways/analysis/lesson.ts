@@ -16,14 +16,6 @@ const isAck = (type: string): boolean => type.endsWith('ACK') && type !== 'NACK'
 const wasReceived = (trace: Lesson['trace'], { exchange, sent }: Packet): boolean =>
   trace.recordsOf(exchange, 0, sent).some((i) => trace.read(i).type === 'received')
 
-/** The header on the line pushes a file's last few bytes into a short packet of their own. */
-function isShort(trace: Lesson['trace'], { entity }: Packet): boolean {
-  return trace.recordsOf(entity).some((i) => {
-    const record = trace.read(i)
-    return record.type === 'packetOut' && (trace.bytes(record.contents)?.data.length ?? 0) < 128
-  })
-}
-
 function styleOf(
   { trace }: Lesson,
   packet: Packet,
@@ -38,7 +30,7 @@ function styleOf(
     return program === 'gateway-proxy'
       ? 'CALL'
       : hasFile
-        ? { label: isShort(trace, packet) ? 'END' : 'DATA', tone: 'group' }
+        ? { label: 'DATA', tone: 'group' }
         : { label: 'RESULT', tone: 'reply' }
   }
   // A waiting client repeats its request as a probe.
@@ -102,7 +94,12 @@ export function describeLesson(lesson: Lesson): void {
   const executions = new Map<EntityId, number>()
   for (const record of lesson.records('siteCallExecuted')) {
     executions.set(record.server, (executions.get(record.server) ?? 0) + 1)
-    lesson.mark(record, record.server, 'execute', 'strong')
+    lesson.mark(
+      record,
+      record.server,
+      hasFile ? 'execute' : `execute service ${record.service}`,
+      'strong',
+    )
     lesson.row(record, record.server, 'Executions', [String(executions.get(record.server))])
   }
   for (const record of lesson.records('linkTimeout'))

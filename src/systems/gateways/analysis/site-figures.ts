@@ -1,7 +1,10 @@
 /** The structure of two sites: the protocols between them, and what their firewall lets through. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import type { Edge, Graph, Layer, Now } from '../../../analysis/lesson/figure.ts'
+import type { Edge, Graph, Layer, Now, Slots } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
+
+/** The capacity of a bridge's output queue, as in model/bridge.ts. */
+const QUEUE_SLOTS = 32
 
 function programsOf({ setup }: Lesson, name: string) {
   return Object.entries(setup.programs ?? {})
@@ -50,6 +53,22 @@ function stormOutcomes(lesson: Lesson, gateway: string) {
     )
 }
 
+function queueOf(sent: number, queued: number, dropped: number): Slots {
+  const cells = Array.from({ length: QUEUE_SLOTS }, (_, i) =>
+    i < queued ? ({ text: '•', tone: 'group' } as const) : '',
+  )
+  const label = `${queued} of ${QUEUE_SLOTS} queued, ${dropped} dropped`
+  const caption = { from: 0, to: 7, label, tone: dropped > 0 ? 'loss' : 'group' } as const
+  return {
+    type: 'slots',
+    rows: [0, 8, 16, 24].map((first) => ({
+      cells: cells.slice(first, first + 8),
+      pointers: first === 0 ? [{ at: 0, label: `to the line: ${sent} sent` }] : [],
+      captions: first + 8 === QUEUE_SLOTS ? [caption] : [],
+    })),
+  }
+}
+
 /** The storm's arrows, and the broadcasts that are queued or dropped at the near gateway. */
 function stormOf(lesson: Lesson, source: string, [near, far]: [string, string], blocks: boolean) {
   const { trace } = lesson
@@ -71,14 +90,13 @@ function stormOf(lesson: Lesson, source: string, [near, far]: [string, string], 
     if (past.length > 0) edges.push({ from: source, to: near, label, tone: 'group', lost: blocks })
     if (sent > 0)
       edges.push({ from: near, to: far, label: `${sent} sent`, tone: 'group', bend: -1 })
-    const waiting = [
-      [count('forwarded') - sent, 'queued', 'group'],
-      [count('dropped'), 'dropped', 'loss'],
-    ] as const
-    const captions = waiting.flatMap(([number, text, tone], i) =>
-      number > 0 ? [{ at: [1.3, 2.15 + 0.4 * i] as const, text: `${number} ${text}`, tone }] : [],
-    )
-    return { edges, captions }
+    return {
+      edges,
+      arrived: past.length,
+      sent,
+      queued: count('forwarded') - sent,
+      dropped: count('dropped'),
+    }
   }
 }
 
@@ -110,12 +128,19 @@ export function addFirewallFigure(lesson: Lesson): void {
     { id: far, note: filters ? 'inbound filter' : 'no filter', tone: 'strong', at: [2.6, 1.5] },
     ...Array.from({ length: services }, (_, i) => ({
       id: `service ${i + 1}`,
-      note: i < Number(agent.args.published) ? 'published' : 'private',
+      note: i < Number(agent.args.published) ? 'on S, published' : 'on S, private',
       at: [3.6, rowOf(i, services)] as const,
     })),
   ]
   const ids = nodes.map(({ id }) => id)
   const stormAt = stormOf(lesson, storm?.host ?? '', [near, far], blocks)
+  lesson.figure('queue', (now) => {
+    const { arrived, sent, queued, dropped } = stormAt(now)
+    return {
+      title: `${near}’s queue after ${arrived} broadcasts from ${storm?.host}`,
+      ...queueOf(sent, queued, dropped),
+    }
+  })
   lesson.figure('firewall', (now) => {
     const latest = new Map(now.past(calls).map((call) => [call.host, call]))
     const edges = [...latest.values()].flatMap(({ host, entity, service }, i): Edge[] => {
@@ -134,7 +159,7 @@ export function addFirewallFigure(lesson: Lesson): void {
       title: 'What passes the gateways',
       nodes,
       edges: [...edges, ...broadcasts.edges],
-      captions: [{ at: [1.93, 0.6], text: 'slow line', tone: 'muted' }, ...broadcasts.captions],
+      captions: [{ at: [1.93, 0.6], text: 'slow line', tone: 'muted' }],
       outlines: [
         { label: 'Site 1', members: ids.slice(0, ids.indexOf(far)) },
         { label: 'Site 2', members: ids.slice(ids.indexOf(far)) },

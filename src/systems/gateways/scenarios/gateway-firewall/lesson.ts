@@ -13,7 +13,7 @@ const FIRST_CALL = { kind: 'siteCallEnded', entity: 'A.client/call1' }
 const PROBE = { kind: 'siteCallEnded', entity: 'X.*' }
 const STORM_OVER = { ms: 625 }
 const FIREWALL = { figures: ['firewall'], show: { cards: false } }
-const CALL = ['REQUEST', 'CALL', 'RESULT', 'REPLY', 'REFUSED', 'service *', 'execute']
+const CALL = ['REQUEST', 'CALL', 'RESULT', 'REPLY', 'REFUSED', 'service *', 'execute *']
 
 export const lesson: Lesson = {
   runs: [
@@ -25,7 +25,7 @@ export const lesson: Lesson = {
     step('problem', 'Gateways that pass everything', {
       run: 'open',
       at: PROBE,
-      text: 'Gateways G1 and G2 join two sites. Site 2 has four services, but has **published** only service 1 for outsiders such as A.\n\nWithout a filter, the intruder X can call the private service 2 as well.',
+      text: 'Gateways G1 and G2 join two sites. Site 2 has four services on its server S, but has **published** only service 1 for outsiders such as A.\n\nWithout a filter, the intruder X can call the private service 2 as well.',
       ...FIREWALL,
       highlight: ['X', 'service 2'],
     }),
@@ -33,7 +33,7 @@ export const lesson: Lesson = {
       run: 'filtered',
       from: { kind: 'siteCallBegan' },
       at: FIRST_CALL,
-      text: 'A broadcasts LOCATE to find service 1. G1 is a **proxy** for it: G1 answers HERE, takes the REQUEST and sends a CALL over the line.\n\nG2 calls the server S as a local client would. Every call from outside therefore passes through G2.',
+      text: 'A broadcasts LOCATE to find service 1. G1 is a **proxy** for it: G1 answers HERE, takes the REQUEST and sends a CALL over the line.\n\nG2 calls service 1 on S as a local client would. Every call from outside therefore passes through G2.',
       show: { cards: false, machines: ['A', 'G1', 'G2', 'S'], messages: ['A: LOCATE', ...CALL] },
       highlight: ['HERE', 'CALL'],
     }),
@@ -48,7 +48,8 @@ export const lesson: Lesson = {
       at: { ms: 440 },
       text: 'The faulty server N has begun to send 100 broadcasts in 200 ms. The line carries one every 10 ms, and G1 can queue 32.',
       ...FIREWALL,
-      highlight: ['N'],
+      figures: ['queue'],
+      highlight: ['* queued*'],
       ask: 'storm',
     }),
     step('storm', 'The outbound filter', {
@@ -71,8 +72,8 @@ export const lesson: Lesson = {
         answerBetween('About 50 of them', 36, 75),
       ],
       because:
-        'G1 sends about 20 during the storm, and then about 30 more from its queue. It drops the rest. One faulty machine has occupied the line for half a second.',
-      reveal: { to: { ms: 1000 }, highlight: ['* sent'] },
+        'G1 has sent about 20 during the storm, and about 30 more will follow from its queue. It dropped the rest. One faulty machine occupies the line for half a second.',
+      reveal: { to: STORM_OVER, highlight: ['* sent'] },
     },
   ],
   invariants: ['no-broadcast-outside', 'published-only', 'at-most-once-end-to-end'],

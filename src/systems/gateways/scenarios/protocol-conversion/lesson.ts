@@ -32,13 +32,13 @@ export const lesson: Lesson = {
   runs: [
     { id: 'bridge', title: 'Bridges', overrides: { gateway: 'bridge', fileKB: 4 } },
     { id: 'convert', title: 'Converting gateways', overrides: { fileKB: 4 } },
-    { id: 'window', title: 'Window of 4 on a 2 Mb/s line', overrides: SMALL_WINDOW },
+    { id: 'window', title: '12 packets, window of 4, 2 Mb/s', overrides: SMALL_WINDOW },
     {
       id: 'slow',
-      title: 'Window of 4 on a 1 Mb/s line',
+      title: '12 packets, window of 4, 1 Mb/s',
       overrides: { ...SMALL_WINDOW, wanKbps: 1024 },
     },
-    { id: 'wide', title: 'Window of 16 on a 2 Mb/s line', overrides: { fileKB: 11 } },
+    { id: 'wide', title: '12 packets, window of 16, 2 Mb/s', overrides: { fileKB: 11 } },
     {
       id: 'reboot',
       title: 'G2 reboots',
@@ -70,14 +70,14 @@ export const lesson: Lesson = {
       run: 'convert',
       from: EXECUTED,
       at: DONE,
-      text: 'S still waits for an ACK after each packet, but it now comes from G2 on the same Ethernet. The file then crosses the line in one burst, and G1 passes it to A.\n\nThe file arrives in about **a quarter** of the time.',
-      show: { ...TO_SCALE, messages: ['DATA', 'ACK'] },
+      text: 'S still waits for an ACK after each packet, but it now comes from G2 on the same Ethernet.\n\nThe file crosses the line in one burst; a header adds a short fifth packet. G1 then passes the file to A.',
+      show: { cards: false, messages: ['DATA', 'ACK'] },
     }),
     step('window', 'A sliding window on the line', {
       run: 'window',
       from: FIRST_ON_LINE,
       at: { kind: 'packetIn', entity: 'G2.agent/link1/DATA.8' },
-      text: 'With a window of four, G2 sends four packets and then waits.\n\nEach ACK from G1 slides the window by one. Four ACKs have arrived, so G2 has sent packets 5 to 8.',
+      text: 'The file is now larger: 12 packets. With a window of four, G2 sends four and then waits.\n\nEach ACK from G1 slides the window by one. Four ACKs have arrived, so G2 has sent packets 5 to 8.',
       figures: ['sequence', 'window'],
       show: LINE,
       highlight: ['window'],
@@ -177,7 +177,7 @@ export const lesson: Lesson = {
     title: 'Each network gets a protocol that suits it',
     picture: BOTH_TRANSFERS,
     sources:
-      'The scenario follows Mullender (1988) on protocol conversion. The gateways are written from memory of Amoeba’s wide-area gateways. Formats, timers and workloads are invented, and no published figure is reproduced. The slides leave out a short last packet, END, which carries the bytes that the header displaces.',
+      'The scenario follows Mullender (1988) on protocol conversion. The gateways are written from memory of Amoeba’s wide-area gateways. Formats, timers and workloads are invented, and no published figure is reproduced. On the line, a short last packet carries the bytes that the header displaces.',
     text: 'Throughput is at most one window per round trip. Through bridges, every packet waits for a round trip on the line; converting gateways send the file in one burst. But the gateways hold state that a crash destroys.',
     today: 'Split TCP on satellite links, WAN accelerators and CDN edge servers.',
     omits:

@@ -43,13 +43,14 @@ export const lesson: Lesson = {
       from: DOWN,
       at: { ms: 524 },
       text: 'After the crash, **Cleanup** reads both copies. Disk 1 fails its checksum on each attempt, so Cleanup overwrites it from disk 2.\n\nThe balance is 100, as if the write had never begun.',
-      show: LANES,
+      show: { ...LANES, cards: true, network: false },
       highlight: ['copy 2 → 1'],
     }),
     step('second-put', 'Why not write both at once?', {
       from: SECOND_PUT,
       at: { ms: 324 },
       text: 'To save time, S writes 70 to both disks at once (top), instead of one after the other (bottom).',
+      figures: ['sequence', 'copies'],
       show: TO_SCALE,
       compare: IN_ORDER,
       highlight: ['write *'],
@@ -74,7 +75,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'concurrent',
-      question: 'S now crashes half-way through the block. What does recovery find?',
+      question: 'S now crashes while both blocks are partly written. What does recovery find?',
       run: 'at-once',
       reveal: { to: { ms: 345 }, highlight: ['torn'] },
       metric: 'recoveredState',
