@@ -141,6 +141,14 @@ function expectedConflicts({ setup }: Lesson): number | undefined {
   return 100 * (1 - disjoint)
 }
 
+const shares = (name: string, conflictPercent: number) => [
+  { label: `${name}: conflict`, parts: [{ value: conflictPercent, tone: 'loss' as const }] },
+  {
+    label: `${name}: no conflict`,
+    parts: [{ value: 100 - conflictPercent, tone: 'muted' as const }],
+  },
+]
+
 function describeValidations(lesson: Lesson): void {
   const [compared, conflicts] = [lesson.records('treeOvertaken'), lesson.records('treeConflict')]
   const expected = expectedConflicts(lesson)
@@ -152,13 +160,8 @@ function describeValidations(lesson: Lesson): void {
       unit: '%',
       max: 100,
       rows: [
-        ...(expected === undefined
-          ? []
-          : [{ label: 'Expected', parts: [{ value: expected, tone: 'loss' as const }] }]),
-        {
-          label: `This run: ${failed} of ${all}`,
-          parts: [{ value: (100 * failed) / Math.max(1, all), tone: 'muted' }],
-        },
+        ...(expected === undefined ? [] : shares('Expected', expected)),
+        ...(all === 0 ? [] : shares(`Sample of ${all}`, (100 * failed) / all)),
       ],
     }
   })

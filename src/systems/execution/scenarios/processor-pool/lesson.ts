@@ -42,7 +42,7 @@ export const lesson: Lesson = {
     step('shared', 'In a pool, any processor serves any user', {
       run: 'private',
       at: BURST,
-      text: 'A **processor pool** belongs to no user. With the same processors and the same jobs, W4’s burst runs on several processors at once, and no job is waiting.',
+      text: 'A **processor pool** belongs to no user. Given the same arrivals, it runs W4’s burst on several processors at once, and no job is waiting.\n\nTwo jobs fewer remain: with less waiting, W4 and W8 have each finished one more.',
       figures: ['queues'],
       show: NO_CARDS,
       highlight: ['P*: W4'],
@@ -198,7 +198,7 @@ export const lesson: Lesson = {
     picture: 'shared',
     sources:
       'The pool and the run server’s scoring follow Amoeba. Arrivals are Poisson and service times are exponential. A response time runs from submission to completion; an unfinished job counts up to the end of the run, and a rejected job does not count.',
-    text: 'Sharing processors shortens response times, because one user’s burst runs on capacity that others are not using. A central allocator must cope with stale load information, and it is a single point of failure.',
+    text: 'A burst runs on capacity that others are not using, so jobs finish sooner: here the pool is already two jobs ahead. A central allocator must cope with stale load information, and it is a single point of failure.',
     today: 'Cluster schedulers such as Kubernetes and Slurm, and cloud computing in general.',
     omits:
       'A processor runs one job at a time, and lost jobs are not restarted. The workload is synthetic.',

@@ -211,7 +211,6 @@ export const fileServerCache: ScenarioDocument = {
       set: { clients: 10, power: 'stays' },
       metrics: ['readMs'],
       seeds: 1,
-      bounds: [{ name: 'cache = working set', metric: 'readMs', set: { cacheKB: 256 } }],
     },
   ],
   ...lesson,

@@ -103,7 +103,7 @@ export const lesson: Lesson = {
         answer('It falls by a half', '<', 0.6),
       ],
       because:
-        'The read time falls steeply until the cache holds the working set with room to spare, and then levels off. The other blocks are rarely read twice, so more memory adds few hits. A read takes far longer here than it did for C1 alone, because it queues behind nine other clients.',
+        'The read time falls steeply until the cache holds the 256 KB working set with room to spare, and levels off from 512 KB. The other blocks are rarely read twice, so more memory adds few hits. A read takes far longer here than it did for C1 alone, because it queues behind nine other clients.',
     },
     {
       id: 'lost',

@@ -37,7 +37,7 @@ export const lesson: Lesson = {
       overrides: { workload: 'write-skew', rounds: 1 },
     },
     { id: 'same-page', title: 'The same page', overrides: ONE_PAGE },
-    { id: 'random', title: 'Random pages', overrides: { workload: 'random', rounds: 50 } },
+    { id: 'random', title: 'Random pages', overrides: { workload: 'random', rounds: 200 } },
   ],
   story: [
     step('problem', 'Two bookings, but one seat sold', {
@@ -121,7 +121,7 @@ export const lesson: Lesson = {
       question:
         'Two concurrent clerks each update 2 random pages of 20. How often do they conflict?',
       run: 'random',
-      reveal: { to: END, figures: ['validations'], highlight: ['Expected'] },
+      reveal: { to: END, figures: ['validations'] },
       metric: 'conflictPercent',
       unit: '%',
       choices: [
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
         answer('More than half of the time', '>', 45),
       ],
       because:
-        'The second clerk avoids the first one’s pages with probability 18/20 × 17/19, so 19.5% conflict on average. A sample of only 50 scatters around that value. Larger transactions conflict far more often.',
+        'The second clerk avoids the first one’s pages with probability 18/20 × 17/19, so 19.5% conflict on average. This run is a random sample, so its share differs a little. Larger transactions conflict far more often.',
     },
   ],
   invariants: ['serializable-versions', 'one-chain'],
