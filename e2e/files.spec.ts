@@ -34,7 +34,10 @@ test('a whole disk is a map: arrows walk its blocks, and each has a name', async
   await expect(map).toHaveAttribute('aria-valuetext', 'Block 10000: unchanged.')
   expect(await app.barriers()).toEqual([])
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('button', { name: /^On F: disk/, pressed: true })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^On F: disk/ })).toHaveAttribute(
+    'aria-current',
+    'true',
+  )
 })
 
 test('a deadlock is named in the inspector', async ({ app }) => {

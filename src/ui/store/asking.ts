@@ -52,11 +52,12 @@ function composedStep({ storySteps, cursor, pinned = 0 }: Place): number {
   const here = storySteps[pinned]
   if (!here) return storySteps.some(Boolean) ? storyStepAt(storySteps, cursor, true) : pinned
   const direction = Math.sign(compareCursors(cursor, here))
-  const isPassed = (begin: Cursor | null): boolean =>
+  const isPassed = (begin: Cursor | null, i: number): boolean =>
     !!begin &&
+    (i - pinned) * direction > 0 &&
     compareCursors(begin, here) * direction > 0 &&
     compareCursors(cursor, begin) * direction >= 0
-  const passed = storySteps.map((begin) => (isPassed(begin) ? begin : null))
+  const passed = storySteps.map((begin, i) => (isPassed(begin, i) ? begin : null))
   return passed.some(Boolean) ? storyStepAt(passed, cursor, true) : pinned
 }
 
@@ -232,7 +233,10 @@ export function needsCompanion(document: ScenarioDocument, question: Prediction)
   const { overrides, interventions, untilMs } = question
   const isOfAnother =
     overrides !== undefined || interventions !== undefined || untilMs !== undefined
-  return isOfAnother || isOfSweep(document, question)
+  const isOfPair = document.metrics.some(
+    ({ name, kind }) => name === question.metric && kind === 'pair',
+  )
+  return isOfAnother || isOfPair || isOfSweep(document, question)
 }
 
 /** Whether only several runs give its figure. */

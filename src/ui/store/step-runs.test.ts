@@ -3,7 +3,15 @@ import { stepCursors } from '../../analysis/story-steps.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { placesIn, runKey } from '../../document/pictures.ts'
 import { exchange, trial } from '../../testing/trial.ts'
-import { isAnswerShown, isChangedHere, stepHere, storyOf, userFaults } from './asking.ts'
+import {
+  currentStep,
+  isAnswerShown,
+  isChangedHere,
+  needsCompanion,
+  stepHere,
+  storyOf,
+  userFaults,
+} from './asking.ts'
 import { playLesson } from './lesson-playback.ts'
 import { linkOf, readLink } from './link.ts'
 import { Runs } from './runs.ts'
@@ -222,4 +230,14 @@ test('an answer that is still being simulated is asked for again after a change 
   store.setState({ companions: { pending: null, known: {} } })
   press()
   expect(state().companions).toEqual({ known: {} })
+})
+
+test('a step that is listed later does not take over when the cursor goes back', () => {
+  const storySteps = [9, 2].map((time) => ({ time, ordinal: -1 }))
+  expect(currentStep({ document, storySteps, cursor: { time: 0, ordinal: -1 }, pinned: 0 })).toBe(0)
+})
+
+test('a question about a pair of runs is answered by a background run', () => {
+  const metrics = [{ name: 'ratio', kind: 'pair' }]
+  expect(needsCompanion({ metrics }, { run: 'crash', metric: 'ratio' })).toBe(true)
 })
