@@ -20,6 +20,7 @@ const FLAGS = [
   'no-build',
   'manual',
   'experiments',
+  'results',
 ]
 
 /** @type {(reason: string) => never} */
@@ -41,6 +42,7 @@ if (!/^[1-9]\d{2,3}x[1-9]\d{2,3}$/.test(size)) refuse(`"${size}" is not a size s
 const seed = String(values.seed ?? 1)
 if (!/^\d{1,9}$/.test(seed)) refuse(`"${seed}" is not a seed such as 7.`)
 if (values.seed !== undefined && !values.experiments) refuse('--seed needs --experiments.')
+if (values.results && !values.experiments) refuse('--results needs --experiments.')
 if (values.experiments && (values.timeline || values.wire))
   refuse('--experiments shows the Diagram only.')
 if (lessons.length === 0 && !values.manual) refuse('Name at least one scenario.')
@@ -88,6 +90,7 @@ try {
         hidesText: Boolean(values['hide-text']),
         tab,
         seed: Number(seed),
+        onlyResults: Boolean(values.results),
       },
       values.check ? undefined : folder,
     )

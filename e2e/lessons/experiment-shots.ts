@@ -9,6 +9,8 @@ export interface ExperimentOptions {
   readonly presenting: boolean
   readonly hidesText: boolean
   readonly seed: number
+  /** Leaves out the steps before each result. */
+  readonly onlyResults: boolean
 }
 
 /** A page of the lesson, and the suggestions that it offers. */
@@ -85,16 +87,17 @@ async function inject(page: Page, kind: keyof typeof FAULTS, pick: Pick): Promis
   return `${kind}: ${name}`
 }
 
-/** Pages back to the first step of the experiment on screen, and then yields each step. */
-async function* stepsOf(page: Page) {
+/** Yields each step of the experiment on screen, or only its last. */
+async function* stepsOf(page: Page, onlyLast: boolean) {
   await settled(page)
   const panel = page.locator('[data-experiment-step]')
   const attribute = async (name: string) =>
     (await panel.count()) === 0 ? 1 : Number(await panel.getAttribute(`data-experiment-${name}`))
   const count = await attribute('steps')
-  for (let step = await attribute('step'); step > 1; step--) await page.keyboard.press('PageUp')
-  for (let step = 1; step <= count; step++) {
-    if (step > 1) await page.keyboard.press('PageDown')
+  let shown = await attribute('step')
+  for (let step = onlyLast ? count : 1; step <= count; step++) {
+    for (; shown > step; shown--) await page.keyboard.press('PageUp')
+    for (; shown < step; shown++) await page.keyboard.press('PageDown')
     yield { step, ...(await settled(page)) }
   }
 }
@@ -106,7 +109,7 @@ export async function shoot(
   browser: Browser,
   lesson: string,
   options: BrowserContextOptions,
-  { presenting, hidesText, seed }: ExperimentOptions,
+  { presenting, hidesText, seed, onlyResults }: ExperimentOptions,
   folder?: string,
 ) {
   const context = await browser.newContext({ ...options, reducedMotion: 'reduce' })
@@ -127,6 +130,8 @@ export async function shoot(
     folder && appendFileSync(join(folder, file), `${line}\n`)
   const mask = hidesText ? [page.locator('.story-panel'), page.locator('h1')] : []
 
+  const images: Buffer[] = []
+
   const record = async (change: string, { stop }: Stop) => {
     const heading = `${++number}. ${change}, on page ${stop} of the lesson`
     console.log(`  ${heading}`)
@@ -136,8 +141,7 @@ export async function shoot(
       await settled(page)
       await page.keyboard.press('p')
     }
-    const images: Buffer[] = []
-    for await (const { step, title, problems } of stepsOf(page)) {
+    for await (const { step, title, problems } of stepsOf(page, onlyResults)) {
       const name = `${number}-${step}`
       for (const problem of problems) report(`${name} (${title}): ${problem}`)
       if (await page.locator('.step-text').evaluate(overflows))
@@ -151,7 +155,7 @@ export async function shoot(
       const text = await page.locator('.step-text').innerText()
       note('text.txt', `${name}.png: ${text.replace(/\s*\n\s*/g, ' | ')}`)
     }
-    if (folder) await writeSheets(page, images, folder, `sheet-${number}`)
+    if (folder && !onlyResults) await writeSheets(page, images.splice(0), folder, `sheet-${number}`)
   }
   const attempt = (work: () => Promise<void>) =>
     work().catch((error: Error) => report(`stopped at ${page.url()}: ${error.message}`))
@@ -176,6 +180,7 @@ export async function shoot(
         console.log(`  No page offered a ${kind} in ${ATTEMPTS} attempts.`)
       })
   })
+  if (folder && onlyResults) await writeSheets(page, images, folder)
   await context.close()
   return problems
 }
