@@ -168,6 +168,12 @@ test('one general’s relay does not cause another’s', async () => {
   expect(causes.join(' ')).not.toMatch(/G[23] sends/)
 })
 
+test('a datagram that waited in the queue is the cause of its own answer', async () => {
+  const inputs = { parameters: { lossPercent: 0, letters: 2 } }
+  const { causes } = await experiment('ordered-multicast', inputs, markOf('DATA #2 A1'))
+  expect(causes.at(-1)).toMatch(/^R1 receives REQUEST A1 from R2, delivers A1, and sends/)
+})
+
 test('a fault on a machine that has nothing left to do is its own only cause', async () => {
   const { title, causes, next } = await experiment(own(VOTES), { faults: ['12ms:crash:V1'] })
   expect([title, causes]).toEqual(['The rest of the run does not need V1', ['V1 crashes.']])

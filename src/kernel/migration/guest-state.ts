@@ -10,7 +10,7 @@ import { isGroup, logicalHostOf, NO_PROCESS, type Pid } from '../process/pid.ts'
 import type { Awaiting, KeptAnswer, Pending, Process, ProcessSpec } from '../process/process.ts'
 import type { Scope } from '../process/system-calls.ts'
 import type { Alien, SavedReply } from '../v/aliens.ts'
-import type { Delivered } from '../v/datagrams.ts'
+import type { Queued } from '../v/datagrams.ts'
 import type { Exchange } from '../v/exchange.ts'
 import type { Environment } from './environments.ts'
 
@@ -38,7 +38,7 @@ export interface CapturedProcess {
   readonly groups: readonly { readonly gid: Pid; readonly user: number }[]
   /** Queued group requests. They must migrate too, because their senders may not retransmit them. */
   readonly queued: readonly Held[]
-  readonly datagrams: readonly Delivered[]
+  readonly datagrams: readonly Queued[]
   /** Its last group Send, with the replies that it has not collected. */
   readonly transaction: GroupTransaction | null
   /** The logical ids that it is registered under. */

@@ -11,7 +11,7 @@ import { recorded } from '../migration/replay.ts'
 import type { Responder } from '../network/transport.ts'
 import type { Alien } from '../v/aliens.ts'
 import type { Arrival } from '../v/arrival.ts'
-import type { Delivered } from '../v/datagrams.ts'
+import type { Queued } from '../v/datagrams.ts'
 import type { Exchange } from '../v/exchange.ts'
 import type { Move } from '../v/move.ts'
 import type { Carried } from '../v/packets.ts'
@@ -137,7 +137,7 @@ export class Process {
   inHand: Pending | null = null
   wakeUp: EventHandle = NO_EVENT
   /** Datagrams that have arrived and not been taken. */
-  readonly datagrams: Delivered[] = []
+  readonly datagrams: Queued[] = []
   takesDatagram = false
   transmitted = 0
   readonly memory: Memory

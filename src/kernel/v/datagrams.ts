@@ -31,6 +31,11 @@ export interface Delivered {
   readonly from: Pid
   readonly content: Datagram
 }
+/** A datagram that waits for its process, with the record of its arrival. */
+export interface Queued {
+  readonly delivered: Delivered
+  readonly arrival: RecordIndex
+}
 /** The fragments received of a sender's latest datagram. */
 export interface Reassembly {
   readonly sequence: number
@@ -110,7 +115,7 @@ function arrived(kernel: Kernel, process: Process, delivered: Delivered): void {
   if (!process.takesDatagram) {
     const { network, droppedDatagrams: dropped } = kernel
     if (network.isLossless || process.datagrams.length < WAITING_MAX)
-      process.datagrams.push(delivered)
+      process.datagrams.push({ delivered, arrival: kernel.sim.cause })
     else dropped.set(process.entity, (dropped.get(process.entity) ?? 0) + 1)
     return
   }
@@ -130,8 +135,10 @@ export function receiveDatagram(
   if (!first && timeoutNs <= 0) return { result: { datagram: null, time: kernel.sim.now } }
   const began = process.become('receiving')
   if (first) {
+    // What the process does next answers this datagram, and not the one that it has just handled.
+    kernel.sim.follow(first.arrival)
     process.become('ready')
-    hand(kernel, process, first)
+    hand(kernel, process, first.delivered)
     return undefined
   }
   process.takesDatagram = true
