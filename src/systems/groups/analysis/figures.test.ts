@@ -39,15 +39,15 @@ test('a group that is created during a partition is drawn apart from the first',
     describeMembership,
     'tables',
   )
-  expect(sets.at(-1)).toMatchObject({ label: 'another group 256', members: ['D.founder2'] })
+  expect(sets.at(-1)).toMatchObject({ label: 'another group 256', members: ['founder2 on D'] })
 })
 
 test('the founder’s list keeps the crashed members, and no table does', () => {
   const { sets } = finalFigure(trial(nobodyHoldsTheList), describeMembership, 'member-list')
   expect(sets.map(({ members }) => members)).toEqual([
-    ['A.founder'],
-    ['C.helper'],
-    ['B.worker', 'B.worker2', 'C.helper'],
+    ['founder on A'],
+    ['helper on C'],
+    ['worker on B', 'worker2 on B', 'helper on C'],
   ])
 })
 
@@ -61,6 +61,13 @@ test('k replicas are marked as counted for each update', () => {
   const { rows } = finalFigure(named(kOfNReplies, 'lossy'), describeUpdates, 'updates')
   const counted = (i) => rows.filter(({ cells }) => cells[i].text === '+1 counted').length
   expect([0, 1, 2, 3].map(counted)).toEqual([3, 3, 3, 3])
+})
+
+test('a crashed replica is down for every later update', () => {
+  const interventions = [{ time: 40e6, action: 'crash', target: 'R2' }]
+  const run = trial(kOfNReplies, { ...namedInputs(kOfNReplies, 'one'), interventions })
+  const { rows } = finalFigure(run, describeUpdates, 'updates')
+  expect(rows[2].cells.map(chipText)).toEqual(['+1', 'down', 'down', 'down'])
 })
 
 test.each([

@@ -98,9 +98,15 @@ function listChanges(lesson: Lesson): { index: number; host: string; list: Entit
   return changes
 }
 
-const boxesOf = (members: readonly { label: string; state: string }[]): Sets['members'] =>
-  members.map(({ label, state }) => ({
+const labelOf = ({ trace }: Lesson, process: EntityId): string =>
+  `${trace.localName(process)} on ${hostName(trace, process)}`
+
+const boxesOf = (
+  members: readonly { label: string; host: string; state: string }[],
+): Sets['members'] =>
+  members.map(({ label, host, state }) => ({
     label,
+    machine: host,
     text: state,
     tone: state === 'member' ? 'group' : 'loss',
   }))
@@ -120,7 +126,7 @@ function addFigures(lesson: Lesson, lists: ReturnType<typeof listChanges>): void
   const membersOf = (past: Readonly<typeof changes>) =>
     [...new Map(past.map((record) => [record.member, record])).values()]
       .map((record) => ({
-        label: trace.nameOf(record.member),
+        label: labelOf(lesson, record.member),
         host: hostName(trace, record.member),
         group: record.name.replace(
           /^group(?=\d)/,
@@ -132,14 +138,14 @@ function addFigures(lesson: Lesson, lists: ReturnType<typeof listChanges>): void
   type Member = ReturnType<typeof membersOf>[number]
   const setsBy = (
     members: Member[],
-    labelOf: (member: Member) => string,
+    setOf: (member: Member) => string,
     tone: 'group' | 'request',
   ): Sets['sets'] => {
     const current = members.filter(({ state }) => state === 'member')
-    return [...new Set(current.map(labelOf))].map((label) => ({
+    return [...new Set(current.map(setOf))].map((label) => ({
       label,
       tone,
-      members: current.filter((each) => labelOf(each) === label).map((each) => each.label),
+      members: current.filter((each) => setOf(each) === label).map((each) => each.label),
     }))
   }
   lesson.figure('tables', ({ past }) => {
@@ -156,7 +162,7 @@ function addFigures(lesson: Lesson, lists: ReturnType<typeof listChanges>): void
   })
   lesson.figure('member-list', ({ past }) => {
     const members = membersOf(past(changes))
-    const listed = past(lists, 1).flatMap(({ list }) => list.map((each) => trace.nameOf(each)))
+    const listed = past(lists, 1).flatMap(({ list }) => list.map((each) => labelOf(lesson, each)))
     return {
       type: 'sets',
       title: 'Kernel tables and the founder’s list',

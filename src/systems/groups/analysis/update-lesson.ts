@@ -1,6 +1,6 @@
 /** Updates to a group of replicas in the Lesson view: what the client knows, and what each replica applied. */
 import type { Lesson } from '../../../analysis/lesson/description.ts'
-import { type Chip, chipText, type Tone } from '../../../analysis/lesson/figure.ts'
+import { type Chip, chipText, type Now, type Tone } from '../../../analysis/lesson/figure.ts'
 import { hostName } from '../../../analysis/names.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import { addCountedFigure, type Counted, countedReplies } from './counted-replies.ts'
@@ -16,6 +16,7 @@ const resultChip = (outcome: string): { text: string; tone: Tone } => ({
   text: resultOf(outcome),
   tone: outcome in RESULTS ? 'strong' : 'loss',
 })
+const DOWN: Chip = { text: 'down', tone: 'muted' }
 const REQUESTS: Readonly<Record<string, string>> = {
   'get time': 'GET TIME',
   'set clock': 'SET CLOCK',
@@ -93,6 +94,18 @@ function lossesOf({ trace, packets }: Lesson): Cell[] {
     .sort((x, y) => x.index - y.index)
 }
 
+/** A replica whose process has ended applies nothing, even if its host has restarted. */
+function replicasDown(lesson: Lesson): (now: Now) => ReadonlySet<string> {
+  const replicas = lesson.processes('replica')
+  const changes = lesson
+    .records('processCreated', 'processDestroyed')
+    .filter(({ entity }) => replicas.includes(entity))
+  return ({ past }) => {
+    const last = new Map(past(changes).map(({ host, type }) => [host, type]))
+    return new Set([...last.keys()].filter((host) => last.get(host) === 'processDestroyed'))
+  }
+}
+
 function addUpdateTable(lesson: Lesson, counted: readonly Counted[]): void {
   const { trace } = lesson
   const hosts = [
@@ -131,7 +144,9 @@ function addUpdateTable(lesson: Lesson, counted: readonly Counted[]): void {
   const missed = losses.filter(({ index, host, update }) =>
     cells.some((cell) => cell.index > index && cell.host === host && cell.update === update),
   )
+  const downAt = replicasDown(lesson)
   lesson.figure('updates', (now) => {
+    const down = downAt(now)
     const past = now.past(cells)
     const chips = new Map(
       [...now.past(losses), ...past].map(({ host, update, chip }) => [`${host} ${update}`, chip]),
@@ -147,7 +162,9 @@ function addUpdateTable(lesson: Lesson, counted: readonly Counted[]): void {
       columns: updates.map((update) => `#${update}`),
       rows: hosts.map((label) => ({
         label,
-        cells: updates.map((update) => chips.get(`${label} ${update}`) ?? ''),
+        cells: updates.map(
+          (update) => chips.get(`${label} ${update}`) ?? (down.has(label) ? DOWN : ''),
+        ),
       })),
     }
   })

@@ -134,7 +134,7 @@ export const lesson: Lesson = {
         metricIs('retransmissions', '>', 0),
       ],
       ...TABLE,
-      text: 'No other replica’s ACK can end the Send, so A retransmits each update until S1 has it.',
+      text: 'No other replica’s ACK can end the Send, so A retransmits each update until S1 acknowledges it.',
     }),
     outcome('No update is missed', {
       when: [metricIs('membersMissedPercent', '=', 0), { never: { kind: 'crash' } }],

@@ -14,6 +14,8 @@ const ENDING = { messages: ['DESTROY', 'ACK', 'late ACK', 'job ended', '* ends',
 const END = { kind: 'runEnd' }
 const CONTROL = ['SUSPEND', 'RESUME', 'suspended', 'timeout', '* missing', ...ENDING.messages]
 const ENDED = { kind: 'jobEnded' }
+const DESTROYED = { kind: 'controlled', where: { operation: 'destroy' } }
+const EXITED = { kind: 'processDestroyed', entity: 'W*.worker', where: { reason: 'exit' } }
 const STATES = { witness: END, figures: ['job-states'] }
 const CRASH_W2 = {
   label: 'Crash W2 during the search',
@@ -52,9 +54,10 @@ export const lesson: Lesson = {
       run: 'small',
       from: { ms: 0 },
       at: { ms: 10.5 },
-      text: 'The master on W1 hands out the tasks of a parallel search: one to the worker beside it, and one each to W2 and W3. How can operator O stop such a job?\n\nAll four processes join one **process group**, so that one identifier names the whole job.',
+      text: 'The master on W1 hands out the tasks of a parallel search. The worker on W1 has taken the first, and TASK 2 and TASK 3 go to W2 and W3. How can operator O stop such a job?\n\nAll four processes join one **process group**, so that one identifier names the whole job.',
       show: { messages: ['TASK*'], lanes: ['W*'] },
       highlight: ['Process group*'],
+      suggestions: [CRASH_W2],
     }),
     step('suspend', 'One multicast suspends the job', {
       aliases: ['suspended'],
@@ -137,7 +140,7 @@ export const lesson: Lesson = {
         metricIs('processesAlive', '>', 0),
       ],
       ...STATES,
-      text: 'Only O would have resumed or destroyed the job, and no kernel watches O. Processes left behind for good: {metric:processesAlive}.',
+      text: 'Only O would have resumed or destroyed the job, and no kernel watches O. Its crash leaves {metric:processesAlive} of the job’s processes behind for good.',
       lesson: 'slow-or-dead',
     }),
     outcome('Orphans survive the job', {
@@ -149,13 +152,22 @@ export const lesson: Lesson = {
       highlight: ['* orphan', 'job ended'],
       lesson: 'k-of-n-replies',
     }),
-    outcome('The group still names the rest of the job', {
+    outcome('Without the master, the workers exit', {
       when: [
-        { occurs: { ...ENDED, after: { kind: 'crash', entity: 'W*' } } },
+        { occurs: { ...EXITED, after: { kind: 'crash', entity: 'W1' } } },
+        { never: DESTROYED },
         metricIs('processesAlive', '=', 0),
       ],
       ...STATES,
-      text: 'The crashed host’s processes leave the group. O may lose time in waiting for their ACKs, but the same identifier reaches all the others, and no process is left.',
+      text: 'A worker that gets no further task from the master exits by itself. The group is empty before O multicasts DESTROY.',
+    }),
+    outcome('The group still names the rest of the job', {
+      when: [
+        { occurs: { ...DESTROYED, after: { kind: 'crash', entity: 'W*' } } },
+        metricIs('processesAlive', '=', 0),
+      ],
+      ...STATES,
+      text: 'The crashed host’s processes leave the group. The same identifier still reaches all the others, and no process is left. But an operation that expects the crashed host’s ACK must wait for its timeouts.',
     }),
     outcome('One multicast reaches any number of machines', {
       when: [atLeast('workers', 5), metricIs('processesAlive', '=', 0), { occurs: ENDED }],

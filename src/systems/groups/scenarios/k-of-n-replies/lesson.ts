@@ -21,6 +21,10 @@ const END = { kind: 'runEnd' }
 const TABLE = { witness: END, figures: ['updates'], show: { cards: false } }
 const LISTED = ['sequence', 'replica-list']
 const CRASH_R2 = { label: 'Crash R2 at the start', action: 'crash', target: 'R2', at: { ms: 1 } }
+const AFTER_RESENDING = {
+  idempotent: 'A replica that did receive the update applies it once, and does not undo it.',
+  not: 'A replica applies every copy that it receives, and undoes none of them.',
+}
 /** All replies to the first update have arrived, and the second has not begun. */
 const SETTLED = { ms: 40 }
 
@@ -88,7 +92,7 @@ export const lesson: Lesson = {
       run: 'three',
       from: START,
       at: SETTLED,
-      text: 'After Send returns, A calls **GetReply** until k = 3 different replicas have replied. Only then does it report OK.\n\nA multicast is **k-reliable** if at least k members are known to have received it.',
+      text: 'After Send returns, A calls **GetReply** until k\u00a0=\u00a03 different replicas have replied. Only then does it report OK.\n\nA multicast is **k-reliable** if at least k members are known to have received it.',
       highlight: ['A: Replies', 'A: OK'],
       invariants: ['k-distinct'],
     }),
@@ -114,7 +118,7 @@ export const lesson: Lesson = {
     step('resend', 'Is it safe to send again?', {
       from: START,
       at: { kind: 'gotReply', where: { replier: -1 } },
-      text: 'A needs three replies but gets two, so it calls Send again. The replicas apply whatever their kernels deliver.',
+      text: 'Now there are three replicas. A needs three replies but gets two, so it calls Send again. The replicas apply whatever their kernels deliver.',
       highlight: ['timeout', 'A: Replies'],
       ask: 'twice',
     }),
@@ -175,17 +179,26 @@ export const lesson: Lesson = {
   invariants: ['k-distinct', 'counts-each-once', 'queries-finish'],
   suggestions: [
     CRASH_R2,
-    { label: 'Cut off R3, R4 and R5', action: 'cut', target: 'cable', amount: 90, at: { ms: 1 } },
+    {
+      label: 'Cut off R3, R4 and R5',
+      action: 'cut',
+      target: 'cable',
+      amount: 90,
+      at: { ms: 1 },
+      when: [is('members', 5)],
+    },
   ],
   outcomes: [
-    outcome('Fewer than k replicas reply', {
-      when: [],
-      witness: result('too-few'),
-      text: 'A needs {switch:k} replies, and gives up after three attempts. A replica that did receive the request does not undo it. If updates are idempotent, it has applied only the first copy.',
-      figures: ['sequence'],
-      highlight: ['A: failed'],
-      lesson: 'price-of-consistency',
-    }),
+    ...Object.entries(AFTER_RESENDING).map(([resend, effect]) =>
+      outcome('Fewer than k replicas reply', {
+        when: [is('resend', resend)],
+        witness: result('too-few'),
+        text: `A needs {switch:k} replies, and gives up after its third attempt. ${effect}`,
+        figures: ['sequence'],
+        highlight: ['A: failed'],
+        lesson: 'price-of-consistency',
+      }),
+    ),
     outcome('A replica on the list does not reply', {
       when: [],
       witness: result('some-missing'),

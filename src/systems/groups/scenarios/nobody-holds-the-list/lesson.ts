@@ -46,7 +46,7 @@ export const lesson: Lesson = {
       run: 'usual',
       from: { ms: 0 },
       at: { kind: 'joined', where: { member: 'A.*' } },
-      text: 'A’s kernel picks a random **group identifier** and multicasts PROBE to it. Any host with a member would answer, but all of them ignore it.\n\nAfter two timeouts A takes the identifier to be free, and the founder becomes the first member.',
+      text: 'A’s kernel picks a random **group identifier** and multicasts PROBE to it. A host with a member of that group would answer. B and C have none, and ignore it.\n\nAfter two timeouts A takes the identifier to be free, and the founder becomes the first member.',
       show: { machines: FIRST_GROUP, lanes: FIRST_GROUP, messages: PROBING },
       highlight: ['creates *', 'A: Table'],
       suggestions: [
@@ -158,15 +158,25 @@ export const lesson: Lesson = {
       ...TABLES,
       text: ONE_TABLE,
     }),
-    outcome('A process cannot find the group', {
-      when: [],
-      witness: { kind: 'note', where: { line: 'The founder does not answer.' } },
-      text: 'To join, a process needs the identifier, and here it must ask the founder for it with GET ID. Finding a group is a naming problem.\n\nIn every run, a guest on C also tries to join, and B crashes in the end.',
-      figures: ['sequence'],
-      show: { messages: ['GET ID', '* gives up', 'creates *'] },
-      highlight: ['* gives up'],
-      lesson: 'name-lookup',
-    }),
+    ...Object.entries({ B: 'worker*', C: 'helper' }).map(([host, process]) =>
+      outcome('A process cannot find the group', {
+        when: [],
+        witness: {
+          kind: 'note',
+          entity: `${host}.${process}`,
+          where: { line: 'The founder does not answer.' },
+        },
+        text: 'To join, a process needs the identifier, and here it must ask the founder for it with GET ID. Finding a group is a naming problem.',
+        figures: ['sequence'],
+        show: {
+          machines: ['A', host],
+          lanes: ['A', host],
+          messages: ['GET ID', '* gives up', 'creates *'],
+        },
+        highlight: ['* gives up'],
+        lesson: 'name-lookup',
+      }),
+    ),
     outcome('An identifier is used twice', {
       when: [metricIs('groupsPerId', '>', 1)],
       witness: { kind: 'joined', where: { member: 'D.*' } },
@@ -193,7 +203,8 @@ export const lesson: Lesson = {
     today: 'In IP multicast, hosts join locally and senders do not know the receivers.',
     sources:
       'The tables and the probing follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The number of probes and their timeout are our own.',
-    omits: 'The model has no agreed membership views, as Isis has.',
+    omits:
+      'The model has no agreed membership views, as Isis has. In every run, a guest on C also tries to join, D creates a second group, and B crashes in the end.',
     next: 'name-lookup',
   },
 }

@@ -12,6 +12,12 @@ import {
 const END = { kind: 'runEnd' }
 const QUERIED = { kind: 'received', entity: 'A.client/send1', nth: -1 }
 const OVERRUNS = metricIs('repliesLost', '>', 0)
+const OTHER_LOSSES = [
+  { kind: 'lost', entity: '*/REPLY.*' },
+  { kind: 'lost', where: { reason: 'cut' } },
+  { kind: 'frameDone', where: { outcome: 'powerLost' } },
+  { kind: 'gotReply', where: { replier: -1 }, after: { kind: 'crash' } },
+]
 const STAR = { witness: END, figures: ['replies'], show: { cards: false } }
 
 export const lesson: Lesson = {
@@ -97,7 +103,7 @@ export const lesson: Lesson = {
         answer('Nearly all of them', '>', 70),
       ],
       because:
-        'Replies now arrive 2 ms apart on average, so A usually has a free buffer. The price is latency, and the delay must grow with the size of the group.',
+        'Replies now arrive 2 ms apart on average, so A usually has a free buffer: the overruns fall from {metric:repliesLost@burst} to {metric:repliesLost@jitter}. The price is latency, and the delay must grow with the size of the group.',
       reveal: { to: END, figures: ['buffers'], highlight: ['A: Replies'] },
     },
   ],
@@ -125,11 +131,11 @@ export const lesson: Lesson = {
       ...STAR,
       text: 'The replies that A has collected are gone with its memory. Nothing tells the members.',
     }),
-    ...['crash', 'isolated', 'lost'].map((kind) =>
+    ...OTHER_LOSSES.map((occurs) =>
       outcome('A cannot tell a fault from an overrun', {
-        when: [{ occurs: { kind } }, OVERRUNS],
+        when: [{ occurs }, OVERRUNS],
         ...STAR,
-        text: 'A’s own interface drops {metric:repliesLostPercent} of the replies because no buffer is free. A reply that is lost in any other way looks the same to A: it just does not come.',
+        text: 'Full buffers account for {metric:repliesLost} of the missing replies. A reply that is lost in any other way looks the same to A: it does not come.',
       }),
     ),
     outcome('A larger group makes a longer burst', {
@@ -143,14 +149,14 @@ export const lesson: Lesson = {
     outcome('Replies overrun A’s buffers', {
       when: [OVERRUNS],
       witness: END,
-      text: 'Replies arrive faster than A’s kernel frees the buffers, and its interface drops {metric:repliesLostPercent} of them.',
+      text: 'Replies arrive faster than A’s kernel frees the buffers, and its interface drops {metric:repliesLost} of the {switch:members}.',
       figures: ['buffers'],
       highlight: ['Overruns*'],
     }),
     outcome('No reply is dropped', {
       when: [metricIs('repliesLost', '=', 0)],
       witness: END,
-      text: 'Every reply that reaches A finds a free buffer. At the peak, the number in use is {metric:bufferPeak}.',
+      text: 'Every reply that reaches A finds a free buffer. The buffers never hold more than {metric:bufferPeak} at a time.',
       figures: ['buffers'],
       highlight: ['Overruns*'],
     }),
