@@ -58,11 +58,7 @@ const serializable = checkPerInstance(
           const final = audit?.earlier === history.length ? audit.accesses : []
           if (audit && final.length === 0)
             history.splice(audit.earlier, 0, { outcome: 'committed', accesses: audit.accesses })
-          const { result } = serialize(history, {
-            initial,
-            final: Object.fromEntries(final.map(({ key, value }) => [key, value])),
-            statesMax: history.length + 2000,
-          })
+          const result = searchOrder(history, initial, final)
           const blockHost = String(context.setup.programs?.[server]?.args.blocks).replace(
             /\..*/,
             '',
@@ -87,6 +83,20 @@ const serializable = checkPerInstance(
 )
 
 type Ended = Transaction & { readonly at?: RecordIndex }
+
+/** An interrupted transaction has usually not committed, and finding that out by backtracking takes too long. */
+function searchOrder(
+  history: readonly Ended[],
+  initial: Record<string, number>,
+  audit: readonly Access[],
+): ReturnType<typeof serialize>['result'] {
+  const final = Object.fromEntries(audit.map(({ key, value }) => [key, value]))
+  const options = { initial, final, statesMax: history.length + 2000 }
+  const committed = history.filter(({ outcome }) => outcome === 'committed')
+  if (committed.length < history.length && serialize(committed, options).result === 'serializable')
+    return 'serializable'
+  return serialize(history, options).result
+}
 
 /** The end of the first transaction that leaves no serial order, whatever becomes of the later ones. */
 function firstConflict(

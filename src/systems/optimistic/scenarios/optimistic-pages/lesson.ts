@@ -2,6 +2,7 @@ import {
   answer,
   answerBetween,
   is,
+  isNot,
   type Lesson,
   metricIs,
   outcome,
@@ -162,10 +163,10 @@ export const lesson: Lesson = {
       text: 'A booking was acknowledged, but the final version does not contain it.',
     }),
     outcome('Write skew', {
-      when: [is('validation', 'writes'), is('workload', 'write-skew')],
+      when: [isNot('validation', 'reads-and-writes'), is('workload', 'write-skew')],
       witness: { kind: 'violation' },
       figures: ['accesses'],
-      text: 'Each clerk read the page that the other wrote. Their writes do not overlap, so both commit.',
+      text: 'Each clerk read the page that the other wrote. F does not validate reads, and their writes do not overlap, so both commit.',
     }),
     outcome('A clerk does not learn the outcome', {
       when: [],

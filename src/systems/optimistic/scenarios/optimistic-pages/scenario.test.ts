@@ -39,3 +39,12 @@ test('of the 28 pairs of 8 pages, all but C(6, 2) conflict with a given pair', (
   })
   expect(summary).toMatchObject({ violations: [], metrics: { commits: 56, aborts: 28 - 15 } })
 })
+
+test('a long history with a crashed clerk is found serializable', () => {
+  const { summary } = trial(optimisticPages, {
+    parameters: { workload: 'random', rounds: 200 },
+    interventions: [{ time: 179e6, action: 'crash', target: 'C2' }],
+  })
+  expect(summary).toMatchObject({ violations: [], metrics: { commits: 200 } })
+  expect(summary.limits).toBeUndefined()
+})
