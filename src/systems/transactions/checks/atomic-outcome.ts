@@ -86,11 +86,8 @@ function violationIn({ before, planned, found, end, accounts }: Seen): string | 
   if (!isOld && !isNew) {
     const off = sum(found) - sum(before)
     const done = planned.filter((number, item) => found[item] === number).length
-    const balance =
-      off === 0
-        ? 'the balances agree'
-        : `the balances are ${off > 0 ? off : -off} ${off > 0 ? 'too high' : 'too low'} together`
-    return `${done} of ${planned.length} writes are found: neither before nor after, and ${balance}.`
+    const balance = off === 0 ? 'correct' : `${Math.abs(off)} too ${off > 0 ? 'high' : 'low'}`
+    return `The disk has ${done} of the ${planned.length} writes, and the sum of the balances is ${balance}.`
   }
   if (end === 'done' && !isNew) return 'The transfer was reported as complete, but had no effect.'
   if (end === 'aborted' && !isOld) return 'The transfer was reported as aborted, but took effect.'

@@ -31,9 +31,9 @@ test.each([
   [BEFORE, WorkEnd.aborted, null],
   [BEFORE, WorkEnd.done, /reported as complete/],
   [AFTER, WorkEnd.aborted, /reported as aborted/],
-  [[95, 100, 0], WorkEnd.interrupted, /1 of 3 writes .* 5 too low/],
-  [[100, 105, 0], WorkEnd.interrupted, /1 of 3 writes .* 5 too high/],
-  [[95, 105, 0], WorkEnd.interrupted, /2 of 3 writes .* the balances agree/],
+  [[95, 100, 0], WorkEnd.interrupted, /1 of the 3 writes, .* 5 too low/],
+  [[100, 105, 0], WorkEnd.interrupted, /1 of the 3 writes, .* 5 too high/],
+  [[95, 105, 0], WorkEnd.interrupted, /2 of the 3 writes, .* is correct/],
   [[95, 105, null], WorkEnd.done, /Item 3 is no longer readable/],
 ])('%j after an end of %i: %s', (numbers, end, says) => {
   const run = found(numbers, end)

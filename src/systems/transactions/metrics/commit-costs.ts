@@ -57,10 +57,12 @@ const lockHoldMs: Metric = {
   },
 }
 
-/** Commits reported to clients, between the first begin and the last site's decision. */
+/** Commits reported to clients, between the first begin and the last site's decision; null while a site still lacks it. */
 const commitsPerSecond: Metric = {
   name: 'commitsPerSecond',
   start(context) {
+    const open = unfinished(context)
+    const committed = new Set<string>()
     let firstNs: number | undefined
     let lastNs = 0
     let commits = 0
@@ -70,9 +72,14 @@ const commitsPerSecond: Metric = {
     context.on(['decided', 'clientEnded'], (record) => {
       lastNs = record.time
       if (record.type === 'decided' || record.transaction.includes('.')) return
-      if (record.outcome === 'committed') commits++
+      if (record.outcome !== 'committed') return
+      commits++
+      committed.add(record.transaction)
     })
-    return () => (commits === 0 ? 0 : (commits * 1e9) / (lastNs - (firstNs ?? 0)))
+    return () => {
+      if ([...open()].some((name) => committed.has(name))) return null
+      return commits === 0 ? 0 : (commits * 1e9) / (lastNs - (firstNs ?? 0))
+    }
   },
 }
 

@@ -67,6 +67,14 @@ const NO_VIOLATION = { never: { kind: 'violation' } }
 const NO_COMMIT = { never: { kind: 'decided', where: { decision: 'commit' } } }
 const LAST_DECISION = { kind: 'decided', entity: 'P*', nth: -1 }
 
+export const restartInDoubt = (...when: Outcome['when']): Outcome =>
+  outcome('A restart does not end the doubt', {
+    when,
+    witness: RECOVERED,
+    highlight: ['P*: Lock x'],
+    text: 'The participant finds PREPARED in its log. Its promise still holds, so it takes its lock again and waits for the decision.',
+  })
+
 /** How a coordinator C and participants P1, P2, … get over a failure. */
 export const recoveryOutcomes: readonly Outcome[] = [
   outcome('A restarted participant keeps its promise', {

@@ -201,7 +201,7 @@ export const lesson: Lesson = {
       witness: { ...LAST_DECISION, after: { kind: 'voted', where: { vote: 'yes' } } },
       text: 'One participant takes over and collects the others’ states. If one has logged PRECOMMIT, they commit. Otherwise a majority logs PREABORT, a promise not to commit, and they abort.',
     }),
-    outcome('The slower the disk, the more delayed commit saves', {
+    outcome('The lock does not wait for the COMMIT record', {
       when: [
         is('variant', 'delayed-commit'),
         atLeast('forceMs', 30),

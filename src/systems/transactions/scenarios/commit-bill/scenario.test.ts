@@ -95,3 +95,11 @@ test('in three-phase commit a partitioned minority blocks, and later follows the
     limits: [],
   })
 })
+
+test('a commit that a participant never learns has no throughput', () => {
+  const { summary } = trial(commitBill, {
+    parameters: { participants: 2, fanOut: 'parallel', variant: 'presumed-commit' },
+    interventions: [{ time: 827.4e6, action: 'isolate', target: 'P2' }],
+  })
+  expect(summary.metrics).toMatchObject({ participantState: 'in-doubt', commitsPerSecond: null })
+})

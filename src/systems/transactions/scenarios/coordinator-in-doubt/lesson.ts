@@ -7,15 +7,17 @@ import {
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
-import { limitOutcomes } from '../shared.ts'
+import { limitOutcomes, restartInDoubt } from '../shared.ts'
 
 const PARALLEL = { fanOut: 'parallel' }
 const P1_KNOWS = { ...PARALLEL, crashPoint: 'after-one-decision' }
 const BEGUN = { kind: 'commitBegun' }
 const SITES = { machines: ['C', 'P*'] }
 const AT_P2 = { machines: ['C', 'P2', 'A', 'B'] }
-const PEERS = { ...SITES, messages: ['DECISION?', 'in doubt', 'log COMMIT'] }
 const LAST_DECISION = { kind: 'decided', entity: 'P*', nth: -1 }
+const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } }
+const RECOVERY_ENDS = { ...LAST_DECISION, after: { kind: 'reboot', entity: 'C' } }
+const RECOVERY = ['DECISION?', 'COMMIT', 'log COMMIT', 'in doubt', 'restart', 'presume abort']
 const RESTART_P2 = {
   label: 'Crash and reboot P2 now',
   action: 'crash',
@@ -113,14 +115,11 @@ export const lesson: Lesson = {
     step('freed', 'One peer that knows is enough', {
       aliases: ['let-off', 'enough'],
       run: 'informed',
-      from: { kind: 'decided', entity: 'C/T*' },
+      from: { ms: 1100 },
       at: { kind: 'decided', entity: 'P3/T*' },
-      show: {
-        ...PEERS,
-        messages: ['COMMIT', 'P2: DECISION?', 'P3: DECISION?', 'in doubt', 'log COMMIT'],
-      },
-      text: 'In this run C sent COMMIT to P1 before it crashed. P2 and P3 ask P1, learn the decision and commit, while C is still down.',
-      highlight: ['COMMITTED'],
+      show: { ...SITES, messages: ['DECISION?', 'in doubt', 'log COMMIT'] },
+      text: 'In this run P1 learned the decision before C crashed, so its log has COMMIT. P2 and P3 ask P1, learn the decision and commit, while C is still down.',
+      highlight: ['COMMITTED', 'P1: Log'],
       suggestions: [],
       invariants: ['transactions-terminate'],
     }),
@@ -175,12 +174,7 @@ export const lesson: Lesson = {
       text: 'Some sites commit and others abort. Agreement needs participants that wait, and logs that survive.',
     }),
     ...limitOutcomes(),
-    outcome('A restart does not end the doubt', {
-      when: [],
-      witness: { kind: 'recovered', entity: 'P*', where: { state: 'prepared' } },
-      highlight: ['P*: Lock x'],
-      text: 'The participant finds PREPARED in its log. Its promise still holds, so it takes its lock again and goes on waiting for the decision.',
-    }),
+    restartInDoubt(),
     outcome('A partition blocks like a crash', {
       when: [is('fault', 'partition'), metricIs('inDoubtMs', '>', 2000)],
       witness: { kind: 'sendClose', entity: 'P*.watcher/*', where: { result: 'noAnswer' }, nth: 3 },
@@ -191,24 +185,20 @@ export const lesson: Lesson = {
     outcome('The others finish without the crashed participant', {
       when: [{ never: { kind: 'reboot', entity: 'P*' } }],
       witness: { ...LAST_DECISION, after: { kind: 'crash', entity: 'P*' } },
+      show: { ...SITES, messages: RECOVERY },
       text: 'The running participants need only the decision, not each other. The crashed one can learn it only after a restart.',
     }),
     outcome('C’s log ends the wait', {
+      when: [metricIs('inDoubtMs', '>', 0), { occurs: C_COMMITS }],
+      witness: RECOVERY_ENDS,
+      show: { ...SITES, messages: ['PREPARE', 'COMMIT', 'in doubt', 'log *', 'restart'] },
+      text: 'After its restart, C finds COMMIT in its log and sends the decision. The participants were in doubt for up to {metric:inDoubtMs}.',
+    }),
+    outcome('C’s log ends the wait', {
       when: [metricIs('inDoubtMs', '>', 0)],
-      witness: { ...LAST_DECISION, after: { kind: 'reboot', entity: 'C' } },
-      show: {
-        ...SITES,
-        messages: [
-          'PREPARE',
-          'COMMIT',
-          'DECISION?',
-          'in doubt',
-          'log *',
-          'restart',
-          'presume abort',
-        ],
-      },
-      text: 'After its restart, C commits if its log has a COMMIT record, and aborts otherwise. The participants were in doubt for up to {metric:inDoubtMs}.',
+      witness: RECOVERY_ENDS,
+      show: { ...SITES, lanes: ['C', 'P2'], messages: RECOVERY },
+      text: 'After its restart, C finds no COMMIT record, so it answers ABORTED to each participant that asks, such as P2. They were in doubt for up to {metric:inDoubtMs}.',
     }),
   ],
   takeaway: {

@@ -14,7 +14,7 @@ const END = { kind: 'runEnd' }
 const STORES = { figures: ['sequence', 'stores'], show: { cards: false } }
 const STATES = { figures: ['states'], show: { cards: false } }
 const WRITES = { cards: false, messages: ['DEBIT', 'CREDIT', 'HISTORY', '* on disk'] }
-const COMMIT = { cards: false, messages: ['COMMIT', '* on disk', 'restart', 'redo *'] }
+const COMMIT = { cards: false, messages: ['COMMIT', '* on disk', 'restart', 'redo *', 'recovered'] }
 const COMMITTED = { kind: 'intentionsKept' }
 const AUDITED = { kind: 'audited' }
 const BEFORE = metricIs('recoveredState', '=', 'before')
@@ -175,7 +175,7 @@ export const lesson: Lesson = {
       ...STORES,
       show: { ...COMMIT, messages: ['DEBIT', ...COMMIT.messages] },
       highlight: ['$200'],
-      text: 'The crash came after the commit point. Recovery finds the new values in the journal, and writes them all to the files.',
+      text: 'The crash came after the commit point. Recovery has copied the new values from the journal to the files, and then cleared the journal.',
     }),
     outcome('Without COMMIT, nothing changes', {
       when: [is('atomic', 'on'), { never: COMMITTED }, { never: { kind: 'workEnded' } }],
@@ -194,7 +194,7 @@ export const lesson: Lesson = {
       when: [metricIs('recoveredState', '=', 'unread')],
       witness: AUDITED,
       highlight: ['F: Disk', 'C: Audit'],
-      text: 'When C later audits the accounts, it cannot reach F. The disk is intact, so the data is **unavailable**, not lost.',
+      text: 'When C later audits the accounts, it cannot reach F. What is on the disk is **unavailable**, not lost. Only what is in F’s memory does not survive a crash.',
     }),
     outcome('The whole transfer reaches the disk', {
       when: [AFTER],

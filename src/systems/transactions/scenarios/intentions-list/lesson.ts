@@ -3,6 +3,7 @@ import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../do
 const SECOND_CRASH = { kind: 'crash', nth: 2 }
 const FINISHED = { kind: 'transactionClose' }
 const LISTED = { kind: 'commitAsked' }
+const UNKNOWN = { kind: 'change:text', entity: 'A.client/outcome', where: { after: 'unknown' } }
 const PAGES = { figures: ['sequence', 'pages'], show: { cards: false } }
 const HISTORY = { figures: ['history'], show: { cards: false } }
 const AT_F = { ...HISTORY, show: { machines: ['F'], network: false } }
@@ -193,6 +194,13 @@ export const lesson: Lesson = {
       witness: { kind: 'transactionClose', where: { outcome: 'committed' }, nth: -1 },
       ...PAGES,
       text: 'Once COMMIT has arrived, F needs nothing more from the client. It sets the flag and applies the whole list.',
+    }),
+    outcome('F commits, but the client does not learn it', {
+      when: [AFTER, { occurs: UNKNOWN }],
+      witness: UNKNOWN,
+      ...PAGES,
+      text: 'COMMIT has arrived, so F sets the flag and applies the list. Its reply does not get through, and the client cannot tell whether the money has moved.',
+      lesson: 'lost-reply',
     }),
   ],
   takeaway: {

@@ -7,7 +7,7 @@ import {
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
-import { recoveryOutcomes } from '../shared.ts'
+import { recoveryOutcomes, restartInDoubt } from '../shared.ts'
 
 const DEADLOCK = is('happens', 'deadlock')
 const BEGUN = { kind: 'commitBegun' }
@@ -122,7 +122,7 @@ export const lesson: Lesson = {
       run: 'veto',
       at: { ms: 85 },
       ...WITH_STATES,
-      text: 'Here P1 cannot commit, so it aborts and votes NO. C sends ABORT to the others.\n\nC logs nothing: asked later about a transaction that is not in its log, it answers ABORT. This is **presumed abort**.',
+      text: 'Here P1 cannot commit, so it aborts and votes NO. C sends ABORT to the others.\n\nC logs nothing: asked later about a transaction that is not in its log, it answers ABORTED. This is **presumed abort**.',
       highlight: ['NO', 'C: ABORT'],
       suggestions: [],
       look: ['C.coordinator'],
@@ -191,7 +191,7 @@ export const lesson: Lesson = {
       text: 'Some sites commit and others abort. Two-phase commit is only as reliable as its logs, which belong on **stable storage**.',
       lesson: 'stable-storage',
     }),
-
+    restartInDoubt(metricIs('participantState', '=', 'in-doubt'), { occurs: C_CRASHES }),
     outcome('Two-phase commit blocks', {
       when: [metricIs('participantState', '=', 'in-doubt'), { occurs: C_CRASHES }],
       text: 'The coordinator crashed, and a prepared participant never learns the decision. It stays **in doubt** to the end of the run: it may neither commit nor abort, so x stays unavailable.',
