@@ -25,6 +25,15 @@ async function crash(app: AppPage, machine: string) {
   await dialog.getByRole('button', { name: 'Crash it' }).click()
 }
 
+test('a question offers its suggestion with the answer', async ({ app }) => {
+  await app.openLesson('two-phase-commit')
+  while (!(await button(app, 'Reveal').isVisible())) await press(app, 'PageDown')
+  await expect(button(app, 'Reboot the coordinator')).toBeHidden()
+  await press(app, 'PageDown')
+  await button(app, 'Reboot the coordinator').click()
+  await expect(app.story.getByRole('list', { name: 'Causes' })).toContainText('C restarts')
+})
+
 test('a fault plays to its result, whose verdict waits for the picture, and the next move is one button', async ({
   app,
   page,

@@ -2,7 +2,7 @@
 import { appendFileSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test'
-import { writeSheets } from './shots.ts'
+import { overflows, writeSheets } from './shots.ts'
 import { openLesson, settled, walkLesson } from './walk.ts'
 
 export interface ExperimentOptions {
@@ -101,8 +101,6 @@ async function* stepsOf(page: Page, onlyLast: boolean) {
     yield { step, ...(await settled(page)) }
   }
 }
-
-const overflows = (text: Element) => innerWidth > 1023 && text.scrollHeight > text.clientHeight + 1
 
 /** Returns the number of problems. Without a folder it only checks. */
 export async function shoot(

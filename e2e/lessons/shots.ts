@@ -6,6 +6,9 @@ import { openLesson, pictureProblems, walkLesson } from './walk.ts'
 
 const PER_SHEET = 4
 
+export const overflows = (text: Element) =>
+  innerWidth > 1023 && text.scrollHeight > text.clientHeight + 1
+
 export async function writeSheets(page: Page, images: Buffer[], folder: string, name = 'sheet') {
   const { width, height } = page.viewportSize()!
   const columns = width > height ? 2 : PER_SHEET
@@ -58,6 +61,8 @@ export async function shoot(
     for await (const { stop, title, problems } of walkLesson(page)) {
       const found = tab ? await page.locator('.timeline > svg').evaluate(pictureProblems) : problems
       for (const problem of found) report(`${stop} (${title}): ${problem}`)
+      if (await page.locator('.step-text').evaluate(overflows))
+        report(`${stop} (${title}): the text does not fit`)
       if (folder)
         images.push(
           await page.screenshot({ path: join(folder, `${stop}.png`), mask, maskColor: '#eef0f3' }),

@@ -23,13 +23,31 @@ const isRepeatOfLost = (context: Context, { type, item }: PictureEvent): boolean
   type === 'send' &&
   context.faults.some((fault) => fault.isChange && replacementOf(context, fault)?.item === item)
 
+/** Whether an event is new, or concerns a machine that the user's fault has struck. */
+export function isAffected({ difference, faults }: Context, event: PictureEvent): boolean {
+  const hosts = [event.node, event.item?.node].map((node) => node?.host)
+  const isStruck = ({ isChange, node, item }: Fault): boolean =>
+    isChange &&
+    [node, ...(item?.arrivals.map(({ to }) => to) ?? [])].some(
+      (each) => each && hosts.includes(each.host),
+    )
+  return difference.noveltyOf(event) === 'new' || faults.some(isStruck)
+}
+
+/** Whether the lesson's own fault on a message has been dealt with before the user's fault. */
+function isOver(context: Context, event: PictureEvent, change: RecordIndex): boolean {
+  if (!isFault(event) || event.isChange || event.item?.type !== 'message') return false
+  const isLost = event.item.arrivals.some(({ lost }) => lost)
+  return ((isLost ? replacementOf(context, event)?.at : event.item.end) ?? change) < change
+}
+
 /** Of what happens without the fault too, only a result's own causes are worth a sentence. */
 function isBeside(context: Context, wanted: Wanted, entry: Entry): boolean {
   const { since = 0, roots, isRootNamed, onlyNew, isStuck } = wanted
   const [{ events }, { difference }] = [entry, context]
   const trigger = events.findLast(({ type }) => type === 'arrival')
   const [begin, change] = [trigger?.at ?? endOfEntry(entry), lastChange(context)]
-  if (events.some(isFault)) return false
+  if (events.some(isFault)) return events.every((event) => isOver(context, event, change))
   // What goes on as usual after the fault is not why the run is stuck.
   if (isStuck && begin > change && events.every((each) => difference.noveltyOf(each) === 'same'))
     return true

@@ -13,7 +13,7 @@ import { namesOf } from './sentences.ts'
 const MOST_ROWS = 3
 const LONGEST_VALUE = 20
 /** A smaller change is noise beside the result. */
-const LEAST_CHANGE = 0.02
+export const LEAST_CHANGE = 0.02
 /** In a run that is cut off, a status that changed after this share of its time is an accident of the cut. */
 const SETTLED = 0.7
 

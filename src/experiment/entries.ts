@@ -1,7 +1,7 @@
 /** Folds scored events into entries, each of which is one sentence. */
 import type { RecordIndex } from '../trace/record.ts'
 import type { Context } from './context.ts'
-import { inOrder, kindOf, nameOf, type PictureEvent } from './events.ts'
+import { inOrder, kindOf, nameOf, type PictureEvent, reasonOf } from './events.ts'
 import { lastChange } from './novelty.ts'
 import type { Scores } from './scores.ts'
 import {
@@ -74,9 +74,12 @@ function bundlesOf({ graph, run }: Context, scores: Scores): Bundle[] {
   for (const event of [...kept].sort(inOrder)) {
     const { type, node, item, label } = event
     const trigger = type === 'send' ? graph.triggerOf(event) : undefined
-    const head = trigger && (quorums.get(trigger) ?? trigger)
+    const last = trigger && quorums.get(trigger)
+    // Requests that each wait for the previous reply are no fan, even if all the replies are counted later.
+    const isEarly = last && last.at > event.at && item?.arrivals[0]?.to !== trigger?.item?.node
+    const head = isEarly ? trigger : (last ?? trigger)
     const name = type === 'send' ? nameOf(label) : label
-    const fan = `${type} ${item?.node.id} ${name} ${item?.dashed} ${type === 'send' && item?.dashed ? Math.round(run.model.trace.time(event.at) / RESENT_TOGETHER_NS) : head?.at}`
+    const fan = `${type} ${item?.node.id} ${name}${reasonOf(event)} ${item?.dashed} ${type === 'send' && item?.dashed ? Math.round(run.model.trace.time(event.at) / RESENT_TOGETHER_NS) : head?.at}`
     const isFan = type === 'loss' || (type === 'send' && node !== undefined)
     const key = isFan ? fan : (quorums.get(event) ?? event)
     bundles.set(key, [...(bundles.get(key) ?? []), event])
@@ -219,8 +222,9 @@ function merged(context: Context, drafts: readonly Draft[]): Draft[] {
   const change = lastChange(context)
   const byWords = new Map<unknown, Draft>()
   for (const draft of drafts) {
-    const [{ type, label, at }] = draft.events as [PictureEvent]
-    const losses = `${label} ${namesOf(draft.events.map(({ node }) => node))}`
+    const [first] = draft.events as [PictureEvent]
+    const { type, label, at } = first
+    const losses = `${label} ${reasonOf(first)} ${namesOf(draft.events.map(({ node }) => node))}`
     const words =
       type === 'loss'
         ? losses

@@ -44,15 +44,16 @@ export const nameOf = (label: string): string =>
     .replace(/(?<![A-Z\d])[\d.]*\d/g, '')
     .trim() || label
 
+/** Why a message is lost. Other events have no reason. */
+export const reasonOf = ({ type, at, item }: PictureEvent): string =>
+  (type === 'loss' && item?.arrivals.find((each) => each.at === at)?.lost) || ''
+
 /** Equal for events that repeat each other. */
-export function kindOf(
-  { type, at, node, label, item }: PictureEvent,
-  name = nameOf(label),
-): string {
+export function kindOf(event: PictureEvent, name = nameOf(event.label)): string {
+  const { type, node, item } = event
   const sender = item?.type === 'message' ? `${item.node.id} ${item.dashed === true}` : ''
   const receivers = type === 'send' ? item?.arrivals.map(({ to }) => to.id).sort() : ''
-  const reason = type === 'loss' ? item?.arrivals.find((each) => each.at === at)?.lost : ''
-  return `${type} ${node?.id} ${name} ${sender} ${receivers}${reason}`
+  return `${type} ${node?.id} ${name} ${sender} ${receivers}${reasonOf(event)}`
 }
 
 /** A protocol's timer that only paces its work, such as a heartbeat's. */

@@ -242,6 +242,41 @@ test('marks with one verb are listed in full', async () => {
   expect(causes.at(-1)).toMatch(/redoes a, b and c\.$/)
 })
 
+test('requests that wait for each other are not told as one fan', async () => {
+  const parameters = { members: 4, transport: 'unicast' }
+  const { causes } = await experiment('multicast-or-unicast', { parameters, set: { members: 8 } })
+  expect(causes.join(' ')).not.toMatch(/sends QUERY to (\d machines|M\d–)/)
+  expect(causes.join(' ')).toMatch(/receives REPLY from M1–M8/)
+})
+
+test('a value that the run never uses is not given the credit for its result', async () => {
+  const { title, steps } = await experiment('lost-reply', { set: { retriesMax: 10 } })
+  expect([title, steps.length]).toEqual(['The new value changes nothing in this run', 1])
+})
+
+test('an outcome that the old value has too says so', async () => {
+  const parameters = { duplicateTable: 'off' }
+  const { title } = await experiment('lost-reply', { parameters, set: { retransmitMs: 50 } })
+  expect(title).toMatch(/, as before$/)
+})
+
+const RING = `
+class Site(Node):
+    count = 3
+    def start(self):
+        if self.index == 1:
+            self.on_token(None)
+    def on_token(self, sender):
+        self.send(nodes(Site)[self.index % 3], "token")
+run_for(100)
+`
+
+test('a ring that has lost its token is not said to go on', async () => {
+  const { title } = await experiment(own(RING), { faults: ['20ms:isolate:S3'] })
+  expect(title).not.toMatch(/goes on|carry on/)
+  expect(title).toMatch(/stops/)
+})
+
 test('sim run --explain prints the steps, and changes nothing else', async () => {
   const run = async (...words) => JSON.parse((await command('run', 'lost-reply', ...words)).out)
   const { explanation, ...rest } = await run('--at', '1ms:crash:S', '--explain')

@@ -6,7 +6,7 @@ import { Kind } from '../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import { isFromTerminal } from '../trace/run-inputs.ts'
 import type { Trace } from '../trace/trace.ts'
-import { accountOf, numbered, rootsOf, withAttempts, withRepeats } from './account.ts'
+import { accountOf, isAffected, numbered, rootsOf, withAttempts, withRepeats } from './account.ts'
 import { comparisonOf } from './comparison.ts'
 import { type Context, contextOf, cursorAfter } from './context.ts'
 import { explainCounterexample } from './counterexample/steps.ts'
@@ -14,7 +14,13 @@ import type { Entry } from './entries.ts'
 import { eventsOf, kindOf, type PictureEvent } from './events.ts'
 import type { Experiment, ExplainedRun, Explanation, ExplanationStep } from './explanation.ts'
 import { type Fault, hasAddedFaults } from './faults.ts'
-import { parameterChanges, parameterWords, resultWords } from './headline.ts'
+import {
+  NO_EFFECT,
+  parameterChanges,
+  parameterWords,
+  resultWords,
+  unchangedWords,
+} from './headline.ts'
 import { earlierMoveOf, nextMovesOf } from './next-moves.ts'
 import {
   amongShown,
@@ -25,6 +31,7 @@ import {
   usualPicture,
 } from './picture.ts'
 import { sameStepOf, startOf } from './same-step.ts'
+import type { Words } from './sentences.ts'
 import { stopsOf } from './stops.ts'
 import { explainEvent } from './why.ts'
 import { failuresIn, type Result, resultOf } from './witness.ts'
@@ -114,9 +121,14 @@ function withCauses(context: Context, result: Result): ExplanationStep[] {
   const figures = authored?.figures
   const entries =
     !figures || figures.includes('sequence') ? all : drawnIn(context, figures, end, all)
-  const causes = numbered(context, entries)
+  // The usual work of other machines shows that they go on, but is no consequence of a harmless change.
+  const isHarmless = !outcome && result.failures.length + result.endings.length === 0
+  const told = entries.filter(
+    ({ events }) => !isHarmless || events.some((event) => isAffected(context, event)),
+  )
+  const causes = numbered(context, told)
   const picture = pictureOf(context, entries, end, authored)
-  const earlier = stopsOf(context, entries, picture).map(({ to, passed, ...stop }) => ({
+  const earlier = stopsOf(context, told, picture).map(({ to, passed, ...stop }) => ({
     ...stop,
     picture: (stop.kind === 'change' && figureAtFault(context, to)) || {
       ...picture,
@@ -151,14 +163,17 @@ function inSameStep(context: Context, result: Result): ExplanationStep[] | null 
     !difference.hasNewNames &&
     result.failures.length + result.endings.length === 0 &&
     !result.outcome?.witness
-  const picture = isPlain ? sameStepOf(context) : null
-  if (!picture) return null
+  const redrawn = isPlain ? sameStepOf(context) : null
+  if (!redrawn) return null
+  const { picture, isOther } = redrawn
   const { title, text } = resultWords(context, result)
   const until = context.run.model.trace.prefix(picture.to)
   const goesOn = context.graph.events.some(({ type, at }) => type === 'send' && at >= until)
-  const scope = goesOn
-    ? 'The picture shows this step with the new value, and the results are those of the whole run.'
-    : ''
+  const scope = isOther
+    ? 'The picture is that of another step, which shows the difference better.'
+    : goesOn
+      ? 'The picture shows this step with the new value, and the results are those of the whole run.'
+      : ''
   const start = { ...picture, to: startOf(context, picture), until: picture.to }
   return [
     { kind: 'change', ...parameterWords(parameterChanges(context)), picture: start, causes: [] },
@@ -172,17 +187,31 @@ function inSameStep(context: Context, result: Result): ExplanationStep[] | null 
   ]
 }
 
-function withoutEffect({ run, picture }: Context): Explanation {
+function withoutEffect({ run, picture }: Context, words: Words): Explanation {
   const time = Math.min(run.summary.simulatedNs, run.inputs.interventions.at(-1)?.time ?? 0)
   const step: ExplanationStep = {
     kind: 'result',
-    title: 'The fault has no effect',
-    text: 'From this instant on, there is nothing for it to act on.',
+    ...words,
     picture: picture ?? { to: { time, ordinal: -1 } },
     causes: [],
   }
   const witness = run.model.trace.prefix(step.picture.to) - 1
   return { title: step.title, steps: [step], witness, failed: [], comparison: [], next: [] }
+}
+
+/** Whether a changed value leaves every event, result and picture of the lesson as it was. */
+function isUnchanged(context: Context): boolean {
+  const { run, baseline, difference } = context
+  const resultsOf = (each: ExplainedRun): string =>
+    JSON.stringify([each.summary.metrics, failuresIn(each).map(({ id }) => id)])
+  return (
+    !!baseline &&
+    !hasAddedFaults(run, baseline) &&
+    difference.missing.length + difference.firsts.length === 0 &&
+    eventsOf(run.model).every((event) => difference.noveltyOf(event) === 'same') &&
+    resultsOf(run) === resultsOf(baseline) &&
+    !sameStepOf(context)
+  )
 }
 
 /** A typed session is drawn with summaries in place of its messages, and is explained in their words. */
@@ -209,11 +238,12 @@ export function explain(given: Experiment): Explanation | null {
   if (subject !== undefined) return explainEvent(context, subject)
   const { trace } = run.model
   if (parameterChanges(context).length === 0 && !context.faults.some(({ isChange }) => isChange)) {
-    if (hasAddedFaults(run, baseline)) return withoutEffect(context)
+    if (hasAddedFaults(run, baseline)) return withoutEffect(context, NO_EFFECT)
     if (failuresIn(run).length + indexesOf(trace, 'protocolFailed').length === 0) return null
     // The baseline is the same run, and so there is nothing to compare.
     if (baseline) return explain({ ...experiment, baseline: null })
   }
+  if (isUnchanged(context)) return withoutEffect(context, unchangedWords(context))
   const result = resultOf(context)
   const again = inSameStep(context, result)
   const counterexample = asCounterexample(context, result)

@@ -3,22 +3,45 @@ import type { InvariantStatus } from '../analysis/invariants.ts'
 import { latest } from '../analysis/lesson/sorted.ts'
 import { capital } from '../analysis/names.ts'
 import { filled } from '../analysis/placeholders.ts'
+import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
+import type { Outcome } from '../document/shorthand.ts'
 import type { Context } from './context.ts'
-import type { Fault } from './faults.ts'
+import { type Fault, hasAddedFaults } from './faults.ts'
 import { generatedWords } from './generated-headline.ts'
-import { figuresOf, textOf } from './outcomes.ts'
+import { describesChange, figuresOf, outcomeOf, textOf } from './outcomes.ts'
 import { asTitle, inPictureWords, paragraphs, type Words } from './sentences.ts'
-import type { Result } from './witness.ts'
+import { failuresIn, type Result } from './witness.ts'
+
+export const NO_EFFECT: Words = {
+  title: 'The fault has no effect',
+  text: 'From this instant on, there is nothing for it to act on.',
+}
+
+function changedParameters({ document, run, baseline }: Context): ScenarioDocument['switches'] {
+  if (!baseline) return []
+  const [before, after] = [baseline, run].map(({ inputs }) => valuesOf(document, inputs.parameters))
+  return document.switches.filter(({ key }) => before?.[key] !== after?.[key])
+}
+
+/** A parameter's description says what it acts on, and so why this run does not depend on it. */
+export function unchangedWords(context: Context): Words {
+  const about = changedParameters(context).map(({ label, says }) =>
+    says ? `**${label}.** ${says}` : '',
+  )
+  return {
+    title: 'The new value changes nothing in this run',
+    text: paragraphs('Every event and every result is the same as before.', ...about.slice(0, 2)),
+  }
+}
 
 /** Such as `Participants: **5**`. */
 export function parameterChanges(context: Context): string[] {
   const { document, run, baseline } = context
   if (!baseline) return []
-  const [before, after] = [baseline, run].map(({ inputs }) => valuesOf(document, inputs.parameters))
-  const changed = document.switches
-    .filter(({ key }) => before?.[key] !== after?.[key])
-    .map(({ key, label }) => `${label}: **${filled(`{switch:${key}}`, figuresOf(document, run))}**`)
+  const changed = changedParameters(context).map(
+    ({ key, label }) => `${label}: **${filled(`{switch:${key}}`, figuresOf(document, run))}**`,
+  )
   return run.inputs.seed === baseline.inputs.seed
     ? changed
     : [...changed, `Seed: **${run.inputs.seed}**`]
@@ -46,6 +69,18 @@ export function failureWords({ run }: Context, failure: InvariantStatus, isNow: 
   return { title: `“${capital(label)}” ${verdict}`, text }
 }
 
+/** Whether the old value has the same result, which the new one must not seem to have brought about. */
+function isAsBefore(context: Context, outcome: Outcome): boolean {
+  const { document, run, baseline } = context
+  return (
+    !!baseline &&
+    !hasAddedFaults(run, baseline) &&
+    !describesChange(context, outcome, false) &&
+    outcomeOf(document, baseline, null, false) === outcome &&
+    failuresIn(run).length === failuresIn(baseline).length
+  )
+}
+
 export function resultWords(context: Context, result: Result): Words {
   const { outcome, failures, isViolation } = result
   const { error } = context.run.summary
@@ -58,7 +93,7 @@ export function resultWords(context: Context, result: Result): Words {
     ((isViolation && failure?.state === 'violated') || context.document.protocol) &&
     !failed?.text.startsWith('It becomes false')
   return {
-    title: outcome.title,
+    title: isAsBefore(context, outcome) ? `${outcome.title}, as before` : outcome.title,
     text: paragraphs(textOf(context.document, outcome, context.run), isTold ? failed?.text : ''),
   }
 }

@@ -2,7 +2,13 @@
 
 import { compareCursors } from '../analysis/steps.ts'
 import { rangeStart, stepCursors } from '../analysis/story-steps.ts'
-import { answerPicture, type Picture, takeawayPicture } from '../document/pictures.ts'
+import {
+  answerPicture,
+  figuresOf,
+  type Picture,
+  stepPicture,
+  takeawayPicture,
+} from '../document/pictures.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import { type Context, cursorAfter } from './context.ts'
 import { eventsOf, type PictureEvent } from './events.ts'
@@ -10,12 +16,20 @@ import type { ExplainedRun, ExplanationPicture } from './explanation.ts'
 import { figureAt, figureText, isSparse } from './picture.ts'
 import { roundsOf } from './rounds.ts'
 
+export interface RedrawnStep {
+  readonly picture: ExplanationPicture
+  /** Whether it is another step than the one at which the change was made. */
+  readonly isOther: boolean
+}
+
+/** In the order of the lesson. */
 function picturesOf({ document }: Context): Picture[] {
-  const answers = document.story.flatMap((step) => {
+  const pages = document.story.flatMap((step) => {
     const question = document.predictions.find(({ id }) => id === step.ask)
-    return question ? answerPicture(document, step, question) : []
+    const own = stepPicture(document, step)
+    return question ? [own, answerPicture(document, step, question)] : [own]
   })
-  return [...document.story, ...answers, takeawayPicture(document) ?? []].flat()
+  return [...pages, takeawayPicture(document) ?? []].flat()
 }
 
 /** All that a picture shows, as text. */
@@ -30,23 +44,43 @@ function contentOf({ model }: ExplainedRun, { first, to, figures }: ExplanationP
   ])
 }
 
-/** Null if the step's events do not exist in the changed run, or if its picture would be the same. */
-export function sameStepOf(context: Context): ExplanationPicture | null {
-  const { run, baseline, picture } = context
+/** The step itself, or else the nearest one of the same run that shows a difference, the later ones first. */
+export function sameStepOf(context: Context): RedrawnStep | null {
+  const { document, baseline, picture } = context
   if (!baseline || !picture) return null
-  const candidates = picturesOf(context)
-  const cursors = stepCursors(baseline.model.trace, candidates)
-  const step = candidates.find((_, i) => {
-    const cursor = cursors[i]
-    return cursor && compareCursors(cursor, picture.to) === 0
-  })
-  const own = step && stepCursors(run.model.trace, [step])[0]
+  const { trace } = baseline.model
+  const pages = picturesOf(context)
+  const cursors = stepCursors(trace, pages)
+  const index = cursors.findIndex((cursor) => cursor && compareCursors(cursor, picture.to) === 0)
+  const step = pages[index]
+  const own = step && redrawn(context, baseline, step, picture)
+  if (!step || own) return own ? { picture: own, isOther: false } : null
+  for (const other of [...pages.slice(index + 1), ...pages.slice(0, index).reverse()]) {
+    const to = other.run === step.run && cursors[pages.indexOf(other)]
+    if (!to) continue
+    const first = rangeStart(trace, other.from) ?? undefined
+    const usual = { first, to, figures: figuresOf(document, other), show: other.show }
+    const again = redrawn(context, baseline, other, usual)
+    if (again) return { picture: again, isOther: true }
+  }
+  return null
+}
+
+/** Null if the step's events do not exist in the changed run, or if its picture would be the same. */
+function redrawn(
+  context: Context,
+  baseline: ExplainedRun,
+  step: Picture,
+  picture: ExplanationPicture,
+): ExplanationPicture | null {
+  const { run } = context
+  const [own] = stepCursors(run.model.trace, [step])
   // A schedule keeps all that has happened, so its end shows more than the step's instant.
   const isSchedule =
     own && picture.figures?.every((name) => figureAt(run.model, name, own)?.type === 'gantt')
   const last = eventsOf(run.model).at(-1)
   const to = isSchedule && picture.figures?.length && last ? cursorAfter(context, last.at) : own
-  const first = (step && picture.first && rangeStart(run.model.trace, step.from)) ?? undefined
+  const first = (picture.first && rangeStart(run.model.trace, step.from)) ?? undefined
   if (!to || to.time === 0 || (picture.first && (!first || first.time > to.time))) return null
   // The step's lists of machines know nothing of those that the change adds.
   const { machines: _machines, lanes: _lanes, ...forAll } = picture.show ?? {}

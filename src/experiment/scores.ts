@@ -3,7 +3,7 @@ import type { RecordIndex } from '../trace/record.ts'
 import { isTyped } from '../trace/run-inputs.ts'
 import { countWhile } from '../trace/search.ts'
 import type { Context } from './context.ts'
-import { isState, type PictureEvent } from './events.ts'
+import { isState, type PictureEvent, reasonOf } from './events.ts'
 import { type Fault, isFault } from './faults.ts'
 
 export type Scores = ReadonlyMap<PictureEvent, number>
@@ -117,8 +117,6 @@ function directEffects(
 /** The other receivers that miss the sender's message, and the other senders whose equal messages the receiver misses. */
 function fellowLosses(events: readonly PictureEvent[], loss: PictureEvent): PictureEvent[] {
   const index = countWhile(events, ({ at }) => at < loss.at)
-  const reasonOf = ({ item, at }: PictureEvent): string | undefined =>
-    item?.arrivals.find((each) => each.at === at)?.lost
   const isFellow = (each: PictureEvent): boolean =>
     each.label === loss.label &&
     reasonOf(each) === reasonOf(loss) &&

@@ -4,7 +4,7 @@ import type { Item, LessonModel, LessonNode } from '../analysis/lesson/model.ts'
 import { entityTitle } from '../analysis/names.ts'
 import { EntityType } from '../trace/entities.ts'
 import { NONE } from '../trace/record.ts'
-import { inOrder, isRoutine, nameOf, type PictureEvent } from './events.ts'
+import { inOrder, isRoutine, nameOf, type PictureEvent, reasonOf } from './events.ts'
 
 /** What one machine does, and what several do. */
 export type Predicate = readonly [singular: string, plural: string]
@@ -34,8 +34,11 @@ const STATES =
 
 export function namesOf(nodes: readonly (LessonNode | undefined)[]): string {
   const names = [...new Set(nodes.flatMap((node) => node?.name ?? []))]
-  if (names.length > MOST_NAMES) return `${names.length} machines`
-  return listed(names.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)))
+  names.sort((a, b) => a.length - b.length || (a < b ? -1 : 1))
+  if (names.length <= MOST_NAMES) return listed(names)
+  const [, stem, first] = /^(\D+)(\d+)$/.exec(names[0] ?? '') ?? []
+  const isRange = names.every((name, i) => name === `${stem}${Number(first) + i}`)
+  return isRange ? `${names[0]}–${names.at(-1)}` : `${names.length} machines`
 }
 
 const bold = (text: string): string =>
@@ -171,7 +174,7 @@ export function lossSentence(losses: readonly PictureEvent[]): string {
   const [first] = losses
   const message = sendersOf(losses)
   const receivers = namesOf(losses.map(({ node }) => node))
-  const reason = first?.item?.arrivals.find(({ at }) => at === first.at)?.lost ?? ''
+  const reason = first ? reasonOf(first) : ''
   if (reason === 'overrun') return `${receivers} has no free buffer for ${message}.`
   return ['ignored', 'refused', 'discarded'].includes(reason)
     ? `${message} is discarded by ${receivers}.`

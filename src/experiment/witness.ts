@@ -8,6 +8,7 @@ import { type Ending, endingsOf } from './comparison.ts'
 import type { Context } from './context.ts'
 import { isState, type PictureEvent } from './events.ts'
 import type { ExplainedRun } from './explanation.ts'
+import type { Fault } from './faults.ts'
 import {
   endOf,
   lastChange,
@@ -89,6 +90,16 @@ function afterReplacement({ graph, run }: Context, next: PictureEvent): RecordIn
   return Math.max(next.at, ...ends.filter((end) => end < run.model.trace.length))
 }
 
+/** Without a replacement, a loss shows its effect in the next state of a machine that misses the message. */
+function stateWithout(context: Context, { item, at }: Fault): RecordIndex {
+  const missed = item?.arrivals.filter(({ lost }) => lost).map(({ to }) => to.host) ?? []
+  const [state] =
+    statesAfter(context, at).find(
+      ([{ node }, i]) => i < EVENTS_AWAITED / 2 && node && missed.includes(node.host),
+    ) ?? []
+  return state?.at ?? 0
+}
+
 /** Where a run without a failure shows that the work continues after a fault, or else all that is new in it. */
 function recoveryOf(context: Context): RecordIndex {
   const { run, graph, faults } = context
@@ -99,6 +110,7 @@ function recoveryOf(context: Context): RecordIndex {
   const novelty = Math.max(
     lastNovelty(context, last ? 'recovers' : 'differs'),
     (last && returnOf(context, last)) ?? 0,
+    last ? stateWithout(context, last) : 0,
   )
   const states = statesAfter(context, novelty)
   if (trace.time(novelty) === trace.time(lastChange(context)))

@@ -21,7 +21,7 @@ export function ExerciseLinks(): ReactElement {
   return (
     <>
       {cardsOf(id ? [id] : [])[0]?.exercises?.map((exercise) => (
-        <a key={exercise.id} className="btn line" href={linkTo(exercise)}>
+        <a key={exercise.id} className="btn line exercise-link" href={linkTo(exercise)}>
           Exercise: {exercise.title}
         </a>
       ))}

@@ -28,7 +28,7 @@ import { InvariantList } from './invariant-list.tsx'
 import { Makefiles } from './makefiles.tsx'
 import { Results } from './results.tsx'
 import { progressLabel, Step } from './step.tsx'
-import { TryIt } from './try-it.tsx'
+import { TryIt, TryItAfterAnswer } from './try-it.tsx'
 import { useFittedText } from './use-fitted-text.ts'
 
 const PANES = {
@@ -219,6 +219,7 @@ function StoryPane(): ReactElement {
         </Button>
       </div>
       {replaying ? null : <Done />}
+      {replaying ? <TryItAfterAnswer /> : null}
       {asking || replaying || finished ? (
         <Button look="line" className="narrow-only" onClick={() => show('what-if')}>
           Inject a fault…

@@ -6,7 +6,7 @@ import { holds, valuesOf } from '../../document/parameters.ts'
 import { Button } from '../button.tsx'
 import { movingFocus } from '../focus.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { stepHere } from '../store/predictions.ts'
+import { isAnswerShown, stepHere } from '../store/predictions.ts'
 
 export function useSuggestions(): Suggestion[] {
   const document = useApp((s) => s.document)
@@ -23,8 +23,34 @@ export function useSuggestions(): Suggestion[] {
     .filter((each, i) => i < 3 || 'scene' in each)
 }
 
+function SuggestionButtons(): ReactElement[] {
+  const { applySuggestion } = useAppStore().getState()
+  return useSuggestions().map((suggestion) => (
+    <Button
+      key={suggestion.label}
+      look="line"
+      data-suggestion
+      onClick={movingFocus(() => applySuggestion(suggestion))}
+    >
+      {suggestion.label}
+    </Button>
+  ))
+}
+
+/** A question's own suggestions wait for its answer, which they could give away. */
+export function TryItAfterAnswer(): ReactElement | null {
+  const isOffered = useApp((s) => !!stepHere(s)?.suggestions && isAnswerShown(s))
+  if (useSuggestions().length === 0 || !isOffered) return null
+  return (
+    <div className="try-it">
+      <h3>Try it</h3>
+      <SuggestionButtons />
+    </div>
+  )
+}
+
 export function TryIt(): ReactElement | null {
-  const { applySuggestion, show } = useAppStore().getState()
+  const { show } = useAppStore().getState()
   const offered = useSuggestions()
   const document = useApp((s) => s.run && s.document)
   if (!document) return null
@@ -33,16 +59,7 @@ export function TryIt(): ReactElement | null {
       <h3>
         Try it <small>or select any machine or message</small>
       </h3>
-      {offered.map((suggestion) => (
-        <Button
-          key={suggestion.label}
-          look="line"
-          data-suggestion
-          onClick={movingFocus(() => applySuggestion(suggestion))}
-        >
-          {suggestion.label}
-        </Button>
-      ))}
+      <SuggestionButtons />
       {offered.some((each) => 'scene' in each) ? null : (
         <Button look="line" onClick={() => show('what-if')}>
           Inject a fault…
