@@ -10,10 +10,10 @@ import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import { TONES } from '../trace/tones.ts'
 import type { Cluster, Machine } from './cluster.ts'
-import { figureSchema } from './figure-schema.ts'
+import { type ArrowStyle, figureSchema, withMessages } from './figure-schema.ts'
 import { describeError } from './load.ts'
 import { type Display, PROTOCOL_LIMITS, type Reader } from './model.ts'
-import type { Message } from './network.ts'
+import { type Message, messageId } from './network.ts'
 
 const CHIP_MAX = 60
 const CHIPS_MAX = 64
@@ -70,6 +70,7 @@ export class Drawing {
   private readonly run: EntityId
   /** What was last reported, by host or by figure. */
   private readonly last = new Map<EntityId | string, string>()
+  private readonly styles = new Map<string, ArrowStyle>()
   private readonly everyNs: number
   private nextSampleNs: number
   private characters = 0
@@ -138,14 +139,15 @@ export class Drawing {
         () => usual,
       )
     const text = label === null ? usual : typeof label === 'string' ? label : chosen(label)
-    const style = sim.string(tone ?? (isReply ? 'reply' : 'request'))
-    sim.report(
-      Kind.messageDrawn,
-      message.entity,
-      sim.string(shortened(text, LABEL_MAX)),
-      NONE,
-      style,
-    )
+    const style = {
+      label: shortened(text, LABEL_MAX),
+      tone: tone ?? (isReply ? 'reply' : 'request'),
+    }
+    // A figure has no room for the fields, unless the file has chosen them.
+    const inFigure = label === null ? { ...style, label: name.toUpperCase() } : style
+    if (this.display.figures.length > 0) this.styles.set(messageId(message), inFigure)
+    const itsTone = sim.string(style.tone)
+    sim.report(Kind.messageDrawn, message.entity, sim.string(style.label), NONE, itsTone)
   }
 
   drawFigures(isSample = false): void {
@@ -161,7 +163,10 @@ export class Drawing {
       const text =
         this.characters > FIGURE_CHARACTERS_MAX || this.display.steps > this.lastStep
           ? failure('The figures of this run are too large. Draw less, or shorten the run.')
-          : this.attempt(() => figureText(call([]), title), failure)
+          : this.attempt(
+              () => figureText(withMessages(toPlain(call([])), this.styles), title),
+              failure,
+            )
       if (this.report(name, Kind.figureDrawn, this.run, text, name)) this.characters += text.length
     }
   }
@@ -195,8 +200,8 @@ export class Drawing {
   }
 }
 
-function figureText(value: Value, title: string): string {
-  const result = v.safeParse(figureSchema, toPlain(value))
+function figureText(value: unknown, title: string): string {
+  const result = v.safeParse(figureSchema, value)
   if (result.success) {
     const figure: { type: string; title?: unknown } = result.output
     return JSON.stringify({ ...figure, title: figure.title ?? title })

@@ -49,33 +49,43 @@ const range = dict({ from: count, to: count }, { label: text, tone })
 const delivery = v.object({ id: text, name: text, sender: text, receiver: text, state: text })
 const carrier = v.looseObject({ message: delivery })
 
-/** A message can stand for its own arrow. As an arrow's `message`, it supplies the ends and the fate. */
-function withMessage(value: unknown): unknown {
-  const given = v.is(delivery, value)
-    ? { message: value, label: String(value.name).toUpperCase() }
-    : value
+/** How a message is drawn in the sequence diagram. */
+export interface ArrowStyle {
+  readonly label: string
+  readonly tone: string
+}
+
+/** A message can stand for its own arrow. As an arrow's `message`, it supplies what the arrow leaves out. */
+function withMessage(arrow: unknown, styles: ReadonlyMap<string, ArrowStyle>): unknown {
+  const given = v.is(delivery, arrow) ? { message: arrow } : arrow
   if (!v.is(carrier, given)) return given
   const { id, sender, receiver, state } = given.message
   const fate = { lost: state === 'lost', moving: state === 'in transit' }
-  return { from: sender, to: receiver, ...fate, ...given, message: id }
+  return { from: sender, to: receiver, ...styles.get(String(id)), ...fate, ...given, message: id }
 }
 
-const edge = v.pipe(
-  v.unknown(),
-  v.transform(withMessage),
-  dict(
-    { from: text, to: text },
-    {
-      label: text,
-      tone,
-      undirected: flag,
-      lost: flag,
-      cut: flag,
-      moving: flag,
-      bend: number,
-      message: text,
-    },
-  ),
+/** `styles` has each message's by its id. */
+export function withMessages(figure: unknown, styles: ReadonlyMap<string, ArrowStyle>): unknown {
+  for (const key of ['edges', 'messages']) {
+    const arrows: unknown = Object(figure)[key]
+    if (Array.isArray(arrows))
+      return { ...Object(figure), [key]: arrows.map((arrow) => withMessage(arrow, styles)) }
+  }
+  return figure
+}
+
+const edge = dict(
+  { from: text, to: text },
+  {
+    label: text,
+    tone,
+    undirected: flag,
+    lost: flag,
+    cut: flag,
+    moving: flag,
+    bend: number,
+    message: text,
+  },
 )
 const envelope = (depth: number): v.GenericSchema =>
   dict({ text }, { note: text, tone, ...(depth > 0 && { fields: list(envelope(depth - 1)) }) })

@@ -268,6 +268,26 @@ def wire():
   ])
 })
 
+test('an arrow takes its label and tone from its message, unless it has its own', () => {
+  const arrowsWith = (declaration) => {
+    const protocolDisplay = `${declaration}
+@figure
+def wire():
+    m = messages()[0]
+    edges = [m, {"message": m, "tone": "muted"}, {"message": m, "label": None}]
+    return {"type": "graph", "nodes": [{"id": "S"}, {"id": "R"}], "edges": edges}
+`
+    const { data } = run({ protocol: STREAM, protocolDisplay }).of('figureDrawn').at(-1)
+    return JSON.parse(data).edges.map(({ label, tone }) => [label, tone])
+  }
+  expect(arrowsWith('message("item", lambda n: f"part {n}", tone="group")')).toEqual([
+    ['part 1', 'group'],
+    ['part 1', 'muted'],
+    [undefined, 'group'],
+  ])
+  expect(arrowsWith('')[0]).toEqual(['ITEM', 'request'])
+})
+
 test('costly figures stop with a notice, and do not use up the run’s steps', () => {
   const { summary, of } = run(`
 class Ticker(Node):
