@@ -81,37 +81,31 @@ def votes():
     return {"type": "slots", "columns": nodes(Acceptor), "rows": rows}
 
 
-def box(node, role, at, note, tone):
-    return {"id": node.id, "label": f"{role} {node.id}", "note": note, "tone": tone, "at": at}
-
-
-def acceptor_boxes(words):
-    return [box(a, "Acceptor", (a.index - 1, 1), f"accepted {words(a.accepted)}" if a.accepted else "no value",
-                accepted(a)[1]) for a in states(Acceptor, crashed=True)]
+def graph(title, proposers, edges, words=proposal):
+    boxes = [{"id": a.id, "label": f"Acceptor {a.id}", "at": (a.index - 1, 1), "tone": accepted(a)[1],
+              "note": f"accepted {words(a.accepted)}" if a.accepted else "no value"}
+             for a in states(Acceptor, crashed=True)]
+    boxes += [{"id": p.id, "label": f"Proposer {p.id}", "at": (x, 0), "note": note, "tone": tone}
+              for p, x, (note, tone) in proposers]
+    return {"type": "graph", "title": title, "nodes": boxes, "edges": edges}
 
 
 @figure
 def decisions():
     """The votes behind each decision"""
-    boxes, edges = acceptor_boxes(lambda accepted: accepted[1]), []
-    for p in states(Proposer, crashed=True):
-        note = status(p) if p.phase == "decided" else (f"wants {p.wanted}", "plain")
-        boxes.append(box(p, "Proposer", (1.5 * p.index - 1, 0), *note))
-        edges += [{"from": a, "to": p.id, "label": "vote", "tone": "reply", "message": "accepted"}
-                  for (ballot, _), a in set(history("votes")) if ballot == p.ballot]
-    title = "Not Paxos: one vote is enough to decide" if QUORUM == 1 else None
-    return {"type": "graph", "title": title, "nodes": boxes, "edges": edges}
+    proposers = [(p, 1.5 * p.index - 1, status(p) if p.phase == "decided" else (f"wants {p.wanted}", "plain"))
+                 for p in states(Proposer, crashed=True)]
+    latest = {(m["sender"], m["receiver"]): m for m in messages(last=TWO_BALLOTS) if m["name"] == "accepted"}
+    edges = [{"message": m, "label": f"vote for {m['fields']['value']}"} for m in latest.values()]
+    return graph("Not Paxos: one vote is enough to decide" if QUORUM == 1 else None, proposers, edges, lambda each: each[1])
 
 
 @figure
 def reports():
     p, intention, log = newest_ballot()
-    edges = [{"message": m, "label": f"reports {proposal(m['fields']['last'])}", "tone": "reply"}
-             for m in log if m["name"] == "promise"]
-    edges += [{"message": m, "label": f"PREPARE({p.ballot})", "tone": "request"}
-              for m in log if m["name"] == "prepare" and m["state"] != "delivered"]
-    boxes = [box(p, "Proposer", (1, 0), intention, "plain")] + acceptor_boxes(proposal)
-    return {"type": "graph", "title": "What the promises report", "nodes": boxes, "edges": edges}
+    edges = [{"message": m, "label": f"reports {proposal(m['fields']['last'])}"} for m in log if m["name"] == "promise"]
+    edges += [m for m in log if m["name"] == "prepare" and m["state"] != "delivered"]
+    return graph("What the promises report", [(p, 1, (intention, "plain"))], edges)
 
 
 @metric

@@ -238,11 +238,6 @@ export const lesson: Lesson = {
       show: { machines: ['P*'] },
       text: 'The proposer that is refused waits before its next ballot. Meanwhile its rival completes both phases and decides. The loser learns the value in a later ballot.',
     }),
-    outcome('Exactly one value is chosen', {
-      when: ALL_AGREE,
-      witness: { ...DECIDES, nth: -1 },
-      text: 'Every running proposer has decided on the same value.',
-    }),
   ],
   takeaway: {
     title: 'A later ballot finds the chosen value',

@@ -1,9 +1,6 @@
 PLACES = {"V": (0.7, -0.4), "S3": (2, -0.4), "S1": (0, 1), "S2": (2, 1), "C2": (0, 2.25), "C1": (1.1, 2.25)}
 RECENT_MS = 9
-
-
-def members_text(view):
-    return f"primary {view[1]}, backup {view[2]}" if view[2] else f"primary {view[1]}, no backup"
+WRITE_STEPS = {"request": "1. WRITE", "forward": "2. FORWARD", "ack": "3. ACK", "reply": "4. OK"}
 
 
 def role(s):
@@ -13,32 +10,24 @@ def role(s):
     return ("backup", "group") if s.view[2] == s.id else ("idle", "muted")
 
 
-def reign(s):
-    return (f"primary of view {s.view[0]}", "plain") if s.view[1] == s.id else None
-
-
 def acknowledged(v):
     return ("acknowledged", "plain") if v.acked == v.view[0] else ("not acknowledged", "pending")
 
 
-LABELS = {
-    "ping": (lambda ready: f"PING({ready})" if ready else "GET VIEW", "request"),
-    "view": (lambda view: f"VIEW {view[0]}", "timer"),
-    "state": (lambda view, data: f"STATE(x = {data[0]})", "group"),
-    "installed": (lambda number: "INSTALLED", "reply"),
-    "request": (lambda op: f"WRITE x = {op[3]}" if op[2] == "write" else "READ", "request"),
-    "forward": (lambda number, op: f"FORWARD(view {number})", "group"),
-    "ack": (lambda number, op: "ACK", "reply"),
-    "reject": (lambda view: f"REJECT(view {view[0]})", "loss"),
-    "reply": (lambda op, result: "OK" if op[2] == "write" else f"x = {result}", "reply"),
-}
-for name, (label, tone) in LABELS.items():
-    message(name, label, tone=tone)
-
+message("ping", lambda ready: f"PING({ready})" if ready else "GET VIEW", tone="request")
+message("view", lambda view: f"VIEW {view[0]}", tone="timer")
+message("state", lambda view, data: f"STATE(x = {data[0]})", tone="group")
+message("installed", "INSTALLED")
+message("request", lambda op: f"WRITE x = {op[3]}" if op[2] == "write" else "READ", tone="request")
+message("forward", lambda number, op: f"FORWARD(view {number})", tone="group")
+message("ack", "ACK")
+message("reject", lambda view: f"REJECT(view {view[0]})", tone="loss")
+message("reply", lambda op, result: "OK" if op[2] == "write" else f"x = {result}", tone="reply")
 lanes(Client, "S1", ViewServer, "S2", "S3")
 show(ViewServer, status=acknowledged, view=lambda v: v.view[0],
      bar=lambda v: (f"view {v.view[0]}: {v.view[1]}, {v.view[2] or 'no backup'}", "timer"))
-show(Server, "x", status=role, view=lambda s: s.view[0], bar=reign)
+show(Server, "x", status=role, view=lambda s: s.view[0],
+     bar=lambda s: (f"primary of view {s.view[0]}", "plain") if s.view[1] == s.id else None)
 show(Client, status=lambda c: (f"waiting to {c.op[2]}", "pending") if c.op else None, view=lambda c: c.view[0])
 
 
@@ -60,16 +49,6 @@ def box(node, label, note, tone):
     return {"id": node.id, "label": label, "note": note, "tone": tone, "at": PLACES[str(node.id)]}
 
 
-def arrow_label(m, shown, view):
-    """The messages of a write are numbered, and only an outdated FORWARD that arrives names its view."""
-    text = LABELS[m["name"]][0](**m["fields"])
-    if m["name"] == "forward" and (m["fields"]["number"] == view or m["state"] == "lost"):
-        text = "FORWARD"
-    own = [e for e in shown if e["fields"].get("op") == m["fields"].get("op")]
-    is_round = any(e["name"] == "ack" and e["fields"]["op"][2] == "write" for e in own)
-    return f"{own.index(m) + 1}. {text.split(' x = ')[0]}" if is_round else text
-
-
 def recent_messages():
     """The last message in each direction, without pings, and without a state transfer that is over"""
     log = [m for m in messages(last=40) if m["name"] not in ("ping", "view")]
@@ -85,11 +64,14 @@ def roles():
     state, tone = acknowledged(v)
     # The first view needs no acknowledgement.
     label = f"V: view {v.view[0]}, {state}" if v.view[0] > 1 else "The view server V: view 1"
-    boxes = [box(v, label, members_text(v.view), tone)]
+    boxes = [box(v, label, f"primary {v.view[1]}, backup {v.view[2] or 'none'}", tone)]
     boxes += [box(s, f"{s.id}: {role(s)[0]}", f"view {s.view[0]}, x = {s.x}", role(s)[1])
               for s in states(Server, crashed=True)]
     boxes += [box(c, c.id, *latest.get(c.id, ("no call yet", "plain"))) for c in states(Client, crashed=True)]
-    edges = [{"message": m, "label": arrow_label(m, shown, v.view[0]), "tone": LABELS[m["name"]][1]} for m in shown]
+    writes = [m["fields"]["op"] for m in shown if m["name"] == "ack" and m["fields"]["op"][2] == "write"]
+    edges = [{"message": m, "label": WRITE_STEPS[m["name"]]} if m["fields"].get("op") in writes
+             else {"message": m, "label": "FORWARD"} if (m["name"], m["state"]) == ("forward", "lost") else m
+             for m in shown]
     title = None if FENCING else "No fencing: a FORWARD’s view number is not checked"
     title = title if FORWARD_READS else "Local reads: the primary does not ask its backup"
     # Only these two stand where one border can enclose them and nobody else.

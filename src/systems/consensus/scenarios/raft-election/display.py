@@ -1,10 +1,8 @@
 TONES = {"follower": "plain", "candidate": "pending", "leader": "strong"}
-PLACES = [(0, 0.8), (1, 0), (2, 0.8), (1.7, 2.2), (0.3, 2.2)]
+PENTAGON = [(0, 0.8), (1, 0), (2, 0.8), (1.7, 2.2), (0.3, 2.2)]
 DIAMOND = [(1, 0), (0, 1), (2, 1), (1, 2), (1, 1)]
 FAN = [(0, 1.15), (1, 0), (2, 1.15), (1.45, 1.7), (0.55, 1.7)]
 COLUMN = [(0, 0.7), (1, 0), (1, 1.4), (1, 2.8), (0, 2.1)]
-WINDOW_MS = 450
-NS_PER_MS = 1_000_000
 
 
 def activity(s):
@@ -39,12 +37,9 @@ def latest(name):
     return sorted(log.values(), key=lambda m: m["ended"] or float("inf"))
 
 
-def arrow(m, label, tone):
-    return {"message": m, "label": label, "tone": tone, "bend": 0}
-
-
 def vote_arrow(m, granted="vote", refused="no"):
-    return arrow(m, granted, "reply") if m["fields"]["granted"] else arrow(m, refused, "loss")
+    label, tone = (granted, "reply") if m["fields"]["granted"] else (refused, "loss")
+    return {"message": m, "label": label, "tone": tone}
 
 
 def graph(places, edges, title=None, counted=("candidate",)):
@@ -53,7 +48,7 @@ def graph(places, edges, title=None, counted=("candidate",)):
         votes = f", {len(s.votes)} vote{'s' * (len(s.votes) != 1)}" if s.role in counted else ""
         boxes.append({"id": s.id, "at": places[s.index - 1], "label": f"{s.id} {s.role}",
                       "tone": TONES[s.role], "note": f"term {s.current_term}{votes}"})
-    return {"type": "graph", "title": title, "nodes": boxes, "edges": edges}
+    return {"type": "graph", "title": title, "nodes": boxes, "edges": [dict(e, bend=0) for e in edges]}
 
 
 @figure
@@ -62,12 +57,11 @@ def counting():
     edges = [{"from": s.id, "to": s.id, "label": "vote 1: its own", "tone": "reply"}
              for s in states(Server) if s.role != "follower"]
     for m in latest("vote"):
+        edges.append(vote_arrow(m))
         if m["fields"]["granted"] and m["state"] == "delivered":
             n = counts[m["receiver"]] = counts.get(m["receiver"], 1) + 1
-            edges.append(arrow(m, f"vote {n}", "reply" if n <= majority else "muted"))
-        else:
-            edges.append(vote_arrow(m))
-    asking = [arrow(m, None, "request") for m in latest("request_vote") if m["state"] != "delivered"]
+            edges[-1].update(label=f"vote {n}", tone="reply" if n <= majority else "muted")
+    asking = [{"message": m, "label": None} for m in latest("request_vote") if m["state"] != "delivered"]
     captions = [{"at": (1.9, 0.33), "text": f"RequestVote × {len(asking)}", "tone": "request"}] if asking else []
     return dict(graph(FAN, edges + asking, f"{majority} votes of {Server.count} are a majority"), captions=captions)
 
@@ -75,27 +69,18 @@ def counting():
 @figure
 def votes():
     """Terms and votes"""
-    return graph(PLACES, [vote_arrow(m) for m in latest("vote") if m["fields"]["granted"]])
-
-
-def followers():
-    return [s.id for s in states(Server) if s.role == "follower"]
+    return graph(PENTAGON, [vote_arrow(m) for m in latest("vote") if m["fields"]["granted"]])
 
 
 @figure
-def requests():
-    """The order in which the RequestVote messages arrive"""
-    edges = []
-    for s in followers():
-        own = [m for m in latest("request_vote") if m["receiver"] == s and m["state"] == "delivered"]
-        edges += [arrow(m, "later", "muted") if i else arrow(m, "first", "request") for i, m in enumerate(own)]
-    return graph(DIAMOND, edges)
-
-
-@figure
-def tally():
-    edges = [vote_arrow(m) for m in latest("vote") if m["sender"] in followers()]
-    return graph(DIAMOND, edges, f"A candidate needs {Server.count // 2 + 1} votes of {Server.count}")
+def rivals():
+    """Each follower's requests in the order of their arrival, until its answers arrive"""
+    edges, answers = [], {(m["receiver"], m["sender"]): m for m in latest("vote") if m["state"] != "in transit"}
+    for s in [s.id for s in states(Server) if s.role == "follower"]:
+        for i, m in enumerate(m for m in latest("request_vote") if m["receiver"] == s):
+            request = {"message": m, "label": "asks later" if i else "asks first", "tone": "muted" if i else "request"}
+            edges.append(vote_arrow(answers[m["sender"], s]) if (m["sender"], s) in answers else request)
+    return graph(DIAMOND, edges, "Candidates and the followers that they ask")
 
 
 @figure
@@ -116,65 +101,6 @@ def revote():
     return drawn
 
 
-def stages(log):
-    """Each server’s stages as (ms, term, role, vote), and each candidate’s voters in each term."""
-    found, counts = {s: [(0, 0, "follower", None)] for s in nodes(Server)}, {}
-    for m in log:
-        name, term, own = m["name"], m["fields"]["term"], found[m["sender"]]
-        if name in ("request_vote", "heartbeat"):
-            role = "leader" if name == "heartbeat" else "candidate"
-            if own[-1][1:3] != (term, role):
-                own.append((m["sent"], term, role, None))
-            other = found[m["receiver"]]
-            if (role == "leader" and m["state"] == "delivered"
-                    and (other[-1][1] < term or other[-1][1:3] == (term, "candidate"))):
-                other.append((m["ended"], term, "follower", None))
-        elif m["fields"].get("granted"):
-            own.append((m["sent"], term, "follower", m["receiver"]))
-            if m["state"] == "delivered":
-                counts.setdefault((m["receiver"], term), set()).add(m["sender"])
-    return found, counts
-
-
-def stage_bar(server, stage, end, counts):
-    ms, term, role, choice = stage
-    label = f"term {term}: for {choice}" if choice else role
-    if role == "candidate":
-        count = len(counts.get((server, term), [])) + 1
-        label = f"term {term}: {count} vote{'s' * (count != 1)}"
-    return {"from": ms * NS_PER_MS, "to": end * NS_PER_MS, "label": label,
-            "tone": "reply" if choice else TONES[role]}
-
-
-@figure
-def elections():
-    """The first elections"""
-    # The chart reads every message after every handler, so it cannot follow a long run.
-    if true_time() >= 1.5 * WINDOW_MS:
-        return dict(votes(), title="Terms and votes")
-    until = max(WINDOW_MS, true_time())
-    found, counts = stages(messages())
-    rows, rivals, markers, title = [], {}, [], None
-    for s in states(Server, crashed=True):
-        own = found[s.id]
-        ends = [stage[0] for stage in own[1:]] + [until]
-        bars = [stage_bar(s.id, stage, end, counts) for stage, end in zip(own, ends)]
-        rows.append({"label": s.id, "bars": bars})
-        for ms, term, role, choice in own:
-            if role == "candidate":
-                rivals.setdefault(term, []).append((ms, s.id))
-    for term in sorted(rivals):
-        names = [str(s) for ms, s in rivals[term]]
-        who = "all" if len(names) >= len(states(Server)) else ", ".join(names)
-        label = f"{who} time out" if len(names) > 1 else f"only {who} times out"
-        markers.append({"at": min(rivals[term])[0] * NS_PER_MS, "label": label, "tone": "timer"})
-        winners = " and ".join(str(s) for t, s in history("elected") if t == term)
-        result = f"elects {winners}" if winners else "has no leader"
-        title = f"With {'random' if RANDOM_TIMEOUTS else 'equal'} timeouts, term {term} {result}"
-    return {"type": "gantt", "title": title, "from": 0, "to": until * NS_PER_MS,
-            "rows": rows, "markers": markers}
-
-
 @figure
 def roles():
     """The state of each server"""
@@ -184,8 +110,7 @@ def roles():
              for role, at in places.items()]
     edges = [{"from": "follower", "to": "candidate", "label": "times out", "tone": "timer"},
              {"from": "candidate", "to": "candidate", "label": "times out", "tone": "timer"},
-             {"from": "candidate", "to": "leader", "label": "wins a majority", "tone": "reply",
-              "bend": 1},
+             {"from": "candidate", "to": "leader", "label": "wins a majority", "tone": "reply", "bend": 1},
              {"from": "candidate", "to": "follower", "label": "hears the current leader or a higher term"},
              {"from": "leader", "to": "follower", "label": "hears a higher term", "bend": 1}]
     return {"type": "graph", "nodes": boxes, "edges": edges}

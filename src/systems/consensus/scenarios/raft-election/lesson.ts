@@ -11,7 +11,7 @@ import {
 const FIGURES_ONLY = { cards: false }
 const FIRST_TIMEOUT = { kind: 'handlerRan', where: { handler: 'on_timeout' } }
 const SPLIT = { seed: 602, interventions: [fault(1, 'crash', 'S5')] }
-const ELECTIONS = { from: { ms: 0 }, at: { ms: 449 }, figures: ['elections'], show: FIGURES_ONLY }
+const ELECTIONS = { from: { ms: 0 }, at: { ms: 449 }, figures: ['gantt'], show: FIGURES_ONLY }
 const LAST_ELECTED = { kind: 'change:text', entity: '*/role', where: { after: 'leader' }, nth: -1 }
 const termBegins = (term: string) => ({
   kind: 'change:text',
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
     }),
     step('split', 'Two candidates at once', {
       at: { ms: 183 },
-      figures: ['requests'],
+      figures: ['rivals'],
       show: FIGURES_ONLY,
       text: 'In a new run, S5 has crashed. S2 and S3 time out almost together, and both ask for votes.',
       highlight: ['S2 candidate', 'S3 candidate'],
@@ -175,7 +175,7 @@ export const lesson: Lesson = {
         answer('The candidate that asked first', '=', 1),
         answer('Both of the two candidates', '=', 2),
       ],
-      reveal: { to: { ms: 300 }, figures: ['tally'] },
+      reveal: { to: { ms: 300 } },
       because:
         'Each has two votes, but a majority of five is three, even when a server is down. This is a **split vote**. Term 1 has no leader, so a candidate must time out and try again.',
     },
@@ -190,17 +190,6 @@ export const lesson: Lesson = {
       when: [metricIs('firstTermLeaders', '>', 1)],
       witness: { kind: 'violation', entity: 'election_safety' },
       text: 'Majorities exclude each other only if every server votes once per term, and every vote is counted once.',
-    }),
-    outcome('The votes are split, with or without the lost message', {
-      when: [
-        is('randomTimeouts', 'off'),
-        metricIs('leadersElected', '=', 0),
-        { occurs: { kind: 'intervention', where: { action: 'lose' } } },
-      ],
-      witness: termBegins('4'),
-      figures: ['gantt'],
-      show: FIGURES_ONLY,
-      text: 'Servers that time out together have all voted for themselves, so they refuse every request that does arrive.',
     }),
     outcome('Every vote is split', {
       when: [is('randomTimeouts', 'off'), metricIs('leadersElected', '=', 0)],

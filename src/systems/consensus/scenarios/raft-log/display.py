@@ -111,7 +111,8 @@ def append_row(append, replies, shown):
     return {"label": name, "cells": [cells.get(i) for i in shown]}
 
 
-def exchange(count):
+@figure
+def repair():
     """The leader's last AppendEntries to one follower, if possible to one that has rejected some"""
     if not leaders():
         return logs(False)
@@ -122,23 +123,13 @@ def exchange(count):
     follower = states(Server, crashed=True)[peer.index - 1]
     rows = [append_row(m, replies, shown)
             for m in recent if m["name"] == "append" and m["receiver"] == peer]
-    rows = [log_row(leader, shown)] + rows[-count:] + [log_row(follower, shown)]
+    rows = [log_row(leader, shown)] + rows[-4:] + [log_row(follower, shown)]
     stale = [i - shown[0] for i in shown if follower.log[i:i + 1] not in ([], leader.log[i:i + 1])]
     if stale:
         rows[-1]["captions"] = [{"from": stale[0], "to": stale[-1], "label": "conflicting entries", "tone": "loss"}]
     elif len(follower.log) > shown[0]:
         rows[-1]["captions"] = [{"from": 0, "to": len(follower.log) - 1 - shown[0], "label": "as at the leader"}]
     return slots(rows, shown, f"{leader.id} repairs the log of {peer}" if stale else f"{peer} has no conflicting entry")
-
-
-@figure
-def repair():
-    return exchange(4)
-
-
-@figure
-def overwrite():
-    return exchange(1)
 
 
 @metric

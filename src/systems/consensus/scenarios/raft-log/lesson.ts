@@ -62,11 +62,11 @@ export const lesson: Lesson = {
     }),
     step('repair', 'The follower takes the leader’s entries', {
       run: 'partition',
-      at: { ms: 185 },
-      figures: ['overwrite'],
+      at: { ms: 186 },
+      figures: ['repair'],
       show: { cards: false },
-      compare: { run: 'partition', at: { ms: 186 }, highlight: ['S1: term 2'], place: 'below' },
-      text: 'The logs match at index 1 (above). So S1 deletes its conflicting entries, none of which was committed, and stores entry 2 (below). This model sends one entry per message, so entry 3 comes next.\n\nIf two logs have the same term at an index, they are identical up to that index.',
+      highlight: ['term 1? yes', 'S1: term 2'],
+      text: 'The logs match at index 1 (“yes”). So S1 has deleted its three conflicting entries, none of which was committed, and has stored entry 2. This model sends one entry per message, so entry 3 comes next.\n\nIf two logs have the same term at an index, they are identical up to that index.',
       suggestions: [],
       invariants: ['log_matching'],
     }),
@@ -205,12 +205,6 @@ export const lesson: Lesson = {
       witness: { ...LAST_REPLY, after: { kind: 'isolated', where: { machines: 'S*' } } },
       ...ENTRIES,
       text: 'All 6 requests are answered. A follower that is cut off gets no new entries, so it falls behind, and starts elections in vain.',
-    }),
-    outcome('Every request is answered', {
-      when: [ALL_ANSWERED],
-      witness: LAST_REPLY,
-      ...ENTRIES,
-      text: 'Each entry is committed once a majority of the {switch:servers} servers stores it. The last reply arrives at {metric:lastAnswer}, and {metric:finalLeader} leads at the end.',
     }),
   ],
   challenges: [
