@@ -190,7 +190,7 @@ function describeToken(lesson: Lesson): void {
       )
   }
   for (const record of lesson.records('tokenAccepted'))
-    lesson.mark(record, record.host, 'takes token', 'strong')
+    lesson.mark(record, record.host, 'takes the token', 'strong')
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -217,7 +217,7 @@ export function describeLesson(lesson: Lesson): void {
       lesson.mark(record, record.host, `ring of ${record.members}`, 'group')
   for (const record of lesson.records('memberStopped')) {
     lesson.status(record, record.host, `left: ${STOPPED[record.reason]}`, 'loss')
-    lesson.mark(record, record.host, 'leaves group', 'loss')
+    lesson.mark(record, record.host, 'leaves the group', 'loss')
   }
   describeSequencers(lesson)
   nameMessages(lesson)

@@ -3,6 +3,8 @@ import { metricIs, type Outcome, outcome } from '../../../document/shorthand.ts'
 
 export const LAST_DELIVERY = { kind: 'logged', nth: -1 }
 const LOGS = ['delivery-logs']
+const NO_MAJORITY =
+  'A member can reach no more than half of the group, itself included. For all it knows, the rest are ordering messages without it, so it finally leaves.'
 
 /** `minority` is the picture of a member that gives up. */
 export const failures = (minority: Pick<Outcome, 'figures' | 'show'>): Outcome[] => [
@@ -13,13 +15,15 @@ export const failures = (minority: Pick<Outcome, 'figures' | 'show'>): Outcome[]
     figures: LOGS,
     lesson: 'raft-log',
   }),
-  outcome('Without a majority, a member stops', {
-    when: [],
-    witness: { kind: 'memberStopped', where: { reason: 'noMajority' } },
-    text: 'For all it knows, the members that it cannot reach are ordering messages without it. After repeated attempts to form a majority, it leaves the group. A restarted machine is no longer a member, so it does not count.',
-    ...minority,
-    lesson: 'price-of-consistency',
-  }),
+  ...[true, false].map((hasRestart) =>
+    outcome('Without a majority, a member stops', {
+      when: hasRestart ? [{ occurs: { kind: 'reboot' } }] : [],
+      witness: { kind: 'memberStopped', where: { reason: 'noMajority' } },
+      text: hasRestart ? `${NO_MAJORITY} A restarted machine is no longer a member.` : NO_MAJORITY,
+      ...minority,
+      lesson: 'price-of-consistency',
+    }),
+  ),
   outcome('Delivery is not atomic', {
     when: [metricIs('messagesLost', '>', 0)],
     witness: LAST_DELIVERY,

@@ -13,6 +13,7 @@ const RING = ['sequence', 'token-ring']
 const sent = (site: string) => ({ kind: 'broadcast', entity: `${site}.site/letter1` })
 const only = (...messages: string[]) => ({ cards: false, lanes: ['R*'], messages })
 const REFORMATION = ['timeout*', 'REFORM', 'JOIN', 'NEW-LIST']
+const HEALED = { kind: 'cableHealed' }
 /** The token has made its first move on the new ring. */
 const REFORMED = { kind: 'tokenAccepted', after: { kind: 'installed' }, nth: 2 }
 
@@ -54,7 +55,7 @@ export const lesson: Lesson = {
       at: { ms: 25 },
       text: 'R1 broadcasts one ACK. It acknowledges B1, gives it **sequence number** #1, and passes the token to the next site on the ring, R2.\n\nEvery site adds B1 to its **history**, the list of numbered messages.',
       figures: RING,
-      show: only('DATA *', 'ACK *', 'takes token'),
+      show: only('DATA *', 'ACK *', 'takes the token'),
       highlight: ['ACK #1 *', 'R2: token'],
     }),
     step('delivered', 'Taking the token proves receipt', {
@@ -62,7 +63,7 @@ export const lesson: Lesson = {
       run: 'idle',
       from: sent('R2'),
       at: { kind: 'logged', nth: 4 },
-      text: 'To survive L crashes, a site **delivers** a message only when it knows of L + 1 copies; here L = 1. R1 knows only of its own. R2 knows of R1’s too, so it delivers B1 first.\n\nR2 has nothing more to acknowledge, so it sends CONFIRM. An ACK from R2 would prove its copy just as well.',
+      text: 'To survive L crashes, a site **delivers** a message only when it knows of L + 1 copies; here L = 1. R1 knows only of its own. R2 may take the token only if it has B1 too, so it knows of two.\n\nR2 has nothing to acknowledge, so it tells the others with CONFIRM. Its next ACK would do just as well.',
       figures: ['sequence'],
       show: only('DATA *', 'ACK *', 'CONFIRM', '*hold B1', '*deliver B1'),
       highlight: ['*deliver B1'],
@@ -74,7 +75,7 @@ export const lesson: Lesson = {
       at: { ms: 41 },
       text: 'Now the four sites keep broadcasting, so no token site is idle, and nothing is lost.',
       figures: RING,
-      show: only('DATA *', 'ACK *', 'takes token'),
+      show: only('DATA *', 'ACK *', 'takes the token'),
       highlight: ['DATA *'],
       ask: 'frames',
     }),
@@ -103,8 +104,8 @@ export const lesson: Lesson = {
       aliases: ['suspected'],
       run: 'short-crash',
       from: { kind: 'suspected' },
-      at: { kind: 'installed', nth: -1 },
-      text: 'R2 suspects R1 and invites the others to a **reformation**. Each JOIN tells it how long that site’s history is.\n\nThree of the four sites are a majority, so R2 announces the new ring. It has a longest history, so it makes a new token and numbers B1 with it.',
+      at: { kind: 'held', nth: 3, after: { kind: 'installed' } },
+      text: 'R2 suspects R1 and invites the others to a **reformation**. Each JOIN tells it how long that site’s history is.\n\nThree of the four sites are a majority, so R2 announces the new ring in NEW-LIST. No history is longer than its own, so it makes a new token and numbers B1 with it.',
       figures: RING,
       show: only(...REFORMATION, 'ACK #1 B1'),
       highlight: ['JOIN'],
@@ -174,16 +175,22 @@ export const lesson: Lesson = {
       witness: { kind: 'installed', where: { members: 1 } },
       text: 'Without the majority rule, a site that is cut off makes its own token, whatever the others do. This is how a **split brain** begins.',
       figures: ['sequence'],
-      show: { messages: [...REFORMATION, 'ring of *', 'takes token'] },
+      show: { messages: [...REFORMATION, 'ring of *', 'takes the token'] },
       lesson: 'leader-election',
     }),
-    ...failures({ figures: ['sequence'], show: { messages: [...REFORMATION, 'leaves group'] } }),
-    outcome('The ring takes R1 back', {
-      when: [is('majority', 'required')],
-      witness: { kind: 'installed', entity: 'R1.*', after: { kind: 'cableHealed' } },
-      text: 'Alone, R1 has no majority and cannot form a ring. After the partition heals, another reformation includes it again.',
+    ...failures({
       figures: ['sequence'],
-      show: { messages: ['DATA *', 'retry *', ...REFORMATION, 'ring of *'] },
+      show: { messages: [...REFORMATION, 'leaves the group'] },
+    }),
+    outcome('The ring takes R1 back', {
+      when: [
+        is('majority', 'required'),
+        { occurs: { kind: 'installed', entity: 'R1.*', after: HEALED } },
+      ],
+      witness: { kind: 'installed', nth: -1, after: HEALED },
+      text: 'Alone, R1 has no majority and cannot form a ring. After the partition heals, another reformation includes it again.',
+      figures: RING,
+      show: { cards: false, messages: [...REFORMATION, 'R1: ring of *'] },
       highlight: ['R1: ring of *'],
     }),
     outcome('A majority forms a new ring', {
