@@ -64,10 +64,24 @@ function describeVariables(lesson: Lesson, processes: ReadonlySet<EntityId>): vo
   }
 }
 
+/** Without this mark, an answer for a call that has ended would seem to reach its client. */
+function markDiscarded(lesson: Lesson, clients: readonly EntityId[]): void {
+  const { trace } = lesson
+  for (const record of lesson.records('ignored')) {
+    const { name, reason, entity, receiver } = record
+    const isAnswer =
+      (name.startsWith('REPLY.') && reason !== 'notMine') ||
+      (name.startsWith('DATA.') && reason === 'staleIncarnation')
+    if (isAnswer && clients.includes(trace.parentOf(trace.parentOf(entity))))
+      lesson.mark(record, receiver, 'discarded', 'muted')
+  }
+}
+
 export function describeCalls(lesson: Lesson, client: string, server: string): void {
   const processes = new Set(lesson.processes(client, server))
   describeStates(lesson, processes, lesson.processes(client))
   describeVariables(lesson, processes)
+  markDiscarded(lesson, lesson.processes(client))
   for (const process of lesson.processes(client)) lesson.role(process, 'client')
   for (const record of lesson.records('sendClose')) {
     const { result } = record

@@ -46,7 +46,4 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'SEND') return hasRestarted ? `RUN, boot ${field('boot')}` : 'RUN'
     return { label: type, dashed: false }
   })
-  for (const record of lesson.records('ignored'))
-    if (record.name.startsWith('REPLY.') && record.reason !== 'notMine')
-      lesson.mark(record, record.receiver, 'discarded', 'muted')
 }

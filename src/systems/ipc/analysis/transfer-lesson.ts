@@ -122,11 +122,12 @@ export function describeLesson(lesson: Lesson): void {
       .filter(({ bytes }) => bytes > 0)
       .map(({ entity }) => entity),
   )
+  const load = Number(lesson.inputs?.parameters.pageBytes) > PACKET_BYTES ? '1 KB' : 'page'
   lesson.nameMessages(({ program, entity, type, code }) => {
     if (!CLIENTS.includes(program)) return undefined
     if (program === 'page-client' && type === 'DATA') return { label: 'DATA', train: 'DATA' }
     if (type !== 'SEND' && type !== 'REPLY') return styles.get(entity)
     const name = code === 'ok' ? 'REPLY' : code.replace(/^(read|write|load) .*/, '$1').toUpperCase()
-    return withData.has(entity) ? `${name} + page` : name
+    return withData.has(entity) ? `${name} + ${load}` : name
   })
 }

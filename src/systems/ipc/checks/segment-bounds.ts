@@ -51,7 +51,7 @@ class SegmentBounds {
     const exchange = isMove ? context.parentOf(entity) : entity
     if (!this.pending.has(exchange))
       verdict.broken(
-        `${context.nameOf(entity)} began when ${context.nameOf(exchange)} was not between Receive and Reply.`,
+        'The server began a transfer when it was not between Receive and Reply.',
         index,
       )
     this.inside({ entity: exchange, start, bytes, right: isWrite ? 'write' : 'read', index })
@@ -66,13 +66,12 @@ class SegmentBounds {
   }): void {
     const { entity, start, bytes, right, index } = what
     const segment = this.granted.get(entity)
-    const name = this.context.nameOf(entity)
     const verb = right === 'write' ? 'written' : 'read'
     if (!segment || (segment.rights !== right && segment.rights !== 'both'))
-      return this.verdict.broken(`The segment of ${name} was ${verb} without permission.`, index)
+      return this.verdict.broken(`The client’s memory was ${verb} without permission.`, index)
     if (start >= segment.start && start + bytes <= segment.end) return
     this.verdict.broken(
-      `${bytes} bytes at ${start} of the sender of ${name} were ${verb}; it granted ${segment.start} to ${segment.end}.`,
+      `${bytes} bytes at address ${start} were ${verb}, but the client granted only ${segment.start} to ${segment.end}.`,
       index,
     )
   }

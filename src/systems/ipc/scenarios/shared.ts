@@ -45,11 +45,11 @@ export function failedSends(sends: string): readonly Outcome[] {
     }),
     // The first frame that finds the client gone shows it best.
     ...[{ kind: 'lost', after: died }, { kind: 'ignored', after: died }, died].map((witness) =>
-      outcome('The client dies during its call', {
+      outcome('The client crashes during its call', {
         when: [{ occurs: died }],
         witness,
         figures: SEQUENCE,
-        text: 'The crash cuts off anything that the client was sending, and nobody waits for a reply. If the server is still working on the request, that work is an **orphan**.',
+        text: 'Nobody waits for a reply any more, and nothing tells the server. Any work that it still does for this call is an **orphan**.',
         lesson: 'slow-or-dead',
       }),
     ),

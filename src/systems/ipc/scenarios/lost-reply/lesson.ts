@@ -15,6 +15,7 @@ const EXECUTED_AGAIN = { kind: 'executed', entity: 'A.client/send1', where: { ex
 const FILTERED = isNot('duplicateTable', 'off')
 const CALLED = { kind: 'sendOpen', entity: 'A.client/send1' }
 const REBOOT = [{ time: 12e6, action: 'reboot', target: 'S' }]
+const S_REBOOTS = { kind: 'reboot', entity: 'S' }
 const LOST = { kind: 'lost', entity: 'A.client/send1/REPLY.1' }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
 const { lesson: _itself, ...MASKED_HERE } = MASKED
@@ -80,7 +81,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: { kind: 'duplicate', entity: 'A.client/send1/SEND.2' },
       when: [FILTERED],
-      text: 'The remedy is a **duplicate filter**, which holds each client’s latest sequence number and reply.\n\nS finds #1 there, so it resends the saved reply and executes nothing.',
+      text: 'The remedy is a **duplicate filter**, which holds each client’s latest sequence number and reply.\n\nS finds #1 there, so it executes nothing. It will resend the saved reply instead.',
       highlight: ['duplicate', 'S: Duplicate filter'],
       look: ['S.server', 'A.client/send1/SEND.2'],
       layer: 'packet',
@@ -191,6 +192,11 @@ export const lesson: Lesson = {
     { label: 'Crash S after it executes', action: 'crash', target: 'S', at: LOST },
   ],
   outcomes: [
+    outcome('Executing the request again does no harm', {
+      when: [is('operation', 'idempotent'), metricIs('executions', '>', 1), { occurs: ANSWERED }],
+      highlight: ['execute again', 'S: Balance'],
+      text: 'S executes the retransmission too, but a second SET 105 leaves the balance at 105. An **idempotent** request needs no duplicate filter.',
+    }),
     outcome('A request is executed more than once', {
       when: [metricIs('executions', '>', 1)],
       text: 'A copy arrives when S has no filter entry for it, so S executes it again. Only an **idempotent** operation is safe in this case.',
@@ -200,6 +206,18 @@ export const lesson: Lesson = {
       when: [{ never: CALLED }],
       witness: { kind: 'processDestroyed', entity: 'A.client', where: { reason: 'exit' } },
       text: 'Nobody answers the LOOKUP with which A finds S. A never sends its request, so it knows that nothing was executed.',
+    }),
+    outcome('The filter survives the reboot, but the balance does not', {
+      when: [
+        is('requests', 1),
+        { occurs: { kind: 'duplicate', after: S_REBOOTS } },
+        { never: { kind: 'executed', after: S_REBOOTS } },
+        metricIs('executions', '=', 1),
+      ],
+      witness: { ...ANSWERED, after: S_REBOOTS },
+      figures: ['sequence'],
+      highlight: ['A: Result', 'S: Balance'],
+      text: 'S still finds #1 in its filter, and resends the saved reply. But the balance was only in memory, so A is told of an update that is gone. **Exactly-once** needs both stored in one atomic step.',
     }),
     MASKED_HERE,
   ],

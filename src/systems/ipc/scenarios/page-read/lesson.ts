@@ -66,7 +66,7 @@ export const lesson: Lesson = {
       run: 'write',
       ...ONE_CALL,
       highlight: ['WRITE + page'],
-      text: 'To write a page, F would have to fetch it from the segment with **MoveFrom**.\n\nPiggybacking the page on the request again saves a round trip: **{metric:pageWriteMs@write}** instead of {metric:pageWriteMs@fetch}.',
+      text: 'To write a page, F would have to fetch it from the segment with **MoveFrom**, as in the lower run.\n\nPiggybacking the page on the request again saves a round trip: **{metric:pageWriteMs@write}** instead of {metric:pageWriteMs@fetch}.',
       compare: { run: 'fetch', ...ONE_CALL, place: 'below' },
     }),
     step('refused', 'The segment protects the client', {
@@ -117,9 +117,22 @@ export const lesson: Lesson = {
   ],
   outcomes: [
     ...failedSends('W.*/send*'),
+    ...['DATA', 'MOVE-ACK', 'MOVE-FROM'].map((type) =>
+      outcome('The transfer is repeated', {
+        when: [],
+        witness: {
+          kind: 'sendClose',
+          where: { result: 'replied' },
+          after: { kind: 'lost', entity: `*/${type}.*` },
+        },
+        figures: ['sequence'],
+        text: 'The kernels repeat the part of the transfer that is not confirmed, and only then does F reply. The programs notice only the delay.',
+        lesson: 'program-load',
+      }),
+    ),
     MASKED,
     outcome('The server corrupts the client’s memory', {
-      when: [is('trespass', 'outside')],
+      when: [],
       witness: { kind: 'change:text', entity: 'F.server/trespass', where: { after: 'done' } },
       ...WITH_SEGMENT,
       text: 'F calls MoveTo on memory for which it has no grant. Nothing checks it, so the data overwrites W’s memory.',
@@ -128,7 +141,7 @@ export const lesson: Lesson = {
       when: [above('pageBytes', 1024), UNDISTURBED],
       witness: RETURNED,
       figures: ['sequence'],
-      text: 'A packet carries at most 1,024 bytes of data, so a larger page always needs a separate transfer. A page takes {metric:framesPerPage} packets in all.',
+      text: 'A packet carries at most 1,024 bytes of data, so piggybacking covers no more than 1 KB of a page. The rest needs a separate transfer, and a page takes {metric:framesPerPage} packets in all.',
       lesson: 'program-load',
     }),
     outcome('The kernel denies the illegal transfer', {

@@ -181,7 +181,7 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'lost' } }, metricIs('packetsResent', '>', 0)],
       witness: LOADED,
       figures: ['sequence'],
-      text: 'F sends again what W has not acknowledged: **{metric:packetsResent}** of its {metric:packetsSent} data packets. The load takes {metric:loadMs}.',
+      text: 'F sends again what W has not acknowledged. That adds **{metric:packetsResent}** to the number of data packets, and the load takes {metric:loadMs}.',
     }),
     outcome('The receiver is overrun', {
       when: [{ never: { kind: 'lost' } }],

@@ -101,7 +101,7 @@ export const lesson: Lesson = {
       run: 'orphan',
       from: CALLED,
       at: REPLIED,
-      text: 'A crashes, restarts, looks S up and submits the job again. Above, the new request waits behind the orphan.\n\nEvery packet carries its sender’s **boot number**. S sees the higher number and kills the orphan, so the new job starts at once. This is a form of **reincarnation**.',
+      text: 'A crashes, restarts, looks S up and submits the job again. Above, the new request waits behind the orphan.\n\nEvery packet carries its sender’s **boot number**. Below, S sees the higher number and kills the orphan, so the new job starts at once. This is a form of **reincarnation**.',
       show: ORPHANS,
       highlight: ['has an orphan'],
       compare: {

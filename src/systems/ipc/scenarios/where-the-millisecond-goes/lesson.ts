@@ -26,7 +26,7 @@ export const lesson: Lesson = {
     step('request', 'What makes a remote call slow?', {
       from: CALLED,
       at: REPLIED,
-      text: 'Client A makes a **null RPC**: server S does no work and replies at once. The call still takes **{metric:nullRpcMs}**, all of it overhead.\n\nEach packet is on the cable for only {metric:frameMicros}. Where does the rest go?',
+      text: 'Client A makes a **null RPC**: server S does no work and replies at once. The call still takes **{metric:nullRpcMs}**, all of it overhead.\n\nEach arrow runs from kernel to kernel, but its packet is on the cable for only {metric:frameMicros}. Where does the rest go?',
       show: { cards: false, axis: 'time', messages: ['REQUEST', 'Reply()', 'REPLY'] },
       look: ['A.client'],
       layer: 'message',
@@ -34,7 +34,7 @@ export const lesson: Lesson = {
     step('wire', 'The protocol and the hardware', {
       aliases: ['protocol'],
       at: { kind: 'change:buffersUsed', entity: 'S/interface', where: { after: 0 } },
-      text: 'A’s kernel builds the packet. The **protocol** costs {switch:protocolMicros} per message, half at each end: only {metric:instructionsInBudget} instructions.\n\nThe **hardware**, two interfaces and the cable, then takes {switch:hardwareMicros} to carry it to S.',
+      text: 'A’s kernel builds the packet. The **protocol** costs {switch:protocolMicros} per message, half at each end. At {switch:mips}, that is only {metric:instructionsInBudget} instructions.\n\nThe **hardware**, two interfaces and the cable, then takes {switch:hardwareMicros} to carry it to S.',
       ...COSTS,
       highlight: ['hardware*'],
       look: ['cable'],
