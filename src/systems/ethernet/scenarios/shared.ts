@@ -22,15 +22,14 @@ export function faultOutcomes(picture: Pick<Outcome, 'figures' | 'witness'>): re
       text: 'While the cable is cut, stations on opposite sides neither hear nor collide with each other. A frame for the other side counts as sent although it never arrives.',
       lesson: 'lost-reply',
     }),
-    ...[
-      { kind: 'lost', where: { reason: 'powerOff' }, after: SENT },
-      { ...SENT, after: CRASH },
-    ].map((witness) =>
-      outcome('The others go on sending', {
-        ...after(witness),
-        text: 'There is no token or arbiter to recover. But any frame for the crashed station still occupies the cable and delivers no data. Ethernet has no acknowledgements, so its sender never notices.',
-      }),
-    ),
+    outcome('Nobody notices that the receiver has crashed', {
+      ...after({ kind: 'lost', where: { reason: 'powerOff' }, after: SENT }),
+      text: 'There is no token or arbiter to recover, so sending goes on. But a frame for the crashed station occupies the cable and delivers no data. Ethernet has no acknowledgements, so it counts as sent.',
+    }),
+    outcome('The cable needs no recovery', {
+      ...after({ ...SENT, after: CRASH }),
+      text: 'The stations share no token or arbiter that a crash could destroy, so sending goes on.',
+    }),
     outcome('A crash loses only that station’s frames', {
       ...after({ kind: 'frameDone', where: { outcome: 'powerLost' } }),
       text: 'The frame that the station was trying to send is gone. Ethernet leaves its recovery to a higher protocol.',

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest'
 import { namedInputs } from '../../../document/pictures.ts'
 import { finalFigure } from '../../../testing/lesson-labels.ts'
 import { trial } from '../../../testing/trial.ts'
+import { reversePath } from '../scenarios/reverse-path/document.ts'
 import { storeAndForward } from '../scenarios/store-and-forward/document.ts'
+import { describeLesson as describeBroadcast } from './broadcast-lesson.ts'
 import { describeLesson } from './transfer-lesson.ts'
 
 test('a line that is cut shows what crossed it and what was lost, and the detour has the later packets', () => {
@@ -13,4 +15,13 @@ test('a line that is cut shows what crossed it and what was lost, and the detour
     { to: 'G1', label: '#2–3 lost', tone: 'loss' },
     { to: 'D1', label: '#4–10' },
   ])
+})
+
+test.each([
+  ['basic', []],
+  ['stale', ['G4', 'G6', 'G8']],
+])('the gateways that the broadcast misses in the run %s are marked', (id, missed) => {
+  const run = trial(reversePath, namedInputs(reversePath, id))
+  const { nodes } = finalFigure(run, describeBroadcast, 'mesh')
+  expect(nodes.filter(({ note }) => note === 'missed').map(({ id }) => id)).toEqual(missed)
 })

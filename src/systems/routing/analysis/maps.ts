@@ -13,7 +13,10 @@ const HOPS_IN_VIEW = 96
 const joins = ({ from, to }: Edge, ends: readonly string[]): boolean =>
   ends.includes(from) && ends.includes(to)
 
-/** Gateways stand in columns by distance from the sender; each host stands above its gateway. */
+/**
+ * Gateways stand in columns by distance from the sender, and a host above its gateway. The sender stands below, to leave
+ * room for the arrow of packets that the first line loses.
+ */
 function layoutOf({ trace, setup }: Lesson, gateways: readonly string[]) {
   const lines = networksOf(setup).map(({ entity, attachments }) => ({
     entity,
@@ -24,6 +27,7 @@ function layoutOf({ trace, setup }: Lesson, gateways: readonly string[]) {
     const isGateway = gateways.includes(id)
     const peers = isGateway ? [id] : (lines.find(({ ends }) => ends.includes(id))?.ends ?? [])
     const [x = 0] = places.find(([name]) => peers.includes(name))?.[1] ?? []
+    if (!isGateway && x === 0) return { id, at: [x, 2] as const }
     const column = places.filter(([, at]) => at[0] === x)
     return { id, at: [x, 1 + column.findIndex(([name]) => name === id)] as const }
   })

@@ -114,15 +114,21 @@ export function addMeshFigures(
   })
   const copies = copiesOf(lesson, rejected)
   const deliveries = lesson.records('pupDelivered')
+  const end = Math.max(copies.at(-1)?.index ?? trace.length, deliveries.at(-1)?.index ?? 0)
   lesson.figure('mesh', (now) => {
     const arrows = arrowsOf(now.past(copies))
     const arrived = now.past(copies).filter(({ isLost }) => !isLost)
     const reached = new Set(now.past(deliveries).map(({ recipient }) => hostName(trace, recipient)))
     const discarded = arrived.filter(({ isDiscarded }) => isDiscarded).length
+    const isMissed = (id: string): boolean => now.prefix > end && id !== source && !reached.has(id)
     return {
       type: 'graph',
-      title: `Copies: ${arrived.length - discarded} accepted, ${discarded} discarded (ø)`,
-      nodes: gateways.map((id) => ({ tone: reached.has(id) ? 'reply' : 'plain', ...nodeOf(id) })),
+      title: `Copies: ${arrived.length - discarded} accepted, ${discarded} discarded${discarded > 0 ? ' (ø)' : ''}`,
+      nodes: gateways.map((id) => ({
+        tone: reached.has(id) ? 'reply' : 'plain',
+        ...nodeOf(id),
+        ...(isMissed(id) && { note: 'missed' }),
+      })),
       edges: withLines(arrows, now),
     }
   })

@@ -63,11 +63,15 @@ function addCallsFigure(lesson: Lesson, saved: ReadonlyMap<EntityId, Saved>): vo
         ({ exchange, entity }) => exchange === close.entity && entity !== exchange,
       ),
     }))
+  const placeOf = ({ entity }: LessonRecord): number =>
+    clients.indexOf(lesson.trace.parentOf(entity))
+  const byClient = (some: Readonly<typeof calls>): typeof calls =>
+    some.toSorted((a, b) => placeOf(a) - placeOf(b))
   lesson.figure('calls', (now) => ({
     type: 'bars',
     title: 'How long the server saves each reply',
     unit: 'ms',
-    rows: now.past(calls).map(({ entity, host, name, packets }) => {
+    rows: byClient(now.past(calls)).map(({ entity, host, name, packets }) => {
       const { from, to } = saved.get(entity) ?? {}
       const { length } = packets.filter(({ sent, type }) => sent < now.prefix && !LOOKUP[type])
       const held = from ? Math.min(to?.time ?? now.time, now.time) - from.time : 0

@@ -31,6 +31,7 @@ export const lesson: Lesson = {
       at: { ms: 0.008 },
       text: 'Stations share one cable, and overlapping signals destroy each other. Ethernet’s first rule is **carrier sense**: listen before sending.\n\nS1 hears nothing and starts. Time runs across and the cable down; the signal has not yet reached S2.',
       highlight: ['frame from S1'],
+      suggestions: [],
       look: ['S1'],
       layer: 'signal',
     }),

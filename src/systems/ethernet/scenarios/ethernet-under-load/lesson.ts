@@ -40,7 +40,7 @@ export const lesson: Lesson = {
       aliases: ['all-ask', 'by-chance', 'first-collision'],
       run: 'short',
       at: sent(3),
-      text: 'Four stations all have frames to send: the network is **saturated**. They start together, collide, and each waits a random number of slots: its **backoff**.\n\nOnce one station starts alone, the others defer until its frame ends. It then takes {switch:turnaroundMicros} to prepare its next frame.',
+      text: 'Four stations all have frames to send: the network is **saturated**. They start together, collide, and each waits a random number of slots: its **backoff**.\n\nOnce one station starts alone, the others defer until its frame ends. The sender then takes {switch:turnaroundMicros} to prepare its next frame.',
       ...CONTENTION,
       highlight: ['frame'],
       suggestions: [SHORTEST, { label: 'Crash S1 now', action: 'crash', target: 'S1' }],
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
         answerBetween('Either, about equally', 0.4, 0.6),
       ],
       because:
-        'The winner draws from 2 slots and the loser from 8, so the winner tends to win again. This is the **capture effect**: one station sends hundreds of frames in a row while the other sends none.',
+        'The winner draws from 2 slots and the loser from 8, so the winner tends to win again. This is the **capture effect**: one station sends hundreds of frames in a row while the other sends none. The roles can change when the loser gives up its frame and starts afresh.',
     },
   ],
   invariants: ['channel-progress', 'no-intact-overlap'],

@@ -75,11 +75,11 @@ export const lesson: Lesson = {
     }),
     step('ask-extended', 'Send only what will be accepted', {
       aliases: ['extended'],
-      run: 'basic',
+      run: 'extended',
       at: END,
       text: 'Routing updates also tell a gateway which neighbours use it as their next hop. The **extended** algorithm forwards only to those.\n\nThe copies then follow a **spanning tree**: seven copies for seven receivers, the fewest possible.',
       ...MESH,
-      compare: { run: 'extended', at: END, place: 'below' },
+      compare: { run: 'basic', at: END, place: 'below' },
       suggestions: [CUT],
     }),
     step('ask-stale', 'What if a table is stale?', {
@@ -136,7 +136,7 @@ export const lesson: Lesson = {
     outcome('The broadcast is not reliable', {
       when: [isNot('algorithm', 'flood'), metricIs('deliveryErrors', '>', 0)],
       ...RESULT,
-      text: 'Gateways that miss the broadcast or deliver it twice: **{metric:deliveryErrors}** of seven. A gateway depends on its next hop alone, and nothing is acknowledged or resent.',
+      text: 'The broadcast fails to reach **{metric:deliveryErrors}** of the gateways exactly once. A gateway depends on its next hop alone, and nothing is acknowledged or resent.',
     }),
     outcome('One packet per destination', {
       when: [is('algorithm', 'separate'), ALL_ONCE],

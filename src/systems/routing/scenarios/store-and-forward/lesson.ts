@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       run: 'whole',
       from: { ms: 2200 },
       at: DELIVERED,
-      text: 'A gateway receives a whole packet before it sends it on, so each of the four slow lines adds a full transmission time.\n\nA message of 532 bytes takes **{metric:deliveryMs}**.',
+      text: 'A gateway receives a whole packet before it sends it on, so each of the four slow lines adds a full transmission time. A and GB send on fast Ethernets.\n\nA message of 532 bytes takes **{metric:deliveryMs}**.',
       figures: ['transmissions'],
       show: { cards: false },
       suggestions: [{ label: 'Use eight slow lines', set: { hops: 8 } }],
@@ -73,6 +73,7 @@ export const lesson: Lesson = {
       show: { cards: false },
       compare: { run: 'whole', at: DELIVERED, place: 'below' },
       ask: 'size',
+      suggestions: [],
     }),
     step('ask-cut', 'Datagrams find a way around a failure', {
       aliases: ['cut'],
@@ -173,6 +174,7 @@ export const lesson: Lesson = {
         DATAGRAMS,
         { occurs: { ...DELIVERED, after: DETOURED } },
         { never: { kind: 'pupDiscarded', after: DETOURED } },
+        { never: { kind: 'lost', entity: '*/DATA.*', after: DETOURED } },
       ],
       witness: END,
       text: 'GA has chosen D1 as its next hop, and A need not know. B receives {metric:bytesDelivered}; what is lost is not resent.',
@@ -182,7 +184,7 @@ export const lesson: Lesson = {
     outcome('Delivery is best effort', {
       when: [DATAGRAMS, metricIs('deliveryErrors', '>', 0)],
       witness: END,
-      text: 'Datagrams lost or duplicated on the way to B: **{metric:deliveryErrors}**. No gateway resends anything, and A is not told.',
+      text: 'The network fails to deliver **{metric:deliveryErrors}** of the datagrams exactly once. No gateway resends anything, and A is not told.',
       ...MAP,
       lesson: 'lost-reply',
     }),

@@ -45,7 +45,7 @@ export const lesson: Lesson = {
       aliases: ['reference', 'copy'],
       when: [is('exported', 'same'), is('passing', 'copy-restore')],
       at: RETURNED,
-      text: 'RESULT carries the sum and the final a and b. The client stub copies them into x and y, and returns.\n\nThis **copy-restore** imitates passing by reference, although S never touches A’s memory.',
+      text: 'RESULT carries the final a and b, and the sum. The client stub copies a and b into x and y, and returns the sum.\n\nThis **copy-restore** imitates passing by reference, although S never touches A’s memory.',
       ...STUBS,
       highlight: ['client program'],
       invariants: ['round-trip'],
@@ -62,7 +62,7 @@ export const lesson: Lesson = {
     }),
     step('alias', 'Is it the same as a local call?', {
       at: UNMARSHALLED,
-      text: 'The caller passes x twice. A local call by reference leaves x = 0, because its second line subtracts x from itself.',
+      text: 'The caller passes x twice. A local call by reference leaves x = 0, because the procedure’s second line subtracts x from itself.',
       figures: ['procedure', 'comparison'],
       show: { cards: false },
       ask: 'alias',
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       aliases: ['probe'],
       from: { kind: 'rpcBegun' },
       at: { kind: 'marshalled' },
-      text: 'Before its first call, A **binds**: it learns S’s **exporter id**, which every call will carry. Then S reboots.',
+      text: 'Before its first call, A **binds**: it learns S’s **exporter id**, which every call will carry. Then S reboots, and takes a new id.',
       highlight: ['A: Bound to', 'S: Exports'],
       suggestions: [{ label: 'Turn the binding check off', set: { bindingCheck: 'off' } }],
       ask: 'reboot',
@@ -124,7 +124,7 @@ export const lesson: Lesson = {
       when: [is('exported', 'changed'), { occurs: { kind: 'bindingRefused' } }],
       witness: RETURNED,
       figures: ['sequence'],
-      text: 'BIND carries a hash of the signature. S exports a different one and refuses, instead of misreading the arguments.',
+      text: 'BIND carries a hash of the signature. S now expects 16-bit integers where A sends 32, so it refuses instead of misreading the arguments.',
     }),
     outcome('A reference cannot be sent', {
       when: [is('passing', 'reference')],
@@ -147,6 +147,7 @@ export const lesson: Lesson = {
     outcome('The caller is gone', {
       when: [{ never: RETURNED }],
       witness: { kind: 'crash', entity: 'A' },
+      figures: ['sequence'],
       text: 'A crashes before the call returns, so nobody is waiting for the result.',
       lesson: 'slow-or-dead',
     }),

@@ -63,7 +63,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: { kind: 'rpcEnded' },
       text: 'A reply is lost, and the client retransmits its request. The server must not execute it twice, so it resends a **saved reply**.\n\nWhen may it discard that copy? Three classic protocols answer differently.',
-      show: { ...PAIR, messages: [...CALLS, 'timeout', 'duplicate'] },
+      show: { ...PAIR, messages: [...CALLS, 'execute', 'timeout', 'duplicate'] },
       highlight: ['saved', 'V2: Saved'],
       suggestions: [lose('Drop the resent REPLY too', 'V1.client/send1/REPLY.2')],
     }),
@@ -87,7 +87,7 @@ export const lesson: Lesson = {
       suggestions: AMOEBA,
       invariants: ['replies-released'],
     }),
-    step('next-call', 'Birrell–Nelson: only if no call follows', {
+    step('next-call', 'Birrell–Nelson: an ACK only if no call follows', {
       aliases: ['last-call'],
       run: 'busy',
       from: CALLED,
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
     }),
     step('compare', 'Packets against server memory', {
       at: END,
-      text: 'An acknowledgement costs a packet. Doing without one costs memory, because the server must save the reply for longer.',
+      text: 'An acknowledgement costs a packet. Doing without one costs memory, because the server must save the reply for longer.\n\nCall 2 frees the reply to call 1. No call follows call 2, so V saves that reply until its timeout, and Birrell–Nelson asks for an ACK.',
       figures: ['calls'],
       show: { cards: false },
     }),
@@ -174,7 +174,8 @@ export const lesson: Lesson = {
         after: { kind: 'lost', entity: 'A1.*/ACK.*' },
       },
       figures: ['sequence'],
-      text: 'The client already has its reply. The server frees its copy only when a later packet shows that.',
+      show: PAIR,
+      text: 'The client already has its reply. The server frees its copy only when a later packet, such as the next REQUEST, shows that.',
     }),
     replyResent('V1', 'REPLY'),
     replyResent('A1', 'REPLY'),
