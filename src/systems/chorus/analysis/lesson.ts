@@ -143,9 +143,10 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('portDropped'))
     lesson.mark(record, record.host, `m${record.message} ${record.reason}`, 'loss')
   for (const process of lesson.processes('chorus-nucleus'))
-    lesson.node(lesson.trace.parentOf(process), { lane: true })
+    lesson.node(lesson.trace.parentOf(process), { lane: true, role: 'site' })
   addGroupFigure(lesson)
   addPortFigure(lesson)
+  const handled = lesson.records('portHandled')
   const firstSend = lesson.records('portSent')[0]?.index ?? 0
   const sites = new Map<string, { queue: string[]; received: string[] }>()
   for (const record of lesson.records(
@@ -157,8 +158,12 @@ export function describeLesson(lesson: Lesson): void {
   )) {
     const { type, host } = record
     if (type === 'crash') {
-      const queue = sites.get(host)?.queue ?? []
-      if (queue.length > 0) lesson.mark(record, host, `loses ${queue.join(', ')}`, 'loss')
+      const { queue = [], received = [] } = sites.get(host) ?? {}
+      const done = handled.filter((each) => each.host === host && each.index < record.index)
+      const lost = [...received, ...queue].filter(
+        (each) => !done.some(({ message }) => each === `m${message}`),
+      )
+      if (lost.length > 0) lesson.mark(record, host, `loses ${lost.join(', ')}`, 'loss')
       sites.delete(host)
       continue
     }

@@ -1,5 +1,6 @@
 import type { Lesson, LessonRecord, Packet } from '../../../analysis/lesson/description.ts'
 import type { Bars, Tone } from '../../../analysis/lesson/figure.ts'
+import { hostName } from '../../../analysis/names.ts'
 import { addWindowFigure } from './window-figure.ts'
 
 const TONES: readonly Tone[] = ['request', 'reply', 'group', 'timer', 'strong', 'plain']
@@ -57,10 +58,11 @@ function addFigures(lesson: Lesson): void {
   const reads = lesson.records('linkRead').filter(({ entity }) => entity === reader)
   add('packets', 'The writes (w1, w2, …) in each packet', rowsOf(writes, packets, 'DATA #'))
   add('reads', 'The writes (w1, w2, …) in each read', rowsOf(writes, reads, 'read '))
+  const hostOf = (process = 0): string => hostName(lesson.trace, process)
   const cuts = [
-    ['writes', writes, 'request'],
+    [`${hostOf(writer)}’s writes`, writes, 'request'],
     ['packets', packets, 'group'],
-    ['reads', reads, 'reply'],
+    [`${hostOf(reader)}’s reads`, reads, 'reply'],
   ] as const
   lesson.figure('stream', (now) => ({
     type: 'bars',

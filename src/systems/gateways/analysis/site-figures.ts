@@ -128,8 +128,15 @@ function callsOf(
       } as const
       if (!verdict) return [{ ...call, ...(end === 'not found' && { lost: true }) }]
       const line = { from: near, to: far, label: verdict, bend: 1 - i, lost: verdict === 'denied' }
-      const last = execution ? [{ from: far, to: `service ${service}`, tone } as const] : []
-      return [call, { ...line, tone }, ...last]
+      const last = { from: far, to: `service ${service}`, tone } as const
+      // G2 has admitted the call, so it is G2's own search that has failed.
+      if (end === 'not found' && !execution)
+        return [
+          { ...call, label: `to service ${service}`, tone },
+          { ...line, tone },
+          { ...last, ...failure, lost: true },
+        ]
+      return [call, { ...line, tone, message: '' }, ...(execution ? [last] : [])]
     })
   }
 }

@@ -22,7 +22,7 @@ const noBroadcastOutside: Checker = {
 
 const publishedOnly: Checker = {
   id: 'published-only',
-  label: 'only published services',
+  label: 'outsiders reach only published services',
   says: 'A request from another site is executed only by a published service.',
   start(context, verdict) {
     observeRemoteExecutions(context, ({ entity, service, index }, isPublished) => {

@@ -10,6 +10,8 @@ function nameMessages(lesson: Lesson, hidden: readonly EntityId[]): void {
     if (hidden.includes(lesson.trace.within(exchange, EntityType.host))) return null
     if (program.startsWith('name-') && type === 'NACK')
       return { label: 'NO SUCH PROCESS', tone: 'loss' }
+    if (program === 'name-client' && type.startsWith('GETPID'))
+      return type === 'GETPID' ? 'FIND NAME SERVER' : 'HERE'
     if (!program.startsWith('name-') || (type !== 'SEND' && type !== 'REPLY')) return undefined
     const isRequest = type === 'SEND'
     if (!isRequest && code !== 'ok') return { label: 'NOT HERE', tone: 'loss' }

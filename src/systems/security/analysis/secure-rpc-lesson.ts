@@ -79,13 +79,14 @@ function describeRejections(lesson: Lesson): void {
       clients.includes(record.entity)
     const what = isForgedResult
       ? 'forged RESULT'
-      : record.reason.replace('no such call', 'the challenge')
-    lesson.mark(record, record.host, `rejects ${what}`, 'loss')
+      : record.reason.replace('no such call', 'challenge')
+    lesson.mark(record, record.host, `rejects the ${what}`, 'loss')
   }
 }
 
 function describePayments(lesson: Lesson, isReplay: boolean): void {
   const servers = lesson.processes('secure-server')
+  const genuine = new Set(lesson.records('secureAuthored').map(({ message }) => message))
   const executed = new Map<string, Chip[]>()
   for (const record of lesson.records('secureAccepted')) {
     const { entity, host, message } = record
@@ -101,7 +102,7 @@ function describePayments(lesson: Lesson, isReplay: boolean): void {
       record,
       host,
       action.join(' ') + (isRepeat ? ' again' : ''),
-      isRepeat ? 'loss' : 'strong',
+      isRepeat || !genuine.has(message) ? 'loss' : 'strong',
     )
     lesson.row(record, host, 'Last number', [number])
     lesson.row(record, host, 'Paid', chips, { durable: true })

@@ -12,6 +12,8 @@ const sent = (nth: number) => ({ kind: 'portSent', nth })
 const MOVED = { kind: 'replied', entity: 'S1.nucleus/send1' }
 const THIRD = { kind: 'portQueued', nth: 3 }
 const WITH_PORT = ['sequence', 'port']
+const USE_RPC = { label: 'Use RPC instead', set: { call: 'rpc' } }
+const LOSSES = 'The whole run loses {metric:requestsLost} of C’s messages.'
 const TWO_SITES = { members: 2 }
 const TWO_MESSAGES = { from: sent(1), at: { ms: 20 } }
 
@@ -42,6 +44,7 @@ export const lesson: Lesson = {
       text: 'In Chorus a client addresses a **port**, a named message queue, and never the server process, or **actor**, behind it. The name P does not say where the port is, so C’s kernel multicasts LOCATE and keeps the answer as a **hint**.',
       figures: WITH_PORT,
       highlight: ['port P', 'C: Hint'],
+      suggestions: [],
     }),
     step('queue', 'Messages queue at the port', {
       run: 'taken',
@@ -50,6 +53,7 @@ export const lesson: Lesson = {
       text: 'Sending is asynchronous: C expects no reply from the actor. The actor on S1 is still busy with m1, so m2 and m3 wait in P’s queue.',
       figures: WITH_PORT,
       highlight: ['m2', 'm3'],
+      suggestions: [USE_RPC],
     }),
     step('migrate', 'The port migrates with its queue', {
       run: 'taken',
@@ -74,6 +78,7 @@ export const lesson: Lesson = {
       figures: WITH_PORT,
       highlight: ['m2', 'm3'],
       ask: 'left',
+      suggestions: [USE_RPC],
     }),
     step('group', 'Port groups', {
       aliases: ['functional'],
@@ -91,6 +96,7 @@ export const lesson: Lesson = {
       text: 'In **associative mode**, C asks for G’s member on one particular site, S1. After m3, that port leaves the group.',
       highlight: ['leaves G'],
       ask: 'associative',
+      suggestions: [],
     }),
     step('outlives', 'The group outlives a member', {
       run: 'replaced',
@@ -139,21 +145,45 @@ export const lesson: Lesson = {
   suggestions: [
     { label: 'Crash S1 before the move', action: 'crash', target: 'S1', at: { ms: 28 } },
     { label: 'Crash S1 after the move', action: 'crash', target: 'S1', at: { ms: 42 } },
-    { label: 'Use RPC instead', set: { call: 'rpc' } },
+    USE_RPC,
   ],
   outcomes: [
+    outcome('The stale hint points to a crashed site', {
+      when: [
+        is('addressing', 'port'),
+        {
+          occurs: {
+            kind: 'crash',
+            entity: 'S1',
+            after: { kind: 'portAttached', entity: 'S2.*', where: { port: 'P' } },
+          },
+        },
+        { never: { kind: 'crash', entity: 'S2' } },
+      ],
+      witness: { kind: 'portDropped', where: { reason: 'unreachable' } },
+      text: 'P is safe on S2, but S1 can no longer answer NOT HERE. C’s kernel cannot tell whether its message has arrived, so it gives up rather than risk delivering it twice.',
+      figures: ['sequence'],
+      highlight: ['C: Hint', 'has port P'],
+    }),
     ...['move failed', 'unreachable'].map((reason) =>
       outcome('A crash loses messages', {
         when: [isNot('addressing', 'associative'), { occurs: { kind: 'crash', entity: 'S*' } }],
         witness: { kind: 'portDropped', where: { reason }, after: { kind: 'crash' } },
-        text: 'A port and its queue exist only in one site’s memory, and Chorus does not guarantee delivery. In the whole run, no actor handles {metric:requestsLost} of C’s messages.',
+        text: `A port and its queue exist only in one site’s memory, and Chorus does not guarantee delivery. ${LOSSES}`,
         figures: ['sequence'],
       }),
     ),
-    outcome('A message cannot be delivered', {
+    outcome('The crash loses messages that had arrived', {
+      when: [{ occurs: { kind: 'limit', where: { limit: 'queue-lost' } } }],
+      witness: { kind: 'crash', entity: 'S*' },
+      text: 'A message that is queued or being handled exists only in that site’s memory. C expects no reply, so it never learns of the loss.',
+      figures: ['sequence'],
+      highlight: ['loses *'],
+    }),
+    outcome('C’s kernel gives up on a message', {
       when: [metricIs('requestsLost', '>', 0)],
       witness: { kind: 'portDropped', where: { reason: 'unreachable' } },
-      text: 'Chorus does not guarantee delivery. In the whole run, no actor handles {metric:requestsLost} of C’s messages.',
+      text: `No site confirms that it has the message, although it may have arrived. Chorus does not guarantee delivery. ${LOSSES}`,
       figures: ['sequence'],
     }),
     outcome('The service no longer needs S1', {

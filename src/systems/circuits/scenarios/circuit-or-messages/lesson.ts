@@ -146,7 +146,7 @@ export const lesson: Lesson = {
       run: 'keepalive',
       from: START,
       at: END,
-      text: 'With **keepalive**, B sends a PROBE after two seconds of silence.\n\nNothing on A knows the circuit any more, so every PROBE is discarded (ø). B gives up and frees its buffers. In TCP, A would answer the first probe with a reset.',
+      text: 'With **keepalive**, B sends a PROBE after two seconds of silence.\n\nNothing on A knows the circuit any more, so every PROBE is ignored (ø). B gives up and frees its buffers. In TCP, A would answer the first probe with a reset.',
       show: { messages: [...PACKETS, 'PROBE', 'restart', 'aborts'] },
       highlight: ['PROBE', 'B: Buffers'],
       invariants: ['links-end'],
@@ -210,6 +210,7 @@ export const lesson: Lesson = {
     outcome('B waits for the lost packet', {
       when: DATA_LOST,
       witness: READ_AFTER_TIMEOUT,
+      show: { messages: ['DATA*', 'timeout', 'reads *'] },
       figures: ['sequence'],
       text: 'Bytes are delivered only in order, so B can read nothing beyond the gap until A times out and retransmits.',
     }),
@@ -234,6 +235,7 @@ export const lesson: Lesson = {
     outcome('The same writes give different reads', {
       when: [
         below('packetBytes', 512),
+        is('readBytes', 350),
         is('workload', 'pipe'),
         is('transport', 'circuit'),
         UNDISTURBED,

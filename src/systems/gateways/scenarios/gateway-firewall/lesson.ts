@@ -54,6 +54,7 @@ export const lesson: Lesson = {
       ...FIREWALL,
       highlight: ['X', 'service 2'],
       ask: 'intruder',
+      suggestions: [{ label: 'Make service 2 private again', set: { published: 1 } }],
     }),
     step('ask-storm', 'A broadcast storm', {
       run: 'storm',
@@ -87,7 +88,7 @@ export const lesson: Lesson = {
       ],
       because:
         'The filter checks which service is called, not who calls it. A published service is open to everyone, and must **authenticate** its clients itself.',
-      reveal: { to: PROBE, highlight: ['X', 'service 2'] },
+      reveal: { to: PROBE, highlight: ['X', 'service 2'], invariants: ['published-only'] },
     },
   ],
   invariants: ['no-broadcast-outside', 'published-only', 'at-most-once-end-to-end'],

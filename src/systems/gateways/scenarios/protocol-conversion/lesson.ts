@@ -123,6 +123,7 @@ export const lesson: Lesson = {
       },
       highlight: ['execute'],
       ask: 'reboot',
+      suggestions: [{ label: 'Let G1 report an error', set: { onReset: 'fail' } }],
     }),
   ],
   predictions: [
@@ -171,7 +172,7 @@ export const lesson: Lesson = {
       highlight: ['execute'],
       lesson: 'lost-reply',
     }),
-    ...failures({ figures: ['sequence'] }),
+    ...failures({ figures: ['sequence'], show: { machines: ['*'], lanes: ['*'] } }),
     outcome('The local timeout is too short', {
       when: [is('gateway', 'bridge'), atLeast('wanDelayMs', 50)],
       witness: SUCCEEDED,
@@ -181,10 +182,17 @@ export const lesson: Lesson = {
     }),
     outcome('The hosts retransmit, and the bridges only forward', {
       when: [is('gateway', 'bridge'), metricIs('retransmissions', '>', 0)],
-      witness: { ...SUCCEEDED, after: { kind: 'lost', where: { reason: 'intervention' } } },
+      witness: { ...SUCCEEDED, after: { kind: 'lost', entity: 'A.client/send*' } },
       text: 'A bridge neither acknowledges nor keeps a frame. After a timeout, A or S sends it again over the whole path. The diagram shows only the line between the bridges.',
       figures: ['sequence'],
       show: LINE_AND_ENDS,
+    }),
+    outcome('The gateways repair the loss between themselves', {
+      when: [is('gateway', 'convert'), { never: { kind: 'crash' } }],
+      witness: { ...SUCCEEDED, after: { kind: 'lost', entity: 'G2.agent/link*/DATA.*' } },
+      text: 'G2 keeps each packet until G1 acknowledges it, and retransmits from that copy. S has finished and is not asked again. The whole call takes {metric:transferMs}.',
+      figures: ['sequence'],
+      show: { ...LINE_AND_ENDS, axis: 'events', messages: ['DATA*', 'ACK*', 'timeout'] },
     }),
     outcome('A window of one is stop-and-wait again', {
       when: [is('gateway', 'convert'), is('windowPackets', 1)],

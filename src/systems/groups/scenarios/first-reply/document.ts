@@ -93,7 +93,7 @@ export const firstReply: ScenarioDocument = {
   ],
   metrics: [
     metric('firstReplyMs', 'Mean time of the Sends that succeed', 'ms'),
-    metric('membersMissedPercent', 'Updates missed by replicas in the whole run', '%'),
+    metric('membersMissedPercent', 'Updates missed by running replicas', '%'),
     metric('retransmissions', 'Retransmissions'),
     metric('repliesDiscarded', 'Replies discarded'),
     metric('memberState', 'Lowest replica counter'),

@@ -72,6 +72,7 @@ export const lesson: Lesson = {
       show: SERVERS,
       highlight: ['C1: Cache'],
       ask: 'moved-names',
+      suggestions: [NO_CACHE],
     }),
     step('central', 'The alternative: a name server', {
       aliases: ['table-answers'],
@@ -98,6 +99,7 @@ export const lesson: Lesson = {
       show: WITH_N,
       highlight: ['N', 'F3: Owns'],
       ask: 'central',
+      suggestions: [],
     }),
   ],
   predictions: [
@@ -112,7 +114,7 @@ export const lesson: Lesson = {
         answer('F1 refuses, and C1 asks the group', '>', 3),
       ],
       because:
-        'F1 checks its own table and replies NOT HERE. C1 multicasts LOOKUP and opens the file at F2, at a cost of four extra frames. An entry that is checked on use is a **hint**: it needs no invalidation.',
+        'F1 checks its own table and replies NOT HERE. C1 multicasts LOOKUP and opens the file at F2, at a cost of {metric:staleHintExtraFrames} extra frames. An entry that is checked on use is a **hint**: it needs no invalidation.',
       reveal: {
         to: { ...OPENED, after: MOVED },
         highlight: ['NOT HERE', 'C1: Cache'],

@@ -15,6 +15,7 @@ const FRIEND_READS = { kind: 'rpcEnded', entity: 'B.*' }
 const ATTACK = { kind: 'attackTried' }
 const S_CRASHES = { kind: 'crash', entity: 'S', after: { kind: 'objectStored' } }
 const refused = (reason: string) => ({ kind: 'capabilityRefused', where: { reason } })
+const answered = (reason: string) => ({ kind: 'rpcEnded', after: refused(reason) })
 const ended = (outcome: string) => ({ kind: 'rpcEnded', where: { outcome } })
 const REBOOT_S = [{ label: 'Reboot S now', action: 'reboot', target: 'S' }]
 const CHECK = { figures: ['capabilities'], show: { cards: false } }
@@ -33,7 +34,7 @@ export const lesson: Lesson = {
       aliases: ['problem'],
       run: 'unchecked',
       at: ATTACK_ENDS,
-      text: 'The file server S serves anyone who presents a **capability**, a token that names a file and some rights.\n\nMallory may only read, but her capability is in her own memory. She sets the write bit, and a trusting S lets her overwrite the file.',
+      text: 'The file server S serves anyone who presents a **capability**, a token that holds S’s address or **port**, a file’s object number, and some rights.\n\nMallory may only read, but her capability is in her own memory. She sets the write bit, and a trusting S lets her overwrite the file.',
       figures: ['forgery'],
       show: { cards: false },
       highlight: ['read, write'],
@@ -78,6 +79,7 @@ export const lesson: Lesson = {
       ...WITH_CARDS,
       highlight: ['check'],
       ask: 'guess',
+      suggestions: [],
     }),
     step('impostor', 'Mallory cannot pose as the server', {
       aliases: ['stolen'],
@@ -126,7 +128,7 @@ export const lesson: Lesson = {
         answer('It lets her overwrite the file', '=', 0),
       ],
       because:
-        'An owner’s check field is R itself, so S compares it directly. The copy is genuine, and a capability does not name its holder. The check stops forgery, not theft. On a network that can be tapped, capabilities must be encrypted.',
+        'An owner’s check field is R itself, so S compares it directly. The copy is genuine, and a capability does not name its holder. The check stops forgery, not theft. The scheme assumes that capabilities stay secret, so on such a network they must be encrypted.',
       reveal: { to: END, ...WITH_CARDS, highlight: ['equal', 'S: File 1'] },
     },
   ],
@@ -145,7 +147,7 @@ export const lesson: Lesson = {
       figures: ['ports'],
       text: 'Without an F-box, anyone can receive on the public port P. Mallory answers the client’s search for P before S does.',
     }),
-    ...[refused('no such file'), ended('stale binding'), S_CRASHES].map((witness) =>
+    ...[answered('no such file'), ended('stale binding'), S_CRASHES].map((witness) =>
       outcome('The capabilities become useless', {
         when: [{ occurs: S_CRASHES }],
         witness,
@@ -161,7 +163,7 @@ export const lesson: Lesson = {
     }),
     outcome('S refuses the encrypted copy', {
       when: [is('attack', 'copy')],
-      witness: refused('wrong key'),
+      witness: answered('wrong key'),
       figures: ['sequence'],
       text: 'The copy is encrypted with the key of A and S. S decrypts Mallory’s request with her key, and finds no valid capability.',
     }),

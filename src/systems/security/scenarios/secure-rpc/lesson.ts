@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       suggestions: [{ label: 'Turn the challenge on', set: { challenge: 'on' } }],
       ask: 'reboot',
     }),
-    step('fresh', 'A challenge survives a reboot', {
+    step('fresh', 'A challenge stops a replay after a reboot', {
       run: 'replayed',
       from: { kind: 'crash' },
       at: END,
@@ -200,6 +200,12 @@ export const lesson: Lesson = {
       when: [metricIs('rpcFailures', '>', 0)],
       witness: ended('no answer'),
       text: 'A gets an error, but no replay or forgery is accepted. Cryptography cannot keep a server available.',
+    }),
+    outcome('A’s call fails, because S has restarted', {
+      when: [metricIs('rpcFailures', '>', 0)],
+      witness: ended('server restarted'),
+      figures: ['sequence'],
+      text: 'S has forgotten the conversation, and sends a new nonce. A cannot tell whether S paid before its crash, so it reports an error instead of responding.',
     }),
     outcome('The call does not need K', {
       when: [{ never: { kind: 'reboot', entity: 'K' } }],
