@@ -46,7 +46,8 @@ export function describeLesson(lesson: Lesson): void {
       title: 'Where the time of the first read goes',
       unit: 'ms',
       rows: parts.map(([label, value]) => ({
-        label,
+        // The record's word is part of the fingerprint.
+        label: label.replace('process switches', 'context switches'),
         parts: [
           { value: Math.max(0, value) / 1000, tone: label === 'total' ? 'strong' : 'request' },
         ],
@@ -76,11 +77,9 @@ function drawProcesses(lesson: Lesson): void {
     const { program = '', args } = lesson.setup.programs?.[`${record.host}.${name}`] ?? {}
     const isCreated = record.type === 'processCreated'
     if (args?.build && isCreated)
-      lesson.status(
-        record,
-        record.host,
-        args.build === 'hosted' ? 'hosted on Unix' : String(args.build),
-      )
+      lesson.row(record, record.host, 'Kernel', [
+        args.build === 'hosted' ? 'Unix' : String(args.build),
+      ])
     if (!program.endsWith('-service')) continue
     if (isCreated && hasFailure && program !== 'layered-service') {
       lesson.node(record.entity, { lane: true })

@@ -32,21 +32,27 @@ const column = (
 function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
   const sent = packets.filter(
     ({ sent, type, isRetransmission }) =>
-      sent > since && sent < now.prefix && !isRetransmission && ['SEND', 'REPLY'].includes(type),
+      sent > since &&
+      sent < now.prefix &&
+      !isRetransmission &&
+      ['SEND', 'REPLY', 'NACK'].includes(type),
   )
-  return sent.flatMap(({ from, isReply, code, arrivals: [arrival] }): Edge[] => {
+  return sent.flatMap(({ from, type, code, arrivals: [arrival] }): Edge[] => {
     if (!arrival) return []
+    const isReply = type !== 'SEND'
     const tone = isReply ? 'reply' : 'request'
     const [source, target] = [trace.nameOf(from), trace.nameOf(arrival.to)]
     const [near, far] = [hostName(trace, from), hostName(trace, arrival.to)]
     if (near === far) return [{ from: source, to: target, tone, ...(!isReply && PIPE) }]
     const hasArrived = arrival.at < now.prefix
-    const label = !isReply ? 'READ' : code === 'ok' ? 'DATA' : 'ERROR'
+    const label = !isReply ? 'READ' : type === 'REPLY' && code === 'ok' ? 'DATA' : 'ERROR'
     const edges: Edge[] = [
       { from: source, to: near, tone },
       { from: near, to: far, tone, label, lost: hasArrived && Boolean(arrival.lost) },
     ]
-    return hasArrived && !arrival.lost ? [...edges, { from: far, to: target, tone }] : edges
+    if (hasArrived && !arrival.lost) edges.push({ from: far, to: target, tone })
+    // A kernel answers by itself for a process that has crashed.
+    return edges.filter((edge) => edge.from !== edge.to)
   })
 }
 

@@ -26,7 +26,7 @@ const singleWriter: Checker = {
 
 const lastStoreLoaded: Checker = {
   id: 'last-store-loaded',
-  label: 'a load returns the latest store',
+  label: 'a read returns the latest write',
   says: 'Every load returns the value last stored at that address by any processor of the machine.',
   start(context, verdict) {
     const memory = new Map<string, number>()

@@ -50,7 +50,7 @@ export const lesson: Lesson = {
       at: DONE,
       figure: 'costs',
       show,
-      text: 'On Unix, every message costs two pipe copies, two system calls and a process switch. Together they take {metric:hostSharePercent@hosted} of the time.\n\nTwelve local messages only serve the daemons. The file service and the two network messages need little time.',
+      text: 'On Unix, every message costs two pipe copies, two system calls and a context switch. Together they take {metric:hostSharePercent@hosted} of the time.\n\nTwelve local messages only serve the daemons. The file service and the two network messages need little time.',
       highlight: ['file service'],
     }),
     step('bare', 'On bare hardware', {
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       ...STRUCTURE,
       run: 'micro-crash',
       at: DONE,
-      text: 'The same bug strikes on a microkernel, where each service has its own address space. Only that process ends: mail and print keep running, and the client gets an error.\n\nThis is **fault isolation**.',
+      text: 'The same bug strikes on a microkernel, where each service has its own address space. Only that process ends: mail and print keep running, and S’s kernel answers the client with an ERROR.\n\nThis is **fault isolation**.',
       highlight: ['mail', 'print'],
       suggestions: [{ label: 'Put the file service in the kernel', set: { build: 'monolithic' } }],
       invariants: ['fault-isolation'],
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
         compare: { at: DONE, figures: ['costs'], place: 'below' },
       },
       because:
-        'The twelve local messages are gone, and so are the pipes and Unix’s process switches. Only the file service and the two network messages remain.',
+        'The twelve local messages are gone, and so are the pipes and Unix’s context switches. Only the file service and the two network messages remain.',
     },
     {
       id: 'monolithic',
@@ -178,13 +178,13 @@ export const lesson: Lesson = {
       witness: DONE,
       figures: ['costs'],
       show,
-      highlight: ['process switches'],
-      text: 'The read takes {metric:invocationMs}, but every message still pays for a process switch.',
+      highlight: ['context switches'],
+      text: 'The read takes {metric:invocationMs}, but every message still pays for a context switch.',
     }),
   ],
   takeaway: {
     title: 'A microkernel pays a little for isolation',
-    text: 'Hosting a distributed system on Unix made a read ten times slower. On bare hardware, a **microkernel** is slightly slower than a **monolithic kernel**, but a service that crashes takes nothing else with it.',
+    text: 'Hosting a distributed system on Unix made a read more than ten times slower. On bare hardware, a **microkernel** is slightly slower than a **monolithic kernel**, but a service that crashes takes nothing else with it.',
     picture: {
       ...SERVER,
       run: 'micro-crash',

@@ -150,7 +150,7 @@ export const lesson: Lesson = {
     }),
     ...['crash', 'isolated'].map((kind) =>
       outcome('The buffer runs dry', {
-        when: [{ never: { kind: 'crash', entity: 'B' } }, metricIs('gapMaxMs', '>', 400)],
+        when: [{ never: { kind: 'crash', entity: 'B' } }, metricIs('gapMaxMs', '>', 160)],
         witness: { ...MISSED, nth: 4, after: { kind } },
         ...CHART,
         text: 'No new frame arrives. The viewer plays those that it has buffered, and then the picture freezes.',
@@ -184,6 +184,12 @@ export const lesson: Lesson = {
       witness: { kind: 'videoDue', where: { outcome: 'damaged' }, nth: -1 },
       figures: ['frames', 'screen'],
       text: 'The differences after it are applied to the wrong picture, until the next key frame. In all, {metric:framesSpoiled} frames are spoiled.',
+    }),
+    outcome('Playout does not wait for lost packets', {
+      when: [{ occurs: { kind: 'lost', entity: 'A.camera/*', nth: 2 } }],
+      witness: { ...MISSED, nth: -1 },
+      ...CHART,
+      text: 'Each frame is due {switch:playoutMs} after its capture, whatever has been lost. In all, that spoils {metric:framesSpoiled} of the frames.',
     }),
     outcome('Every frame plays', {
       when: [metricIs('framesSpoiled', '=', 0)],

@@ -64,7 +64,7 @@ export const streamFromDisk: ScenarioDocument = {
   tolerates: [{ fault: 'duplicate' }],
   metrics: [
     metric('streamsAdmitted', 'Streams admitted'),
-    metric('streamsGlitched', 'Viewers that starved'),
+    metric('streamsGlitched', 'Viewers whose film froze'),
     metric('glitches', 'Late blocks'),
     metric('seekMs', 'Total seek time', 'ms'),
     metric('bufferKB', 'Buffer memory', 'KB'),

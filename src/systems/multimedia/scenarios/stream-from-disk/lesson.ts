@@ -69,6 +69,7 @@ export const lesson: Lesson = {
       show,
       text: 'Now a bulk reader, such as a backup, shares the disk, which serves requests in order of arrival (**FIFO**).\n\nThe viewers’ reads wait behind all the bulk reads that were requested earlier, and miss their deadlines. Both screens freeze.',
       highlight: ['frozen'],
+      invariants: [],
       suggestions: [ELEVATOR, { label: 'Stop the bulk reader', set: { bulk: 'off' } }],
     }),
     step('bulk', 'Earliest deadline first', {
@@ -88,6 +89,7 @@ export const lesson: Lesson = {
       compare: { run: 'edf', at: { ms: 670 }, place: 'below', highlight: ['disk: V*'] },
       text: 'The disk is equally busy in both runs. EDF reads the viewers’ blocks first in each period and gives the rest of it to the bulk reader.\n\nUnder FIFO, block #1 is late for both viewers. Under EDF, every block is in time.',
       highlight: ['frozen'],
+      invariants: [],
       suggestions: [],
     }),
     step('ask-overload', 'Is EDF enough?', {
@@ -170,14 +172,18 @@ export const lesson: Lesson = {
       text: 'A reservation covers disk time, not the network. A viewer that is cut off from F can play only the blocks that it holds.',
     }),
     outcome('A lost packet freezes a film', {
-      when: [is('scheduler', 'edf'), is('admission', 'on')],
-      witness: { ...STARVED, after: { kind: 'lost', where: { reason: 'intervention' } } },
+      when: [
+        is('scheduler', 'edf'),
+        is('admission', 'on'),
+        { occurs: { ...STARVED, after: { kind: 'lost', where: { reason: 'intervention' } } } },
+      ],
+      witness: { kind: 'filmPlaying', nth: 2, after: STARVED },
       ...CHART,
       text: 'A reservation covers disk time, not failures. The viewer asks again only after a timeout, long after the deadline.',
     }),
     ...['V1', 'V2'].map((viewer) =>
       outcome(`A lost packet holds up ${viewer}’s film`, {
-        when: [{ occurs: STARVED }],
+        when: [{ occurs: STARVED }, { never: { kind: 'lost', entity: '*/OPEN.*' } }],
         witness: {
           kind: 'filmPlaying',
           entity: `${viewer}.*`,
@@ -209,7 +215,7 @@ export const lesson: Lesson = {
       witness: { kind: 'filmPlaying', after: STARVED },
       ...CHART,
       show,
-      text: 'It chooses the next read so as to shorten the seek, not by its deadline. Urgent reads still wait behind bulk reads, and a film freezes.',
+      text: 'It chooses the next read so as to shorten the seek, not by its deadline. Urgent reads still wait behind bulk reads, so a film freezes.',
     }),
     outcome('A viewer gives up', {
       when: [],
@@ -228,14 +234,14 @@ export const lesson: Lesson = {
       witness: { kind: 'filmPlaying' },
       figures: ['budget'],
       show,
-      text: 'The period grows with the block, but a read still needs only one seek. The server admits {metric:streamsAdmitted} streams, at the price of larger buffers.',
+      text: 'The period grows with the block, but a read still needs only one seek. The server admits {metric:streamsAdmitted} of the viewers, at the price of larger buffers.',
     }),
     outcome('The server refuses what does not fit', {
       when: [{ occurs: { kind: 'filmClosed', where: { outcome: 'refused' } } }],
       witness: { kind: 'filmPlaying' },
       figures: ['budget'],
       show,
-      text: 'The period has room for the worst-case reads of {metric:streamsAdmitted} streams.',
+      text: 'The period has room for the worst-case reads of only {metric:streamsAdmitted} of the {switch:streams} viewers.',
     }),
     outcome('Every block is in time', {
       when: [{ never: STARVED }, { never: { kind: 'intervention' } }],

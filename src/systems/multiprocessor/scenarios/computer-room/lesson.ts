@@ -34,6 +34,7 @@ export const lesson: Lesson = {
       show,
       text: 'Two CPUs share a memory, and each has its own cache. CPU 1 has written x=1, but only to its cache. CPU 2 still finds x=0 in its own.\n\n**Cache coherence** requires that every read return the latest write.',
       highlight: ['CPU 2'],
+      invariants: ['last-store-loaded'],
       suggestions: [{ label: 'Turn coherence on', set: { coherence: 'on' } }],
     }),
     step('shared', 'Readers share a line', {
@@ -54,7 +55,7 @@ export const lesson: Lesson = {
     step('ask-flag', 'The first program again', {
       ...MSI,
       at: stored(1),
-      text: 'CPU 1 has written x=1 while CPU 2 polls x, but now the caches snoop. Memory still holds 0.',
+      text: 'CPU 2 polls x, and now the caches snoop. CPU 1 had no copy, so it has taken the line (BusRdX) to write x=1. Memory still holds 0.',
       ask: 'flag',
       suggestions: [],
     }),
@@ -125,7 +126,7 @@ export const lesson: Lesson = {
       witness: { kind: 'crash', entity: 'M1' },
       figures: ['inside'],
       show,
-      text: 'Processors that share memory also share a machine. A crash stops all of them, and their caches and memory are lost. The workstation W, which only calls M1 over the network, keeps running.',
+      text: 'Processors that share memory also share a machine, here M1. A crash stops all of them, and their caches and memory are lost.',
     }),
     ...['reboot', 'crash'].map((kind) =>
       outcome('The workstation fails alone', {
@@ -140,7 +141,7 @@ export const lesson: Lesson = {
       witness: { kind: 'pingFailed' },
       figures: ['sequence'],
       show: { lanes: ['M*', 'W'] },
-      text: 'Four attempts time out, and the caller reports an error. Coherence is not affected, because the caches use the bus inside their machine and not the network.',
+      text: 'Four attempts time out, and the caller reports an error. The caches are not affected, because they use the bus inside their machine and not the network.',
     }),
     outcome('The second network takes over', {
       when: [],

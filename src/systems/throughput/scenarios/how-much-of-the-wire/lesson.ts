@@ -1,6 +1,7 @@
 import {
   answerBetween,
   atLeast,
+  atMost,
   is,
   type Lesson,
   outcome,
@@ -14,6 +15,7 @@ const ETHERNET = { network: 'eth10', fileKB: 50 }
 const COMPLETE = { kind: 'bulkEnded', where: { isComplete: true }, nth: -1 }
 const UNDISTURBED = { never: { kind: 'intervention' } }
 const FREE_PROTOCOL = { label: 'Remove the protocol time', set: { protocolMicros: 0 } }
+const SMALL_PACKETS = { label: 'Use 1 KB packets', set: { packetBytes: 1000 } }
 const SERIAL = { run: 'serial', at: delivered(4), place: 'below' } as const
 
 export const lesson: Lesson = {
@@ -57,6 +59,7 @@ export const lesson: Lesson = {
       ...STAGES,
       compare: SERIAL,
       ask: 'rate',
+      suggestions: [SMALL_PACKETS],
     }),
     step('packet-size', 'Larger packets spread the cost', {
       run: 'serial',
@@ -64,7 +67,7 @@ export const lesson: Lesson = {
       text: 'The protocol code takes 0.8 ms per packet, whatever its size. With 1 KB packets it is by far the slowest stage, and overlap gains little.\n\nOnly large packets and overlap together come near the bandwidth.',
       figures: ['plot:packet-size'],
       show: { cards: false },
-      suggestions: [FREE_PROTOCOL],
+      suggestions: [SMALL_PACKETS],
     }),
   ],
   predictions: [
@@ -101,7 +104,7 @@ export const lesson: Lesson = {
   ],
   invariants: ['bulk-in-order', 'bulk-finishes'],
   suggestions: [
-    { label: 'Add a second pair', set: { pairs: 2 } },
+    { label: 'Add a second transfer', set: { pairs: 2 } },
     FREE_PROTOCOL,
     { label: 'Lose a packet', action: 'lose', target: 'S1.sender/*/DATA.*', at: delivered(2) },
   ],
@@ -133,10 +136,10 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'bulkResent' } }],
       witness: COMPLETE,
       figures: ['sequence'],
-      text: 'It retransmits from the first unacknowledged packet on (**go-back-N**): {metric:packetsResent} in all. The file gets {metric:throughputMbps}.',
+      text: 'It retransmits the first unacknowledged packet and every later one, {metric:packetsResent} in all. This is **go-back-N**. The file gets {metric:throughputMbps}.',
     }),
     outcome('Several transfers share the wire', {
-      when: [atLeast('pairs', 2), UNDISTURBED],
+      when: [atLeast('pairs', 2), is('overlap', 'off'), UNDISTURBED],
       witness: COMPLETE,
       ...STAGES,
       text: 'Another sender uses the time for which S1 leaves the wire idle. Together the transfers get **{metric:aggregateMbps}**.',
@@ -146,6 +149,18 @@ export const lesson: Lesson = {
       witness: delivered(4),
       ...STAGES,
       text: 'Even with free protocol code, each packet must pass the interface and the wire. The file gets **{metric:throughputMbps}**.',
+    }),
+    outcome('Small packets leave the wire idle', {
+      when: [
+        is('network', 'fddi'),
+        atMost('packetBytes', 2000),
+        atLeast('protocolMicros', 800),
+        UNDISTURBED,
+      ],
+      witness: delivered(4),
+      ...STAGES,
+      highlight: ['protocol'],
+      text: 'The protocol code takes {switch:protocolMicros} for a packet of any size, so it is by far the slowest stage. The file gets **{metric:throughputMbps}**.',
     }),
   ],
   takeaway: {
