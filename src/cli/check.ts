@@ -1,6 +1,7 @@
 /** `sim check`: searches for a run that violates an invariant. */
 import { BadInput } from '../engine/assert.ts'
-import { budgetOf, CHECK_RUNS, errorSentence, tooSlowSentence } from '../lab/check.ts'
+import { budgetOf, CHECK_RUNS, errorSentence, tooSlowSentence, WORKLOAD } from '../lab/check.ts'
+import { ACTS_ON_TRUE_TIME } from '../protocol/exercise.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { Check } from '../runner/check.ts'
 import { formatIntervention } from '../share/interventions.ts'
@@ -37,6 +38,7 @@ export async function check(argv: readonly string[]): Promise<Printed> {
   else if (!found)
     for (const [goal, reached] of Object.entries(sometimes))
       if (reached === 0) process.stderr.write(`No run reached the goal ${goal}.\n`)
+  if (result.actsOnTrueTime) process.stderr.write(`${ACTS_ON_TRUE_TIME}\n`)
   const explanation = found ? await explained(document, found.inputs, true) : null
   const failure = found?.violation ?? found?.error
   // A history can be refuted long before an invariant looks at it.
@@ -59,6 +61,10 @@ export async function check(argv: readonly string[]): Promise<Printed> {
     violation: found?.violation ?? null,
     faults: found?.inputs.interventions.map(formatIntervention) ?? [],
     seed: found?.inputs.seed ?? null,
+    parameters:
+      document.exercise?.longOutageMs && found?.inputs.parameters[WORKLOAD]
+        ? found.inputs.parameters
+        : undefined,
     link: offer?.link ?? null,
     explanation: printed(explanation),
     tried: search.trials.tried,

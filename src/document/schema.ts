@@ -117,8 +117,8 @@ export const exercise = objectOf({
     'Where duplication and reordering are declared, Check also delivers the copy of a message long after its original.',
   ),
   longOutageMs: optional(
-    wholeNumber(1, 600_000),
-    'Up to 200 of Check’s runs have an outage of up to this length, so that an answer which gives up fails. The locked classes must keep working after the usual end.',
+    wholeNumber(1, 86_400_000),
+    'Some of Check’s runs have an outage of up to this length, so that an answer which gives up fails, and some try the further values of a parameter called `workload`. The locked classes must keep working after the usual end.',
   ),
   successor: optional(kebab, 'The id of the library’s exercise that replaces this one.'),
 })

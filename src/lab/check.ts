@@ -18,6 +18,8 @@ export interface Tally {
   readonly sometimes: Readonly<Record<string, number>>
   /** The steps of the longest run. */
   readonly mostSteps: number
+  /** In an exercise whose clocks differ: a run has depended on what true_time() gave to the student's code. */
+  readonly actsOnTrueTime?: boolean | undefined
   /** The lines of a protocol's handlers that no run executed. Absent before the first run. */
   readonly linesNeverRun?: readonly number[] | undefined
   /** For each goal that was reached, the run with the fewest faults. */
@@ -48,6 +50,7 @@ export function sumOfTallies(one: Tally, other: Tally): Tally {
     linesNeverRun: one.linesNeverRun?.filter((line) => lines?.includes(line) ?? true) ?? lines,
     examples: Object.fromEntries(examples),
     mostSteps: Math.max(one.mostSteps, other.mostSteps),
+    ...((one.actsOnTrueTime || other.actsOnTrueTime) && { actsOnTrueTime: true }),
   }
 }
 
@@ -62,6 +65,18 @@ export interface CheckResult extends Tally {
 /** Only an exercise has a budget. It is for one run, so that it does not matter how workers divide the runs. */
 export const budgetOf = ({ exercise }: Pick<ScenarioDocument, 'exercise'>): number =>
   exercise ? (exercise.budget ?? DEFAULT_BUDGET) : Number.POSITIVE_INFINITY
+
+/** The parameter whose further values Check tries by itself, in an exercise with long outages. */
+export const WORKLOAD = 'workload'
+
+/** The parameters of Check's usual runs. A counterexample may have left a long workload on screen. */
+export function checkedParameters(
+  { exercise }: Pick<ScenarioDocument, 'exercise'>,
+  parameters: RunInputs['parameters'],
+): RunInputs['parameters'] {
+  const { [WORKLOAD]: _, ...others } = parameters
+  return exercise?.longOutageMs ? others : parameters
+}
 
 export interface Violation {
   /** The invariant's id; for a protocol, the name of its function. */
@@ -87,4 +102,4 @@ export function errorSentence({ line, message, variables, calls, where }: Protoc
 }
 
 export const tooSlowSentence = (budget: number): string =>
-  `A run takes more than ${grouped(budget)} steps, which is this exercise’s budget. Look for a long loop, a very short timer or a flood of messages.`
+  `A run takes more than ${grouped(budget)} steps, which is this exercise’s budget. Look for a long loop, a very short or very long timer, or a flood of messages.`

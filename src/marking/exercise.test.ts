@@ -99,6 +99,35 @@ test('a slow answer is not marked, unless the same run shows it to be wrong', as
   expect(await judged(starter.replace('pass', loop))).toMatchObject({ isTooSlow: false })
 })
 
+const skewed = `${starter}clock(Server, offset=5)\n`
+const HELPERS = 'NOW = true_time\ndef stamp():\n    return NOW()\n'
+const withLine = (line) => skewed.replace('pass', `${REPLY}\n        ${line}`) + HELPERS
+
+test.each([
+  ['print(stamp())', true],
+  ['self.mark(f"{stamp() - self.now():.1f} ms")', true],
+  ['self.since = stamp()', true],
+  ['record("mine", stamp())', true],
+  ['print("late" if stamp() > 1 else "early")', true],
+  ['assert stamp() < self.now()', true],
+  ['if stamp() < 50: self.send(sender, "got", n=n)', false],
+  ['print(self.send(sender, "got", n=n) if true_time() > 50 else "")', false],
+  ['self.level = 1 if stamp() < 120 else 0', false],
+])('where clocks differ, an answer with %s is solved: %s', async (line, met) => {
+  const teacher = documentOf(skewed, { ...exercise, starter: skewed })
+  expect(await judged(withLine(line), teacher)).toMatchObject({
+    met,
+    reason: expect.stringMatching(met ? 'no violation' : 'acts on true_time'),
+  })
+})
+
+test('an answer may act on the true time if the starter does', async () => {
+  const acting = 'if stamp() < 50: self.send(sender, "got", n=2)'
+  const its = skewed.replace('pass', acting) + HELPERS
+  const teacher = documentOf(its, { ...exercise, starter: its })
+  expect(await judged(withLine(acting), teacher)).toMatchObject({ met: true })
+})
+
 const WAITS = `
 class Client(Node):
     def start(self):

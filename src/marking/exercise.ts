@@ -8,8 +8,9 @@ import { budgetOf, type CheckResult, errorSentence, tooSlowSentence } from '../l
 import {
   isStarter,
   lockProblem,
-  missedGoals,
+  type Shortfall,
   shapeOf,
+  shortfallOf,
   withoutOwnChecks,
 } from '../protocol/exercise.ts'
 import { describeError } from '../protocol/load.ts'
@@ -25,17 +26,16 @@ const UNTOUCHED =
   'This is the starter, unchanged. It passes Check, so this exercise cannot tell right answers from wrong ones.'
 
 /** Why this result of Check does not solve the exercise, or null. */
-export function failureOf(exercise: Exercise, result: CheckResult): string | null {
-  const { found, runs, sometimes, isTooSlow } = result
-  if (isTooSlow) return tooSlowSentence(budgetOf({ exercise }))
+export function failureOf(exercise: Exercise, result: CheckResult): Shortfall | null {
+  const { found, runs, sometimes, isTooSlow, actsOnTrueTime } = result
+  if (isTooSlow) return { sentence: tooSlowSentence(budgetOf({ exercise })), isTooSlow }
   if (found) {
     const failure = found.error
       ? errorSentence(found.error)
       : `The invariant “${found.violation?.check}” is violated.`
-    return `Check fails in run ${grouped(found.run)}. ${failure}`
+    return { sentence: `Check fails in run ${grouped(found.run)}. ${failure}`, isTooSlow }
   }
-  const [missed] = missedGoals(exercise, sometimes)
-  return missed ? `None of Check’s ${grouped(runs)} runs reaches the goal “${missed.label}”.` : null
+  return shortfallOf(exercise, runs, sometimes, actsOnTrueTime)
 }
 
 /** The document in which an answer is marked, or why there is none. */
@@ -91,14 +91,13 @@ export const exerciseAssignment: AssignmentKind = (_, teacher) => {
         alike?.protocol === protocol || !(alike?.result.found || alike?.result.isTooSlow)
       const result = isOwn ? alike?.result : (await checked(protocol)).result
       const isUntouched = isStarter(exercise, protocol)
-      const failure = result
-        ? (failureOf(exercise, result) ?? (isUntouched ? UNTOUCHED : null))
-        : problem
+      const shortfall = result && failureOf(exercise, result)
+      const failure = result ? (shortfall?.sentence ?? (isUntouched ? UNTOUCHED : null)) : problem
       const found = result?.found
       const time = (found?.violation ?? found?.error)?.time ?? 0
       return {
         met: failure === null,
-        isTooSlow: result?.isTooSlow ?? false,
+        isTooSlow: !isUntouched && shortfall?.isTooSlow === true,
         faultsUsed: null,
         reason: failure ?? `Check finds no violation in ${grouped(result?.runs ?? 0)} runs.`,
         solution: isUntouched ? null : shape,

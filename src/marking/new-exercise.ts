@@ -37,7 +37,7 @@ export async function tryExercise(
     if (problem) return problem
     const result = await check(document, runs, what)
     mostSteps = Math.max(mostSteps, result.mostSteps)
-    return failureOf(exercise, result)
+    return failureOf(exercise, result)?.sentence ?? null
   }
   if ((await failure(exercise.starter, CHECK_RUNS, 'the starter')) === null)
     return {

@@ -6,7 +6,7 @@
 import { AssertionFailure } from '../engine/assert.ts'
 import { RandomStream } from '../engine/random.ts'
 import type { Simulation } from '../engine/simulation.ts'
-import { LimitError, PythonError } from '../python/errors.ts'
+import { CallLimitError, LimitError, PythonError } from '../python/errors.ts'
 import { state as execution, grouped } from '../python/limits.ts'
 import { Instance, type Keywords, PyFunction, type Value } from '../python/values.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
@@ -54,12 +54,16 @@ export class Cluster implements World, Endpoints {
   listener: Listener = {}
   /** Offers each new message to the faults that wait for one. */
   intercept: ((message: Message) => void) | null = null
+  /** Replaces what true_time() returns to a handler. */
+  trueTimeFor: ((machine: Machine, ms: number) => number) | null = null
   isObserving = false
   nonLinearizable: World['nonLinearizable'] = null
   /** The author's error that ended the run. */
   error: ProtocolError | null = null
   /** That error is a limit of the simulator or of its numbers, and not a mistake in the algorithm. */
   hasHitLimit = false
+  /** That error is the limit on the steps or the depth of one call. */
+  hasHitCallLimit = false
   /** What has been read since this was last cleared, as a set of bits. */
   read = 0
   private changed = EVERYTHING
@@ -152,6 +156,7 @@ export class Cluster implements World, Endpoints {
     const { line, message, variables, calls } = error
     this.error = { line, message, variables, calls, where, time: this.sim.now }
     this.hasHitLimit = error instanceof LimitError || error.type === 'OverflowError'
+    this.hasHitCallLimit = error instanceof CallLimitError
     this.listener.failed?.(this.error)
     throw new AssertionFailure(describeError(error))
   }
@@ -270,7 +275,7 @@ export class Cluster implements World, Endpoints {
     this.sim.cancel(machine.timers.get(key)?.handle ?? -1)
     machine.timers.delete(key)
     const dueNs = this.sim.now + Math.round((ms * NS_PER_MS) / machine.clock.rate)
-    const timer: Timer = { machine, name, key, fields, dueNs, handle: -1 }
+    const timer: Timer = { machine, name, key, fields, setNs: this.sim.now, dueNs, handle: -1 }
     timer.handle = this.sim.at(dueNs, this.fire, timer)
     machine.timers.set(key, timer)
     this.listener.timerSet?.(dueNs - this.sim.now)
@@ -310,7 +315,8 @@ export class Cluster implements World, Endpoints {
     this.read = EVERYTHING
     const ms = this.sim.now / NS_PER_MS
     const clock = state && machineOf(state).clock
-    return clock ? clock.offsetMs + ms * clock.rate : ms
+    if (clock) return clock.offsetMs + ms * clock.rate
+    return this.current && !this.isObserving ? (this.trueTimeFor?.(this.current, ms) ?? ms) : ms
   }
 
   mark(state: Instance | null, text: string, tone: string): void {

@@ -85,34 +85,6 @@ test.each([
   expect(problemOf(from, to)).toMatch(message)
 })
 
-test.each([
-  ['twice(1)', 'true_time()', false],
-  [
-    'self, sender):',
-    'self, sender):\n        self.mark(true_time())\n        print(true_time())',
-    false,
-  ],
-  ['self, sender):', 'self, sender):\n        self.stamp = true_time()', true],
-  ...[
-    ['self.stamp = stamp()', true],
-    ['print(f"{round(true_time() - self.now(), 1)} ms", sorted([1]))', false],
-    ['print("at {}".format(true_time()))', false],
-    ['print(f"{true_time()}" if sender else "")', false],
-    ['print(self.send(sender, "get") if true_time() > 5 else "")', true],
-    ['print(t := true_time())', true],
-    ['print(stamp())', true],
-    ['print([].append(true_time()))', true],
-    ['print = abs; self.stamp = print(true_time())', true],
-    ['self.mark = abs; self.stamp = self.mark(true_time())', true],
-  ].map(([line, isRefused]) => [/def on_get.*/, `$&\n        ${line}`, isRefused]),
-])('where clocks differ, %s as %j is refused: %s', (from, to, isRefused) => {
-  const skewed = `${starter}clock(Server, offset=5)\n`
-  const code = `${skewed.replace(from, to)}NOW = true_time\ndef stamp():\n    return NOW()\n`
-  expect(lockProblem({ starter: skewed, locked: ['Client'] }, code)).toEqual(
-    isRefused ? expect.stringMatching('no machine knows true_time') : null,
-  )
-})
-
 test('an exercise starts from its code, and needs a liveness check', () => {
   const load = (protocol) =>
     loadDocument({ protocol, exercise: { goal: 'Repair it.' } }, { hosts: HOST_LIMITS.file })

@@ -1,6 +1,7 @@
 /** What a student may not change in a repair exercise: the invariants, the faults and everything that they rely on. */
 
 import { BUILTIN_NAMES } from '../python/interpreter.ts'
+import { grouped } from '../python/limits.ts'
 import { contents } from '../python/operations.ts'
 import { parse } from '../python/parse.ts'
 import type { Statement } from '../python/syntax.ts'
@@ -19,10 +20,12 @@ import {
   statementsOf,
 } from './locked-code.ts'
 import { CHECK_DECORATORS, recordedIn } from './marking.ts'
-import type { Goal, Locks, NodeClass, Protocol } from './model.ts'
-import { usesTrueTime } from './true-time.ts'
+import type { Locks, NodeClass, Protocol } from './model.ts'
 
 export { shapeOf }
+
+export const ACTS_ON_TRUE_TIME =
+  'This code acts on true_time(), which no machine knows, because the clocks of this exercise differ. A machine’s own clock is self.now().'
 
 export const isStarter = ({ starter }: Locks, code: string): boolean =>
   shapeOf(parse(code)) === shapeOf(parse(starter))
@@ -151,8 +154,6 @@ export function lockProblem(
   if (changed > 0) return `The ${DECLARED[changed - 1]} are locked.`
   const altered = defined.find((name) => contentOf(teacher, name) !== contentOf(student, name))
   if (altered !== undefined) return `“${altered}” is locked, so its value cannot be changed.`
-  if (teacher.clocks.size > 0 && usesTrueTime(student, locked) && !usesTrueTime(teacher, locked))
-    return 'The clocks of this exercise differ, and no machine knows true_time(). A machine’s own clock is self.now().'
   // An invariant over an empty history holds trivially.
   const recorded = recordedIn([student.module])
   const dropped = [...recordedIn([teacher.module])].find((name) => name && !recorded.has(name))
@@ -173,9 +174,32 @@ export function isOwnCheck(exercise: Locks, protocol: string, name: string): boo
   return has(loadProtocol({ protocol, exercise })) && !has(requiredBy(exercise))
 }
 
-/** The exercise's goals that no run has reached. */
-export const missedGoals = (exercise: Locks, sometimes: Readonly<Record<string, number>>): Goal[] =>
-  requiredBy(exercise).goals.filter(({ id }) => !sometimes[id])
+/** Why runs without a violation do not solve an exercise. */
+export interface Shortfall {
+  readonly sentence: string
+  /** The answer may be right. */
+  readonly isTooSlow: boolean
+}
+
+/** The first goal that no run has reached decides. If it reads the time, it has a deadline, which a right answer can miss. */
+export function shortfallOf(
+  exercise: Locks,
+  runs: number,
+  sometimes: Readonly<Record<string, number>>,
+  actsOnTrueTime = false,
+): Shortfall | null {
+  if (actsOnTrueTime) return { sentence: ACTS_ON_TRUE_TIME, isTooSlow: false }
+  const { goals, module } = loadProtocol({ protocol: exercise.starter, exercise })
+  const missed = goals.find(({ id }) => !sometimes[id])
+  if (!missed) return null
+  const code = (missed.marking ?? module).body.filter(
+    (each) => each.kind === 'def' && each.name === missed.id,
+  )
+  return {
+    sentence: `None of Check’s ${grouped(runs)} runs reaches the goal “${missed.label}”.`,
+    isTooSlow: namesIn(code).has('true_time'),
+  }
+}
 
 /** The code that is marked. The student's own invariants and goals become plain functions, and every line keeps its number. */
 export function withoutOwnChecks({ starter }: Locks, code: string): string {

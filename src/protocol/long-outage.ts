@@ -11,8 +11,23 @@ import type { Powers } from './powers.ts'
 
 /** The run is so many times as long as its outage, which leaves time for a backoff without an upper bound. */
 const RUN_PER_OUTAGE = 5
-/** Every tenth run from run 100 on is long. The shorter outages come first, because they cost less. */
-const SCHEDULE = { first: 100, every: 10, runs: 50, shares: [1 / 32, 1 / 8, 1, 1] }
+/** Outages up to this length are tried whatever they cost. A longer one ends when the run has had enough events. */
+export const SURE_OUTAGE_NS = 64_000 * NS_PER_MS
+export const LONG_RUN_EVENTS = 10_000
+/** Every tenth run from run 100 on has a long outage, and the runs halfway between those have a long workload. */
+const SCHEDULE = { first: 100, every: 10 }
+/** The cheapest come first. The many later runs are for the mistakes that need further faults. */
+const OUTAGES = [
+  { runs: 50, ms: 2000 },
+  { runs: 50, ms: 8000 },
+  { runs: 60, ms: Number.POSITIVE_INFINITY },
+  { runs: 300, ms: 2000 },
+  { runs: 60, ms: 8000 },
+]
+/** The runs with the second value of the workload, and with each later one. */
+const WORKLOAD_RUNS = { second: 60, later: 16 }
+/** The longest delay or pause that a link can hold. */
+const WAIT_MAX_US = 1e9
 const GRAIN_NS = 100 * NS_PER_MS
 
 const REPAIRS = ['heal', 'reconnect', 'reboot']
@@ -31,16 +46,35 @@ export function outageEndNs(protocol: Protocol, faults: readonly Intervention[])
 export const runLengthNs = (protocol: Protocol, faults: readonly Intervention[]): number =>
   Math.max(protocol.runNs, RUN_PER_OUTAGE * outageEndNs(protocol, faults))
 
-/** When the outage of Check's run with this number ends, or 0 if it is a usual run. */
+export const outageText = (ms: number): string =>
+  ms % 3_600_000 === 0 ? `${ms / 3_600_000} h` : `${ms / 1000} s`
+
+/** When the outage of Check's run with this number ends at the latest, or 0 if it has none. */
 export function scheduledOutageNs({ runNs, longOutageNs }: Protocol, index: number): number {
-  const { first, every, runs, shares } = SCHEDULE
-  const share = index % every === 0 ? shares[Math.floor((index - first) / every / runs)] : undefined
-  if (share === undefined || longOutageNs <= runNs) return 0
-  return Math.min(
-    longOutageNs,
-    Math.ceil(Math.max(share * longOutageNs, 2 * runNs) / GRAIN_NS) * GRAIN_NS,
-  )
+  let turn = (index - SCHEDULE.first) / SCHEDULE.every
+  if (turn < 0 || !Number.isInteger(turn) || longOutageNs <= runNs) return 0
+  for (const { runs, ms } of OUTAGES) {
+    if (turn < runs) return Math.min(longOutageNs, inGrains(Math.max(ms * NS_PER_MS, 2 * runNs)))
+    turn -= runs
+  }
+  return 0
 }
+
+export const inGrains = (ns: number): number => Math.ceil(ns / GRAIN_NS) * GRAIN_NS
+
+/** The place of that run's workload among the parameter's values, if there are so many. */
+export function scheduledWorkload(index: number): number {
+  const turn = (index - SCHEDULE.first) / SCHEDULE.every - 0.5
+  if (turn < 0 || !Number.isInteger(turn)) return 0
+  const { second, later } = WORKLOAD_RUNS
+  return turn < second ? 1 : 2 + Math.floor((turn - second) / later)
+}
+
+const waitUntil = (endNs: number, { dueNs }: Delivery): number =>
+  Math.min(WAIT_MAX_US, Math.max(1, Math.floor((endNs - dueNs) / NS_PER_US) - 1))
+
+const targetOf = ({ message, receiver }: Delivery): string =>
+  `${messageId(message)}@${receiver.name}`
 
 /** The outages that can begin with this message. */
 function outagesAt(
@@ -52,8 +86,8 @@ function outagesAt(
   const { message, receiver, dueNs } = delivery
   const { sender, sentNs } = message
   const time = sentNs + NS_PER_US
-  const amount = Math.floor(endNs / NS_PER_US)
-  const onMessage = { time: 0, target: `${messageId(message)}@${receiver.name}` }
+  const amount = waitUntil(endNs, delivery)
+  const onMessage = { time: 0, target: targetOf(delivery) }
   const lasting = (action: string, target: string, repair: string, its = target): Episode => [
     { time, action, target },
     { time: endNs, action: repair, target: its },
@@ -78,7 +112,10 @@ function outagesAt(
   return outages
 }
 
-/** `deliveries` are those of the same run without faults. Each kind of message is equally likely to begin the outage. */
+/**
+ * `deliveries` are those of the same run without the outage. Each kind of message is equally likely to begin it. The
+ * choices do not depend on `endNs`.
+ */
 export function longOutage(
   { claims }: Protocol,
   powers: Powers,
@@ -86,22 +123,32 @@ export function longOutage(
   seed: number,
   endNs: number,
 ): Episode[] {
-  const plan = new Plan(powers, seed)
-  const kinds = new Map<string, { sentNs: number; outages: Episode[][] }[]>()
+  // An adversary with the same seed must not make the same draws.
+  const plan = new Plan(powers, -seed)
+  const isExposed = ({ message: { sender }, receiver }: Delivery): boolean =>
+    sender !== receiver && [sender, receiver].every(({ kind }) => !claims.reliable.includes(kind))
+  const kinds = new Map<string, Delivery[]>()
   for (const delivery of deliveries) {
-    const { sender, name, sentNs } = delivery.message
-    const ends = [sender, delivery.receiver]
-    const isExposed =
-      ends[0] !== ends[1] && ends.every(({ kind }) => !claims.reliable.includes(kind))
-    const outages = outagesAt(delivery, powers, isExposed, endNs)
-    if (outages.length === 0) continue
+    const { name } = delivery.message
+    if (outagesAt(delivery, powers, isExposed(delivery), endNs).length === 0) continue
     if (!kinds.has(name)) kinds.set(name, [])
-    kinds.get(name)?.push({ sentNs, outages })
+    kinds.get(name)?.push(delivery)
   }
   if (kinds.size === 0) return []
-  const { sentNs, outages } = plan.pick(plan.pick([...kinds.values()]))
-  const outage = plan.pick(outages)
-  const time = sentNs + Math.ceil((plan.fraction() * powers.endNs) / NS_PER_US) * NS_PER_US
+  const first = plan.pick(plan.pick([...kinds.values()]))
+  const hasLate = endNs <= powers.delayNs && claims.reordering && plan.happens(1 / 2)
+  const chosen = plan.pick(outagesAt(first, powers, isExposed(first), endNs))
+  // One message of each kind arrives when its receiver may have forgotten it. That needs work, which an outage may stop.
+  const outage = hasLate && plan.happens(1 / 3) ? [] : chosen
+  if (hasLate)
+    for (const late of [...kinds.values()].map((its) => plan.pick(its)))
+      if (isExposed(late) && (late !== first || outage !== chosen))
+        outage.push([
+          { time: 0, action: 'delay', target: targetOf(late), amount: waitUntil(endNs, late) },
+        ])
+  const { sentNs } = first.message
+  const spanNs = Math.min(endNs - sentNs, plan.pick([powers.endNs, endNs]))
+  const time = sentNs + Math.ceil((plan.fraction() * spanNs) / NS_PER_US) * NS_PER_US
   const { reboot, crash } = powers.victims
   const spared = ({ name }: NodeId): boolean => outage.flat().every(({ target }) => target !== name)
   // A machine may retry differently after a reboot, and may be needed only after another has crashed.
@@ -123,19 +170,22 @@ export function shortestOutage(
   fails: (some: readonly Episode[]) => boolean,
 ): readonly Episode[] {
   const endingAt = (grains: number): Episode[] =>
-    episodes.map((episode) =>
-      episode.map((fault) => {
-        if (endOf(fault) <= protocol.runNs) return fault
-        const time = grains * GRAIN_NS
-        return WAITS.includes(fault.action)
-          ? { ...fault, amount: time / NS_PER_US }
-          : { ...fault, time }
-      }),
-    )
+    episodes
+      // A repair must not come before its fault.
+      .filter(([fault, repair]) => !repair || (fault?.time ?? 0) < grains * GRAIN_NS)
+      .map((episode) =>
+        episode.map((fault) => {
+          const time = grains * GRAIN_NS
+          if (endOf(fault) <= time) return fault
+          return WAITS.includes(fault.action)
+            ? { ...fault, amount: time / NS_PER_US }
+            : { ...fault, time }
+        }),
+      )
   let best = episodes
   let passes = Math.floor(protocol.runNs / GRAIN_NS)
   let most = Math.ceil(outageEndNs(protocol, episodes.flat()) / GRAIN_NS)
-  while (most - passes > 1) {
+  while (most - passes > 1 + most / 500) {
     const middle = Math.floor(Math.sqrt((passes + 1) * most))
     if (fails(endingAt(middle))) [best, most] = [endingAt(middle), middle]
     else passes = middle

@@ -27,6 +27,7 @@ export interface Timer {
   readonly name: string
   readonly key: string
   readonly fields: Keywords | null
+  readonly setNs: number
   dueNs: number
   handle: EventHandle
 }

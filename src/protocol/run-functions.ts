@@ -2,9 +2,18 @@
 
 import { LimitError, PythonError } from '../python/errors.ts'
 import { state as execution } from '../python/limits.ts'
-import { deepCopy, iterate, truthy } from '../python/operations.ts'
+import { deepCopy, iterate, toNumber, truthy } from '../python/operations.ts'
 import { strOf } from '../python/text.ts'
-import { Builtin, Dict, Float, Instance, List, PyClass, type Value } from '../python/values.ts'
+import {
+  Builtin,
+  Dict,
+  Float,
+  Instance,
+  List,
+  PyClass,
+  Tuple,
+  type Value,
+} from '../python/values.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
 import { TONES } from '../trace/tones.ts'
 import type { Classes } from './classes.ts'
@@ -65,6 +74,12 @@ export const FIELDS_ARE_NAMED =
   'The fields of a message are keyword arguments: write self.send(to, "name", term=1), or **fields for a dict.'
 
 const DRAWS_MAX = 0x100000000
+const TIMER_MAX_MS = 1e9
+
+const isRounded = (value: Value): boolean =>
+  value instanceof Tuple
+    ? value.items.some(isRounded)
+    : typeof value === 'number' && !Number.isSafeInteger(value)
 
 function random(binding: Binding): Builtin {
   const { name, call } = builtin('random', ['self', 'n', 'high?'], (self, n, high) => {
@@ -91,13 +106,18 @@ export function nodeClass(binding: Binding, classes: Classes): PyClass {
   const methods = [
     new Builtin('send', (args, fields) => {
       if (args.length !== 3) throw new PythonError(FIELDS_ARE_NAMED)
+      // A rounded integer will do for a timer, but two rounded stamps or ballots may be equal.
+      if (execution.roundsIntegers && fields?.values.some(isRounded))
+        throw new LimitError('An integer in a message must stay between -2**53 and 2**53.')
       const own = copied(fields)
       const message = textOf(args[2], 'The name of a message')
       acting(binding, 'send').send(selfOf(args[0]), recipientsOf(args[1]), message, own)
       return null
     }),
     withFields('set_timer', ['self', 'name', 'ms'], (fields, self, name, ms) => {
-      const delay = numberOf(ms, 'A timer’s time', 0, 1e9)
+      // Where integers are rounded, a backoff may also outgrow the longest timer.
+      const isCapped = execution.roundsIntegers && (toNumber(ms ?? null) ?? 0) > TIMER_MAX_MS
+      const delay = isCapped ? TIMER_MAX_MS : numberOf(ms, 'A timer’s time', 0, TIMER_MAX_MS)
       const world = acting(binding, 'set_timer')
       world.setTimer(selfOf(self), textOf(name, 'A timer’s name'), delay, copied(fields))
       return null

@@ -1,28 +1,44 @@
 /** Evaluates an invariant for the explanation of a run, without changing the run. */
 import { PythonError } from '../python/errors.ts'
 import { truthy } from '../python/operations.ts'
+import type { Value } from '../python/values.ts'
 import type { Cluster } from './cluster.ts'
 import type { Invariant } from './model.ts'
+import { Violation } from './violation.ts'
 
 /** The steps that are left for one purpose in one run. */
 export interface Budget {
   steps: number
 }
 
+type Changes = Partial<Pick<Cluster, 'history' | 'states'>>
+
 /** Null if it raises an error. `changes` replaces what it sees of the run. */
-export function evaluateAside(
+export const evaluateAside = (
+  cluster: Cluster,
+  invariant: Invariant,
+  budget: Budget,
+  changes: Changes = {},
+): boolean | null => aside(cluster, invariant, budget, changes, truthy)
+
+/** The text of the violation that it returns, if any. */
+export const complaintAside = (cluster: Cluster, invariant: Invariant): string | null =>
+  aside(cluster, invariant, { steps: 0 }, {}, (its) => (its instanceof Violation ? its.text : null))
+
+function aside<T>(
   cluster: Cluster,
   { test }: Invariant,
   budget: Budget,
-  changes: Partial<Pick<Cluster, 'history' | 'states'>> = {},
-): boolean | null {
+  changes: Changes,
+  convert: (result: Value) => T,
+): T | null {
   const { interpreter, binding } = cluster.protocol
   const { steps, onLine } = interpreter
   const { read } = cluster
   const view: Cluster = Object.assign(Object.create(cluster), changes)
   interpreter.onLine = null
   try {
-    return truthy(view.observe(() => interpreter.call(test, [])))
+    return convert(view.observe(() => interpreter.call(test, [])))
   } catch (error) {
     if (error instanceof PythonError) return null
     throw error

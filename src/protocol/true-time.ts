@@ -1,78 +1,92 @@
 /** Where clocks differ, an answer may show the true time, but must not act on it. */
-import { OPERATOR_NAMES } from '../python/special.ts'
-import { type Call, type Module, type Node, walk } from '../python/syntax.ts'
-import { boundBy, isCallOf, withBases } from './locked-code.ts'
-import type { Protocol } from './model.ts'
+import { DEFAULT_LIMITS, Simulation } from '../engine/simulation.ts'
+import { Adversary } from './adversary.ts'
+import { Cluster } from './cluster.ts'
+import { Faults } from './faults.ts'
+import { loadProtocol } from './load.ts'
+import { withBases } from './locked-code.ts'
+import type { Locks, Protocol } from './model.ts'
+import { messageId } from './network.ts'
 
-const SHOWING = ['print', 'record', 'mark']
-const FORMATTING = ['round', 'int', 'float', 'str', 'format', 'abs']
-/** These hand a value on, and can keep it nowhere. */
-const PASSIVE = ['fstring', 'field', 'tuple', 'list', 'dict', 'entry', 'keyword', 'unary']
+import { claimedPowers, type Powers } from './powers.ts'
+import { evaluateAside } from './side-evaluation.ts'
 
-/** The names and attributes that the file gives a meaning of its own, in any scope. */
-function definedIn(module: Module): Set<string> {
-  const names = new Set<string>()
-  const add = (node: Node): boolean => {
-    if ('name' in node && node.name) names.add(node.name)
-    return node.kind !== 'subscript'
-  }
-  walk(module, (node) => {
-    if (['def', 'class', 'parameter'].includes(node.kind)) add(node)
-    if ('targets' in node) for (const target of node.targets) walk(target, add)
-    if ('target' in node && node.target) walk(node.target, add)
-  })
-  return names
+/** One of so many of Check's runs is tested. */
+const TESTED_RUNS = 20
+const STARTER_RUNS = 200
+
+interface Conduct {
+  readonly messages: readonly string[]
+  readonly violated: ReadonlySet<string>
+  readonly hasError: boolean
+  /** Whether an open class has called true_time(), and whether that handler has also recorded one of the task's histories. */
+  readonly time: { readonly isRead: boolean; readonly isRecorded: boolean }
 }
 
-/** The mentions of true_time whose value goes straight into print(), record() or self.mark(). */
-function shownTimes(module: Module): Set<Node> {
-  const defined = definedIn(module)
-  const calls = (names: readonly string[], { callee }: Call): boolean =>
-    (callee.kind === 'name' || (callee.kind === 'attribute' && callee.name === 'mark')) &&
-    names.includes(callee.name) &&
-    !defined.has(callee.name)
-  const hasOperators = OPERATOR_NAMES.some(
-    (name) => defined.has(`__${name}__`) || defined.has(`__r${name}__`),
-  )
-  const shown = new Set<Node>()
-  const follow = (node: Node): boolean => {
-    if (node.kind === 'binary') return !hasOperators
-    // The test could choose between two actions, so only the branches count.
-    if (node.kind === 'conditional')
-      for (const each of [node.whenTrue, node.whenFalse]) walk(each, follow)
-    if (node.kind !== 'call') return PASSIVE.includes(node.kind)
-    if (isCallOf(['true_time'], node)) shown.add(node.callee)
-    const { callee } = node
-    const isOfText = callee.kind === 'attribute' && callee.object.kind === 'constant'
-    return isOfText || calls([...SHOWING, ...FORMATTING], node)
-  }
-  walk(module, (node) => {
-    if (node.kind === 'call' && calls(SHOWING, node)) walk(node, follow)
-  })
-  return shown
-}
+/** Repeats a run with a true_time() that is wrong on each open machine. What only shows the time behaves as before. */
+export class TrueTimeRule {
+  private readonly exercise: Locks
+  private readonly starter: Protocol
+  private readonly closed: ReadonlySet<string>
+  private isWaived: boolean | undefined
 
-/** Whether the open classes, or what they use, call true_time() for more than display and histories. */
-export function usesTrueTime({ module, classes }: Protocol, locked: readonly string[]): boolean {
-  const { body } = module
-  const changeable = classes
-    .map(({ cls }) => cls.name)
-    .filter((name) => !withBases(module, locked).has(name))
-  const open = withBases(module, changeable)
-  const closed = withBases(module, locked)
-  const shown = shownTimes(module)
-  const names = new Set<string>()
-  const reached = new Set(body.filter((each) => each.kind === 'class' && open.has(each.name)))
-  for (const statement of reached) {
-    walk(statement, (node) => {
-      if (node.kind === 'name' && !shown.has(node)) names.add(node.name)
-    })
-    for (const each of body)
-      if (
-        !(each.kind === 'class' && closed.has(each.name)) &&
-        boundBy([each]).some((name) => names.has(name))
-      )
-        reached.add(each)
+  constructor(exercise: Locks) {
+    this.exercise = exercise
+    this.starter = loadProtocol({ protocol: exercise.starter, exercise })
+    this.closed = withBases(this.starter.module, exercise.locked ?? [])
   }
-  return names.has('true_time')
+
+  /** The rule is waived if the starter breaks it too. */
+  isBroken(answer: Protocol, powers: Powers, seed: number): boolean {
+    const { starter } = this
+    if (starter.clocks.size === 0 || this.isWaived || seed % TESTED_RUNS !== 2) return false
+    if (!this.actsOnIt(answer, powers, seed)) return false
+    const its = claimedPowers(starter, [], false)
+    this.isWaived ??= Array.from({ length: STARTER_RUNS }).some((_, i) =>
+      this.actsOnIt(starter, its, i + 1),
+    )
+    return !this.isWaived
+  }
+
+  private actsOnIt(protocol: Protocol, powers: Powers, seed: number): boolean {
+    const right = this.conduct(protocol, powers, seed, false)
+    if (!right.time.isRead || right.hasError) return false
+    const wrong = this.conduct(protocol, powers, seed, true)
+    if (wrong.messages.some((each, i) => each !== right.messages[i])) return true
+    // A wrong time may break the code that shows it, and an invariant that reads a record of it.
+    if (wrong.hasError) return false
+    if (wrong.messages.length < right.messages.length) return true
+    return (
+      !right.time.isRecorded &&
+      this.starter.invariants.some(({ id }) => wrong.violated.has(id) && !right.violated.has(id))
+    )
+  }
+
+  private conduct(protocol: Protocol, powers: Powers, seed: number, isWrong: boolean): Conduct {
+    const cluster = new Cluster(new Simulation(seed, 'nothing', null, false), protocol, seed)
+    const violated = new Set<string>()
+    const time = { isRead: false, isRecorded: false }
+    let readIn = -1
+    cluster.invariants.onViolation = ({ id }) => void violated.add(id)
+    cluster.trueTimeFor = ({ id }, ms) => {
+      if (this.closed.has(id.kind.cls.name)) return ms
+      time.isRead = true
+      readIn = cluster.sim.events
+      return isWrong ? 1.7 * ms + 137 * (protocol.nodes.length - id.place) : ms
+    }
+    const recorded = (history: string): void => {
+      time.isRecorded ||= readIn === cluster.sim.events && this.exercise.starter.includes(history)
+    }
+    const adversary = new Adversary(cluster, new Faults(cluster), powers, seed)
+    cluster.listener = Object.assign(adversary, { recorded })
+    cluster.start()
+    cluster.sim.run({ ...DEFAULT_LIMITS, untilNs: protocol.runNs })
+    for (const each of protocol.invariants)
+      if (each.kind === 'liveness' && !evaluateAside(cluster, each, { steps: 0 }))
+        violated.add(each.id)
+    const messages = cluster
+      .deliveries(Number.POSITIVE_INFINITY)
+      .map(({ message, receiver }) => `${messageId(message)}@${receiver.name} ${message.sentNs}`)
+    return { messages, violated, hasError: cluster.error !== null, time }
+  }
 }

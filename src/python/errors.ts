@@ -32,6 +32,9 @@ export function fail(message: string): never {
 /** A limit on a whole run or on the size of a number, which a right program reaches if it runs for long enough. */
 export class LimitError extends PythonError {}
 
+/** A limit on one call, which an endless loop reaches, but also a right program with much data. */
+export class CallLimitError extends PythonError {}
+
 type ErrorType =
   | `${'Assertion' | 'Attribute' | 'Index' | 'Key' | 'Name' | 'Overflow' | 'Runtime'}Error`
   | `${'Type' | 'UnboundLocal' | 'Value' | 'ZeroDivision'}Error`

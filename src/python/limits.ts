@@ -1,5 +1,5 @@
 /** The limits of the language, and the state of the call in progress that enforces them. */
-import { fail } from './errors.ts'
+import { CallLimitError, fail } from './errors.ts'
 import type { Place } from './objects.ts'
 
 /** For each outermost call. A step is a statement, a turn of a loop, or an item that is handled. */
@@ -61,7 +61,7 @@ export function charge(steps: number): void {
 
 function runOut(): void {
   if (state.metered) {
-    fail(
+    throw new CallLimitError(
       `This code took more than ${grouped(MAX_STEPS)} steps. Look for an endless loop or a very large value.`,
     )
   }
@@ -155,7 +155,9 @@ export function descend(depth: number): number {
 
 export function enter(): void {
   if (++state.depth > MAX_RECURSION) {
-    fail(`Calls are nested more than ${MAX_RECURSION} deep. Look for an endless recursion.`)
+    throw new CallLimitError(
+      `Calls are nested more than ${MAX_RECURSION} deep. Look for an endless recursion.`,
+    )
   }
 }
 

@@ -6,13 +6,15 @@ import {
   budgetOf,
   type CheckResult,
   type Counterexample,
+  checkedParameters,
   EMPTY_TALLY,
   NEARBY_RUNS,
   sumOfTallies,
   type Tally,
+  WORKLOAD,
 } from '../lab/check.ts'
 import { claimedEpisodes } from '../protocol/claimed-faults.ts'
-import { scheduledOutageNs, shortestOutage } from '../protocol/long-outage.ts'
+import { scheduledOutageNs, scheduledWorkload, shortestOutage } from '../protocol/long-outage.ts'
 import { PROTOCOL_LIMITS } from '../protocol/model.ts'
 import { fitsLink } from '../share/interventions.ts'
 import type { Episode, Intervention, RunInputs } from '../trace/run-inputs.ts'
@@ -37,6 +39,7 @@ export interface Trials {
   readonly canLose: boolean
   /** Of a protocol's latest run. */
   readonly latest?: Tally
+  readonly longWork?: number
   /** Runs under random faults. */
   explore(seed: number): Failing | null
   /** Runs under these faults alone, and returns the failure. */
@@ -62,6 +65,8 @@ const FURTHER_RUNS = 1500
 const FURTHER_FAILURES = 12
 /** Long failures may use up those runs. So a protocol gets some more, of which only short failures are shrunk. */
 const SPARSE = { runs: 500, entries: 20 }
+/** Shrinking stops when its runs with a long outage or workload have taken so many steps. */
+const LONG_SHRINK_STEPS = 40_000_000
 /** The searches of two seeds are this far apart, so that they share no run. */
 const SEED_STRIDE = 1_000_000
 
@@ -73,10 +78,17 @@ export class Check {
   tally: Tally = EMPTY_TALLY
   private readonly document: ScenarioDocument
   private readonly start: RunInputs
+  /** By their workloads. */
+  private readonly longer = new Map<string, Check>()
   private replays = 0
 
-  /** `start` gives the parameters and the first seed; its faults are ignored. */
-  constructor(document: ScenarioDocument, start: RunInputs) {
+  /** `given` has the parameters and the first seed; its faults are ignored. */
+  constructor(document: ScenarioDocument, given: RunInputs, workload?: string) {
+    const parameters = checkedParameters(document, given.parameters)
+    const start = {
+      ...given,
+      parameters: workload ? { ...parameters, [WORKLOAD]: workload } : parameters,
+    }
     const bind = bindDocument(document, start.parameters)
     if (!bind.ok) throw new BadInput(bind.sentence, bind.place)
     this.document = document
@@ -91,6 +103,8 @@ export class Check {
   attempt(index: number, furtherRuns = FURTHER_RUNS): Counterexample | null {
     const first = this.counted(index)
     if (!first) return null
+    const own = this.checkOf(index)
+    if (own !== this) return own.finished(index + 1, own.shrunk(first), 0)
     this.replays = 0
     let best = this.shrunk(first)
     for (let i = 1, found = 0; i <= furtherRuns && entriesOf(best) > 1; i++) {
@@ -173,10 +187,11 @@ export class Check {
 
   private counted(index: number): Found | null {
     const found = this.failingInOutage(index)
-    const { trials } = this
+    const { trials } = this.checkOf(index)
+    const isExcused =
+      found && trials instanceof ProtocolTrials && trials.recoversLater(found.seed, found)
     this.tally = sumOfTallies(this.tally, trials.latest ?? EMPTY_TALLY)
-    if (found && trials instanceof ProtocolTrials && trials.recoversLater(found.seed, found))
-      return null
+    if (isExcused) return null
     // A run that is cut short for its steps shows that an answer is slow, not that it is wrong.
     return this.isTooSlow && this.tally.mostSteps > PROTOCOL_LIMITS.steps ? null : found
   }
@@ -191,11 +206,26 @@ export class Check {
     return index === 0 ? seed : ((seed + SEED_STRIDE - 1) % SEED_STRIDE) * SEED_STRIDE + index + 1
   }
 
-  /** Some of an exercise's runs have a long outage. The search for a shorter failure leaves those out. */
+  /** A run with a long workload has other parameters, and so belongs to another Check. */
+  private checkOf(index: number): Check {
+    const { trials, longer } = this
+    const place = scheduledWorkload(index)
+    const workload = place > 0 && trials instanceof ProtocolTrials && trials.workloads[place]
+    if (!workload) return this
+    const check = longer.get(workload) ?? new Check(this.document, this.start, workload)
+    longer.set(workload, check)
+    return check
+  }
+
+  /** Some of an exercise's runs have a long outage or workload. The search for a shorter failure leaves those out. */
   private failingInOutage(index: number): Found | null {
-    const { trials } = this
+    const { trials } = this.checkOf(index)
     if (!(trials instanceof ProtocolTrials)) return this.failing(index)
-    const endNs = scheduledOutageNs(trials.protocol, index)
+    // A workload's outage leaves the last part of the time for faults to further ones.
+    const endNs =
+      trials === this.trials
+        ? scheduledOutageNs(trials.protocol, index)
+        : Math.round(trials.powers.endNs * 0.8)
     if (endNs === 0) return this.failing(index)
     const seed = this.seedOf(index)
     const found = trials.exploreOutage(seed, endNs)
@@ -214,20 +244,21 @@ export class Check {
   }
 
   private test({ seed, failure }: Found): (some: readonly Episode[]) => boolean {
+    const { trials } = this
+    const workMax = (trials.longWork ?? 0) + LONG_SHRINK_STEPS
     return (some) => {
       this.replays++
-      return this.trials.replay(seed, some) === failure
+      return (trials.longWork ?? 0) <= workMax && trials.replay(seed, some) === failure
     }
   }
 
   private shrunk(found: Found): Found {
     const { trials } = this
     const fails = this.test(found)
-    const early =
-      trials instanceof ProtocolTrials
-        ? shortestOutage(trials.protocol, found.episodes, fails)
-        : found.episodes
-    return { ...found, episodes: fewestFaults(early, fails, trials.canLose) }
+    const early = (some: readonly Episode[]): readonly Episode[] =>
+      trials instanceof ProtocolTrials ? shortestOutage(trials.protocol, some, fails) : some
+    // Faults near the end of an outage keep it from being shortened until they have been left out.
+    return { ...found, episodes: early(fewestFaults(early(found.episodes), fails, trials.canLose)) }
   }
 
   /** What is reported comes from an ordinary run. */

@@ -5,18 +5,29 @@ import { count } from '../analysis/numbers.ts'
 import type { BoundScenario } from '../document/bound.ts'
 import { AssertionFailure, BudgetExceeded } from '../engine/assert.ts'
 import { DEFAULT_LIMITS, Simulation } from '../engine/simulation.ts'
-import { EMPTY_TALLY, type Tally } from '../lab/check.ts'
+import { EMPTY_TALLY, type Tally, WORKLOAD } from '../lab/check.ts'
 import { Adversary } from '../protocol/adversary.ts'
 import { Cluster } from '../protocol/cluster.ts'
 import { Coverage } from '../protocol/coverage.ts'
 import { Faults } from '../protocol/faults.ts'
+import { FurtherFaults } from '../protocol/further-faults.ts'
 import { LateCopies } from '../protocol/late-copies.ts'
-import { longOutage, outageEndNs, runLengthNs } from '../protocol/long-outage.ts'
-import type { NodeClass, Protocol } from '../protocol/model.ts'
+import {
+  inGrains,
+  LONG_RUN_EVENTS,
+  longOutage,
+  outageEndNs,
+  outageText,
+  runLengthNs,
+  SURE_OUTAGE_NS,
+} from '../protocol/long-outage.ts'
+import { type NodeClass, PROTOCOL_LIMITS, type Protocol } from '../protocol/model.ts'
+import { HORIZON_NS, Overtime } from '../protocol/overtime.ts'
 import { claimedPowers, type Powers } from '../protocol/powers.ts'
 import { isOnMessage, Rebinder } from '../protocol/rebinder.ts'
 import { evaluateAside } from '../protocol/side-evaluation.ts'
 import { canBurst, StaleBurst } from '../protocol/stale-burst.ts'
+import { TrueTimeRule } from '../protocol/true-time.ts'
 import { EndReason } from '../trace/kinds.ts'
 import { type Episode, type Intervention, PPM } from '../trace/run-inputs.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
@@ -32,8 +43,10 @@ const BURST_RUNS = 7
 /** In an exercise that asks for them, one run in so many has late copies. */
 const COPY_RUNS = 13
 
-/** An unfinished run of an exercise may go on until it is so many times as long. */
-const OVERTIME = 4
+const STEPS_PER_EVENT = 30
+
+const hasEnded = (reason: number): boolean =>
+  reason === EndReason.time || reason === EndReason.quiescent
 
 const byTime = (a: Intervention, b: Intervention): number => a.time - b.time
 
@@ -44,8 +57,15 @@ const isLive = (cluster: Cluster): boolean =>
 
 export class ProtocolTrials implements Trials {
   latest: Tally = EMPTY_TALLY
+  /** The steps and events of all runs with a long outage or workload so far. */
+  longWork = 0
   readonly protocol: Protocol
   readonly powers: Powers
+  /** The values of the parameter that lengthens an exercise's workload, the default first. */
+  readonly workloads: readonly string[]
+  /** This protocol has one of the longer workloads. */
+  private readonly isBusy: boolean
+  private readonly trueTime: TrueTimeRule | undefined
   private readonly hasLateCopies: boolean
   private readonly coverage: Coverage
   private readonly given: readonly Intervention[]
@@ -58,6 +78,11 @@ export class ProtocolTrials implements Trials {
     this.protocol = protocolOf(bound)
     this.coverage = new Coverage(this.protocol.module)
     this.given = bound.interventions
+    const { parameters, longOutageNs } = this.protocol
+    const workload = parameters.find(({ key }) => key === WORKLOAD && longOutageNs > 0)
+    this.workloads = workload?.choices.map(({ word }) => word) ?? []
+    this.isBusy = this.workloads.indexOf(String(bound.parameters[WORKLOAD])) > 0
+    this.trueTime = bound.exercise && new TrueTimeRule(bound.exercise)
     const { duplication, reordering } = this.protocol.claims
     this.hasLateCopies = !powers && duplication && reordering && bound.exercise?.lateCopies === true
     const holdsAndStalls = !bound.exercise || bound.exercise.holdsAndStalls === true
@@ -87,7 +112,8 @@ export class ProtocolTrials implements Trials {
       pause.length > 0 && `pauses of ${names(pause)}`,
       pause.length > 0 && stall && 'pauses just before a send',
       ...[...crash].map(([{ cls }, most]) => most > 0 && `crashes of up to ${most} ${cls.name}`),
-      longOutageNs > 0 && `outages of up to ${longOutageNs / NS_PER_MS / 1000} s`,
+      longOutageNs > 0 && `outages of up to ${outageText(longOutageNs / NS_PER_MS)}`,
+      this.workloads.length > 1 && 'long workloads',
     ].filter((each) => each !== false)
   }
 
@@ -113,30 +139,68 @@ export class ProtocolTrials implements Trials {
       const examples = reached.map(({ goal, time = 0 }) => [goal.id, { seed, interventions, time }])
       this.latest = { ...this.latest, examples: Object.fromEntries(examples) }
     }
+    if (this.trueTime?.isBroken(this.protocol, this.powers, seed))
+      this.latest = { ...this.latest, actsOnTrueTime: true }
     if (failure === null || (isLate && this.isLiveness(failure))) return null
     return { failure, episodes: adversary.episodes() }
   }
 
-  /** Runs with one outage that lasts until `endNs`. Such a run is outside the budget of steps. */
-  exploreOutage(seed: number, endNs: number): Failing | null {
-    const { cluster } = this.build(seed, [])
-    this.failureOf(cluster, this.powers.endNs)
-    const deliveries = cluster.deliveries(Number.POSITIVE_INFINITY)
-    const episodes = longOutage(this.protocol, this.powers, deliveries, seed, endNs)
+  /** Runs with an outage that ends by `latestNs`, and often with further faults. Such a run is outside the budget of steps. */
+  exploreOutage(seed: number, latestNs: number): Failing | null {
+    const { protocol, powers } = this
+    const plain = this.build(seed, []).cluster
+    // With a long workload, most requests should follow the beginning of the outage.
+    this.failureOf(plain, this.isBusy ? latestNs / 20 : powers.endNs)
+    const deliveries = plain.deliveries(Number.POSITIVE_INFINITY)
+    const outageUntil = (ns: number): Episode[] =>
+      longOutage(protocol, powers, deliveries, seed, ns)
+    const isSure = latestNs <= SURE_OUTAGE_NS || this.isBusy
+    const endNs = isSure ? latestNs : this.affordableNs(seed, outageUntil(latestNs), latestNs)
+    const outage = outageUntil(endNs)
+    const { cluster, faults } = this.build(seed, outage.flat())
+    // Faults that begin earlier in the longest outages could last for hours, and exhaust the run.
+    const stagesNs = isSure ? [0, endNs * 0.6, endNs] : [endNs]
+    const lastNs = this.isBusy ? powers.endNs : endNs + (isSure ? endNs : protocol.runNs)
+    const room = { ...claimedPowers(protocol, faults.all, powers.stall), endNs: lastNs }
+    const adversary = new Adversary(cluster, faults, room, seed)
+    const isMixed = Math.floor(seed / 10) % 3 > (isSure && !this.isBusy ? 0 : 1)
+    if (isMixed) cluster.listener = new FurtherFaults(cluster, adversary, stagesNs)
+    if (this.failureOfWhole(cluster, faults) === null) return null
+    const episodes = [...outage, ...adversary.episodes()]
     const failure = this.replay(seed, episodes)
     return failure === null ? null : { failure, episodes }
   }
 
-  /** An exercise with long outages has no deadline to speak of, so a run that is merely unfinished gets more time. */
+  /** When the run has had enough events. An answer that backs off thus meets a far longer outage than one that polls. */
+  private affordableNs(seed: number, outage: readonly Episode[], latestNs: number): number {
+    const { cluster } = this.build(seed, outage.flat())
+    const { sim, protocol } = cluster
+    cluster.start()
+    sim.run({ ...DEFAULT_LIMITS, untilNs: SURE_OUTAGE_NS })
+    const limits = { ...DEFAULT_LIMITS, untilNs: latestNs, eventsMax: LONG_RUN_EVENTS }
+    if (!cluster.error && hasEnded(sim.run(limits))) return latestNs
+    const reachedNs = cluster.hasHitLimit ? sim.now / 2 : sim.now
+    return Math.min(latestNs, inGrains(Math.max(reachedNs, 2 * protocol.runNs)))
+  }
+
+  /** In an exercise with long outages: whether this run is merely unfinished. If that stays open, the answer is too slow. */
   recoversLater(seed: number, { failure, episodes }: Failing): boolean {
     const { protocol, latest } = this
     if (protocol.longOutageNs === 0 || !this.isLiveness(failure)) return false
     const { cluster, faults } = this.build(seed, episodes.flat())
-    const lengthNs = runLengthNs(protocol, faults.all)
-    const untilNs = Math.max(OVERTIME * lengthNs, lengthNs + protocol.longOutageNs)
-    const hasRecovered = this.failureOf(cluster, untilNs, lengthNs) === null
-    this.latest = latest
-    return hasRecovered
+    const overtime = new Overtime(cluster)
+    const fromNs = runLengthNs(protocol, faults.all) - protocol.runNs
+    const isClean = this.failureOf(cluster, HORIZON_NS, fromNs, overtime) === null
+    const isCut = cluster.hasHitLimit || (this.isBusy && cluster.hasHitCallLimit)
+    const isOver = isCut || cluster.sim.now === HORIZON_NS
+    const isOnItsWay = isOver && (cluster.hasHitCallLimit || overtime.isProgressing)
+    // A long workload may outgrow the simulator, which shows nothing about the answer.
+    const hasRecovered = isClean ? isLive(cluster) : isOnItsWay && this.isBusy
+    const isOpen = !hasRecovered && (isOnItsWay || ((isClean || isCut) && overtime.hasLongTimer))
+    const isCounted = hasRecovered && !this.isBusy && !this.isLong(episodes)
+    const { mostSteps } = isCounted ? this.latest : latest
+    this.latest = { ...latest, mostSteps: isOpen ? PROTOCOL_LIMITS.steps + 1 : mostSteps }
+    return hasRecovered || isOpen
   }
 
   isLong(episodes: readonly Episode[]): boolean {
@@ -146,10 +210,12 @@ export class ProtocolTrials implements Trials {
   replay(seed: number, episodes: readonly Episode[]): string | null {
     const { cluster, faults } = this.build(seed, episodes.flat())
     const failure = this.failureOfWhole(cluster, faults)
-    if (this.isLong(episodes)) return failure
+    const endNs = this.isLong(episodes)
+      ? runLengthNs(this.protocol, faults.all) / 2
+      : this.powers.endNs
     if (faults.beforeEpoch.some((i) => i >= this.given.length)) return null
     // Without another fault, a message may be sent later, and its fault would then leave too little time to recover.
-    const isLate = faults.endedNs.some((ns, i) => i >= this.given.length && ns > this.powers.endNs)
+    const isLate = faults.endedNs.some((ns, i) => i >= this.given.length && ns > endNs)
     return this.isLiveness(failure) && isLate && !this.goal ? null : failure
   }
 
@@ -202,10 +268,11 @@ export class ProtocolTrials implements Trials {
   /** A long run that reaches a limit of the simulator shows nothing about the answer. */
   private failureOfWhole(cluster: Cluster, { all }: Faults): string | null {
     const repairNs = outageEndNs(this.protocol, all)
-    if (repairNs === 0) return this.failureOf(cluster)
-    const failure = this.failureOf(cluster, runLengthNs(this.protocol, all), repairNs)
+    if (repairNs === 0 && !this.isBusy) return this.failureOf(cluster)
+    const failure = this.failureOf(cluster, runLengthNs(this.protocol, all), repairNs || undefined)
+    this.longWork += this.latest.mostSteps + STEPS_PER_EVENT * cluster.sim.events
     this.latest = { ...EMPTY_TALLY, linesNeverRun: this.latest.linesNeverRun }
-    return cluster.hasHitLimit ? null : failure
+    return cluster.hasHitLimit || (this.isBusy && cluster.hasHitCallLimit) ? null : failure
   }
 
   /**
@@ -216,6 +283,7 @@ export class ProtocolTrials implements Trials {
     cluster: Cluster,
     untilNs = this.protocol.runNs,
     repairNs = untilNs,
+    overtime?: Overtime,
   ): string | null {
     const { runNs } = this.protocol
     const left = new Set(this.goal)
@@ -232,10 +300,9 @@ export class ProtocolTrials implements Trials {
     try {
       for (let waitNs = runNs; ; waitNs *= 2) {
         const nextNs = Math.min(untilNs, repairNs + waitNs)
-        const reason = cluster.sim.run({ ...DEFAULT_LIMITS, untilNs: nextNs })
-        if (reason !== EndReason.time && reason !== EndReason.quiescent) break
+        if (!hasEnded(cluster.sim.run({ ...DEFAULT_LIMITS, untilNs: nextNs }))) break
         if (nextNs === untilNs && untilNs >= runNs) cluster.invariants.checkLiveness()
-        if (nextNs === untilNs || isLive(cluster)) break
+        if (nextNs === untilNs || isLive(cluster) || overtime?.isSpent()) break
       }
     } catch (error) {
       if (error !== STOP && !(error instanceof AssertionFailure)) throw error

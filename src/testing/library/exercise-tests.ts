@@ -2,12 +2,13 @@
 import { describe, expect, test } from 'vitest'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { CHECK_RUNS } from '../../lab/check.ts'
-import { exerciseAssignment } from '../../marking/exercise.ts'
+import { answerDocument, exerciseAssignment } from '../../marking/exercise.ts'
 import { Check } from '../../runner/check.ts'
 import { edited } from '../fixtures/answers/edits.ts'
 import { ANSWERS } from '../fixtures/answers/index.ts'
 
 const PASSING_RUNS = process.env.ONE_MACHINE_FULL ? CHECK_RUNS : 200
+const SLOW_RUNS = process.env.ONE_MACHINE_FULL ? CHECK_RUNS : 30
 const FULL_SEARCH_MS = 600_000
 
 async function marked(teacher, edits, runs) {
@@ -26,7 +27,15 @@ async function marked(teacher, edits, runs) {
 
 export function testExercises(_, { exercises = [] }) {
   describe.each(exercises)('$id', { timeout: FULL_SEARCH_MS }, (teacher) => {
-    const { right, wrong, vacuous, refused = {}, slow = {} } = ANSWERS[teacher.id]
+    const {
+      right,
+      wrong,
+      vacuous,
+      patient = {},
+      caughtFrom = {},
+      refused = {},
+      slow = {},
+    } = ANSWERS[teacher.id]
     const { budget, successor } = teacher.exercise
 
     test('has three right answers, and eight wrong ones or a successor', () => {
@@ -41,26 +50,42 @@ export function testExercises(_, { exercises = [] }) {
       expect(10 * steps).toBeLessThanOrEqual(budget)
     })
 
-    test.each(Object.entries({ 'the starter': [], ...wrong }))('violates: %s', async (_, edits) => {
+    test.each(Object.entries(patient))('recovers in the end: %s', (_, edits) => {
+      const document = answerDocument(teacher, teacher.exercise, edited(teacher.protocol, edits))
+      const check = new Check(document, defaultInputs(document))
+      expect(check.scan(0, 10)).toMatchObject({ end: 10, hasFailed: false })
+      expect(check.isTooSlow).toBe(false)
+    })
+
+    test.each(Object.entries(caughtFrom))('fails in a long run: %s', (name, from) => {
+      const code = edited(teacher.protocol, wrong[name])
+      const document = answerDocument(teacher, teacher.exercise, code)
+      const check = new Check(document, defaultInputs(document))
+      const runs = Array.from({ length: 60 }, (_, i) => from + 10 * i)
+      expect(runs.some((run) => check.scan(run, run + 1).hasFailed)).toBe(true)
+    })
+
+    const early = Object.entries(wrong).filter(([name]) => !(name in caughtFrom))
+    test.each([['the starter', []], ...early])('violates: %s', async (_, edits) => {
       const { met, reason } = await marked(teacher, edits, CHECK_RUNS)
       expect([met, reason]).toEqual([false, expect.stringMatching(/is violated\.$/)])
     })
 
     test.each(Object.entries(vacuous))('misses a goal: %s', async (_, edits) => {
-      const { met, reason } = await marked(teacher, edits, PASSING_RUNS)
-      expect([met, reason]).toEqual([false, expect.stringMatching('reaches the goal')])
+      const { met, isTooSlow, reason } = await marked(teacher, edits, PASSING_RUNS)
+      expect([met, isTooSlow, reason]).toEqual([false, false, expect.stringMatching('the goal')])
     })
 
     test.each(Object.entries(refused))('refused: %s', async (_, edits) => {
-      expect(await marked(teacher, edits, 1)).toMatchObject({
+      expect(await marked(teacher, edits, PASSING_RUNS)).toMatchObject({
         met: false,
-        steps: undefined,
-        solution: expect.any(String),
+        isTooSlow: false,
+        reason: expect.stringMatching('acts on true_time'),
       })
     })
 
     test.each(Object.entries(slow))('too slow: %s', async (_, edits) => {
-      expect(await marked(teacher, edits, CHECK_RUNS)).toMatchObject({
+      expect(await marked(teacher, edits, SLOW_RUNS)).toMatchObject({
         met: false,
         isTooSlow: true,
       })

@@ -6,9 +6,10 @@ import {
   isOwnCheck,
   isStarter,
   lockProblem,
-  missedGoals,
   requiredBy,
+  shortfallOf,
 } from '../../protocol/exercise.ts'
+import { outageText } from '../../protocol/long-outage.ts'
 import { Button } from '../button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkTo } from '../store/plain-links.ts'
@@ -25,11 +26,12 @@ type Standing = readonly [verdict: string, explanation: string]
 
 export const SOLVED = '✓ Solved.'
 const NOT_SOLVED = '○ Not solved.'
+const TOO_SLOW = '○ Not marked: too slow.'
 
 /** `check` is of the code in the editor, which keeps the locks. */
 export function standingOf(exercise: Exercise, check: CheckState | null): Standing {
   if (check?.status === 'too slow')
-    return ['○ Not marked: too slow.', 'Make the code do less work, and press Check again.']
+    return [TOO_SLOW, 'Make the code do less work or wait less, and press Check again.']
   const { violation, error } = check?.found ?? {}
   const failed = violation?.check ?? error?.where
   if (check && failed !== undefined && isOwnCheck(exercise, check.document.protocol ?? '', failed))
@@ -44,8 +46,8 @@ export function standingOf(exercise: Exercise, check: CheckState | null): Standi
   }
   if (check.parameters !== '{}')
     return [NOT_SOLVED, 'The code must pass Check with the parameters at their defaults.']
-  const [missed] = missedGoals(exercise, check.sometimes)
-  if (missed) return [NOT_SOLVED, `Some run must reach the goal “${missed.label}”.`]
+  const shortfall = shortfallOf(exercise, check.done, check.sometimes, check.actsOnTrueTime)
+  if (shortfall) return [shortfall.isTooSlow ? TOO_SLOW : NOT_SOLVED, shortfall.sentence]
   return isStarter(exercise, check.document.protocol ?? '')
     ? [NOT_SOLVED, 'This is the starter, unchanged. Tell your teacher that it passes Check.']
     : [SOLVED, 'The link to this page is your answer: see Share.']
@@ -96,7 +98,7 @@ function Task({
           </details>
         ) : null}
         {exercise.marking ? <Marking exercise={exercise} /> : null}
-        {exercise.longOutageMs ? <TimeLimits seconds={exercise.longOutageMs / 1000} /> : null}
+        {exercise.longOutageMs ? <TimeLimits ms={exercise.longOutageMs} /> : null}
         <Button
           disabled={text === exercise.starter}
           onClick={() => replaceCode(store, exercise.starter)}
@@ -114,13 +116,13 @@ function Task({
   )
 }
 
-function TimeLimits({ seconds }: { readonly seconds: number }): ReactElement {
+function TimeLimits({ ms }: { readonly ms: number }): ReactElement {
   return (
     <details>
       <summary>Time limits</summary>
       <p>
-        An outage may last {seconds} s, and the work must be done {seconds} s later. The goals in
-        the code have their own deadlines.
+        An outage may last {outageText(ms)}, so never give up. An answer that misses the deadline of
+        a goal in the code is not marked.
       </p>
     </details>
   )

@@ -10,6 +10,7 @@ import {
   budgetOf,
   CHECK_RUNS,
   type Counterexample,
+  checkedParameters,
   type Example,
   type Tally,
   tooSlowSentence,
@@ -25,7 +26,7 @@ import { endOf, jump } from '../store/lesson-playback.ts'
 import { NOTHING_SELECTED } from '../store/on-screen.ts'
 import { afterRun } from '../store/when-ready.ts'
 
-export interface CheckState extends Pick<Tally, 'sometimes' | 'linesNeverRun' | 'examples'> {
+export interface CheckState extends Omit<Tally, 'mostSteps'> {
   readonly document: ScenarioDocument
   readonly parameters: string
   readonly status: 'running' | 'found' | 'clean' | 'too slow' | 'cancelled' | 'failed'
@@ -41,7 +42,11 @@ const useLatest = create<{ check: CheckState | null }>(() => ({ check: null }))
 let stop: (() => void) | undefined
 
 const parametersOf = ({ document, inputs }: AppState): string =>
-  JSON.stringify(document && inputs && changedParameters(document, inputs.parameters))
+  JSON.stringify(
+    document &&
+      inputs &&
+      changedParameters(document, checkedParameters(document, inputs.parameters)),
+  )
 
 const isAbout = (check: CheckState | null, state: AppState): boolean =>
   check?.document === state.document && check.parameters === parametersOf(state)

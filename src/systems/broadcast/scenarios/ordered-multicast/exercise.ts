@@ -9,5 +9,5 @@ export const exercise: ScenarioDocument = exerciseDocument('repair-ordered-multi
   locked: ['Sequencer', 'User'],
   budget: 200_000,
   lateCopies: true,
-  longOutageMs: 64_000,
+  longOutageMs: 86_400_000,
 })

@@ -25,6 +25,8 @@ class Member(Node):
 
 # Everything below is locked, except the calls of show() and lanes().
 
+POSTS = param("workload", [3, 25, 140], label="Most posts of each user")  # Check tries all
+
 
 class User(Node):
     """Sits at one member, so no fault affects its messages."""
@@ -33,7 +35,7 @@ class User(Node):
 
     def init(self):
         self.member = nodes(Member)[self.index - 1]
-        self.letters = list("abcdefgh")
+        self.letters = [f"{letter}{n or ''}" for n in range(POSTS // 8 + 1) for letter in "abcdefgh"]
         self.written = []
         self.seen = []
 
@@ -45,7 +47,7 @@ class User(Node):
         record("written", (text, set(self.written + self.seen)))  # a post and its causes
         self.written.append(text)
         self.send(self.member, "write", text=text)
-        if len(self.written) < 3 and self.random(4) > 0:
+        if len(self.written) < POSTS and (len(self.written) < POSTS - 2 or self.random(4) > 0):
             self.set_timer("think", self.random(10))
 
     def on_display(self, sender, text):
@@ -72,16 +74,18 @@ def causal_order():
 def all_delivered():
     """Every user sees every post"""
     for u in states(User):
+        seen = set(u.seen)
         for text, causes in history("written"):
-            if text not in u.seen:
-                return violation(f"{u.id} never sees {text}.")
+            if text not in seen:
+                return violation(f"{u.id} sees {len(seen)} of the posts, and never {text}.")
     return True
 
 
 @sometimes
 def conversation():
-    """A post is written after its author has seen another user’s"""
-    return any(cause[0] != text[0] for text, causes in history("written")[-1:] for cause in causes)
+    """By 100 ms, a post is written after its author has seen another user’s"""
+    is_reply = any(cause[0] != text[0] for text, causes in history("written")[-1:] for cause in causes)
+    return is_reply and true_time() <= 100
 
 
 @sometimes
@@ -96,4 +100,4 @@ lanes(zip(nodes(User), nodes(Member)))
 latency(0.1, sender=User)
 latency(0.1, receiver=User)
 faults(reordering=True, reliable=[User], late=True)
-run_for(200)
+run_for(max(200, 16 * POSTS))

@@ -20,7 +20,7 @@ const second = exerciseDocument('repair-paxos-2', {
   locked: ['Acceptor', 'Client'],
   budget: 1_000_000,
   lateCopies: true,
-  longOutageMs: 64_000,
+  longOutageMs: 86_400_000,
 })
 
 export const exercises: readonly ScenarioDocument[] = [first, second]

@@ -22,7 +22,7 @@ const second = exerciseDocument('repair-raft-election-2', {
   locked: ['Candidate'],
   budget: 1_000_000,
   lateCopies: true,
-  longOutageMs: 64_000,
+  longOutageMs: 86_400_000,
 })
 
 export const exercises: readonly ScenarioDocument[] = [first, second]

@@ -41,6 +41,8 @@ class Process(Node):
 
 # Everything below is locked, except the calls of show() and lanes().
 
+ENTRIES = param("workload", [3, 30, 400], label="Most entries of each user")  # Check tries all
+
 
 class User(Node):
     """Sits at one process, so no fault affects its messages."""
@@ -50,7 +52,7 @@ class User(Node):
     def init(self):
         self.process = nodes(Process)[self.index - 1]
         self.state = "outside"
-        self.left = self.random(4)  # entries still to make
+        self.left = ENTRIES - 3 + self.random(4)  # entries still to make
 
     def start(self):
         self.think()
@@ -92,16 +94,16 @@ def mutual_exclusion():
 def everyone_enters():
     """Every user that wants to enter does"""
     for user in users("waiting"):
-        return violation(f"{user} is still waiting when the run ends.")
+        return violation(f"{user} is still waiting when the run ends. Entries so far: {len(history('entered'))}.")
     return True
 
 
 @sometimes
 def contention():
     """By 100 ms every user has entered, and one waits while another is inside"""
-    if len(set(history("entered"))) < User.count:
+    if true_time() > 100 or len(set(history("entered"))) < User.count:
         return False
-    return len(users("waiting")) > 0 and len(users("inside")) > 0 and true_time() <= 100
+    return len(users("waiting")) > 0 and len(users("inside")) > 0
 
 
 show(Process, "clock", "deferred", status="state")
@@ -112,4 +114,4 @@ clock(nodes(Process)[2], offset=10, drift=-0.1)
 latency(0.1, sender=User)
 latency(0.1, receiver=User)
 faults(pause=[User], reliable=[User], late=True)
-run_for(400)
+run_for(max(400, 50 * ENTRIES))

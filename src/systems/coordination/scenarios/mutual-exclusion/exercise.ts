@@ -19,7 +19,7 @@ const second = exerciseDocument('repair-ricart-agrawala-2', {
   starter: secondStarter,
   locked: ['User'],
   budget: 200_000,
-  longOutageMs: 64_000,
+  longOutageMs: 86_400_000,
 })
 
 export const exercises: readonly ScenarioDocument[] = [first, second]

@@ -17,9 +17,11 @@ class Server(Node):
 
 # Everything below is locked, except the calls of show() and lanes().
 
+CALLS = param("workload", [3, 40, 550], label="Calls of each client")  # Check tries all
+
 
 class Client(Node):
-    """Makes three calls, one after another, and repeats each until it has the reply."""
+    """Makes its calls one after another, and repeats each until it has the reply."""
 
     count = 2
 
@@ -41,14 +43,14 @@ class Client(Node):
     def on_retry(self):
         self.attempts += 1
         self.send(nodes(Server), "call", number=self.number, amount=self.amount)
-        self.set_timer("retry", 20)
+        self.set_timer("retry", min(max(20, self.now() / 100), 10_000))  # slower in a long outage
 
     def on_reply(self, sender, number, result):
         if number == self.number and self.amount is not None:
             record("returned", (self.id, number, result, self.attempts))
             self.amount = None
             self.cancel_timer("retry")
-            if self.number < 3:
+            if self.number < CALLS:
                 self.set_timer("next", self.random(20))
 
 
@@ -61,7 +63,8 @@ class Account(Node):
 
     def on_execute(self, sender, client, number, amount):
         self.balance += amount
-        record("executed", (client, number, amount, self.balance))
+        record("executed", (client, number, amount))
+        record("results", (client, number, self.balance))
         self.results[client, number] = self.balance
         self.set_timer("report", 1 + self.random(20))
 
@@ -77,7 +80,7 @@ class Account(Node):
 @always
 def at_most_once():
     """Only calls that were made are executed, and none twice"""
-    executed = [each[:3] for each in history("executed")]
+    executed = history("executed")
     for client, number, amount in executed[-1:]:
         if (client, number, amount) not in history("called"):
             return violation(f"{amount} is deposited for call {number} of {client}, which made no such call.")
@@ -90,7 +93,7 @@ def at_most_once():
 def right_result():
     """A call returns the result of its own execution"""
     for client, number, result, attempts in history("returned")[-1:]:
-        if (client, number, result) not in [(c, n, r) for c, n, _, r in history("executed")]:
+        if (client, number, result) not in history("results"):
             return violation(f"Call {number} of {client} returns {result}, which is not its result.")
     return True
 
@@ -107,7 +110,7 @@ def all_return():
 @sometimes
 def repeated_call():
     """A call that was sent at least three times returns by 300 ms"""
-    return any(each[3] >= 3 for each in history("returned")[-1:]) and true_time() <= 300
+    return true_time() <= 300 and any(each[3] >= 3 for each in history("returned")[-1:])
 
 
 show(Client, "number", "amount")
@@ -116,4 +119,4 @@ lanes("C1", Server, Account, "C2")
 latency(0.1, sender=Account)
 latency(0.1, receiver=Account)
 faults(loss=True, duplication=True, reordering=True, reboot=[Server], reliable=[Account], late=True)
-run_for(1000)
+run_for(max(1000, 80 * CALLS))

@@ -20,7 +20,7 @@ const second = exerciseDocument('repair-counter-2', {
   locked: ['User'],
   budget: 600_000,
   lateCopies: true,
-  longOutageMs: 64_000,
+  longOutageMs: 86_400_000,
 })
 
 export const exercises: readonly ScenarioDocument[] = [first, second]

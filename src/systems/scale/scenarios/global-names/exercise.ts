@@ -20,7 +20,7 @@ const second = exerciseDocument('repair-name-cache-2', {
   locked: ['Server', 'Client'],
   budget: 200_000,
   lateCopies: true,
-  longOutageMs: 64_000,
+  longOutageMs: 86_400_000,
 })
 
 export const exercises: readonly ScenarioDocument[] = [first, second]

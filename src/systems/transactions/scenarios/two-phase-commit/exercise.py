@@ -139,9 +139,9 @@ def down_in_doubt():
 
 @sometimes
 def asks_again():
-    """A participant asks by 500 ms, and asks again later"""
+    """A participant asks, and asks again by 1,000 ms"""
     asked = history("asked")
-    return any(p == q and t <= 500 and t + 1 < u for p, t in asked for q, u in asked[-1:])
+    return any(p == q and t + 1 < u for p, t in asked for q, u in asked[-1:]) and true_time() <= 1000
 
 
 @sometimes
