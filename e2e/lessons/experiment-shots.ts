@@ -1,4 +1,4 @@
-// Screenshots of every step of a lesson's experiments: each suggestion, and faults that a seed chooses.
+// Screenshots of every step of a lesson's experiments: each suggestion, and faults and a value that a seed chooses.
 import { appendFileSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test'
@@ -87,6 +87,39 @@ async function inject(page: Page, kind: keyof typeof FAULTS, pick: Pick): Promis
   return `${kind}: ${name}`
 }
 
+/** About half and twice the slider's value, because a far larger one makes a very long run. */
+function nearValues({ value, min, max, step }: HTMLInputElement) {
+  const steps = (+value - +min) / +step
+  return [Math.floor(steps / 2), Math.round(2 * steps + 1)].map((n) =>
+    String(Math.min(+max, +(+min + n * +step).toPrecision(12))),
+  )
+}
+
+/** Returns the new value in words, or null if this page cannot keep it. */
+async function vary(page: Page, pick: Pick): Promise<string | null> {
+  const open = page.getByRole('button', { name: 'Parameters', exact: true })
+  if (!(await open.isVisible())) return null
+  await open.click()
+  const lines = await page.locator('.switch').all()
+  if (lines.length === 0) return null
+  const line = pick(lines)
+  const [slider, list] = [line.getByRole('slider'), line.getByRole('combobox')]
+  if ((await slider.count()) > 0) await slider.fill(pick(await slider.evaluate(nearValues)))
+  else if ((await list.count()) > 0)
+    await list.selectOption({
+      index: pick([...Array(await list.locator('option').count()).keys()]),
+    })
+  else await pick(await line.locator('label:not(.on)').all()).click()
+  await linkOf(page)
+  await settled(page)
+  await page.keyboard.press('Escape')
+  const explain = page.getByRole('button', { name: 'What changes?' })
+  if (await explain.isVisible()) await explain.click()
+  await settled(page)
+  if (!(await page.locator('[data-experiment-step]').isVisible())) return null
+  return `value: ${await page.locator('.kept-values b').textContent()}`
+}
+
 /** Yields each step of the experiment on screen, or only its last. */
 async function* stepsOf(page: Page, onlyLast: boolean) {
   await settled(page)
@@ -167,12 +200,12 @@ export async function shoot(
         await page.getByRole('button', { name: label, exact: true }).click()
         await record(`Try it: ${label}`, stop)
       })
-    for (const kind of Object.keys(FAULTS) as (keyof typeof FAULTS)[])
+    for (const kind of [...(Object.keys(FAULTS) as (keyof typeof FAULTS)[]), 'value' as const])
       await attempt(async () => {
         for (let tried = 0; tried < ATTEMPTS; tried++) {
           const stop = pick(stops)
           await reopen(page, stop.link)
-          const fault = await inject(page, kind, pick)
+          const fault = await (kind === 'value' ? vary(page, pick) : inject(page, kind, pick))
           if (fault) return record(fault, stop)
         }
         console.log(`  No page offered a ${kind} in ${ATTEMPTS} attempts.`)

@@ -51,6 +51,7 @@ function isBeside(context: Context, wanted: Wanted, entry: Entry): boolean {
   // What goes on as usual after the fault is not why the run is stuck.
   if (isStuck && begin > change && events.every((each) => difference.noveltyOf(each) === 'same'))
     return true
+  if (onlyNew && events.every(({ type }) => type === 'arrival') && events.length === 1) return true
   if (events.some((event) => roots.includes(event)) && isRootNamed) return false
   if (onlyNew && events.every((event) => !difference.isNewKind(event) && !roots.includes(event)))
     return true
@@ -242,14 +243,13 @@ export function withAttempts(
 ): Entry[] {
   return entries.map((entry) => {
     const resent = entry.events.findLast(({ type, item }) => type === 'send' && item?.dashed)
-    const [from, kind] = [entry.events[0]?.at ?? 0, resent && kindOf(resent, resent.label)]
-    const { length } = graph.events.filter(
-      (each) =>
-        each.type === 'send' &&
-        each.at >= from &&
-        each.at <= witness &&
-        kindOf(each, each.label) === kind,
-    )
+    const kind = resent && kindOf(resent, resent.label)
+    const isAlike = ({ type, node, label, at }: PictureEvent): boolean =>
+      type === 'send' && node === resent?.node && label === resent?.label && at <= witness
+    const sends = graph.events.filter(isAlike)
+    // The series begins after the first attempt, whichever of its retransmissions the entry names.
+    const from = sends.findLast(({ item, at }) => !item?.dashed && at < (resent?.at ?? 0))?.at ?? 0
+    const { length } = sends.filter((each) => each.at > from && kindOf(each, each.label) === kind)
     const isLast = resent === entry.events.at(-1)
     return length > 2 && isLast
       ? { ...entry, sentence: entry.sentence.replace(/\.$/, `, ${length} times.`) }

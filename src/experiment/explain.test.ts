@@ -249,6 +249,11 @@ test('requests that wait for each other are not told as one fan', async () => {
   expect(causes.join(' ')).toMatch(/receives REPLY from M1–M8/)
 })
 
+test('retransmissions are counted from the first, although the baseline has that one too', async () => {
+  const { causes } = await experiment('lost-reply', { faults: ['50ms:crash:S'] })
+  expect(causes.join(' ')).toMatch(/resends ADD 5 \(#1\) to S, 5 times/)
+})
+
 test('a value that the run never uses is not given the credit for its result', async () => {
   const { title, steps } = await experiment('lost-reply', { set: { retriesMax: 10 } })
   expect([title, steps.length]).toEqual(['The new value changes nothing in this run', 1])

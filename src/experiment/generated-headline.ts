@@ -239,9 +239,11 @@ export function generatedWords(context: Context, result: Result): Words {
     (repaired && `“${capital(repaired.label)}” is no longer violated`) ||
     // The state in which a machine happens to end must not hide a failure on the way.
     endingTitle(
-      endings.filter(
-        ({ tone }) => !bad || !difference.isNewKind(bad) || tone === 'loss' || tone === 'strong',
-      ),
+      endings
+        .filter(({ tone }) => fault || tone !== 'muted')
+        .filter(
+          ({ tone }) => !bad || !difference.isNewKind(bad) || tone === 'loss' || tone === 'strong',
+        ),
     ) ||
     (bad && asTitle(`${bad.node?.name} ${predicateOf([bad], run.model)[0]}`))
   if (news) return { title: news, text: paragraphs(averted, absence) }

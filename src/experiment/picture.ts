@@ -16,6 +16,7 @@ import { itemsOf, roundsOf } from './rounds.ts'
 const ITEMS_WITH = { fields: 4, values: 16 }
 
 const MOST_LANES = 7
+const MESSAGES_ADDED = 6
 
 type Composition = Pick<ExplanationPicture, 'figures' | 'show' | 'highlight'>
 
@@ -166,6 +167,18 @@ const justBefore = ({ trace }: LessonModel, record: RecordIndex): Cursor => {
   return { time, ordinal: ordinal - 1 }
 }
 
+/** Where the step's part of the diagram begins. A mark alone says little, so the last messages before it are added. */
+function withMessages(
+  { unfolded }: LessonModel,
+  stepBegin: RecordIndex,
+  begin: RecordIndex,
+  until: RecordIndex,
+): RecordIndex {
+  const messages = unfolded.all.filter(({ type, at }) => type === 'message' && at < until)
+  const isBare = !messages.some(({ at }) => at >= Math.min(stepBegin, begin))
+  return isBare ? (messages.slice(-MESSAGES_ADDED)[0]?.at ?? stepBegin) : stepBegin
+}
+
 /** One picture serves all steps. `to` is where the last of them stops. */
 export function pictureOf(
   context: Context,
@@ -181,7 +194,12 @@ export function pictureOf(
     ({ at }) => at < until,
   )
   const begin = Math.min(until - 1, ...events.map(({ at }) => at), ...needed.map(({ at }) => at))
-  const stepBegin = picture?.first ? model.trace.prefix(picture.first) : 0
+  const stepBegin = withMessages(
+    withSubject(model, picture?.show),
+    picture?.first ? model.trace.prefix(picture.first) : 0,
+    begin,
+    until,
+  )
   const show = { ...subjectOf(context, needed, entries), ...outcome?.show }
   const rounds = roundsOf(context, needed, [Math.min(begin, stepBegin), until], {
     ...picture?.show,

@@ -3,9 +3,18 @@ import type { Item } from '../analysis/lesson/model.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Context } from './context.ts'
 
+/** The message that an item answers, where the model does not pair them. It is no answer itself. */
+function questionOf({ graph }: Context, item: Item): Item[] {
+  const { type, item: asked } = (item.type === 'message' && graph.triggerBehind(item.at)) || {}
+  const isAnswer =
+    type === 'arrival' && item.tone !== 'request' && item.arrivals[0]?.to === asked?.node
+  return isAnswer && asked && asked.tone !== 'reply' && asked.request === undefined ? [asked] : []
+}
+
 /** Adds the request of every reply, and the timeout of every retransmission. */
-export function completed({ graph }: Context, items: readonly Item[]): Item[] {
-  const found = new Set(items)
+export function completed(context: Context, items: readonly Item[]): Item[] {
+  const { graph } = context
+  const found = new Set([...items, ...items.flatMap((item) => questionOf(context, item))])
   for (const item of found) {
     const request = graph.eventsAt(item.request ?? NONE).find(({ type }) => type === 'send')
     if (request?.item) found.add(request.item)

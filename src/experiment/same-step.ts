@@ -32,15 +32,16 @@ function picturesOf({ document }: Context): Picture[] {
   return [...pages, takeawayPicture(document) ?? []].flat()
 }
 
-/** All that a picture shows, as text. */
-function contentOf({ model }: ExplainedRun, { first, to, figures }: ExplanationPicture): string {
+/** All that a picture shows, as text. Only a diagram to scale shows the times of its events. */
+function contentOf({ model }: ExplainedRun, picture: ExplanationPicture): string {
+  const { first, to, figures, show } = picture
   const names = figures?.length ? figures : [model.defaultFigure]
   const [begin, end] = [first ? model.trace.prefix(first) : 0, model.trace.prefix(to)]
   const isDrawn = ({ at, item }: PictureEvent): boolean => !!item && at >= begin && at < end
   const events = names.includes('sequence') ? eventsOf(model).filter(isDrawn) : []
   return JSON.stringify([
     names.map((name) => figureText(model, name, to)),
-    events.map(({ at, label }) => [label, model.trace.time(at)]),
+    events.map(({ at, label }) => [label, show?.axis === 'time' && model.trace.time(at)]),
   ])
 }
 
@@ -53,26 +54,29 @@ export function sameStepOf(context: Context): RedrawnStep | null {
   const cursors = stepCursors(trace, pages)
   const index = cursors.findIndex((cursor) => cursor && compareCursors(cursor, picture.to) === 0)
   const step = pages[index]
-  const own = step && redrawn(context, baseline, step, picture)
-  if (!step || own) return own ? { picture: own, isOther: false } : null
+  if (!step) return null
+  const own = redrawn(context, baseline, step, picture)
+  if (own?.differs) return { picture: own.picture, isOther: false }
   for (const other of [...pages.slice(index + 1), ...pages.slice(0, index).reverse()]) {
     const to = other.run === step.run && cursors[pages.indexOf(other)]
     if (!to) continue
     const first = rangeStart(trace, other.from) ?? undefined
     const usual = { first, to, figures: figuresOf(document, other), show: other.show }
     const again = redrawn(context, baseline, other, usual)
-    if (again) return { picture: again, isOther: true }
+    if (again?.differs) return { picture: again.picture, isOther: true }
   }
-  return null
+  // The clock alone shows that the step comes earlier or later.
+  const isMoved = own && own.picture.to.time !== picture.to.time
+  return isMoved ? { picture: own.picture, isOther: false } : null
 }
 
-/** Null if the step's events do not exist in the changed run, or if its picture would be the same. */
+/** Null if the step's events do not exist in the changed run. */
 function redrawn(
   context: Context,
   baseline: ExplainedRun,
   step: Picture,
   picture: ExplanationPicture,
-): ExplanationPicture | null {
+): { picture: ExplanationPicture; differs: boolean } | null {
   const { run } = context
   const [own] = stepCursors(run.model.trace, [step])
   // A schedule keeps all that has happened, so its end shows more than the step's instant.
@@ -91,15 +95,16 @@ function redrawn(
   const isEmpty = figures?.some((name) =>
     isSparse(figureText(run.model, name, to), figureText(baseline.model, name, picture.to)),
   )
-  if (content === usual || isEmpty) return null
-  if (!first || show?.axis === 'time') return again
+  const differs = content !== usual
+  if (isEmpty) return null
+  if (!first || !differs || show?.axis === 'time') return { picture: again, differs }
   const { trace, unfolded } = run.model
   const range = [trace.prefix(first), trace.prefix(to)] as const
   const opening = unfolded.all.find(
     ({ at, type }) => type === 'message' && at >= range[0] && at < range[1],
   )
   const rounds = { ...roundsOf(context, opening ? [opening] : [], range, show), isFallback: true }
-  return { ...again, show: { ...show, rounds } }
+  return { picture: { ...again, show: { ...show, rounds } }, differs }
 }
 
 /** Just after the picture's first message, because empty lanes give the class nothing to predict from. */

@@ -54,7 +54,10 @@ export function drawWideParameters(document: ScenarioDocument, batch: number): P
 }
 
 /** Numbers stay near their default, because a large one can make a run arbitrarily long. */
-function candidates({ swept }: ScenarioDocument, parameter: Parameter): readonly ParameterValue[] {
+export function candidates(
+  { swept }: ScenarioDocument,
+  parameter: Parameter,
+): readonly ParameterValue[] {
   if (parameter.kind === 'choice') return parameter.values.map(({ value }) => value)
   const { key, min, max, step } = parameter
   const steps = Math.round((parameter.default - min) / step)

@@ -1,14 +1,18 @@
-/** Experiments on a lesson without a page: its suggestions, and seeded faults at its steps. */
+/** Experiments on a lesson without a page: its suggestions, and seeded faults and values at its steps. */
 import { isTrue } from '../analysis/facts.ts'
 import { stepCursors } from '../analysis/story-steps.ts'
 import { activeSteps } from '../document/active-steps.ts'
+import { bindDocument } from '../document/bind.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument, StoryStep, Suggestion } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { namedInputs, runOfStep, stepPicture } from '../document/pictures.ts'
 import { ownInterventions } from '../document/placed-faults.ts'
+import { BadInput } from '../engine/assert.ts'
 import { RandomStream } from '../engine/random.ts'
 import type { Experiment, ExplainedRun, ExplanationPicture } from '../experiment/explanation.ts'
+import { candidates } from '../swarm/parameters.ts'
+import { pick } from '../swarm/sampling.ts'
 import { EntityType } from '../trace/entities.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
@@ -107,11 +111,10 @@ export async function seededPlans(
   seed = 1,
 ): Promise<Plan[]> {
   const random = new RandomStream(seed, document.id)
-  const pick = <T>(all: readonly T[]): T | undefined => all[random.below(Math.max(1, all.length))]
   const first = random.below(ACTIONS.length)
   const plans: Plan[] = []
   for (let i = 0; i < count; i++) {
-    const step = pick(activeSteps(document))
+    const step = pick(random, activeSteps(document))
     const place = step && (await placeOf(document, step))
     if (!step || !place) continue
     const { model } = place.baseline
@@ -120,6 +123,7 @@ export async function seededPlans(
       at ? trace.prefix(at) : 0,
     )
     const message = pick(
+      random,
       model.unfolded.all.filter(
         ({ type, at, entity, arrivals }) =>
           type === 'message' &&
@@ -144,11 +148,41 @@ export async function seededPlans(
             time: place.picture.to.time,
             action,
             target: trace.nameOf(
-              pick(model.cards.filter(({ host }) => host < trace.entityCount))?.host ?? 0,
+              pick(
+                random,
+                model.cards.filter(({ host }) => host < trace.entityCount),
+              )?.host ?? 0,
             ),
           }
     const name = `${step.id}: ${fault.time}ns:${fault.action}:${fault.target}`
     plans.push({ ...place, name, inputs: withFaults(place.baseline, [fault]), isSuggestion: false })
+  }
+  return plans
+}
+
+/** Another value for a random parameter, each at a random step. */
+export async function variedPlans(
+  document: ScenarioDocument,
+  count: number,
+  seed = 1,
+): Promise<Plan[]> {
+  const random = new RandomStream(seed, `${document.id} values`)
+  const plans: Plan[] = []
+  for (let i = 0; i < count; i++) {
+    const [step, parameter] = [pick(random, activeSteps(document)), pick(random, document.switches)]
+    const place = step && parameter && (await placeOf(document, step))
+    if (!place) continue
+    const { inputs } = place.baseline
+    const current = valuesOf(document, inputs.parameters)[parameter.key]
+    const others = candidates(document, parameter).filter((each) => each !== current)
+    const value = pick(random, others)
+    const parameters = { ...inputs.parameters, [parameter.key]: value ?? '' }
+    if (value === undefined || !bindDocument(document, parameters).ok) continue
+    // A step's own fault may name a machine that the new value takes away.
+    const refusal = await explainedRun(document, { ...inputs, parameters }).catch((error) => error)
+    if (refusal instanceof BadInput) continue
+    const name = `${step.id}: set ${parameter.key} to ${value}`
+    plans.push({ ...place, name, inputs: { ...inputs, parameters }, isSuggestion: false })
   }
   return plans
 }

@@ -5,11 +5,12 @@ import { compareCursors } from '../../analysis/steps.ts'
 import { explain } from '../../experiment/explain.ts'
 import { placeCauses } from '../../ui/lesson/cause-places.ts'
 import { scaleFor, sceneOf } from '../../ui/lesson/scene.ts'
-import { experimentOf, seededPlans, suggestedPlans } from '../experiments.ts'
+import { experimentOf, seededPlans, suggestedPlans, variedPlans } from '../experiments.ts'
 import { sweepCases, sweepSize } from '../sweep-size.ts'
 import { SLIDE_SIZES } from './slides.ts'
 
 const SEEDED_FAULTS = 4
+const SEEDED_VALUES = 3
 const INTERNAL = /\b\w+\.\w+\/\w|\bundefined\b|\bNaN\b|\w = ['[{]|\{(metric|switch):/
 
 function panelsOf({ model }, picture) {
@@ -40,8 +41,13 @@ export function experimentProblems(experiment) {
   const named = new Set(result.causes.flatMap(({ sentence }) => sentence.split(/[^\w*]+/)))
   const words = steps.flatMap((step) => [step.title, step.text])
   const sentences = [...words, ...result.causes.map(({ sentence }) => sentence)]
-  const hasEffect = run.summary.didNotApply.length === baseline.summary.didNotApply.length
   const isFault = run.inputs.interventions.length > baseline.inputs.interventions.length
+  const hasEffect = isFault
+    ? run.summary.didNotApply.length === baseline.summary.didNotApply.length
+    : !/changes nothing/.test(title)
+  // A value may change only times and amounts, which the clock and the table then show.
+  const differsInNumbers =
+    !isFault && (result.picture.to.time !== picture.to.time || explanation.comparison.length > 0)
   const isViolated = ({ picture: { to } }) =>
     invariantsAt(run.model, trace.prefix(to)).some(
       ({ id, state }) => id === failed[0] && state === 'violated',
@@ -59,7 +65,7 @@ export function experimentProblems(experiment) {
     ),
     'the diagram is not empty': !diagram || diagram.sketch.targets.length > 0,
     'the picture differs from the baseline’s':
-      !hasEffect || shapesOf(panels) !== shapesOf(panelsOf(baseline, picture)),
+      !hasEffect || differsInNumbers || shapesOf(panels) !== shapesOf(panelsOf(baseline, picture)),
     'the fault is among the causes':
       !isFault || !hasEffect || result.causes.some((cause) => cause.isFault),
     'every cause is numbered in the picture': result.causes.every((each) => placed.includes(each)),
@@ -71,10 +77,11 @@ export function experimentProblems(experiment) {
 }
 
 export function testExperiments(document) {
-  test('suggestions and seeded faults are explained by the rules of experiments', async () => {
+  test('suggestions and seeded faults and values are explained by the rules of experiments', async () => {
     const plans = [
       ...sweepCases(await suggestedPlans(document)),
       ...(await seededPlans(document, sweepSize(SEEDED_FAULTS))),
+      ...(await variedPlans(document, sweepSize(SEEDED_VALUES))),
     ]
     expect(plans.length).toBeGreaterThan(0)
     for (const plan of plans)

@@ -180,7 +180,7 @@ export function InvariantList({
           key={each.id}
           invariant={each}
           composed={composed}
-          failsAnyway={usual?.includes(each.id) ?? false}
+          failsAnyway={!store.getState().replay && (usual?.includes(each.id) ?? false)}
         />
       ))}
     </div>

@@ -54,6 +54,9 @@ function connect({ cards, setup }: LessonModel): TopologyGraph {
 
 /** The first shared network has machines on both sides: its gateways, or half of them, on the right. */
 function firstColumn(start: Vertex): Vertex[] {
+  // A network whose other stations are hidden goes at the edge, where no line crosses it.
+  const unused = start.neighbours.find((each) => !each.node && isLeaf(each))
+  if (unused && !isLeaf(start)) return [unused]
   const [hub] = start.neighbours
   if (!hub || hub.node || !isLeaf(start)) return [start]
   const leaves = hub.neighbours.filter(isLeaf)
