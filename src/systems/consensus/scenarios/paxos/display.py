@@ -43,42 +43,26 @@ def newest_ballot():
     return p, intention, [m for m in messages(last=TWO_BALLOTS) if m["fields"]["ballot"] == p.ballot]
 
 
-def tallies():
-    """Each ballot with votes, as (ballot, value, voters, verdict, tone)"""
-    voters, found, first = {}, [], None
-    for accepted, a in history("votes"):
-        voters.setdefault(accepted, set()).add(a)
-    for (ballot, value), group in sorted(voters.items()):
-        verdict = ("a minority", "plain")
-        if len(group) >= QUORUM:
-            first = first or value
-            verdict = (f"{value} is chosen", "group") if value == first else (f"{value} is chosen too", "loss")
-        found.append((ballot, value, sorted(group), *verdict))
-    return found
-
-
 @figure
 def majorities():
     """What each acceptor has accepted"""
+    voters, sets, first = {}, [], None
+    for each, a in history("votes"):
+        voters.setdefault(each, set()).add(a)
+    for (ballot, value), group in sorted(voters.items()):
+        verdict, tone = "a minority", "plain"
+        if len(group) >= QUORUM:
+            first = first or value
+            verdict, tone = (f"{value} is chosen", "group") if value == first else (f"{value} is chosen too", "loss")
+        sets.append({"label": f"Accepted {ballot}: {verdict}", "members": sorted(group), "tone": tone})
     p, intention, log = newest_ballot()
-    sets = [{"label": f"Accepted {ballot}: {verdict}", "members": voters, "tone": tone}
-            for ballot, _, voters, verdict, tone in tallies()]
     promised = [m["sender"] for m in log if m["name"] == "promise"]
     if promised and not any(m["name"] == "accepted" for m in log):
         sets.append({"label": f"Promised {p.ballot}: {p.id} {intention}", "members": promised, "tone": "request"})
     members = [{"label": a.id, "text": accepted(a)[0], "tone": accepted(a)[1]}
                for a in states(Acceptor, crashed=True)]
-    return {"type": "sets", "members": members, "sets": sets[-2:]}
-
-
-@figure
-def votes():
-    """The value accepted in each ballot"""
-    rows = [{"label": f"Ballot {ballot}",
-             "cells": [(value, VALUE_TONES.get(value, "strong")) if a in voters else "" for a in nodes(Acceptor)],
-             "outlines": [{"from": voters[0].index - 1, "to": voters[-1].index - 1, "label": verdict, "tone": tone}]}
-            for ballot, value, voters, verdict, tone in tallies()[-3:]]
-    return {"type": "slots", "columns": nodes(Acceptor), "rows": rows}
+    conflict = [[s for s in sets if s["tone"] == tone][-1:] for tone in ("group", "loss")]
+    return {"type": "sets", "members": members, "sets": sum(conflict, []) if all(conflict) else sets[-2:]}
 
 
 def graph(title, proposers, edges, words=proposal):

@@ -99,7 +99,7 @@ export const lesson: Lesson = {
     step('adopt', 'Adopting the value keeps agreement', {
       run: 'overlap',
       at: { ms: 27.5 },
-      figures: ['votes'],
+      figures: ['majorities'],
       show: { cards: false },
       compare: { run: 'own', at: { ms: 27.5 }, place: 'right' },
       text: 'Acceptors accept any ballot that is high enough, so majorities alone do not protect X. On the right P2 ignores the report, and a second value is chosen.\n\nOn the left, ballot 12 only chooses X again.',
@@ -166,19 +166,19 @@ export const lesson: Lesson = {
     outcome('A proposer ignores the report, and a second value is chosen', {
       when: [is('adopt', 'off'), is('quorum', '2'), metricIs('values_chosen', '>', 1)],
       witness: { kind: 'violation', entity: 'agreement' },
-      figures: ['votes'],
+      figures: ['majorities'],
       text: 'The later proposer keeps its own value, whatever the promises report. Its ballot is higher, so the acceptors accept that value too.',
     }),
     outcome('Two values are chosen', {
       when: [metricIs('values_chosen', '>', 1)],
       witness: { kind: 'violation', entity: 'agreement' },
-      figures: ['votes'],
+      figures: ['majorities'],
       text: 'Agreement needs every rule: quorums overlap, acceptors keep and remember their promises, and a proposer adopts the value of the highest reported ballot.',
     }),
     outcome('A value that nobody wanted is chosen', {
       when: [],
       witness: { kind: 'violation', entity: 'validity' },
-      figures: ['votes'],
+      figures: ['majorities'],
       text: 'If no promise reports a value, a proposer must use its own.',
     }),
     outcome('The proposers never stop duelling', {
