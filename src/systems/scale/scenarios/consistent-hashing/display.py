@@ -1,10 +1,9 @@
 COLOURS = {"A": "request", "B": "reply", "C": "group", "D": "timer"}
 
-message("find_successor", lambda key, **rest: f"FIND K{key}")
+message("find_successor", lambda key, **rest: f"FIND K{key}", tone="request")
 message("found", lambda node, **rest: f"FOUND {node}", tone="reply")
 message("store", lambda key: f"STORE K{key}")
-message("stored", "ACK", tone="reply")
-message("done", "DONE", tone="reply")
+message("stored", "ACK")
 show(Server, keys=lambda s: [f"K{key}" for key in sorted(s.keys)])
 lanes(sorted(nodes(Server), key=lambda node: IDS[str(node)][0] if SCHEME == "chord" else 0))
 
@@ -27,14 +26,10 @@ def moved():
     return [key for key, node in holders().items() if node != BEFORE[key]]
 
 
-def has_joined():
-    return sent("join") > 0
-
-
 def members():
     """The newcomer is drawn once it has joined, or if it has failed."""
     has_failed = NEW not in [s.id for s in states(Server)] or not any(connected(NEW, node) for node in OLD)
-    return OLD + [NEW] if has_joined() or has_failed else OLD
+    return OLD + [NEW] if sent("join") or has_failed else OLD
 
 
 def points(members):
@@ -51,7 +46,7 @@ def circle(title, members, tone, **rest):
 
 
 def key_ring(members, title):
-    held, joined = holders(), OLD + [NEW] if has_joined() else OLD
+    held, joined = holders(), OLD + [NEW] if sent("join") else OLD
     owners, notes = points(joined), []
     for node in members if SCHEME != "chord" else []:
         name = f"{node} at {IDS[str(node)][0]}" if SCHEME == "ring" else node
@@ -84,7 +79,7 @@ def placement():
         {"label": "Key", "cells": [(key, "muted") for key in KEYS]},
         {"label": "Before", "cells": [(BEFORE[key], colour(BEFORE[key])) for key in KEYS]},
     ]
-    if has_joined():
+    if sent("join"):
         cells = [(held[key], colour(held[key])) if key in held else ("×", "loss") for key in KEYS]
         arrows = [("↓", "strong") if key in changed else None for key in KEYS]
         rows += [{"label": "Moves", "cells": arrows}, {"label": f"With {NEW}", "cells": cells}]
@@ -124,23 +119,20 @@ def finger_table():
     return {"type": "slots", "columns": ["Successor"], "rows": rows}
 
 
-def hop(m):
-    """An arrow with the finger that it follows, or else its number"""
-    start, end = IDS[str(m["sender"])][0], IDS[str(m["receiver"])][0]
-    if m["name"] == "found":
-        return {"from": start, "to": end, "message": m, "label": f"FOUND {m['fields']['node']}", "tone": "reply"}
-    step = max(2**i for i in range(M) if 2**i <= distance(start, end))
-    label = f"{start} + {step}" if FINGERS else m["fields"]["hops"]
-    return {"from": start, "to": end, "message": m, "label": label, "tone": "request"}
-
-
 @figure
 def lookup():
-    """The latest message on each link, and an earlier one that was lost"""
+    """The latest message on each link, and an earlier one that was lost. A hop is named by its finger or its number."""
     log = {(m["sender"], m["receiver"], m["state"] == "lost"): m for m in messages()
            if m["name"] in ("find_successor", "found") and m["sender"] != m["receiver"]}
-    edges = [dict(hop(m), label="lost", bend=1) if is_lost and (a, b, False) in log else hop(m)
-             for (a, b, is_lost), m in log.items()]
+    edges = []
+    for (a, b, is_lost), m in log.items():
+        start, end = IDS[str(a)][0], IDS[str(b)][0]
+        edges.append({"from": start, "to": end, "message": m})
+        if is_lost and (a, b, False) in log:
+            edges[-1].update(label="lost", bend=1)
+        elif m["name"] != "found":
+            step = max(2**i for i in range(M) if 2**i <= distance(start, end))
+            edges[-1]["label"] = f"{start} + {step}" if FINGERS else m["fields"]["hops"]
     result = "" if lookup_hops() is None else f": {counted(lookup_hops(), 'hop')}"
     return chord(f"N8 looks up K{KEY}{result}", edges)
 

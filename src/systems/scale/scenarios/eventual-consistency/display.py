@@ -1,5 +1,7 @@
 ITEMS = ["milk", "tea", "eggs"]
 RULE = {"lww": "Last writer wins", "vectors": "Version vectors [A,B,C]", "crdt": "Observed-remove set"}[MERGE]
+SIGNS = {"add": "+", "remove": "−"}
+OVERWRITTEN = {"label": "overwritten", "tone": "loss", "lost": True}
 COLOURS = {
     "milk": "request",
     "tea": "group",
@@ -35,7 +37,7 @@ def contents(state, **rest):
 
 
 message("push", contents)
-message("reply", contents, tone="reply")
+message("reply", contents)
 show(Replica, bar=bar,
      cart=lambda r: [chip(r.cart)] + [(f"{item} tombstone", "muted") for item in sorted(tombstones(r.state))])
 
@@ -65,17 +67,14 @@ def box(state, seen, column):
         "id": str(sorted(seen)),
         "label": text,
         "note": summary(state) if state else "no entries",
-        "tone": tone,
+        "tone": "loss" if any(("remove", item) in seen for item in read(state)) else tone,
         "at": (column, len(seen)),
         "who": ["now at " + ", ".join(holders)] if holders else [],
     }
 
 
-def headline():
-    """The merge rule, and what it has done to the cart"""
-    if lost_items():
-        return f"{RULE}: {words(lost_items())} was added, but is lost"
-    return f"{RULE}: {words(returned_items())} was removed, but is back" if returned_items() else RULE
+def damage():
+    return ", ".join([f"the {i} is lost" for i in lost_items()] + [f"the {i} is back" for i in returned_items()])
 
 
 @figure
@@ -85,64 +84,34 @@ def versions():
     for node, (op, item), state, seen in writes:
         column = 2 if node.index == 1 and not boxes else node.index
         own = boxes[frozenset(seen)] = box(state, seen, column)
-        sign = "+" if op == "add" else "−"
         for parent in latest([w for w in writes if w[3] < seen]):
-            label = f"{node}: {sign}{item}"
-            edges.append({"from": str(sorted(parent[3])), "to": own["id"], "label": label})
+            edges.append({"from": str(sorted(parent[3])), "to": own["id"], "label": f"{node}: {SIGNS[op]}{item}"})
     for r in states(Replica):
         if frozenset(r.seen) in boxes:
             continue
         is_common = all(other.seen == r.seen for other in states(Replica, crashed=True))
         own = boxes[frozenset(r.seen)] = box(r.state, r.seen, 2 if is_common else r.index)
-        if any(("remove", item) in r.seen for item in r.cart):
-            own["tone"] = "loss"
         for node, _, state, seen in latest([w for w in writes if w[3] <= r.seen]):
-            lost = MERGE == "lww" and state != r.state
-            edges.append({
-                "from": str(sorted(seen)),
-                "to": own["id"],
-                "label": "overwritten" if lost else "wins" if MERGE == "lww" else "",
-                "tone": "loss" if lost else "request",
-                "lost": lost,
-            })
+            edges.append({"from": str(sorted(seen)), "to": own["id"], "tone": "request"})
+            if MERGE == "lww":
+                edges[-1].update({"label": "wins"} if state == r.state else OVERWRITTEN)
     depths = sorted({len(seen) for seen in boxes})
     for own in boxes.values():
         own["at"] = (own["at"][0], depths.index(own["at"][1]))
         # Below a box that forks, the names would cover its arrows.
         if own["who"] and sum(edge["from"] == own["id"] for edge in edges) > 1:
             own["note"], own["who"] = f"{own['note']}, {own['who'][0]}", []
-    return {"type": "graph", "title": headline(), "nodes": list(boxes.values()), "edges": edges}
+    title = f"{RULE}: {damage()}" if damage() else RULE
+    return {"type": "graph", "title": title, "nodes": list(boxes.values()), "edges": edges}
 
 
 @figure
 def result():
     """The concurrent writes, and the merged cart"""
-    writes = latest(history("writes"))
-    boxes, edges, holders = [], [], {}
-    for node, (op, item), state, _ in writes:
-        boxes.append({
-            "id": str(node), "label": words(read(state)), "note": f"{node} {op}s {item}",
-            "tone": "muted", "at": (node.index, 0), "machine": "",
-        })
-    for r in states(Replica):
-        holders.setdefault(frozenset(r.cart), []).append(r)
-    for cart, replicas in holders.items():
-        name, faults = f"cart {words(cart)}", []
-        heard = [(node, write) for node, write, _, _ in writes if write in replicas[0].seen]
-        for node, (op, item) in heard:
-            is_kept = (item in cart) == (op == "add")
-            if not is_kept:
-                faults.append(f"the {item} is {'lost' if op == 'add' else 'back'}")
-            edges.append({"from": str(node), "to": name, "tone": "plain" if is_kept else "loss", "lost": not is_kept})
-        is_complete = len(heard) == len(writes)
-        boxes.append({
-            "id": name,
-            "label": words(cart),
-            "note": ", ".join(faults) or ("every write is kept" if is_complete else "not yet merged"),
-            "tone": "loss" if faults else "reply" if is_complete else "plain",
-            "at": (2 if len(holders) == 1 else replicas[0].index, 1),
-        })
-    return {"type": "graph", "nodes": boxes, "edges": edges}
+    drawn, writes = versions(), [f"{node} {op}s {item}" for node, (op, item), _, _ in history("writes")]
+    notes = writes + [damage() or "no write is undone"] * 3
+    boxes = [dict(each, note=note, who=None) for each, note in zip(drawn["nodes"], notes)]
+    return dict(drawn, title=None, nodes=boxes[1:])
 
 
 @metric
@@ -152,13 +121,10 @@ def final_cart():
     return next(iter(carts)) if len(carts) == 1 else None
 
 
-def all_seen():
-    return {write for r in states(Replica, crashed=True) for write in r.seen}
-
-
 def lost_items():
+    seen = {write for r in states(Replica, crashed=True) for write in r.seen}
     kept = {item for r in states(Replica) for item in r.cart}
-    return {item for _, item in all_seen() if ("remove", item) not in all_seen()} - kept
+    return {item for _, item in seen if ("remove", item) not in seen} - kept
 
 
 def returned_items():

@@ -1,12 +1,4 @@
-import {
-  answer,
-  is,
-  isNot,
-  type Lesson,
-  metricIs,
-  outcome,
-  step,
-} from '../../../../document/shorthand.ts'
+import { answer, is, type Lesson, metricIs, outcome, step } from '../../../../document/shorthand.ts'
 import { figuresWithoutCards } from '../shared.ts'
 
 const NS_PER_MS = 1e6
@@ -156,20 +148,10 @@ export const lesson: Lesson = {
       witness: { kind: 'lost', after: { kind: 'crash' }, nth: 2 },
       text: 'No replica waits for another, so the crash stops nothing. The others end with “{metric:final_cart}”.',
     }),
-    outcome('Anti-entropy repairs the loss', {
-      when: [
-        metricIs('distinct_states', '=', 1),
-        isNot('gossip', 'once'),
-        { occurs: { kind: 'intervention', where: { action: 'lose' } } },
-      ],
-      witness: { kind: 'runEnd' },
-      ...STATES,
-      text: 'Every exchange carries a replica’s whole state, so a later one replaces the lost message. All replicas end with “{metric:final_cart}”.',
-    }),
     outcome('The milk comes back', {
       when: [metricIs('items_returned', '>', 0), metricIs('items_lost', '=', 0)],
       witness: { kind: 'violation', entity: 'removals_stay' },
-      ...figuresWithoutCards('result'),
+      ...STATES,
       text: 'A merge cannot tell an item that was removed from one that was never seen, unless the removal leaves a trace.',
     }),
     outcome('An added item is overwritten', {

@@ -13,16 +13,25 @@ test.each([
 })
 
 test.each([
-  [{ merge: 'lww' }, 'milk, eggs', 'the tea is lost, the milk is back', ['A', 'B']],
-  [{ merge: 'vectors' }, 'milk, tea, eggs', 'the milk is back', ['B']],
-  [{ merge: 'crdt' }, 'tea, eggs', 'every write is kept', []],
-])('under %j the takeaway draws the run’s own cart', async (parameters, label, note, undone) => {
-  const run = trial(document, { parameters })
-  const { nodes, edges } = (await figureOf(run, 'result'))()
-  expect(run.summary.metrics.final_cart).toBe(label)
-  expect(nodes.slice(3)).toMatchObject([{ label, note }])
-  expect(edges.filter(({ lost }) => lost).map(({ from }) => from)).toEqual(undone)
-})
+  [
+    { merge: 'lww' },
+    'milk, eggs',
+    'the tea is lost, the milk is back',
+    ['A adds tea', 'B removes milk'],
+  ],
+  [{ merge: 'vectors' }, 'milk, tea, eggs', 'the milk is back', []],
+  [{ merge: 'crdt' }, 'tea, eggs', 'no write is undone', []],
+])(
+  'under %j the takeaway draws the run’s own cart',
+  async (parameters, label, note, overwritten) => {
+    const run = trial(document, { parameters })
+    const { nodes, edges } = (await figureOf(run, 'result'))()
+    expect(run.summary.metrics.final_cart).toBe(label)
+    expect(nodes.slice(3)).toMatchObject([{ label, note }])
+    const isOverwritten = ({ id }) => edges.some(({ from, lost }) => lost && from === id)
+    expect(nodes.filter(isOverwritten).map((each) => each.note)).toEqual(overwritten)
+  },
+)
 
 test('the takeaway shows the milk back if the CRDT has no tombstones', async () => {
   const result = await figureOf(trial(document, { parameters: { tombstones: 'off' } }), 'result')

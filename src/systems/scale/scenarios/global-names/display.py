@@ -11,35 +11,15 @@ PLACES = {
     "www.tech.edu": (5.4, 3),
     "www.org": (6.2, 2.1),
 }
-ROOT_REFERRAL = (3.52, 0.58)
-STRAIGHT = [{"resolver", "root"}, {"resolver", "tech"}, {"edu", "tech"}]
-TONES = {"query": "request", "referral": "group", "answer": "reply"}
 DOMAINS = {"root": "“.”", "uni": "uni.edu", "tech": "tech.edu"}
 
-message("query", lambda name: f"QUERY({name})")
+message("query", lambda name: f"QUERY({name})", tone="request")
 message("referral", lambda server, **rest: f"REFERRAL({server})", tone="group")
 message("answer", lambda address, **rest: f"ANSWER({address})", tone="reply")
 lanes(Client, Resolver, "root", "edu", "uni", "tech", "org")
 show(Client, last__answer=lambda c: c.answers[-1][1] if c.answers else None)
 show(Resolver, cache=lambda r: [f"{key}: {entry[1]}" for key, entry in r.cache.items() if key])
 show(Server)
-
-
-def last_lookup():
-    """The messages since the client's last query"""
-    log = messages()
-    starts = [i for i, m in enumerate(log) if str(m["sender"]) == "client"]
-    return log[starts[-1]:] if starts else []
-
-
-def cache_lines():
-    lines = [
-        (f"zone {domain}: ask {value}", "group") if kind == "NS" else (f"{domain}: {value}", "reply")
-        for r in states(Resolver)
-        for domain, (kind, value, expiry) in r.cache.items()
-        if domain and (r.now() < expiry or not EXPIRY)
-    ]
-    return [("The resolver’s cache", "plain")] + (lines or [("empty", "muted")])
 
 
 def tree(traffic):
@@ -70,86 +50,63 @@ def zones():
 
 @figure
 def resolution():
-    traffic = last_lookup()[:12]
+    log = messages()
+    start = max([0] + [i for i, m in enumerate(log) if str(m["sender"]) == "client"])
+    traffic = log[start:start + 12]
     boxes, edges = tree(traffic)
     boxes += [{"id": name, "at": PLACES[name]} for name in ("client", "resolver")]
+    cache = [(f"zone {domain}: ask {value}", "group") if kind == "NS" else (f"{domain}: {value}", "reply")
+             for r in states(Resolver) for domain, (kind, value, expiry) in r.cache.items()
+             if domain and (r.now() < expiry or not EXPIRY)]
     captions = [{"at": (0.55, 1.95 + 0.21 * i), "text": text, "tone": tone}
-                for i, (text, tone) in enumerate(cache_lines())]
+                for i, (text, tone) in enumerate([("The resolver’s cache", "plain")] + (cache or [("empty", "muted")]))]
     for i, m in enumerate(traffic, 1):
-        sender, fields = str(m["sender"]), m["fields"]
-        is_relayed = sender in ("root", "edu")
+        fields, is_relayed = m["fields"], str(m["sender"]) in ("root", "edu")
         text = f"ask {fields['server']}" if "server" in fields else not is_relayed and fields.get("address")
-        label = f"{i}: {text}" if text else i
-        # Halfway along, the root's referral would be labelled just above the next query.
-        if sender == "root" and text:
-            captions.append({"at": ROOT_REFERRAL, "text": label, "tone": "group"})
-            label = None
-        bend = 0 if {sender, str(m["receiver"])} in STRAIGHT else None
-        edges.append({"message": m, "label": label, "tone": TONES[m["name"]], "bend": bend})
+        edges.append({"message": m, "label": f"{i}: {text}" if text else i, "bend": 0})
     way = "Recursive" if RECURSIVE else "Iterative"
     title = f"{way} resolution of {traffic[0]['fields']['name']}" if traffic else "The name tree"
     return {"type": "graph", "title": title, "nodes": boxes, "edges": edges, "captions": captions}
 
 
-def bar(start, end, label, tone):
-    return {"from": start * 1e6, "to": end * 1e6, "label": label, "tone": tone}
-
-
-def tone_of(address):
-    return "request" if address == OLD else "reply"
+def bar(start, end, address, label=None):
+    tone = "request" if address == OLD else "reply"
+    return {"from": start * 1e6, "to": end * 1e6, "label": label or address, "tone": tone}
 
 
 def www_answers(receiver):
-    return [
-        m for m in messages()
-        if m["name"] == "answer" and m["state"] == "delivered"
-        and str(m["receiver"]) == receiver and m["fields"]["name"] == WWW
-    ]
+    return [m for m in messages() if m["name"] == "answer" and m["state"] == "delivered"
+            and str(m["receiver"]) == receiver and m["fields"]["name"] == WWW]
 
 
-def asked_at(m):
-    """When the client last sent a query before this answer arrived"""
-    asked = [q["sent"] for q in messages() if str(q["sender"]) == "client"]
-    return max(time for time in asked if time <= m["ended"])
-
-
-def is_stale(m):
-    """The client asked after the move, and received the old address."""
-    return m["fields"]["address"] == OLD and asked_at(m) > MOVE_AT
+def lookups():
+    """A bar from each query to its answer. It is stale if the client asked after the move for the old address."""
+    queries, bars = [q["sent"] for q in messages() if str(q["sender"]) == "client"], []
+    for m in www_answers("client"):
+        asked, address = max(time for time in queries if time <= m["ended"]), m["fields"]["address"]
+        bars.append(bar(asked, m["ended"], address, "OK"))
+        if address == OLD and asked > MOVE_AT:
+            bars[-1].update(label=f"stale: {address}", tone="loss")
+    return bars
 
 
 @figure
 def timeline():
     """The address of www.uni.edu over time"""
-    end = max(100, true_time() // 100 * 100 + 100)
-    truth = [bar(0, MOVE_AT, OLD, tone_of(OLD)), bar(MOVE_AT, end, NEW, tone_of(NEW))]
-    stored = www_answers("resolver")
-    cached = []
+    end, stored, cached = true_time() // 100 * 100 + 100, www_answers("resolver"), []
     for m, later in zip(stored, [each["ended"] for each in stored[1:]] + [end]):
-        address = m["fields"]["address"]
-        until = min(later, m["ended"] + m["fields"]["ttl"]) if EXPIRY else later
-        if until > m["ended"]:
-            expiry = m["ended"] + m["fields"]["ttl"]
-            label = f"{address}, until {expiry:.0f} ms" if EXPIRY and address == OLD else address
-            cached.append(bar(m["ended"], until, label, tone_of(address)))
-    used = []
-    for m in www_answers("client"):
-        address = m["fields"]["address"]
-        label, tone = (f"stale: {address}", "loss") if is_stale(m) else ("OK", tone_of(address))
-        used.append(bar(asked_at(m), m["ended"], label, tone))
-    asked = [bar(m["sent"], m["sent"], "", "strong") for m in stored]
-    return {
-        "type": "gantt",
-        "from": 0,
-        "to": end * 1e6,
-        "rows": [
-            {"label": "Record at uni", "machine": "uni", "bars": truth},
-            {"label": "uni is asked", "bars": asked},
-            {"label": "In the cache", "machine": "resolver", "bars": cached},
-            {"label": "Client’s lookups", "machine": "client", "bars": used},
-        ],
-        "markers": [{"at": MOVE_AT * 1e6, "label": "www moves"}] if true_time() >= MOVE_AT else [],
-    }
+        address, expiry = m["fields"]["address"], m["ended"] + m["fields"]["ttl"] if EXPIRY else end
+        label = f"{address}, until {expiry:.0f} ms" if EXPIRY and address == OLD else None
+        if expiry > m["ended"]:
+            cached.append(bar(m["ended"], min(later, expiry), address, label))
+    rows = [
+        {"label": "Record at uni", "machine": "uni", "bars": [bar(0, MOVE_AT, OLD), bar(MOVE_AT, end, NEW)]},
+        {"label": "uni is asked", "bars": [dict(bar(m["sent"], m["sent"], ""), tone="strong") for m in stored]},
+        {"label": "In the cache", "machine": "resolver", "bars": cached},
+        {"label": "Client’s lookups", "machine": "client", "bars": lookups()},
+    ]
+    markers = [{"at": MOVE_AT * 1e6, "label": "www moves"}] if true_time() >= MOVE_AT else []
+    return {"type": "gantt", "from": 0, "to": end * 1e6, "rows": rows, "markers": markers}
 
 
 @metric
@@ -160,7 +117,7 @@ def answered():
 
 @metric
 def stale_answers():
-    return len([m for m in www_answers("client") if is_stale(m)])
+    return sum(each["tone"] == "loss" for each in lookups())
 
 
 @metric

@@ -114,7 +114,7 @@ export const lesson: Lesson = {
       when: [metricIs('answered', '<', 8)],
       witness: { kind: 'lost', entity: '*/query*', nth: 2 },
       ...TREE,
-      text: 'A lookup needs the resolver and, unless the address is cached, each server from the closest cached referral down. Only {metric:answered} of 8 lookups succeed, so DNS replicates its servers.',
+      text: 'A lookup needs the resolver and, unless the address is cached, each server from the closest cached referral down. That is why DNS has several servers for each zone.',
       lesson: 'eventual-consistency',
     }),
     outcome('The old address is used for ever', {
