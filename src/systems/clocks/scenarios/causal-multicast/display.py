@@ -9,24 +9,23 @@ def vector(VT):
 show(
     Process,
     clock=lambda p: vector(p.VT),
-    held=lambda p: [(text, "timer") for _, text, _ in p.queue],
+    held__back=lambda p: [(f"{text} {vector(VTm)}", "timer") for _, text, VTm in p.queue],
     delivered=lambda p: [(text, TONES[text]) for text in p.delivered],
 )
 message("post", lambda text, VTm: f"{text} {vector(VTm)}", tone="group")
 
 
-def diagram(texts, lanes, readers, is_stamped=True):
+def diagram(texts, lanes, readers):
     """The readers are those whose arrows are named, and whose order of delivery is written out."""
     events = [e for e in history("events") if e[2] in texts and e[0] in lanes]
     dots, arrows, sends, held, at = [], [], {}, {}, 0
 
     def arrow(text, receiver, end):
-        label = text if receiver in readers else None
-        return {"from": sends[text], "to": end, "tone": TONES[text], "label": label}
+        return {"from": sends[text], "to": end, "tone": TONES[text], "label": text if receiver in readers else None}
 
     for i, (process, kind, text, VT) in enumerate(events):
         at += 2.6 if i > 0 and events[i - 1][0] == process else 1
-        dot = {"label": vector(VT) if is_stamped else None, "tone": TONES[text]}
+        dot = {"label": vector(VT) if WAIT_FOR_CAUSES else None, "tone": TONES[text]}
         if kind == "send":
             sends[text] = i
         elif kind == "deliver" and (process, text) in held:
@@ -36,30 +35,18 @@ def diagram(texts, lanes, readers, is_stamped=True):
         if kind == "hold":
             held[process, text], dot = i, {"label": "held", "tone": "timer"}
         dots.append({"id": i, "lane": process, "at": at, **dot})
-    for m in messages():
-        text, receiver = m["fields"]["text"], m["receiver"]
-        if m["state"] != "delivered" and text in sends and receiver in lanes:
-            arrows.append({**arrow(text, receiver, receiver), "message": m})
-    notes = []
-    for p in readers:
-        order = [text for process, kind, text, _ in events if process == p and kind != "hold"]
-        line = f"{p} delivers: {', then '.join(order)}" if order else ""
-        notes.append((line, "loss" if order[:1] == ["reply"] else "plain"))
-    return {
-        "type": "events", "from": 0, "to": max(at + 1, 3.3 * len(lanes)), "lanes": lanes,
-        "events": dots, "messages": arrows, "notes": notes,
-    }
-
-
-@figure
-def board():
-    """A question and its reply"""
-    return diagram(["question", "reply"], [P1, P2, P3], [P3], is_stamped=False)
+    arrows += [dict(arrow(m["fields"]["text"], m["receiver"], m["receiver"]), message=m)
+               for m in messages() if m["state"] != "delivered" and m["fields"]["text"] in sends and m["receiver"] in lanes]
+    orders = {p: [text for process, kind, text, _ in events if process == p and kind != "hold"] for p in readers}
+    notes = [(f"{p} delivers: {', then '.join(order)}" if order else "", "loss" if order[:1] == ["reply"] else "plain")
+             for p, order in orders.items()]
+    return {"type": "events", "from": 0, "to": max(at + 1, 3.3 * len(lanes)), "lanes": lanes,
+            "events": dots, "messages": arrows, "notes": notes}
 
 
 @figure
 def vectors():
-    """Vector clocks"""
+    """The question and its reply"""
     return diagram(["question", "reply"], [P1, P2, P3], [P3])
 
 
@@ -67,40 +54,6 @@ def vectors():
 def crossing():
     """Two later posts, between P1 and P3"""
     return diagram(["notice", "news"], [P1, P3], [P1, P3])
-
-
-@figure
-def gap():
-    """The messages to P3, and their timestamps"""
-    drawn = diagram(["question", "reply", "notice"], [P1, P2, P3], [P3])
-    events = [e for e in history("events") if e[2] != "news"]
-    # The other clocks also count the news, which is not drawn.
-    for dot, (_, kind, text, _) in zip(drawn["events"], events):
-        if kind == "deliver" and text == "notice":
-            dot["label"] = None
-    held = ", ".join(text for _, text, _ in states(Process, crashed=True)[2].queue)
-    return {**drawn, "notes": [(f"P3 holds back: {held or 'nothing'}", "timer")]}
-
-
-@figure
-def hold_back():
-    """Inside P3"""
-    p = states(Process, crashed=True)[2]
-
-    def waiting(i, text, VTm):
-        missing = [k for k in range(N) if VTm[k] - (k == i) > p.VT[k]]
-        notes = [f"waits for P{k + 1}’s message {p.VT[k] + 1}" for k in missing] + ["not delivered"]
-        return {"text": f"{text} {vector(VTm)}", "note": notes[0], "tone": "timer"}
-
-    parts = {
-        "Vector clock": [{"text": vector(p.VT)}],
-        "Hold-back queue": [waiting(*held) for held in p.queue],
-        "Delivered": [{"text": text, "tone": TONES[text]} for text in p.delivered],
-    }
-    empty = [{"text": "empty", "tone": "pending"}]
-    boxes = [{"text": title, "tone": "muted", "fields": its or empty} for title, its in parts.items()]
-    crashed = [{"text": "crashed", "tone": "loss"}]
-    return {"type": "message", "stacked": True, "fields": boxes if p.is_running() else crashed}
 
 
 @metric
@@ -130,6 +83,6 @@ def early_deliveries():
 def notice_arrival():
     """P3’s clock when the notice has arrived"""
     for process, kind, text, VT in history("events"):
-        if process == nodes(Process)[2] and text == "notice":
+        if process == P3 and text == "notice":
             return "held back" if kind == "hold" else vector(VT)
     return "not received"

@@ -18,7 +18,7 @@ const AFTER_HOLDING = {
   after: { kind: 'nodeMarked', entity: 'P3', where: { label: 'holds reply' } },
 }
 const NO_CRASH = { never: { kind: 'crash' } }
-const QUEUE = { figures: ['vectors', 'hold-back'], show }
+const QUEUE = { figures: ['vectors'], show: { cards: true } }
 
 export const lesson: Lesson = {
   runs: [
@@ -42,7 +42,7 @@ export const lesson: Lesson = {
     step('problem', 'A reply overtakes its question', {
       run: 'fifo',
       at: arrival('P3', 2),
-      figures: ['board'],
+      figures: ['vectors'],
       show,
       text: 'P1 multicasts a question, and P2 multicasts a reply. The question is slow to reach P3, which shows the reply first.\n\nFIFO channels do not help, since the senders differ. **Causal order** requires every message to be delivered after those that happened before it.',
       suggestions: [{ label: 'Wait for causes', set: { causes: 'on' } }],
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       run: 'slow',
       at: { kind: 'nodeMarked', entity: 'P3' },
       ...QUEUE,
-      text: 'A message is delivered only if it is the next one from its sender, and none of its other entries exceeds the receiver’s clock.\n\nThe reply follows one message from P1, but P3 has delivered none. So the reply waits in the **hold-back queue**.',
+      text: 'A message is delivered only if it is the next one from its sender, and none of its other entries exceeds the receiver’s clock.\n\nThe reply follows one message from P1, but P3 has delivered none. So P3 holds the reply back, in its **hold-back queue**.',
       suggestions: [],
       invariants: ['causal_order', 'all_delivered'],
     }),
@@ -88,8 +88,8 @@ export const lesson: Lesson = {
     step('loss', 'The question never arrives', {
       at: { kind: 'messageSent', entity: 'P1/post.2' },
       from: { ms: 0 },
-      figures: ['gap'],
-      show,
+      figures: ['sequence'],
+      show: { messages: ['question*', 'reply*', 'notice*', 'holds*'] },
       text: 'This time P3’s copy of the question is lost, so the reply waits. Now P1’s notice, stamped [2,1,0], is on its way.',
       suggestions: [],
       ask: 'loss',
@@ -120,7 +120,7 @@ export const lesson: Lesson = {
         answer('Only the notice', '=', 1),
         answer('Both of them', '=', 0),
       ],
-      reveal: { to: END, highlight: ['P3 holds back*'], invariants: ['all_delivered'] },
+      reveal: { to: END, highlight: ['holds*'], invariants: ['all_delivered'] },
       because:
         'Both follow P1’s first message, so both stay in the queue for ever. The vectors show what is missing, but do not fetch it. Causal multicast needs reliable multicast beneath it.',
     },
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
         { never: { kind: 'lost' } },
       ],
       witness: AFTER_HOLDING,
-      figures: QUEUE.figures,
+      ...QUEUE,
       text: 'The question has arrived, but P3 tested the reply only on its arrival. It stays in the queue for ever.',
     }),
     outcome('A lost message blocks its successors', {

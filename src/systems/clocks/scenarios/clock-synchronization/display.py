@@ -96,7 +96,7 @@ def exchange():
             events.append({"id": name, "lane": lane, "at": at, "label": label})
         label = f"{m['name']}, {whole(m['ended'] - m['sent'])} ms" if has_arrived else m["name"]
         end = second if has_arrived else m["receiver"]
-        arrows.append({"from": first, "to": end, "label": label, "tone": m["name"], "message": m})
+        arrows.append({"from": first, "to": end, "label": label, "message": m})
     if "reply" in legs:
         wait = legs["reply"]["fields"]["T3"] - legs["reply"]["fields"]["T2"]
         arrows.append({"from": "T3", "to": "T2", "label": f"{whole(wait)} ms", "undirected": True})

@@ -41,7 +41,7 @@ def diagram(is_stamped, order=None):
     for i in order or range(len(events)):
         process, kind, (C, _), message = events[i]
         # Sorting makes some arrows long and flat, and they must pass other events.
-        gap = 0.3 if not order else 2.2 if kind == "receive" else 0.8
+        gap = (2.2 if order else 1) if kind == "receive" else 0.8 if order else 0.3
         at = max(at + gap, last.get(process, -2) + (2.1 if VECTORS else 1.5), last.get(message, -2) + 1.3)
         last.update({process: at + (1.2 if order else 0), message: at} if kind == "send" else {process: at})
         stamp = written(history("vectors")[i]) if VECTORS else C if LOGICAL else f"{C} ms"
@@ -60,7 +60,7 @@ def diagram(is_stamped, order=None):
             notes.append((f"sent at {message[-1]} ({start}), but received at {C} ({name(i)})", tone))
     for m in messages():
         if m["state"] != "delivered":
-            arrows.append({"message": m, "from": sends[m["sender"], m["fields"]["n"]], "tone": "pending"})
+            arrows.append({"message": m, "from": sends[m["sender"], m["fields"]["n"]], "label": None, "tone": "pending"})
     return {
         "type": "events", "from": -0.5, "to": max(at + 0.9, 11.5 if len(events) > 6 else 6.5),
         "lanes": nodes(Process), "events": circles, "messages": arrows, "notes": notes[:2],
@@ -73,15 +73,20 @@ def with_cones(drawn):
         return drawn
     chosen = drawn["events"][PLACE]
 
-    def cone(relation, shade, limit, nearest, room):
+    def cone(relation, shade, limit, inner, outer):
+        """On each lane its border lies midway between two events, but not beyond the chosen one."""
         edge = []
         for process in nodes(Process):
-            own = [e["at"] + room for e, its in related if e["lane"] == process and its == relation]
-            edge.append(chosen["at"] if process == chosen["lane"] else nearest(own + [limit]))
-        return {"label": f"{relation} of {CHOSEN}", "tone": TONES[relation], "shade": shade, "at": edge}
+            own = [e["at"] for e, its in related if e["lane"] == process and its == relation]
+            rest = [e["at"] for e, its in related if e["lane"] == process and its != relation]
+            border = outer(chosen["at"], (inner(own) + outer(rest)) / 2 if rest else chosen["at"]) if own else limit
+            edge.append(chosen["at"] if process == chosen["lane"] else border)
+        while edge[-1] == limit:
+            edge.pop()
+        return {"label": f"{relation} of {CHOSEN}", "tone": TONES[relation], "shade": shade, "at": (edge + [None] * 2)[:3]}
 
     others = ", ".join(e["id"] for e, its in related if its == "concurrent")
-    cuts = [cone("past", "before", drawn["from"], max, 0.7), cone("future", "after", drawn["to"], min, -0.7)]
+    cuts = [cone("past", "before", drawn["from"], max, min), cone("future", "after", drawn["to"], min, max)]
     events = [{**e, "tone": TONES[its]} for e, its in related]
     notes = [f"concurrent with {CHOSEN}: {others or 'none'}"]
     if VECTORS and others and chosen["label"]:
@@ -104,10 +109,8 @@ def rule():
         before = ([0] + [event[2][0] for event in events[:-1] if event[0] == process])[-1]
         start = f"max({before}, {message[-1]})" if kind == "receive" and ON_RECEIVE == "advance" else before
         drawn["notes"] = [f"C({name(len(events) - 1)}) = {start} + 1 = {C}"]
-        # Only the message that has just arrived, or else the oldest on its way, has room for a label.
-        named = [a for a in drawn["messages"] if a.get("to") == name(len(events) - 1) or "message" in a]
-        for arrow in named[:1]:
-            arrow["label"] = f"Tm = {events[LETTERS.index(arrow['from'])][2][0]}"
+        if kind == "receive" and len(drawn["messages"]) == 1:  # Crossing arrows have no room for a label.
+            drawn["messages"][0]["label"] = f"Tm = {message[-1]}"
     return drawn
 
 

@@ -62,7 +62,7 @@ export const lesson: Lesson = {
     step('receive', 'Apply the rules', {
       at: { kind: 'handlerRan', entity: 'P1', where: { handler: 'on_act' }, nth: 3 },
       ...alone('rule'),
-      text: 'The dashed messages are on their way, and the one from g is about to reach P1.',
+      text: 'The dashed messages are on their way, and the one that g sent with its timestamp is about to reach P1.',
       highlight: ['g', 'j'],
       suggestions: [],
       ask: 'receive',
