@@ -1,10 +1,5 @@
 # A pentagon, clockwise from its lower left corner.
 PLACES = [(-0.81, 0.7), (-0.81, -0.33), (0.31, -0.95), (1, 0), (0.31, 0.95)]
-TONES = {"election": "request", "ok": "reply", "coordinator": "group", "elected": "group", "heartbeat": "muted"}
-
-
-def label_of(name, fields):
-    return " ".join([name.upper()] + [str(p.index) for p in fields.values()])
 
 
 def role(p):
@@ -22,10 +17,10 @@ def bar(p):
 
 show(Process, status=role, bar=bar)
 show(Member, status=role, bar=bar)
-message("election", lambda **fields: label_of("election", fields), tone="request")
-message("elected", lambda **fields: label_of("elected", fields), tone="group")
-for name in ("ok", "coordinator", "heartbeat"):
-    message(name, tone=TONES[name])
+message("election", lambda best=None: f"ELECTION {best.index}" if best else "ELECTION", tone="request")
+message("elected", lambda leader: f"ELECTED {leader.index}", tone="group")
+message("coordinator", tone="group")
+message("heartbeat", tone="muted")
 
 
 def last_election():
@@ -35,41 +30,21 @@ def last_election():
     return log[max([0] + starts):]
 
 
-def layout(ids):
-    """The pentagon, or a row and an outline for each side of a partition."""
-    sides = []
-    for p in ids:
-        if not any(p in side for side in sides):
-            sides.append([q for q in ids if (q == p or connected(p, q)) and not any(q in side for side in sides)])
-    if len(sides) == 1:
-        return dict(zip(ids, PLACES)), None
-    outlines = [{"label": "partition", "members": side} for side in sides]
-    if len(sides) > 2:
-        return {p: (x, y) for x, side in enumerate(sides) for y, p in enumerate(side)}, outlines
-    places = {}
-    for row, side in enumerate(sides):
-        y = 3 * row - 2
-        for i, p in enumerate(side[::-1] if row else side):
-            x = 2 * i / (len(side) - 1) - 1 if len(side) > 1 else 0
-            places[p] = (x, y + (1 if row else -1) * (0 < i < len(side) - 1))
-    return places, outlines
-
-
 def graph(title, log, links=()):
     """Draws the last message of the log on each link, and the other links as they are given."""
     everyone = states(Process, crashed=True) + states(Member, crashed=True)
-    at, sides = layout([everyone[i - 1].id for i in (NEXT if ALGORITHM == "ring" else sorted(NEXT))])
-    boxes = [{"id": p.id, "note": role(p)[0], "tone": role(p)[1], "at": at[p.id]} for p in everyone]
+    placed = [everyone[i - 1] for i in (NEXT if ALGORITHM == "ring" else sorted(NEXT))]
+    boxes = [{"id": p.id, "note": role(p)[0], "tone": role(p)[1], "at": at} for p, at in zip(placed, PLACES)]
     edges = {(link["from"], link["to"]): link for link in links}
     for m in log:
-        # A crowded fan has one label, and a divided ring has room only for those of its lost messages.
-        fan = [each for each in log if each["id"] == m["id"]]
-        is_named = m == fan[-1 if sides else len(fan) // 2] or not (sides or m["name"] == "coordinator")
-        if sides and ALGORITHM == "ring":
-            is_named = m["state"] == "lost"
-        label = label_of(m["name"], m["fields"]) if is_named else None
-        edges[m["sender"], m["receiver"]] = {"message": m, "label": label, "tone": TONES[m["name"]], "bend": 0}
-    return {"type": "graph", "title": title, "nodes": boxes, "outlines": sides, "edges": list(edges.values())}
+        fan = [each for each in log if each["id"] == m["id"] and not connected(m["sender"], each["receiver"])]
+        edges[m["sender"], m["receiver"]] = {"message": m, "bend": 0}
+        if m in fan and m != fan[len(fan) // 2]:  # Arrows that a partition cuts short share one label.
+            edges[m["sender"], m["receiver"]]["label"] = None
+    # Only the two on the left stand where one border can enclose them and nobody else.
+    side = [p.id for p in everyone if p is everyone[0] or connected(p.id, everyone[0].id)]
+    outlines = [{"label": "partition", "members": side}] if [p.index for p in side] == [1, 2] else None
+    return {"type": "graph", "title": title, "nodes": boxes, "outlines": outlines, "edges": list(edges.values())}
 
 
 def stage(log, time):
@@ -99,7 +74,7 @@ def processes():
         {"from": p.id, "to": p.leader, "tone": "pending", "undirected": True, "cut": not connected(p.id, p.leader)}
         for p in running() if p.leader not in (None, p.id) and not p.electing
     ]
-    return graph("Bully election: a dashed line joins a process to its leader", [], links)
+    return graph("A dashed line joins a process to its leader", [], links)
 
 
 @figure

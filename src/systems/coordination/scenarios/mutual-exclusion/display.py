@@ -1,11 +1,5 @@
 STATE_TONES = {"idle": "plain", "waiting": "pending", "inside": "strong"}
-TONES = {"request": "request", "reply": "reply", "grant": "reply", "release": "group", "token": "timer"}
-PLACES = {
-    3: [(0, 2), (2, 2), (1, 0)],
-    4: [(0, 0), (1, 0), (1, 1), (0, 1)],
-    5: [(0, 1), (2, 0), (4, 1), (3, 3), (1, 3)],
-    6: [(0, 1), (1, 0), (3, 0), (4, 1), (3, 2), (1, 2)],
-}[N]
+TRIANGLE = [(0, 2), (2, 2), (1, 0)]
 
 
 def written(stamp):
@@ -14,26 +8,15 @@ def written(stamp):
     return f"{time}.{index}" if index else str(time)
 
 
-def label_of(name, stamp=None):
-    return name.upper() if stamp is None else f"{name.upper()} {written(stamp)}"
-
-
 def state_of(p):
     text, tone = p.state, STATE_TONES[p.state]
-    if p.state == "inside" and is_intruder(p):
+    if p.state == "inside" and history("entries")[-1][0] == p.id and not exclusion():
         text, tone = "inside too", "loss"
     if p.state != "idle" and ALGORITHM == "ricart-agrawala":
         text += f", stamp {written(p.stamp)}"
     elif p.state == "inside" and ALGORITHM == "ring" and BUG != "early-pass":
         text += ", token"
     return (text, tone)
-
-
-def is_intruder(p):
-    """Whether p last entered before the process ahead of it had left."""
-    entries = history("entries")
-    gaps = [b[1] - a[1] for a, b in zip(entries, entries[1:]) if b[0] == p.id]
-    return bool(gaps) and gaps[-1] < WORK - 0.001
 
 
 def bar(p):
@@ -45,9 +28,9 @@ show(Peer, "awaited", "deferred", status="state", bar=bar)
 show(Client, status="state", bar=bar)
 show(Member, status="state", bar=bar)
 show(Server, "queue", holder=lambda s: s.holder)
-message("request", lambda stamp=None: label_of("request", stamp), tone="request")
-for name in ("reply", "grant", "release", "token"):
-    message(name, tone=TONES[name])
+message("request", lambda stamp=None: f"REQUEST {written(stamp)}" if stamp else "REQUEST", tone="request")
+for name, tone in {"reply": "reply", "grant": "reply", "release": "group", "token": "timer"}.items():
+    message(name, tone=tone)
 
 
 def graph(title, is_current):
@@ -56,10 +39,9 @@ def graph(title, is_current):
     edges = {(p.id, p.next): {"from": p.id, "to": p.next, "tone": "muted"} for p in states(Member, crashed=True)}
     for m in messages(last=4 * N * N):
         if m["state"] != "delivered" or is_current(m["name"], everyone[m["sender"]], everyone[m["receiver"]]):
-            label = label_of(m["name"], m["fields"].get("stamp"))
-            edges[m["sender"], m["receiver"]] = {"message": m, "label": label, "tone": TONES[m["name"]]}
+            edges[m["sender"], m["receiver"]] = m
     boxes = [box(p) for p in everyone.values()]
-    return {"type": "graph", "title": title, "nodes": boxes, "edges": list(edges.values())}
+    return {"type": "graph", "title": title, "layout": "ring", "nodes": boxes, "edges": list(edges.values())}
 
 
 def box(p):
@@ -67,7 +49,7 @@ def box(p):
         queue = ", ".join(str(each) for each in p.queue) or "empty"
         return {"id": p.id, "note": f"holder: {p.holder or 'nobody'}; queue: {queue}", "tone": "group", "at": ((N + 1) / 2, 0)}
     note, tone = state_of(p)
-    drawn = {"id": p.id, "note": note, "tone": tone, "at": (p.index, 1) if nodes(Server) else PLACES[p.index - 1]}
+    drawn = {"id": p.id, "note": note, "tone": tone, "at": (p.index, 1) if nodes(Server) else TRIANGLE[p.index - 1] if N == 3 else None}
     if nodes(Peer):
         names = ", ".join(str(other) for other in p.deferred if p.is_running())
         drawn["who"] = [f"defers: {names}"] if names else []
@@ -91,28 +73,6 @@ def unanswered():
     if ALGORITHM != "ricart-agrawala":
         return permissions()
     return graph("Unanswered requests", lambda name, a, b: name == "request" and b.id in a.awaited)
-
-
-@figure
-def stamps():
-    """Each process’s latest request"""
-    log = [m for m in messages(last=4 * N * N) if m["name"] == "request"]
-    latest = {m["sender"]: m["sent"] for m in log}
-    events, arrows = {}, []
-    for m in log:
-        if m["sent"] == latest[m["sender"]]:
-            start, end = f"request {m['sender'].index}", f"arrival {m['sender'].index} {m['receiver'].index}"
-            label = label_of("request", m["fields"].get("stamp"))
-            events[start] = {"id": start, "lane": m["sender"], "at": m["sent"], "label": label, "tone": "request"}
-            arrows.append({"message": m, "from": start, "to": m["receiver"], "tone": "request"})
-            if m["state"] == "delivered":
-                events[end], arrows[-1]["to"] = {"id": end, "lane": m["receiver"], "at": m["ended"]}, end
-    # Even steps keep an arrow away from the events on a lane that it only crosses.
-    for i, event in enumerate(sorted(events.values(), key=lambda e: (round(e["at"], 1), -e["lane"].index))):
-        event["at"] = i
-    return {"type": "events", "from": -1, "to": len(events) + 2,
-            "lanes": nodes(Peer) + nodes(Client) + nodes(Member) + nodes(Server),
-            "events": list(events.values()), "messages": arrows}
 
 
 def entry_times():

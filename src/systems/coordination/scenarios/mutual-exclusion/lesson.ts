@@ -115,9 +115,9 @@ export const lesson: Lesson = {
     step('order', 'Three requests overlap', {
       at: { ms: 5.9 },
       from: { ms: 0 },
-      figures: ['stamps'],
-      show: { cards: false },
-      text: 'In this run P3 asks first, then P2, and then P1. Each request carries its stamp. The replies are not drawn.',
+      figures: ['sequence'],
+      show: { cards: false, messages: ['REQUEST*', 'REPLY'] },
+      text: 'In this run P3 asks first, then P2, and then P1. Each request carries its stamp.',
       suggestions: [],
       ask: 'order',
     }),
@@ -245,7 +245,7 @@ export const lesson: Lesson = {
         { occurs: { kind: 'crash', entity: 'P*' } },
       ],
       witness: handled('P*', 'grant', -1),
-      text: 'No running client has to wait for the crashed one. A central server needs nothing from a client that does not hold the lock.',
+      text: 'No running client has to wait for the crashed one. That is luck: S never takes the lock back, so a GRANT to a crashed client blocks all who ask later.',
     }),
     outcome('The clients take turns', {
       when: [is('algorithm', 'central'), NO_FAULT],

@@ -8,7 +8,7 @@ show(
     bar=lambda b: ("recording", "pending") if b.awaited else None,
 )
 message("transfer", lambda amount: f"${amount}", tone="request")
-message("marker", "MARKER", tone="timer")
+message("marker", tone="timer")
 lanes(LANES)
 
 
@@ -22,12 +22,6 @@ def crossing(m):
     if m["sender"] in cut and m["receiver"] in cut and m["state"] == "delivered":
         sides = (m["sent"] <= cut[m["sender"]], m["ended"] <= cut[m["receiver"]])
         return {(True, False): "in transit", (False, True): "counted twice"}.get(sides)
-
-
-def is_missing(m):
-    """Whether a complete snapshot with markers lacks this transfer in its channel."""
-    bank = states(Bank, crashed=True)[m["receiver"].index - 1]
-    return MARKERS != "none" and total() is not None and m["fields"]["amount"] not in bank.channel[m["sender"]]
 
 
 def summary():
@@ -48,7 +42,7 @@ def diagram(shown, has_cut=True, marks_crossings=True):
     for m in shown:
         start, end = (m["sent"], m["sender"], m["name"]), (m["ended"], m["receiver"], m["name"])
         is_named = not has_cut or (m["sender"], m["receiver"]) != (B1, B3)  # B1's fan has one label.
-        arrow = {"message": m, "from": str(start), "label": "marker" if is_named else None, "tone": "timer"}
+        arrow = {"message": m, "from": str(start), "label": "marker" if is_named else None}
         events.setdefault(start, {})
         if m["state"] == "delivered":
             events.setdefault(end, {})
@@ -57,7 +51,8 @@ def diagram(shown, has_cut=True, marks_crossings=True):
             how = crossing(m) if marks_crossings else None
             arrow.update(label=None, tone={"in transit": "reply", "counted twice": "loss", None: "request"}[how])
             label = f"${m['fields']['amount']} {how or ''}".strip()
-            if how == "in transit" and is_missing(m):
+            channel = states(Bank, crashed=True)[m["receiver"].index - 1].channel[m["sender"]]
+            if how == "in transit" and MARKERS != "none" and total() and m["fields"]["amount"] not in channel:
                 label, arrow["tone"] = f"${m['fields']['amount']} not recorded", "loss"
             events[end if how == "in transit" else start].update(label=label, tone=arrow["tone"])
         arrows.append(arrow)
@@ -103,7 +98,7 @@ def incoming():
 def transfers():
     """The transfers and the cut, without the markers"""
     drawn = cut()
-    return {**drawn, "messages": [arrow for arrow in drawn["messages"] if arrow["tone"] != "timer"]}
+    return {**drawn, "messages": [arrow for arrow in drawn["messages"] if arrow["message"]["name"] != "marker"]}
 
 
 @figure
@@ -127,7 +122,7 @@ def channel(bank, peer):
     for m in messages():
         is_missed = m["state"] == "lost" or bank.recorded is None
         if (m["name"], m["sender"], m["receiver"]) == ("marker", peer, bank.id) and is_missed:
-            return {"message": m, "label": "marker", "tone": "timer"}
+            return {"message": m, "label": "marker"}
     if bank.recorded is None:
         return {**edge, "tone": "muted"}
     if peer in bank.awaited:
@@ -148,7 +143,7 @@ def snapshot():
 def spreading():
     """Markers that have arrived, and markers in flight"""
     return graph([
-        {"message": m, "label": "marker arrived" if m["state"] == "delivered" else "marker", "tone": "timer"}
+        {"message": m, "label": "marker arrived" if m["state"] == "delivered" else "marker"}
         for m in messages() if m["name"] == "marker"
     ])
 

@@ -169,7 +169,7 @@ export const lesson: Lesson = {
   suggestions: [NO_RECORDING, LOSE_MARKER],
   outcomes: [
     outcome('A bank has lost its state', {
-      when: [],
+      when: [{ occurs: { kind: 'reboot' } }],
       witness: { kind: 'reboot' },
       ...CHANNELS,
       text: 'The bank starts again with $100 and without its part of the snapshot. To serve for recovery, each part must be written to disk as a checkpoint.',
