@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { runVariant } from '../../testing/library/variant.ts'
 import { metricsOf, testExtremes } from '../../testing/scenario-tests.ts'
 import { document as notations } from './scenarios/four-notations/document.ts'
 import { document as server } from './scenarios/semaphores-and-threads/document.ts'
@@ -39,6 +40,10 @@ test.each(['modula', 'algol68', 'ada'])('%s is correct under contention', (notat
           items: 20,
         }).invariantViolations,
       ).toBe(0)
+})
+
+test('a restart does not count the threads that touch the buffer twice', () => {
+  expect(runVariant('four-notations', { faults: ['15ms:reboot:M'] }).metrics.bufferUsers).toBe(3)
 })
 
 test('on four processors the break-even grain is 16', () => {

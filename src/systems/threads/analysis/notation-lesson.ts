@@ -22,7 +22,7 @@ export function describeLesson(lesson: Lesson): void {
   drawSemaphores(lesson, ['items', 'slots'])
   for (const { host, name } of programs) {
     const notation = NOTATIONS[lesson.setup.programs?.[`${host}.${name}`]?.args.notation ?? '']
-    if (notation) lesson.status(0, host, notation)
+    if (notation) lesson.status(0, host, `${notation}, no sum yet`)
     lesson.node(host, { lane: false })
     lesson.row(0, host, 'Buffer', [])
     lesson.row(0, host, 'In use by', [])

@@ -39,14 +39,16 @@ const waitMs: Metric = {
   },
 }
 
-/** Threads that touched the buffer. */
+/** Threads that touched one buffer. A restarted program has a new buffer, so the largest count is taken. */
 const bufferUsers: Metric = {
   name: 'bufferUsers',
   programs,
   start(context) {
-    const users = new Set<EntityId>()
-    context.on('sectionEntered', ({ entity }) => users.add(entity))
-    return () => users.size
+    const users = new Map<EntityId, Set<EntityId>>()
+    context.on('sectionEntered', ({ owner, entity }) => {
+      users.set(owner, (users.get(owner) ?? new Set<EntityId>()).add(entity))
+    })
+    return () => Math.max(0, ...[...users.values()].map(({ size }) => size))
   },
 }
 

@@ -8,7 +8,7 @@ const RECHECKS = [is('waitingTest', 'while')]
 export const document: ScenarioDocument = {
   format: 1,
   id: 'four-notations',
-  revision: 2,
+  revision: 3,
   title: 'Rendezvous, monitors and semaphores',
   subtitle: 'Notations for parallelism',
   section: 'Parallelism',
@@ -60,7 +60,7 @@ export const document: ScenarioDocument = {
     metric('underflows', 'Takes from an empty buffer'),
     metric('contextSwitches', 'Context switches'),
     metric('waitMs', 'Total waiting time', 'ms'),
-    metric('bufferUsers', 'Threads that touch the buffer, over all boots'),
+    metric('bufferUsers', 'Threads that touch the buffer'),
     metric('speedupRatio', 'Speedup (implicit)'),
     {
       name: 'grainAtBreakEven',

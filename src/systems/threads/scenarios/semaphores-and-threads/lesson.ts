@@ -151,7 +151,13 @@ export const lesson: Lesson = {
       text: 'No update is lost in this run, but only because the updates happen not to overlap. The race is still in the code.',
     }),
     outcome('The threads share the work', {
-      when: [atLeast('threads', 2), is('forgetAt', 0), metricIs('lostUpdates', '=', 0), NO_FAULT],
+      when: [
+        atLeast('threads', 2),
+        atLeast('clients', 2),
+        is('forgetAt', 0),
+        metricIs('lostUpdates', '=', 0),
+        NO_FAULT,
+      ],
       witness: DONE,
       figures: ['threads'],
       text: 'With {switch:threads} threads, the throughput is {metric:requestsPerSecond}, and no update is lost.',
