@@ -26,11 +26,11 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages((packet) => {
     if (packet.type !== 'COMMAND') return undefined
     const order = ORDERS[packet.field('data', 0)] ?? 'retreat'
-    // The paper's notation: ATTACK:1:3 is signed by G1 and then by G3.
     const signers = Array.from({ length: isSigned ? packet.field('data', 1) : 0 }, (_, i) =>
       packet.field('data', 2 + i),
     )
-    return { label: [order.toUpperCase(), ...signers].join(':'), tone: TONES[order] }
+    const signatures = isSigned ? `, signed G${signers.join(', G')}` : ''
+    return { label: order.toUpperCase() + signatures, tone: TONES[order] }
   })
   const generals = lesson.records('generalStarted')
   const lieutenants = generals.filter(({ general }) => general > 1)
@@ -53,7 +53,7 @@ export function describeLesson(lesson: Lesson): void {
     .filter(({ entity }) => loyalLieutenants.some((each) => each.entity === entity))
   for (const record of decisions) {
     lesson.status(record, record.entity, `decides ${record.order.toUpperCase()}`, 'strong')
-    lesson.mark(record, record.entity, `${record.order}s`, 'strong')
+    lesson.mark(record, record.entity, `decides ${record.order.toUpperCase()}`, 'strong')
   }
   drawCost(lesson, round)
   drawOrders(lesson, isSigned, round)

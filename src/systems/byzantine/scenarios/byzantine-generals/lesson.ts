@@ -41,7 +41,7 @@ export const lesson: Lesson = {
       run: 'obey',
       at: DECIDED,
       ...ORDERS,
-      text: 'A machine with a **Byzantine fault**, a traitor, may send anything. Here the lieutenants simply obey G1, and act differently.\n\nLoyal lieutenants must all decide alike (**agreement**), and must obey a loyal commander (**validity**).',
+      text: 'A machine with a **Byzantine fault**, a traitor, may send anything. Here the lieutenants simply obey G1, and act differently: one round assumes that there is no traitor.\n\nLoyal lieutenants must all decide alike (**agreement**), and must obey a loyal commander (**validity**).',
       highlight: ['G3'],
       suggestions: [],
     }),
@@ -172,10 +172,10 @@ export const lesson: Lesson = {
       ...DECISIONS,
       text: 'Validity is violated. The algorithm tolerates only m traitors, and with oral messages only among more than 3m generals. Here m is {switch:m}.',
     }),
-    outcome('There are too many traitors', {
+    outcome('The loyal lieutenants decide differently', {
       when: [metricIs('agreementViolations', '>', 0), { never: { kind: 'intervention' } }],
       ...DECISIONS,
-      text: 'The loyal lieutenants decide differently, which violates agreement. The algorithm tolerates only m traitors, and with oral messages only among more than 3m generals. Here m is {switch:m}.',
+      text: 'Agreement is violated. The algorithm tolerates only m traitors, and with oral messages only among more than 3m generals. Here m is {switch:m}.',
     }),
     outcome('Signatures save messages', {
       when: [is('algorithm', 'sm'), HOLDS, atLeast('m', 2)],

@@ -97,7 +97,7 @@ export const lesson: Lesson = {
         answer('None of them', '=', 0),
       ],
       because:
-        'Each output waits for the neighbour’s input, which cannot start before the neighbour’s own output ends. This cycle in the **wait-for graph** is a **deadlock**.',
+        'Each output waits for the neighbour’s input, which cannot start before the neighbour’s own output ends. In this **wait-for graph**, an arrow means “waits for”, and a cycle is a **deadlock**.',
       reveal: { to: END, ...GRAPH, highlight: ['T1 output', 'T2 input'] },
     },
     {
