@@ -13,6 +13,11 @@ const SCHEDULE = { figures: ['schedule'], show: { cards: false } }
 const ENDED = { occurs: BUILT }
 const TOTALS =
   'The build took {metric:makespanSeconds}, and its critical path is {metric:criticalPathSeconds}. The workers were idle for {metric:processorsIdlePercent} of the time.'
+const FAULTS = ['crash', 'isolated']
+const WORKER_FAULTS = [
+  { kind: 'crash', entity: 'P*' },
+  { kind: 'isolated', where: { machines: 'P*' } },
+]
 const M_CRASHES = { kind: 'crash', entity: 'M' }
 
 /** A user's own makefile keeps the steps on the main run, so those must suit any makefile. */
@@ -90,6 +95,7 @@ export const lesson: Lesson = {
       figures: ['dependencies'],
       highlight: ['Workers'],
       ask: 'unlimited',
+      suggestions: [{ label: 'Make big.o as short as the others', set: { biggestFactor: 1 } }],
     }),
     step('ask-crash', 'What if a worker crashes?', {
       aliases: ['taken-for-made'],
@@ -98,6 +104,7 @@ export const lesson: Lesson = {
       figures: ['schedule'],
       highlight: ['P2'],
       ask: 'crash',
+      suggestions: [{ label: 'Crash P3 too', action: 'crash', target: 'P3' }],
     }),
   ],
   predictions: [
@@ -166,6 +173,22 @@ export const lesson: Lesson = {
       text: 'M reassigned the work that it presumed lost, and the build took {metric:makespanSeconds}.',
       lesson: 'slow-or-dead',
     }),
+    ...FAULTS.map((kind) =>
+      outcome('The fault comes after the build', {
+        when: [ENDED, is('touched', 'nothing')],
+        witness: { kind, after: BUILT },
+        figures: ['schedule'],
+        text: 'The program is already built and stored on F, so there is no job left to interrupt.',
+      }),
+    ),
+    ...WORKER_FAULTS.map((after) =>
+      outcome('No job is lost with the worker', {
+        when: [metricIs('targetsRebuilt', '=', 0)],
+        witness: { ...BUILT, after },
+        figures: ['schedule'],
+        text: 'M does not have to run any job again, and the build takes {metric:makespanSeconds}.',
+      }),
+    ),
     outcome('An edit needs only a partial build', {
       when: [{ occurs: { kind: 'remakeEnded' } }],
       witness: { kind: 'remakeEnded' },

@@ -154,7 +154,7 @@ export const pipeline: ScenarioDocument = {
       label: 'Speedup',
       unit: 'times',
     },
-    metric('throughputPerSecond', 'Throughput, records/s'),
+    metric('throughputPerSecond', 'Throughput', 'records/s'),
     metric('stageBusyPercent', 'Bottleneck utilisation', '%'),
     metric('bufferPeak', 'Peak buffer occupancy', 'records'),
     metric('recordsLost', 'Records read but never printed'),

@@ -79,6 +79,7 @@ export const lesson: Lesson = {
       ...STAGES,
       highlight: ['#1'],
       ask: 'makespan',
+      suggestions: [{ label: 'Make format twice as fast too', set: { formatMs: 15 } }],
     }),
     step('ask-restart', 'What if a stage restarts?', {
       aliases: ['restart', 'gone', 'unheard', 'severed', 'silent', 'cut', 'short'],
@@ -87,6 +88,7 @@ export const lesson: Lesson = {
       figures: ['stages'],
       highlight: ['check: #45', 'C'],
       ask: 'restart',
+      suggestions: [],
     }),
   ],
   predictions: [
@@ -148,8 +150,24 @@ export const lesson: Lesson = {
       ...STAGES,
       text: 'A fast stage can run further ahead, but its records only wait in the buffer. The {switch:records} records take **{metric:makespanMs}**.',
     }),
-    outcome('Every record is printed', {
+    outcome('The output is already complete', {
       when: COMPLETE,
+      witness: { kind: 'crash', after: PRINT_ENDS },
+      figures: ['stages'],
+      text: 'All {switch:records} records were printed before the crash, so none of them is affected.',
+    }),
+    outcome('The restart loses no record', {
+      when: [...COMPLETE, { never: { kind: 'limit' } }],
+      witness: { kind: 'recordPassed', entity: '*.print*', after: { kind: 'reboot' }, nth: 2 },
+      figures: ['stages'],
+      text: 'The stage had no record in memory at that instant, and the stream goes on. That is luck: nothing would have resent a record that it had acknowledged.',
+    }),
+    outcome('The busiest stage sets the pace', {
+      when: [
+        ...COMPLETE,
+        metricIs('stageBusyPercent', '>', 70),
+        { never: { kind: 'intervention' } },
+      ],
       text: 'The {switch:records} records took **{metric:makespanMs}**. The busiest stage worked for {metric:stageBusyPercent} of that time.',
     }),
     ...[

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { explain } from '../../../../experiment/explain.ts'
+import { parseFault } from '../../../../runner/mutants.ts'
+import { explainedRun } from '../../../../testing/experiments.ts'
+import { pipeline as document } from './document.ts'
+
+test.each([
+  ['400ms:reboot:C', 'The output is already complete', 400],
+  ['70ms:reboot:C', 'The restart loses no record', 150],
+])('%s is explained as “%s”, by %i ms', async (fault, title, latestMs) => {
+  const parameters = { records: 10 }
+  const baseline = await explainedRun(document, { parameters })
+  const run = await explainedRun(document, { parameters, interventions: [parseFault(fault)] })
+  const result = explain({ document, run, baseline }).steps.at(-1)
+  expect(result.title).toBe(title)
+  expect(result.picture.to.time / 1e6).toBeLessThanOrEqual(latestMs)
+})
