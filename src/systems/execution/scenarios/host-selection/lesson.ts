@@ -20,6 +20,7 @@ const ALL_STARTED = { ...STARTED.occurs, nth: 5 }
 const EXCHANGE = {
   show: { messages: ['QUERY', 'OFFER *', 'START*', 'REFUSED', 'accept', 'timeout'] },
 }
+const OWNER_RETURNS = { label: 'Let H6’s owner return', set: { happens: 'owner-returns' } }
 const MULTICAST = isNot('policy', 'polled')
 const UNKNOWN = { ...STARTED.occurs, where: { after: 'unknown' } }
 const NO_HOST = { ...STARTED.occurs, where: { after: 'no-host' } }
@@ -58,6 +59,7 @@ export const lesson: Lesson = {
       text: 'U1 **multicasts** a QUERY. A manager replies with an OFFER if its load is below 2.\n\nA manager must wait for the CPU like any other program, so the idle H6 replies before the busy hosts.',
       show: { cards: false, axis: 'time', messages: ['QUERY', 'OFFER *', 'load *', 'idle'] },
       highlight: ['OFFER H6'],
+      suggestions: [OWNER_RETURNS],
     }),
     step('taken', 'The first offer wins', {
       aliases: [
@@ -86,6 +88,7 @@ export const lesson: Lesson = {
       show: { messages: ['QUERY', 'OFFER *', 'START', 'accept'] },
       highlight: ['H6'],
       ask: 'first-response',
+      suggestions: [],
     }),
     step('end', 'The alternative: a central load table', {
       aliases: ['from-table', 'five-choices'],
@@ -95,6 +98,7 @@ export const lesson: Lesson = {
       show: USERS,
       highlight: ['Estimate'],
       ask: 'herd',
+      suggestions: [],
     }),
     step('ask-five', 'Counting placements avoids the herd', {
       aliases: ['five-at-once'],
@@ -104,7 +108,7 @@ export const lesson: Lesson = {
       figures: ['load-table'],
       show: USERS,
       highlight: ['Placed since'],
-      suggestions: [],
+      suggestions: [{ label: 'Stop counting placements', set: { placements: 'ignored' } }],
     }),
     step('five-multicast', 'With multicast, the host stops the herd', {
       run: 'five',
@@ -160,7 +164,7 @@ export const lesson: Lesson = {
       target: 'H6',
       at: { kind: 'programStarted' },
     },
-    { label: 'Let H6’s owner return', set: { happens: 'owner-returns' } },
+    OWNER_RETURNS,
   ],
   outcomes: [
     outcome('The outcome is unknown', {

@@ -4,7 +4,6 @@ import {
   is,
   isNot,
   type Lesson,
-  metricIs,
   outcome,
   step,
 } from '../../../../document/shorthand.ts'
@@ -15,6 +14,12 @@ const BUSY = { users: 6, pool: 4 }
 const END = { kind: 'runEnd' }
 const NO_CARDS = { cards: false }
 const JOBS = { figures: ['jobs'], show: NO_CARDS }
+const JOB_LOST = { occurs: { kind: 'limit', where: { limit: 'job-lost' } } }
+const CRASH_R = { action: 'crash', target: 'R', at: { ms: 60_000 }, restartMs: 30_000 }
+/** A crash at the very end of the run has had no time to show what it does. */
+const workGoesOnAfterCrashOf = (entity: string) => ({
+  occurs: { kind: 'jobFinished', after: { kind: 'crash', entity } },
+})
 const SERVER_SILENT = { kind: 'jobRefused', where: { reason: 'serverSilent' } }
 
 export const lesson: Lesson = {
@@ -95,6 +100,7 @@ export const lesson: Lesson = {
       show: NO_CARDS,
       highlight: ['shared queue*'],
       ask: 'fresh-news',
+      suggestions: [{ label: 'Crash R for 30 s', ...CRASH_R }],
     }),
     step('ask-crash', 'What if the run server crashes?', {
       aliases: [
@@ -113,6 +119,9 @@ export const lesson: Lesson = {
       figures: ['jobs'],
       highlight: ['R'],
       ask: 'server-down',
+      suggestions: [
+        { label: 'Restart R after 30 s', action: 'reboot', target: 'R', at: { ms: 90_000 } },
+      ],
     }),
   ],
   predictions: [
@@ -153,16 +162,17 @@ export const lesson: Lesson = {
   ],
   invariants: ['job-on-one-processor', 'jobs-finish'],
   suggestions: [
-    {
-      label: 'Crash R for 30 s',
-      action: 'crash',
-      target: 'R',
-      at: { ms: 60000 },
-      restartMs: 30000,
-    },
+    { label: 'Crash R for 30 s', ...CRASH_R },
     { label: 'Crash P1 after a minute', action: 'crash', target: 'P1', at: { ms: 60000 } },
   ],
   outcomes: [
+    outcome('The shared queue is lost with R', {
+      when: [is('processors', 'one-queue'), JOB_LOST, { occurs: { kind: 'crash', entity: 'R' } }],
+      witness: END,
+      ...JOBS,
+      highlight: ['R'],
+      text: 'The waiting jobs were only in R’s memory, and nothing tells their users that they are gone. No processor gets a new job while R is down.',
+    }),
     outcome('The run server recovers', {
       when: [
         { occurs: SERVER_SILENT },
@@ -182,17 +192,14 @@ export const lesson: Lesson = {
       lesson: 'host-selection',
     }),
     outcome('A crash loses the processor’s jobs', {
-      when: [
-        { occurs: { kind: 'limit', where: { limit: 'job-lost' } } },
-        { occurs: { kind: 'crash', entity: 'P*' } },
-      ],
+      when: [JOB_LOST, { occurs: { kind: 'crash', entity: 'P*' } }],
       witness: END,
       ...JOBS,
       text: 'The jobs that it was running or had queued are gone. Nothing restarts them or tells their users.',
       lesson: 'parallel-make',
     }),
     outcome('An idle processor’s crash loses no job', {
-      when: [{ occurs: { kind: 'crash', entity: 'P*' } }, { never: { kind: 'limit' } }],
+      when: [workGoesOnAfterCrashOf('P*'), { never: { kind: 'limit' } }],
       witness: END,
       ...JOBS,
       text: 'The processor had no job when it crashed. It only takes no new ones while it is down.',
@@ -204,7 +211,7 @@ export const lesson: Lesson = {
       text: 'It still runs the jobs that it has, but its capacity is lost for as long as the partition lasts.',
     }),
     outcome('Jobs do not depend on their workstation', {
-      when: [isNot('compute', 'workstation'), { occurs: { kind: 'crash', entity: 'W*' } }],
+      when: [isNot('compute', 'workstation'), workGoesOnAfterCrashOf('W*')],
       witness: END,
       ...JOBS,
       text: 'The crash ends its user’s session, so the workstation submits no more jobs, even after a restart. Any job that it has already placed runs on.',
@@ -228,12 +235,6 @@ export const lesson: Lesson = {
       witness: END,
       ...JOBS,
       text: 'A processor that finds the queue empty sleeps before it asks again. For {metric:idleWhileQueuedPercent} of the time, a job waited while a processor was idle.',
-    }),
-    outcome('Every job is accepted', {
-      when: [metricIs('jobsRefused', '=', 0), { never: { kind: 'limit' } }],
-      witness: END,
-      ...JOBS,
-      text: 'The mean response time is at least {metric:responseSeconds}. For {metric:idleWhileQueuedPercent} of the time, a job waited while a processor was idle.',
     }),
   ],
   takeaway: {

@@ -67,6 +67,7 @@ export const lesson: Lesson = {
       ...ON_G2,
       highlight: ['report'],
       ask: 'names',
+      suggestions: [PASS_EVERYTHING],
     }),
     step('end', 'What if the remote host crashes?', {
       aliases: ['dies-elsewhere', 'dies', 'told'],
@@ -76,6 +77,7 @@ export const lesson: Lesson = {
       show: { machines: MACHINES, messages: ['WAIT', 'PRINT', 'WRITE'] },
       highlight: ['WAIT', 'F: Output'],
       ask: 'crash',
+      suggestions: [],
     }),
   ],
   predictions: [
@@ -175,6 +177,11 @@ export const lesson: Lesson = {
       when: [{ occurs: { ...ENDED, where: { after: 'not loaded' } } }],
       witness: ENDED,
       text: 'Its code does not arrive from F, and the shell reports the error.',
+    }),
+    outcome('The program cannot reach its servers', {
+      when: [{ occurs: LOST_TOUCH }, { never: FIRST_LINE }],
+      witness: ENDED,
+      text: 'Its host is running, but a request of the program gets no reply. It exits before it has written a line, and the shell reports an error.',
     }),
     outcome('A partial failure leaves partial output', {
       when: [{ never: DONE.occurs }, { occurs: FIRST_LINE }, { never: { ...FIRST_LINE, nth: 4 } }],

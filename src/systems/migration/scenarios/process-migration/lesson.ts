@@ -44,6 +44,7 @@ export const lesson: Lesson = {
       text: 'A program on Old counts the ADD requests of its client C. Old’s owner wants the machine back, so the program must **migrate** to New with its 256 KB of memory.\n\nC should notice only a short pause.',
       show: { messages: ['ADD'] },
       highlight: ['Old: To copy', 'New'],
+      suggestions: [],
     }),
     step('team', 'A team shares one address space', {
       run: 'pre-copy',
@@ -103,6 +104,7 @@ export const lesson: Lesson = {
       figures: ['memory'],
       highlight: ['Old: frozen'],
       ask: 'freeze',
+      suggestions: [{ ...CRASH_FROZEN, at: { ms: 750 } }],
     }),
     step('ask-crash', 'What if the destination crashes?', {
       aliases: [
@@ -127,6 +129,7 @@ export const lesson: Lesson = {
       figures: ['rounds'],
       highlight: ['New'],
       ask: 'crash',
+      suggestions: [],
     }),
   ],
   predictions: [
@@ -297,6 +300,7 @@ export const lesson: Lesson = {
     text: 'Pre-copy transfers more data in exchange for a short freeze. The source keeps its copy until the destination confirms, so a failed transfer can be aborted.',
     today: 'Live migration of virtual machines in Xen, KVM and VMware.',
     omits: 'The model has no devices, paging or post-copy migration. The workload is invented.',
+    next: 'parallel-make',
   },
   // A source in doubt retries indefinitely.
   challenges: [

@@ -172,12 +172,12 @@ export const priceOfConsistency: ScenarioDocument = {
   metrics: [
     metric('staleReads', 'Stale reads'),
     metric('readInversions', 'Reads older than an earlier read'),
+    metric('writesRefused', 'Failed writes (outcome unknown)'),
+    metric('unavailableMs', 'Elapsed time with failing operations', 'ms'),
     metric('readMs', 'Read latency', 'ms'),
     metric('writeMs', 'Write latency', 'ms'),
     metric('framesPerRead', 'Frames per read'),
     metric('framesPerWrite', 'Frames per write'),
-    metric('writesRefused', 'Failed writes (outcome unknown)'),
-    metric('unavailableMs', 'Elapsed time with failing operations', 'ms'),
   ],
   figures: [
     referenceValue('framesPerWrite', 12, '', {

@@ -62,6 +62,7 @@ export const lesson: Lesson = {
       ...SETS,
       text: 'Five **replicas** store a file with a version number. Client A writes v1 to S1 alone. Client B then reads S5 alone, and gets the **stale** v0.\n\nHow many replicas must a write (W) and a read (R) use?',
       highlight: ['S5'],
+      invariants: ['reads-latest'],
       suggestions: [{ label: 'Write to all five', set: { w: 5 } }],
     }),
     step('committed', 'A write goes to a write quorum', {
@@ -87,7 +88,7 @@ export const lesson: Lesson = {
       at: COMMITTED,
       ...SETS,
       text: 'Now W = 2, and R is still 3. A always starts at S1, and B at S5.',
-      suggestions: [],
+      suggestions: [{ label: 'Read four replicas', set: { r: 4 } }],
       ask: 'miss',
     }),
     step('overlap', 'Cheaper reads need larger writes', {
@@ -124,7 +125,7 @@ export const lesson: Lesson = {
       show: A_AND_QUORUM,
       text: 'With **read write-back**, A copies v1 to S2 and S3 before it returns v1. A full write quorum now has v1, so every later read finds it.\n\nThe price is a second round of messages in such a read.',
       highlight: ['WRITE-BACK v1'],
-      suggestions: [],
+      suggestions: [{ label: 'Turn write-back off', set: { writeBack: 'off' } }],
       invariants: ['linearizable'],
     }),
   ],
@@ -141,7 +142,7 @@ export const lesson: Lesson = {
       ],
       because:
         'R + W = 5 is not greater than N, so the quorums need not overlap. Every write goes to S1 and S2, while B reads S3, S4 and S5.',
-      reveal: { to: B_READS },
+      reveal: { to: B_READS, invariants: ['reads-latest'] },
     },
     {
       id: 'inversion',
