@@ -6,17 +6,17 @@ import { LOAD_KINDS, ServerLoad } from '../../../trace/server-load.ts'
 
 const programs = ['andrew-benchmark', 'file-sharer']
 
-type Totals = Record<'finished' | 'ns' | 'calls' | 'validations', number>
+type Totals = Record<'begun' | 'finished' | 'ns' | 'calls' | 'validations', number>
 
-function ofBenchmarks(name: string, read: (totals: Totals) => number): Metric {
+function ofBenchmarks(name: string, read: (totals: Totals) => number | null): Metric {
   return {
     name,
     programs,
     start(context) {
-      const totals = { finished: 0, ns: 0, calls: 0, validations: 0 }
+      const totals = { begun: 0, finished: 0, ns: 0, calls: 0, validations: 0 }
       const starts = new Map<EntityId, number>()
       context.on('benchmarkPhase', ({ entity, time, phase }) => {
-        if (phase === 'MakeDir') starts.set(entity, time)
+        if (phase === 'MakeDir') totals.begun = starts.set(entity, time).size
         if (phase !== 'done') return
         totals.finished++
         totals.ns += time - (starts.get(entity) ?? time)
@@ -31,8 +31,10 @@ function ofBenchmarks(name: string, read: (totals: Totals) => number): Metric {
   }
 }
 
-/** Mean duration of the benchmarks that finished. */
-const benchmarkSeconds = ofBenchmarks('benchmarkSeconds', ({ ns, finished }) => ns / finished / 1e9)
+/** Mean duration of the benchmarks; null if one of them does not finish. */
+const benchmarkSeconds = ofBenchmarks('benchmarkSeconds', ({ ns, begun, finished }) =>
+  finished < begun ? null : ns / finished / 1e9,
+)
 /** Successful server calls of all benchmarks. */
 const serverCalls = ofBenchmarks('serverCalls', ({ calls }) => calls)
 /** The share of those calls that only validate a copy or fetch attributes. */

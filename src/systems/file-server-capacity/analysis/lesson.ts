@@ -1,6 +1,7 @@
 /** Server load in the Lesson view: utilization, and throughput against mean-value analysis. */
 
 import type { Lesson, LessonRecord } from '../../../analysis/lesson/description.ts'
+import type { Figure } from '../../../analysis/lesson/figure.ts'
 import type { EntityId } from '../../../trace/record.ts'
 import {
   LOAD_KINDS,
@@ -17,11 +18,14 @@ import {
 import { describeQueues } from './queues.ts'
 
 const WARM_UP_NS = 5e9
+const FEWEST_PLOTTED = 50
 const RESOURCES = [
   ['Processor', 'processor'],
   ['Disk', 'disk'],
   ['Network', 'network'],
 ] as const
+
+type Point = readonly [number, number]
 
 function describeFigures(lesson: Lesson): void {
   const { setup } = lesson
@@ -63,21 +67,48 @@ function describeFigures(lesson: Lesson): void {
   const { clients, thinkNs } = populationOf(setup)
   lesson.figure('throughput', (now) => {
     const [last] = now.past(samples, 1)
-    const curve = last ? meanValueAnalysis(load.demands(last), thinkNs, Math.max(100, clients)) : []
-    return {
-      type: 'plot',
-      title: 'Throughput: this run and mean-value analysis (MVA)',
-      x: { label: 'Workstations', min: 0 },
-      y: { label: 'Requests per second', min: 0 },
-      series: [
-        { label: 'MVA', points: curve.map(({ perSecond }, i) => [i + 1, perSecond]) },
-        {
-          label: 'This run',
-          points: last ? [[clients, (last.requests * 1e9) / (now.time - WARM_UP_NS)]] : [],
-        },
-      ],
-    }
+    const point: Point[] = last ? [[clients, (last.requests * 1e9) / (now.time - WARM_UP_NS)]] : []
+    return throughputPlot(
+      last && load.demands(last),
+      thinkNs,
+      Math.max(FEWEST_PLOTTED, clients),
+      point,
+    )
   })
+}
+
+/** The predicted throughput between its two bounds, which cross at the knee. */
+function throughputPlot(
+  demands: readonly number[] | undefined,
+  thinkNs: number,
+  most: number,
+  measured: readonly Point[],
+): Figure {
+  const cycleNs = (demands ?? []).reduce((a, b) => a + b, thinkNs)
+  const largestNs = Math.max(...(demands ?? [cycleNs]))
+  const knee = cycleNs / largestNs
+  const bounds: Point[] = [
+    [0, 0],
+    [Math.min(knee, most), (Math.min(knee, most) * 1e9) / cycleNs],
+  ]
+  if (knee < most) bounds.push([most, 1e9 / largestNs])
+  const curve = demands ? meanValueAnalysis(demands, thinkNs, most) : []
+  return {
+    type: 'plot',
+    title: 'Throughput',
+    legend: true,
+    x: {
+      label: 'Workstations',
+      min: 0,
+      markers: demands && knee < most ? [{ at: knee, label: `knee: ${Math.round(knee)}` }] : [],
+    },
+    y: { label: 'Requests per second', min: 0 },
+    series: [
+      { label: 'bounds', points: demands ? bounds : [], tone: 'muted' },
+      { label: 'predicted', points: curve.map(({ perSecond }, i) => [i + 1, perSecond]) },
+      { label: 'this run', points: measured, crosses: true },
+    ],
+  }
 }
 
 function describeRequests(lesson: Lesson): void {

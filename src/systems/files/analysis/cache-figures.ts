@@ -10,13 +10,13 @@ const RATIO_WINDOW = 40
 const POINTS_SHOWN = 1000
 /** The default of the file worker's `hotFiles`. */
 const HOT_FILES = 4
-const TONES = {
-  free: 'plain',
-  'working set': 'strong',
-  'other block': 'request',
-  dirty: 'timer',
-} as const satisfies Record<string, Tone>
-type SlotState = keyof typeof TONES
+const CELLS = {
+  free: { text: '', tone: 'plain' },
+  'working set': { text: '', tone: 'strong' },
+  'other block': { text: '•', tone: 'request' },
+  dirty: { text: '×', tone: 'timer' },
+} as const satisfies Record<string, Chip>
+type SlotState = keyof typeof CELLS
 
 /** The history of each place in the cache. The trace has evictions, but admissions must be inferred. */
 class Slots {
@@ -168,17 +168,17 @@ function describeContents(lesson: Lesson, host: string, capacity: number): void 
   const length = Math.min(capacity, SLOTS_SHOWN)
   const part = length < capacity ? `the first ${length} of ` : ''
   const canBeDirty = lesson.records('blockDirty').length > 0
-  const legend = Object.entries(TONES)
+  const legend = Object.entries(CELLS)
     .filter(([state]) => state !== 'dirty' || canBeDirty)
-    .map(([text, tone]): Chip => ({ text, tone }))
+    .map(([state, { text, tone }]): Chip => ({ text: `${text} ${state}`.trim(), tone }))
   lesson.figure('cache', (now) => ({
     type: 'grid',
     title: `${host}’s cache: ${part}${capacity} blocks`,
     columns: length > 256 ? 32 : 16,
-    cells: Array.from({ length }, (_, slot) => ({
-      text: '',
-      tone: TONES[now.past(histories[slot] ?? [], 1)[0]?.state ?? 'free'],
-    })),
+    cells: Array.from(
+      { length },
+      (_, slot) => CELLS[now.past(histories[slot] ?? [], 1)[0]?.state ?? 'free'],
+    ),
     legend,
   }))
 }

@@ -78,7 +78,7 @@ export function describeDisks(
       const isAhead = prefetched.get(host) === record.block && prefetched.delete(host)
       const write = flushes.has(index) ? 'flush older block' : 'disk write'
       const reader = readers?.get(index)
-      const read = reader ? `for ${reader}` : isAhead ? 'read-ahead' : 'disk read'
+      const read = reader ? `read for ${reader}` : isAhead ? 'read-ahead' : 'disk read'
       disks.add(entity)
       lesson.span(
         record,

@@ -140,11 +140,11 @@ export const andrewOrNfs: ScenarioDocument = {
   ],
   swept: { files: [2], otherReaders: [0, 2], fanOut: ['sequential', 'parallel'] },
   metrics: [
+    metric('staleReads', 'Stale reads'),
     metric('benchmarkSeconds', 'Benchmark time', 's'),
     metric('serverCalls', 'Server calls'),
     metric('validationPercent', 'Calls that only validate', '%'),
     metric('serverCpuPercent', 'Server processor utilization', '%'),
-    metric('staleReads', 'Stale reads'),
     metric('storeMs', 'Mean time to write the shared file', 'ms'),
     {
       name: 'slowdownRatio',

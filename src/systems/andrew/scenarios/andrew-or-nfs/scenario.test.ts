@@ -61,3 +61,12 @@ test.each([
   expect(violations).toEqual([])
   expect(exercised).toContain('file-calls-finish')
 })
+
+test('the benchmark has no time if a workstation fails to finish it', () => {
+  const { summary } = trial(andrewOrNfs, {
+    parameters: { design: 'nfs', loadUnits: 2, files: 3 },
+    interventions: [{ time: 85e9, action: 'isolate', target: 'W2' }],
+  })
+  expect(summary.metrics.serverCalls).toBeGreaterThan(0)
+  expect(summary.metrics.benchmarkSeconds).toBeNull()
+})

@@ -193,6 +193,7 @@ export const lesson: Lesson = {
     outcome('The new version survives the crash', {
       when: [
         is('replyAfterDisk', 'on'),
+        { occurs: { kind: 'crash', entity: 'F1', after: SAVED } },
         { occurs: { kind: 'reboot', entity: 'F1' } },
         metricIs('recoveredState', '=', 'new'),
       ],

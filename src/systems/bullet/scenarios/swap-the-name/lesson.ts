@@ -19,7 +19,7 @@ const BLOCKS = {
   show: {
     cards: false,
     machines: ['D1', 'E1'],
-    messages: ['SWAP *', '* block', 'redo'],
+    messages: ['SWAP *', '* block', 'restart', 'redo'],
   },
 }
 const REFUSED = { kind: 'swapRefused' }
@@ -142,7 +142,7 @@ export const lesson: Lesson = {
         answer('The new version, v2', '=', 'new'),
       ],
       because:
-        'Recovery finds the swap in the commit block and **redoes** it in the directory block. The OK that E1 received stays true.',
+        'Recovery finds the swap in the commit block and **redoes** it in the directory block. It then empties the commit block. The OK that E1 received stays true.',
       reveal: {
         to: { kind: 'directoryMode', entity: 'D1.names#*' },
         highlight: ['redo', 'Directory block'],
@@ -175,7 +175,7 @@ export const lesson: Lesson = {
       },
       figures: ['sequence', 'directory'],
       show: { machines: ['D1', 'E*'] },
-      text: 'D1 finds the swap in its commit block and repeats it in the directory block.',
+      text: 'D1 has found the swap in its commit block, repeated it in the directory block, and emptied the commit block.',
       lesson: 'intentions-list',
     }),
     outcome('An update is lost', {

@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       at: END,
       figure: 'utilization',
       show: NO_CARDS,
-      text: 'With ten workstations the throughput is {metric:requestsPerSecond@ten}. Each request demands 40 ms of the processor, which is therefore {metric:serverCpuPercent@ten} busy. The resource with the largest demand is always the busiest: it is the **bottleneck**.',
+      text: 'With ten workstations the throughput is {metric:requestsPerSecond@ten}. Each request demands about 40 ms of the processor, which is therefore {metric:serverCpuPercent@ten} busy. The resource with the largest demand is always the busiest: it is the **bottleneck**.',
       highlight: ['Processor*'],
       suggestions: [{ label: 'Double the workstations', set: { workstations: 20 } }],
     }),
@@ -70,9 +70,9 @@ export const lesson: Lesson = {
     step('curve', 'Beyond the knee, only the queue grows', {
       run: 'forty',
       at: END,
-      figures: ['plot:knee-throughput', 'plot:knee-response'],
+      figures: ['throughput', 'plot:knee-response'],
       show: NO_CARDS,
-      text: 'Two bounds limit the throughput: what the workstations could request without queueing, and what the saturated processor can serve. They cross at the **knee**. From there on, each further workstation only adds to the response time.',
+      text: 'Two bounds limit the throughput: what the workstations could request without queueing, which rises, and what the saturated processor can serve, which is flat. The curve is predicted from the demands.\n\nThe bounds meet at the **knee**. From there on, each further workstation only adds to the response time.',
       suggestions: [{ label: 'Add a second server', set: { servers: 2 } }],
     }),
     step('upgrade', 'Which upgrade helps?', {
@@ -159,7 +159,7 @@ export const lesson: Lesson = {
       text: 'The timeout is long, so that a request in a long queue is not sent again. The other workstations are served meanwhile.',
     }),
     outcome('With one thread, the demands add up', {
-      when: [is('threads', 1)],
+      when: [is('threads', 1), NO_FAULT],
       ...MEASURED,
       text: 'The processor is idle while the disk works, so neither can be fully used. The server completes {metric:requestsPerSecond}, and a reply takes {metric:responseMs}.',
     }),
@@ -168,8 +168,8 @@ export const lesson: Lesson = {
       ...MEASURED,
       text: 'Each serves half of the workstations, and its processor is {metric:serverCpuPercent} busy. Together they complete {metric:requestsPerSecond}.',
     }),
-    outcome('The processor is still saturated', {
-      when: [metricIs('serverCpuPercent', '>', 95)],
+    outcome('The processor is saturated', {
+      when: [metricIs('serverCpuPercent', '>', 95), NO_FAULT],
       ...MEASURED,
       text: 'Only less work for the processor can raise the throughput above {metric:requestsPerSecond}. A reply takes {metric:responseMs}.',
     }),

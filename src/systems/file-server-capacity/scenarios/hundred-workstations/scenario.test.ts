@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { boundPoints, planPlot, plotRequests } from '../../../../lab/plot-plan.ts'
 import { keyOf } from '../../../../lab/run-request.ts'
+import { figureOf } from '../../../../testing/lesson-run.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { meanValueAnalysis } from '../../../../trace/server-load.ts'
@@ -64,4 +65,12 @@ test('the bottleneck law counts the kernel’s share of the demand', () => {
   })
   expect(metrics.requestsPerSecond).toBeLessThan(1000 / 27.4)
   expect(JSON.stringify(violations)).toContain('bottleneck-law')
+})
+
+test('the knee is drawn where the two bounds meet', async () => {
+  const run = trial(hundredWorkstations, { parameters: { workstations: 40, seconds: 9 } })
+  const { unqueuedRequestsPerSecond, saturatedRequestsPerSecond } = run.summary.metrics
+  const [knee] = (await figureOf(run, 'throughput'))().x.markers
+  expect((knee.at * unqueuedRequestsPerSecond) / 40).toBeCloseTo(saturatedRequestsPerSecond)
+  expect(knee.label).toBe('knee: 25')
 })

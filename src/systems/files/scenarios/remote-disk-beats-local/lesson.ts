@@ -34,7 +34,7 @@ export const lesson: Lesson = {
       from: START,
       at: localPage(2),
       show: { cards: false, axis: 'time', messages: ['disk read', 'page*', 'READ'] },
-      text: 'W reads a file from its own small disk, at 40 ms a page. D is a **diskless workstation**: it reads over the Ethernet from F, whose large disk takes 20 ms. D has three pages when W has two.',
+      text: 'Above, W reads a file from its own small disk, at 40 ms a page.\n\nBelow, the **diskless workstation** D sends READ to the file server F, whose large disk takes 20 ms, and gets the page back as DATA. D has three pages when W has two.',
       highlight: ['D: page 3', 'W: page 2'],
     }),
     step('first-page', 'A remote read costs disk plus network', {
@@ -107,8 +107,8 @@ export const lesson: Lesson = {
         from: { kind: 'readBegun', entity: 'D.remote', nth: 20 },
         to: remotePage(20),
         figures: ['sequence'],
-        show: { ...REMOTE, messages: ['READ', 'disk read', 'read-ahead', 'for N*'] },
-        highlight: ['for N*'],
+        show: { ...REMOTE, messages: ['READ', 'disk read', 'read-ahead', 'read for N*'] },
+        highlight: ['read for N*'],
         compare: {
           run: 'shared',
           at: remotePage(PAGES),
@@ -124,7 +124,7 @@ export const lesson: Lesson = {
         answer('W is now clearly faster', '>', 1.15),
       ],
       because:
-        'D’s requests queue behind the disk reads for the other clients, so a page takes {metric:pageMs} on average. W’s disk is slower, but it is not shared.',
+        'D’s READ waits, along the dashed line, while F reads for the other clients. So a page takes {metric:pageMs} on average. W’s disk is slower, but it is not shared.',
     },
   ],
   invariants: ['not-faster-than-disk', 'file-requests-finish'],
@@ -148,6 +148,11 @@ export const lesson: Lesson = {
         text: `The crash ends the reader on ${crashed}. W has its own disk and D uses F’s, so neither depends on the other.`,
       }),
     ),
+    outcome('A local cache beats a remote one', {
+      when: [is('cache', 'warm'), metricIs('remoteToLocalRatio', '>', 1), NO_FAULT],
+      ...BOTH_READ,
+      text: 'Both readers find their pages in memory, so a faster disk saves nothing. D still pays for the network: it needs {metric:pageMs} per page, and W needs {metric:localPageMs}.',
+    }),
     outcome('Random reads cannot be read ahead', {
       when: [is('access', 'random'), NO_FAULT],
       ...BOTH_READ,

@@ -72,7 +72,6 @@ export const lesson: Lesson = {
       show: { cards: false },
       compare: { run: 'whole', at: READ_AGAIN, highlight: ['Read again*'] },
       text: 'The program reads the whole file twice. This page client has no cache, so it pays for a request per page, both times. The whole-file client fetches the file once, and its second read is a cache hit.',
-      suggestions: [],
     }),
     step('part', 'Reading part of a file', {
       at: OPENING,
@@ -207,7 +206,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'It depends on how much is read',
     picture: { run: 'pages', at: READ, figures: ['plot:crossover'], show: { cards: false } },
-    text: 'Pages win when a program reads a small part of a large file. Whole-file transfer wins when it reads most of the file, and it also makes updates atomic.',
+    text: 'Pages win when a program reads a small part of a large file. Whole-file transfer wins beyond the point where the lines cross, and it also makes updates atomic.',
     today: 'Object stores such as S3 replace whole objects; NFS and SMB transfer blocks.',
     omits:
       'The model omits read-ahead, the local cost of a cache hit, and caches in the page and Bullet clients.',
