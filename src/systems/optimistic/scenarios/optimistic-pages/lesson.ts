@@ -154,12 +154,13 @@ export const lesson: Lesson = {
       when: [is('testAndSet', 'split')],
       witness: { kind: 'violation', entity: '*one-chain' },
       show: { machines: ['F', 'B'], messages: ['TEST', 'SET SUCCESSOR'] },
-      text: 'F tests for both clerks before it sets for either, so neither is validated. The second replaces the first in the chain.',
+      text: 'F tests for both clerks before it sets for either, so neither is validated. The second replaces the first in the chain, whose bookings are lost.',
     }),
     outcome('An update is lost', {
       when: [metricIs('lostUpdates', '>', 0)],
       witness: { kind: 'violation' },
       figures: ['accesses'],
+      show: { machines: ['C*', 'F'] },
       text: 'A booking was acknowledged, but the final version does not contain it.',
     }),
     outcome('Write skew', {

@@ -36,6 +36,7 @@ export const lesson: Lesson = {
       show: USED,
       highlight: ['F1', 'F2'],
       ask: 'move',
+      suggestions: [],
     }),
     step('plain', 'Names without a host', {
       aliases: ['devices'],
@@ -73,6 +74,7 @@ export const lesson: Lesson = {
       show: { machines: ['W', 'F*'], lanes: ['W', 'F*'] },
       highlight: ['F1', 'W: Hint'],
       ask: 'dead-hint',
+      suggestions: [crashOf('Crash F2 too', 'F2')],
     }),
   ],
   predictions: [
@@ -121,6 +123,17 @@ export const lesson: Lesson = {
       highlight: ['fails'],
       text: 'The files have not moved, but their server is now called Oak. Every command that says F1 fails.',
     }),
+    outcome('Names with hosts do not survive the move', {
+      when: [
+        is('regime', 'network'),
+        is('change', 'move'),
+        metricIs('commandsFailed', '>', 0),
+        ...NO_FAULT,
+      ],
+      witness: ended(10),
+      ...COMMANDS,
+      text: 'The commands now say which machine has each file. After the files have moved to F2, {metric:commandsFailed} of them fail.',
+    }),
     outcome('No command notices the new name', {
       when: [
         is('regime', 'distributed'),
@@ -139,14 +152,14 @@ export const lesson: Lesson = {
       text: 'A command needs a server that it cannot use, and no other can stand in for it. Commands that fail: **{metric:commandsFailed}** of {metric:commandsRun}.',
     }),
     outcome('Nothing can stand in for the device', {
-      when: [is('regime', 'distributed'), { occurs: { kind: 'crash' } }],
+      when: [is('regime', 'distributed')],
       witness: {
         kind: 'commandEnded',
         after: { kind: 'textShown', where: { output: '*printer, or not responding*' } },
       },
       ...COMMANDS,
       highlight: ['fails'],
-      text: 'W asks every device server for the device, and none answers. A name can hide where a device is, but not that it is down.',
+      text: 'W asks every device server for the device, and none answers. A name can hide where a device is, but not that it is out of reach.',
     }),
     outcome('W asks the group again for every command', {
       when: [is('regime', 'distributed'), is('hints', 'off'), ...NO_FAULT],

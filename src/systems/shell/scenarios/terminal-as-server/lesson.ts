@@ -48,6 +48,7 @@ export const lesson: Lesson = {
       text: 'Now W runs a **terminal server**. A program that wants input sends it GET LINE and waits for the reply, just as it would read a file.',
       show: { cards: false },
       highlight: ['GET LINE'],
+      suggestions: [],
     }),
     step('local', 'Typing stays local', {
       run: 'server',
@@ -84,6 +85,7 @@ export const lesson: Lesson = {
       ...TERMINAL,
       highlight: ['line buffer'],
       ask: 'crash',
+      suggestions: [{ label: 'Use remote login instead', set: { style: 'circuit' } }],
     }),
   ],
   predictions: [
@@ -113,7 +115,7 @@ export const lesson: Lesson = {
     },
   ],
   invariants: ['one-reader', 'input-outlives-reader', 'lines-are-read'],
-  suggestions: [CRASH_EDITOR, MID_LINE],
+  suggestions: [MID_LINE],
   outcomes: [
     outcome('The terminal server is gone', {
       when: [is('style', 'server')],

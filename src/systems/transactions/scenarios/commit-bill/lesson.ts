@@ -113,6 +113,9 @@ export const lesson: Lesson = {
       text: 'Both participants have logged PRECOMMIT. C crashes and stays down.',
       highlight: ['C: crashed'],
       ask: 'three-phase',
+      suggestions: [
+        { label: 'Crash P2 together with C', action: 'crash', target: 'P2', at: { kind: 'crash' } },
+      ],
     }),
   ],
   predictions: [

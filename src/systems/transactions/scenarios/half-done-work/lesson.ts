@@ -72,6 +72,9 @@ export const lesson: Lesson = {
       ...STORES,
       highlight: ['Cache'],
       ask: 'states',
+      suggestions: [
+        { ...CRASH_F, label: 'Crash F just after its last OK', at: { kind: 'workEnded' } },
+      ],
     }),
     step('buffered', 'A transaction groups the writes', {
       run: 'no-crash',
@@ -99,6 +102,7 @@ export const lesson: Lesson = {
       show: COMMIT,
       highlight: ['crashed', '$195'],
       ask: 'cut',
+      suggestions: [{ ...CRASH_F, label: 'Crash F again during the redo', at: { ms: 290 } }],
     }),
   ],
   predictions: [

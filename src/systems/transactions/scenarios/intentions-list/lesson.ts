@@ -79,6 +79,7 @@ export const lesson: Lesson = {
       ...HISTORY,
       highlight: ['*crash'],
       ask: 'twice',
+      suggestions: [],
     }),
     step('end', 'Why store the new value?', {
       at: { kind: 'crash' },
@@ -87,6 +88,7 @@ export const lesson: Lesson = {
       show: { cards: false },
       highlight: ['List'],
       ask: 'relative',
+      suggestions: [{ label: 'Store the new values instead', set: { intentions: 'absolute' } }],
     }),
   ],
   predictions: [
@@ -118,7 +120,7 @@ export const lesson: Lesson = {
     },
   ],
   invariants: ['atomic-outcome', 'replay-idempotent'],
-  suggestions: [{ label: 'Crash F one write later', set: { cutAfter: 12 } }],
+  suggestions: [{ label: 'Crash F after it has updated B', set: { cutAfter: 12 } }],
   outcomes: [
     outcome('Stable storage fails', {
       when: [{ occurs: { kind: 'stableGetClose', where: { outcome: 'lost' } } }],

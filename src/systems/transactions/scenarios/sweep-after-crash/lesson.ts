@@ -51,6 +51,7 @@ export const lesson: Lesson = {
       text: 'W is about to commit. Managers talk to each other, not to remote servers.',
       highlight: ['Manager A'],
       ask: 'links',
+      suggestions: [],
     }),
     step('detect', 'The managers notice a crash', {
       aliases: ['crash', 'partition'],
