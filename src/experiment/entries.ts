@@ -211,7 +211,11 @@ function sentenceOf({ events, predicates }: Draft): string {
   if (first.type === 'fault' || first.type === 'note') return first.label
   if (first.type === 'loss') return lossSentence(events)
   const nodes = [...new Map(events.toReversed().map(({ node }) => [node?.host, node])).values()]
-  const parts = predicates.map((predicate) => predicate[Number(nodes.length > 1)] as string)
+  const parts = predicates
+    .map((predicate) => predicate[Number(nodes.length > 1)] as string)
+    .join('\n')
+    .replace(/^((reports?) “.*”)\n\2 /m, '$1 and ')
+    .split('\n')
   const last = parts.pop()
   const joint = parts.length > 1 || parts[0]?.includes(' and ') ? ', and ' : ' and '
   return `${namesOf(nodes)} ${parts.length > 0 ? `${parts.join(', ')}${joint}` : ''}${last}.`

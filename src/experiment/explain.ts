@@ -114,7 +114,7 @@ function withCauses(context: Context, result: Result): ExplanationStep[] {
   const { witness, outcome, unchanged } = result
   const words = resultWords(context, result)
   const end = cursorAfter(context, witness)
-  const own = result.isUnaffected ? stepWithFault(context, end) : undefined
+  const own = result.isUnaffected ? stepWithFault(context) : undefined
   const authored = outcome ?? own ?? (unchanged && usualPicture(context, unchanged, end))
   const found = entriesFor(context, result, words.text)
   const all = outcome?.show ? amongShown(context, outcome.show, found) : found

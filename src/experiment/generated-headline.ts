@@ -99,6 +99,10 @@ function isLostAnyway({ run, baseline }: Context, { item }: Fault): boolean {
   return !!twin && twin.arrivals.length > 0 && twin.arrivals.every(({ lost }) => lost)
 }
 
+const isCutWhileDown = ({ run }: Context, { intervention, node, record, at }: Fault): boolean =>
+  intervention.action === 'isolate' &&
+  run.model.outages.some((each) => each.host === node?.host && each.at < record && each.end > at)
+
 /** What became of a fault that changes no machine's final state. */
 function toleranceTitle(context: Context, fault: Fault, witness: number): string | undefined {
   const { difference, graph } = context
@@ -115,10 +119,7 @@ function toleranceTitle(context: Context, fault: Fault, witness: number): string
   if (isHalted(context, fault, witness)) return 'All exchange of messages stops'
   if (action === 'lose' || action === 'corrupt')
     return metricTitle(context) ?? 'The run goes on despite the loss'
-  const isDown = context.run.model.outages.some(
-    ({ host, at, end }) => host === fault.node?.host && at < fault.record && end > fault.at,
-  )
-  if (isDown && action === 'isolate') return `${target} is down, so the partition changes nothing`
+  if (isCutWhileDown(context, fault)) return `${target} is down, so the partition changes nothing`
   const goesOn = arrivals.filter(({ node }) => node?.host !== fault.node?.host).length > 1
   if (goesOn && action === 'crash') return `The others carry on without ${target}`
   if (goesOn && action === 'reboot') return `The run goes on after ${target} restarts`
@@ -199,6 +200,7 @@ function newFailureOf(
     (event) =>
       event.tone === 'loss' &&
       event.type !== 'send' &&
+      !event.isResumed &&
       event.at <= witness &&
       event.at > (fault?.at ?? 0) &&
       (fault || difference.hasNewNames) &&
@@ -228,7 +230,8 @@ export function generatedWords(context: Context, result: Result): Words {
   const goesOn = graph.events.some(({ type, at }) => type === 'send' && at > witness)
   const same =
     unchanged && `${goesOn ? 'Later, the' : 'The'} run ends as it did before: ${unchanged.title}.`
-  if (fault && isUnaffected && !repaired) return bystanderWords(context, fault, same)
+  if (fault && isUnaffected && !repaired && !isCutWhileDown(context, fault))
+    return bystanderWords(context, fault, same)
   const absence = absenceOf(context)
   const bad = newFailureOf(context, fault, witness)
   const averted =

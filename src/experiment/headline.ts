@@ -31,7 +31,10 @@ export function unchangedWords(context: Context): Words {
   )
   return {
     title: 'The new value changes nothing in this run',
-    text: paragraphs('Every event and every result is the same as before.', ...about.slice(0, 2)),
+    text: paragraphs(
+      'Every event and every result is the same as before. The value may still matter after a fault.',
+      ...about.slice(0, 2),
+    ),
   }
 }
 

@@ -15,7 +15,7 @@ import { itemsOf, roundsOf } from './rounds.ts'
 /** A protocol's default labels lose their field names, and then their values, as the diagram fills. */
 const ITEMS_WITH = { fields: 4, values: 16 }
 
-const MOST_LANES = 7
+const MOST_LANES = { alone: 7, besideFigure: 4 }
 const MESSAGES_ADDED = 6
 
 type Composition = Pick<ExplanationPicture, 'figures' | 'show' | 'highlight'>
@@ -105,16 +105,15 @@ export function amongShown({ run }: Context, show: Subject, entries: readonly En
   return entries.filter(({ events }) => events[0]?.type === 'fault' || events.every(isShown))
 }
 
-/** A fault that changes nothing is best seen in the step's own figures, if they or the cards draw its machine. */
-export function stepWithFault(context: Context, to: Cursor): Composition | undefined {
+/** A fault that changes nothing is best seen in the step's own figures, if they or the cards mark its machine. */
+export function stepWithFault(context: Context): Composition | undefined {
   const { figures = [], show } = context.picture ?? {}
   const isDrawn = figures.length > 0 && figures.every((name) => context.run.model.figures.has(name))
   // A figure marks a machine that is down or cut off, but not one that has restarted.
   const lasts = context.faults.every(
     ({ isChange, intervention }) => !isChange || intervention.action !== 'reboot',
   )
-  const isShown =
-    show?.cards !== false || (lasts && figures.some((name) => showsAll(context, name, to, [])))
+  const isShown = show?.cards !== false || lasts
   return isDrawn && isShown ? { figures, ...(show?.cards === false && { show }) } : undefined
 }
 
@@ -139,6 +138,7 @@ function subjectOf(
   { picture, run, faults }: Context,
   needed: readonly Item[],
   entries: readonly Entry[],
+  mostLanes: number,
 ): Subject {
   const { machines, lanes, network } = picture?.show ?? {}
   const words = new Set(entries.flatMap(({ sentence }) => sentence.split(/[^\w*]+/)))
@@ -153,7 +153,7 @@ function subjectOf(
     faults.some(({ isChange }) => isChange) &&
     new Set(needed.flatMap(({ node, arrivals }) => [node, ...arrivals.map(({ to }) => to)])).size >
       1 &&
-    withSubject(run.model, picture?.show).lanes.length > MOST_LANES
+    withSubject(run.model, picture?.show).lanes.length > mostLanes
   const kept = isBusy ? [] : lanes
   return {
     ...(machines && { machines: [...new Set([...machines, ...names])] }),
@@ -200,7 +200,6 @@ export function pictureOf(
     begin,
     until,
   )
-  const show = { ...subjectOf(context, needed, entries), ...outcome?.show }
   const rounds = roundsOf(context, needed, [Math.min(begin, stepBegin), until], {
     ...picture?.show,
     ...outcome?.show,
@@ -215,6 +214,8 @@ export function pictureOf(
     telling && (!hasItems || (!own.includes('sequence') && showsAll(context, telling, to, needed)))
   const figures =
     outcome?.figures ?? [telling ?? [], hasItems && !isEnough ? 'sequence' : []].flat()
+  const mostLanes = figures.length > 1 ? MOST_LANES.besideFigure : MOST_LANES.alone
+  const show = { ...subjectOf(context, needed, entries, mostLanes), ...outcome?.show }
   const drawn = new Set(records).size
   const labels =
     drawn <= ITEMS_WITH.fields ? undefined : drawn <= ITEMS_WITH.values ? 'values' : 'names'

@@ -13,6 +13,8 @@ const NEIGHBOURS = 60
 const MOST_ROUNDS = 48
 /** More arrows than this hide the causes, even if they fit. */
 const MOST_ARROWS = 20
+/** A diagram with fewer arrows has room for routine traffic. */
+const FEW_ARROWS = 6
 const ROUTINE = 8
 
 /** A fan with the replies to it, and the marks that they cause. */
@@ -73,7 +75,7 @@ function withinBudget(
     const isRoutine =
       round[0]?.type !== 'span' &&
       near.filter(({ label }) => nameOf(label) === name).length > ROUTINE
-    if (isRoutine && drawnNames.has(name)) return false
+    if (isRoutine && drawnNames.has(name) && arrows >= FEW_ARROWS) return false
     drawnNames.add(name)
     arrows += arrowsIn(round)
     return arrows <= MOST_ARROWS

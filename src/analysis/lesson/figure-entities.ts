@@ -17,7 +17,7 @@ import type {
   OfMachine,
 } from './figure.ts'
 import { nowAt } from './figure.ts'
-import { type LiveMachine, type LiveMessage, LiveRun, saysFailure } from './live.ts'
+import { type LiveMachine, type LiveMessage, LiveRun, machineAt, saysFailure } from './live.ts'
 import type { LessonModel } from './model.ts'
 
 /** Each costs a look at a later version of the figure, for every frame. */
@@ -59,7 +59,7 @@ class Binding {
 
   bind(key: string, host: EntityId | undefined): LiveMachine | undefined {
     if (host === undefined) return undefined
-    const machine = this.run.machine(host, this.now.prefix)
+    const machine = machineAt(this.run.model, host, this.now.prefix)
     this.machines.set(key, machine)
     return machine
   }
@@ -67,7 +67,7 @@ class Binding {
   /** "S1 leader" becomes "S1 crashed", and "CPU of A" becomes "CPU of A, crashed". */
   label(text: string, host: EntityId | undefined): string {
     if (host === undefined) return text
-    const { name, failure } = this.run.machine(host, this.now.prefix)
+    const { name, failure } = machineAt(this.run.model, host, this.now.prefix)
     const isStale = failure === 'crashed' && this.run.isStatus(host, text.slice(name.length + 1))
     const changed = text === name || isStale ? `${name} ${failure}` : `${text}, ${failure}`
     const label = !failure || saysFailure(text, failure) ? text : changed
@@ -123,7 +123,8 @@ class Binding {
 function listed(binding: Binding, list: string): string {
   const names = list.split(', ').map((name) => {
     const host = binding.run.hostIn(name)
-    const isDown = host !== undefined && binding.run.machine(host, binding.now.prefix).failure
+    const isDown =
+      host !== undefined && machineAt(binding.run.model, host, binding.now.prefix).failure
     const text = isDown === 'crashed' ? `${name} (crashed)` : name
     if (!binding.machines.has(text)) binding.bind(text, host)
     return text

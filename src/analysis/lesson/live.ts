@@ -35,6 +35,15 @@ export const saysFailure = (text: string, failure: 'crashed' | 'cut off'): boole
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/\p{L}{2,}/gu) ?? []
 
+export function machineAt(model: LessonModel, host: EntityId, prefix: number): LiveMachine {
+  const name = model.trace.nameOf(host)
+  const outage = model.outages.find(
+    (each) => each.host === host && each.at < prefix && each.end >= prefix,
+  )
+  if (outage) return { host, name, failure: 'crashed' }
+  return { host, name, failure: isCutOff(model, host, prefix) ? 'cut off' : undefined }
+}
+
 export class LiveRun {
   readonly model: LessonModel
   private readonly nodes: readonly LessonNode[]
@@ -86,16 +95,6 @@ export class LiveRun {
     return this.nodes.some(
       (node) => node.host === host && node.statuses.some((status) => status.text === text),
     )
-  }
-
-  machine(host: EntityId, prefix: number): LiveMachine {
-    const { model } = this
-    const name = model.trace.nameOf(host)
-    const outage = model.outages.find(
-      (each) => each.host === host && each.at < prefix && each.end >= prefix,
-    )
-    if (outage) return { host, name, failure: 'crashed' }
-    return { host, name, failure: isCutOff(model, host, prefix) ? 'cut off' : undefined }
   }
 
   private live(delivery: Delivery, prefix: number): LiveMessage {

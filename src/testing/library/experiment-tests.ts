@@ -38,7 +38,9 @@ export function experimentProblems(experiment) {
     ...panels.flatMap(({ sketch }) => sketch.targets.map(({ entity }) => entity)),
   ])
   const isFolded = texts.some((text) => /\d–\w*\d/.test(text))
-  const named = new Set(result.causes.flatMap(({ sentence }) => sentence.split(/[^\w*]+/)))
+  // The article in “A partition” is not the machine A.
+  const wordsOf = ({ sentence }) => sentence.replace(/^A partition /, '').split(/[^\w*]+/)
+  const named = new Set(result.causes.flatMap(wordsOf))
   const words = steps.flatMap((step) => [step.title, step.text])
   const sentences = [...words, ...result.causes.map(({ sentence }) => sentence)]
   const isFault = run.inputs.interventions.length > baseline.inputs.interventions.length

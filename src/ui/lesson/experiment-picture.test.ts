@@ -47,6 +47,11 @@ test('a crash begins at one place on all the lanes of its machine', async () => 
   expect(new Set(bars.map(({ box }) => box.x.toFixed(1))).size).toBe(1)
 })
 
+test('a machine that is cut off is named beside a figure that leaves it out', async () => {
+  const { texts } = await resultOf('raft-log', 'commit-rule', '150ms:isolate:C1')
+  expect(texts).toContain('C1 cut off')
+})
+
 test('a reply is drawn with its request', async () => {
   const { labels } = await resultOf('swap-the-name', 'problem', '4.113497976s:crash:E1')
   expect(labels).toContain('v1')

@@ -1,7 +1,7 @@
 /** Makes a figure's machines and messages selectable, and names the failures that its own text does not. */
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Edge, Figure } from '../../../analysis/lesson/figure.ts'
-import { type LiveMachine, saysFailure } from '../../../analysis/lesson/live.ts'
+import { type LiveMachine, machineAt, saysFailure } from '../../../analysis/lesson/live.ts'
 import { type Moment, progressOf } from '../moment.ts'
 import {
   type Box,
@@ -16,7 +16,7 @@ import { textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
 
 const TAG = 19
-/** The crashed machines that are named beside the title. */
+/** The failed machines that are named beside the title. */
 const ABSENT_MAX = 2
 
 interface Place {
@@ -119,19 +119,21 @@ export class LiveShapes {
     }
   }
 
-  /** Without the cards, a crash of a machine that the figure leaves out would not be seen. Returns the width used. */
+  /** Without the cards, the failure of a machine that the figure leaves out would not be seen. Returns the width used. */
   drawAbsent([right, y]: Point, size: number): number {
     const { model, prefix, show } = this.moment
     if (show.cards !== false || !this.machines) return 0
     const drawn = this.places.map(({ machine }) => machine.host)
-    const names = model.outages
-      .filter(({ at, end, host }) => at < prefix && end >= prefix && !drawn.includes(host))
-      .filter(({ host }) => model.cards.some((card) => card.host === host))
-      .map(({ host }) => model.trace.nameOf(host))
+    const failed = [...new Set(model.cards.map(({ host }) => host))]
+      .filter((host) => host < model.trace.entityCount && !drawn.includes(host))
+      .map((host) => machineAt(model, host, prefix))
+      .filter(({ failure }) => failure)
     let x = right
-    for (const entity of names.slice(-ABSENT_MAX)) {
-      const isCount = names.length > ABSENT_MAX && x === right
-      const text = `${entity}${isCount ? ` and ${names.length - ABSENT_MAX} more` : ''} crashed`
+    for (const { name: entity, failure } of failed.slice(-ABSENT_MAX)) {
+      const isCount = failed.length > ABSENT_MAX && x === right
+      const isAlike = failed.every((each) => each.failure === failure)
+      const more = ` and ${failed.length - ABSENT_MAX} more ${isAlike ? failure : 'failed'}`
+      const text = `${entity}${isCount ? more : ` ${failure}`}`
       const width = textWidth(text, size) + 12
       const box = { x: x - width, y: y - size / 2 - 4, width, height: size + 8 }
       this.sketch.rect(box, TONES.loss, box.height / 2)
