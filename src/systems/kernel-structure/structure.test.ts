@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
+import { namedInputs } from '../../document/pictures.ts'
+import { finalFigure } from '../../testing/lesson-labels.ts'
 import { metricsOf, testExtremes } from '../../testing/scenario-tests.ts'
+import { trial } from '../../testing/trial.ts'
+import { describeLesson } from './analysis/lesson.ts'
 import { document } from './scenarios/hosted-or-bare/document.ts'
 
 testExtremes(document)
@@ -18,4 +22,13 @@ test('each removed layer saves time, down to the microkernel; a monolithic kerne
     invocationMs: expect.closeTo(times[4] - 0.25),
     contextSwitches: 1,
   })
+})
+
+test('the error for a crashed service comes from its kernel', () => {
+  const run = trial(document, namedInputs(document, 'micro-crash'))
+  const { arrows } = finalFigure(run, describeLesson, 'structures')
+  expect(arrows.filter(({ tone }) => tone === 'reply')).toMatchObject([
+    { from: 'S', to: 'A', label: 'ERROR' },
+    { from: 'A', to: 'A.client' },
+  ])
 })

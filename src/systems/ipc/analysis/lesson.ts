@@ -8,13 +8,9 @@ import { describeCalls } from './calls.ts'
 function describeDuplicateFilter(lesson: Lesson): void {
   const { trace } = lesson
   const tables = new Map<string, Map<string, Chip>>()
-  for (const record of lesson.records('change:alienState', 'crash')) {
+  for (const record of lesson.records('change:alienState')) {
     const table = tables.get(record.host) ?? new Map<string, Chip>()
     tables.set(record.host, table)
-    if (record.type === 'crash') {
-      table.clear()
-      continue
-    }
     if (record.after === 'free') table.delete(record.name)
     else {
       const exchange = trace.value(record.entity, Field.alienFor, record.index + 1) ?? -1
@@ -27,7 +23,8 @@ function describeDuplicateFilter(lesson: Lesson): void {
         record.after === 'replied' ? `${request} + reply` : { text: request, tone: 'pending' },
       )
     }
-    lesson.row(record, record.host, 'Duplicate filter', [...table.values()])
+    // The kernel itself frees the entries that a crash destroys.
+    lesson.row(record, record.host, 'Duplicate filter', [...table.values()], { durable: true })
   }
 }
 

@@ -41,8 +41,10 @@ function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
     if (!arrival) return []
     const isReply = type !== 'SEND'
     const tone = isReply ? 'reply' : 'request'
-    const [source, target] = [trace.nameOf(from), trace.nameOf(arrival.to)]
     const [near, far] = [hostName(trace, from), hostName(trace, arrival.to)]
+    // A kernel answers by itself for a process that has crashed.
+    const source = type === 'NACK' ? near : trace.nameOf(from)
+    const target = trace.nameOf(arrival.to)
     if (near === far) return [{ from: source, to: target, tone, ...(!isReply && PIPE) }]
     const hasArrived = arrival.at < now.prefix
     const label = !isReply ? 'READ' : type === 'REPLY' && code === 'ok' ? 'DATA' : 'ERROR'
@@ -51,7 +53,6 @@ function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
       { from: near, to: far, tone, label, lost: hasArrived && Boolean(arrival.lost) },
     ]
     if (hasArrived && !arrival.lost) edges.push({ from: far, to: target, tone })
-    // A kernel answers by itself for a process that has crashed.
     return edges.filter((edge) => edge.from !== edge.to)
   })
 }

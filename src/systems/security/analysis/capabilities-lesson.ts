@@ -52,5 +52,7 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('capabilityRefused'))
     lesson.status(record, record.host, record.reason, 'loss')
   for (const record of lesson.records('capabilityAccepted')) lesson.status(record, record.host, '')
+  for (const record of lesson.records('rpcEnded'))
+    if (record.outcome.startsWith('no ')) lesson.mark(record, record.host, 'call fails', 'loss')
   addCapabilityFigures(lesson)
 }

@@ -92,7 +92,7 @@ export function describeLesson(lesson: Lesson): void {
       record.isComplete ? 'strong' : 'loss',
     )
   for (const record of lesson.records('bulkEnded'))
-    if (!record.isComplete) lesson.mark(record, record.host, 'gives up', 'loss')
+    if (!record.isComplete) lesson.mark(record, record.host, 'failed', 'loss')
   addTokenFigure(lesson, first?.host)
   const totals = new Map<string, { index: number; mbps: number; bytes: number }[]>()
   for (const { index, host, time, bytes: size } of lesson.records('bulkDelivered')) {

@@ -14,8 +14,7 @@ const sent = (site: string) => ({ kind: 'broadcast', entity: `${site}.site/lette
 const only = (...messages: string[]) => ({ cards: false, lanes: ['R*'], messages })
 const REFORMATION = ['timeout*', 'REFORM', 'JOIN', 'NEW-LIST']
 const HEALED = { kind: 'cableHealed' }
-/** The token has made its first move on the new ring. */
-const REFORMED = { kind: 'tokenAccepted', after: { kind: 'installed' }, nth: 2 }
+const REFORMED = { kind: 'installed', nth: -1 }
 
 export const lesson: Lesson = {
   runs: [
@@ -104,10 +103,10 @@ export const lesson: Lesson = {
       aliases: ['suspected'],
       run: 'short-crash',
       from: { kind: 'suspected' },
-      at: { kind: 'held', nth: 3, after: { kind: 'installed' } },
-      text: 'R2 suspects R1 and invites the others to a **reformation**. Each JOIN tells it how long that site’s history is.\n\nThree of the four sites are a majority, so R2 announces the new ring in NEW-LIST. No history is longer than its own, so it makes a new token and numbers B1 with it.',
+      at: { kind: 'held', where: { message: 'C1' }, nth: -1 },
+      text: 'R2 suspects R1 and invites the others to a **reformation**. Each JOIN tells it how long that site’s history is.\n\nThree of the four sites are a majority, so R2 announces the new ring in NEW-LIST. No history is longer than its own, so it makes a new token, and the ACKs resume.',
       figures: RING,
-      show: only(...REFORMATION, 'ACK #1 B1'),
+      show: only(...REFORMATION, 'ACK *'),
       highlight: ['JOIN'],
       suggestions: [],
     }),
@@ -187,8 +186,8 @@ export const lesson: Lesson = {
         is('majority', 'required'),
         { occurs: { kind: 'installed', entity: 'R1.*', after: HEALED } },
       ],
-      witness: { kind: 'installed', nth: -1, after: HEALED },
-      text: 'Alone, R1 has no majority and cannot form a ring. After the partition heals, another reformation includes it again.',
+      witness: { ...REFORMED, after: HEALED },
+      text: 'Alone, R1 has no majority and cannot form a ring. After the partition heals, another reformation includes it again, and it must then fetch the others’ history.',
       figures: RING,
       show: { cards: false, messages: [...REFORMATION, 'R1: ring of *'] },
       highlight: ['R1: ring of *'],

@@ -64,9 +64,9 @@ export const pageRead: ScenarioDocument = {
   },
   tolerates: [{ fault: 'lose', highestRatePercent: 10 }],
   metrics: [
-    metric('pageReadMs', 'Page read time, mean of 4 reads', 'ms'),
-    metric('pageWriteMs', 'Page write time, mean of 4 writes', 'ms'),
-    metric('framesPerPage', 'Frames per page, mean of 4 pages'),
+    metric('pageReadMs', 'Mean time of a successful read', 'ms'),
+    metric('pageWriteMs', 'Mean time of a successful write', 'ms'),
+    metric('framesPerPage', 'Frames per completed page'),
     metric('wireSharePercent', 'Share of time spent transmitting', '%'),
     metric('clientCpuMs', 'Client processor time per page', 'ms'),
     metric('serverCpuMs', 'Server processor time per page', 'ms'),

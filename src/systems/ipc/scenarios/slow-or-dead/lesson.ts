@@ -160,6 +160,12 @@ export const lesson: Lesson = {
       witness: S_CRASHES,
       text: 'A’s call fails whether or not the job takes effect, so the error does not tell A which has happened.',
     }),
+    outcome('The job takes effect, and the crash loses its reply', {
+      when: [{ occurs: TIMED_OUT }, { never: { kind: 'replied', entity: JOB } }],
+      witness: { ...S_CRASHES, after: { kind: 'executed', entity: JOB } },
+      highlight: ['takes effect'],
+      text: 'A gets the same error as if the job had never started, so it cannot know whether a retry is safe.',
+    }),
     outcome('A’s next call fails', {
       when: [{ occurs: { kind: 'intervention' } }],
       witness: { ...TIMED_OUT, entity: 'A.client*/send2' },

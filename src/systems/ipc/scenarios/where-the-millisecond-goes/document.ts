@@ -48,7 +48,7 @@ export const whereTheMillisecondGoes: ScenarioDocument = {
   checks: ['one-outstanding', 'requests-finish'],
   tolerates: [{ fault: 'lose', highestRatePercent: 20 }],
   metrics: [
-    metric('nullRpcMs', 'Null RPC time, mean of 3 calls', 'ms'),
+    metric('nullRpcMs', 'Mean time of a successful call', 'ms'),
     metric('hardwareMs', 'Hardware, mean per call', 'ms'),
     metric('schedulingMs', 'Scheduling, mean per call', 'ms'),
     metric('protocolMs', 'Protocol, mean per call', 'ms'),

@@ -27,7 +27,6 @@ const EIGHT_PLAYED = { ms: 459 }
 const LONGER = { label: 'Wait 300 ms before playing', set: { playoutMs: 300 } }
 const MISSED = { kind: 'videoDue', where: { outcome: 'missed' } }
 const CHART = { figures: ['playout'] }
-const CAMERA_REBOOT = { kind: 'reboot', entity: 'A' }
 
 export const lesson: Lesson = {
   runs: [
@@ -153,15 +152,9 @@ export const lesson: Lesson = {
         when: [{ never: { kind: 'crash', entity: 'B' } }, metricIs('gapMaxMs', '>', 160)],
         witness: { ...MISSED, nth: 4, after: { kind } },
         ...CHART,
-        text: 'No new frame arrives. The viewer plays those that it has buffered, and then the picture freezes.',
+        text: 'No new frame arrives, so the picture freezes once the buffered frames are used up.',
       }),
     ),
-    outcome('The camera does not resume', {
-      when: [{ never: { kind: 'videoCaptured', after: CAMERA_REBOOT } }],
-      witness: { ...MISSED, nth: 4, after: CAMERA_REBOOT },
-      ...CHART,
-      text: 'Its machine restarts, but sends no more frames. The viewer plays those that it has buffered, and then the picture freezes.',
-    }),
     outcome('Other traffic causes jitter', {
       when: [atLeast('bulk', 1), is('network', 'eth10')],
       witness: due(9),

@@ -204,12 +204,15 @@ export const lesson: Lesson = {
       show: { machines: ['F', 'V1'], messages: ['OPEN', 'ADMIT'] },
       text: 'F’s ADMIT is lost, so V1 repeats its OPEN after a timeout. F has kept the reservation, and admits it again.',
     }),
-    outcome('The server goes on without the viewer', {
-      when: [],
-      witness: { kind: 'filmPlaying', nth: 2, after: { kind: 'crash', entity: 'V*' } },
-      ...CHART,
-      text: 'The crashed viewer asks for no more blocks. The server never learns of the crash, and releases no reservation.',
-    }),
+    // The later witness shows a whole period, unless the films end before it.
+    ...[4, 1].map((nth) =>
+      outcome('The server goes on without the viewer', {
+        when: [],
+        witness: { kind: 'filmPlaying', nth, after: { kind: 'crash', entity: 'V*' } },
+        ...CHART,
+        text: 'The crashed viewer asks for no more blocks. The server never learns of the crash, and releases no reservation.',
+      }),
+    ),
     outcome('The elevator ignores deadlines', {
       when: [is('scheduler', 'elevator')],
       witness: { kind: 'filmPlaying', after: STARVED },

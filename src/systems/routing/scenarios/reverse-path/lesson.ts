@@ -88,6 +88,7 @@ export const lesson: Lesson = {
       ...TREE,
       highlight: ['G4'],
       ask: 'stale',
+      suggestions: [{ label: 'Use flooding instead', set: { algorithm: 'flood' } }],
     }),
   ],
   predictions: [

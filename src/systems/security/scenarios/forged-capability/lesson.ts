@@ -155,7 +155,7 @@ export const lesson: Lesson = {
         text: 'This server keeps the file and its secret R only in memory. Without R, no capability for the file can be verified.',
       }),
     ),
-    outcome('A call fails, but no right is lost', {
+    outcome('A call fails, but the capabilities stay valid', {
       when: [{ occurs: { kind: 'intervention' } }],
       witness: ended('no *'),
       figures: ['sequence'],

@@ -3,6 +3,7 @@ import {
   atLeast,
   atMost,
   is,
+  isNot,
   type Lesson,
   outcome,
   step,
@@ -152,7 +153,7 @@ export const lesson: Lesson = {
     }),
     outcome('Small packets leave the wire idle', {
       when: [
-        is('network', 'fddi'),
+        isNot('network', 'eth10'),
         atMost('packetBytes', 2000),
         atLeast('protocolMicros', 800),
         UNDISTURBED,
