@@ -27,7 +27,8 @@ async function crash(app: AppPage, machine: string) {
 
 test('a question offers its suggestion with the answer', async ({ app }) => {
   await app.openLesson('two-phase-commit')
-  while (!(await button(app, 'Reveal').isVisible())) await press(app, 'PageDown')
+  const question = app.story.getByText('What do the participants do?')
+  while (!(await question.isVisible())) await press(app, 'PageDown')
   await expect(button(app, 'Reboot the coordinator')).toBeHidden()
   await press(app, 'PageDown')
   await button(app, 'Reboot the coordinator').click()
