@@ -129,11 +129,12 @@ function toleranceTitle(context: Context, fault: Fault, witness: number): string
   )
   if (isSilent && (action === 'crash' || action === 'reboot'))
     return `The ${action === 'crash' ? 'crash' : 'restart'} of ${target} changes no message`
+  const carryOn =
+    action === 'isolate'
+      ? `The others carry on without ${target}`
+      : 'The run goes on despite the partition'
   const isPartition = action === 'isolate' || action === 'cut'
-  return (
-    metricTitle(context) ??
-    (goesOn && isPartition ? 'The run goes on despite the partition' : undefined)
-  )
+  return metricTitle(context) ?? (goesOn && isPartition ? carryOn : undefined)
 }
 
 /** How much later than the lost message its replacement arrives. */
@@ -235,8 +236,10 @@ export function generatedWords(context: Context, result: Result): Words {
   const absence = absenceOf(context)
   const bad = newFailureOf(context, fault, witness)
   const averted =
-    repaired && fault && HARMFUL.includes(fault.intervention.action)
-      ? 'This fault repairs nothing. It only keeps the run from reaching the violation.'
+    repaired &&
+    fault &&
+    (HARMFUL.includes(fault.intervention.action) || / crashes /.test(fault.label))
+      ? 'The protocol is unchanged. This fault only keeps the run from reaching the violation.'
       : undefined
   const news =
     (repaired && `“${capital(repaired.label)}” is no longer violated`) ||

@@ -162,6 +162,26 @@ function subjectOf(
   }
 }
 
+/** An author's picture cannot foresee which machine the user strikes, and must not hide it. */
+function withFaults(
+  context: Context,
+  show: Subject,
+  figures: readonly string[],
+  to: Cursor,
+): Subject {
+  const struck = context.faults.filter(({ isChange, item }) => isChange && item?.type !== 'message')
+  const names = struck.flatMap(({ node }) => node?.name ?? [])
+  // Beside a figure's title there is a mark for a machine that is down, but none for one that is back.
+  const isHidden =
+    struck.some(({ intervention }) => intervention.action === 'reboot') &&
+    !figures.some((name) => name === 'sequence' || showsAll(context, name, to, []))
+  const { cards: _cards, ...withCards } = show
+  return {
+    ...(isHidden ? withCards : show),
+    ...(show.machines && { machines: [...new Set([...show.machines, ...names])] }),
+  }
+}
+
 const justBefore = ({ trace }: LessonModel, record: RecordIndex): Cursor => {
   const { time, ordinal } = trace.cursorAfter(record)
   return { time, ordinal: ordinal - 1 }
@@ -215,7 +235,8 @@ export function pictureOf(
   const figures =
     outcome?.figures ?? [telling ?? [], hasItems && !isEnough ? 'sequence' : []].flat()
   const mostLanes = figures.length > 1 ? MOST_LANES.besideFigure : MOST_LANES.alone
-  const show = { ...subjectOf(context, needed, entries, mostLanes), ...outcome?.show }
+  const subject = subjectOf(context, needed, entries, mostLanes)
+  const show = withFaults(context, { ...subject, ...outcome?.show }, figures, to)
   const drawn = new Set(records).size
   const labels =
     drawn <= ITEMS_WITH.fields ? undefined : drawn <= ITEMS_WITH.values ? 'values' : 'names'

@@ -149,6 +149,10 @@ export function roundsOf(
           item.type === 'span' && (item.tone === 'loss' || item.end >= until || isRelevant(item)),
       ),
   )
+  // A short outage of the lesson's own lies between the other items, and is part of what happens to them.
+  const outages = near.filter(
+    ({ at, label }) => at >= first && ['crashed', 'restart'].includes(label),
+  )
   const opening = openingRounds(context, rounds, needed, bars.filter(isNew), first)
   for (const round of opening) own.add(round)
   const byDistance = new Map<number, Item[][]>()
@@ -166,7 +170,7 @@ export function roundsOf(
   return {
     needed: recordsOf([...needed, ...bars.filter(({ label }) => label === 'crashed')]),
     series: seriesOf(context, needed, until).map(whole),
-    wanted: [...[needed, ...own].map(whole), recordsOf(bars)],
+    wanted: [...[needed, ...own].map(whole), recordsOf([...bars, ...outages])],
     optional: optional.slice(0, MOST_ROUNDS).map(whole),
   }
 }

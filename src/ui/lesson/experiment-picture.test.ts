@@ -52,6 +52,14 @@ test('a machine that is cut off is named beside a figure that leaves it out', as
   expect(texts).toContain('C1 cut off')
 })
 
+test.each([
+  ['parallel-make', 'biggest-last', '30997202203ns:reboot:F'],
+  ['remote-execution', 'command', '426557565ns:crash:G3'],
+])('in %s, an author’s picture does not hide the fault', async (id, step, fault) => {
+  const { places, causes } = await resultOf(id, step, fault)
+  expect(places.map(({ cause }) => cause)).toContain(causes.find(({ isFault }) => isFault))
+})
+
 test('a reply is drawn with its request', async () => {
   const { labels } = await resultOf('swap-the-name', 'problem', '4.113497976s:crash:E1')
   expect(labels).toContain('v1')
