@@ -22,6 +22,22 @@ test('an event’s vector counts each process’s events in its past, and itself
   }
 })
 
+test.each([...'afhjk'])(
+  'the cones of %s enclose exactly its past and its future',
+  async (event) => {
+    const run = trial(document, { seed: 2134, parameters: { event } })
+    const { events, lanes, cuts } = (await figureOf(run, 'cones'))()
+    const others = events.filter(({ id }) => id !== event)
+    for (const { at: borders, shade, tone } of cuts) {
+      const isInside = ({ lane, at }) => {
+        const border = borders[lanes.indexOf(lane)] ?? Number.NaN
+        return shade === 'before' ? at < border : at > border
+      }
+      expect(others.filter(isInside)).toEqual(others.filter((each) => each.tone === tone))
+    }
+  },
+)
+
 test('a duplicate does not hide a lost message', () => {
   const faults = ['0ms:lose:P3/message.1', '0ms:duplicate:P2/message.1']
   const { violations } = runVariant('lamport-clocks', { seed: 2134, faults })

@@ -37,9 +37,10 @@ def graph(title, log, links=()):
     boxes = [{"id": p.id, "note": role(p)[0], "tone": role(p)[1], "at": at} for p, at in zip(placed, PLACES)]
     edges = {(link["from"], link["to"]): link for link in links}
     for m in log:
-        fan = [each for each in log if each["id"] == m["id"] and not connected(m["sender"], each["receiver"])]
+        fan = [each for each in log if each["id"] == m["id"]]
+        is_crowded = m["name"] == "coordinator" or not all(connected(m["sender"], each["receiver"]) for each in fan)
         edges[m["sender"], m["receiver"]] = {"message": m, "bend": 0}
-        if m in fan and m != fan[len(fan) // 2]:  # Arrows that a partition cuts short share one label.
+        if is_crowded and m != fan[len(fan) // 2]:  # A crowded fan has one label.
             edges[m["sender"], m["receiver"]]["label"] = None
     # Only the two on the left stand where one border can enclose them and nobody else.
     side = [p.id for p in everyone if p is everyone[0] or connected(p.id, everyone[0].id)]

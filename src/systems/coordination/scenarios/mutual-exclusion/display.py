@@ -40,6 +40,8 @@ def graph(title, is_current):
     for m in messages(last=4 * N * N):
         if m["state"] != "delivered" or is_current(m["name"], everyone[m["sender"]], everyone[m["receiver"]]):
             edges[m["sender"], m["receiver"]] = m
+            if m["name"] == "request" and nodes(Peer) and N > 3:  # The boxes show the stamps.
+                edges[m["sender"], m["receiver"]] = {"message": m, "label": None}
     boxes = [box(p) for p in everyone.values()]
     return {"type": "graph", "title": title, "layout": "ring", "nodes": boxes, "edges": list(edges.values())}
 

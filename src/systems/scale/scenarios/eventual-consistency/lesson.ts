@@ -151,7 +151,7 @@ export const lesson: Lesson = {
     outcome('The milk comes back', {
       when: [metricIs('items_returned', '>', 0), metricIs('items_lost', '=', 0)],
       witness: { kind: 'violation', entity: 'removals_stay' },
-      ...STATES,
+      figures: ['sequence'],
       text: 'A merge cannot tell an item that was removed from one that was never seen, unless the removal leaves a trace.',
     }),
     outcome('An added item is overwritten', {
