@@ -254,6 +254,16 @@ test('retransmissions are counted from the first, although the baseline has that
   expect(causes.join(' ')).toMatch(/resends ADD 5 \(#1\) to S, 5 times/)
 })
 
+test('a loss that the old value repairs is a cause if the new value does not', async () => {
+  const { overrides, interventions } = libraryDocument('k-of-n-replies').runs.find(
+    ({ id }) => id === 'all',
+  )
+  const inputs = { parameters: overrides, interventions, set: { class: '1' } }
+  const { title, causes } = await experiment('k-of-n-replies', inputs)
+  expect(title).toMatch(/^R1 ends as/)
+  expect(causes[0]).toMatch(/^UPDATE #1 from A to R1 is lost/)
+})
+
 test('a value that the run never uses is not given the credit for its result', async () => {
   const { title, steps } = await experiment('lost-reply', { set: { retriesMax: 10 } })
   expect([title, steps.length]).toEqual(['The new value changes nothing in this run', 1])

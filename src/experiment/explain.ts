@@ -63,6 +63,20 @@ function namedFaults(context: Context, result: Result, roots: readonly PictureEv
   return needed.every(isRepair) ? changes : needed
 }
 
+/** The lesson's own losses that the baseline makes up for and this run does not, where the receiver ends differently. */
+function unrepairedLosses(context: Context, { endings }: Result): Fault[] {
+  const differing = endings.flatMap(({ nodes }) => nodes.map(({ id }) => id))
+  const isMissed = (label: string, receiver: string): boolean =>
+    differing.includes(receiver) &&
+    context.difference.missing.some(
+      (event) => event.type === 'arrival' && event.label === label && event.node?.id === receiver,
+    )
+  return context.faults.filter(
+    ({ isChange, item }) =>
+      !isChange && item?.arrivals.some(({ lost, to }) => lost && isMissed(item.label, to.id)),
+  )
+}
+
 /** A command's last output is followed by the prompt, without which the command would seem to run still. */
 function promptAfter(trace: Trace, record: RecordIndex): RecordIndex {
   if (trace.kind(record) !== Kind.textShown) return record
@@ -80,7 +94,7 @@ function entriesFor(context: Context, result: Result, text: string): Entry[] {
     witness,
     isViolation || !context.document.protocol ? failures[0] : undefined,
   )
-  const faults = namedFaults(context, result, roots)
+  const faults = [...unrepairedLosses(context, result), ...namedFaults(context, result, roots)]
   const { firsts } = context.difference
   const others = isViolation || !context.baseline ? [] : firsts.filter(({ at }) => at <= witness)
   // A long text leaves room for fewer causes in the panel.

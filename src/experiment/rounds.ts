@@ -57,8 +57,15 @@ export function itemsOf({ graph }: Context, event: PictureEvent): Item[] {
 
 const recordsOf = (items: readonly Item[]): RecordIndex[] => [...new Set(items.map(({ at }) => at))]
 
-const arrowsIn = (round: readonly Item[]): number =>
-  Math.min(MOST_ARROWS / 2, round.flatMap(({ arrivals }) => arrivals).length)
+/** The arrows of a multicast that a partition stops end in one place. */
+function arrowsIn(round: readonly Item[]): number {
+  const arrows = round.flatMap(({ arrivals }) =>
+    arrivals.filter(
+      (each) => each.lost !== 'cut off' || each === arrivals.find(({ lost }) => lost === 'cut off'),
+    ),
+  )
+  return Math.min(MOST_ARROWS / 2, arrows.length)
+}
 
 /** The first of the `rounds` that add up to few enough arrows, with those that are `drawn` anyway. */
 function withinBudget(

@@ -89,6 +89,19 @@ export function foldRepeats(items: readonly Item[], folding: Folding): Item[] {
   return foldRounds(foldRounds(items, folding, [1]), folding, lengths)
 }
 
+/** A burst that was folded from some of its messages gets all of them, so that its count is true. */
+export function withWholeBurst(all: readonly Item[], item: Item): Item {
+  const last = item.repeats?.at(-1)
+  if (!last || item.cycle || item.type !== 'message') return item
+  const kindOf = (each: Item): string => signature(each, { barriers: [] })
+  const between = all.slice(
+    countWhile(all, ({ at }) => at < item.at),
+    countWhile(all, ({ at }) => at <= last.at),
+  )
+  const kind = kindOf(last)
+  return { ...item, repeats: between.filter((each) => kindOf(each) === kind) }
+}
+
 /** `DATA × 64`. It counts only the items that have begun. */
 export function countedLabel(items: readonly Item[], prefix: number): string {
   const [first] = items

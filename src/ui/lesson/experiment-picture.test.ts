@@ -28,6 +28,7 @@ async function resultOf(id, stepId, fault) {
   const { shapes, targets } = panel.sketch
   return {
     panel,
+    metrics: run.summary.metrics,
     causes: result.causes,
     places: placeCauses(panels, result.causes),
     texts: shapes.flatMap(({ text }) => text ?? []),
@@ -58,6 +59,12 @@ test.each([
 ])('in %s, an author’s picture does not hide the fault', async (id, step, fault) => {
   const { places, causes } = await resultOf(id, step, fault)
   expect(places.map(({ cause }) => cause)).toContain(causes.find(({ isFault }) => isFault))
+})
+
+test('a burst counts its messages, and not only those that were chosen for the picture', async () => {
+  const { texts, metrics } = await resultOf('how-much-of-the-wire', 'overlap', '1ms:isolate:R1')
+  const counts = texts.flatMap((text) => /× (\d+)/.exec(text)?.[1] ?? []).map(Number)
+  expect(Math.max(...counts)).toBe(metrics.packetsResent)
 })
 
 test('a reply is drawn with its request', async () => {

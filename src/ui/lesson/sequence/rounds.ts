@@ -1,6 +1,6 @@
 /** Fills the diagram of an explanation: what it needs, and then whole rounds for as long as they stay legible. */
 import type { Item } from '../../../analysis/lesson/model.ts'
-import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
+import { foldRepeats, withWholeBurst } from '../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import type { Rounds } from '../../../analysis/lesson/subject.ts'
 import { countWhile } from '../../../trace/search.ts'
@@ -104,7 +104,7 @@ export function fitRounds(
     density: FLOOR,
   }
   return {
-    selection,
+    selection: { ...selection, items: selection.items.map((item) => withWholeBurst(all, item)) },
     grid,
     density: stretched(selection, grid, density),
     gaps: gapsIn(all, items),
