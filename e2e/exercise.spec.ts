@@ -1,8 +1,19 @@
 // Repair exercises: setting, solving and embedding one.
+import { answers } from '../src/testing/fixtures/answers/at-most-once.ts'
+import { edited } from '../src/testing/fixtures/answers/edits.ts'
 import { linkTo } from '../src/ui/store/plain-links.ts'
 import { expect, test } from './page.ts'
 import { libraryDocument } from './product.ts'
-import { button, codeText, linkAfter, openFile, PING, replace, settled } from './protocol-page.ts'
+import {
+  button,
+  codeText,
+  linkAfter,
+  openFile,
+  PING,
+  replace,
+  result,
+  settled,
+} from './protocol-page.ts'
 
 const BROKEN_PING = PING.replace('self.set_timer("retry", 10)', 'pass')
 
@@ -91,4 +102,20 @@ test('an embedded exercise reports that it is solved', async ({ app, page }) => 
   await expect
     .poll(() => page.evaluate('window.solved'), { timeout: 90_000 })
     .toMatchObject({ scenario: 'ping', link: expect.stringContaining('#s=') })
+})
+
+test('a table of fixed size fails under a long workload, and the page shows that run', async ({
+  app,
+  page,
+}) => {
+  test.slow()
+  const teacher = libraryDocument('repair-at-most-once')
+  const protocol = edited(teacher.protocol, answers.wrong['a table of the last 16 calls'])
+  const text = JSON.stringify({ protocol, exercise: teacher.exercise })
+  await app.open()
+  const file = { name: 'answer.json', mimeType: 'application/json', buffer: Buffer.from(text) }
+  await page.getByLabel('Open a scenario file').setInputFiles(file)
+  await button(page, 'Check').click()
+  await expect(result(page)).toContainText('Violated', { timeout: 90_000 })
+  await expect(page.getByText('workload = 40')).toBeVisible()
 })

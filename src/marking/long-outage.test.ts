@@ -2,9 +2,11 @@ import { expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { Check } from '../runner/check.ts'
 import { runScenario } from '../runner/run.ts'
+import { exercises as cacheExercises } from '../systems/scale/scenarios/global-names/exercise.ts'
 import { exercise as teacher } from '../systems/transactions/scenarios/two-phase-commit/exercise.ts'
 import { answers } from '../testing/fixtures/answers/commit-recovery.ts'
 import { edited } from '../testing/fixtures/answers/edits.ts'
+import { second as cacheAnswers } from '../testing/fixtures/answers/name-cache.ts'
 import { answerDocument } from './exercise.ts'
 
 /** From this run on, every tenth has the longest outage. */
@@ -36,6 +38,14 @@ test.each(Object.keys(answers.right).filter((name) => name.includes('backoff')))
     expect(tally.mostSteps).toBeLessThan(2000)
   },
 )
+
+test('a backoff by the clock that outlasts the simulator’s limits is too slow, not wrong', () => {
+  const [, cache] = cacheExercises
+  const code = edited(cache.protocol, cacheAnswers.patient['queries with a tenfold backoff'])
+  const check = checkOf(answerDocument(cache, cache.exercise, code))
+  expect(check.scan(LONGEST + 50, LONGEST + 51).hasFailed).toBe(false)
+  expect(check.isTooSlow).toBe(true)
+})
 
 test('an error after many retries is no limit of the simulator', () => {
   const stop = [

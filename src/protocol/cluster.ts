@@ -92,6 +92,7 @@ export class Cluster implements World, Endpoints {
       random: null,
       backlog: null,
       clock: protocol.clocks.get(id) ?? { offsetMs: 0, rate: 1 },
+      clockReadNs: 0,
     }))
   }
 
@@ -314,8 +315,11 @@ export class Cluster implements World, Endpoints {
   now(state: Instance | null): number {
     this.read = EVERYTHING
     const ms = this.sim.now / NS_PER_MS
-    const clock = state && machineOf(state).clock
-    if (clock) return clock.offsetMs + ms * clock.rate
+    if (state) {
+      const machine = machineOf(state)
+      machine.clockReadNs = this.sim.now
+      return machine.clock.offsetMs + ms * machine.clock.rate
+    }
     return this.current && !this.isObserving ? (this.trueTimeFor?.(this.current, ms) ?? ms) : ms
   }
 

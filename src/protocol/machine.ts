@@ -20,6 +20,8 @@ export interface Machine {
   /** While it is paused: the work that waits for it. */
   backlog: (() => void)[] | null
   clock: Clock
+  /** When it last called now(). */
+  clockReadNs: number
 }
 
 export interface Timer {

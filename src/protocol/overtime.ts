@@ -44,6 +44,14 @@ export class Overtime {
     )
   }
 
+  /** A machine that is not locked may be waiting for a time on its clock. */
+  watchesClock(locked: readonly string[]): boolean {
+    const { machines, sim } = this.cluster
+    return machines.some(
+      ({ id, clockReadNs }) => clockReadNs > sim.now / 2 && !locked.includes(id.kind.cls.name),
+    )
+  }
+
   private complaintsNow(): string {
     const { cluster } = this
     return cluster.protocol.invariants

@@ -65,6 +65,7 @@ export class ProtocolTrials implements Trials {
   readonly workloads: readonly string[]
   /** This protocol has one of the longer workloads. */
   private readonly isBusy: boolean
+  private readonly locked: readonly string[]
   private readonly trueTime: TrueTimeRule | undefined
   private readonly hasLateCopies: boolean
   private readonly coverage: Coverage
@@ -82,6 +83,7 @@ export class ProtocolTrials implements Trials {
     const workload = parameters.find(({ key }) => key === WORKLOAD && longOutageNs > 0)
     this.workloads = workload?.choices.map(({ word }) => word) ?? []
     this.isBusy = this.workloads.indexOf(String(bound.parameters[WORKLOAD])) > 0
+    this.locked = bound.exercise?.locked ?? []
     this.trueTime = bound.exercise && new TrueTimeRule(bound.exercise)
     const { duplication, reordering } = this.protocol.claims
     this.hasLateCopies = !powers && duplication && reordering && bound.exercise?.lateCopies === true
@@ -196,7 +198,9 @@ export class ProtocolTrials implements Trials {
     const isOnItsWay = isOver && (cluster.hasHitCallLimit || overtime.isProgressing)
     // A long workload may outgrow the simulator, which shows nothing about the answer.
     const hasRecovered = isClean ? isLive(cluster) : isOnItsWay && this.isBusy
-    const isOpen = !hasRecovered && (isOnItsWay || ((isClean || isCut) && overtime.hasLongTimer))
+    const isWaiting =
+      ((isClean || isCut) && overtime.hasLongTimer) || (isCut && overtime.watchesClock(this.locked))
+    const isOpen = !hasRecovered && (isOnItsWay || isWaiting)
     const isCounted = hasRecovered && !this.isBusy && !this.isLong(episodes)
     const { mostSteps } = isCounted ? this.latest : latest
     this.latest = { ...latest, mostSteps: isOpen ? PROTOCOL_LIMITS.steps + 1 : mostSteps }

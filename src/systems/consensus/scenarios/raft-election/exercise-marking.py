@@ -29,6 +29,9 @@ def winning_vote():
 @always
 def no_stale_vote():
     """No server gives a second vote in a term older than that of another of its votes"""
+    total = sent()
+    if previous("sent", total) == total:
+        return True
     known = previous("vote", None)
     vote = known or winning_vote()
     previous("vote", vote)

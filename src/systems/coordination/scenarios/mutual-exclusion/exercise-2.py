@@ -101,9 +101,9 @@ def everyone_enters():
 @sometimes
 def contention():
     """By 100 ms every user has entered, and one waits while another is inside"""
-    if true_time() > 100 or len(set(history("entered"))) < User.count:
+    if len(set(history("entered"))) < User.count:
         return False
-    return len(users("waiting")) > 0 and len(users("inside")) > 0
+    return len(users("waiting")) > 0 and len(users("inside")) > 0 and true_time() <= 100
 
 
 show(Process, "clock", "deferred", status="state")

@@ -110,7 +110,7 @@ def all_return():
 @sometimes
 def repeated_call():
     """A call that was sent at least three times returns by 300 ms"""
-    return true_time() <= 300 and any(each[3] >= 3 for each in history("returned")[-1:])
+    return any(each[3] >= 3 for each in history("returned")[-1:]) and true_time() <= 300
 
 
 show(Client, "number", "amount")
