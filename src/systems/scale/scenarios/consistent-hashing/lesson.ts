@@ -57,7 +57,7 @@ export const lesson: Lesson = {
       from: BEFORE_LOOKUP,
       at: FOUND,
       ...LOOKUP,
-      text: 'In a large system, no server knows all the others. Here each knows only its successor.\n\nN8’s lookup walks around the ring to N51, which sees that K54 lies between itself and N56. That takes {metric:lookup_hops@successors} hops, and more with every new server. The goal is at most one hop for each of the six bits of an identifier.',
+      text: 'In a large system, no server knows all the others. Here each knows only its successor.\n\nN8’s lookup walks around the ring to N51, which sees that K54 lies between itself and N56. That takes {metric:lookup_hops@successors} hops, and a larger ring needs more. The goal is at most one hop for each of the six bits of an identifier.',
       highlight: ['K54'],
       suggestions: [],
     }),
