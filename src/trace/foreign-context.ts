@@ -7,10 +7,8 @@ import type { EntityId, RecordIndex } from './record.ts'
 
 export interface Used {
   readonly program: EntityId
-  /** Who answered. */
-  readonly by: EntityId
   readonly foreign: boolean
-  /** What it got, as in “got …”. */
+  /** What the program did if it is foreign, as in “The program …”. */
   readonly what: string
   readonly index: RecordIndex
 }
@@ -31,14 +29,17 @@ export function foreignContext(
     const home = homes.get(program)
     if (home === undefined) return
     const foreign = context.parentOf(entity) !== home
-    const what = type === 'nameResolved' ? 'had a name resolved' : 'showed a line'
-    listener.used({ program, by: entity, foreign, what, index })
+    const what =
+      type === 'nameResolved'
+        ? 'asks another user’s name server'
+        : 'prints on another user’s terminal'
+    listener.used({ program, foreign, what, index })
   })
-  context.on(['openedFor', 'lineRead'], ({ entity, type, client, user: actual, index }) => {
+  context.on(['openedFor', 'lineRead'], ({ type, client, user: actual, index }) => {
     const user = users.get(client)
     if (user === undefined) return
-    const whose = `user ${Math.abs(actual)}`
-    const what = type === 'openedFor' ? `asked as ${whose}` : `read what ${whose} had opened`
-    listener.used({ program: client, by: entity, foreign: Math.abs(actual) !== user, what, index })
+    const what =
+      type === 'openedFor' ? 'asks for a file as another user' : 'reads another user’s input'
+    listener.used({ program: client, foreign: Math.abs(actual) !== user, what, index })
   })
 }

@@ -7,10 +7,13 @@ export const userContext: Checker = {
   says: 'On any host, a program uses its own user’s name server, open files, terminal and user ID.',
   start(context, verdict) {
     foreignContext(context, {
-      used: ({ program, by, foreign, what, index }) => {
+      used: ({ program, foreign, what, index }) => {
         verdict.exercised()
         if (!foreign) return
-        verdict.broken(`${context.nameOf(program)} ${what} at ${context.nameOf(by)}.`, index)
+        verdict.broken(
+          `The program on ${context.nameOf(context.parentOf(program))} ${what}.`,
+          index,
+        )
       },
     })
     return {}

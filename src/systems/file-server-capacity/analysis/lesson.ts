@@ -106,7 +106,7 @@ function throughputPlot(
     series: [
       { label: 'bounds', points: demands ? bounds : [], tone: 'muted' },
       { label: 'predicted', points: curve.map(({ perSecond }, i) => [i + 1, perSecond]) },
-      { label: 'this run', points: measured, crosses: true },
+      { label: 'this run', points: measured, dots: true },
     ],
   }
 }

@@ -201,7 +201,7 @@ export const lesson: Lesson = {
     }),
     outcome('The run server chooses from its table', {
       when: [is('policy', 'polled'), STARTED],
-      witness: { kind: 'programStarted', nth: -1 },
+      witness: { ...STARTED.occurs, nth: -1 },
       figures: ['load-table'],
       show: USERS,
       text: 'R knows only what it polled and, if it counts them, its own placements. The most popular host received {metric:jobsOnBusiestHost} of the programs.',

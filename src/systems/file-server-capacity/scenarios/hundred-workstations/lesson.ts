@@ -67,12 +67,12 @@ export const lesson: Lesson = {
       ask: 'forty',
       suggestions: [FASTER_DISK, ONE_THREAD],
     }),
-    step('curve', 'Beyond the knee, only the queue grows', {
+    step('curve', 'Beyond the knee, the queue grows', {
       run: 'forty',
       at: END,
       figures: ['throughput', 'plot:knee-response'],
       show: NO_CARDS,
-      text: 'Two bounds limit the throughput: what the workstations could request without queueing, which rises, and what the saturated processor can serve, which is flat. The curve is predicted from the demands.\n\nThe bounds meet at the **knee**. From there on, each further workstation only adds to the response time.',
+      text: 'Two bounds limit the throughput: what the workstations could request without queueing, which rises, and what the saturated processor can serve, which is flat. The curve is predicted from the demands.\n\nThe bounds meet at the **knee**. Beyond it the throughput levels off, and more workstations mostly add to the response time.',
       suggestions: [{ label: 'Add a second server', set: { servers: 2 } }],
     }),
     step('upgrade', 'Which upgrade helps?', {

@@ -200,7 +200,7 @@ export const lesson: Lesson = {
       ],
       witness: GIVES_UP,
       ...WHERE,
-      text: 'Old crashed before the handover, and copied pages alone are not enough to resume the program. Migration is not replication.',
+      text: 'Old crashed before the handover. Any pages that New has received are not enough to resume the program. Migration is not replication.',
     }),
     outcome('The program is lost with New', {
       when: [

@@ -168,7 +168,7 @@ export const lesson: Lesson = {
         metricIs('stageBusyPercent', '>', 70),
         { never: { kind: 'intervention' } },
       ],
-      text: 'The {switch:records} records took **{metric:makespanMs}**. The busiest stage worked for {metric:stageBusyPercent} of that time.',
+      text: 'The {switch:records} records took **{metric:makespanMs}**. The busiest stage worked for {metric:stageBusyPercent} of that time, and spent the rest on messages and waiting.',
     }),
     ...[
       { kind: 'recordPassed', entity: '*.print*', after: { kind: 'reboot' }, nth: 3 },
@@ -186,7 +186,7 @@ export const lesson: Lesson = {
       when: [{ occurs: { kind: 'pipeBroken' } }],
       witness: { kind: 'pipeBroken', entity: '*.read*' },
       ...ERRORS,
-      text: 'A stage cannot deliver its output and stops. It closes its input, which stops the stages before it in turn.',
+      text: 'A stage that cannot deliver its output stops, and so does every stage before it. No more records are read.',
       lesson: 'slow-or-dead',
     }),
     outcome('The stream is aborted', {

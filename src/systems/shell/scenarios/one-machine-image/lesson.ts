@@ -8,6 +8,7 @@ const READ_AFTER_HINT = { kind: 'quorumReadEnded', after: { kind: 'hintFailed' }
 const COMMANDS = { figures: ['commands'], show: USED }
 /** The exit status after a failure of the system, and not of the user. */
 const SYSTEM_FAULT = 75
+const LAST_FAILURE = { kind: 'commandEnded', where: { status: SYSTEM_FAULT }, nth: -1 }
 const NO_FAULT = [{ never: { kind: 'crash' } }, { never: { kind: 'lost' } }]
 const RENAME = { label: 'Rename F1, and run them again', set: { change: 'rename' } }
 const crashOf = (label: string, target: string) =>
@@ -144,9 +145,19 @@ export const lesson: Lesson = {
       ...COMMANDS,
       text: 'F1 is now called Oak. No command names it, so all five work as before.',
     }),
+    outcome('Without a majority, the files are unavailable', {
+      when: [
+        is('regime', 'distributed'),
+        { occurs: { kind: 'textShown', where: { output: '*No quorum*' } } },
+      ],
+      witness: LAST_FAILURE,
+      ...COMMANDS,
+      highlight: ['fails'],
+      text: 'The servers that still answer might have missed a write, so W does not trust them alone. Commands that fail: **{metric:commandsFailed}** of {metric:commandsRun}.',
+    }),
     outcome('A name hides a location, but not a failure', {
       when: [is('regime', 'distributed')],
-      witness: { kind: 'commandEnded', where: { status: SYSTEM_FAULT }, nth: -1 },
+      witness: LAST_FAILURE,
       ...COMMANDS,
       highlight: ['fails'],
       text: 'A command needs a server that it cannot use, and no other can stand in for it. Commands that fail: **{metric:commandsFailed}** of {metric:commandsRun}.',
