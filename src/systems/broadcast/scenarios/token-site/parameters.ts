@@ -24,7 +24,7 @@ export const parameters: readonly Parameter[] = [
       'From all sites together, evenly spaced. Below 50, no message follows soon enough, and the token site confirms with an extra frame.',
     unit: '/s',
   }),
-  numberParameter('letters', 'Letters', [2, 10, 100], {
+  numberParameter('letters', 'Messages', [2, 10, 100], {
     description: 'From all sites together, one site after the other.',
   }),
   numberParameter('sites', 'Sites', [3, 5, 10], {

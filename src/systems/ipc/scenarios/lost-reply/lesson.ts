@@ -216,7 +216,7 @@ export const lesson: Lesson = {
       ],
       witness: { ...ANSWERED, after: S_REBOOTS },
       figures: ['sequence'],
-      highlight: ['A: Result', 'S: Balance', 'restart'],
+      highlight: ['A: Result', 'S: Balance'],
       text: 'S still finds #1 in its filter, and resends the saved reply. But the balance was only in memory, so A is told of an update that is gone. **Exactly-once** needs both stored in one atomic step.',
     }),
     MASKED_HERE,
