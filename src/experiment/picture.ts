@@ -236,7 +236,10 @@ export function pictureOf(
     outcome?.figures ?? [telling ?? [], hasItems && !isEnough ? 'sequence' : []].flat()
   const mostLanes = figures.length > 1 ? MOST_LANES.besideFigure : MOST_LANES.alone
   const subject = subjectOf(context, needed, entries, mostLanes)
-  const show = withFaults(context, { ...subject, ...outcome?.show }, figures, to)
+  // The step's figure keeps its size if nothing needs the cards.
+  const isAlone = isEnough && !outcome?.figures && events.every(({ type }) => type === 'fault')
+  const cards = isAlone && picture?.show?.cards === false && { cards: false }
+  const show = withFaults(context, { ...subject, ...cards, ...outcome?.show }, figures, to)
   const drawn = new Set(records).size
   const labels =
     drawn <= ITEMS_WITH.fields ? undefined : drawn <= ITEMS_WITH.values ? 'values' : 'names'
