@@ -7,7 +7,6 @@ import { loadProtocol } from './load.ts'
 import { withBases } from './locked-code.ts'
 import type { Locks, Protocol } from './model.ts'
 import { messageId } from './network.ts'
-
 import { claimedPowers, type Powers } from './powers.ts'
 import { evaluateAside } from './side-evaluation.ts'
 
@@ -39,7 +38,7 @@ export class TrueTimeRule {
   /** The rule is waived if the starter breaks it too. */
   isBroken(answer: Protocol, powers: Powers, seed: number): boolean {
     const { starter } = this
-    if (starter.clocks.size === 0 || this.isWaived || seed % TESTED_RUNS !== 2) return false
+    if (this.isWaived || seed % TESTED_RUNS !== 2) return false
     if (!this.actsOnIt(answer, powers, seed)) return false
     const its = claimedPowers(starter, [], false)
     this.isWaived ??= Array.from({ length: STARTER_RUNS }).some((_, i) =>

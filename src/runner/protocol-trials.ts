@@ -84,7 +84,8 @@ export class ProtocolTrials implements Trials {
     this.workloads = workload?.choices.map(({ word }) => word) ?? []
     this.isBusy = this.workloads.indexOf(String(bound.parameters[WORKLOAD])) > 0
     this.locked = bound.exercise?.locked ?? []
-    this.trueTime = bound.exercise && new TrueTimeRule(bound.exercise)
+    const hasClocks = this.protocol.clocks.size > 0
+    this.trueTime = bound.exercise && hasClocks ? new TrueTimeRule(bound.exercise) : undefined
     const { duplication, reordering } = this.protocol.claims
     this.hasLateCopies = !powers && duplication && reordering && bound.exercise?.lateCopies === true
     const holdsAndStalls = !bound.exercise || bound.exercise.holdsAndStalls === true
