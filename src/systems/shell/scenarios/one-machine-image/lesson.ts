@@ -124,7 +124,7 @@ export const lesson: Lesson = {
       highlight: ['fails'],
       text: 'The files have not moved, but their server is now called Oak. Every command that says F1 fails.',
     }),
-    outcome('Names with hosts do not survive the move', {
+    outcome('The commands must name their hosts', {
       when: [
         is('regime', 'network'),
         is('change', 'move'),
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
       ],
       witness: ended(10),
       ...COMMANDS,
-      text: 'The commands now say which machine has each file. After the files have moved to F2, {metric:commandsFailed} of them fail.',
+      text: 'They say which machine has each file, so {metric:commandsFailed} of them fail once the files have moved to F2.',
     }),
     outcome('No command notices the new name', {
       when: [
