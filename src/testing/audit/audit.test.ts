@@ -186,6 +186,10 @@ const FLAWS = {
   'no-tally': () => screen({ text: 'Of 3 transactions, 1 fails.' }),
   'words-are-few': () => screen({ text: 'and so on '.repeat(40) }),
   'no-internal-names': () => cause(1, { sentence: 'C.coordinator/send1 is lost.' }),
+  'code-has-no-error': () => ({
+    ...truth,
+    run: { ...truth.run, summary: { ...truth.run.summary, error: { message: 'It fails.' } } },
+  }),
   'lesson-has-operations': () => work({ operations: [] }, work({ operations: [] }), 'baseline'),
   'operation-starts-at-request': () => operation({ host: crash().host, start: loss }),
   'operation-ends-at-last-event': () => operation({ end: crash().at - 50, restsOn: [] }),

@@ -119,6 +119,11 @@ const isSameWork = (a: Timed, b: Timed): boolean =>
 
 export const WORK_RULES: readonly Rule[] = [
   {
+    name: 'code-has-no-error',
+    says: 'No fault makes a lesson’s own code fail.',
+    check: ({ run: { summary } }) => (summary.error ? [summary.error.message] : []),
+  },
+  {
     name: 'lesson-has-operations',
     says: 'Every lesson declares its operations.',
     check: ({ baseline, usual, operations }) =>
