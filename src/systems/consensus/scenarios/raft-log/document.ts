@@ -6,7 +6,7 @@ import protocol from './protocol.py?raw'
 
 export const document = protocolDocument({
   id: 'raft-log',
-  revision: 2,
+  revision: 3,
   title: 'Raft: log replication',
   subtitle: 'Commitment, repair and leader changes',
   section: 'Consensus',

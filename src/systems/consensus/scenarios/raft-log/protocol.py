@@ -31,7 +31,7 @@ class Server(Node):
             self.term, self.voted_for, self.role = term, None, "follower"
 
     def on_timeout(self):
-        if self.role == "leader":  # It is time for a heartbeat.
+        if self.role == "leader":  # A heartbeat is due.
             return self.broadcast()
         self.because("starts an election", "it has heard from no current leader in time")
         self.term, self.role = self.term + 1, "candidate"
@@ -74,7 +74,7 @@ class Server(Node):
             self.replicate(peer, self.next_index[peer])
         self.set_timer("timeout", 10)
 
-    def replicate(self, peer, i):  # Sends entry i, if there is one.
+    def replicate(self, peer, i):  # Sends entry i, if any.
         self.next_index[peer] = i
         self.send(peer, "append", term=self.term, i=i, entries=self.log[i:i + 1],
                   prev_term=self.log[i - 1][0], commit=self.commit_index)
@@ -88,7 +88,7 @@ class Server(Node):
             self.log[i - 1][0] == prev_term or BUG == "no-check")
         index = i - 1 + len(entries) if ok else i - 1
         if ok and self.log[i:index + 1] != entries:
-            self.log[i:] = entries  # This deletes conflicting entries.
+            self.log[i:] = entries  # This deletes conflicts.
         self.commit(min(commit, index) if ok else 0)
         self.send(sender, "appended", term=self.term, ok=ok, index=index)
 
@@ -107,7 +107,7 @@ class Server(Node):
                 self.replicate(sender, index + 1)
         elif not ok and self.match_index[sender] < index < self.next_index[sender]:
             if BUG != "no-repair":
-                self.replicate(sender, index)  # Step back by one entry.
+                self.replicate(sender, index)  # Step back one entry.
 
     def commit(self, index):
         for i in range(self.commit_index + 1, index + 1):
@@ -129,7 +129,7 @@ class Client(Node):
 
     def start(self):
         if BY_HAND:
-            self.serial += 1  # A crash may have interrupted a request.
+            self.serial += 1  # A crash may interrupt a request.
         else:
             self.set_timer("call", 30 * self.index + self.random(30))
 
@@ -153,11 +153,11 @@ class Client(Node):
 
     def on_retry(self):
         self.send(self.leader, "request", serial=self.serial, value=self.todo[0])
-        self.leader = nodes(Server)  # A retransmission goes to all.
+        self.leader = nodes(Server)  # A retry goes to all.
         self.set_timer("retry", 25)
 
     def on_reply(self, sender, serial, x):
-        if serial == self.serial:
+        if serial == self.serial and self.time_left("retry") is not None:
             record("ops", (self.id, "return", self.kind, x, self.now()))
             self.todo, self.serial, self.leader = self.todo[1:], serial + 1, sender
             self.cancel_timer("retry")

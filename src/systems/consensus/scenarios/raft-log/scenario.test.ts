@@ -39,6 +39,14 @@ test('losing every log violates Leader Completeness, although no index is applie
   expect(violations.map(({ check }) => check)).toEqual(['leader_completeness'])
 })
 
+test('a restarted client ignores the reply to a call that it has forgotten', () => {
+  const inputs = inputsOf(document, 'overwritten')
+  // C2's first request is then still unanswered.
+  const restart = { time: 133_477_000, action: 'reboot', target: 'C2' }
+  const interventions = [...inputs.interventions, restart].sort((a, b) => a.time - b.time)
+  expect(trial(document, { ...inputs, interventions }).summary.error).toBeUndefined()
+})
+
 test('a cluster of two servers commits too', () => {
   const protocol = document.protocol.replace('"servers", [3, 5]', '"servers", [2]')
   const { summary } = trial(protocolDocument({ ...document, protocol }))
