@@ -19,6 +19,8 @@ export interface WhatIf {
   /** Why the choice would have no effect, or null if it is available. */
   readonly vain: string | null
   readonly intervention: Intervention
+  /** It is entered just before, at the same instant. */
+  readonly first?: Intervention | undefined
   /** Present if the user can choose an amount. `intervention` holds the default amount. */
   readonly amount?: ChosenAmount
 }

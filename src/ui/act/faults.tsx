@@ -35,7 +35,7 @@ interface Props {
   readonly place: Place
   readonly entity: string
   readonly receiver?: string | undefined
-  /** The rarer faults are folded, together with the children. */
+  /** The rarer faults are folded. */
   readonly isBrief?: boolean
   readonly children?: ReactNode
 }
@@ -78,11 +78,11 @@ export function Faults({ place, entity, receiver: aim, isBrief, children }: Prop
         </label>
       ) : null}
       {all.length === 0 && state.challenge ? <p>This challenge allows no fault here.</p> : null}
-      {isBrief && (rest.length > 0 || children) ? (
+      {children}
+      {rest.length > 0 ? (
         <details open={first.length === 0}>
           <summary>More faults</summary>
           <Acts choices={rest} />
-          {children}
         </details>
       ) : null}
     </>
@@ -102,7 +102,9 @@ export function Acts({ choices }: { readonly choices: readonly WhatIf[] }): Reac
             type="button"
             className="act"
             aria-disabled={choice.vain !== null}
-            onClick={() => choice.vain === null && intervene(choice.intervention)}
+            onClick={() =>
+              choice.vain === null && intervene(choice.intervention, undefined, choice.first)
+            }
           >
             {choice.label}
             {choice.vain === null ? null : <small>no effect: {choice.vain}</small>}

@@ -5,6 +5,8 @@ import { cableMenu, isolateChoice, type Place, type WhatIf } from '../../analysi
 import { disconnectChoice } from '../../analysis/what-if-protocol.ts'
 import { targetProblem } from '../../document/base-schemas.ts'
 import { networksOf } from '../../trace/networks.ts'
+import { lessonModelOf } from '../lesson/load-model.ts'
+import type { AppState } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
 import { mayUse } from '../store/predictions.ts'
 import { Acts, permitted } from './faults.tsx'
@@ -24,27 +26,48 @@ export function Heal({ place }: { readonly place: Place }): ReactElement {
   return <Acts choices={permitted(state, heal && [{ ...heal, label: 'Heal the partition' }])} />
 }
 
-export function NetworkFaults({ place }: { readonly place: Place }): ReactElement | null {
-  const state = useAppStore().getState()
-  const [chosen, setChosen] = useState<readonly string[]>([])
+/** It replaces the present partition, so that there are two sides, as its label says. */
+function partitionOf(place: Place, state: AppState, side: readonly string[]): WhatIf {
   const names = place.setup.hosts.map(({ name }) => name)
+  const one = names.filter((name) => side.includes(name))
+  const other = names.filter((name) => !side.includes(name))
+  const { vain, intervention } = isolateChoice(place, one.length > other.length ? other : one)
+  const heal = healOf(place)
+  const first = permitted(state, heal && [heal])[0]?.intervention
+  const relation = first ? ' instead' : heal ? ', on top of the present partition' : ''
+  return {
+    label: `Partition ${sideWords(one)} from ${sideWords(other)}${relation}`,
+    vain: vain ?? (targetProblem('isolate', intervention.target) && 'both sides are too large'),
+    intervention,
+    first,
+  }
+}
+
+interface Props {
+  readonly place: Place
+  /** It is ticked at first, and until another is, the partition runs below its lane. */
+  readonly machine?: string
+}
+
+export function NetworkFaults({ place, machine = '' }: Props): ReactElement | null {
+  const state = useAppStore().getState()
+  const names = place.setup.hosts.map(({ name }) => name)
+  const [one, setChosen] = useState(names.filter((name) => name === machine))
   const [hasSides, hasLinks] = [
     mayUse(state, 'isolate'),
     place.setup.protocol && mayUse(state, 'disconnect'),
   ]
   if (names.length < 2 || !(hasSides || hasLinks)) return null
-  const one = names.filter((name) => chosen.includes(name))
-  const other = names.filter((name) => !chosen.includes(name))
-  const { vain, intervention } = isolateChoice(place, one.length > other.length ? other : one)
-  const partition = {
-    label: `Partition ${sideWords(one)} from ${sideWords(other)}${healOf(place) ? ', on top of the present partition' : ''}`,
-    vain: vain ?? (targetProblem('isolate', intervention.target) && 'both sides are too large'),
-    intervention,
-  }
+  const lanes = lessonModelOf(state.run)?.lanes.map(({ host }) => place.trace.nameOf(host)) ?? []
+  const above = [...new Set(lanes.slice(0, lanes.lastIndexOf(machine) + 1))]
+  const isCut = one.join() === machine && above.length > 1 && above.length < names.length - 1
+  const partition = partitionOf(place, state, isCut ? above : one)
+  // The machine's own menu already offers to isolate it.
+  const isNew = isCut || one.join() !== machine || partition.first
   const links =
     hasLinks && one.length === 2 ? [one.join(), one.join('@'), one.toReversed().join('@')] : []
   const purposes = [hasSides && 'one side of a partition', hasLinks && 'the two ends of a link']
-  return (
+  const choices = (
     <>
       <fieldset className="machine-choices">
         <legend>Choose {purposes.filter(Boolean).join(', or ')}</legend>
@@ -52,17 +75,27 @@ export function NetworkFaults({ place }: { readonly place: Place }): ReactElemen
           <label key={name}>
             <input
               type="checkbox"
-              checked={chosen.includes(name)}
+              checked={one.includes(name)}
               onChange={({ target }) =>
-                setChosen(target.checked ? [...one, name] : one.filter((each) => each !== name))
+                setChosen(
+                  names.filter((each) => (each === name ? target.checked : one.includes(each))),
+                )
               }
             />
             {name}
           </label>
         ))}
       </fieldset>
-      <Acts choices={hasSides && one[0] ? [partition] : []} />
+      <Acts choices={hasSides && one[0] && isNew ? [partition] : []} />
       <Acts choices={links.map((link) => disconnectChoice(place, link))} />
     </>
+  )
+  return machine && names.length > NAMED ? (
+    <details>
+      <summary>Partition the network</summary>
+      {choices}
+    </details>
+  ) : (
+    choices
   )
 }

@@ -145,7 +145,7 @@ function Popup(props: Props): ReactElement {
       {isMessage || other ? null : <Heal place={place} />}
       {other ? null : (
         <Faults {...{ place, entity, receiver }} isBrief>
-          {isMessage ? null : <NetworkFaults place={place} />}
+          {isMessage ? null : <NetworkFaults place={place} machine={entity} />}
         </Faults>
       )}
       {entries.map((entry, i) => (

@@ -347,7 +347,7 @@ export interface AppActions {
   /** Runs the scenario again with several changes at once. */
   change(changes: Partial<RunInputs>): void
   setParameter(key: string, value: ParameterValue): void
-  intervene(intervention: Intervention, replaced?: Intervention): void
+  intervene(intervention: Intervention, replaced?: Intervention, first?: Intervention): void
   removeIntervention(index: number): void
   /** Stops a run that is still being simulated. */
   cancelRun(): void

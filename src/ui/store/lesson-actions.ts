@@ -60,8 +60,8 @@ export function lessonActions(
     choose: (choice) => answer(store, { choice }),
     guess: (guess) => answer(store, { guess }),
     reveal: () => whenReady(store, () => startReplay(store, runs)),
-    intervene: (fault, replaced) =>
-      withinRules(store, () => injectFault(store, fault, [], replaced))(fault),
+    intervene: (fault, replaced, first) =>
+      withinRules(store, () => injectFault(store, fault, [], replaced, first))(fault),
     setParameter: (key, value) => setParameter(store, key, value),
     removeIntervention: (index) => editIntervention(store, index),
     setPane: (pane) => {

@@ -25,6 +25,7 @@ export function injectFault(
   fault: Intervention,
   later: readonly Intervention[] = [],
   replaced?: Intervention,
+  first?: Intervention,
 ): void {
   finishEntry(store)
   const { inputs, change, run, cursor: shown, waiting } = store.getState()
@@ -34,7 +35,7 @@ export function injectFault(
   const kept = inputs?.interventions.filter(
     (each) => !replaced || written(each) !== written(replaced),
   )
-  const interventions = sortedByTime([...(kept ?? []), fault, ...later])
+  const interventions = sortedByTime([...(kept ?? []), ...(first ? [first] : []), fault, ...later])
   // The address would lose all of them.
   if (fitsLink(kept ?? []) && !fitsLink(interventions)) {
     store.setState({ dialog: null, menu: null })
