@@ -253,3 +253,23 @@ test.describe('by touch', () => {
     await expectEntries(app, 'call:P2:local', 'call:P1:send P3')
   })
 })
+
+test('Chord offers a server that is not in the ring only to join it', async ({ app }) => {
+  await begin(app, 'consistent-hashing')
+  await expect(button(bar(app), /^N26/)).toHaveText(['N26: Join the ring'])
+  await ask(app, 'N26: Join the ring')
+  await expect(button(bar(app), /^N26/)).toHaveCount(2)
+  await expect(button(bar(app), /Join/)).toHaveCount(0)
+})
+
+test('a partition takes two or three actions, and replaces the one before', async ({ app }) => {
+  await begin(app, 'raft-log')
+  await ask(app, 'C1: Write')
+  await button(app.picture, 'Act on S1').click()
+  await button(menuOf(app), 'Partition S1 and C1 from S2, S3 and C2').click()
+  await app.settled()
+  await button(app.picture, 'Act on S2').click()
+  await menuOf(app).getByRole('checkbox', { name: 'C1' }).check()
+  await button(menuOf(app), 'Partition S2 and C1 from S1, S3 and C2 instead').click()
+  await expectEntries(app, 'call:C1:write 1', 'isolate:S1,C1', 'heal:cable', 'isolate:S2,C1')
+})

@@ -36,6 +36,10 @@ function fillCards(draft: Draft, nodes: Nodes, outages: readonly Outage[]): void
     const node = nodes.find(status.where, 'card')
     if (node && !isDown(node, status.at)) node.statuses.push(status)
   }
+  for (const each of draft.offered) {
+    const node = nodes.find(each.where, 'card')
+    if (node) node.offered = [...(node.offered ?? []), each]
+  }
   for (const state of draft.rows) {
     const { where, label, durable = false } = state
     const node = nodes.find(where, 'card')

@@ -146,6 +146,8 @@ export interface Lesson extends LessonRun {
   group(label: string, members: readonly Where[], options?: GroupOptions): void
   /** The node's state in a few words; '' clears it. */
   status(at: When, where: Where, text: string, tone?: Tone): void
+  /** From then on, the page offers only these of the machine's operations. */
+  offered(at: When, where: Where, names: readonly string[]): void
   /** A labelled row on the node's card. The chips are copied; the last ones that fit are shown. */
   row(at: When, where: Where, label: string, chips: readonly Chip[], options?: Durability): void
   /**

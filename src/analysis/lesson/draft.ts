@@ -38,6 +38,7 @@ export class Draft {
   readonly nodes: Placed<NodeOptions>[] = []
   readonly roles: Placed<Status>[] = []
   readonly statuses: Placed<Status>[] = []
+  readonly offered: Placed<{ readonly at: number; readonly names: readonly string[] }>[] = []
   readonly rows: Placed<RowState & { readonly label: string; readonly durable?: boolean }>[] = []
   readonly groups: (GroupOptions &
     Pick<Group, 'label' | 'membership'> & { readonly members: readonly Where[] })[] = []
@@ -102,6 +103,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     group: (label, members, options) => draft.groups.push({ label, members, ...options }),
     status: (at, where, text, tone = 'plain') =>
       draft.statuses.push({ at: indexOf(at), where, text, tone }),
+    offered: (at, where, names) => draft.offered.push({ at: indexOf(at), where, names }),
     row: (at, where, label, chips, options) =>
       draft.rows.push({
         at: indexOf(at),

@@ -56,6 +56,8 @@ export interface LessonNode {
   readonly roles: Status[]
   readonly statuses: Status[]
   readonly rows: Row[]
+  /** The names of the operations that make sense from each record on. Without any, all do. */
+  offered?: (Timed & { readonly names: readonly string[] })[]
   /** `most` is the highest number at one time. */
   chips?: { readonly all: Intervals<CardChip>; readonly most: number }
   memberships?: Intervals<Membership>

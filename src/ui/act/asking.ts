@@ -1,6 +1,7 @@
 /** Asks a machine for an operation, with the arguments that the user gave last. */
 import type { StoreApi } from 'zustand/vanilla'
 import { laneEvents } from '../../analysis/lesson/lane-events.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { downSentence, type Offer, type Offers, offersOf, parseCall } from '../../trace/calls.ts'
 import { lineProblem } from '../../trace/terminal.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
@@ -9,6 +10,18 @@ import type { AppState, Store } from '../store/app-state.ts'
 import { finishEntry, isByHandHere } from '../store/by-hand.ts'
 import { mayUse, userFaults } from '../store/predictions.ts'
 import { whenReady } from '../store/when-ready.ts'
+
+/** Whether the operation makes sense in the machine's state at that time. */
+export function isOffered(
+  model: LessonModel | null,
+  machine: string,
+  { name }: Offer,
+  time: number,
+): boolean {
+  const all = model?.cards.find(({ id }) => id === machine)?.offered
+  const prefix = (all && model?.trace.prefix({ time, ordinal: -1 })) ?? 0
+  return all?.findLast(({ at }) => at < Math.max(1, prefix))?.names.includes(name) ?? true
+}
 
 /** The operations of a machine that have `other` among the choices of an argument. */
 export const offersNaming = (state: AppState, machine: string, other: string): Offer[] =>

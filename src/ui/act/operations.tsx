@@ -1,16 +1,17 @@
 /** What machines can be asked to do: those of one machine in its menu, and those of all in a bar above the picture. */
 
 import { type ReactElement, useState } from 'react'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { machineName } from '../../analysis/lesson/work.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { type Offer, type OfferedArgument, offersOf } from '../../trace/calls.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { pendingTimers } from '../../trace/timers.ts'
 import { lessonModelOf } from '../lesson/load-model.ts'
-import { isByHandHere } from '../store/by-hand.ts'
+import { isByHandHere, presentOf } from '../store/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { mayUse } from '../store/predictions.ts'
-import { ask, keepArgument, keyOf, offersNaming } from './asking.ts'
+import { ask, isOffered, keepArgument, keyOf, offersNaming } from './asking.ts'
 import { Acts } from './faults.tsx'
 import './act.css'
 
@@ -24,7 +25,10 @@ interface PlaceProps {
 export function Operations({ machine, time, other }: PlaceProps): ReactElement {
   const state = useAppStore().getState()
   const { trace, setup } = state.run ?? {}
-  const offers = other ? offersNaming(state, machine, other) : offersOf(setup?.offers, machine)
+  const model = lessonModelOf(state.run)
+  const offers = (
+    other ? offersNaming(state, machine, other) : offersOf(setup?.offers, machine)
+  ).filter((offer) => isOffered(model, machine, offer, time))
   const prefix = trace?.prefix({ time, ordinal: -1 }) ?? 0
   const timers = pendingTimers(trace?.notes?.timers, machine, prefix).map(({ name, dueNs }) => ({
     label: `Fire the timer “${name}”, which is due at ${moment(dueNs)}`,
@@ -35,7 +39,7 @@ export function Operations({ machine, time, other }: PlaceProps): ReactElement {
     <>
       <div className="acts">
         {(mayUse(state, 'call') ? offers : []).map((offer) => (
-          <Operation key={offer.name} offers={[[machine, offer]]} time={time} other={other} />
+          <Operation key={offer.name} offers={[[machine, offer]]} {...{ model, time, other }} />
         ))}
       </div>
       <Acts choices={!other && mayUse(state, 'fire') ? timers : []} />
@@ -45,15 +49,22 @@ export function Operations({ machine, time, other }: PlaceProps): ReactElement {
 
 export function OperationBar(): ReactElement | null {
   const offers = useApp((s) => (isByHandHere(s) && mayUse(s, 'call') ? s.run?.setup.offers : null))
+  // The cards' names and states stay while the next run is simulated.
+  const latest = useApp((s) => lessonModelOf(s.run))
+  const [model, keep] = useState(latest)
+  if (latest && latest !== model) keep(latest)
+  const varies = !!offers && !!model?.cards.some(({ offered }) => offered)
+  const time = useApp((s) => (varies ? presentOf(s) : 0))
   if (!offers) return null
   const all = Object.entries(offers).flatMap(([machine, its]) =>
     its.map((offer): MachineOffer => [machine, offer]),
   )
   return (
     <div className="operation-bar" role="group" aria-label="Ask now">
-      {[...groupBy(all, ([, offer]) => keyOf(offers, offer))].map(([key, alike]) => (
-        <Operation key={key} offers={alike} />
-      ))}
+      {[...groupBy(all, ([, offer]) => keyOf(offers, offer))].map(([key, alike]) => {
+        const offered = alike.filter(([machine, offer]) => isOffered(model, machine, offer, time))
+        return offered[0] ? <Operation key={key} offers={offered} model={model} /> : null
+      })}
       <StayHere />
     </div>
   )
@@ -65,6 +76,7 @@ type MachineOffer = readonly [machine: string, offer: Offer]
 interface OperationProps extends Partial<PlaceProps> {
   /** The same operation on one or more machines. */
   readonly offers: readonly MachineOffer[]
+  readonly model: LessonModel | null
 }
 
 /** The last arguments, as far as they can still be chosen. Of two machines, each can name only the other, so that is fixed. */
@@ -89,13 +101,9 @@ interface Argument extends Pick<OfferedArgument, 'name' | 'choices'> {
   readonly isFixed: boolean
 }
 
-function Operation({ offers, time, other }: OperationProps): ReactElement {
+function Operation({ offers, model, time, other }: OperationProps): ReactElement {
   const store = useAppStore()
   const [, offer] = offers[0] as MachineOffer
-  // The cards' names stay while the next run is simulated.
-  const latest = useApp((s) => lessonModelOf(s.run))
-  const [model, keep] = useState(latest)
-  if (latest && latest !== model) keep(latest)
   const [last, setup] = [useApp((s) => s.lastArguments), useApp((s) => s.run?.setup)]
   // A choice that is no machine, such as a transaction, carries over to the other operations.
   const keys = offer.args.map(({ name, choices, usual }) =>

@@ -108,6 +108,7 @@ function describeCards(lesson: Lesson, beginOf: BeginOf): void {
       shown.set(`${entity} ${label}`, JSON.stringify(chips))
       const [chip = ''] = chips
       if (label === 'status') lesson.status(at, entity, chipText(chip), chipTone(chip))
+      else if (label === 'offered_operations') lesson.offered(at, entity, chips.map(chipText))
       else if (label !== 'bar')
         lesson.row(at, entity, label.replaceAll('__', ' '), chips, { durable })
       else {

@@ -6,7 +6,8 @@ message("found", lambda node, **rest: f"FOUND {node}", tone="reply")
 message("store", lambda key, **rest: f"STORE K{key}")
 message("stored", "ACK")
 show(Server, keys=lambda s: [f"K{key}" for key in sorted(s.keys)],
-     status=lambda s: None if s.id in s.members else ("not in the ring", "muted"))
+     status=lambda s: None if s.id in s.members else ("not in the ring", "muted"),
+     offered_operations=lambda s: ["lookup", "leave"] if s.id in s.members else ["join"])
 crash_words(Server, keys="its current keys", members="its current list of members", asked="its pending lookup")
 lanes(sorted(nodes(Server), key=lambda node: IDS[str(node)][0] if SCHEME == "chord" else 0))
 
