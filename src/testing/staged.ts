@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
-import { RULE_GROUPS, RULES } from './audit/audit.ts'
 import { auditedByHand, screenText } from './experiment-sweep/examine.ts'
 import { callProblems } from './library/random-calls.ts'
 
@@ -20,9 +19,6 @@ export function stage(id: string, gapMs: number, steps: string, given: object = 
   return auditedByHand(document, { ...defaultInputs(document), parameters, interventions })
 }
 
-/** Random faults may strike a message that a lesson's diagram hides. */
-const WORDS = RULES.filter((rule) => !RULE_GROUPS.diagram.includes(rule))
-
 type Row = readonly [steps: string, given: object, ...onScreen: string[]]
 
 /** The screen has each of a row's texts, and shows a violation only if the row expects one. */
@@ -33,10 +29,10 @@ export function testStaged(id: string, gapMs: number, rows: readonly Row[]): voi
     expect(examined.screen.verdict === 'violation').toBe(onScreen.includes('[violation]'))
     expect(examined.findings).toEqual([])
   })
-  test(`${id} passes the audit of its words under random operations`, {
+  test(`${id} passes the audit under random operations`, {
     timeout: 120_000,
   }, async () => {
     for (let seed = 101; seed <= 106; seed++)
-      expect(await callProblems(libraryDocument(id), seed, WORDS)).toEqual([])
+      expect(await callProblems(libraryDocument(id), seed)).toEqual([])
   })
 }
