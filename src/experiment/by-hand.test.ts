@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { command } from '../testing/command.ts'
+import { stage } from '../testing/staged.ts'
 import { told } from '../testing/told.ts'
 
 const BLUE = [
@@ -99,4 +100,24 @@ test('a multicast that is held at one receiver is shown until it has reached the
   )
   expect(Math.min(...held)).toBeGreaterThan(0)
   expect(Math.max(...held)).toBe(await after(call))
+})
+
+test.each([
+  ['raft-log', 'C1:write 1, +181:isolate:S2,C1, +1:C1:write 2, +27:C2:write 3, +300:heal:cable'],
+  ['paxos', 'P1:propose a, P2:propose b'],
+  ['raft-election', 'S1:elect, S2:elect'],
+])('%s keeps its cards and its figure beside a crowded diagram', async (id, steps) => {
+  const { panels, figures, diagram } = (await stage(id, 0, steps)).drawing()
+  expect(panels.map(({ name }) => name)).toContain('Machines')
+  expect(figures).toHaveLength(1)
+  expect(diagram.lanes).toHaveLength(5)
+})
+
+test('idle machines keep their lanes, so that the user can point at them', async () => {
+  const { diagram } = (await stage('two-phase-commit', 50, 'C:begin T, C:write T c 1')).drawing()
+  expect(diagram.lanes.map(({ nodes }) => nodes[0].name)).toEqual(['C', 'P1', 'P2', 'P3'])
+})
+
+test('a machine that the figures lack is drawn when it is asked', async () => {
+  expect((await stage('consistent-hashing', 0, 'N26:lookup 54')).findings).toEqual([])
 })

@@ -1,5 +1,7 @@
 /** A run by hand is no variation of the lesson's run. It has no baseline, and the story's outcomes are not about it. */
 
+import type { LessonModel } from '../analysis/lesson/model.ts'
+import type { Subject } from '../analysis/lesson/subject.ts'
 import { BEGIN } from '../analysis/steps.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
@@ -10,7 +12,7 @@ import { NS_PER_US } from '../trace/time-units.ts'
 import { type Context, cursorAfter } from './context.ts'
 import type { PictureEvent } from './events.ts'
 import { type Experiment, type Explanation, fromSteps } from './explanation.ts'
-import { asTitle, namesOf } from './sentences.ts'
+import { asTitle } from './sentences.ts'
 
 export const isMadeByHand = ({ document, run }: Experiment): boolean =>
   isByHand(valuesOf(document, run.inputs.parameters))
@@ -20,9 +22,12 @@ const keyFigures = (document: ScenarioDocument): readonly string[] =>
   document.view?.figuresByHand ??
   figuresOf(document, document.view?.figure ? null : takeawayPicture(document))
 
-/** The user acts on the machines' cards, so they stay, unless two figures need the room. */
-export const cardsByHand = (figures: readonly string[]): { cards: boolean } => ({
+export const MOST_LANES = 7
+
+/** The user acts on the machines' cards and lanes, so they stay, unless two figures or many machines need the room. */
+export const showByHand = ({ cards }: LessonModel, figures: readonly string[]): Subject => ({
   cards: figures.length < 2 || figures.includes('sequence'),
+  ...(cards.length <= MOST_LANES && { keepsLanes: true }),
 })
 
 /** A teacher's lesson that was made by hand has calls of its own, and is a baseline like any other. */
@@ -80,7 +85,6 @@ export function explainIdle(context: Context): Explanation | null {
   const { model } = run
   const hasWork = faults.length > 0 && model.work().operations.length > 0
   if (baseline || !isMadeByHand(context) || hasWork) return null
-  const machines = namesOf(model.cards.filter(({ id }) => id in (model.setup.offers ?? {})))
   const refusal = run.summary.refusedCalls?.at(-1)?.says
   const title = refusal
     ? 'No operation has taken place'
@@ -92,9 +96,9 @@ export function explainIdle(context: Context): Explanation | null {
   const drags = namesMachine ? ' To send, drag from one line to another.' : ''
   const text =
     refusal ??
-    `Ask ${machines} for an operation with the buttons above the picture. Click a machine’s line to act at that point, or an arrow to drop or delay it.${drags}`
+    `Ask for an operation with the buttons above the picture. Click a machine’s line to act at that point, or an arrow to drop or delay it.${drags}`
   const witness = faults.at(-1)?.at ?? 0
   const figures = context.document.view?.figuresByHand ?? ['sequence']
-  const picture = { to: cursorAfter(context, witness), figures, show: cardsByHand(figures) }
+  const picture = { to: cursorAfter(context, witness), figures, show: showByHand(model, figures) }
   return fromSteps([{ kind: 'result', title, text, picture, causes: [] }], witness, 'no effect')
 }

@@ -19,7 +19,7 @@ import { Kind } from '../trace/kinds.ts'
 import type { RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 import type { Operation } from '../trace/work.ts'
-import { cardsByHand, isMadeByHand } from './by-hand.ts'
+import { isMadeByHand, MOST_LANES, showByHand } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { PictureEvent } from './events.ts'
 import type { ExplanationPicture } from './explanation.ts'
@@ -29,8 +29,6 @@ import { itemsOf, nodesOf, relatedTo, roundsOf } from './rounds.ts'
 
 /** A protocol's default labels lose their field names, and then their values, as the diagram fills. */
 const ITEMS_WITH = { fields: 4, values: 16 }
-
-const MOST_LANES = 7
 
 /** Beside any other figure, the user needs the diagram's lanes and arrows to point at. */
 const ENOUGH_BY_HAND = ['events', 'space-time', 'ring']
@@ -202,7 +200,9 @@ export function pictureFor(
     showsAll(context, telling, to, needed, !isMadeByHand(context)) &&
     (!isMadeByHand(context) || ENOUGH_BY_HAND.includes(figureAt(model, telling, to)?.type ?? ''))
   const asked = isMadeByHand(context) ? context.document.view?.figuresByHand : undefined
-  const isOnlyAsked = context.faults.every(({ intervention }) => isCall(intervention))
+  const isOnlyAsked =
+    context.faults.every(({ intervention }) => isCall(intervention)) &&
+    asked?.some((name) => showsAll(context, name, to, []))
   const figures =
     outcome?.figures ??
     (isOnlyAsked ? asked : undefined) ??
@@ -229,7 +229,7 @@ export function pictureFor(
     figures: figures.length > 0 ? figures : fallback.length > 0 ? fallback : ['topology'],
     show: {
       ...show,
-      ...(isMadeByHand(context) && cardsByHand(figures)),
+      ...(isMadeByHand(context) && showByHand(model, figures)),
       rounds,
       ...(additions[0] && { additions }),
       ...(labels && model.setup.protocol && { labels }),

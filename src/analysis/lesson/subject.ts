@@ -40,6 +40,8 @@ export interface Subject {
   readonly rounds?: Rounds
   /** Not a field of steps. */
   readonly additions?: readonly Addition[]
+  /** Idle machines have lanes too. Not a field of steps. */
+  readonly keepsLanes?: boolean
 }
 
 const reduced = new WeakMap<LessonModel, Map<string, LessonModel>>()
@@ -89,9 +91,9 @@ function shortened(item: Item, labels: Subject['labels']): Item {
 }
 
 /** A machine that does nothing in the diagram has no lane until an explanation marks something on it. */
-function withLanesFor(model: LessonModel, additions: readonly Addition[] = []): LessonModel {
+function withLanesFor(model: LessonModel, { additions = [], keepsLanes }: Subject): LessonModel {
   const lanes = [...model.lanes]
-  for (const { host } of additions) {
+  for (const { host } of keepsLanes ? model.cards : additions) {
     const card = model.cards.find((each) => each.host === host)
     if (card && !lanes.some((lane) => lane.host === host))
       lanes.splice(lanes.findLastIndex((lane) => lane.isTrack || lane.host < host) + 1, 0, card)
@@ -174,8 +176,9 @@ export function summarised(model: LessonModel, subject: Subject | undefined): Le
 }
 
 export function withSubject(model: LessonModel, subject: Subject | undefined): LessonModel {
-  const { machines, lanes, messages, topic, labels, additions } = subject ?? {}
-  if (!subject || !(machines || lanes || messages || topic || labels || additions)) return model
+  const { machines, lanes, messages, topic, labels, additions, keepsLanes } = subject ?? {}
+  if (!subject || !(machines || lanes || messages || topic || labels || additions || keepsLanes))
+    return model
   const known = reduced.get(model) ?? new Map<string, LessonModel>()
   const key = JSON.stringify([
     machines,
@@ -184,9 +187,10 @@ export function withSubject(model: LessonModel, subject: Subject | undefined): L
     topic,
     labels,
     additions,
+    keepsLanes,
     subject.rounds?.needed,
   ])
-  const found = known.get(key) ?? reduce(withLanesFor(model, additions), subject)
+  const found = known.get(key) ?? reduce(withLanesFor(model, subject), subject)
   reduced.set(model, known.set(key, found))
   return found
 }

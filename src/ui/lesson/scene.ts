@@ -50,6 +50,11 @@ export const PHONE_WIDTH = 480
 const MACHINES_OVER_STACK = 130
 /** A session keeps room for a row of tiles, because they show what runs where. */
 const SESSION_MACHINES = 150
+/** From this width on, a figure can stand beside the cards, with one of these shares of the width and the height. */
+const SHARED_WIDTH = 720
+const BESIDE_CARDS = [0.34, 0.44].flatMap((height) =>
+  [0.36, 0.48].map((width) => [width, height] as const),
+)
 
 /** Text grows with the picture and shrinks only a little. A session's picture is wide and low, and grows sooner. */
 export function scaleFor({ width, height }: Size, runs: readonly PictureRun[] = []): number {
@@ -185,6 +190,23 @@ function boxAbove(final: Shown, box: Box): Box | undefined {
   return sketch.problems.length > 0 || sketch.isTruncated ? undefined : above
 }
 
+/** Where the cards must stay, a figure that has no room beside the diagram stands beside them, in the smallest box that holds it. */
+function boxBesideCards(final: Content, box: Box): Box | undefined {
+  const [figure] = final.finalFigures
+  if (!figure || box.width < SHARED_WIDTH) return undefined
+  const cards = heightOf(machinesOf(final, box))
+  if (!isDiagramAlone({ ...box, height: box.height - cards }, final)) return undefined
+  const boxes = BESIDE_CARDS.map(([width, height]) => ({
+    ...box,
+    width: box.width * width,
+    height: Math.max(cards, box.height * height),
+  }))
+  return boxes.find((each) => {
+    const { sketch } = fitFigure(final.moment, figure, each, 0.8)
+    return sketch.problems.length === 0 && !sketch.isTruncated && !sketch.isPartial
+  })
+}
+
 function scaleOfPart(moment: Moment, part: Box, view: View, isDiagram: boolean): number {
   const most = part.height / (DIAGRAM_CHROME + 2 * LANE_PITCH)
   const isRoomy = part.width > 800 && part.height > 150 * moment.model.lanes.length
@@ -195,6 +217,34 @@ function scaleOfPart(moment: Moment, part: Box, view: View, isDiagram: boolean):
 
 const underline = (sketch: Sketch): void =>
   sketch.line([0, sketch.height], [sketch.width, sketch.height], { stroke: 'line', weight: 1 })
+
+/** Returns false if the figure has no place above the diagram, or needs none. */
+function drawAboveDiagram(
+  { moment, figures: [figure], key }: Content,
+  final: Content,
+  box: Box,
+  add: (name: string, part: Box, scale: number, sketch?: Sketch) => Sketch,
+  addDiagram: (part: Box, scale: number) => void,
+): boolean {
+  const beside =
+    final.moment.show.cards &&
+    remembered(final.moment, box, [key, box], () => boxBesideCards(final, box))
+  const above = beside || boxAbove(final, box)
+  if (!above || !figure) return false
+  const { scale, sketch } = fitFigure(moment, figure, above, 0.8)
+  underline(add(figure.title, above, scale, sketch))
+  const rest = { ...above, x: above.x + above.width, width: box.width - above.width }
+  const room = { width: rest.width, height: rest.height, fills: false }
+  for (const section of beside ? sectionsOf(moment.model, room, moment.show.network) : []) {
+    const cards = add(section.name, rest, section.scale)
+    section.draw(cards, moment)
+    underline(cards)
+    rest.y += section.height
+    rest.height -= section.height
+  }
+  addDiagram({ ...box, y: box.y + above.height, height: box.height - above.height }, 1)
+  return true
+}
 
 function panelsOf(
   content: Content,
@@ -233,14 +283,7 @@ function panelsOf(
     ...content,
     moment: { ...content.end, duration: moment.duration, peer: moment.peer },
   }
-  const above = boxAbove(final, { ...box, y, height })
-  if (above && figures[0]) {
-    const { scale, sketch } = fitFigure(moment, figures[0], above, 0.8)
-    underline(sketch)
-    add(figures[0].title, above, scale, sketch)
-    addDiagram({ ...box, y: y + above.height, height: height - above.height }, 1)
-    return panels
-  }
+  if (drawAboveDiagram(content, final, { ...box, y, height }, add, addDiagram)) return panels
   const sections = machinesOf(content, { width: box.width, height })
   if (figures.length === 0) y += Math.max(0, height - heightOf(sections)) / 2
   for (const section of sections) {

@@ -157,9 +157,9 @@ export function arrangeLanes(
   const every = foldLanes(model, model.lanes.length, isWanted, until)
   const idle = every.filter((lane) => !lane.some(isBusy))
   const isRoomy = pitchOf(every.length, 0) >= GOOD_PITCH * 1.25
+  const least = show.keepsLanes ? LANE_PITCH : GOOD_PITCH
   const keepsIdle =
-    isRoomy ||
-    (idle.length > 0 && pitchOf(every.length - idle.length + 1, idle.length) >= GOOD_PITCH)
+    isRoomy || (idle.length > 0 && pitchOf(every.length - idle.length + 1, idle.length) >= least)
   const dropped = keepsIdle ? [] : idle.flat()
   const lanes = model.lanes.filter((node) => !dropped.includes(node))
   const all = keepsIdle ? every : foldLanes({ ...model, lanes }, most, isWanted, until)
