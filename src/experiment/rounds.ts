@@ -167,7 +167,9 @@ export function roundsOf(context: Context, drawn: Drawn, show: Subject | undefin
   const hasArrived = ({ at, arrivals }: Item): boolean =>
     at < until && arrivals.every(({ at, taken = at }) => taken < until)
   const past = model.unfolded.all.filter((item) => hasArrived(item) || needed.includes(item))
-  const instants = [...causes, ...needed.map(({ at }) => at), until - 1]
+  // The subject's own messages may lie long before its end.
+  const anchors = needed.length > 0 ? needed : drawn.related.slice(-1)
+  const instants = [...causes, ...anchors.map(({ at }) => at), until - 1]
   const places = instants.map((record) => countWhile(past, ({ at }) => at < record))
   const related = new Set(drawn.related)
   const shown = new Set(recordsOf(withSubject(model, show).unfolded.all))
