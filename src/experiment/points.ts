@@ -26,6 +26,7 @@ export interface Point extends Omit<Cause, 'number'> {
 
 /** How many of the diagram's items after a decision are searched for its effect. */
 const ITEMS_SEARCHED = 24
+const PROGRAM_DIES = 'Its program dies with the machine'
 
 /** The marks of faults that the diagram does not show by itself. Any other is marked with the name of its action. */
 const MARKS: Readonly<Record<string, string>> = {
@@ -61,15 +62,12 @@ function preventedBy(
   const { trace, outages } = model
   const outage = outages.find(({ at }) => at === crash)
   if (outage && operation?.host === outage.host && operation.end === outage.at)
-    return {
-      label: `${operation.label} interrupted`,
-      reason: 'The process that was doing this work dies with the machine',
-    }
+    return { label: `${operation.label} interrupted`, reason: PROGRAM_DIES }
   if (!outage || missing?.host !== outage.host || missing.startNs < trace.time(outage.at))
     return undefined
   const reason =
     outage.end === NONE || trace.time(outage.end) > missing.startNs
-      ? 'Its program dies with the machine'
+      ? PROGRAM_DIES
       : 'Its program dies, and the restart does not resume it'
   return { label: `${missing.label} not begun`, reason }
 }
