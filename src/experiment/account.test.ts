@@ -127,3 +127,19 @@ test('a fault on other work has no number beside the one that harms the subject'
   expect(causes).toContain('A partition cuts off W8.')
   expect(causes).not.toContain('W6')
 })
+
+test('a partition that stops nothing of the subject’s has no number beside a loss that does', async () => {
+  const faults = ['40ms:lose:A/push.2', '66ms:isolate:C']
+  const { causes } = await tell('eventual-consistency', faults, {
+    merge: 'vectors',
+    removal: 'off',
+  })
+  expect(causes).toContain('from A to C is lost.')
+  expect(causes).not.toContain('partition')
+})
+
+test('the repair of a network is told by its name', async () => {
+  const faults = ['1.5s:cut:G2-G4=0', '4.1s:heal:G2-G4']
+  const { causes } = await tell('reverse-path', faults, { updates: 'one' })
+  expect(causes).toContain('Network G2-G4 is repaired.')
+})

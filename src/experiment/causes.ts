@@ -87,6 +87,13 @@ const matters = (context: Context, scope: Scope, fault: Fault): boolean =>
   [fault.at, ...fault.drawn, ...stoppedBy(context, fault).map(({ at }) => at)].some(scope.has) ||
   (isCall(fault.intervention) && scope.has(context.asked.get(fault)?.after?.start ?? NONE))
 
+/** A partition, like a loss, acts only on the messages that it strikes. Its repair matters if the partition does. */
+const actsOnMessages = ({ run }: Context, { item, at }: Fault, needed: readonly Fault[]): boolean =>
+  item?.type === 'message' ||
+  run.model.partitions.some(
+    (each) => each.at === at || (each.end === at && needed.every((own) => own.at !== each.at)),
+  )
+
 /** The user's faults, the subject's call, and the latest other calls that matter. “Why?” takes any fault that matters. */
 function entriesOf(context: Context, { until, operation }: Question, scope: Scope): Fault[] {
   const isWhy = context.subject !== undefined
@@ -168,12 +175,16 @@ export function causesOf(context: Context, question: Question): Causes {
   const losses = firstLoss(context, question, entries, scope, candidates.slice(0, MOST_SETTLING))
   // Beside a fault that the subject depends on, what another one erases is a distraction.
   const needed = entries.filter((each) => matters(context, scope, each))
+  const { trace } = context.run.model
+  const isLate = ({ at }: Fault): boolean =>
+    !!operation && operation.end !== NONE && trace.time(at) >= trace.time(operation.end)
   const isBeside = (fault: Fault): boolean =>
     isCompared &&
-    needed.length > 0 &&
     !needed.includes(fault) &&
     question.roots.length === 0 &&
-    (fault.item?.type === 'message' || fault.at > (operation?.end ?? NONE))
+    (isLate(fault)
+      ? !entries.every(isLate) || needed.length > 0
+      : needed.length > 0 && actsOnMessages(context, fault, needed))
   const points = entries
     .filter((each) => !isBeside(each))
     .map((fault) => {

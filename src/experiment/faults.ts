@@ -138,8 +138,12 @@ function onNetwork(model: LessonModel, what: Intervention, record: RecordIndex):
     each !== NONE && each > record && trace.time(each) === what.time
   if (what.action === 'heal') {
     const healed = partitions.find(({ end }) => isOwn(end))
-    const node = cards.find(({ host }) => healed?.isolated?.includes(host)) ?? cards[0]
-    return healed ? { at: healed.end, label: 'The partition heals.', drawn: [], node } : null
+    if (!healed) return null
+    const sides = cards.filter(({ name }) => what.target.split('-').includes(name))
+    const node = cards.find(({ host }) => healed.isolated?.includes(host)) ?? sides[0] ?? cards[0]
+    const isLink = !healed.isolated && model.setup.networks
+    const label = (isLink && model.sentences.get(healed.end)) || 'The partition heals.'
+    return { at: healed.end, label, drawn: [], node }
   }
   const partition = partitions.find(({ at }) => isOwn(at))
   if (!partition) return null

@@ -169,6 +169,8 @@ const FLAWS = {
   },
   'causes-are-few': () => screen({ causes: Array(5).fill(truth.screen.causes[1]) }),
   'fault-is-numbered': () => screen({ causes: truth.screen.causes.slice(1) }),
+  'late-fault-has-no-number': () =>
+    operation({ state: 'done', end: crash().at }, cause(2, { kind: 'change' })),
   'harm-has-a-reason': () => screen({ causes: truth.screen.causes.slice(0, 2) }),
   'own-fault-is-no-cause': () => cause(0, { at: 0 }),
   'context-is-the-lessons': () =>

@@ -227,6 +227,21 @@ export const CAUSE_RULES: readonly Rule[] = [
         : [],
   },
   {
+    name: 'late-fault-has-no-number',
+    says: 'Beside an earlier fault, one that comes when the subject has succeeded has no number.',
+    check: (given) => {
+      const { screen, run, baseline } = given
+      const { after } = subjectOf(given) ?? {}
+      if (!baseline || !after || !isGood(after) || screen.verdict === 'violation') return []
+      const isLate = ({ at }: ScreenCause): boolean =>
+        at > after.end && run.model.trace.time(at) >= after.endNs
+      const faults = isAuthored(given) ? [] : screen.causes.filter(({ kind }) => kind === 'change')
+      return (faults.every(isLate) ? [] : faults.filter(isLate)).map(
+        (cause) => `${told(cause)} follows the end of ${after.name}.`,
+      )
+    },
+  },
+  {
     name: 'harm-has-a-reason',
     says: 'If a fault makes an operation go wrong, and no crash of its machine ends it, a stated reason is told.',
     check: (given) => {
