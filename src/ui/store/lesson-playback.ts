@@ -100,6 +100,8 @@ export function finishApproach(store: StoreApi<Store>): void {
 
 /** A cursor cannot express progress between two events of one instant, so that is kept beside it. */
 const exactPositions = new WeakMap<Cursor, number>()
+/** While playback waits for the reader, a narration's clock runs here, because each change of the state is rendered. */
+const waited = new WeakMap<Narration, Narration>()
 
 function eventsPerSecond(approach: Approach | null, distance: number): number {
   const usual = Math.max(EVENTS_PER_SECOND, distance / LONGEST_APPROACH_S)
@@ -138,7 +140,8 @@ export function playLesson(store: StoreApi<Store>, seconds: number): void {
   const pace =
     drawn && approach ? paceToScale(byEvents, drawn, scale, approach, realFrom) : byEvents
   let position = exactPositions.get(state.cursor) ?? scale.positionAt(state.cursor)
-  const before = narrationTo(state, scale, to)
+  const shown = narrationTo(state, scale, to)
+  const before = waited.get(shown) ?? shown
   const limit = speedLimit(before, scale, position)
   // The pace may change at every event.
   for (let left = seconds * state.rate; left > 1e-9 && position < last && limit > 0; ) {
@@ -151,6 +154,10 @@ export function playLesson(store: StoreApi<Store>, seconds: number): void {
   const moved = { ...(compareCursors(next, state.cursor) > 0 ? next : state.cursor) }
   const cursor = position >= last ? to : moved
   const narration = narrated(before, scale, cursor, seconds * state.rate)
+  const { hold, played } = narration
+  const waits = position < last ? limit === 0 && hold > 0 : played < (narration.rest?.until ?? 0)
+  if (waits && shown === state.narration && narration.ahead === shown.ahead)
+    return void waited.set(shown, narration)
   if (position < last) {
     exactPositions.set(cursor, position)
     return store.setState({ cursor, narration })

@@ -33,6 +33,15 @@ test('Play moves for most of the time that a text takes to read, goes on to othe
   expect([place(), state().openQuestion]).toEqual(['at participant-failure', 'restart'])
 })
 
+test('a rest of Play changes no state, so nothing is rendered until it ends', async () => {
+  const { store, state, place } = await opened()
+  state().play()
+  while (place() === 'before yes') playLesson(store, 0.1)
+  const states = new Set()
+  for (; place() === 'at yes'; playLesson(store, 0.1)) states.add(state())
+  expect(states.size).toBe(1)
+})
+
 test('an answer plays in one picture, and the Timeline draws each of its runs once', async () => {
   const { state, act } = await opened('remote-disk-beats-local')
   for (const distinct of [2, 1]) {
