@@ -1,25 +1,29 @@
 /** How much room a machine needs. Sizes hold for the whole run, so that cards do not move as it plays. */
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import type { LessonNode, Row } from '../../../analysis/lesson/model.ts'
-import { fits, textWidth } from '../text.ts'
+import { textWidth } from '../text.ts'
 
 /** A full card, a name with one line of state, a name alone, or a dot. */
 export type Form = 'card' | 'tile' | 'name' | 'dot'
 
+/** The type of a card's state, which is at least 14 px in Present at 1280×720. It shrinks only if two lines are too few. */
+export const TYPE = 14.3
 export const TITLE = 29
 export const PAD = 7
 export const LINE = 27
 export const CHIP_LINE = 24
 /** What a second line of text adds. */
-export const WRAP = 13
+export const WRAP = 15
 export const TILE = 41
 export const LOWEST_CARD = TITLE + LINE + 2
 const MOST_CHIPS = 8
 
+export const widthOf = (text: string): number => textWidth(text, TYPE)
+
 /** One line if the text fits, otherwise its most even split at a space. */
 export function wrap(text: string, room: number): string[] {
-  if (fits(text, room)) return [text]
-  const width = (lines: string[]): number => Math.max(...lines.map((line) => textWidth(line, 11)))
+  if (widthOf(text) <= room) return [text]
+  const width = (lines: string[]): number => Math.max(...lines.map(widthOf))
   const splits = [...text.slice(0, 200).matchAll(/[ ,/]/g)].map(({ index }) => [
     text.slice(0, index + 1).trim(),
     text.slice(index + 1).trim(),
@@ -32,7 +36,7 @@ const widths = new WeakMap<object, number>()
 function widestOf<T>(history: readonly T[], textOf: (entry: T) => string): number {
   const width =
     widths.get(history) ??
-    history.reduce((most, entry) => Math.max(most, textWidth(textOf(entry), 11)), 0)
+    history.reduce((most, entry) => Math.max(most, widthOf(textOf(entry))), 0)
   widths.set(history, width)
   return width
 }
@@ -58,10 +62,10 @@ export const statusHeight = (node: LessonNode, room: number): number =>
 
 /** In a narrow card the label stands above the values. */
 export const isStacked = (row: Row, room: number): boolean =>
-  textWidth(row.label, 12) + valueWidth(row) + 16 > room
+  widthOf(row.label) + valueWidth(row) + 16 > room
 
 export const rowHeight = (row: Row, room: number): number =>
-  LINE + (isStacked(row, room) ? WRAP + 2 : 0) + (valueWidth(row) + 10 > room ? WRAP : 0)
+  LINE + (isStacked(row, room) ? WRAP : 0) + (valueWidth(row) + 10 > room ? WRAP : 0)
 
 export const chipHeight = (node: LessonNode, room: number): number =>
   CHIP_LINE + (chipWidth(node) + 8 > room ? WRAP : 0)

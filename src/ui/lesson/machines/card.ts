@@ -4,7 +4,7 @@ import type { LessonNode } from '../../../analysis/lesson/model.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, centreOf, type Listed, type Sketch } from '../sketch.ts'
-import { fits, textWidth } from '../text.ts'
+import { fits } from '../text.ts'
 import { TONES } from '../tones.ts'
 import {
   chipHeight,
@@ -17,7 +17,9 @@ import {
   statusHeight,
   TILE,
   TITLE,
+  TYPE,
   WRAP,
+  widthOf,
   wrap,
 } from './card-size.ts'
 import { type CardView, type ChipView, cardView, type RowView, rowText } from './card-view.ts'
@@ -46,38 +48,38 @@ function drawChip(
 ): void {
   const room = box.width - 8
   const lines = box.height > LINE ? wrap(text, room) : [text]
-  sketch.chip(box, lines.length === 1 ? text : '', tone, matches, radius)
+  sketch.chip(box, '', tone, matches, radius)
   const [x, y] = centreOf(box)
-  const style = { size: 12, bold: true, anchor: 'middle', room, ink: TONES[tone].ink } as const
-  if (lines.length > 1)
-    for (const [i, line] of lines.entries()) sketch.text([x, y + (i - 0.5) * WRAP], line, style)
+  const style = { size: TYPE, bold: true, anchor: 'middle', room, ink: TONES[tone].ink } as const
+  for (const [i, line] of lines.entries())
+    sketch.text([x, y + (i - (lines.length - 1) / 2) * WRAP], line, style)
 }
 
 function drawRow(sketch: Sketch, whole: Box, view: RowView, { match }: CardView): number {
   const { row, total } = view
-  const above = isStacked(row, whole.width) ? WRAP + 2 : 0
+  const above = isStacked(row, whole.width) ? WRAP : 0
   const box = { ...whole, y: whole.y + above, height: whole.height - above }
   const [, y] = centreOf(box)
-  const room = above ? box.width : textWidth(row.label, 12.5)
-  sketch.text([box.x, above ? whole.y + 6 : y], row.label, { size: 13, ink: 'ink-2', room })
+  const room = above ? box.width : widthOf(row.label)
+  sketch.text([box.x, above ? whole.y + 6 : y], row.label, { size: TYPE, ink: 'ink-2', room })
   let x = above ? box.x : box.x + room + 6
   const right = box.x + box.width
-  const widthOf = (chip: Chip): number => textWidth(chipText(chip), 12.5) + 10
+  const chipWidth = (chip: Chip): number => widthOf(chipText(chip)) + 10
   const shown = [...view.chips]
   const more = (): string => (total > shown.length ? `+${total - shown.length} ` : '')
-  const used = (): number => shown.reduce((sum, chip) => sum + widthOf(chip) + 4, -4)
-  while (shown.length > 1 && x + textWidth(more(), 11) + used() > right) {
+  const used = (): number => shown.reduce((sum, chip) => sum + chipWidth(chip) + 4, -4)
+  while (shown.length > 1 && x + widthOf(more()) + used() > right) {
     const dispensable = shown.findIndex((chip) => match(chipText(chip)).length === 0)
     shown.splice(Math.max(0, dispensable), 1)
   }
-  sketch.text([x, y], more(), { size: 11, ink: 'ink-2' })
-  x += textWidth(more(), 11)
+  sketch.text([x, y], more(), { size: TYPE, ink: 'ink-2' })
+  x += widthOf(more())
   if (shown.length === 0) {
     sketch.highlight({ ...box, x, width: 20 }, match(row.label))
-    sketch.text([x + 6, y], '–', { ink: 'ink-2' })
+    sketch.text([x + 6, y], '–', { size: TYPE, ink: 'ink-2' })
   }
   for (const chip of shown) {
-    const width = Math.min(widthOf(chip) + (shown.length === 1 ? 12 : 0), right - x)
+    const width = Math.min(chipWidth(chip) + (shown.length === 1 ? 12 : 0), right - x)
     const matches = [row.label, chipText(chip)].flatMap(match)
     drawChip(sketch, { ...box, x, width }, chipText(chip), chipTone(chip), matches, 3)
     x += width + 4
@@ -88,7 +90,7 @@ function drawRow(sketch: Sketch, whole: Box, view: RowView, { match }: CardView)
 function drawOccupant(sketch: Sketch, box: Box, chip: ChipView, { node }: CardView): number {
   const { text, tone, matches, entity, description } = chip
   const withState = `${text}: ${chip.state}`
-  const isRoomy = chip.state !== undefined && fits(withState, box.width - 8)
+  const isRoomy = chip.state !== undefined && widthOf(withState) <= box.width - 8
   drawChip(sketch, box, isRoomy ? withState : text, tone, matches)
   if (entity)
     sketch.targets.push({
@@ -166,11 +168,11 @@ function drawFull(sketch: Sketch, box: Box, view: CardView): void {
   const isShortened = sketch.shapes
     .slice(before)
     .some((shape) => shape.type === 'text' && shape.text !== shape.full)
-  const more = { x: box.x + box.width - 27, y: box.y + 6, width: 22, height: 17 }
+  const more = { x: box.x + box.width - 30, y: box.y + 6, width: 25, height: 17 }
   const isPartial = hidden > 0 || isShortened
   if (isPartial) {
     const left = lines.length - kept.length
-    sketch.chip(more, left > 0 && left < 10 ? `+${left}` : '…', 'muted', [], 8)
+    drawChip(sketch, more, left > 0 && left < 10 ? `+${left}` : '…', 'muted', [], 8)
     const description = `Show all the state of ${title}`
     sketch.targets.push({
       type: 'more',
@@ -181,13 +183,13 @@ function drawFull(sketch: Sketch, box: Box, view: CardView): void {
       list: listOf(view),
     })
   }
-  const room = inner.width - (isPartial ? 22 : 0)
+  const room = inner.width - (isPartial ? 25 : 0)
   const titles = [
     [marks, title, note],
     [marks, node.name, note],
     [marks, node.name],
   ].map((parts) => parts.join(' ').trim())
-  sketch.text([inner.x, box.y + 15], titles.find((text) => fits(text, room)) ?? node.name, {
+  sketch.text([inner.x, box.y + 15], titles.find((text) => widthOf(text) <= room) ?? node.name, {
     size: 16,
     bold: true,
     room,
@@ -243,13 +245,13 @@ function drawSmall(sketch: Sketch, { box, form }: Card, view: CardView): boolean
   const style = { room, ink: TONES[tone].ink }
   const text = part ? (part.forms.find(isLegible) ?? '…') : ''
   const titled =
-    fits(view.title, room * 0.85) && !marks ? view.title : text.startsWith(marks) ? node.name : name
-  sketch.text([box.x + 5, box.y + 13], titled, { ...style, size: 14, bold: true })
-  const lines = wrap(text, room)
+    widthOf(view.title) <= room && !marks ? view.title : text.startsWith(marks) ? node.name : name
+  sketch.text([box.x + 5, box.y + 13], titled, { ...style, size: TYPE, bold: true })
+  const lines = isHigh ? wrap(text, room) : [text]
   const other = parts.find((each) => each !== part)?.forms[0] ?? ''
-  const hasBoth = isHigh && lines.length === 1 && other !== '' && fits(other, room)
+  const hasBoth = isHigh && lines.length === 1 && other !== '' && widthOf(other) <= room
   for (const [i, line] of [...lines, ...(hasBoth ? [other] : [])].entries())
-    sketch.text([box.x + 5, box.y + 30 + i * WRAP], line, { ...style, size: 13 })
+    sketch.text([box.x + 5, box.y + 30 + i * WRAP], line, { ...style, size: TYPE })
   return parts.length <= (hasBoth ? 2 : 1) && text === (part?.forms[0] ?? '')
 }
 
@@ -261,7 +263,7 @@ export function drawCards(sketch: Sketch, moment: Moment, cards: readonly Card[]
       // The step leaves this machine out, which only keeps its place.
       sketch.rect(box, { stroke: 'line', dashed: true }, 8)
       sketch.text([box.x + PAD, box.y + 15], node.name, {
-        size: 14,
+        size: TYPE,
         ink: 'ink-3',
         room: box.width - 2 * PAD,
       })

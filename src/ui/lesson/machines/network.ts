@@ -17,6 +17,7 @@ import {
 } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
 import { drawCards } from './card.ts'
+import { TYPE } from './card-size.ts'
 import { drawFooter, needsFooter } from './footer.ts'
 import type { PlacedCard, Placement } from './placement.ts'
 import { networkTitle, patternsOf, rateOf } from './topology.ts'
@@ -45,7 +46,7 @@ function drawOutlines(
       [box.x + (isFramed ? 8 : 1), box.y + 12],
       fits(heading, room) ? heading : group.label,
       {
-        size: 14,
+        size: TYPE,
         bold: true,
         ink: isPlain ? 'ink-2' : 'group-ink',
         room,
