@@ -108,6 +108,19 @@ export function figuresOf(
   return picture?.figures ?? [picture?.figure ?? document.view?.figure ?? []].flat()
 }
 
+/** The machines that any page of the picture's run has cards for. Each keeps its place on all of these pages. */
+export function machinesOfRun(document: ScenarioDocument, { run }: Picture): string[] {
+  const pictures = document.story.flatMap((step) => {
+    const question = document.predictions.find(({ id }) => id === step.ask)
+    const answer = question?.run ? answerPicture(document, step, question) : []
+    return [stepPicture(document, step)].concat(answer)
+  })
+  return [...pictures, takeawayPicture(document)]
+    .filter((each) => each && each.run === run && each.show?.cards !== false)
+    .filter((each) => figuresOf(document, each).join() !== 'topology')
+    .flatMap((each) => each?.show?.machines ?? '*')
+}
+
 /** The second run's own picture. */
 export function comparedPicture({ compare, run, figure, figures, show }: Picture): Picture | null {
   if (!compare) return null

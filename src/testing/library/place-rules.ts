@@ -1,10 +1,13 @@
 /** What must keep its place, its order and its size through a lesson's slides, in Present at 1280×720. */
 import { withoutExtraFigure } from '../../ui/lesson/composition.ts'
-import { scaleFor, sceneOf } from '../../ui/lesson/scene.ts'
+import { type Panel, scaleFor, sceneOf } from '../../ui/lesson/scene.ts'
+import { overlap } from '../../ui/lesson/sketch.ts'
 import { timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
 import { SLIDE_SIZES, type Slide } from './slides.ts'
 
 const TIMELINE = { width: 860, height: 399 }
+const SESSION = { width: 1280, height: 456 }
+const LEAST_TYPE = 14
 const SETTINGS = { tab: 'timeline', timeRange: null, unfolded: [] } as const
 /** In px: the room that an arrow and its label use. */
 const ARROW_ROOM = 30
@@ -22,6 +25,9 @@ function timelineProblems({ runs: all }: Slide): string[] {
       ? ['the rows and cards differ in order']
       : []
   })
+  const tracks = panels.flatMap(({ rows }) => rows.map(({ name }) => name))
+  if (tracks.includes('Phase') && tracks.includes('Transaction'))
+    problems.push('a transaction’s phase has a row of its own')
   const targets = panels.flatMap(({ sketch }) => sketch.targets)
   const arrows = targets
     .filter(({ path }) => path)
@@ -42,29 +48,41 @@ function timelineProblems({ runs: all }: Slide): string[] {
   return problems
 }
 
-/** Where each card stands in the Diagram, if the run has few enough for all to have a place. */
-function cardsOf({ runs }: Slide): Map<string, number> {
-  const [{ model, step }] = runs
-  const size = SLIDE_SIZES[1]
-  const zoom = scaleFor(size)
-  const isAlone = step.figures?.length === 1 && step.figures[0] === 'topology'
-  if (runs.length > 1 || isAlone || model.cards.length > 5 || model.setup.networks) return new Map()
-  const panels = sceneOf(runs, undefined, { width: size.width / zoom, height: size.height / zoom })
-  const cards = panels.find(({ name }) => name === 'Machines')?.sketch.targets ?? []
-  return new Map(
-    cards.filter(({ type }) => type === 'machine').map(({ entity, box }) => [entity, box.x]),
-  )
+/** The Diagram's cards, with their scale on the screen. */
+function machinesOf({ runs }: Slide): Panel[] {
+  const size = runs[0].model.sections.length > 0 ? SESSION : SLIDE_SIZES[1]
+  const zoom = scaleFor(size, runs)
+  return sceneOf(runs, undefined, { width: size.width / zoom, height: size.height / zoom })
+    .filter(({ name }) => name.endsWith('Machines'))
+    .map((panel) => ({ ...panel, scale: panel.scale * zoom }))
+}
+
+const cardsOf = ({ sketch }: Panel) => sketch.targets.filter(({ type }) => type === 'machine')
+
+function smallLabels(panel: Panel): string[] {
+  return panel.sketch.shapes
+    .filter((shape) => shape.type === 'text')
+    .filter(({ size }) => size * panel.scale < LEAST_TYPE)
+    .filter(({ box }) => cardsOf(panel).some((card) => overlap(card.box, box)))
+    .map(({ text }) => `“${text}” is too small`)
 }
 
 export function placeProblems(slides: readonly Slide[]): string[] {
   const known = new Map<unknown, Map<string, number>>()
   return slides.flatMap((slide) => {
     const before = known.get(slide.run.trace) ?? new Map()
-    const cards = cardsOf(slide)
+    const panels = machinesOf(slide)
+    // Machines that fill the picture are a figure of their own.
+    const isBand = slide.runs.length === 1 && slide.runs[0].step.figures?.join() !== 'topology'
+    const cards = new Map(
+      (isBand ? panels : []).flatMap(cardsOf).map(({ entity, box }) => [entity, box.x]),
+    )
     known.set(slide.run.trace, new Map([...before, ...cards]))
     const moved = [...cards].filter(([name, x]) => Math.abs((before.get(name) ?? x) - x) > 1)
-    return [...timelineProblems(slide), ...moved.map(([name]) => `the card of ${name} moves`)].map(
-      (problem) => `${slide.name}: ${problem}`,
-    )
+    return [
+      ...timelineProblems(slide),
+      ...panels.flatMap(smallLabels),
+      ...moved.map(([name]) => `the card of ${name} moves`),
+    ].map((problem) => `${slide.name}: ${problem}`)
   })
 }

@@ -5,7 +5,7 @@ import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
 import { compareCursors } from '../../analysis/steps.ts'
 import { rangeStart, stepCursors } from '../../analysis/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { comparedPicture, figuresOf, type Picture } from '../../document/pictures.ts'
+import { comparedPicture, figuresOf, machinesOfRun, type Picture } from '../../document/pictures.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { PictureRun, PictureStep } from './moment.ts'
 
@@ -18,7 +18,8 @@ export function stepOfPicture(
   const { from, highlight = [], show } = picture
   const first = rangeStart(trace, from) ?? undefined
   const look = picture.look && resolveLook(trace, picture.at, picture.look)
-  return { to, first, highlight, look, show, figures: figuresOf(document, picture) }
+  const placed = show?.machines && [...show.machines, ...machinesOfRun(document, picture)]
+  return { to, first, highlight, look, show, placed, figures: figuresOf(document, picture) }
 }
 
 /** The second run keeps pace with the first, and is complete when the first is. */
@@ -28,16 +29,16 @@ function pacedCursor(
   model: LessonModel,
   step: PictureStep,
 ): Cursor {
-  if (!lead.first || !step.first || compareCursors(first.cursor, lead.to) >= 0) return step.to
-  if (step.show?.axis === 'time') {
+  if (!lead.first !== !step.first || compareCursors(first.cursor, lead.to) >= 0) return step.to
+  if (lead.first && step.first && step.show?.axis === 'time') {
     const time = step.first.time + Math.max(0, first.cursor.time - lead.first.time)
     return time < step.to.time ? { time, ordinal: -1 } : step.to
   }
-  const begin = positionAt(first.model, lead.first)
+  const begin = lead.first ? positionAt(first.model, lead.first) : 0
   const share =
     (positionAt(first.model, first.cursor) - begin) /
     (positionAt(first.model, lead.to) - begin || 1)
-  const from = positionAt(model, step.first)
+  const from = step.first ? positionAt(model, step.first) : 0
   return cursorAt(model, from + Math.max(0, share) * (positionAt(model, step.to) - from))
 }
 

@@ -23,6 +23,8 @@ export interface PictureStep {
   /** Just before the first event of the range. Everything from here to `to` is drawn. */
   readonly first?: Cursor | undefined
   readonly show?: Subject | undefined
+  /** Machines that keep a place among the cards, even if `show` leaves them out. */
+  readonly placed?: readonly string[] | undefined
   /** Where a second run goes. By default the scene chooses. */
   readonly place?: 'below' | 'right' | undefined
 }

@@ -1,6 +1,7 @@
 /** Divides the picture among runs, machines and diagrams. A pure function of its arguments. */
 
 import { type Figure, type FigureSource, nowAt } from '../../analysis/lesson/figure.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { positionAt } from '../../analysis/lesson/position.ts'
 import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
 import { divide, type Figures, isDiagramAlone, type Shown } from './division.ts'
@@ -84,6 +85,8 @@ function figureAt(
 /** What one run's picture consists of, before it has a place. */
 interface Content extends Shown {
   readonly title: string | undefined
+  /** The machines that have a place among the cards. */
+  readonly placed: LessonModel | undefined
   /** The machines fill the picture if there is none. */
   readonly figures: Figures
   /** The end of the step, and what tells its figures from others there. */
@@ -129,7 +132,8 @@ function contentOf(
     const hasColumns = figure?.type === 'table' || figure?.type === 'slots'
     return hasColumns && final?.type === figure.type ? { ...figure, final } : figure
   })
-  return { title: run.title, moment, figures: growing, finalFigures, end, key }
+  const placed = step?.placed && withSubject(run.model, { machines: step.placed })
+  return { title: run.title, placed, moment, figures: growing, finalFigures, end, key }
 }
 
 /** On the way to its step, a figure is no larger than it will be there. */
@@ -162,7 +166,7 @@ function scaleLimit(
 }
 
 function machinesOf(
-  { moment: { model, show }, figures }: Content,
+  { moment: { model, show }, figures, placed }: Content,
   { width, height }: Size,
 ): Section[] {
   if (show.cards === false) return []
@@ -172,7 +176,8 @@ function machinesOf(
   const share = figures.length === 0 ? height : clamp(height - forLanes, least, height * 0.56)
   const most =
     width < PHONE_WIDTH && figures.length > 1 ? Math.min(share, MACHINES_OVER_STACK) : share
-  return sectionsOf(model, { width, height: most, fills: figures.length === 0 }, show.network)
+  const space = { width, height: most, fills: figures.length === 0 }
+  return sectionsOf(model, space, show.network, width < PHONE_WIDTH ? undefined : placed)
 }
 
 /** A table or a chart of the machines that has no room beside an explanation's diagram takes the place of their cards. */

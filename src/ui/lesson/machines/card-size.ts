@@ -65,7 +65,7 @@ export const isStacked = (row: Row, room: number): boolean =>
   widthOf(row.label) + valueWidth(row) + 16 > room
 
 export const rowHeight = (row: Row, room: number): number =>
-  LINE + (isStacked(row, room) ? WRAP : 0) + (valueWidth(row) + 10 > room ? WRAP : 0)
+  LINE + (isStacked(row, room) ? WRAP + 3 : 0) + (valueWidth(row) + 10 > room ? WRAP : 0)
 
 export const chipHeight = (node: LessonNode, room: number): number =>
   CHIP_LINE + (chipWidth(node) + 8 > room ? WRAP : 0)

@@ -57,7 +57,7 @@ function drawChip(
 
 function drawRow(sketch: Sketch, whole: Box, view: RowView, { match }: CardView): number {
   const { row, total } = view
-  const above = isStacked(row, whole.width) ? WRAP : 0
+  const above = isStacked(row, whole.width) ? WRAP + 3 : 0
   const box = { ...whole, y: whole.y + above, height: whole.height - above }
   const [, y] = centreOf(box)
   const room = above ? box.width : widthOf(row.label)
@@ -262,11 +262,8 @@ export function drawCards(sketch: Sketch, moment: Moment, cards: readonly Card[]
     if (!moment.model.cards.includes(node)) {
       // The step leaves this machine out, which only keeps its place.
       sketch.rect(box, { stroke: 'line', dashed: true }, 8)
-      sketch.text([box.x + PAD, box.y + 15], node.name, {
-        size: TYPE,
-        ink: 'ink-3',
-        room: box.width - 2 * PAD,
-      })
+      const style = { size: TYPE, ink: 'ink-3', room: box.width - 10 }
+      if (form !== 'dot') sketch.text([box.x + 5, box.y + 13], node.name, style)
       return []
     }
     const view = cardView(moment, node)

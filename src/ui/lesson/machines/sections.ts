@@ -24,7 +24,7 @@ const SCALES = [1.7, 1.45, 1.2, 1]
 export const SESSION_WIDTH = 1048
 const ROOM_PER_CARD = 160
 const SIZES_KEPT = 12
-const placed = new WeakMap<LessonModel, Map<string, Section[]>>()
+const layouts = new WeakMap<LessonModel, Map<string, Section[]>>()
 
 type Space = Omit<Room, 'network'>
 
@@ -73,13 +73,19 @@ function magnified<T extends Pick<Topology, 'cards' | 'height' | 'isWhole'>>(
   return { layout, scale, height: layout.height * scale }
 }
 
-function row(model: LessonModel, space: Space, network: NetworkSetup, isDrawn = true): Section {
+function row(
+  model: LessonModel,
+  space: Space,
+  network: NetworkSetup,
+  placed = model,
+  isDrawn = true,
+): Section {
   const kind = !isDrawn ? 'none' : network.kind === 'ring' ? 'ring' : 'bus'
   // A few machines keep their places when a step leaves some of them out.
   const { whole = model } = model
   const hasRoom = !model.setup.networks && whole.cards.length * ROOM_PER_CARD <= space.width
   const { layout, ...size } = magnified(model, space, (each) =>
-    placeOnBus(hasRoom ? whole : model, { ...each, network: kind }),
+    placeOnBus(hasRoom ? whole : placed, { ...each, network: kind }),
   )
   return {
     ...size,
@@ -93,16 +99,22 @@ function graph(name: string, model: LessonModel, space: Space): Section {
   return { ...size, name, draw: (sketch, moment) => drawTopology(sketch, moment, layout) }
 }
 
-function sectionsFor(model: LessonModel, space: Space, hasNetwork: boolean): Section[] {
+function sectionsFor(
+  model: LessonModel,
+  space: Space,
+  hasNetwork: boolean,
+  placed = model,
+): Section[] {
   const [main, ...others] = networksOf(model.setup)
   if (!main || model.cards.length === 0) return []
-  if (!hasNetwork || model.setup.protocol || new Set(model.cards.map(({ host }) => host)).size < 2)
-    return [row(model, space, main, false)]
-  if (!model.setup.networks) return [row(model, space, main)]
+  if (!hasNetwork || model.setup.protocol || new Set(placed.cards.map(({ host }) => host)).size < 2)
+    return [row(model, space, main, placed, false)]
+  if (!model.setup.networks) return [row(model, space, main, placed)]
   // A flat ring leaves the height to the figure below.
   const used = [main, ...others].filter(({ attachments }) => attachments.length > 1)
   const [only] = used
-  if (only?.kind === 'ring' && used.length === 1 && !space.fills) return [row(model, space, only)]
+  if (only?.kind === 'ring' && used.length === 1 && !space.fills)
+    return [row(model, space, only, placed)]
   if (main.kind !== 'bus' || main.attachments.length <= MACHINES_IN_GRAPH)
     return [graph('Machines', model, space)]
   const both = halves.get(model) ?? ([restrict(model, [main]), restrict(model, others)] as const)
@@ -115,12 +127,17 @@ function sectionsFor(model: LessonModel, space: Space, hasNetwork: boolean): Sec
 }
 
 /** The layout does not depend on the instant, so it is kept while a run plays. */
-export function sectionsOf(model: LessonModel, space: Space, hasNetwork = true): Section[] {
-  const known = placed.get(model) ?? new Map<string, Section[]>()
-  const key = JSON.stringify([space, hasNetwork])
-  const sections = known.get(key) ?? sectionsFor(model, space, hasNetwork)
+export function sectionsOf(
+  model: LessonModel,
+  space: Space,
+  hasNetwork = true,
+  placed?: LessonModel,
+): Section[] {
+  const known = layouts.get(model) ?? new Map<string, Section[]>()
+  const key = JSON.stringify([space, hasNetwork, placed?.cards.map(({ id }) => id)])
+  const sections = known.get(key) ?? sectionsFor(model, space, hasNetwork, placed)
   if (known.size > SIZES_KEPT) known.clear()
-  placed.set(model, known.set(key, sections))
+  layouts.set(model, known.set(key, sections))
   return sections
 }
 
