@@ -60,7 +60,7 @@ export function groupBars(trace: Trace): (Span & Look)[] {
 export function ownGroupStages({ trace, cards }: LessonModel, { at, end, label }: Item): Stage[] {
   const members = cards.flatMap(({ name: host, memberships }) =>
     (memberships?.overlapping(at, end, NONE) ?? [])
-      .filter((each) => `${each.mark} ${each.group}` === label && each.at >= at && each.end <= end)
+      .filter((each) => each.group === label && each.at >= at && each.end <= end)
       .map((each) => ({ ...each, host })),
   )
   return stagesOf(trace, label, members)
@@ -74,9 +74,10 @@ function multicastLook({ label, arrivals, entity }: Item, prefix: RecordIndex): 
   ]
   const [reached, missed] = [listOf(namesOf(false)), listOf(namesOf(true))]
   const misses = missed && ` misses ${missed}`
-  const full = `${label}${reached && ` reaches ${reached}${missed && ';'}`}${misses}`
-  const forms = [full, misses ? label + misses : label, misses.trim()]
-  return { label: full, tone: missed ? 'loss' : 'group', entity, forms: forms.filter(Boolean) }
+  const fate = `${reached && ` reaches ${reached}${missed && ';'}`}${misses}`
+  // The arrows name the message, so the bar says only what became of it.
+  const forms = [fate.trim() || 'sent', misses.trim() || `reaches ${namesOf(false).length}`]
+  return { label: label + fate, tone: missed ? 'loss' : 'group', entity, forms }
 }
 
 export const multicastTrack = cached(

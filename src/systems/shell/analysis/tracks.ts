@@ -41,15 +41,13 @@ function describeGroups(lesson: Lesson): void {
       .reverse(),
   )
   for (const { command, line, members } of jobsOf(lesson.trace).filter(isSpread)) {
-    const name = `job “${cut(shortLabel(line))}”`
     const [from, to] = [members[0]?.from ?? 0, Math.max(...members.map((each) => each.to))]
     // A job has the number that its shell printed, unless another terminal's job still has it.
     let number = Number(/^\[(\d+)\] /.exec(printed.get(command) ?? '')?.[1] ?? 1)
     while ((ends.get(number) ?? 0) > from) number++
     ends.set(number, to)
-    const [mark] = members.map((each) =>
-      lesson.member(each.from, each.to, each.process, name, number),
-    )
+    const name = `job ${number} “${cut(shortLabel(line))}”`
+    for (const each of members) lesson.member(each.from, each.to, each.process, name, number)
     const hostsAt = (at: RecordIndex): string[] => [
       ...new Set(members.filter((each) => each.from <= at && at < each.to).map(({ host }) => host)),
     ]
@@ -59,10 +57,10 @@ function describeGroups(lesson: Lesson): void {
       .sort((a, b) => a - b)
       .map((at): Stage => {
         const hosts = hostsAt(at)
-        const where = hosts.length > 5 ? `${hosts.length} machines` : hosts.sort().join(', ')
-        return { at, tone: 'group', text: `${mark} ${name} · ${where || 'ended'}` }
+        const where = hosts.length > 6 ? `${hosts.length} machines` : hosts.join(', ')
+        return { at, tone: 'group', text: where ? `${name} on ${where}` : `${name} has ended` }
       })
-    lesson.span(from, to, laneFor(from, to), `${mark} ${name}`, {
+    lesson.span(from, to, laneFor(from, to), name, {
       stages,
       tone: 'group',
       durable: true,

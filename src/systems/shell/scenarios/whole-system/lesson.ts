@@ -43,7 +43,7 @@ export const lesson: Lesson = {
       from: { kind: 'taskBegun', entity: 'W1.*', after: BUILD },
       at: { kind: 'taskBegun', entity: 'P*', nth: 2 },
       when: [ON_TOUR],
-      text: 'Now W1 runs make, which starts compilers on other machines. They join its **process group** ①, so one multicast could kill them all.',
+      text: 'Now W1 runs make, which starts compilers on other machines. They join its **process group**, marked ① above, so one multicast could kill them all.',
       figures: ['sequence'],
       highlight: ['RUN*'],
     }),
