@@ -169,15 +169,14 @@ export function activityFigure(
       ...layers,
     ].map((layer) => layer.filter(isVisible))
     const recent = now.past(writes, WRITES_SHOWN).filter(({ time }) => time >= from)
+    const next = starts[now.past(starts).length]?.index ?? NONE
+    // The axis has room for the whole command from its start, so that it keeps its scale.
     const lastEnd = Math.max(
       from,
-      recent.at(-1)?.time ?? 0,
-      ...work.filter(isVisible).map(({ to }) => timeOf(to)),
+      writes.findLast(({ index }) => index < next)?.time ?? 0,
+      ...work.filter((each) => each.from < next).map(({ to }) => timeOf(to)),
     )
-    const to = Math.max(
-      from + MARGIN_NS,
-      Math.min(Math.max(now.until, now.time), lastEnd + MARGIN_NS),
-    )
+    const to = Math.min(lastEnd, timeOf(trace.length - 1)) + MARGIN_NS
     const fits: Fits = ({ length }, ns) => length + 2 <= (CHART_CHARACTERS * ns) / (to - from)
     const barOf = (activity: Activity): GanttBar => {
       const span = { from: timeOf(activity.from), to: timeOf(activity.to) }
@@ -187,7 +186,6 @@ export function activityFigure(
       const word = label.split(' ').at(activity.ending ? -1 : 0) ?? ''
       return { ...span, label: fits(label, span.to - span.from) ? label : word, tone }
     }
-    const next = starts[now.past(starts).length]?.index ?? NONE
     const rows = [...setup.hosts.map(({ name }) => name), NETWORK].flatMap((name) => {
       const isHere = ({ host }: Activity | Write): boolean => host === name
       const tracks = visible.flatMap((layer) => tracksOf(layer.filter(isHere).map(barOf)))

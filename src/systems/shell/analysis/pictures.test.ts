@@ -103,6 +103,21 @@ test.each(['sequence', 'activity'])('the rows of a build stay in place in “%s�
   for (const ms of [1500, 2500, 4000]) expect(rowsAt(ms)).toEqual(rowsAt(500))
 })
 
+test('the axis of Activity keeps its scale through a build', () => {
+  const ticksAt = (ms) =>
+    textShapes(pictureOf(build, ms, { figure: 'activity' }).diagram)
+      .filter(({ text }) => /^[\d.]+\sm?s$/.test(text))
+      .map(({ text, at }) => `${text} ${at[0]}`)
+  expect(ticksAt(500).length).toBeGreaterThan(2)
+  for (const ms of [1500, 2500, 4000]) expect(ticksAt(ms)).toEqual(ticksAt(500))
+})
+
+test('the row of a job names its members, and has no sign to be looked up', () => {
+  const texts = textsOf(pictureOf(build, 500, { figure: 'sequence' }).diagram)
+  expect(texts.join('|')).toMatch(/job 1 “make.*” on W1, P\d, P\d/)
+  expect(texts.join()).not.toContain('①')
+})
+
 test('a build opens on Activity, and other commands on Messages', () => {
   expect([build, conflict].map(({ sections }) => sections[0].figure)).toEqual([
     'activity',

@@ -43,6 +43,12 @@ export class LiveShapes {
     return this.machines?.get(key)
   }
 
+  /** A machine's label as a crash in this run will make it, so that an axis beside it keeps its scale. */
+  longest(label: string): string {
+    const { outages, trace } = this.moment.model
+    return outages.some(({ host }) => trace.nameOf(host) === label) ? `${label} crashed` : label
+  }
+
   isDown(key: string): boolean {
     return this.machineOf(key)?.failure === 'crashed'
   }

@@ -123,7 +123,7 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
   )
   const left = labelColumn(
     canvas,
-    rows.map(({ label }) => label),
+    rows.map(({ label }) => canvas.live.longest(label)),
   )
   const pitch = Math.min(WIDEST_PITCH, height / rows.length)
   const thickness = Math.min(THICKEST_BAR, pitch * 0.72)
