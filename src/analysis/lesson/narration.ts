@@ -18,6 +18,8 @@ export interface Line {
   /** Of lines that are close together, the one with the lowest rank is told. */
   readonly rank: number
   readonly isReason?: boolean
+  /** The name of its message, if that is a heartbeat or the like, which goes on whatever else happens. */
+  readonly routine?: string
   /** The last message of a round. A lesser line does not interrupt it. */
   readonly end?: RecordIndex | undefined
   /** The sentence after `prefix` records. A round names only the messages that have been sent. */
@@ -97,6 +99,23 @@ function eventLines({ sentences, trace, setup, notes }: LessonModel, at: RecordI
   return text ? [{ at, kind: text.replace(/^.*?: /, ''), rank: RANK.other, text: () => text }] : []
 }
 
+const typeOf = ({ label }: Item): string => label.toLowerCase().split(/[( ]/)[0] ?? ''
+
+/** The messages that a machine sends again and again, at one interval. */
+const routineOf = cached(({ unfolded, trace }: LessonModel): ReadonlySet<RecordIndex> => {
+  const sent = unfolded.all.filter(({ type, dashed }) => type === 'message' && !dashed)
+  const series = groupBy(
+    sent,
+    (item) => `${item.node.id} ${item.label} ${names(receiversOf(item))}`,
+  )
+  const periodic = [...series.values()].filter((items) => {
+    const gaps = items.slice(1).map(({ at }, i) => trace.time(at) - trace.time(items[i]?.at ?? at))
+    return gaps.length > 1 && gaps.every((gap) => gap > 0 && gap === gaps[0])
+  })
+  const labels = new Set(periodic.flatMap((items) => items.map(typeOf)))
+  return new Set(sent.filter((item) => labels.has(typeOf(item))).map(({ at }) => at))
+})
+
 const linesOf = cached((model: LessonModel): Line[] => {
   const items = model.unfolded.all
   const messages = items.filter(({ type }) => type === 'message')
@@ -109,6 +128,10 @@ const linesOf = cached((model: LessonModel): Line[] => {
   const decisions = model
     .work()
     .decisions.filter((each) => !each.isTiming && (drawn?.has(each) ?? hosts.has(each.host)))
+  // The messages that a step names are its subject, even if they are heartbeats.
+  const routine = model.hidden?.items ? undefined : routineOf(model.whole ?? model)
+  const marked = (line: Line, item?: Item): Line =>
+    item && routine?.has(item.at) ? { ...line, routine: typeOf(item) } : line
   return [
     ...decisions.map((each) => ({
       at: each.at,
@@ -117,8 +140,8 @@ const linesOf = cached((model: LessonModel): Line[] => {
       rank: each.isShared ? RANK.other : RANK.decision,
       text: () => decisionSentence(model, each),
     })),
-    ...roundsOf(messages).map(roundLine),
-    ...messages.flatMap(lossLines),
+    ...roundsOf(messages).map((round) => marked(roundLine(round), round[0])),
+    ...messages.flatMap((item) => lossLines(item).map((line) => marked(line, item))),
     ...items.flatMap((item) =>
       item.power ? powerLine(item) : item.type === 'mark' ? eventLines(model, item.at) : [],
     ),
@@ -128,6 +151,7 @@ const linesOf = cached((model: LessonModel): Line[] => {
 /**
  * Divides the events from record `from` until `to` into equal parts, and chooses the best line of each. What has been
  * told once gives way to what has not. From `asked` on no reason is told, because it could answer a question.
+ * Routine messages are told only if the text `about` the motion mentions them, or if nothing else happens.
  */
 export function narrate(
   model: LessonModel,
@@ -135,6 +159,7 @@ export function narrate(
   to: number,
   parts: number,
   asked = to,
+  about = '',
 ): Line[] {
   const { events, trace } = model
   const [first, last] = [countBelow(events, from), countBelow(events, to)]
@@ -146,13 +171,15 @@ export function narrate(
     rank === RANK.other && at < (chosen.at(-1)?.end ?? 0)
   const rankOf = (line: Line): number =>
     line.rank + (told.has(line.kind) || interrupts(line) ? RANK.told : 0)
-  const stated = linesOf(model).filter(
+  const all = linesOf(model).filter(
     ({ at, isReason }) => from <= at && at < (isReason ? asked : to),
   )
+  const own = all.filter(({ routine = '' }) => about.toLowerCase().includes(routine))
+  const stated = own.length > 0 ? own : all
   // Until something is sent or decided, the events speak for themselves, unless the step hides some.
   const silent = events.slice(
     first,
-    Math.max(first, stated[0] ? countBelow(events, stated[0].at) - 1 : last),
+    Math.max(first, all[0] ? countBelow(events, all[0].at) - 1 : last),
   )
   for (const part of groupBy(
     [...(model.hidden?.items ? [] : silent).flatMap((at) => eventLines(model, at)), ...stated],

@@ -130,6 +130,7 @@ export interface EventScale {
     to: number,
     parts: number,
     asked?: number,
+    about?: string,
   ): Line[]
 }
 

@@ -3,7 +3,7 @@ import type { Line } from '../../analysis/lesson/narration.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { AppState, EventScale, Narration } from './app-state.ts'
 import { experimentStep } from './experiment.ts'
-import { hasTyped, pictureHere, questionHere, showsCode } from './predictions.ts'
+import { hasTyped, pictureHere, questionHere, showsCode, stepHere } from './predictions.ts'
 
 const WORDS_PER_SECOND = 4
 /** How many lines tell the way to a step: under Play, and after a press of Next or Reveal. */
@@ -30,7 +30,9 @@ function linesAhead(state: AppState, scale: EventScale, to: Cursor): Line[] {
   const { trace } = scale
   const asked = isAsking ? trace.firstAt(to.time) : undefined
   const { show } = experimentStep(state)?.picture ?? pictureHere(state) ?? {}
-  return scale.narrate(show, trace.prefix(cursor), trace.prefix(to), Math.ceil(parts), asked)
+  const about = state.replay ? questionHere(state)?.because : stepHere(state)?.text
+  const range = [trace.prefix(cursor), trace.prefix(to)] as const
+  return scale.narrate(show, ...range, Math.ceil(parts), asked, about)
 }
 
 /** The narration that is under way, or else a new one up to `to`. */
