@@ -23,3 +23,16 @@ test('Two-phase commit mostly moves, and no line of it would pass the audit befo
   for (const { run, line, text } of frames.filter((each) => each.step === 'yes' && each.line))
     expect(isQuoted(lessonModelOf(run), line.at, text), text).toBe(false)
 })
+
+test('a step without a range plays the events that build its figure', async () => {
+  const frames = await framesOfPlay(libraryDocument('nested-transactions'))
+  const deeper = frames.filter(({ step }) => step === 'deeper')
+  expect(deeper.filter(({ rest }) => rest).length).toBeLessThan(deeper.length / 3)
+})
+
+test('pings are told only where they are the subject', async () => {
+  const frames = await framesOfPlay(libraryDocument('primary-backup'))
+  const steps = frames.filter(({ text }) => text.includes('PING')).map(({ step }) => step)
+  expect(steps).toContain('failover')
+  expect(steps).not.toContain('split')
+})

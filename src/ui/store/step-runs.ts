@@ -1,15 +1,25 @@
 /** Moves between the runs that a lesson's steps show. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { leadIn } from '../../analysis/lesson/lead-in.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { positionAt } from '../../analysis/lesson/position.ts'
 import { BEGIN, compareCursors } from '../../analysis/steps.ts'
 import { rangeStart, stepCursors } from '../../analysis/story-steps.ts'
 import { bindDocument } from '../../document/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
-import { namedInputs, runKey, runOfStep, takeawayPicture } from '../../document/pictures.ts'
+import {
+  figuresOf,
+  namedInputs,
+  runKey,
+  runOfStep,
+  takeawayPicture,
+} from '../../document/pictures.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { placeholderParts } from '../../trace/placeholder.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
+import { lessonModelOf, loadLessonModel } from '../lesson/load-model.ts'
 import type { Approach, AppState, RunView, Store } from './app-state.ts'
 import { isSameRun, stepPlaces, takesChanges, withValues } from './changes.ts'
 import { endOf, jump, playTo } from './lesson-playback.ts'
@@ -169,6 +179,28 @@ function opensRun(state: AppState, index: number, to: Cursor): boolean {
   return first === index && run.trace.prefix(to) <= LONGEST_OPENING_RECORDS
 }
 
+/** Plays from an earlier start if no event lies between `from` and `to`. */
+function withLeadIn(
+  store: StoreApi<Store>,
+  step: StoryStep,
+  from: Cursor,
+  to: Cursor,
+  play: (start?: Cursor) => void,
+): void {
+  const { document, run, cursor } = store.getState()
+  if (!document || !run?.trace.isWhole) return play()
+  const start = (model: LessonModel | null): void => {
+    const now = store.getState()
+    if (!now.playing || now.run !== run || now.cursor !== cursor) return
+    const isStill = model && positionAt(model, to) - positionAt(model, from) < 1
+    play(isStill ? leadIn(model, figuresOf(document, step), to) : undefined)
+  }
+  store.setState({ playing: true })
+  const model = lessonModelOf(run)
+  if (model) start(model)
+  else loadLessonModel(run).then(start, () => start(null))
+}
+
 /**
  * Goes to a step, playing its range if `direction` is 1, and then what `after` returns. A step that does not occur is
  * passed over. `seen` is what was on screen last, which may have been an answer.
@@ -195,8 +227,13 @@ export function showStep(
     const isWithin = isAhead && (!first || compareCursors(first, cursor) <= 0)
     const from = isWithin ? cursor : (first ?? (opensRun(state, index, to) ? BEGIN : null))
     if (direction < 1) return jump(store, to, index)
-    const rewind = rewindSentence(seen, state, from ?? to, step.compare?.run)
-    playTo(store, to, index, from ?? to, { next: after?.(step), rewind })
+    const next = after?.(step)
+    const play = (start = from ?? to): void => {
+      const rewind = rewindSentence(seen, state, start, step.compare?.run)
+      playTo(store, to, index, start, { next, rewind })
+    }
+    if (first || !next?.seconds) play()
+    else withLeadIn(store, step, from ?? to, to, play)
   })
 }
 
