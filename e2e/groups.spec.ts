@@ -32,7 +32,7 @@ test('any figure of the run can be shown, and its cells select their events', as
   }
   await app.more('Results and state')
   await page.getByRole('combobox', { name: 'Figure' }).selectOption('Disk logs')
-  const cell = page.getByRole('button', { name: /^P1 #1.*T50 prepared/ })
+  const cell = page.getByRole('button', { name: /^P1 #1.*T1 prepared/ })
   await cell.click()
   await expect(cell).toHaveAttribute('aria-current', 'true')
 })

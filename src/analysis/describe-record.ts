@@ -42,6 +42,7 @@ import {
 } from './names.ts'
 import { count, length } from './numbers.ts'
 import { groupOf } from './sent-to.ts'
+import { numbered } from './transaction-names.ts'
 
 export interface DescribedRun {
   readonly trace: Trace
@@ -55,7 +56,10 @@ export interface DescribedRun {
 /** Some core sentences need the run's setup or interventions as well as the record. */
 type InRun<K extends KindName = never> = Described<K> & DescribedRun
 
-export function recordSentence(run: DescribedRun, index: RecordIndex): string {
+export const recordSentence = (run: DescribedRun, index: RecordIndex): string =>
+  numbered(run.trace, sentenceWithIds(run, index))
+
+function sentenceWithIds(run: DescribedRun, index: RecordIndex): string {
   const { trace } = run
   const kind = trace.kind(index)
   if (kind >= CHANGE) return changeWords(trace, index)

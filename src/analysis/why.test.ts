@@ -17,7 +17,7 @@ test('who acts because its patience is over has waited, and for how long', () =>
   })
   const [aborted] = records(trace, Kind.decided, /^P1\/T50$/) as [number]
   const told = causeChain(trace, aborted).map((record) => recordText({ trace, setup }, record))
-  expect(told[0]).toMatch(/^P1 aborts T50/)
+  expect(told[0]).toMatch(/^P1 aborts T1/)
   expect(told).toContain('P1’s watcher has waited for 400 ms and is now ready.')
 })
 
@@ -50,11 +50,11 @@ test('who waits for a lock waits for its holder: so a circle of two can be read'
       .map((record) => recordText({ trace, setup }, record))
   expect(why('C.client')).toEqual([
     'C’s client waits for the lock on x of P3; 1 request in the queue.',
-    'The lock on x of P3 is held for T51 on P3.',
+    'The lock on x of P3 is held for T2 on P3.',
   ])
   expect(why('C.other')).toEqual([
     'C’s other process waits for the lock on x of P2; 1 request in the queue.',
-    'The lock on x of P2 is held for T50 on P2.',
+    'The lock on x of P2 is held for T1 on P2.',
   ])
 })
 

@@ -229,7 +229,7 @@ test('a wait for a lock is caused by the request that waits, and a commit by a v
     set: { happens: 'deadlock' },
   })
   expect(deadlock.causes).toContain(
-    'P2 makes T51 wait, because T50 holds the lock on x until it ends.',
+    'P2 makes T2 wait, because T1 holds the lock on x until it ends.',
   )
   const parameters = { ...PARALLEL.parameters, fault: 'partition' }
   const { causes } = await experiment('coordinator-in-doubt', { parameters }, markOf('log COMMIT'))

@@ -3,6 +3,7 @@
 import { EntityType } from '../../trace/entities.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Work } from '../../trace/work.ts'
+import { hasNumbers, numbered } from '../transaction-names.ts'
 import { fillChips } from './chips.ts'
 import { addDefaults, partitionsOf, splitLocalLanes } from './defaults.ts'
 import type { Lesson, LessonDescription, LessonRun } from './description.ts'
@@ -162,6 +163,14 @@ function groupsOf(draft: Draft, nodes: Nodes): Group[] {
   })
 }
 
+function numberTransactions({ trace }: LessonRun, draft: Draft): void {
+  if (!hasNumbers(trace)) return
+  const { items, rows, statuses, phases, events, figures } = draft
+  Object.assign(draft, numbered(trace, { items, rows, statuses, phases }))
+  for (const [at, text] of events) events.set(at, numbered(trace, text))
+  for (const [name, source] of figures) figures.set(name, (now) => numbered(trace, source(now)))
+}
+
 export function buildLessonModel(
   run: LessonRun,
   descriptions: readonly LessonDescription[],
@@ -172,6 +181,7 @@ export function buildLessonModel(
   const added = [draft.nodes, draft.items, draft.rules, draft.rows, draft.statuses]
   if (added.every(({ length }) => length === 0)) splitLocalLanes(lesson)
   addDefaults(lesson, draft)
+  numberTransactions(run, draft)
   const partitions = partitionsOf(lesson)
   const outages = outagesOf(lesson)
   const nodes = new Nodes(run, draft.nodes)
@@ -194,7 +204,7 @@ export function buildLessonModel(
   const sentences = eventSentences(run.trace, items, cards, draft.events)
   let work: Work | undefined
   const model: LessonModel = withLiveFigures({
-    work: () => (work ??= collectWork(model, draft.work)),
+    work: () => (work ??= numbered(run.trace, collectWork(model, draft.work))),
     trace: run.trace,
     setup: run.setup,
     since,

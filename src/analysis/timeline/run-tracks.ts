@@ -7,6 +7,7 @@ import { isCutOff } from '../lesson/cable.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
 import { frameShort, isAnswer, packetType } from '../names.ts'
+import { numbered } from '../transaction-names.ts'
 import { groupBars, listOf, ownGroupStages } from './group-tracks.ts'
 import { messagesOf } from './lane-tracks.ts'
 import { cached, type Look, ownLook, type Span, type Track, trackOf, untilNext } from './track.ts'
@@ -111,16 +112,13 @@ export const runTracks = cached((model: LessonModel): { overview: Track[]; netwo
     ({ node }) => node.name,
   )
   const partitions = partitionBars(model)
-  const transactions = own.get('Transaction')?.map(withPhases) ?? transactionBars(model.trace)
-  const children = childBars(model.trace)
+  const transactions =
+    own.get('Transaction')?.map(withPhases) ?? numbered(model.trace, transactionBars(model.trace))
+  const children = numbered(model.trace, childBars(model.trace))
   const groups = own.get('Group')?.map((item) => ({ ...item, stages: ownGroupStages(model, item) }))
-  // A phase that another track shows is not repeated.
-  const shown = new Set(
-    [...partitions, ...[...transactions, ...children].flatMap(({ stages = [] }) => stages)].map(
-      ({ at }) => model.trace.time(at),
-    ),
-  )
-  const phases = untilNext(model.phases)
+  // A phase that another track shows is not repeated. A transaction's bar has all of its phases.
+  const shown = new Set(partitions.map(({ at }) => model.trace.time(at)))
+  const phases = untilNext(transactions.length > 0 ? [] : model.phases)
     .map(({ at, end, text }): Bar => ({ at, end, label: text, tone: 'muted' }))
     .filter(({ at, label }) => label !== '' && !shown.has(model.trace.time(at)))
   const bars: [string, Bar[]][] = [

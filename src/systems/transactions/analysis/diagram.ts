@@ -95,16 +95,22 @@ export function describePhases(lesson: Lesson): void {
   // With concurrent transactions the heading follows the one that began last.
   let current: number | undefined
   const forced = new Map<string, LessonRecord>()
+  const named = userNames(lesson)
+  const [first] = lesson.records('change:branchState')
+  if (first) lesson.phase(first, named(`${first.name}: active`))
   for (const record of lesson.records('commitBegun', 'logForced', 'decided', 'forgotten')) {
     if (record.type === 'logForced') forced.set(`${record.host} ${record.contents}`, record)
     else if (record.type === 'commitBegun') {
       current = record.entity
-      lesson.phase(record, 'Phase 1: voting')
+      lesson.phase(record, named(`Phase 1: voting on ${record.name}`))
     } else if (record.entity === current) {
       // Phase 2 begins with the write of the COMMIT record, unless a crash interrupted it.
       const write = forced.get(`${record.host} ${record.name} commit`)
       if (record.type === 'decided')
-        lesson.phase(write && record.decision === 'commit' ? write : record, 'Phase 2: decision')
+        lesson.phase(
+          write && record.decision === 'commit' ? write : record,
+          named(`Phase 2: decision on ${record.name}`),
+        )
       else lesson.phase(record, '')
     }
   }

@@ -31,7 +31,7 @@ test('distinguishes forced from unforced records, and durable from volatile', as
   const { rows } = (await figureOf(run, 'disk-logs'))()
   expect(rows).toHaveLength(8)
   expect(rows[0].cells[0]).toMatchObject({
-    text: 'T50 commit',
+    text: 'T1 commit',
     record: after(run, Kind.logForced, /^C/) - 1,
   })
 })
@@ -61,10 +61,10 @@ test('the timeline has a stage for each phase of a transaction', () => {
   const { spans, lookOf } = overview.find(({ name }) => name === 'Transaction')
   expect(spans.all.map((span) => lookOf(span, 0).stages.map(({ label }) => label))).toEqual([
     [
-      'T50 · active',
-      'T50 at P1, P2, P3 · voting',
-      'T50 at P1, P2, P3 · deciding',
-      'T50 at P1, P2, P3 · committed',
+      'T1 · active',
+      'T1 at P1, P2, P3 · voting',
+      'T1 at P1, P2, P3 · deciding',
+      'T1 at P1, P2, P3 · committed',
     ],
   ])
 })

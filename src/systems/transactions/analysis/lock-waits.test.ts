@@ -19,7 +19,7 @@ test('transactions that lock in opposite orders deadlock', async () => {
   const inCycle = second + 1
   expect(findCycle(at(run, inCycle))?.slice().sort()).toEqual(['T50', 'T51'])
   const figure = await figureOf(run, 'lock-table')
-  expect(figure(inCycle).title).toMatch(/^Deadlock of T5\d and T5\d$/)
+  expect(figure(inCycle).title).toMatch(/^Deadlock of T[12] and T[12]$/)
   expect(shown(run, inCycle)).toHaveLength(3)
   const [aborted = 0] = records(run.trace, Kind.decided)
   expect(run.trace.a(aborted)).toBe(0)

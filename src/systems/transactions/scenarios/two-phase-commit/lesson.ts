@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       run: 'commit',
       from: { ms: 50 },
       at: { ms: 58.2 },
-      text: 'The transaction T50 has updated and locked x at three **participants**. The updates are only in memory, where a crash would lose them.\n\nEither all three must commit or none. In **two-phase commit**, the **coordinator** C decides for all.',
+      text: 'The transaction T1 has updated and locked x at three **participants**. The updates are only in memory, where a crash would lose them.\n\nEither all three must commit or none. In **two-phase commit**, the **coordinator** C decides for all.',
       highlight: ['P*: Lock x'],
       suggestions: [{ label: 'Crash P2 now', action: 'crash', target: 'P2' }, VOTE_NO],
     }),
@@ -171,7 +171,7 @@ export const lesson: Lesson = {
       witness: { kind: 'lockWaitsFor', nth: 2 },
       figures: ['sequence', 'lock-table'],
       show: { cards: false },
-      text: 'The transactions T50 and T51 each wait for a lock that the other holds. Later the participants time out and vote NO, so both abort.',
+      text: 'The transactions T1 and T2 each wait for a lock that the other holds. Later the participants time out and vote NO, so both abort.',
     }),
     ...recoveryOutcomes,
     outcome('One NO aborts the transaction', {
