@@ -221,10 +221,19 @@ test('a forced write has one label, and the transaction’s bar waits for its co
   expect(textsOf('yes').filter((text) => text.includes('PREPARED'))).toEqual(
     Array(3).fill('log PREPARED'),
   )
-  expect(textsOf('aborted', at(70)).filter((text) => text.startsWith('T50'))).toEqual([
-    'T50 at P1, P2, P3 · voting',
+  expect(textsOf('aborted', at(70)).filter((text) => text.startsWith('T1'))).toEqual([
+    'T1 at P1, P2, P3 · voting',
   ])
   expect(textsOf('aborted')).not.toContain('Phase')
+})
+
+test('the last step of ordered-multicast shows that the survivors deliver C1 in one run only', async () => {
+  const slides = await slidesOf(libraryDocument('ordered-multicast'))
+  const { runs } = slides.find(({ name }) => name === 'logs')
+  const delivering = timelineScenes()(runs, SIZE, FITTED).panels.map(
+    ({ sketch }) => sketch.shapes.filter(({ text }) => text?.includes('deliver C1')).length,
+  )
+  expect(delivering).toEqual([0, 3])
 })
 
 test('marks on one tick are labelled in their order', async () => {
@@ -268,6 +277,7 @@ test('Raft shows its committed entries, and its timers fire when they are due', 
 test('a multicast names the members that it reaches, and children lie under their parent', async () => {
   const job = await drawn(trial(libraryDocument('job-as-a-group')))
   expect(job.described).toContain('Multicast: SUSPEND reaches W1, W2, W3')
+  expect(job.texts.join('|')).not.toContain('SUSPEND reaches')
   const { names } = await drawn(trial(libraryDocument('nested-transactions')))
   expect(names.slice(0, 2)).toEqual(['Transaction', '↳ children'])
 })
