@@ -51,7 +51,11 @@ function* readQuorum(reading: Reading): Step<Copy | null> {
     const request = message(Request.storeCopy, newest.version, newest.content)
     const stored = yield* askCopies(reading, request, w, 'write-back set')
     if (!isEnough(stored.count, w, reading))
-      return yield* fail(stored, w, `stored v${newest.version}, but its write-back needs W = ${w}`)
+      return yield* fail(
+        stored,
+        w,
+        `confirmed v${newest.version}, but its write-back needs W = ${w}`,
+      )
     rule = ', which it has also written back'
   }
   yield* Emit('copyReadEnded', { version: newest.version, copies: count }, FILE)

@@ -119,7 +119,7 @@ function* storeAll(writing: Writing, version: Version, content: string): Step<bo
   } else yield* Emit('copyWriteRefused', { copies: count, quorum: needed }, FILE)
   yield* Because(
     isDone ? `commits v${version}` : 'fails the write',
-    `${have(stored, !isDone)} stored v${version}, ${isDone ? 'and' : 'but'} ${writeRule(writing)}`,
+    `${have(stored, !isDone)} confirmed v${version}, ${isDone ? 'and' : 'but'} ${writeRule(writing)}`,
   ).restsOn(...stored.grounds)
   return isDone
 }

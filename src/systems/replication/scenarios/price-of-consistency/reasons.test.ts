@@ -5,7 +5,7 @@ import { priceOfConsistency } from './document.ts'
 testReasons(
   'price-of-consistency',
   [
-    [['300ms:crash:S3'], {}, /B’s write commits/, /A skips S3/, /S1, S2 and S4 have stored v/],
+    [['300ms:crash:S3'], {}, /B’s write commits/, /A skips S3/, /S1, S2 and S4 have confirmed v/],
     [['281ms:reboot:S5'], { r: 1, w: 1 }, /changes nothing/, /still has the same result/],
     [
       ['320ms:crash:A'],
@@ -17,13 +17,13 @@ testReasons(
       ['300ms:crash:S2'],
       { r: 1, w: 5 },
       /B’s write fails, but may still take effect/,
-      /only S1, S3, S4 and S5 have stored v2, but a write needs W = 5/,
+      /only S1, S3, S4 and S5 have confirmed v2, but a write needs W = 5/,
     ],
     [
       { w: 2 },
       {},
       /B reads the stale v0 after v1 has committed/,
-      /S1 and S2 have stored v/,
+      /S1 and S2 have confirmed v/,
       /R \+ W = 5 is not above N = 5/,
     ],
     [
