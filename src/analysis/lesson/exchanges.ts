@@ -46,13 +46,16 @@ export function withWaits(trace: Trace, items: readonly Item[], takes: readonly 
   )
   const happenings = new Map<LessonNode, RecordIndex[]>()
   for (const { at, node } of items) pushTo(happenings, node, at)
-  // An exchange may have to find its server first, and then only its last request is taken.
+  // An exchange may find its server first, or probe it later. Its last request is taken, unless the kernel answers only that.
   const requests = new Map<string, Item>()
+  const answers = new Map(items.toReversed().map(({ at, request }) => [request, at]))
   for (const item of items)
     for (const { to, at, lost } of isReply(item) ? [] : item.arrivals) {
       const key = `${exchangeOf(trace, item)} ${to.id}`
-      if (!lost && at <= (firstTakes.get(key) ?? -1) && requests.get(key)?.label !== item.label)
-        requests.set(key, item)
+      const [take = -1, known] = [firstTakes.get(key), requests.get(key)]
+      const isAnswered = (request: Item): boolean => (answers.get(request.at) ?? NONE) < take
+      const isProbe = known && isAnswered(item) && !isAnswered(known)
+      if (!lost && at <= take && known?.label !== item.label && !isProbe) requests.set(key, item)
     }
   const taken = items.map((item) =>
     item.arrivals.map(({ to, at, lost }) => {
