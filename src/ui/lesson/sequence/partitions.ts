@@ -2,7 +2,7 @@
 import { sideOf } from '../../../analysis/lesson/cable.ts'
 import type { Partition } from '../../../analysis/lesson/model.ts'
 import type { Moment } from '../moment.ts'
-import { type Box, centreOf, grown, type Sketch } from '../sketch.ts'
+import { type Box, centreOf, grown, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { barHeight, crosses, type Line, laneY, pointAt } from './grid.ts'
 import { type Layout, MARGIN } from './layout.ts'
@@ -39,7 +39,9 @@ function nameBand(sketch: Sketch, band: Box, text: string): void {
     x: band.x + 12 * i,
     width,
   }))
-  const box = sketch.firstFree(places)
+  const box = sketch.firstFree(
+    places.filter((each) => !sketch.signs.some((sign) => overlap(sign, each))),
+  )
   if (!box) return
   // A dark bar may lie over the band.
   sketch.rect(grown(box, -2), { fill: 'loss-tint' })
