@@ -179,7 +179,13 @@ function addFailures(context: ReasonContext): void {
     const death = deaths.get(server)
     const isKnown = hostOf(server) !== NONE && death?.reason !== 'moved'
     const peer = isKnown ? context.name(server) : undefined
-    const reason = failureOf(result, peer, duration(time - trace.time(span)))
+    // A search that nobody answers ends in the same result as a kernel's refusal.
+    const isUnfound = result === 'noSuchProcess' && request.type === 'LOCATE'
+    const reason = failureOf(
+      isUnfound ? 'noAnswer' : result,
+      peer,
+      duration(time - trace.time(span)),
+    )
     if (!reason) continue
     const grounds = [
       ...context.silence(entity, span, index),
