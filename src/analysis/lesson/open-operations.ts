@@ -39,8 +39,10 @@ export class OpenOperations {
   }
 
   /** Declares those that have not ended. */
-  leaveWaiting(result: string): void {
-    for (const { start, ...names } of this.open.values())
-      this.work.operation(start, undefined, start.host, { ...names, state: 'waiting', result })
+  leaveWaiting(result: string, groundsOf = (_start: LessonRecord): LessonRecord[] => []): void {
+    for (const { start, ...names } of this.open.values()) {
+      const fate = { state: 'waiting', result, restsOn: groundsOf(start) } as const
+      this.work.operation(start, undefined, start.host, { ...names, ...fate })
+    }
   }
 }

@@ -1,10 +1,14 @@
 /** What became of each request. */
 
-import type { Lesson, WorkDraft } from '../../../analysis/api.ts'
+import type { Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
 import { count, done, failed, NONE, OpenOperations, roughLength } from '../../../analysis/api.ts'
 
 /** The timeout is long, so the run may end before a loss is noticed. */
-function describePendingTimeouts({ records, trace }: Lesson, work: WorkDraft): void {
+function describePendingTimeouts(
+  { records, trace }: Lesson,
+  work: WorkDraft,
+): Map<string, LessonRecord> {
+  const pending = new Map<string, LessonRecord>()
   const losses = new Map(records('lost').map((each) => [trace.parentOf(each.entity), each]))
   for (const { index, entity, host, durationUs } of records('timerSet')) {
     const loss = losses.get(trace.parentOf(entity))
@@ -13,7 +17,9 @@ function describePendingTimeouts({ records, trace }: Lesson, work: WorkDraft): v
     losses.delete(trace.parentOf(entity))
     const reason = `its timeout of ${roughLength(durationUs * 1000)} has not expired by the end of the run`
     work.because(loss, host, 'keeps waiting', reason)
+    pending.set(host, loss)
   }
+  return pending
 }
 
 export function describeWork(lesson: Lesson, work: WorkDraft): void {
@@ -30,6 +36,6 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       )
       operations.end(record, done('answered', `${record.host}’s request is answered`))
     } else operations.end(record, failed('fails', `${record.host}’s request fails`))
-  describePendingTimeouts(lesson, work)
-  operations.leaveWaiting('the server’s reply')
+  const pending = describePendingTimeouts(lesson, work)
+  operations.leaveWaiting('the server’s reply', ({ host }) => [pending.get(host) ?? []].flat())
 }
