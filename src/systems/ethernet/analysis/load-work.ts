@@ -74,7 +74,7 @@ export function describeLoad(lesson: Lesson, work: WorkDraft): void {
       idle > collided && !isOracle
         ? ['seldom has to compete', `no station has a frame for ${idle}% of the run`]
         : ['has to compete for the cable', rule]
-    work.because(last, last.host, act, reason, { rule: 'wins' })
+    work.because(last, last.host, act, reason, { rule: 'wins', isTiming: true })
   }
   const lost = failed.length > 0 ? count(failed.length, 'frame') : 'no frame'
   work.operation(first, end, first.host, {
