@@ -210,6 +210,8 @@ function addChecklist(lesson: Lesson, members: readonly Member[]): void {
     return {
       type: 'table',
       title: 'The operator’s list',
+      // The rows are a history of answers, and no member's state.
+      durable: true,
       columns: ['Multicast', 'Unicast'],
       rows: members.map(({ process, host, role }) => ({
         label: `${host} ${role}`,
