@@ -8,7 +8,12 @@ import { failureRule, whyFailed } from '../model/reasons.ts'
 testReasons(
   'whole-system',
   [
-    [['1528503349ns:lose:W2.cat/send2/REPLY.2'], {}, /“cat note” succeeds/, /only 2 of the 3/],
+    [
+      ['1528503349ns:lose:W2.cat/send2/REPLY.2'],
+      {},
+      /“cat note” succeeds/,
+      /goes on with 2 of the 3/,
+    ],
     [['1.543466624s:reboot:RS'], {}, /succeed/, /loses only its table of loads/],
     [['1s:crash:P8'], {}, /succeed/, /loses no work/],
     [['1543466624ns:isolate:L1'], {}, /no printer/, /cannot print/],

@@ -82,10 +82,10 @@ export class QuorumStore implements Store {
       volume.copies,
     )
     if (this.host && replies.length === 0) throw new FileError('unreachable', this.host)
-    if (!this.host && replies.length > 0 && replies.length < volume.copies)
+    if (!this.host && 2 * replies.length > volume.copies && replies.length < volume.copies)
       yield* Because(
-        'stops looking for file servers',
-        `only ${replies.length} of the ${volume.copies} file servers ${replies.length === 1 ? 'has' : 'have'} answered in time`,
+        `goes on with ${replies.length} of the ${volume.copies} file servers`,
+        'they are a majority, and no other has answered in time',
         'ends its search',
       )
     volume.hints = replies.map(({ from }) => from)
