@@ -3,7 +3,9 @@ import { libraryDocument } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
 import { explainedRun } from '../testing/experiments.ts'
 import { told } from '../testing/told.ts'
+import { contextOf } from './context.ts'
 import { explain } from './explain.ts'
+import { withoutEffect } from './no-effect.ts'
 
 const tell = (id, change, parameters = {}) => told(libraryDocument(id), change, { parameters })
 
@@ -142,4 +144,27 @@ test('the repair of a network is told by its name', async () => {
   const faults = ['1.5s:cut:G2-G4=0', '4.1s:heal:G2-G4']
   const { causes } = await tell('reverse-path', faults, { updates: 'one' })
   expect(causes).toContain('Network G2-G4 is repaired.')
+})
+
+test('a run is not called the same because its short hash is', async () => {
+  const document = libraryDocument('message-exchange')
+  const baseline = await explainedRun(document, {})
+  const other = await explainedRun(document, { parameters: { clients: 2 } })
+  const run = { ...other, summary: { ...other.summary, fingerprint: baseline.summary.fingerprint } }
+  const { text } = withoutEffect(contextOf({ document, run, baseline })).steps[0]
+  expect(text).toBe('Every operation still has the same result.')
+})
+
+test('the stopped message is that of the machine which then gives up', async () => {
+  const { causes } = await tell('whole-system', ['1.543466624s:crash:F3'])
+  const [, sender] = /from (\w+) does not reach F3/.exec(causes)
+  expect(causes).toContain(`${sender} gives up, because`)
+})
+
+test('a writer knows only which replicas have confirmed', async () => {
+  const { causes } = await tell('price-of-consistency', ['208.0007ms:isolate:A'], {
+    fanOut: 'parallel',
+    happens: 'partition',
+  })
+  expect(causes).toMatch(/ACK from S1 does not reach A.*no replica has confirmed v1/s)
 })

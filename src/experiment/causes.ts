@@ -4,8 +4,9 @@
  * decision to abort. The other new decisions of the slice, such as the kernel's retransmissions, are folded.
  */
 
+import type { Item } from '../analysis/lesson/model.ts'
 import { originOf } from '../analysis/lesson/slice.ts'
-import { decisionSentence } from '../analysis/lesson/work.ts'
+import { decisionSentence, decisionsAt } from '../analysis/lesson/work.ts'
 import { length } from '../analysis/numbers.ts'
 import { isCall } from '../trace/calls.ts'
 import { groupBy } from '../trace/group-by.ts'
@@ -77,11 +78,19 @@ function firstLoss(
   const isMissed = ({ at, node }: PictureEvent): boolean =>
     told.some((each) => each.host === node?.host && each.at > at) ||
     (isWaiting && (isSole || (operation.host === node?.host && at > operation.start)))
-  const [ground] = told.flatMap(({ restsOn }) => losses.filter(({ at }) => restsOn.includes(at)))
-  const first = ground ?? losses.find(({ at }) => scope.has(at)) ?? losses.find(isMissed)
+  // A program that acts on its kernel's timeout rests on the same losses.
+  const [ground] = told
+    .flatMap((each) => [each, ...decisionsAt(context.run.model, each.at)])
+    .flatMap(({ restsOn }) => losses.filter(({ at }) => restsOn.includes(at)))
+  const own = losses.filter(({ at }) => scope.has(at))
+  const sent = own.find(({ item }) => told.some(({ host }) => host === item?.node.host))
+  const first = ground ?? sent ?? own[0] ?? losses.find(isMissed)
   const copies = losses.filter(({ item }) => item === first?.item)
   return first ? [lossPoint(context, copies)] : []
 }
+
+const isSameResend = (a: Item | undefined, b: Item | undefined): boolean =>
+  !!a?.dashed && !!b?.dashed && a.node === b.node && a.label === b.label
 
 const matters = (context: Context, scope: Scope, fault: Fault): boolean =>
   [fault.at, ...fault.drawn, ...stoppedBy(context, fault).map(({ at }) => at)].some(scope.has) ||
@@ -214,6 +223,11 @@ export function causesOf(context: Context, question: Question): Causes {
       later.some(({ host, restsOn }) => hosts.includes(host) || restsOn.includes(at))
     )
   }
+  // “The resent READ does not reach S” already tells the resend.
+  const isImplied = ({ events }: Point): boolean =>
+    !isRecovery &&
+    events.some(({ item }) => losses.some(({ events: [loss] }) => isSameResend(item, loss?.item)))
+  const decided = told.map((each) => decisionPoint(context, each))
   const folded = distinct([...told, ...news], byMachineAndRule)
   const unnumbered = told[0] ? settling.filter((each) => !news.includes(each)) : settling
   const ground = groundOf(question, unnumbered, told, [...points, ...losses], isRecovery)
@@ -221,7 +235,7 @@ export function causesOf(context: Context, question: Question): Causes {
     points: [
       ...points,
       ...losses.filter(leadsOn),
-      ...told.map((each) => decisionPoint(context, each)),
+      ...decided.filter((each) => decided.length === 1 || !isImplied(each)),
     ].sort((a, b) => a.at - b.at),
     folded: [...new Set(folded.slice(told.length).map(sentenceOf))].slice(-MOST_FOLDED),
     context: lines,

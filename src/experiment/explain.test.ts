@@ -293,8 +293,8 @@ test('requests that wait for each other are not told as one fan', async () => {
 
 test('retransmissions are folded, and lead to giving up', async () => {
   const { causes } = await experiment('lost-reply', { faults: ['50ms:crash:S'] })
-  expect(causes.join(' ')).toMatch(/resends ADD 5 \(#1\), .*gives up/)
-  expect(causes.filter((cause) => cause.includes('resends'))).toHaveLength(1)
+  expect(causes.join(' ')).toMatch(/The resent ADD 5 \(#1\) .*gives up/)
+  expect(causes.filter((cause) => /resen[dt]/.test(cause))).toHaveLength(1)
 })
 
 test('a loss that both values have is the lesson’s, and no cause', async () => {

@@ -76,6 +76,16 @@ function textOf(context: Context, points: readonly Point[]): string {
   return paragraphs([...new Set(said)].join(' '), whyOf(context, points))
 }
 
+/** A fingerprint's second half hashes the records, but in too few bits to prove them equal. */
+function isSameRun({ run, baseline }: Context): boolean {
+  const [own, usual] = [run, baseline].map((each) => each?.summary.fingerprint.split('·')[1])
+  const [trace, other] = [run.model.trace, baseline?.model.trace]
+  if (own !== usual || trace.length !== other?.length) return false
+  for (let at = 0; at < trace.length; at++)
+    if (trace.time(at) !== other.time(at) || trace.kind(at) !== other.kind(at)) return false
+  return true
+}
+
 export function withoutEffect(context: Context): Explanation {
   const { run, baseline } = context
   const isFault = hasAddedFaults(run, baseline)
@@ -85,8 +95,6 @@ export function withoutEffect(context: Context): Explanation {
   const picture = end
     ? pictureFor(context, points, [], end)
     : (sameStepOf(context) ?? context.picture ?? { to: { time, ordinal: -1 } })
-  // A fingerprint's second half hashes the records.
-  const [own, usual] = [run, baseline].map((each) => each?.summary.fingerprint.split('·')[1])
   const isSeveral = addedTo(baseline, run)
     .slice(1)
     .some(({ action }) => !REPAIRS.includes(action))
@@ -97,10 +105,9 @@ export function withoutEffect(context: Context): Explanation {
       }
     : {
         title: 'This value changes no result',
-        text:
-          own === usual
-            ? 'The run is exactly the same, because nothing in it depends on this value.'
-            : 'Every operation still has the same result.',
+        text: isSameRun(context)
+          ? 'The run is exactly the same, because nothing in it depends on this value.'
+          : 'Every operation still has the same result.',
       }
   const step: ExplanationStep = { kind: 'result', ...words, picture, causes: [] }
   const witness = run.model.trace.prefix(picture.to) - 1

@@ -207,11 +207,14 @@ export function groundOf(
     ])
   // What was decided before a fault does not explain its effect, unless the operation says so.
   const since = points.find(({ isFault }) => isFault)?.at ?? 0
+  // Beside a crash's own reason, what other machines go on doing does not say why an operation waits.
+  const isWaitTold = state === 'waiting' && points.some(({ reason }) => reason)
   const grounds = untold.filter(
     (each) =>
-      (each.at > since ||
+      (each.at >= since ||
         (isNamed(each) && (state === 'waiting' || (!told[0] && state === 'failed')))) &&
-      (!isRecovery || ends.some(({ host }) => host === each.host)),
+      (!isRecovery || ends.some(({ host }) => host === each.host)) &&
+      !(isWaitTold && each.host !== operation?.host),
   )
   return grounds.findLast(({ isShared }) => !isShared) ?? (told[0] ? undefined : grounds.at(-1))
 }

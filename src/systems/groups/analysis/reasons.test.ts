@@ -40,7 +40,7 @@ testReasons('multicast-or-unicast', [
 ])
 
 testReasons('reply-implosion', [
-  [['4ms:crash:A'], {}, /A crashes during its query/, /this work dies with the machine/],
+  [['4ms:crash:A'], {}, /A crashes during its query/, /program dies with the machine/],
   [{ members: 20 }, {}, /of 20 replies/, /no free receive buffer/],
   [{ jitter: 'on' }, {}, /13 of 16/, /drops 3 replies, because 16 replies within/],
 ])

@@ -6,7 +6,7 @@ import { faultsIn, testReasons, told } from '../../../testing/told.ts'
 testReasons('message-exchange', [
   [{ place: 'remote' }, { place: 'local' }, 'A call: done', /this remote call needs 2 packets/],
   [['0ms:lose:A.client/send1/SEND.1'], {}, 'A call: done', /no reply has come within 100 ms/],
-  [['1ms:crash:A'], {}, 'A call: failed', /this work dies with the machine/],
+  [['1ms:crash:A'], {}, 'A call: failed', /program dies with the machine/],
   [
     ['1.5ms:crash:S'],
     {},
@@ -40,7 +40,7 @@ testReasons('program-load', [
     ['2.509333ms:crash:W'],
     { network: 'eth10', transferKB: 8 },
     'W program load: failed',
-    /this work dies with the machine/,
+    /program dies with the machine/,
   ],
 ])
 
