@@ -3,7 +3,7 @@
 import { dependsOn } from '../analysis/lesson/slice.ts'
 import { isCall } from '../trace/calls.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
-import { restsAt, settledAt } from './by-hand.ts'
+import { isPartOf, restsAt, settledAt } from './by-hand.ts'
 import { causesOf } from './causes.ts'
 import type { Context } from './context.ts'
 import type { Verdict } from './explanation.ts'
@@ -110,8 +110,10 @@ function violationWords(context: Context, subject: Pair | undefined): Words | un
   const failure = newFailures(context).find(({ state }) => state === 'violated')
   const isLiveness = failure?.kind === 'liveness'
   if (!failure || subject?.change === 'wrong') return undefined
-  if (isLiveness && subject?.after && !isGood(subject.after) && !subject.after.isInterrupted)
-    return undefined
+  // The table shows which of the user's other calls still waits.
+  const waits = [...context.asked.values()].some(({ after }) => after?.state === 'waiting')
+  const isStuck = subject?.after && !isGood(subject.after) && !subject.after.isInterrupted
+  if (isLiveness && (isStuck || waits)) return undefined
   const words = failureWords(context, failure, !isLiveness)
   const isShort = words.text !== '' && words.text.length <= LONGEST_HEADLINE
   const sentence = words.text.replace(AT_THE_END, '')
@@ -161,9 +163,9 @@ export function workAccount(context: Context): Account {
       : metrics[0]
         ? { comparison: metrics.slice(1), more: 0 }
         : operationTable([...new Set([subject ?? [], listed].flat())], pairs, isValue)
-  // The last arrival belongs to the operation that ends last, if that has begun by then.
+  // The last arrival belongs to the operation that ends last, if it is part of that.
   const isLast = (pair: Pair): boolean =>
-    lastEnd([pair]) >= lastEnd(asked) && eitherOf(pair).start <= settledAt(context)
+    lastEnd([pair]) >= lastEnd(asked) && isPartOf(context, settledAt(context), eitherOf(pair))
   return {
     verdict,
     words: ofCheck ?? { title, text: isOldHarm ? OLD_HARM : '' },

@@ -13,8 +13,36 @@ const BLUE = [
   '4.122ms:lose:P1/accept.1@A3',
 ]
 const MINORITY = ['0ns:call:C1:write 1', '180.6ms:isolate:S1,S2,C1']
+const RIVALS = [
+  ...['0ns:call:C1:write 1', '181ms:isolate:S2,C1'],
+  ...['182ms:call:C1:write 2', '208ms:call:C2:write 3'],
+]
 
 test.each([
+  ['raft-log', RIVALS, {}, /“write 2”.*C1 resends.*“write 3”.*commits entry 2 \(x=3\)/s],
+  ['raft-log', [...RIVALS, '500ms:heal:cable'], {}, /\(x=3\).*heals.*S2 replaces entry 2/s],
+  [
+    'raft-log',
+    [...RIVALS, '499ms:crash:C1', '500ms:heal:cable'],
+    {},
+    /heals.*S2 steps down.*S2 replaces entry 2/s,
+  ],
+  [
+    'raft-log',
+    ['0ns:call:C1:write 1', '181ms:isolate:S1', '182ms:call:C1:write 2'].concat(
+      '200ms:heal:cable',
+      '200.001ms:fire:S1/timeout',
+    ),
+    {},
+    /votes against S1, because its own log is more up to date/,
+  ],
+  ['paxos', ['0ns:call:P1:propose a', '0ns:call:P2:propose b'], {}, /“propose a”.*P1 decides b/s],
+  [
+    'price-of-consistency',
+    ['0ns:call:A:write', '200ms:call:B:read'],
+    {},
+    /“write”.*A commits v1.*“read”.*B returns v1/s,
+  ],
   [
     'paxos',
     [...BLUE, '8.193ms:crash:P1', '8.193ms:crash:A3', '8.193ms:call:P2:propose red'],
@@ -47,6 +75,12 @@ test.each([
     parameters: { byHand: 'on', ...values },
   })
   expect(causes).toMatch(answer)
+})
+
+test('the headline is about the causes’ operation, although another one waits', async () => {
+  const before = { parameters: { byHand: 'on' } }
+  const { title, verdict } = await told(libraryDocument('raft-log'), RIVALS, before)
+  expect([title, verdict]).toEqual(['C2’s write of x=3 is committed', 'violation'])
 })
 
 test('a fault as the first entry is the headline', async () => {
@@ -120,4 +154,10 @@ test('idle machines keep their lanes, so that the user can point at them', async
 
 test('a machine that the figures lack is drawn when it is asked', async () => {
   expect((await stage('consistent-hashing', 0, 'N26:lookup 54')).findings).toEqual([])
+})
+
+test('the message of another call is no cause of an event elsewhere', async () => {
+  const { screen, findings } = await stage('lamport-clocks', 1, 'P1:send P2, P3:local')
+  expect(screen.causes.map(({ sentence }) => sentence).join()).not.toContain('P1 stamps')
+  expect(findings).toEqual([])
 })

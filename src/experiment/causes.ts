@@ -12,6 +12,7 @@ import { isCall } from '../trace/calls.ts'
 import { groupBy } from '../trace/group-by.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Decision, Operation } from '../trace/work.ts'
+import { rivalsOf } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { PictureEvent } from './events.ts'
 import type { ContextLine } from './explanation.ts'
@@ -103,14 +104,17 @@ const actsOnMessages = ({ run }: Context, { item, at }: Fault, needed: readonly 
     (each) => each.at === at || (each.end === at && needed.every((own) => own.at !== each.at)),
   )
 
-/** The user's faults, the subject's call, and the latest other calls that matter. “Why?” takes any fault that matters. */
+/** The user's faults, the calls of the subject and its rivals, and the latest others that matter. “Why?” takes any fault that matters. */
 function entriesOf(context: Context, { until, operation }: Question, scope: Scope): Fault[] {
+  const starts = [operation, ...rivalsOf(context, operation)].map((each) => each?.start ?? NONE)
   const isWhy = context.subject !== undefined
   const all = context.faults.filter(({ at, isChange }) => at <= until && (isWhy || isChange))
   const isSubject = (call: Fault): number =>
-    Number(context.asked.get(call)?.after?.start === operation?.start)
+    Number(starts.includes(context.asked.get(call)?.after?.start ?? -1))
   const calls = all
-    .filter((each) => isCall(each.intervention) && matters(context, scope, each))
+    .filter(
+      (each) => isCall(each.intervention) && (isSubject(each) || matters(context, scope, each)),
+    )
     .sort((a, b) => isSubject(a) - isSubject(b))
     .slice(-MOST_CALLS)
   const faults = all.filter(
@@ -174,6 +178,24 @@ function contextLines(
   })
 }
 
+/** One more decision, which settles a rival's fate, unless that is told already. */
+function withRival(
+  context: Context,
+  question: Question,
+  told: Decision[],
+  most: number,
+): Decision[] {
+  const rivals = rivalsOf(context, question.operation)
+  const ends = [question.operation, ...rivals].map((each) => each?.end ?? NONE)
+  const until = Math.max(...ends.filter((end) => end !== NONE), ...told.map(({ at }) => at))
+  const settled = rivals.flatMap((operation) => {
+    const { settling } = decisionsOf(context, { operation, roots: [], until, text: '' }, false)
+    const own = settling.filter(({ at, isShared }) => at >= operation.start && !isShared)
+    return own.some((each) => told.includes(each)) ? [] : own.slice(-1)
+  })
+  return settled[0] ? [...told.slice(0, most - 1), settled[0]] : told
+}
+
 export function causesOf(context: Context, question: Question): Causes {
   const { operation } = question
   const isCompared = context.subject === undefined && !!context.baseline
@@ -207,12 +229,13 @@ export function causesOf(context: Context, question: Question): Causes {
   let room = ROOM - [question.text, ...said].join('').length
   // A crash may already have given the reason for what follows the restart.
   const unsaid = candidates.filter(({ reason }) => points.every((each) => each.reason !== reason))
-  const told = unsaid.slice(0, MOST_DECISIONS).filter((each, i) => {
+  const own = unsaid.slice(0, MOST_DECISIONS).filter((each, i) => {
     room -= sentenceOf(each).length
     return room >= 0 || i < MOST_SETTLING || !isCompared
   })
-  // At one record, the kernel decides before the program that it wakes.
-  told.sort((a, b) => Number(!a.isShared) - Number(!b.isShared))
+  const all = context.run.model.work().decisions
+  const told = withRival(context, question, own, MOST_DECISIONS + 1 - losses.length)
+  told.sort((a, b) => all.indexOf(a) - all.indexOf(b))
   // A number before decisions that have nothing to do with a loss would pass for their cause.
   const leadsOn = ({ at, events }: Point): boolean => {
     const later = told.filter((each) => each.at > at)

@@ -133,6 +133,13 @@ const FLAWS = {
     }
     return screen({ subject: null }, { ...truth, baseline: null, run: { ...truth.run, inputs } })
   },
+  'rival-is-told': () => {
+    const { trace, work: own } = truth.run.model
+    const rival = { ...subject(), host: crash().host }
+    const call = { time: trace.time(rival.start), action: 'call', target: 'P2', text: 'read' }
+    const run = { ...truth.run, inputs: { ...truth.run.inputs, interventions: [call] } }
+    return work({ operations: [...own().operations, rival] }, { ...truth, baseline: null, run })
+  },
   'cause-is-in-reach': () => cause(1, { at: 1 }),
   'cause-is-in-slice': () => operation({ end: crash().at, restsOn: [] }),
   'cause-is-new': () => cause(1, { at: truth.run.model.unfolded.all[0].at }),

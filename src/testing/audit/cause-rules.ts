@@ -3,10 +3,10 @@ import type { Item } from '../../analysis/lesson/model.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { written } from '../../trace/run-inputs.ts'
+import { type Intervention, written } from '../../trace/run-inputs.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Decision } from '../../trace/work.ts'
-import { isGood, occursIn } from './comparison.ts'
+import { isGood, occursIn, type Timed } from './comparison.ts'
 import { type Given, isDown, mentions, type Rule } from './evidence.ts'
 import { isAuthored, subjectOf } from './headline-rules.ts'
 import { machinesAt, reachOf, sliceOf } from './influence.ts'
@@ -84,6 +84,38 @@ function isEntry(given: Given, cause: ScreenCause): boolean {
   )
 }
 
+/** By hand: the work of other machines that overlaps the subject, and the aims that begin after the last entry. */
+function rivalsOf(given: Given): Timed[] {
+  const { after } = subjectOf(given) ?? {}
+  return (given.baseline || !after ? [] : given.operations).filter(
+    ({ host, start, end, startNs, isShared }) =>
+      (host !== after.host && start < after.end && after.start < end) ||
+      (isShared && startNs >= given.entries.at(-1)?.time),
+  )
+}
+
+/** Returns the function that says why an operation does not depend on a cause. */
+function outsideSlice(
+  { run, baseline }: Given,
+  after: Timed,
+  isWide = false,
+): (cause: ScreenCause) => string {
+  const { trace } = run.model
+  const roots = [after.end, ...(after.restsOn ?? [])].filter((at) => at !== NONE)
+  const end = Math.max(after.endNs, ...roots.map((at) => trace.time(at)))
+  const machines = [after.machine, ...roots.flatMap((at) => machinesAt(run, at))]
+  const slice = sliceOf(run, baseline, machines, end)
+  return (cause) => {
+    const [time, places] = [trace.time(cause.at), machinesAt(run, cause.at)]
+    // By hand, what a call sets off or leaves on its machine may outlast it, as a message outlasts its `send`.
+    const isSequel = descends(trace, cause.at, after.start) || places.includes(after.machine)
+    if (!baseline && isSequel) return ''
+    if (time > end) return `${told(cause)} follows the end of ${after.name}.`
+    const isSliced = isWide || places.length === 0 || places.some((name) => slice.has(name))
+    return isSliced ? '' : `${told(cause)} is on a machine that ${after.name} does not depend on.`
+  }
+}
+
 export const CAUSE_RULES: readonly Rule[] = [
   {
     name: 'cause-is-in-reach',
@@ -102,28 +134,32 @@ export const CAUSE_RULES: readonly Rule[] = [
   },
   {
     name: 'cause-is-in-slice',
-    says: 'The subject depends on each cause.',
+    says: 'The subject depends on each cause, or by hand one of its rivals does.',
     check: (given) => {
-      const { run, baseline, screen } = given
       const { after } = subjectOf(given) ?? {}
-      if (!after || screen.verdict === 'violation' || isAuthored(given)) return []
-      const { trace } = run.model
-      const roots = [after.end, ...(after.restsOn ?? [])].filter((at) => at !== NONE)
-      const end = Math.max(after.endNs, ...roots.map((at) => trace.time(at)))
-      const machines = [after.machine, ...roots.flatMap((at) => machinesAt(run, at))]
-      const slice = sliceOf(run, baseline, machines, end)
-      return consequences(given).flatMap((cause) => {
-        const [time, places] = [trace.time(cause.at), machinesAt(run, cause.at)]
-        // By hand, what a call sets off or leaves on its machine may outlast it, as a message outlasts its `send`.
-        const isSequel = descends(trace, cause.at, after.start) || places.includes(after.machine)
-        if (!baseline && isSequel) return []
-        if (time > end) return `${told(cause)} follows the end of ${after.name}.`
-        const isSliced =
-          after.isShared || places.length === 0 || places.some((name) => slice.has(name))
-        return isSliced
-          ? []
-          : `${told(cause)} is on a machine that ${after.name} does not depend on.`
-      })
+      if (!after || given.screen.verdict === 'violation' || isAuthored(given)) return []
+      const tests = [
+        outsideSlice(given, after, after.isShared),
+        ...rivalsOf(given).map((each) => outsideSlice(given, each)),
+      ]
+      return consequences(given).flatMap((cause) =>
+        tests.every((test) => test(cause)) ? tests[0](cause) : [],
+      )
+    },
+  },
+  {
+    name: 'rival-is-told',
+    says: 'By hand, if other machines are asked while the subject is open, one of those calls is among the causes.',
+    check: (given) => {
+      const starts = rivalsOf(given).filter(({ isShared }) => !isShared)
+      const calls = given.entries.filter(({ action, time, target }) =>
+        starts.some(
+          (each) => action === 'call' && each.machine === target && each.startNs === time,
+        ),
+      )
+      const isTold = ({ text }: Intervention): boolean =>
+        given.screen.causes.some(({ sentence }) => sentence.includes(`“${text}”`))
+      return !calls[0] || calls.some(isTold) ? [] : [`“${calls[0].text}” is not told.`]
     },
   },
   {

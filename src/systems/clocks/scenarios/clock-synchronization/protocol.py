@@ -49,6 +49,7 @@ class Client(Node):
     def synchronize(self, offset=0, out=OUT, back=20 - OUT):
         """Synchronize with S"""
         self.correction += offset
+        record("paths", self.id)
         latency(out, sender=self.id)
         latency(back, receiver=self.id)
         self.on_poll()
@@ -104,8 +105,8 @@ def synchronized():
     for c in states(Client):
         error = abs(c.time() - true_time())
         if error > 20:
-            return violation(
-                f"The clock of {c.id} is {error:.1f} ms wrong", "fast-reply" if BY_HAND else None)
+            why = "fast-reply" if BY_HAND or c.id in history("paths") else None
+            return violation(f"The clock of {c.id} is {error:.1f} ms wrong", why)
     return True
 
 

@@ -201,6 +201,20 @@ def elections(s, event):
         s.completes(f"{event.sender} leads term {s.term}", f"{s.id} loses the election to {event.sender}", "election")
 
 
+@observer(Server)
+def ballots_cast(s, event):
+    if event.handler != "on_request_vote" or not BY_HAND:
+        return
+    (term, length), own = event.fields["last"], (s.log[-1][0], len(s.log))
+    if event.sent[0]["fields"]["granted"]:
+        s.because(f"votes for {event.sender}", "this variant does not compare the logs" if (term, length) < own
+                  else f"it has cast no other vote in term {s.term}, and {event.sender}’s log is at least as up to date")
+    elif (term, length) < own:
+        s.awaits("a majority", f"{event.sender} wins no majority", "election", "refused")
+    elif event.fields["term"] == s.term:
+        s.because(f"votes against {event.sender}", f"it has already voted in term {s.term}")
+
+
 def entry_name(i, value):
     return f"entry {i} ({command(value) if value else 'a read'})"
 
@@ -214,14 +228,17 @@ def entries_of_requests(s, event):
             client, serial, value = entry[1]
             is_first = s.log[:i] == event.before.log[:i]
             s.because(f"replaces {entry_name(i, value)}", f"the leader {event.sender} has another entry there" if is_first else None)
-            for c in states(Client):
-                if (c.id, c.serial) == (client, serial) and c.todo:
-                    await_reply(c, (s.id, entry))
+            if BY_HAND and is_first:
+                s.begins("repair", shared=True)
+                s.completes("replaced", f"{s.id} replaces its {entry_name(i, value)} with the leader’s", "repair")
+            concerns(client, serial, (s.id, entry))
     for term, i, (written, (client, serial, value)) in event.recorded.get("committed", []):
         holders = {s.id} | {peer for peer in s.peers if s.match_index[peer] >= i}
         s.because(f"commits {entry_name(i, value)}", f"a majority ({listed(holders)}) has stored it" if written == term
                   else "a majority has stored a later entry of the current term" if s.log[s.commit_index][0] == term
                   else "this variant counts copies even for an entry of an earlier term")
+        if BY_HAND:
+            concerns(client, serial, "commit")
         if value and serial <= event.before.serials.get(client, 0) and BUG != "no-filter":
             s.because(f"skips {command(value)}", f"it has already applied {client}’s request number {serial}")
 
@@ -235,6 +252,13 @@ def await_reply(c, cause):
     near = sum(any(connected(c.id, via.id) and connected(via.id, s.id) for via in servers) for s in servers)
     why = f", because it can reach only {near} of the {Server.count} servers" if near < Server.count / 2 else ""
     c.awaits("a reply", f"{c.id}’s {label_of(c).split()[0]} is not answered{why}", label_of(c), (cause, why))
+
+
+def concerns(client, serial, cause):
+    """Makes the present event a ground of that request's fate."""
+    for c in states(Client):
+        if (c.id, c.serial) == (client, serial) and c.todo:
+            await_reply(c, cause)
 
 
 def is_wrong():
