@@ -125,7 +125,12 @@ const FIGURES: Readonly<Record<string, readonly [v.ObjectEntries, v.ObjectEntrie
     {
       ...span,
       lanes: list(text),
-      events: list(dict({ id: text, lane: text, at: number }, { text, label: text, tone })),
+      events: list(
+        dict(
+          { id: text, lane: text, at: number },
+          { text, label: text, tone, vector: list(number) },
+        ),
+      ),
       messages: list(edge),
     },
     { cuts: list(cut), notes: list(chip), selectable: flag },

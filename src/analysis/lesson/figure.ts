@@ -236,6 +236,8 @@ export interface Events {
     readonly text?: string
     readonly label?: string
     readonly tone?: Tone
+    /** Its vector timestamp, with an entry for each lane. */
+    readonly vector?: readonly number[]
   }[]
   /** From one event to another, or to a lane if the message has not arrived. */
   readonly messages: readonly Edge[]

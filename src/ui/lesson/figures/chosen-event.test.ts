@@ -19,7 +19,10 @@ test.each([
   ['e', 'a, c, b, d and f'],
 ])('%s is concurrent with %s', (id, others) => {
   const { notes, events } = withChosenEvent(figure, id)
-  expect(notes).toMatchObject([{ text: `concurrent with ${id}: ${others}` }])
+  expect(notes).toMatchObject([
+    { text: `concurrent with ${id}: ${others}` },
+    `because no path leads from ${id} to ${others[0]}, or back`,
+  ])
   const marked = events.filter(({ tone }) => tone === 'timer').map((each) => each.id)
   expect(marked).toEqual(others.split(/, | and /))
 })
@@ -28,4 +31,14 @@ test('a figure that may omit messages, or lacks the event, stays as it is', () =
   const partial = { ...figure, selectable: false }
   expect(withChosenEvent(partial, 'a')).toBe(partial)
   expect(withChosenEvent(figure, 'z')).toBe(figure)
+})
+
+test('vector timestamps give the reason', () => {
+  const events = [
+    { id: 'a', lane: 'P', at: 0, vector: [1, 0, 0] },
+    { id: 'b', lane: 'R', at: 1, vector: [0, 0, 1] },
+  ]
+  expect(withChosenEvent({ ...figure, events, messages: [] }, 'b').notes[1]).toBe(
+    'because b is higher in R’s entry, but a in P’s',
+  )
 })

@@ -2,6 +2,7 @@
 import type { Events } from '../../../analysis/lesson/figure.ts'
 import { listed } from '../../../trace/words.ts'
 
+type Event = Events['events'][number]
 type Link = readonly [from: string, to: string]
 
 /** Happened-before is made of these: from each event to the next on its lane, and from a sending to its receipt. */
@@ -19,6 +20,17 @@ function reachedFrom(id: string, links: readonly Link[]): Set<string> {
   return reached
 }
 
+const nameOf = ({ id, text }: Event): string => text ?? id
+
+function whyConcurrent({ lanes }: Events, one: Event, other: Event): string {
+  const ahead = ({ vector = [] }: Event, { vector: its = [] }: Event): string | undefined =>
+    lanes[vector.findIndex((entry, i) => entry > (its[i] ?? entry))]
+  const [own, others] = [ahead(one, other), ahead(other, one)]
+  return own && others
+    ? `because ${nameOf(one)} is higher in ${own}’s entry, but ${nameOf(other)} in ${others}’s`
+    : `because no path leads from ${nameOf(one)} to ${nameOf(other)}, or back`
+}
+
 /** The figure's own cuts and notes may be about another event, so they give way. */
 export function withChosenEvent<Figure extends Events>(figure: Figure, id?: string): Figure {
   const chosen = figure.selectable && figure.events.find((each) => each.id === id)
@@ -26,12 +38,12 @@ export function withChosenEvent<Figure extends Events>(figure: Figure, id?: stri
   const links = linksOf(figure)
   const backwards = links.map(([from, to]): Link => [to, from])
   const ordered = new Set([...reachedFrom(chosen.id, links), ...reachedFrom(chosen.id, backwards)])
-  const nameOf = ({ id, text }: Events['events'][number]): string => text ?? id
-  const names = figure.events.filter((each) => !ordered.has(each.id)).map(nameOf)
+  const others = figure.events.filter((each) => !ordered.has(each.id))
   const events = figure.events.map((each) => ({
     ...each,
     tone: each === chosen ? 'strong' : ordered.has(each.id) ? 'muted' : 'timer',
   }))
-  const text = `concurrent with ${nameOf(chosen)}: ${listed(names) || 'no event'}`
-  return { ...figure, events, cuts: [], notes: [{ text, tone: 'timer' }] }
+  const text = `concurrent with ${nameOf(chosen)}: ${listed(others.map(nameOf)) || 'no event'}`
+  const reason = others.slice(0, 1).map((each) => whyConcurrent(figure, chosen, each))
+  return { ...figure, events, cuts: [], notes: [{ text, tone: 'timer' }, ...reason] }
 }

@@ -52,6 +52,8 @@ def diagram(is_stamped, order=None):
             "label": stamp if is_stamped else None,
             "tone": "strong" if i == PLACE and tone == "plain" and not (order or BY_HAND) else tone,
         })
+        if VECTORS and is_stamped:
+            circles[-1]["vector"] = list(history("vectors")[i])
         if kind == "receive":
             start = name([event[3] for event in events].index(message))
             arrows.append({"from": start, "to": name(i), "tone": tone})
