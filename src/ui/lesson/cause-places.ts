@@ -55,7 +55,7 @@ function anchorOf(
   panels: readonly Panel[],
   cause: CauseMark,
   model?: LessonModel,
-): [Panel, Box] | undefined {
+): Anchor | undefined {
   const searches = [
     ...cause.records.map((record) => (sketch: Sketch) => boxOf(sketch, record, cause)),
     (sketch: Sketch) => instantOf(sketch, cause, model),
@@ -70,15 +70,29 @@ function anchorOf(
   return undefined
 }
 
+type Anchor = [Panel, Box]
+
+/** A late message may arrive after later causes. Its number then goes to the start of its arrow. */
+function beforeLater(
+  [panel, box]: Anchor,
+  cause: CauseMark,
+  later: readonly (Anchor | undefined)[],
+): Anchor {
+  const isLate = later.some((each) => each?.[0] === panel && each[1].x + each[1].width < box.x)
+  const start = isLate && boxOf(panel.sketch, cause.records.at(-1) ?? -1, cause)
+  return [panel, start && start.x < box.x ? start : box]
+}
+
 /** In a bracket a later round may precede an earlier one. Its number then goes to the bracket's count. */
 function anchorsOf(
   panels: readonly Panel[],
   causes: readonly CauseMark[],
   model?: LessonModel,
-): ([Panel, Box] | undefined)[] {
-  let previous: [Panel, Box] | undefined
-  return causes.map((cause) => {
-    const anchor = anchorOf(panels, cause, model)
+): (Anchor | undefined)[] {
+  let previous: Anchor | undefined
+  const all = causes.map((cause) => anchorOf(panels, cause, model))
+  return causes.map((cause, i) => {
+    const anchor = all[i] && beforeLater(all[i], cause, all.slice(i + 1))
     if (!anchor) return undefined
     const [panel, box] = anchor
     const isBefore = previous?.[0] === panel && box.x + box.width < previous[1].x
