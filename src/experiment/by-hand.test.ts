@@ -161,3 +161,24 @@ test('the message of another call is no cause of an event elsewhere', async () =
   expect(screen.causes.map(({ sentence }) => sentence).join()).not.toContain('P1 stamps')
   expect(findings).toEqual([])
 })
+
+test.each([
+  ['causal-multicast', 'P3:multicast X, hold:P3/post.1@P1=10s', 'P1'],
+  ['paxos', 'P1:propose a, hold:A1/promise.1=10s', 'P1'],
+])('in %s, a held message has a dashed arrow', async (id, steps, receiver) => {
+  const { drawing, screen } = await stage(id, 0, steps)
+  const { drawn, sketch } = drawing().diagram
+  const { item } = drawn.find((each) => each.item.underWayTo?.length)
+  expect(item.underWayTo[0].name).toBe(receiver)
+  expect(screen.causes.map(({ sentence }) => sentence).join()).toMatch(`to ${receiver}`)
+  expect(sketch.shapes.some(({ dashed }) => dashed)).toBe(true)
+})
+
+test('the number of a late message stands before those of later causes', async () => {
+  expect((await stage('lost-reply', 0, 'A:get, hold:*=10s')).findings).toEqual([])
+})
+
+test('a figure that changes only at time 0 is kept', async () => {
+  const { drawing } = await stage('lamport-clocks', 0, 'P1:send P2, hold:P1/message.1=10s')
+  expect(drawing().figures).toHaveLength(1)
+})

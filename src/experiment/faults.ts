@@ -93,12 +93,9 @@ function onMessage(model: LessonModel, what: Intervention, record: RecordIndex):
   )
   const own = struck.filter((arrival) => fateOf(model, item, arrival) !== 'cut off')
   const loss = struck.findLast(({ lost }) => lost)
-  const to =
-    struck.length > 0
-      ? ` to ${namesOf(struck.map((arrival) => arrival.to))}`
-      : receiver
-        ? ` to ${receiver}`
-        : ''
+  const nodes = [...struck.map(({ to }) => to), ...((!receiver && item.underWayTo) || [])]
+  const names = receiver && !struck[0] ? receiver : nodes[0] && namesOf(nodes)
+  const to = names ? ` to ${names}` : ''
   return {
     at: Math.max(record, loss?.at ?? item.at),
     label: `${messageSubject(item)} from ${item.node.name}${to} ${fate}.`,

@@ -11,7 +11,6 @@ import { machinesInFigure, messagesInFigure } from '../analysis/lesson/figure-en
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
 import { type Addition, type Subject, withSubject } from '../analysis/lesson/subject.ts'
-import { BEGIN } from '../analysis/steps.ts'
 import { isCall } from '../trace/calls.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import { EntityType } from '../trace/entities.ts'
@@ -60,7 +59,7 @@ function tellingFigure(
 ): string | undefined {
   const { run, baseline, subject } = context
   // Everything in a run by hand is news.
-  const since = isMadeByHand(context) ? BEGIN : justBefore(run.model, last)
+  const since = isMadeByHand(context) ? { time: 0, ordinal: 0 } : justBefore(run.model, last)
   // Where the diagram has no messages, only the figure shows the work.
   if (!run.model.unfolded.all.some(({ type }) => type === 'message'))
     return [...own, run.model.defaultFigure].find((name) => run.model.figures.has(name))

@@ -88,7 +88,8 @@ function resolve(
         outages.find(({ host, at }) => host === node.host && at > item.at)?.at ?? NONE,
       )
     const via = item.via?.flatMap((where) => find(where) ?? []) ?? []
-    return [{ ...item, node, arrivals, via, end, entity: run.trace.entity(item.at) }]
+    const underWayTo = item.underWayTo?.flatMap((where) => find(where) ?? [])
+    return [{ ...item, node, arrivals, via, underWayTo, end, entity: run.trace.entity(item.at) }]
   })
 }
 

@@ -74,6 +74,8 @@ export interface MessageStyle {
   readonly train?: string
   /** Keeps it with its request even if its tone is not `reply`. Reply packets have this by default. */
   readonly isReply?: boolean
+  /** The receivers that it has not reached when the run ends. */
+  readonly underWayTo?: readonly Where[]
 }
 
 /** From its record on, a stage replaces the label and the tone of a span or a summary. */

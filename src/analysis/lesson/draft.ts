@@ -32,6 +32,7 @@ export interface DraftItem extends SummaryStyle {
   readonly tone: Tone
   readonly durable?: boolean
   readonly arrivals?: readonly Arrival<Where>[]
+  readonly underWayTo?: readonly Where[]
 }
 
 export class Draft {

@@ -98,6 +98,8 @@ export interface Item extends Timed, OfPower {
   readonly isSummary?: boolean
   /** The other receivers of a summary that is drawn as one arrow. */
   readonly via?: readonly LessonNode[]
+  /** The receivers that a message has not reached when the run ends. */
+  readonly underWayTo?: readonly LessonNode[] | undefined
 }
 
 export interface Cycle {

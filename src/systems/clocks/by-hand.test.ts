@@ -72,3 +72,8 @@ test.each([
     expect((events[2].at - events[1].at) / (to - from)).toBeGreaterThan(0.15)
   },
 )
+
+test('paths that the user makes too slow break an assumption, also beside the workload', () => {
+  const interventions = [parseFault('1ms:call:C1:synchronize 0 10 855')]
+  expect(trial(clocks, { interventions }).summary.violations).toEqual([])
+})

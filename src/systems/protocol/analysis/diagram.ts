@@ -75,12 +75,23 @@ function describeMessages(lesson: Lesson): void {
     const lost = { cut: 'cut off', powerOff: 'host down' }[reason as string] ?? 'lost'
     pushTo(arrivals, entity, { to, at, lost })
   }
+  // Only a hold keeps a message on its way for long. Without one, the end of the run merely cuts it short.
+  const isHeld = lesson.records('intervention').some(({ action }) => action === 'hold')
+  const addressed = new Map(
+    (isHeld ? lesson.records('messageAddressed') : []).map((each) => [
+      each.entity,
+      each.receivers.split(',').filter(Boolean),
+    ]),
+  )
   const styles = new Map(lesson.records('messageDrawn').map((record) => [record.entity, record]))
   for (const { index, entity, host, message } of lesson.records('messageSent')) {
     const { label = message, tone = 'request' } = styles.get(entity) ?? {}
-    const its = arrivals.get(entity)
-    // A message that is still on its way at the end has no arrow to draw.
-    if (its) lesson.message(index, host, its, { label, tone: tone as Tone })
+    const its = arrivals.get(entity) ?? []
+    const underWayTo = (addressed.get(entity) ?? []).filter(
+      (name) => name !== host && its.every(({ to }) => trace.nameOf(to) !== name),
+    )
+    if (its[0] || underWayTo[0])
+      lesson.message(index, host, its, { label, tone: tone as Tone, underWayTo })
     lesson.topic(index, message)
   }
 }

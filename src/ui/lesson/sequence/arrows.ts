@@ -33,6 +33,8 @@ export interface Ray {
 }
 
 const WAIT_OFFSET = 19
+/** Steeper than any arrow that arrives, so that it stays clear of its fan. */
+const UNDER_WAY_SLANT = 4
 
 /** The lane just beyond a partition that stops a message on its way to `to`. */
 function laneBeyondPartition(
@@ -143,6 +145,17 @@ export function drawRay(sketch: Sketch, { tone, dashed }: Item, ray: Ray, weight
   sketch.line(tip, corner, { stroke, weight: 1.5, dashed: true })
   sketch.rect(boxAround(tip, 7, 7), { stroke, fill: 'surface' }, 4)
   if (end) sketch.arrow(corner, end, tone, { weight })
+}
+
+/** A dashed arrow that stops short of each receiver that the message does not reach before the run ends. */
+export function drawUnderWay(sketch: Sketch, grid: Grid, { item, x }: Slot): void {
+  const from: Point = [x, laneY(grid, item.node)]
+  for (const node of item.underWayTo ?? []) {
+    const y = laneY(grid, node)
+    if (y === from[1] || !grid.all.flat().includes(node)) continue
+    const tip: Point = [x + UNDER_WAY_SLANT, y + Math.sign(from[1] - y) * WAIT_OFFSET]
+    sketch.arrow(from, tip, item.tone, { dashed: true })
+  }
 }
 
 /** A dot on each other lane that the one arrow of a summary reaches. */

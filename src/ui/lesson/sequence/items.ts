@@ -7,7 +7,15 @@ import type { Moment } from '../moment.ts'
 import { along, type Box, boxAround, centreOf, grown, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
-import { drawFailures, drawRay, drawStops, pathOf, type Ray, raysOf } from './arrows.ts'
+import {
+  drawFailures,
+  drawRay,
+  drawStops,
+  drawUnderWay,
+  pathOf,
+  type Ray,
+  raysOf,
+} from './arrows.ts'
 import {
   type Bracket,
   barHeight,
@@ -153,6 +161,7 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
     const weight = each.isContext || slots.length > 80 ? 1.1 : full
     for (const ray of each.rays) drawRay(sketch, each.item, ray, weight)
     drawStops(sketch, grid, each.item, each.rays[0])
+    drawUnderWay(sketch, grid, each)
   })
   const roundsOf = ({ cycle }: Bracket): number =>
     countWhile(cycle.rounds, (at) => at < Math.min(prefix, layout.until))
