@@ -228,7 +228,7 @@ export interface Events {
   readonly from: number
   readonly to: number
   readonly lanes: readonly string[]
-  /** A circle around its `text`, or else a dot. The `label` stands beside it. */
+  /** A circle around its `text`, or else a dot. The `label` stands beside it. A `vector` timestamp has an entry for each lane. */
   readonly events: readonly {
     readonly id: string
     readonly lane: string
@@ -236,7 +236,6 @@ export interface Events {
     readonly text?: string
     readonly label?: string
     readonly tone?: Tone
-    /** Its vector timestamp, with an entry for each lane. */
     readonly vector?: readonly number[]
   }[]
   /** From one event to another, or to a lane if the message has not arrived. */
@@ -252,7 +251,6 @@ export interface Events {
     readonly shade?: 'before' | 'after'
     readonly tone?: Tone
   }[]
-  /** Lines of text below the diagram. */
   readonly notes?: readonly Chip[]
 }
 

@@ -83,9 +83,9 @@ class Client(Node):
 @always
 def error_bound():
     """A new setting is off by at most half the round-trip delay"""
-    for client, error, delay, *_ in history("set"):
+    for c, error, delay, *_ in history("set"):
         if error > delay / 2:
-            return violation(f"{client} is set {error:.1f} ms wrong, with a delay of {delay:.1f} ms")
+            return violation(f"{c} is set {error:.1f} ms wrong, with a delay of {delay:.1f} ms")
     return True
 
 
