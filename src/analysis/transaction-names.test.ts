@@ -3,6 +3,7 @@ import { libraryDocument } from '../registry/catalogue.ts'
 import { SLIDE_SIZES, slidesOf } from '../testing/library/slides.ts'
 import { sceneOf } from '../ui/lesson/scene.ts'
 import { timelineScenes } from '../ui/timeline/scene.ts'
+import { withDiagramNames } from './lesson/diagram-names.ts'
 
 const FITTED = { tab: 'timeline', timeRange: null, unfolded: [] } as const
 
@@ -26,4 +27,10 @@ test('the Diagram has a band for the transaction before its commit begins', asyn
   const [{ runs }] = await slidesOf(libraryDocument('two-phase-commit'))
   const shapes = sceneOf(runs, undefined, SLIDE_SIZES[0]).flatMap(({ sketch }) => sketch.shapes)
   expect(shapes.map(({ text }) => text)).toContain('T1: active')
+})
+
+test('the inspector calls a branch as the picture does', async () => {
+  const [{ runs }] = await slidesOf(libraryDocument('two-phase-commit'))
+  const [{ model }] = runs
+  expect(withDiagramNames(model, model.trace.find('P1/T50'), 'T50 on P1')).toBe('T1 on P1')
 })
