@@ -152,10 +152,11 @@ export const CAUSE_RULES: readonly Rule[] = [
     says: 'By hand, if other machines are asked while the subject is open, one of those calls is among the causes.',
     check: (given) => {
       const starts = rivalsOf(given).filter(({ isShared }) => !isShared)
-      const calls = given.entries.filter(({ action, time, target }) =>
-        starts.some(
-          (each) => action === 'call' && each.machine === target && each.startNs === time,
-        ),
+      // A call waits while its machine serves an earlier one, and then starts under its own name.
+      const isOf = ({ time, target, text }: Intervention, { machine, startNs, label }: Timed) =>
+        machine === target && (startNs === time || (startNs > time && label === text))
+      const calls = given.entries.filter(
+        (entry) => entry.action === 'call' && starts.some((each) => isOf(entry, each)),
       )
       const isTold = ({ text }: Intervention): boolean =>
         given.screen.causes.some(({ sentence }) => sentence.includes(`“${text}”`))
