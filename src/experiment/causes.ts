@@ -211,10 +211,10 @@ export function causesOf(context: Context, question: Question): Causes {
     !!operation && operation.end !== NONE && trace.time(at) >= trace.time(operation.end)
   const isBeside = (fault: Fault): boolean =>
     isCompared &&
-    !needed.includes(fault) &&
+    (!needed.includes(fault) || (!!operation && isGood(operation) && fault.at > operation.end)) &&
     question.roots.length === 0 &&
     (isLate(fault)
-      ? !entries.every(isLate) || needed.length > 0
+      ? entries.some((each) => each !== fault && (!isLate(each) || needed.includes(each)))
       : needed.length > 0 && actsOnMessages(context, fault, needed))
   const points = entries
     .filter((each) => !isBeside(each))
