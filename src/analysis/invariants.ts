@@ -6,6 +6,7 @@ import { countBelow } from '../trace/search.ts'
 import type { CheckSetup, RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
 import { indexesOf } from './lesson/records.ts'
+import { numbered } from './transaction-names.ts'
 
 /** Every check is a property of the whole run, so it "holds" only once the run has ended. */
 export type InvariantState =
@@ -74,7 +75,7 @@ function statusAt(trace: Trace, check: CheckSetup, prefix: number): InvariantSta
     const [record] = found
     if (record === undefined) continue
     const limit = kind === 'limit' ? trace.field(record, kind, 'limit') : null
-    const sentence = trace.field(record, kind, 'explanation')
+    const sentence = numbered(trace, trace.field(record, kind, 'explanation'))
     return { ...check, state, sentence, limit, record, times: found.length }
   }
   const record = records.find((each) => trace.kind(each) === Kind.exercised) ?? null
@@ -96,7 +97,7 @@ function shownEarly(
   )
   const record = trace.notes?.checks.get(check.id)?.since.get(violation) ?? event ?? NONE
   if (record >= prefix) return null
-  const sentence = trace.field(violation, 'violation', 'explanation')
+  const sentence = numbered(trace, trace.field(violation, 'violation', 'explanation'))
   return { ...check, state: 'violated', sentence, limit: null, record, times: 1 }
 }
 

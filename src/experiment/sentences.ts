@@ -3,6 +3,7 @@ import { listed } from '../analysis/describe-intervention.ts'
 import type { Item, LessonModel, LessonNode } from '../analysis/lesson/model.ts'
 import { literal, withoutMarks } from '../analysis/marks.ts'
 import { entityTitle } from '../analysis/names.ts'
+import { numbered } from '../analysis/transaction-names.ts'
 import { EntityType } from '../trace/entities.ts'
 import { NONE } from '../trace/record.ts'
 import { type PictureEvent, reasonOf } from './events.ts'
@@ -94,6 +95,6 @@ export function inPictureWords(
       (type === EntityType.process || type === EntityType.branch
         ? nodes.find(({ id }) => id === trace.nameOf(trace.within(entity, EntityType.host)))
         : undefined)
-    return node?.name ?? entityTitle(trace, entity)
+    return node?.name ?? numbered(trace, entityTitle(trace, entity))
   })
 }
