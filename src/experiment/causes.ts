@@ -4,7 +4,6 @@
  * decision to abort. The other new decisions of the slice, such as the kernel's retransmissions, are folded.
  */
 
-import type { Item } from '../analysis/lesson/model.ts'
 import { originOf } from '../analysis/lesson/slice.ts'
 import { decisionSentence, decisionsAt } from '../analysis/lesson/work.ts'
 import { length } from '../analysis/numbers.ts'
@@ -90,8 +89,13 @@ function firstLoss(
   return first ? [lossPoint(context, copies)] : []
 }
 
-const isSameResend = (a: Item | undefined, b: Item | undefined): boolean =>
-  !!a?.dashed && !!b?.dashed && a.node === b.node && a.label === b.label
+/** “The resent READ does not reach S” already tells a resend that no message has prompted. */
+function isImplied({ events }: Point, losses: readonly Point[]): boolean {
+  const lost = losses[0]?.events[0]?.item
+  const isCopy = ({ item }: PictureEvent): boolean =>
+    !!item?.dashed && !!lost?.dashed && item.node === lost.node && item.label === lost.label
+  return events.some(isCopy) && events.every(({ type }) => type !== 'arrival')
+}
 
 const matters = (context: Context, scope: Scope, fault: Fault): boolean =>
   [fault.at, ...fault.drawn, ...stoppedBy(context, fault).map(({ at }) => at)].some(scope.has) ||
@@ -246,10 +250,6 @@ export function causesOf(context: Context, question: Question): Causes {
       later.some(({ host, restsOn }) => hosts.includes(host) || restsOn.includes(at))
     )
   }
-  // “The resent READ does not reach S” already tells the resend.
-  const isImplied = ({ events }: Point): boolean =>
-    !isRecovery &&
-    events.some(({ item }) => losses.some(({ events: [loss] }) => isSameResend(item, loss?.item)))
   const decided = told.map((each) => decisionPoint(context, each))
   const folded = distinct([...told, ...news], byMachineAndRule)
   const unnumbered = told[0] ? settling.filter((each) => !news.includes(each)) : settling
@@ -258,7 +258,7 @@ export function causesOf(context: Context, question: Question): Causes {
     points: [
       ...points,
       ...losses.filter(leadsOn),
-      ...decided.filter((each) => decided.length === 1 || !isImplied(each)),
+      ...decided.filter((each) => isRecovery || decided.length === 1 || !isImplied(each, losses)),
     ].sort((a, b) => a.at - b.at),
     folded: [...new Set(folded.slice(told.length).map(sentenceOf))].slice(-MOST_FOLDED),
     context: lines,
