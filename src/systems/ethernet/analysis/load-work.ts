@@ -74,7 +74,7 @@ export function describeLoad(lesson: Lesson, work: WorkDraft): void {
       idle > collided && !isOracle
         ? ['seldom has to compete', `no station has a frame for ${idle}% of the run`]
         : ['has to compete for the cable', rule]
-    work.because(last, last.host, act, reason, { rule: 'wins', isTiming: true })
+    work.because(last, last.host, act, reason, { rule: 'wins' })
   }
   const lost = failed.length > 0 ? count(failed.length, 'frame') : 'no frame'
   work.operation(first, end, first.host, {
@@ -87,7 +87,8 @@ export function describeLoad(lesson: Lesson, work: WorkDraft): void {
     restsOn: [
       unnoticed[0],
       failed.find(({ outcome }) => outcome === 'abandoned'),
-      unnoticed.length === 0 ? last : undefined,
+      // Collisions explain the rate, but no frame that a fault loses.
+      failed.every(({ outcome }) => outcome === 'abandoned') ? last : undefined,
     ],
   })
 }
