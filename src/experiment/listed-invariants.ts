@@ -24,7 +24,7 @@ export function listedInvariants(
 ): ComparedInvariant[] {
   const taught = picture?.invariants ?? named
   const isSlide = (picture !== null || failedAnyway !== undefined) && isComposed(document)
-  const featured = isSlide || isBrief ? [] : (document.invariants ?? document.checks?.slice(0, 2))
+  const featured = isSlide || isBrief ? [] : document.invariants
   const isWorthListing = ({ id, statuses }: ComparedInvariant): boolean => {
     // Any loss fails the assumption of a check that counts frames, which says nothing about the lesson.
     const isSerious = statuses.some(

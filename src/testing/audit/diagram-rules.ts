@@ -7,7 +7,15 @@ import { networkOfFrame } from '../../trace/networks.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Box, Point } from '../../ui/lesson/sketch.ts'
-import { type Diagram, type Drawn, type Given, mentions, type Rule, textsOf } from './evidence.ts'
+import {
+  type Diagram,
+  type Drawn,
+  footnotesOf,
+  type Given,
+  mentions,
+  type Rule,
+  textsOf,
+} from './evidence.ts'
 import type { Screen } from './screen.ts'
 
 /** Rounding, in px. */
@@ -85,8 +93,8 @@ const sameKind = (a: Item, b: Item): boolean =>
 
 /** The items that are left out of a lane, unless a break stands between their drawn neighbours or the footer counts them. */
 function unmarkedIn(diagram: Diagram, all: readonly Item[], { prefix, causes }: Screen): Item[] {
-  const footer = textsOf(diagram.sketch).join(' ')
-  if (/other events/.test(footer)) return []
+  const footer = footnotesOf(diagram.sketch).join(' ')
+  if (/other events/i.test(footer)) return []
   const shown = diagram.drawn.flatMap(({ standsFor }) => standsFor)
   const records = new Set(shown.map(({ at }) => at))
   const first = Math.min(

@@ -80,6 +80,10 @@ export const NS_PER_UNIT = { ns: 1, µs: 1e3, ms: 1e6, s: 1e9, min: 6e10 }
 export const textsOf = ({ shapes }: Sketch): string[] =>
   shapes.flatMap((shape) => (shape.type === 'text' ? shape.full : []))
 
+/** The lines that the picture's marks open. */
+export const footnotesOf = ({ targets }: Sketch): string[] =>
+  targets.flatMap(({ list = [] }) => list.map(({ text }) => text))
+
 export const isDown = ({ model }: ExplainedRun, host: number, record: RecordIndex): boolean =>
   model.outages.some((each) => each.host === host && each.at < record && record < each.end)
 

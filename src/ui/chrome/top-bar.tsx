@@ -1,5 +1,5 @@
 /** The bar above a scenario. */
-import type { MouseEvent, ReactElement } from 'react'
+import type { MouseEvent, PropsWithChildren, ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { useHeadingFocus } from '../controls/focus.ts'
 import { More } from '../more/more.tsx'
@@ -12,7 +12,7 @@ import { draftOf, isOnlyCode } from '../store/predictions.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import { Home } from './home.tsx'
 
-export function TopBar(): ReactElement {
+export function TopBar({ children }: PropsWithChildren): ReactElement {
   const document = useApp((s) => s.document)
   const bare = useApp((s) => s.presenting || s.embed)
   const heading = useHeadingFocus(
@@ -26,6 +26,7 @@ export function TopBar(): ReactElement {
       </h1>
       <span className="subtitle">{document?.subtitle}</span>
       {bare ? <Tabs /> : null}
+      {children}
       <Comparison />
       <CodeSwitch />
       {document ? <Actions /> : null}

@@ -18,6 +18,7 @@ import { resumeSession, sceneHere } from '../store/session-experiments.ts'
 import { isInSession } from '../store/typing.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
+import { FaultButton } from '../story/pane-buttons.tsx'
 import { Results } from '../story/results.tsx'
 import { ExperimentText, experimentProgress } from './experiment-text.tsx'
 import { KeptValues } from './kept-values.tsx'
@@ -134,17 +135,13 @@ const MOVES_OFFERED = 2
 /** A longer label would take the room of the result. */
 const LONGEST_VALUES = 28
 
-/** What can be done next, as a line of links below the buttons. */
+/** What can be done next, as a line of links. */
 function GoOn(): ReactElement {
   const store = useAppStore()
-  const { intervene, show, setPane } = store.getState()
+  const { intervene } = store.getState()
   const isSession = useApp(isInSession)
   const moves = useApp((s) => (isAtResult(s) ? explanationHere(s)?.next : undefined))
   const tried = useApp((s) => (isAtResult(s) ? triedValues(s) : ''))
-  const hasFault = useApp(
-    ({ inputs, experiment }) =>
-      (inputs?.interventions.length ?? 0) > (experiment?.baseline.interventions.length ?? 0),
-  )
   const byHand = useApp((s) => isByHand(s.inputs?.parameters ?? {}))
   const offer = (label: string, act: () => void): ReactElement => (
     <Button key={label} look="quiet" onClick={movingFocus(act)}>
@@ -165,19 +162,7 @@ function GoOn(): ReactElement {
             keepTriedValues(store),
           )
         : null}
-      <Button look="quiet" onClick={() => show('what-if')}>
-        {byHand
-          ? 'Add an operation or fault…'
-          : hasFault
-            ? 'Inject another fault…'
-            : 'Inject a fault…'}
-      </Button>
-      {isSession ? null : (
-        <span className="panes">
-          {offer('Parameters', () => setPane('parameters'))}
-          {offer('Why this event?', () => setPane('why'))}
-        </span>
-      )}
+      {isSession ? <FaultButton /> : null}
     </div>
   )
 }

@@ -23,12 +23,14 @@ function runItems(state: Store): Item[] {
   const isNarrow = matchMedia('(max-width: 719px)').matches
   return [
     isNarrow && hasStory(state) && !showsCode(state) && ['Try it', () => state.setPane('try')],
-    isNarrow && ['Parameters', () => state.setPane('parameters')],
+    (isNarrow || presenting) && ['Parameters', () => state.setPane('parameters')],
     !other && runToCompare(state) !== null && ['Compare runs', () => state.compare(true)],
     document?.cuts !== undefined && ['Try every crash point', () => state.show('cuts')],
     isSwept && ['Parameter sweep', () => state.openLab(`view=sweep&scenario=${document?.id}`)],
     ['Results and state', () => state.setPane('run')],
     ['List of events', () => state.setPane('events')],
+    ['Why this event?', () => state.setPane('why')],
+    ['About this model', () => state.setPane('about')],
   ]
 }
 

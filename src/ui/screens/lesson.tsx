@@ -1,9 +1,10 @@
 /** The screen of a scenario, which is also the presentation and the embedded view. */
 
-import type { ReactElement } from 'react'
+import { type ReactElement, useState } from 'react'
 import { OperationBar } from '../act/operations.tsx'
 import { PlaceMenu } from '../act/place-menu.tsx'
 import { TopBar } from '../chrome/top-bar.tsx'
+import { Button } from '../controls/button.tsx'
 import { Inspector } from '../inspector/lazy.ts'
 import { part } from '../loading/part.tsx'
 import { useApp } from '../store/context.ts'
@@ -12,12 +13,14 @@ import { isInSession, isPlainSession } from '../store/typing.ts'
 import { LessonPanel } from '../story/lesson-panel.tsx'
 import { Narration } from '../story/narration.tsx'
 import { SessionControls } from '../story/session-controls.tsx'
-import { hasShell, SystemPanels } from '../story/system-panels.tsx'
+import { hasShell, SystemPanels, useNeedsTerminals } from '../story/system-panels.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { Picture } from './picture.tsx'
 import { Tabs } from './tabs.tsx'
-import { usePresentation } from './use-presentation.ts'
+import { usePointerActivity, usePresentation } from './use-presentation.ts'
 import './lesson-screen.css'
+import './story-column.css'
+import './presentation.css'
 import './typed-session.css'
 import './lesson-small.css'
 
@@ -40,14 +43,29 @@ export function Lesson(): ReactElement {
     return isCode ? !selection.entity.includes('/') : isSession
   })
   usePresentation()
+  const isPointing = usePointerActivity(mode === 'presentation')
+  const needsTerminals = useNeedsTerminals()
+  const foldsTerminals = useApp((s) => s.presenting && hasShell(s)) && !needsTerminals
+  const [wantsTerminals, setWantsTerminals] = useState(false)
   return (
     <main
       className="lesson-screen"
       data-mode={mode}
       data-session={hasControls && !isSession ? 'with-panel' : isSession}
+      data-pointing={isPointing}
       data-code={isCode}
     >
-      <TopBar />
+      <TopBar>
+        {foldsTerminals ? (
+          <Button
+            look={wantsTerminals ? 'solid' : 'line'}
+            aria-pressed={wantsTerminals}
+            onClick={() => setWantsTerminals(!wantsTerminals)}
+          >
+            Terminals
+          </Button>
+        ) : null}
+      </TopBar>
       {isCode ? <CodePanel /> : null}
       <div className="picture-place">
         {hasVariables ? <Variables /> : null}
@@ -62,7 +80,7 @@ export function Lesson(): ReactElement {
         <PlaceMenu />
         {floats ? <Inspector isFloating /> : null}
       </div>
-      <SystemPanels />
+      <SystemPanels hidden={foldsTerminals && !wantsTerminals} />
       {isCode ? null : <LessonPanel inspects={!isSession} />}
       {hasControls ? <SessionControls /> : null}
       {hasDocument ? <LessonBar /> : null}

@@ -21,12 +21,7 @@ export function Tabs(): ReactElement {
   const figures = useApp(hasShell) ? SHELL_FIGURES : undefined
   const figure = useApp((s) => figures && stepFocus(s).figures?.[0])
   const button = (label: string, isOn: boolean, change: Partial<AppState>): ReactElement => (
-    <Button
-      key={label}
-      look={isOn ? 'solid' : 'line'}
-      aria-pressed={isOn}
-      onClick={() => setState(change)}
-    >
+    <Button key={label} aria-pressed={isOn} onClick={() => setState(change)}>
       {label}
     </Button>
   )

@@ -1,5 +1,5 @@
 /** Full screen and a wake lock while presenting. A browser may refuse either; the presentation works without. */
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
 import { useApp } from '../store/context.ts'
 
 const refused = (): undefined => undefined
@@ -12,6 +12,32 @@ export function usePresentation(): void {
     [presenting, present],
   )
   useEffect(() => (presenting ? holdWakeLock() : undefined), [presenting])
+}
+
+const IDLE_MS = 3000
+
+/** Whether a pointer has moved, or a finger has tapped, in the last few seconds. */
+export function usePointerActivity(isWatched: boolean): boolean {
+  const [isActive, setActive] = useState(false)
+  useEffect(() => {
+    if (!isWatched) return undefined
+    let timer: number | undefined
+    const wake = (): void => {
+      setActive(true)
+      clearTimeout(timer)
+      timer = window.setTimeout(() => setActive(false), IDLE_MS)
+    }
+    const stop = new AbortController()
+    // A tap counts once it is over, so that it cannot press a control that it has just revealed.
+    for (const type of ['pointermove', 'click'])
+      addEventListener(type, wake, { capture: true, signal: stop.signal })
+    return () => {
+      stop.abort()
+      clearTimeout(timer)
+      setActive(false)
+    }
+  }, [isWatched])
+  return isActive
 }
 
 function enterFullScreen(onLeave: () => void): () => void {

@@ -21,16 +21,17 @@ import {
   sideOfStep,
 } from '../store/predictions.ts'
 import { awaitsOtherRun, runToPrepare } from '../store/step-runs.ts'
-import { isInSession, isPlainSession } from '../store/typing.ts'
+import { isPlainSession } from '../store/typing.ts'
 import { isReady } from '../store/when-ready.ts'
 import { Activity, ChallengeButtons, ExerciseLinks } from './activity.tsx'
 import { Done } from './done.tsx'
 import { InvariantList } from './invariant-list.tsx'
-import { Makefiles } from './makefiles.tsx'
+import { PaneButtons } from './pane-buttons.tsx'
+import { Progress } from './progress.tsx'
 import { ReadingTime } from './reading-time.tsx'
 import { Results } from './results.tsx'
 import { progressLabel, Step } from './step.tsx'
-import { TryIt, TryItAfterAnswer, useOpening } from './try-it.tsx'
+import { StepSuggestions, TryIt, useOpening } from './try-it.tsx'
 import { useFittedText } from './use-fitted-text.ts'
 
 const PANES = {
@@ -77,7 +78,6 @@ export function LessonPanel({ inspects = true }: { readonly inspects?: boolean }
   const told = useApp(hasStory)
   const isExperiment = useApp((s) => s.experiment !== null && isChangedHere(s))
   const isSession = useApp(isPlainSession)
-  const hasOwnLinks = pane === 'story' && told && isExperiment
   const playing = useApp((s) => s.playing)
   const finished = useApp((s) => s.finished)
   const index = useApp((s) => (hasBegun(s) ? currentStep(s.replay?.home ?? s) : -1))
@@ -113,39 +113,8 @@ export function LessonPanel({ inspects = true }: { readonly inspects?: boolean }
         <StoryPane />
       )}
       <ReadingTime />
-      {isInspecting ? <Inspector /> : hasOwnLinks ? null : <PaneButtons />}
+      {isInspecting ? <Inspector /> : <PaneButtons />}
     </section>
-  )
-}
-
-function PaneButtons(): ReactElement | null {
-  const pane = useApp((s) => s.pane)
-  const setPane = useApp((s) => s.setPane)
-  const isSession = useApp(isInSession)
-  const told = useApp(hasStory) && !isSession
-  // A session has its own row of controls.
-  if (isSession && pane === 'story') return null
-  return (
-    <div className="pane-buttons">
-      {(['parameters', 'why'] as const).map((each) => (
-        <Button
-          key={each}
-          look={each === pane ? 'solid' : 'line'}
-          onClick={() => setPane(each === pane ? 'story' : each)}
-        >
-          {each !== pane ? PANES[each].title : told ? 'Back to the story' : 'Back'}
-        </Button>
-      ))}
-      {!['story', 'parameters', 'why'].includes(pane) ? (
-        <Button look="solid" onClick={() => setPane('story')}>
-          {told ? 'Back to the story' : 'Back'}
-        </Button>
-      ) : (
-        <Button look="quiet" className="about" onClick={() => setPane('about')}>
-          {PANES.about.title}
-        </Button>
-      )}
-    </div>
   )
 }
 
@@ -183,11 +152,9 @@ function nextLabel(state: AppState): string {
 }
 
 function StoryPane(): ReactElement {
-  const { storyStep, undo, reveal, show, setPane, applySuggestion } = useAppStore().getState()
+  const { storyStep, undo, reveal, setPane, applySuggestion } = useAppStore().getState()
   const progress = useApp(progressLabel)
   const lecture = useApp((s) => s.lecture)
-  const listed = placeInPath(useApp((s) => (s.authored ? '' : (s.document?.id ?? ''))))
-  const path = lecture ? { index: lecture.index, length: lecture.lessons.length } : listed
   const next = useApp(nextLabel)
   const isLast = useApp(
     (s) => s.finished && s.successor === null && !lecture?.lessons[lecture.index + 1],
@@ -202,12 +169,7 @@ function StoryPane(): ReactElement {
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
       <div className="step-text" key={`${progress} ${replaying}`} tabIndex={0}>
-        <p className="step-count">
-          {progress}
-          {progress && path ? ' · ' : ''}
-          {path ? `Lesson ${path.index + 1} of ${path.length}` : ''}
-          {lecture?.title ? ` in ${lecture.title}` : ''}
-        </p>
+        <Progress />
         <KeptValues />
         <Step />
         {opening ? (
@@ -225,11 +187,9 @@ function StoryPane(): ReactElement {
         <Button look="line" onClick={() => (changed ? undo() : storyStep(-1))}>
           {changed ? 'Undo' : 'Back'}
         </Button>
-        {asking || replaying || finished ? null : (
-          <Button look="line" className="narrow-only" onClick={() => setPane('try')}>
-            Try it
-          </Button>
-        )}
+        <Button look="line" className="narrow-only" onClick={() => setPane('try')}>
+          Try it
+        </Button>
         <Button
           look={isLast || opening ? 'line' : 'solid'}
           aria-disabled={isLast}
@@ -238,21 +198,11 @@ function StoryPane(): ReactElement {
           {isLast ? 'Finished' : next}
         </Button>
       </div>
+      <InvariantList failedOnly={asking || finished} />
       {replaying ? null : <Done />}
-      {replaying ? <TryItAfterAnswer /> : null}
-      {asking || replaying || finished ? (
-        <Button look="line" className="narrow-only" onClick={() => show('what-if')}>
-          Inject a fault…
-        </Button>
-      ) : (
-        <>
-          {opening ? null : <TryIt />}
-          <Makefiles />
-        </>
-      )}
+      {opening || finished ? null : <StepSuggestions />}
       {finished ? <ChallengeButtons /> : null}
       {finished ? <ExerciseLinks /> : null}
-      <InvariantList failedOnly={asking || finished} />
     </>
   )
 }

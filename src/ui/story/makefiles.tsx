@@ -11,7 +11,7 @@ export function Makefiles(): ReactElement | null {
   if (!document?.processes.some(({ program }) => program === 'make-master')) return null
   const other = otherProgram(document, turned ?? {})
   return (
-    <div className="plots">
+    <>
       {other ? (
         <Button look="line" onClick={() => store.getState().setParameter(other.key, other.value)}>
           Make {other.label}
@@ -20,6 +20,6 @@ export function Makefiles(): ReactElement | null {
       <Button look="line" onClick={() => store.getState().show('makefile')}>
         Your own makefile
       </Button>
-    </div>
+    </>
   )
 }

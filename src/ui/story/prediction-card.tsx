@@ -1,6 +1,7 @@
 /** A question, its choices and the answer computed from a run. */
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { valueWords } from '../../analysis/numbers.ts'
+import { filled } from '../../analysis/placeholders.ts'
 import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/predictions.ts'
 import type { Prediction } from '../../document/document.ts'
 import { changedParameters } from '../../document/parameters.ts'
@@ -17,7 +18,7 @@ import {
   runAnswer,
 } from '../store/predictions.ts'
 import { Glyph } from '../theme/glyphs.tsx'
-import { Prose } from './prose.tsx'
+import { figuresOfRun, Prose } from './prose.tsx'
 
 const NONE: Answer = { choice: null, revealed: false }
 
@@ -41,11 +42,12 @@ export function PredictionCard({ question }: { readonly question: Prediction }):
   const isNone = answer.revealed && !asksNumber && runs?.choice === null
   return (
     <div className="predict">
+      <Premise />
       <h3 tabIndex={-1}>
         {revealed ? null : <small>{isPlain(question) ? 'Question' : 'Predict'}</small>}
         <Bold text={question.question} />
       </h3>
-      {revealed ? <OtherRun question={question} /> : null}
+      {revealed ? <ManyRuns question={question} /> : null}
       {asksNumber ? (
         <NumberAnswer question={question} answer={answer} runs={runs} />
       ) : (
@@ -60,6 +62,20 @@ export function PredictionCard({ question }: { readonly question: Prediction }):
       {revealed ? <Explanation question={question} runs={runs} /> : null}
     </div>
   )
+}
+
+/** The caption of the question stays above its answer, with the values of the run in which it was asked. */
+function Premise(): ReactElement | null {
+  const text = useApp(({ replay, document, prepared }) =>
+    replay && document
+      ? filled(replay.storyStep.text, figuresOfRun({ document, prepared, run: replay.home.run }))
+      : '',
+  )
+  return text ? (
+    <div className="premise">
+      <Prose text={text} />
+    </div>
+  ) : null
 }
 
 interface AnswerProps {
@@ -182,18 +198,14 @@ function Explanation({ question, runs }: Omit<AnswerProps, 'answer'>): ReactElem
   )
 }
 
-/** Says when the answer comes from another run than the story's. */
-function OtherRun({ question }: { readonly question: Prediction }): ReactElement | null {
+/** Says when the answer comes from many runs, of which the picture can show only one. */
+function ManyRuns({ question }: { readonly question: Prediction }): ReactElement | null {
   const document = useApp((s) => s.document)
   const inputs = useApp((s) => s.replay?.home.inputs ?? s.inputs)
   if (!document || !inputs || isOfThisRun({ document, inputs }, question)) return null
-  return (
-    <p className="other-run">
-      {isOfSweep(document, question)
-        ? 'The answer comes from many runs; one is shown.'
-        : 'Now showing the run that the question describes.'}
-    </p>
-  )
+  return isOfSweep(document, question) ? (
+    <p className="other-run">The answer comes from many runs; one is shown.</p>
+  ) : null
 }
 
 /** A background run can time out on a busy computer, so it can be retried. */

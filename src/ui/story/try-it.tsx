@@ -7,8 +7,9 @@ import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { tryByHand } from '../store/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isAnswerShown, stepHere } from '../store/predictions.ts'
+import { isAnswerShown, questionHere, stepHere } from '../store/predictions.ts'
 import { whenReady } from '../store/when-ready.ts'
+import { Makefiles } from './makefiles.tsx'
 
 export function useSuggestions(): Suggestion[] {
   const document = useApp((s) => s.document)
@@ -35,7 +36,10 @@ export function useOpening(): Suggestion | undefined {
 
 function SuggestionButtons(): ReactElement[] {
   const { applySuggestion } = useAppStore().getState()
-  return useSuggestions().map((suggestion) => (
+  const suggestions = useSuggestions()
+  // Suggestions wait for a question's answer, which they could give away.
+  const isAsking = useApp((s) => questionHere(s) !== null && !isAnswerShown(s))
+  return (isAsking ? [] : suggestions).map((suggestion) => (
     <Button
       key={suggestion.label}
       look="line"
@@ -47,41 +51,32 @@ function SuggestionButtons(): ReactElement[] {
   ))
 }
 
-/** A question's own suggestions wait for its answer, which they could give away. */
-export function TryItAfterAnswer(): ReactElement | null {
-  const isOffered = useApp((s) => !!stepHere(s)?.suggestions && isAnswerShown(s))
-  if (useSuggestions().length === 0 || !isOffered) return null
-  return (
+/** Only a step's own suggestions stand under its caption. Those of the whole lesson are under Try it. */
+export function StepSuggestions(): ReactElement | null {
+  return useApp((s) => stepHere(s)?.suggestions) ? (
     <div className="try-it">
-      <h3>Try it</h3>
       <SuggestionButtons />
     </div>
-  )
+  ) : null
 }
 
 export function TryIt(): ReactElement | null {
   const store = useAppStore()
   const { show } = store.getState()
-  const offered = useSuggestions()
   const document = useApp((s) => s.run && s.document)
   const left = useApp((s) => s.leftExperiment)
   if (!document) return null
   return (
     <div className="try-it">
-      <h3>
-        Try it <small>or select any machine or message</small>
-      </h3>
       {left?.document === document ? (
         <Button look="line" onClick={movingFocus(left.run)}>
           Return to your experiment
         </Button>
       ) : null}
       <SuggestionButtons />
-      {offered.some((each) => 'scene' in each) ? null : (
-        <Button look="line" onClick={() => show('what-if')}>
-          Inject a fault…
-        </Button>
-      )}
+      <Button look="line" onClick={() => show('what-if')}>
+        Inject a fault…
+      </Button>
       {document.switches.some((each) => each.key === 'byHand' && each.default === 'off') ? (
         <Button look="line" onClick={movingFocus(() => whenReady(store, () => tryByHand(store)))}>
           Try your own
@@ -92,6 +87,8 @@ export function TryIt(): ReactElement | null {
           Try every crash point
         </Button>
       ) : null}
+      <Makefiles />
+      <small>You can also select any machine or message.</small>
     </div>
   )
 }

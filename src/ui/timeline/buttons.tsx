@@ -7,26 +7,19 @@ export function TimelineButtons(): ReactElement {
   const store = useAppStore()
   return (
     <span className="timeline-buttons">
-      <Button
-        look="line"
-        aria-label="Zoom out"
-        onClick={() => store.getState().zoomTimeline(1 / 2)}
-      >
+      <Button aria-label="Zoom out" onClick={() => store.getState().zoomTimeline(1 / 2)}>
         −
       </Button>
-      <Button look="line" aria-label="Zoom in" onClick={() => store.getState().zoomTimeline(2)}>
+      <Button aria-label="Zoom in" onClick={() => store.getState().zoomTimeline(2)}>
         +
       </Button>
       <Button
-        look="line"
         title="Show the range of this step or command"
         onClick={() => store.setState({ timeRange: null })}
       >
         Fit step
       </Button>
-      <Button look="line" onClick={() => store.getState().fitTimeline()}>
-        Fit run
-      </Button>
+      <Button onClick={() => store.getState().fitTimeline()}>Fit run</Button>
     </span>
   )
 }

@@ -23,7 +23,7 @@ function drawName(
   { type, name, node, fold, y, height }: Row,
 ): void {
   const x = MARGIN + (type === 'track' ? 0 : INDENT)
-  const room = (type === 'rest' ? right : left - 10) - x
+  const room = left - 10 - x
   if (fold)
     sketch.path(`M${MARGIN} ${y}${fold.isOpen ? 'm0 -3h10l-5 7' : 'm1 -5v10l7 -5'}Z`, {
       fill: 'ink-2',
@@ -44,7 +44,7 @@ function drawName(
       { x: x - 3, y: y - half, width: room + 6, height: 2 * half },
       moment.highlights.ofName(name),
     )
-  sketch.text([x, hasRole ? y - 6 : y], name, { ...style, room })
+  sketch.text([x, hasRole ? y - 6 : y], type === 'rest' ? '•••' : name, { ...style, room })
   if (hasRole)
     layers.during({ at: 0, end: roles.at(-1)?.at ?? 0 }, (layer, { prefix }) => {
       const role = latest(roles, prefix)?.text ?? ''

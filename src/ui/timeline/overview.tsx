@@ -44,8 +44,7 @@ function Strip({
     moveTimeline(store, 1, ((from + to) / 2 - time) / (to - from))
   }
   return (
-    <div className="timeline-overview">
-      <span style={{ width: left }}>Whole run</span>
+    <div className="timeline-overview" style={{ paddingLeft: left }} title="Whole run">
       <svg
         role="img"
         aria-label={`In view: ${moment(from)} to ${moment(to)}`}

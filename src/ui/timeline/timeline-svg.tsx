@@ -60,11 +60,12 @@ function FoldButtons({ scene, scale }: Pick<Props, 'scene' | 'scale'>): ReactEle
           key={`${comparedRun} ${fold.id}`}
           type="button"
           aria-label={scene.panels.length > 1 ? `${name}, run ${comparedRun}` : name}
+          title={type === 'rest' ? name : undefined}
           aria-expanded={fold.isOpen}
           style={{
             top: (top + y) * scale,
             height: Math.max(24, Math.min(40, height) * scale),
-            width: (type === 'rest' ? 260 : scene.left - 8) * scale,
+            width: (scene.left - 8) * scale,
           }}
           onClick={() => toggle(fold.id)}
         />

@@ -7,16 +7,16 @@ import { shownCursor } from '../experiment/focus.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { endOf, RATES, scaleOf, stopAt } from '../store/lesson-playback.ts'
-import { hasStory, isChangedHere, questionHere, showsCode } from '../store/predictions.ts'
+import { hasStory, showsCode } from '../store/predictions.ts'
+import { isInSession } from '../store/typing.ts'
+import { FaultButton } from '../story/pane-buttons.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
 import { FaultMarks } from './fault-marks.tsx'
 
-/** Whether the panel has no room for its own button that injects a fault. */
-function panelLacksFault(state: AppState): boolean {
-  if (showsCode(state)) return true
-  if (!hasStory(state) || state.pane === 'try' || isChangedHere(state)) return false
-  return state.presenting || state.finished || questionHere(state) !== null
-}
+/** Whether the story column lacks its own button that injects a fault. */
+const panelLacksFault = (state: AppState): boolean =>
+  showsCode(state) ||
+  (state.presenting && hasStory(state) && state.pane !== 'try' && !isInSession(state))
 
 export function LessonBar(): ReactElement {
   const store = useAppStore()
@@ -24,36 +24,27 @@ export function LessonBar(): ReactElement {
   const offersFault = useApp(panelLacksFault)
   const offersWhy = useApp((s) => s.presenting && s.pane !== 'why')
   const rate = useApp((s) => s.rate)
-  const { step, play, setRate, setPane, show } = store.getState()
+  const { step, play, setRate, setPane } = store.getState()
   const nextRate = RATES[(RATES.indexOf(rate) + 1) % RATES.length] ?? 1
   return (
     <section className="playback" aria-label="Transport">
-      <Button
-        look="line"
-        aria-label="Previous event"
-        title="Previous event"
-        onClick={() => step(-1)}
-      >
+      <Button aria-label="Previous event" title="Previous event" onClick={() => step(-1)}>
         <Glyph name="i-back" />
       </Button>
-      <Button look="solid" onClick={() => play()}>
+      <Button look="line" className="play" onClick={() => play()}>
         {playing ? 'Pause' : 'Play'}
       </Button>
-      <Button look="line" aria-label="Next event" title="Next event" onClick={() => step(1)}>
+      <Button aria-label="Next event" title="Next event" onClick={() => step(1)}>
         <Glyph name="i-fwd" />
       </Button>
       <Scrubber />
       {offersWhy ? (
-        <Button look="line" className="wide-only" onClick={() => setPane('why')}>
+        <Button className="wide-only" onClick={() => setPane('why')}>
           Why?
         </Button>
       ) : null}
-      {offersFault ? (
-        <Button look="line" className="wide-only" onClick={() => show('what-if')}>
-          Inject a fault…
-        </Button>
-      ) : null}
-      <Button look="line" className="wide-only" onClick={() => setRate(nextRate)}>
+      {offersFault ? <FaultButton className="wide-only" /> : null}
+      <Button className="wide-only" onClick={() => setRate(nextRate)}>
         Speed {rate}×
       </Button>
     </section>

@@ -3,6 +3,7 @@ import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { NONE } from '../../../trace/record.ts'
+import { drawFootnote, FOOTNOTE_WIDTH } from '../footnote.ts'
 import type { Moment } from '../moment.ts'
 import type { Listed, Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
@@ -57,10 +58,12 @@ export function drawFooter(
   const widthOf = (text: string): number => textWidth(text, 11) + 16
   let right = sketch.width - MARGIN
   const addMore = (entity: string, label: string, list: readonly Listed[]): void => {
-    const box = { ...line, x: right - widthOf(label), width: widthOf(label) }
-    sketch.chip(box, label, 'muted', [], 9)
-    sketch.targets.push({ type: 'more', entity, label, description: `Show ${label}`, box, list })
-    right = box.x - 6
+    drawFootnote(sketch, [right - FOOTNOTE_WIDTH / 2, line.y + line.height / 2], {
+      entity,
+      label,
+      list,
+    })
+    right -= FOOTNOTE_WIDTH + 8
   }
   if (hidden.length > 0)
     addMore('/machines', `more about ${count(hidden.length, 'machine')}`, hidden)

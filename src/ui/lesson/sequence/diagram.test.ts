@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../../analysis/lesson/build.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
+import { footnotesOf } from '../../../testing/audit/evidence.ts'
 import { exchange, trial } from '../../../testing/trial.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
@@ -49,7 +50,7 @@ test('requests to all are a fan, and their equal replies share a label', () => {
 test('a subject keeps the replies to its requests, and says what it hides', () => {
   const [sketch] = diagramsOf([votingOf({ lanes: ['C', 'P1'], messages: ['PREPARE'] })])
   expect(sketch.targets.map(({ label }) => label)).toEqual(['PREPARE', 'YES'])
-  expect(textsOf(sketch)).toContain('2 more machines and other events are not shown')
+  expect(footnotesOf(sketch)).toContain('2 more machines and other events are not shown.')
 })
 
 test('a subject keeps a reply that has the tone of a refusal', () => {
@@ -64,7 +65,7 @@ test('idle lanes go before busy ones lose room', () => {
   const prepare = commit.unfolded.all.find(({ label }) => label === 'PREPARE')
   const run = rangeOf(commit, prepare, { end: prepare.at })
   const [sketch] = diagramsOf([run], { width: 930, height: 170 })
-  expect(textsOf(sketch)).toContain('2 more machines are not shown')
+  expect(footnotesOf(sketch)).toContain('2 more machines are not shown.')
 })
 
 test('a range inside a cycle unfolds it, and a long one folds into a bracket', () => {

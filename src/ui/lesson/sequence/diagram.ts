@@ -2,8 +2,10 @@
 
 import { scaleLinear } from 'd3-scale'
 import { latest } from '../../../analysis/lesson/sorted.ts'
+import { capital } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { countWhile } from '../../../trace/search.ts'
+import { drawFootnote, FOOTNOTE_WIDTH } from '../footnote.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
@@ -121,23 +123,25 @@ function countEarlier({ model, show }: Moment, { slots, window, axis }: Layout):
 function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   const { window, until, slots } = frame
   const y = sketch.height - FOOTER / 2 - 2
-  const order = frame.axis ? '' : 'in order, not to scale'
-  const right = until < moment.prefix ? 'later events ›' : order
   const gaps = frame.breaks?.filter(({ at }) => at < moment.prefix) ?? []
-  const broken = gaps.length > 0 ? '// marks events that are left out' : ''
-  const omitted = countEarlier(moment, frame) + (moment.earlier ?? 0)
-  const earlier = omitted > 0 ? `‹ ${count(omitted, 'earlier event')}` : ''
-  const room = sketch.width - 2 * MARGIN
-  const style = { size: 12, ink: 'ink-3', room }
-  const left =
-    [
-      [earlier, broken, hiddenNote(moment, frame, !!frame.omitted)].filter(Boolean).join(' · '),
-      hiddenNote(moment, frame, !!(frame.omitted || (moment.show.rounds && (earlier || broken)))),
-    ].find((text) => fits(text, room)) ??
-    (earlier || broken)
-  sketch.text([MARGIN, y], left, style)
-  if (textWidth(`${left}   ${right}`, 12) < room)
-    sketch.text([sketch.width - MARGIN, y], right, { ...style, anchor: 'end' })
+  const earlier = countEarlier(moment, frame) + (moment.earlier ?? 0)
+  const notes = [
+    frame.axis ? '' : 'Events are in order, not to scale',
+    earlier > 0 ? `The diagram begins after ${count(earlier, 'earlier event')}` : '',
+    gaps.length > 0 ? 'The sign // marks events that are left out' : '',
+    capital(hiddenNote(moment, frame, !!frame.omitted)),
+  ]
+  drawFootnote(sketch, [MARGIN + FOOTNOTE_WIDTH / 2, y], {
+    entity: '/notes',
+    label: 'notes on this diagram',
+    list: notes.filter(Boolean).map((note) => ({ text: `${note}.` })),
+  })
+  if (until < moment.prefix)
+    sketch.text([sketch.width - MARGIN, y], 'later events ›', {
+      size: 12,
+      ink: 'ink-3',
+      anchor: 'end',
+    })
   for (const { x, nodes } of gaps) drawBreak(sketch, frame, x, nodes)
   if (!window?.omitted) return
   const firstAt = moment.model.items.all[window.first]?.at ?? until

@@ -1,0 +1,54 @@
+/** The last row of the story column: the ways to an experiment, or back from another pane. */
+import type { ComponentProps, ReactElement } from 'react'
+import { isByHand } from '../../trace/calls.ts'
+import { Button } from '../controls/button.tsx'
+import type { AppState } from '../store/app-state.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { hasStory, isChangedHere, showsCode } from '../store/predictions.ts'
+import { isInSession } from '../store/typing.ts'
+
+function faultLabel(state: AppState): string {
+  const { inputs, experiment } = state
+  if (!inputs || !experiment || showsCode(state)) return 'Inject a fault…'
+  if (isByHand(inputs.parameters)) return 'Add an operation or fault…'
+  const hasFault = inputs.interventions.length > experiment.baseline.interventions.length
+  return hasFault ? 'Inject another fault…' : 'Inject a fault…'
+}
+
+export function FaultButton(props: ComponentProps<typeof Button>): ReactElement {
+  const show = useApp((s) => s.show)
+  return (
+    <Button {...props} onClick={() => show('what-if')}>
+      {useApp(faultLabel)}
+    </Button>
+  )
+}
+
+export function PaneButtons(): ReactElement | null {
+  const { setPane } = useAppStore().getState()
+  const pane = useApp((s) => s.pane)
+  const isSession = useApp(isInSession)
+  const isStory = useApp(hasStory) && !isSession
+  const isChanged = useApp(isChangedHere)
+  if (pane !== 'story')
+    return (
+      <div className="pane-buttons">
+        <Button look="solid" onClick={() => setPane('story')}>
+          {isStory ? 'Back to the story' : 'Back'}
+        </Button>
+      </div>
+    )
+  // A session has its own row of controls.
+  if (isSession) return null
+  return (
+    <div className="pane-buttons">
+      {isStory && !isChanged ? (
+        <Button className="wide-only" onClick={() => setPane('try')}>
+          Try it
+        </Button>
+      ) : null}
+      {isStory ? <FaultButton /> : null}
+      <Button onClick={() => setPane('parameters')}>Parameters</Button>
+    </div>
+  )
+}

@@ -1,0 +1,42 @@
+/** The place in the lesson, as a dot for each step, and the lesson's place in its lecture. */
+import type { ReactElement } from 'react'
+import { placeInPath } from '../gallery/path.ts'
+import type { AppState } from '../store/app-state.ts'
+import { useApp } from '../store/context.ts'
+import { currentStep, hasBegun, stepOrder } from '../store/predictions.ts'
+import { progressLabel } from './step.tsx'
+
+/** An answer may play in another run, but it belongs to the step of its question. */
+const inStory = (state: AppState): AppState => ({ ...state, ...state.replay?.home })
+
+function stepsReached(state: AppState): number {
+  const order = stepOrder(inStory(state))
+  if (state.finished) return order.length
+  return hasBegun(state) ? order.indexOf(currentStep(inStory(state))) + 1 : 0
+}
+
+export function Progress(): ReactElement {
+  const label = useApp(progressLabel)
+  const length = useApp((s) => (label ? stepOrder(inStory(s)).length : 0))
+  const reached = useApp(stepsReached)
+  const lecture = useApp((s) => s.lecture)
+  const listed = placeInPath(useApp((s) => (s.authored ? '' : (s.document?.id ?? ''))))
+  const path = lecture ? { index: lecture.index, length: lecture.lessons.length } : listed
+  const steps = Array.from({ length }, (_, i) => i + 1)
+  return (
+    <p className="step-count step-progress">
+      <span className="step-dots" title={label} aria-hidden="true">
+        {steps.map((step) => (
+          <i key={step} data-reached={step <= reached} />
+        ))}
+      </span>
+      <span className="aside">{label}</span>{' '}
+      {path ? (
+        <span className="lecture-place">
+          Lesson {path.index + 1} of {path.length}
+          {lecture?.title ? ` in ${lecture.title}` : ''}
+        </span>
+      ) : null}
+    </p>
+  )
+}
