@@ -49,7 +49,7 @@ export const lesson: Lesson = {
       at: { kind: 'mappedLoad', nth: 4 },
       figure: 'references',
       show: { cards: false },
-      text: 'A has memory for four pages, and has filled it. From now on each fault evicts the least recently used page.',
+      text: 'Now A has memory for only four pages, and has filled it. From now on each fault evicts the least recently used page.',
       ask: 'faults',
       suggestions: [{ label: 'Read the pages at random', set: { access: 'random' } }],
     }),

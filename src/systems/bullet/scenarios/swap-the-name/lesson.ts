@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       run: 'one-editor',
       from: EDITED,
       at: SAVED,
-      text: 'The swap must also be atomic on disk. D1 records it in a single **commit block** and replies OK.\n\nThe directory block, where the name is normally kept, is updated afterwards.',
+      text: 'The swap must also be atomic on disk. Here one editor works alone. D1 records its swap in a single **commit block** and replies OK.\n\nThe directory block, where the name is normally kept, is updated afterwards.',
       ...BLOCKS,
       highlight: ['commit block', 'Commit block'],
     }),

@@ -69,7 +69,7 @@ export const lesson: Lesson = {
     step('three', 'Are three generals enough?', {
       at: RELAYED,
       ...ORDERS,
-      text: 'Two loyal generals still outnumber the traitor. G2 is about to decide.',
+      text: 'Now there are three generals, and the two loyal ones still outnumber the traitor, G3. G2 is about to decide.',
       highlight: ['G2'],
       suggestions: [],
       ask: 'three',

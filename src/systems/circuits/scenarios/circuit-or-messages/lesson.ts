@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       run: 'slow-reader',
       from: { kind: 'linkWritten' },
       at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.6' },
-      text: 'B has buffers for a **sliding window** of three packets, so A sends three and waits, even after they are acknowledged.\n\nOnly when B has read them does it send a WINDOW UPDATE, which slides the window. This **flow control** keeps a fast writer from overrunning a slow reader.',
+      text: 'Now B reads slowly. It has buffers for a **sliding window** of three packets, so A sends three and waits, even after they are acknowledged.\n\nOnly when B has read them does it send a WINDOW UPDATE, which slides the window. This **flow control** keeps a fast writer from overrunning a slow reader.',
       figures: ['sequence', 'window'],
       show: { messages: ['DATA*', 'ACK*', 'WINDOW UPDATE', 'reads *'] },
       highlight: ['window', 'WINDOW UPDATE', 'B: Buffers'],

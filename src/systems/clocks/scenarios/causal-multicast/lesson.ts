@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       run: 'slow',
       at: { kind: 'nodeMarked', entity: 'P3' },
       ...QUEUE,
-      text: 'A message is delivered only if it is the next one from its sender, and none of its other entries exceeds the receiver’s clock.\n\nThe reply follows one message from P1, but P3 has delivered none. So P3 holds the reply back, in its **hold-back queue**.',
+      text: 'A message is delivered only if it is the next one from its sender, and none of its other entries exceeds the receiver’s clock.\n\nHere the question is delayed. The reply follows one message from P1, but P3 has delivered none. So P3 holds the reply back, in its **hold-back queue**.',
       suggestions: [],
       invariants: ['causal_order', 'all_delivered'],
     }),

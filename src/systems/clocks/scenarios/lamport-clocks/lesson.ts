@@ -87,7 +87,7 @@ export const lesson: Lesson = {
       at: END,
       ...alone('order'),
       highlight: ['h', 'f'],
-      text: 'Break ties by process number: 2.1 is timestamp 2 at P1. Sorting now gives a **total order**, in which every arrow still points forwards.\n\nConcurrent events are ordered arbitrarily. Here h stands before f, although the earlier pictures show that it occurred later in real time.',
+      text: 'Return to Lamport timestamps, and break ties by process number: 2.1 is timestamp 2 at P1. Sorting now gives a **total order**, in which every arrow still points forwards.\n\nConcurrent events are ordered arbitrarily. Here h stands before f, although the earlier pictures show that it occurred later in real time.',
       suggestions: [],
       invariants: ['total_order'],
     }),

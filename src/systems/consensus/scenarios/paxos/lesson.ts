@@ -115,7 +115,7 @@ export const lesson: Lesson = {
         machines: ['P1', 'A2', 'P2'],
         messages: ['PREPARE(1*', 'PREPARE(21)', 'ACCEPT', 'NACK'],
       },
-      text: 'Each PREPARE arrives just before the rival’s ACCEPT. A2 keeps its promise and refuses the lower ballot with a NACK, as do the other acceptors. The loser retries at once with a higher ballot.\n\nThis is **livelock**: agreement holds, but nothing is chosen.',
+      text: 'In a new run, each PREPARE arrives just before the rival’s ACCEPT. A2 keeps its promise and refuses the lower ballot with a NACK, as do the other acceptors. The loser retries at once with a higher ballot.\n\nThis is **livelock**: agreement holds, but nothing is chosen.',
       highlight: ['NACK'],
       suggestions: [{ label: 'Back off for a random time', set: { backoff: 'on' } }],
       invariants: ['termination'],

@@ -51,7 +51,7 @@ export const lesson: Lesson = {
       aliases: ['draw', 'draw-on-3', 'through-by-chance'],
       run: 'standard',
       at: { kind: 'accepted', entity: 'S1/frame1' },
-      text: 'The third rule is **exponential backoff**: wait 0 or 1 slot times, and double the range after each further collision.\n\nS2 draws 0 and sends first. S1 draws 1, then senses S2’s frame and **defers** until it has passed. Both frames arrive.',
+      text: 'The third rule is **exponential backoff**: wait 0 or 1 slot times, and double the range after each further collision.\n\nBack on the 2.5 km cable, S2 draws 0 and sends first. S1 draws 1, then senses S2’s frame and **defers** until it has passed. Both frames arrive.',
       highlight: ['Backoff slots', 'received'],
       suggestions: [{ label: 'Add a third station', set: { stations: 3 } }, CRASH_S2],
     }),

@@ -52,7 +52,7 @@ export const lesson: Lesson = {
     }),
     step('fair', 'Is the cable shared fairly?', {
       at: { kind: 'collision', entity: 'S2/frame2/try1' },
-      text: 'A success resets the winner’s backoff range, while the loser’s keeps growing.',
+      text: 'Now only two stations compete. A success resets the winner’s backoff range, while the loser’s keeps growing.',
       figures: ['contention'],
       highlight: ['*: Attempt', 'collision'],
       ask: 'capture',

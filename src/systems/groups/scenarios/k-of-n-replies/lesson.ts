@@ -89,7 +89,7 @@ export const lesson: Lesson = {
       run: 'lossy',
       from: START,
       at: END,
-      text: 'For each of four updates, A counts the first three replicas that reply.\n\nIt knows nothing about the other two, which may or may not have the update.',
+      text: 'Now some frames are lost. For each of four updates, A counts the first three replicas that reply.\n\nIt knows nothing about the other two, which may or may not have the update.',
       figures: ['updates'],
       show: { cards: false },
       highlight: ['lost'],

@@ -33,7 +33,7 @@ export const lesson: Lesson = {
       run: 'remote',
       from: CALLED,
       at: BLOCKED,
-      text: 'Send is **synchronous**: the client waits until the server has received the request and replied.',
+      text: 'Here the server is on another machine. Send is **synchronous**: the client waits until the server has received the request and replied.',
       highlight: ['blocked in Send'],
     }),
     step('received', 'The server receives the message', {
@@ -56,7 +56,7 @@ export const lesson: Lesson = {
       at: REPLY_ON_WIRE,
       figures: ['timing'],
       show: { cards: false },
-      text: 'The REPLY is on the network. Each kernel copies its packet out first, and cleans up afterwards.',
+      text: 'With two machines again, the REPLY is on the network. Each kernel copies its packet out first, and cleans up afterwards.',
       highlight: ['REPLY'],
       ask: 'overlap',
     }),

@@ -51,7 +51,7 @@ export const lesson: Lesson = {
       ...MSI,
       run: 'adjacent',
       at: stored(2),
-      text: 'CPU 2 now writes b. It must take the whole line (BusRdX) from cache 1, which writes it back (Flush).\n\nThe CPUs never use the same counter, yet the line bounces between them on every write. This is **false sharing**.',
+      text: 'Back with the two counters, CPU 2 now writes b. It must take the whole line (BusRdX) from cache 1, which writes it back (Flush).\n\nThe CPUs never use the same counter, yet the line bounces between them on every write. This is **false sharing**.',
       highlight: ['BusRdX'],
       suggestions: [{ label: 'Use four CPUs', set: { processors: 4 } }],
     }),

@@ -73,7 +73,7 @@ export const lesson: Lesson = {
     }),
     step('skew', 'The clerks write different pages', {
       at: { kind: 'treeCommitted' },
-      text: 'Both clerks read pages 0 and 1, and each writes one of them. C1 has committed.',
+      text: 'This time both clerks read pages 0 and 1, and each writes one of them. C1 has committed.',
       ...SETS,
       ask: 'lost',
       suggestions: [{ label: 'Validate only the writes', set: { validation: 'writes' } }],

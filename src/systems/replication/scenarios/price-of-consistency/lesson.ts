@@ -88,7 +88,7 @@ export const lesson: Lesson = {
       run: 'partition',
       at: { kind: 'copyReadRefused', entity: 'B/file' },
       figures: ['overlap'],
-      text: 'A reaches three replicas and writes v2. B reaches only two, so its read fails instead of returning stale data.\n\nThe second rule, **W > N/2**, makes any two write quorums overlap. Two sides can never both write.',
+      text: 'Again R = W = 3. A reaches three replicas and writes v2. B reaches only two, so its read fails instead of returning stale data.\n\nThe second rule, **W > N/2**, makes any two write quorums overlap. Two sides can never both write.',
       highlight: ['partition', 'B'],
       suggestions: [{ label: 'Use available copies', set: { scheme: 'available-copies' } }],
     }),

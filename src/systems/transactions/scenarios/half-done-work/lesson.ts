@@ -85,7 +85,7 @@ export const lesson: Lesson = {
       aliases: ['processor', 'disk', 'recovered', 'looked', 'looked-in-vain'],
       from: { kind: 'change:value', entity: 'C.client/written', nth: -1 },
       at: { ms: 200 },
-      text: 'Once more, the accounts on the disk are $5 short.',
+      text: 'This time the transfer is a transaction. Once more, the accounts on the disk are $5 short.',
       ...STORES,
       show: COMMIT,
       highlight: ['crashed', '$195'],

@@ -56,7 +56,7 @@ export const lesson: Lesson = {
     step.withoutButtons('cut', 'F crashes half-way through the list', {
       run: 'once',
       at: { kind: 'crash', entity: 'F' },
-      text: 'F has updated account A but not account B, so $5 is missing.\n\nThe list and the flag survive on stable storage.',
+      text: 'This time F crashes after it has updated account A but not account B, so $5 is missing.\n\nThe list and the flag survive on stable storage.',
       ...HISTORY,
       highlight: ['*crash', 'Total'],
     }),

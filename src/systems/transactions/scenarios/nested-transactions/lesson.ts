@@ -41,7 +41,7 @@ export const lesson: Lesson = {
       run: 'smooth',
       at: { kind: 'tentativeWrite', entity: 'A.server' },
       ...TREE,
-      text: 'A **nested transaction** is a tree of **subtransactions**. The first child locks the seats at A and books one tentatively. A keeps the old value, so that it can undo the booking.',
+      text: 'A **nested transaction** is a tree of **subtransactions**. In a new booking, the first child locks the seats at A and books one tentatively. A keeps the old value, so that it can undo the booking.',
       highlight: ['T* at A', 'A: Lock', 'A: Booked'],
       suggestions: [{ label: 'Crash hotel B now', action: 'crash', target: 'B' }],
     }),
