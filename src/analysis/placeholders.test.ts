@@ -17,3 +17,16 @@ test('a sentence waits for its figure, the others are told', () => {
     'It ends at once. All jobs took **0.19 ms**. There are 4 jobs.',
   )
 })
+
+test.each([
+  [5371.2, 'ms', '5.37 s'],
+  [0.2014, 's', '201 ms'],
+  [2.544, 'ms', '2.54 ms'],
+  [3.72, '%', '3.7 %'],
+  [0.04, '%', '0.04 %'],
+])('a caption gives %d %s as %s', (value, unit, words) => {
+  const named = [{ name: 'value', label: 'value', unit }]
+  expect(filled('{metric:value}', { metrics: { value }, named, switches: [], turned: {} })).toBe(
+    words,
+  )
+})

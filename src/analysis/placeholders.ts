@@ -48,7 +48,15 @@ function metricWords(written: string, { metrics, metricsOf, named }: Figures): s
   if (value === null || value === undefined) return null
   const unit = named.find((each) => each.name === name)?.unit ?? unitOf(name)
   if (typeof value === 'string') return value
-  return valueWords(brief(value), unit)
+  return measurementWords(brief(value), unit)
+}
+
+/** Gives a time in the unit in which one would say it: 5.37 s instead of 5,370 ms, and 201 ms instead of 0.201 s. */
+function measurementWords(value: number, unit: string): string {
+  if (unit === 'ms' && value >= 1000) return valueWords(value / 1000, 's')
+  if (unit === 's' && value > 0 && value < 1) return valueWords(value * 1000, 'ms')
+  // From 1 % on, a percentage needs only one decimal.
+  return valueWords(unit === '%' && value >= 1 ? Number(value.toFixed(1)) : value, unit)
 }
 
 function parameterWords(key: string, { switches: parameters, turned }: Figures): string | null {
