@@ -38,6 +38,7 @@ async function compare(
 ): Promise<void> {
   const page = await open(browser, site)
   await page.locator(`#scn-${id}`).press('Enter')
+  await page.getByRole('button', { name: 'Try it' }).click()
   await page.getByRole('button', { name: 'Try your own' }).click()
   await page.getByRole('heading', { name: 'Nothing has been asked for yet' }).waitFor()
   const empty = await sharedLink(page)

@@ -8,7 +8,7 @@ const heading = (app) => app.story.getByRole('heading', { level: 2 })
 
 async function begin(app, lesson) {
   await app.openLesson(lesson)
-  await app.story.getByRole('button', { name: 'Try your own' }).click()
+  await app.tryIt('Try your own')
   await expect(heading(app)).toHaveText('Nothing has been asked for yet')
   await app.settled()
 }

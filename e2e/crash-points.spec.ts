@@ -5,7 +5,7 @@ test('crash points can be run, browsed and opened by keyboard, and results are k
 }) => {
   const { page } = app
   await app.openLesson('lost-reply')
-  await app.story.getByRole('button', { name: 'Try every crash point' }).press('Enter')
+  await app.tryIt('Try every crash point')
   const dialog = page.getByRole('dialog', { name: 'All crash points' })
   await dialog.getByRole('button', { name: 'Run all crash points' }).press('Enter')
   await expect(dialog.getByRole('status')).toHaveText(/^25 crash points, 2 distinct states\.$/)

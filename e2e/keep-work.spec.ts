@@ -64,7 +64,7 @@ for (const [mode, back, forward] of [
       await expect(page.getByText('You have left your experiment.')).toBeVisible()
       await expect(entries).not.toBeAttached()
       if (way !== 'Return to it') await press(app, forward, 1)
-      if (way !== 'Return to it' && mode === 'in Present') await press(app, 'i', 1)
+      if (way !== 'Return to it') await press(app, 'i', 1)
       await button(app, way).click()
       await expect(heading).toHaveText(title)
       await expect(page).toHaveURL(/call:P1:send.*call:P2:send/)

@@ -133,6 +133,12 @@ export class AppPage {
     return chooseMore(this.page, name)
   }
 
+  /** Opens the Try it pane, and presses one of its buttons. */
+  async tryIt(name: string): Promise<void> {
+    await this.page.getByRole('button', { name: 'Try it', exact: true }).click()
+    await this.story.getByRole('button', { name }).click()
+  }
+
   /** The checksum of the run, once that has finished. */
   async fingerprint(): Promise<string> {
     await this.more('Results and state')

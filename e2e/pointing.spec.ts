@@ -21,7 +21,7 @@ const expectEntries = (app, ...all) => expect.poll(() => entries(app)).toEqual(a
 async function begin(app, lesson) {
   await app.openLesson(lesson)
   for (const faster of ']]]') await app.page.keyboard.press(faster)
-  await button(app.story, 'Try your own').click()
+  await app.tryIt('Try your own')
   await expect(bar(app)).toBeVisible()
   await app.settled()
 }

@@ -88,6 +88,7 @@ const FLOW = {
   async 'fault-and-link'(browser) {
     await click(browser, '.dialog-close')
     await browser.press(Key.home)
+    await browser.press('i')
     await click(browser, '.try-it button', 'Crash')
     await find(browser, '[data-settled=true]', 'Your experiment')
     await browser.press('s')

@@ -72,7 +72,7 @@ test('Try it is reachable when presenting, ends on before and after, and can be 
 
 test('About this model has the sources and the code', async ({ app }) => {
   await app.openLesson(lesson.id)
-  await app.story.getByRole('button', { name: 'About this model' }).click()
+  await app.more('About this model')
   await expect(app.story).toContainText('Not modelled.')
   await app.story
     .getByText(/^Source code/)

@@ -55,12 +55,13 @@ async function linkOf(page: Page) {
 async function stopsOf(page: Page, lesson: string): Promise<Stop[]> {
   await openLesson(page, lesson)
   const stops: Stop[] = []
-  for await (const { stop } of walkLesson(page))
-    stops.push({
-      stop,
-      suggestions: await page.locator('[data-suggestion]').allTextContents(),
-      link: await linkOf(page),
-    })
+  for await (const { stop } of walkLesson(page)) {
+    const link = await linkOf(page)
+    await page.keyboard.press('i')
+    const suggestions = await page.locator('[data-suggestion]').allTextContents()
+    await page.keyboard.press('i')
+    stops.push({ stop, suggestions, link })
+  }
   return stops
 }
 
@@ -217,6 +218,7 @@ export async function shoot(
       await attempt(async () => {
         const stop = pick(stops.filter(({ suggestions }) => suggestions.includes(label)))
         await reopen(page, stop.link)
+        await page.keyboard.press('i')
         await page.getByRole('button', { name: label, exact: true }).click()
         await record(`Try it: ${label}`, stop)
       })

@@ -58,12 +58,14 @@ test('a figure’s machines and messages open the inspector, by mouse and by key
 })
 
 test('a step invites a selection only if it has something to select', async ({ app, page }) => {
-  const invitation = page.getByText('or select any machine or message')
+  const invitation = page.getByText('You can also select any machine or message')
   await app.open(link)
   await settled(page)
   await expect(page.locator(PICTURE).getByRole('button')).toHaveCount(0)
+  await page.keyboard.press('i')
   await expect(page.getByRole('heading', { name: 'Try it' })).toBeVisible()
   await expect(invitation).toBeHidden()
   await app.openLesson('byzantine-generals')
+  await page.keyboard.press('i')
   await expect(invitation).toBeVisible()
 })

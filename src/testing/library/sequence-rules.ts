@@ -46,11 +46,13 @@ function readDiagram({ model: whole, cursor, step, panels }: SampledPicture): Di
   const [moment] = withFixedRows(summary, sketch, 0)
   const { model } = moment
   const layout = layoutOf(moment, sketch, 0)
-  const drawn = sketch.targets.map((target, i) => ({
-    ...(layout.slots[i] as Slot),
-    target,
-    rays: (target.path ?? '').split('M').slice(1).map(pointsOf),
-  }))
+  const drawn = sketch.targets
+    .filter(({ type }) => type !== 'more')
+    .map((target, i) => ({
+      ...(layout.slots[i] as Slot),
+      target,
+      rays: (target.path ?? '').split('M').slice(1).map(pointsOf),
+    }))
   const records = new Set(
     drawn.flatMap(({ source }) => source.repeats ?? [source]).map(({ at }) => at),
   )

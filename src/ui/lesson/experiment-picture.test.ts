@@ -7,6 +7,7 @@ import { explain } from '../../experiment/explain.ts'
 import { faultsOf } from '../../experiment/faults.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
+import { footnotesOf } from '../../testing/audit/evidence.ts'
 import { explainedRun } from '../../testing/experiments.ts'
 import { CAUSE_RADIUS, placeCauses } from './cause-places.ts'
 import { stepOfPicture } from './composition.ts'
@@ -45,7 +46,7 @@ async function resultOf(id, stepId, fault, view = {}) {
     causes: result.causes,
     places: placeCauses(panels, result.causes),
     texts: shapes.flatMap(({ text }) => text ?? []),
-    labels: targets.map(({ label }) => label),
+    labels: targets.filter(({ type }) => type !== 'more').map(({ label }) => label),
   }
 }
 
@@ -215,9 +216,11 @@ test('a call is drawn with the work that it causes', async () => {
 })
 
 test('messages that are left out of a burst are marked', async () => {
-  const { texts, labels } = await resultOf('circuit-or-messages', 'whole', '4.849499ms:isolate:A')
+  const { panel, labels } = await resultOf('circuit-or-messages', 'whole', '4.849499ms:isolate:A')
   expect(labels).toContain('DATA #4')
-  expect(labels.includes('DATA #2') || texts.some((text) => text.includes('//'))).toBe(true)
+  expect(
+    labels.includes('DATA #2') || footnotesOf(panel.sketch).some((text) => text.includes('//')),
+  ).toBe(true)
 })
 
 test('a value that leaves its step as it was is shown by its causes', async () => {

@@ -24,7 +24,7 @@ export function useNeedsTerminals(): boolean {
   return isInUse || (suggestsCommand && !opening)
 }
 
-export function SystemPanels({ hidden }: { readonly hidden: boolean }): ReactNode {
+export function SystemPanels({ hidden = false }: { readonly hidden?: boolean }): ReactNode {
   return (
     useApp(hasShell) && (
       <div className="system-panel" hidden={hidden}>

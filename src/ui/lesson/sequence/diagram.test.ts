@@ -34,7 +34,8 @@ const votingOf = (show) => {
 }
 const diagramsOf = (runs, size = SIZE) => sceneOf(runs, undefined, size).map(({ sketch }) => sketch)
 const textsOf = ({ shapes }) => shapes.flatMap(({ text }) => text ?? [])
-const startsOf = ({ targets }) => targets.map(({ path }) => Number.parseFloat(path.slice(1)))
+const eventsOf = ({ targets }) => targets.filter(({ type }) => type !== 'more')
+const startsOf = (sketch) => eventsOf(sketch).map(({ path }) => Number.parseFloat(path.slice(1)))
 
 test('requests to all are a fan, and their equal replies share a label', () => {
   const [sketch] = diagramsOf([votingOf()])
@@ -49,7 +50,7 @@ test('requests to all are a fan, and their equal replies share a label', () => {
 
 test('a subject keeps the replies to its requests, and says what it hides', () => {
   const [sketch] = diagramsOf([votingOf({ lanes: ['C', 'P1'], messages: ['PREPARE'] })])
-  expect(sketch.targets.map(({ label }) => label)).toEqual(['PREPARE', 'YES'])
+  expect(eventsOf(sketch).map(({ label }) => label)).toEqual(['PREPARE', 'YES'])
   expect(footnotesOf(sketch)).toContain('2 more machines and other events are not shown.')
 })
 
@@ -58,7 +59,7 @@ test('a subject keeps a reply that has the tone of a refusal', () => {
   const model = buildLessonModel(trial(exchange(1)), [(lesson) => lesson.nameMessages(refuse)])
   const [request, reply] = model.unfolded.all
   const [sketch] = diagramsOf([rangeOf(model, request, reply, { messages: ['ASK'] })])
-  expect(sketch.targets.map(({ label }) => label)).toEqual(['ASK', 'NO'])
+  expect(eventsOf(sketch).map(({ label }) => label)).toEqual(['ASK', 'NO'])
 })
 
 test('idle lanes go before busy ones lose room', () => {
@@ -70,9 +71,9 @@ test('idle lanes go before busy ones lose room', () => {
 
 test('a range inside a cycle unfolds it, and a long one folds into a bracket', () => {
   const [short] = diagramsOf([callsOf(10, 15)])
-  expect(short.targets).toHaveLength(10)
+  expect(eventsOf(short)).toHaveLength(10)
   const [long] = diagramsOf([callsOf(5, 55)])
-  expect(long.targets).toHaveLength(2)
+  expect(eventsOf(long)).toHaveLength(2)
   expect(textsOf(long)).toContain('× 50')
 })
 

@@ -133,7 +133,7 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   ]
   drawFootnote(sketch, [MARGIN + FOOTNOTE_WIDTH / 2, y], {
     entity: '/notes',
-    label: 'notes on this diagram',
+    label: 'footnotes',
     list: notes.filter(Boolean).map((note) => ({ text: `${note}.` })),
   })
   if (until < moment.prefix)
