@@ -1,10 +1,12 @@
 /** A document with a Python protocol takes its machines, parameters, checks and metrics from that protocol. */
+
 import { describeError, loadProtocol } from '../protocol/load.ts'
 import type { Locks, Protocol, ProtocolParameter } from '../protocol/model.ts'
 import { PythonError } from '../python/errors.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
 import type { Exercise, HostSpec, MetricSpec, Parameter, ScenarioDocument } from './document.ts'
 import { Refusal, shown } from './refusal.ts'
+import { stageOfProtocol } from './stage-schema.ts'
 
 type Derived = Pick<
   ScenarioDocument,
@@ -141,6 +143,7 @@ export function withProtocol(plain: Readonly<Record<string, unknown>>): object {
   try {
     const exercise = exerciseOf(plain.exercise, texts.protocol)
     const protocol = loadProtocol({ ...texts, ...exercise })
+    stageOfProtocol(protocol)
     const title = protocol.title ?? 'Untitled protocol'
     return {
       title,

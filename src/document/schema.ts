@@ -2,6 +2,7 @@
  * The shape of a scenario document. Parsing yields fresh objects with only these keys. References between parts are
  * checked in validate.ts.
  */
+
 import * as v from 'valibot'
 import { TYPED_LINES_MAX } from '../trace/terminal.ts'
 import {
@@ -47,6 +48,7 @@ import {
   type Term,
   term,
 } from './parameter-schema.ts'
+import { stagePlan } from './stage-schema.ts'
 import {
   condition,
   namedRun,
@@ -88,6 +90,7 @@ export const view = objectOf({
     'Whether an older link to Details opens the Wire tab instead of the Timeline.',
   ),
   figure: optional(kebab, 'The figure that steps show by default.'),
+  stage: optional(stagePlan, 'The places, shapes and drawn state of the machines.'),
   figuresByHand: optional(
     list(kebab, 2, 1),
     'The figures that show the operations that a user asks for.',

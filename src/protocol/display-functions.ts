@@ -1,6 +1,8 @@
 /** The functions with which a file says what is drawn and measured. */
+
 import { PythonError } from '../python/errors.ts'
 import type { Interpreter } from '../python/interpreter.ts'
+import { toPlain } from '../python/operations.ts'
 import { Builtin, Descriptor, PyFunction, type Value } from '../python/values.ts'
 import type { Classes } from './classes.ts'
 import { functionOf, labelOf, nanos } from './declarations.ts'
@@ -19,6 +21,7 @@ export const emptyDisplay = (): Display => ({
   crashWords: new Map(),
   observers: new Map(),
   lanes: [],
+  stage: null,
   steps: 0,
   problem: null,
 })
@@ -87,6 +90,17 @@ const crashWordsFunction = ({ crashWords }: Display, classes: Classes): Builtin 
     return null
   })
 
+const STAGE_FIELDS = ['layout', 'machines', 'history?', 'share?']
+
+const stageFunction = (display: Display): Builtin =>
+  builtin('stage', STAGE_FIELDS, (...values) => {
+    const fields = values.flatMap((value, i) =>
+      value === undefined ? [] : [[STAGE_FIELDS[i]?.replace('?', ''), toPlain(value)]],
+    )
+    display.stage = Object.fromEntries(fields)
+    return null
+  })
+
 export function displayFunctions(
   display: Display,
   classes: Classes,
@@ -124,6 +138,7 @@ export function displayFunctions(
       display.lanes = nodes.flatMap((each) => classes.nodesOf(each))
       return null
     }),
+    stageFunction(display),
     observerDecorator(display, classes, (watch) => readerOf(watch, 'An observer')),
     decorator('figure', 'every', (draw, every) => {
       if (display.figures.length === FIGURES_MAX)

@@ -218,6 +218,8 @@ export interface Display {
   readonly observers: Map<NodeClass, (Reader & { name: string })[]>
   /** Nodes in the order of their lanes; the others follow. */
   lanes: readonly NodeId[]
+  /** The arguments of `stage` as plain data, or null. The document's schema validates them. */
+  stage: object | null
   /** The steps that its functions have taken, in all runs. */
   steps: number
   /** Why the separate display file could not be loaded. */

@@ -1,6 +1,7 @@
 /** Builds the ordinary, recorded run of a scenario whose machines are a Python protocol. */
 
 import type { BoundScenario } from '../document/bound.ts'
+import { stageOfProtocol } from '../document/stage-schema.ts'
 import { AssertionFailure, BadInput } from '../engine/assert.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { lengthNs } from '../protocol/by-hand.ts'
@@ -111,6 +112,7 @@ function describe(
     }),
     ...{ formats: [], costs: [], groups: [], checks },
     protocol: { lanes: display.lanes.map(({ name }) => name), hasCards: display.cards.size > 0 },
+    ...stageOfProtocol(protocol),
     until,
   }
 }

@@ -93,7 +93,7 @@ export function* runInParts(
       ? machineStage(sim, run, document, bound, inputs.seed, registry)
       : protocolStage(sim, run, bound, inputs, registry)
   const { setup, interventions } = stage
-  sink.setup?.(setup)
+  sink.setup?.(document.view?.stage ? { stage: document.view.stage, ...setup } : setup)
   const context = contextOf(sim, setup, bound.parameters, bound.warmUpNs)
   const checkers = runsChecks(bound, options) ? stage.checkers : []
   const watching = watch(sim, context, stage.metrics, checkers, stage.entities)

@@ -7,6 +7,7 @@ import type { Offers, RefusedCall } from './calls.ts'
 import type { NetworkSetup } from './networks.ts'
 import type { EntityId } from './record.ts'
 import type { ScriptDisplay } from './script-display.ts'
+import type { StagePlan } from './stage-plan.ts'
 import type { Touch } from './touch.ts'
 
 export interface RunSetup {
@@ -32,6 +33,8 @@ export interface RunSetup {
   readonly scripts?: ScriptDisplay
   /** Present if the machines are a Python protocol. `lanes` lists those that come first, and `hasCards` says that it calls `show`. */
   readonly protocol?: { readonly lanes: readonly string[]; readonly hasCards?: boolean }
+  /** Present if the scenario or its protocol declares a stage. */
+  readonly stage?: StagePlan
   /** Bound by the document: `time` ns or null for a run that ends when nothing is left to happen. */
   readonly until: number | null
 }

@@ -45,11 +45,14 @@ function fillCards(draft: Draft, nodes: Nodes, outages: readonly Outage[]): void
     const { where, label, durable = false } = state
     const node = nodes.find(where, 'card')
     if (!node || (!durable && isDown(node, state.at))) continue
-    const row = node.rows.find((each) => each.label === label)
+    node.stageRows ??= []
+    const rows = state.stageOnly ? node.stageRows : node.rows
+    const row = rows.find((each) => each.label === label)
     if (row) row.history.push(state)
-    else node.rows.push({ label, durable, history: [state] })
+    else rows.push({ label, durable, history: [state] })
   }
-  for (const { host, statuses, rows } of nodes.all) {
+  for (const { host, statuses, rows: cardRows, stageRows = [] } of nodes.all) {
+    const rows = [...cardRows, ...stageRows]
     for (const { at, end } of outages.filter((outage) => outage.host === host)) {
       statuses.unshift(
         { at, text: 'crashed', tone: 'loss', power: 'crash' },
@@ -233,6 +236,7 @@ export function buildLessonModel(
         : [['space-time', spaceTimeOf(run)] as const]),
       ...draft.figures,
     ]),
+    stage: run.setup.stage ?? draft.stage,
     defaultFigure: draft.defaultFigure,
   })
   return model

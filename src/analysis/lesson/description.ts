@@ -5,6 +5,7 @@ import type { RecordName, RecordOf } from '../../trace/named-record.ts'
 import type { EntityId, RecordHead, RecordIndex } from '../../trace/record.ts'
 import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
 import type { RunSetup } from '../../trace/setup.ts'
+import type { StagePlan } from '../../trace/stage-plan.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
 import type { WorkDescription } from './work.ts'
@@ -120,6 +121,13 @@ export interface Durability {
   readonly durable?: boolean
 }
 
+export interface RowOptions extends Durability {
+  /** It is on no card, and its changes are no events. Only a declared stage draws it. */
+  readonly stageOnly?: boolean
+  /** For a timer or a progress bar on the stage: the ns at which it begins and ends. */
+  readonly during?: readonly [from: number, to: number]
+}
+
 export type DefaultLayer = 'variables' | 'groups' | 'timeouts' | 'duplicates' | 'states' | 'repeats'
 
 export type ChipLayer = 'processes' | 'groups' | 'transactions'
@@ -151,7 +159,7 @@ export interface Lesson extends LessonRun {
   /** From then on, the page offers only these of the machine's operations. */
   offered(at: When, where: Where, names: readonly string[]): void
   /** A labelled row on the node's card. The chips are copied; the last ones that fit are shown. */
-  row(at: When, where: Where, label: string, chips: readonly Chip[], options?: Durability): void
+  row(at: When, where: Where, label: string, chips: readonly Chip[], options?: RowOptions): void
   /**
    * A chip in a machine, for a process, a file or a transaction's state. If `where` is a process, the chip can be
    * selected, carries the marks of the process's groups, and ends with it. A crash ends it unless it is durable.
@@ -209,6 +217,8 @@ export interface Lesson extends LessonRun {
   /** Declares operations and the reasons of decisions. The function is called only when they are needed. */
   work(describe: WorkDescription): void
 
+  /** The stage of all the system's runs, unless a scenario's `view` has its own. */
+  stage(plan: StagePlan): void
   figure(name: string, source: FigureSource): void
   /** The figure for steps that name none. Built in: `sequence`, `gantt`, `space-time`. */
   defaultFigure(name: string): void

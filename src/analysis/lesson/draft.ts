@@ -1,6 +1,7 @@
 /** Collects the calls of lesson descriptions. Locations are resolved later, once all nodes are known. */
 
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
+import type { StagePlan } from '../../trace/stage-plan.ts'
 import { ChipDraft } from './chips.ts'
 import type {
   Arrival,
@@ -10,6 +11,7 @@ import type {
   LessonRun,
   MessageStyle,
   NodeOptions,
+  RowOptions,
   SummaryStyle,
   When,
   Where,
@@ -40,7 +42,7 @@ export class Draft {
   readonly roles: Placed<Status>[] = []
   readonly statuses: Placed<Status>[] = []
   readonly offered: Placed<{ readonly at: number; readonly names: readonly string[] }>[] = []
-  readonly rows: Placed<RowState & { readonly label: string; readonly durable?: boolean }>[] = []
+  readonly rows: Placed<RowState & RowOptions & { readonly label: string }>[] = []
   readonly groups: (GroupOptions &
     Pick<Group, 'label' | 'membership'> & { readonly members: readonly Where[] })[] = []
   readonly occupants = new ChipDraft()
@@ -55,6 +57,7 @@ export class Draft {
   readonly figures = new Map<string, FigureSource>()
   readonly work: WorkDescription[] = []
   readonly omitted = new Set<DefaultLayer>()
+  stage: StagePlan | undefined
   defaultFigure = 'sequence'
 }
 
@@ -135,6 +138,9 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     phase: (from, text) => draft.phases.push({ at: indexOf(from), text, tone: 'muted' }),
     event: (at, sentence) => draft.events.set(indexOf(at), sentence),
     work: (describe) => draft.work.push(describe),
+    stage: (plan) => {
+      draft.stage = plan
+    },
     figure: (name, source) => draft.figures.set(name, source),
     defaultFigure: (name) => {
       draft.defaultFigure = name

@@ -1,6 +1,7 @@
 /** A whole run as the Lesson view draws it, without any geometry. */
 
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
+import type { StagePlan } from '../../trace/stage-plan.ts'
 import type { Work } from '../../trace/work.ts'
 import type { Arrival, GroupOptions, LessonRun } from './description.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
@@ -19,6 +20,8 @@ export interface RowState extends Timed {
   /** The last few of `total`. */
   readonly chips: readonly Chip[]
   readonly total: number
+  /** The ns between which a timer drains or a task progresses. */
+  readonly during?: readonly [from: number, to: number]
 }
 export interface Row {
   readonly label: string
@@ -56,6 +59,8 @@ export interface LessonNode {
   readonly roles: Status[]
   readonly statuses: Status[]
   readonly rows: Row[]
+  /** State that only a declared stage draws. */
+  stageRows?: Row[]
   /** The names of the operations that make sense from each record on. Without any, all do. */
   offered?: (Timed & { readonly names: readonly string[] })[]
   /** `most` is the highest number at one time. */
@@ -158,6 +163,7 @@ export interface LessonModel extends LessonRun {
   readonly work: () => Work
   /** Every figure besides `sequence`. */
   readonly figures: ReadonlyMap<string, FigureSource>
+  readonly stage?: StagePlan | undefined
   readonly defaultFigure: string
   /** The detailed model: every signal is drawn, and each frame exactly where it is. */
   readonly isDetailed?: boolean

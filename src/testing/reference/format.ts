@@ -1,4 +1,5 @@
 /** The manual's tables of fields, operations and faults, generated from the schema of a scenario document. */
+
 import { cell, tableOf } from '../../../scripts/pages.mjs'
 import { type Certainty, CODES } from '../../analysis/provenance.ts'
 import * as words from '../../document/base-schemas.ts'
@@ -16,6 +17,7 @@ import {
   view,
 } from '../../document/schema.ts'
 import { VERBS } from '../../document/script.ts'
+import { machineSet, stagePlan, thing } from '../../document/stage-schema.ts'
 import * as story from '../../document/story-schema.ts'
 import { furtherNetwork } from '../../document/topology-schema.ts'
 import type { ActionName } from '../../trace/kinds.ts'
@@ -38,6 +40,9 @@ interface Shape {
 const TABLES = {
   document: [documentSchema, 'the-document'],
   view: [view, 'the-document'],
+  stage: [stagePlan, 'the-stage'],
+  'machine set': [machineSet, 'the-stage'],
+  thing: [thing, 'the-stage'],
   parameter: [parameterSchema, 'parameters'],
   condition: [story.condition, 'conditions'],
   constraint: [constraint, 'constraints'],

@@ -56,6 +56,7 @@ export function LessonSvg({
       key={key}
       role="graphics-object"
       aria-label={panel.name}
+      data-stage={panel.sketch.isStage ? '' : undefined}
       tabIndex={
         onPick && panel.sketch.description && panel.sketch.targets.length === 0 ? 0 : undefined
       }

@@ -15,6 +15,8 @@ import { LANE_PITCH } from './sequence/lanes.ts'
 import { remembered } from './sequence/layout.ts'
 import { magnification } from './sequence/magnify.ts'
 import { type Box, clamp, Sketch } from './sketch.ts'
+import { type StageRoom, stageRoom } from './stage/room.ts'
+import { drawStage } from './stage/stage.ts'
 
 export interface Size {
   readonly width: number
@@ -223,12 +225,39 @@ function scaleOfPart(moment: Moment, part: Box, view: View, isDiagram: boolean):
 const underline = (sketch: Sketch): void =>
   sketch.line([0, sketch.height], [sketch.width, sketch.height], { stroke: 'line', weight: 1 })
 
+type AddPanel = (name: string, part: Box, scale: number, sketch?: Sketch) => Sketch
+
+/** Returns the room that is left for the figures. */
+function addStage({ moment }: Content, { layout, stage, history }: StageRoom, add: AddPanel): Box {
+  const sketch = add('Machines', stage, layout.scale)
+  sketch.isStage = true
+  drawStage(sketch, moment, layout)
+  if (history.y > stage.y) underline(sketch)
+  return history
+}
+
+/** Returns the room that is left for the figures. */
+function addCards(content: Content, box: Box, add: AddPanel): Box {
+  const sections = machinesOf(content, box)
+  const spare = box.height - heightOf(sections)
+  const fills = content.figures.length === 0
+  let y = box.y + (fills ? Math.max(0, spare) / 2 : 0)
+  for (const { name, height, scale, draw } of sections) {
+    const sketch = add(name, { ...box, y, height }, scale)
+    sketch.isStage = true
+    draw(sketch, content.moment)
+    if (!fills) underline(sketch)
+    y += height
+  }
+  return { ...box, y, height: Math.max(40, spare) }
+}
+
 /** Returns false if the figure has no place above the diagram, or needs none. */
 function drawAboveDiagram(
   { moment, figures: [figure], key }: Content,
   final: Content,
   box: Box,
-  add: (name: string, part: Box, scale: number, sketch?: Sketch) => Sketch,
+  add: AddPanel,
   addDiagram: (part: Box, scale: number) => void,
 ): boolean {
   const beside =
@@ -242,6 +271,7 @@ function drawAboveDiagram(
   const room = { width: rest.width, height: rest.height, fills: false }
   for (const section of beside ? sectionsOf(moment.model, room, moment.show.network) : []) {
     const cards = add(section.name, rest, section.scale)
+    cards.isStage = true
     section.draw(cards, moment)
     underline(cards)
     rest.y += section.height
@@ -273,13 +303,9 @@ function panelsOf(
   }
   const addDiagram = (part: Box, scale: number): void =>
     drawSequence(add('Sequence diagram', part, scale), moment, Math.round(view.pan / PAN_PER_ITEM))
-  let y = box.y
-  const addBand = (name: string, height: number, scale = 1): Sketch => {
-    y += height
-    return add(name, { ...box, y: y - height, height }, scale)
-  }
+  const y = box.y + (title ? TITLE : 0)
   if (title) {
-    const heading = addBand('', TITLE)
+    const heading = add('', { ...box, height: TITLE })
     heading.rect({ x: 2, y: 0, width: box.width - 4, height: TITLE }, { fill: 'sunken' }, 0)
     heading.text([12, TITLE / 2], title, { size: 16, bold: true, room: box.width - 24 })
   }
@@ -288,16 +314,10 @@ function panelsOf(
     ...content,
     moment: { ...content.end, duration: moment.duration, peer: moment.peer },
   }
-  if (drawAboveDiagram(content, final, { ...box, y, height }, add, addDiagram)) return panels
-  const sections = machinesOf(content, { width: box.width, height })
-  if (figures.length === 0) y += Math.max(0, height - heightOf(sections)) / 2
-  for (const section of sections) {
-    const sketch = addBand(section.name, section.height, section.scale)
-    section.draw(sketch, moment)
-    if (figures.length > 0) underline(sketch)
-  }
-  const rest = Math.max(40, height - heightOf(sections))
-  const below = { ...box, y, height: rest }
+  const rest = { ...box, y, height }
+  const room = stageRoom(final, rest)
+  if (!room && drawAboveDiagram(content, final, rest, add, addDiagram)) return panels
+  const below = room ? addStage(content, room, add) : addCards(content, rest, add)
   const isAlone = isDiagramAlone(below, final)
   for (const [i, part] of (isAlone
     ? [below]

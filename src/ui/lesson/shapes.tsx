@@ -43,7 +43,12 @@ function element(shape: Shape, key: number | string, event?: number): ReactEleme
   return shape.type === 'rect' ? (
     <rect key={key} {...shape.box} rx={shape.radius} {...paint} />
   ) : (
-    <path key={key} d={shape.d} {...paint} />
+    <path
+      key={key}
+      d={shape.d}
+      transform={shape.origin && `translate(${shape.origin.join(' ')})`}
+      {...paint}
+    />
   )
 }
 
@@ -66,7 +71,7 @@ function elements(
   }
   const counts = new Map<string, number>()
   return shapes.map((shape, i) => {
-    const id = shape.id ?? events?.get(shape)?.record
+    const id = shape.id ?? shape.layer ?? events?.get(shape)?.record
     if (id === undefined) return kept(shape, i)
     const name = `${id} ${shape.type}`
     counts.set(name, (counts.get(name) ?? 0) + 1)

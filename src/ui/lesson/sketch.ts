@@ -12,7 +12,7 @@ export interface Box {
 }
 
 /** Colours are names of theme tokens. */
-interface Paint {
+export interface Paint {
   readonly fill?: string
   readonly stroke?: string
   readonly weight?: number
@@ -30,9 +30,9 @@ interface TextStyle {
   readonly mono?: boolean
 }
 
-export type Shape = { readonly id?: string } & (
+export type Shape = { readonly id?: string; readonly layer?: string } & (
   | ({ readonly type: 'rect'; readonly box: Box; readonly radius: number } & Paint)
-  | ({ readonly type: 'path'; readonly d: string } & Paint)
+  | ({ readonly type: 'path'; readonly d: string; readonly origin?: Point } & Paint)
   | ({
       readonly type: 'text'
       readonly at: Point
@@ -61,6 +61,8 @@ export interface Target {
     | 'more'
   readonly entity: string
   readonly record?: number
+  /** For one copy of a multicast: the record at which it ends. */
+  readonly arrival?: number
   readonly label: string
   readonly description: string
   readonly box: Box
@@ -133,6 +135,8 @@ export class Sketch {
   description = ''
   /** Whether a figure leaves out rows or columns. */
   isPartial = false
+  /** Whether it draws the machines in their present state. */
+  isStage = false
 
   constructor(width: number, height: number) {
     this.width = width
@@ -157,12 +161,30 @@ export class Sketch {
     for (const shape of this.shapes.slice(first)) this.events.set(shape, { record, x })
   }
 
+  /** What `draw` adds keeps its SVG elements when other shapes come and go, which makes a frame cheaper. */
+  layer(layer: string, draw: () => void): void {
+    const first = this.shapes.length
+    draw()
+    this.shapes.push(...this.shapes.splice(first).map((shape) => ({ layer, ...shape })))
+  }
+
+  /** What `draw` adds loses its colours, but its text keeps a contrast of 4.5:1. */
+  muted(draw: () => void): void {
+    const first = this.shapes.length
+    draw()
+    const mute = (shape: Shape): Shape =>
+      shape.type === 'text'
+        ? { ...shape, ink: 'ink-3' }
+        : { ...shape, ...(shape.fill && { fill: 'surface' }), stroke: 'line-strong', weight: 1 }
+    this.shapes.push(...this.shapes.splice(first).map(mute))
+  }
+
   rect(box: Box, paint: Paint, radius = 4): void {
     if (box.width > 0 && box.height > 0) this.shapes.push({ type: 'rect', box, radius, ...paint })
   }
 
-  path(d: string, paint: Paint): void {
-    this.shapes.push({ type: 'path', d, ...paint })
+  path(d: string, paint: Paint, origin?: Point): void {
+    this.shapes.push({ type: 'path', d, ...paint, ...(origin && { origin }) })
   }
 
   line(from: Point, to: Point, paint: Paint): void {
@@ -187,10 +209,10 @@ export class Sketch {
     })
   }
 
-  /** A halo around the box, so that what is inside keeps its colours. The gap sets it off from a box of its own colour. */
+  /** An outline in ink around the box, so that what is inside keeps its colours. The gap sets it off from a box of its own colour. */
   highlight(box: Box, matches: Matches, radius = 4): void {
     if (matches.length === 0) return
-    this.rect(grown(box, 3.25), { stroke: 'timer', weight: 2.5 }, radius + 3.25)
+    this.rect(grown(box, 3.25), { stroke: 'ink', weight: 2 }, radius + 3.25)
     this.highlights.push({ matches, box })
   }
 

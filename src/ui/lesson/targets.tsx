@@ -86,7 +86,7 @@ function pickedOf(panel: Panel, target: Target, element: SVGElement, event?: Mou
         ? new DOMRect(event.clientX, event.clientY)
         : (element.lastElementChild ?? element).getBoundingClientRect(),
     wantsMenu: event?.type === 'contextmenu',
-    arrival: arrivalAt(panel, target, event),
+    arrival: target.arrival ?? arrivalAt(panel, target, event),
     isOnLane: !!event?.defaultPrevented && panel.sketch.laneEvents.length === 0,
   }
 }
@@ -147,6 +147,7 @@ export function Targets(props: Props): ReactElement {
         aria-label={description}
         className="lesson-target"
         data-type={target.type}
+        data-machine={target.type === 'machine' && panel.sketch.isStage ? entity : undefined}
         {...behaviour}
       >
         <title>{description}</title>

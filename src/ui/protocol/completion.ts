@@ -64,6 +64,7 @@ export const FUNCTIONS = described([
   ['clock(node, offset, drift)', 'Makes a node’s clock wrong.'],
   ['show(Class, "variable")', 'Chooses the variables on a class’s cards.'],
   ['message("name", label, tone)', 'Chooses how a message is drawn.'],
+  ['stage(layout, machines)', 'Gives the machines places and shapes, and draws their state.'],
   ['lanes(Class)', 'Orders the lanes of the diagram.'],
 ])
 

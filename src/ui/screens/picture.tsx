@@ -1,5 +1,7 @@
 /** The picture of the chosen tab. */
 
+import { shareOf } from '../lesson/stage/room.ts'
+import './stage-place.css'
 import { type ReactElement, useEffect, useState } from 'react'
 import { detailsOf } from '../../analysis/lesson/details.ts'
 import { LaneGestures } from '../act/lane-gestures.tsx'
@@ -109,11 +111,16 @@ export function Picture(): ReactElement {
     )
   const timed = withoutExtraFigure(runs)
   const figure = timed.length === 1 ? timed.map(ownFigure)[0] : undefined
-  const isLarge = state.presenting && tab === 'timeline'
+  const stage = figure ? undefined : model.stage
+  const isLarge = state.presenting && tab === 'timeline' && !stage
   return (
-    <>
+    <div className="stage-and-timeline" data-history={timed.length === 1 && stage?.history}>
       {replacesCards(state) ? null : (
-        <div className="machines-place" data-figure={figure}>
+        <div
+          className="machines-place"
+          data-figure={figure}
+          style={stage && { flexBasis: `${100 * shareOf(stage)}%` }}
+        >
           <LessonPicture
             runs={timed.map((each) => above(each, figure, isLarge))}
             isStrip={isLarge && !figure && timed.length === 1}
@@ -125,6 +132,6 @@ export function Picture(): ReactElement {
       <div className="timeline-place">
         <Timeline tab={tab} runs={timed} selection={selection} onPick={onPick} />
       </div>
-    </>
+    </div>
   )
 }

@@ -21,8 +21,8 @@ const MOST_CHIPS = 8
 export const widthOf = (text: string): number => textWidth(text, TYPE)
 
 /** One line if the text fits, otherwise its most even split at a space. */
-export function wrap(text: string, room: number): string[] {
-  if (widthOf(text) <= room) return [text]
+export function wrap(text: string, room: number, size = TYPE): string[] {
+  if (textWidth(text, size) <= room) return [text]
   const width = (lines: string[]): number => Math.max(...lines.map(widthOf))
   const splits = [...text.slice(0, 200).matchAll(/[ ,/]/g)].map(({ index }) => [
     text.slice(0, index + 1).trim(),

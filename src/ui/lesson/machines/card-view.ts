@@ -22,6 +22,8 @@ export interface RowView {
 }
 
 export interface ChipView {
+  readonly name: string
+  /** The name, after the marks of its groups. */
   readonly text: string
   readonly tone: Tone
   readonly state: string | undefined
@@ -91,6 +93,7 @@ export function cardView({ model, prefix, highlights }: Moment, node: LessonNode
       const own = memberships.filter((each) => each.entity === entity && entity !== NONE)
       const [state, stateTone] = stateAt?.(prefix) ?? []
       return {
+        name: text,
         text: `${marksOf(own)} ${text}`.trim(),
         tone: stateTone ?? (own.length > 0 && tone === 'plain' ? 'group' : tone),
         state,

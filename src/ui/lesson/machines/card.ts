@@ -259,19 +259,18 @@ function drawSmall(sketch: Sketch, { box, form }: Card, view: CardView): boolean
 export function drawCards(sketch: Sketch, moment: Moment, cards: readonly Card[]): Listed[] {
   return cards.flatMap((card) => {
     const { node, box, form } = card
-    if (!moment.model.cards.includes(node)) {
-      // The step leaves this machine out, which only keeps its place.
-      sketch.rect(box, { stroke: 'line', dashed: true }, 8)
-      const style = { size: TYPE, ink: 'ink-3', room: box.width - 10 }
-      if (form !== 'dot') sketch.text([box.x + 5, box.y + 13], node.name, style)
-      return []
-    }
     const view = cardView(moment, node)
     const { title: label, description } = view
     const entity = node.host === NONE ? undefined : moment.model.trace.nameOf(node.host)
     if (entity) sketch.targets.push({ type: 'machine', entity, label, description, box })
-    if (form === 'card') drawFull(sketch, box, view)
-    else if (!drawSmall(sketch, card, view)) return [{ text: description, entity }]
-    return []
+    let isWhole = true
+    const draw = (): void => {
+      if (form === 'card') drawFull(sketch, box, view)
+      else isWhole = drawSmall(sketch, card, view)
+    }
+    // A machine that the step leaves out keeps its place and its state.
+    if (moment.model.cards.includes(node)) draw()
+    else sketch.muted(draw)
+    return isWhole ? [] : [{ text: description, entity }]
   })
 }

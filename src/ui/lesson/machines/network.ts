@@ -59,7 +59,13 @@ const namesOf = (cards: readonly PlacedCard[]): string =>
   cards.length > 5 ? `${cards.length} machines` : cards.map(({ node }) => node.name).join(', ')
 
 /** Where the cable divides the two sides of a cut, if their cards stand apart. */
-function gapOf({ cards, bus }: Cable, cut: Partition): readonly [number, number] | undefined {
+export function gapOf(
+  {
+    cards,
+    bus,
+  }: { readonly cards: readonly Pick<PlacedCard, 'node' | 'tap'>[]; readonly bus: Box },
+  cut: Partition,
+): readonly [number, number] | undefined {
   const taps = (side: string): number[] =>
     cards.filter(({ node }) => sideOf([cut], node) === side).map(({ tap }) => tap[0])
   const between = (left: string, right: string): readonly [number, number] => [
@@ -69,7 +75,7 @@ function gapOf({ cards, bus }: Cable, cut: Partition): readonly [number, number]
   return [between('0', '1'), between('1', '0')].find(([left, right]) => left < right)
 }
 
-function drawBreak(sketch: Sketch, bus: Box, x: number, text: string): Box {
+export function drawBreak(sketch: Sketch, bus: Box, x: number, text: string): Box {
   const width = text === '' ? 14 : Math.min(bus.width, textWidth(text, 12) + 26)
   const middle = clamp(x, bus.x + width / 2, bus.x + bus.width - width / 2)
   const box = boxAround([middle, centreOf(bus)[1]], width, bus.height + 14)

@@ -238,7 +238,7 @@ function drawWires(sketch: Sketch, moment: Moment, { network, box, drops }: Plac
   if (kind !== 'line') sketch.highlight(grown(box, 2), matches, 12)
   else if (matches.length > 0) {
     const d = drops.map(({ port, tap }) => pathThrough(port, tap)).join('')
-    sketch.path(d, { stroke: 'timer', weight: 13 })
+    sketch.path(d, { stroke: 'ink', weight: 13 })
     sketch.path(d, { stroke: 'surface', weight: 7 })
     sketch.path(d, paint)
     sketch.highlights.push({ matches, box })

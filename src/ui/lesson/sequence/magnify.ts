@@ -6,17 +6,19 @@ import { isSpacious, type Layout, layoutOf, NARROW_DIAGRAM, remembered } from '.
 const SCALES = [1.45, 1.3, 1.15]
 /** Leaves room for a label between a lane's bars and its neighbour's. */
 const LEAST_PITCH = 72
+const LEAST_PITCH_UNDER_STAGE = 44
 
 const labelsOf = ({ slots }: Layout): number => slots.filter(({ box }) => box).length
 
 function keepsEverything(moment: Moment, size: Size, scale: number): boolean {
   const small = { width: size.width / scale, height: size.height / scale }
-  if (small.width < NARROW_DIAGRAM) return false
+  const { stage } = moment.model
+  if (small.width < NARROW_DIAGRAM && (!stage || size.width >= NARROW_DIAGRAM)) return false
   if (moment.show.axis !== 'time' && !isSpacious(moment, small)) return false
   const [usual, large] = [layoutOf(moment, size, 0), layoutOf(moment, small, 0)]
   return (
     !large.problem &&
-    large.grid.pitch >= LEAST_PITCH &&
+    large.grid.pitch >= (stage ? LEAST_PITCH_UNDER_STAGE : LEAST_PITCH) &&
     large.textSize >= usual.textSize &&
     labelsOf(large) >= labelsOf(usual)
   )

@@ -1,0 +1,77 @@
+/** The declaration of a stage, which is the same in a scenario's `view` and in a protocol's `stage(…)`. */
+import type { Protocol } from '../protocol/model.ts'
+import {
+  LAYOUTS,
+  MACHINE_SHAPES,
+  type MachineSet,
+  SIDES,
+  type StagePlan,
+  THING_KINDS,
+  type Thing,
+} from '../trace/stage-plan.ts'
+import {
+  label,
+  list,
+  number,
+  objectOf,
+  oneOf,
+  optional,
+  required,
+  type Schema,
+  text,
+  wholeNumber,
+  yesOrNo,
+} from './base-schemas.ts'
+import { parseWithSchema } from './parse-with-schema.ts'
+
+const length = number(20, 1000)
+
+export const thing: Schema<Thing> = objectOf({
+  state: required(
+    label,
+    'The label of a row of the machine’s card, `status`, `role`, `processes`, or the name of a protocol’s timer.',
+  ),
+  as: optional(oneOf(THING_KINDS), 'How it is drawn; `value` by default.'),
+  label: optional(text(40), 'A word before it.'),
+  room: optional(wholeNumber(1, 48), 'The number of cells or voters, or of a value’s lines.'),
+  width: optional(length, 'Its width; by default that of the machine.'),
+  large: optional(yesOrNo, 'Draws a value in large type.'),
+})
+
+export const machineSet: Schema<MachineSet> = objectOf({
+  names: required(list(label, 32, 1), 'The machines, in order. `*` matches any text.'),
+  shape: optional(oneOf(MACHINE_SHAPES), 'Their shape; `node` by default.'),
+  label: optional(text(40), 'A heading for all of them.'),
+  tier: optional(
+    wholeNumber(0, 7),
+    'Their row, from 0. Tier 1 is below a cable, or inside a ring.',
+  ),
+  at: optional(list(list(number(0, 100), 2, 2), 32, 1), 'In a graph: the column and row of each.'),
+  width: optional(length, 'The width of each. A letter is about 10 wide.'),
+  crowd: optional(list(length, 2, 2), 'Draws them small, in one box of this width and height.'),
+  colour: optional(label, 'The state whose tone fills the shape; `status` by default.'),
+  inside: optional(list(thing, 6), 'The state that is drawn under the name.'),
+  outside: optional(list(thing, 6), 'The state that is drawn beside the shape, the nearest first.'),
+  side: optional(oneOf(SIDES), 'Where that is. By default it faces away from the messages.'),
+  optional: optional(yesOrNo, 'Draws one only if it sends, fails, or is named by the step.'),
+})
+
+export const stagePlan: Schema<StagePlan> = objectOf({
+  layout: required(oneOf(LAYOUTS), 'The rule that places the machines.'),
+  machines: required(
+    list(machineSet, 16, 1),
+    'The sets of machines. Any other machine is a plain node.',
+  ),
+  groups: optional(list(label, 8), 'The process groups that get an outline. `*` matches any text.'),
+  history: optional(
+    oneOf(['below', 'right']),
+    'Where the Diagram or Timeline is; `below` by default.',
+  ),
+  share: optional(number(0.2, 0.8), 'The stage’s part of the picture; a half by default.'),
+})
+
+const declaration = objectOf({ stage: stagePlan })
+
+/** Throws a refusal if the arguments of the protocol's `stage(…)` are wrong. */
+export const stageOfProtocol = ({ display: { stage } }: Protocol): { stage?: StagePlan } =>
+  stage === null ? {} : parseWithSchema(declaration, { stage })

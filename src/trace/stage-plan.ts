@@ -1,0 +1,61 @@
+/** How an author arranges the machines on the stage. src/document/stage-schema.ts describes each field. */
+
+export const LAYOUTS = ['cable', 'ring', 'tiers', 'graph'] as const
+export const MACHINE_SHAPES = [
+  'node',
+  'workstation',
+  'processor',
+  'server',
+  'gateway',
+  'printer',
+] as const
+export const THING_KINDS = [
+  'value',
+  'cells',
+  'list',
+  'queue',
+  'lock',
+  'token',
+  'votes',
+  'progress',
+  'timer',
+] as const
+export const SIDES = ['above', 'below', 'left', 'right'] as const
+
+export type MachineShape = (typeof MACHINE_SHAPES)[number]
+export type ThingKind = (typeof THING_KINDS)[number]
+export type Side = (typeof SIDES)[number]
+
+/** One piece of a machine's state, and the way in which it is drawn. */
+export interface Thing {
+  readonly state: string
+  readonly as?: ThingKind
+  readonly label?: string
+  readonly room?: number
+  readonly width?: number
+  readonly large?: boolean
+}
+
+/** Machines that look alike and stand together. */
+export interface MachineSet {
+  readonly names: readonly string[]
+  readonly shape?: MachineShape
+  readonly label?: string
+  readonly tier?: number
+  readonly at?: readonly (readonly number[])[]
+  readonly width?: number
+  readonly crowd?: readonly number[]
+  readonly colour?: string
+  readonly inside?: readonly Thing[]
+  readonly outside?: readonly Thing[]
+  readonly side?: Side
+  readonly optional?: boolean
+}
+
+export interface StagePlan {
+  readonly layout: (typeof LAYOUTS)[number]
+  readonly machines: readonly MachineSet[]
+  readonly groups?: readonly string[]
+  readonly history?: 'below' | 'right'
+  readonly share?: number
+}

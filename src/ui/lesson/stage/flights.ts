@@ -1,0 +1,147 @@
+/** Where each message is on the stage at one instant. */
+import { type Fate, fateOf, partitionsAt, trafficAt } from '../../../analysis/lesson/cable.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { NONE } from '../../../trace/record.ts'
+import type { Moment } from '../moment.ts'
+import { along, centreOf, clamp, type Point } from '../sketch.ts'
+import { cornerOf } from './bodies.ts'
+import type { PlacedMachine, StageLayout } from './layout.ts'
+
+/** One copy of a message, on its way to one receiver. */
+export interface Flight {
+  readonly item: Item
+  readonly to: PlacedMachine
+  /** The record at which it arrives or is lost. */
+  readonly arrival: number
+  readonly route: readonly Point[]
+  /** How much of the route it has travelled, from 0 to 1. */
+  readonly part: number
+  /** Present once it has failed. */
+  readonly fate?: Fate | undefined
+  /** It waits at one end while another frame has the cable. */
+  readonly isWaiting?: boolean
+}
+
+const MESSAGES_SEARCHED = 256
+/** Opposite directions are this far to either side of the line between two machines. */
+const LANE = 7
+
+const distance = (a: Point, b: Point): number => Math.hypot(b[0] - a[0], b[1] - a[1])
+const legsOf = (route: readonly Point[]): number[] =>
+  route.slice(1).map((point, i) => distance(route[i] as Point, point))
+
+/** The corners of a route, up to a part of its length. */
+export function travelled(route: readonly Point[], part: number): Point[] {
+  const legs = legsOf(route)
+  let rest = part * legs.reduce((sum, leg) => sum + leg, 0)
+  for (const [i, leg] of legs.entries()) {
+    if (rest <= leg)
+      return [
+        ...route.slice(0, i + 1),
+        along(route[i] as Point, route[i + 1] as Point, rest / (leg || 1)),
+      ]
+    rest -= leg
+  }
+  return [...route]
+}
+
+function edgeTowards({ slot: { body, set } }: PlacedMachine, target: Point): Point {
+  const centre = centreOf(body)
+  const isRound = cornerOf(set.shape ?? 'node', body) === body.width / 2
+  const part = isRound
+    ? body.width / 2 / distance(centre, target)
+    : Math.min(
+        body.width / 2 / Math.abs(target[0] - centre[0]),
+        body.height / 2 / Math.abs(target[1] - centre[1]),
+      )
+  return along(centre, target, Math.min(0.5, part))
+}
+
+function routeOf({ bus }: StageLayout, from: PlacedMachine, to: PlacedMachine): Point[] {
+  if (bus) return [from.port, from.tap, to.tap, to.port]
+  if (from.slot === to.slot) return [centreOf(from.box), centreOf(to.box)]
+  const [start, end] = [
+    edgeTowards(from, centreOf(to.slot.body)),
+    edgeTowards(to, centreOf(from.slot.body)),
+  ]
+  const shift = LANE / (distance(start, end) || 1)
+  return [start, end].map(([x, y]) => [
+    x + (start[1] - end[1]) * shift,
+    y + (end[0] - start[0]) * shift,
+  ])
+}
+
+/** A message that reaches a machine which is down or refuses it gets nearly there. Any other loss is halfway. */
+const reachOf = (lost: string | undefined, fate: Fate | undefined): number =>
+  !fate ? 1 : fate === 'refused' || lost === 'host down' ? 0.92 : 0.5
+
+function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
+  const { model, prefix, time } = moment
+  const { trace } = model
+  const from = layout.machines.get(item.node)
+  const held = (item.underWayTo ?? []).map((to) => ({ to, at: NONE, lost: undefined }))
+  return [...item.arrivals, ...held].flatMap((arrival) => {
+    const { at, lost } = arrival
+    const to = layout.machines.get(arrival.to)
+    if (!from || !to) return []
+    const fate = fateOf(model, item, arrival)
+    const sent = trace.time(item.at)
+    const passed =
+      at === NONE
+        ? 0.5
+        : at < prefix
+          ? 1
+          : clamp((time - sent) / (trace.time(at) - sent || 1), 0, 1)
+    const part = passed * reachOf(lost, fate)
+    return {
+      item,
+      to,
+      arrival: at,
+      route: routeOf(layout, from, to),
+      part,
+      fate: at < prefix ? fate : undefined,
+    }
+  })
+}
+
+/** An Ethernet carries one frame at a time. The others wait at their senders, or have arrived. */
+function onOneCable({ model, prefix, time }: Moment, flights: readonly Flight[]): Flight[] {
+  const { onCable, atMachines } = trafficAt(model, prefix, time, false)
+  return flights.flatMap((flight) => {
+    if (flight.fate || onCable.includes(flight.item)) return flight
+    const state = atMachines.find(({ item }) => item === flight.item)?.state
+    return state ? { ...flight, isWaiting: true, part: state === 'waiting' ? 0 : 1 } : []
+  })
+}
+
+/** The messages under way, and the step's failures. A failure stays until the next message between its two machines. */
+export function flightsAt(moment: Moment, layout: StageLayout): Flight[] {
+  const { model, prefix, time, step } = moment
+  const now = model.trace.firstAt(time)
+  const recent = model.traffic.overlapping(
+    Math.min(now, step?.from ?? now),
+    prefix,
+    MESSAGES_SEARCHED,
+  )
+  const held = model.setup.protocol
+    ? model.traffic.all.filter(({ at, underWayTo }) => underWayTo?.length && at < prefix)
+    : []
+  const isSplit = partitionsAt(model, prefix).length > 0
+  const isSuperseded = ({ item, to }: Flight): boolean =>
+    recent.some(({ at, node, arrivals }) => {
+      const other = node === item.node ? to.node : node === to.node ? item.node : undefined
+      return at > item.at && arrivals.some((each) => each.to === other)
+    })
+  const flights = [...new Set([...recent, ...held])]
+    .filter(
+      ({ end, arrivals, underWayTo }) =>
+        end >= prefix || underWayTo?.length || arrivals.some(({ lost }) => lost),
+    )
+    .flatMap((item) => flightsOf(moment, layout, item))
+    .filter((flight) =>
+      flight.fate
+        ? (isSplit || flight.fate !== 'cut off') && !isSuperseded(flight)
+        : flight.arrival >= prefix,
+    )
+  return layout.bus && !model.setup.protocol ? onOneCable(moment, flights) : flights
+}

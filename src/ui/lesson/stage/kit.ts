@@ -1,0 +1,248 @@
+/** The things as which state is drawn. Their sizes follow from the declaration alone, so nothing moves as a run plays. */
+import type { Thing, ThingKind } from '../../../trace/stage-plan.ts'
+import { wrap } from '../machines/card-size.ts'
+import { type Box, boxAround, centreOf, type Sketch } from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import { inkOf, TONES } from '../tones.ts'
+import type { State, Value } from './state.ts'
+
+/** The type on the stage, and that of names and large values. */
+export const TYPE = 17
+export const LARGE_TYPE = 23
+export const LINE = 22
+const CELL = 29
+const GAP = 3
+
+export interface Drawing {
+  readonly sketch: Sketch
+  readonly thing: Thing
+  readonly state: State
+  readonly box: Box
+  /** The thing lies on a dark shape. */
+  readonly isOnInk: boolean
+  /** How many machines its set has. They are the voters, unless the thing says otherwise. */
+  readonly peers: number
+}
+
+export function thingHeight({ as = 'value', room = 1, large, label }: Thing): number {
+  if (as === 'value') return room * (large ? LARGE_TYPE + 5 : LINE)
+  if (as === 'list') return room * CELL + (label ? LINE : 0)
+  if (as === 'progress' || as === 'timer') return label ? LINE : 14
+  return CELL
+}
+
+const quietInk = ({ isOnInk }: Drawing): string => (isOnInk ? 'on-ink' : 'ink-2')
+
+/** Draws the thing's label on its left, and returns the rest of its box. */
+function afterLabel(drawing: Drawing): Box {
+  const { sketch, thing, box } = drawing
+  if (!thing.label) return box
+  sketch.text([box.x, centreOf(box)[1]], thing.label, { size: TYPE, ink: quietInk(drawing) })
+  const used = textWidth(thing.label, TYPE) + GAP
+  return { ...box, x: box.x + used, width: box.width - used }
+}
+
+function drawValue(drawing: Drawing): void {
+  const {
+    sketch,
+    thing,
+    state: { values },
+    box,
+    isOnInk,
+  } = drawing
+  const last = values.at(-1)
+  if (!last?.text) return
+  const size = thing.large ? LARGE_TYPE : TYPE
+  const text = `${thing.label ?? ''} ${values.map((each) => each.text).join(', ')}`.trim()
+  const lines = (thing.room ?? 1) > 1 ? wrap(text, box.width, size) : [text]
+  const isPlain = !thing.large && (last.tone === 'plain' || last.tone === 'muted')
+  const ink = isPlain || isOnInk ? quietInk(drawing) : inkOf(last.tone)
+  const [x, y] = centreOf(box)
+  for (const [i, line] of lines.entries())
+    sketch.text([x, y + (i - (lines.length - 1) / 2) * (size + 3)], line, {
+      size,
+      ink,
+      bold: !isPlain,
+      anchor: 'middle',
+      room: box.width,
+    })
+  const width = Math.min(box.width, textWidth(text, size) + 4)
+  sketch.highlight(
+    boxAround([x, y], width, box.height - 6),
+    values.flatMap(({ matches }) => matches),
+  )
+}
+
+function drawCell({ sketch }: Drawing, box: Box, value: Value | undefined): void {
+  if (!value) {
+    sketch.rect(box, { stroke: 'line-strong', weight: 1 })
+    return
+  }
+  const { text, tone, matches, entity } = value
+  sketch.chip(box, '', tone, matches)
+  sketch.text(centreOf(box), text, {
+    size: TYPE,
+    bold: true,
+    anchor: 'middle',
+    room: box.width - 4,
+    ink: TONES[tone].ink,
+  })
+  if (entity) sketch.targets.push({ type: 'chip', entity, label: text, description: text, box })
+}
+
+/** If there are more values than cells, the first cell counts the earlier ones. */
+function cellsOf({
+  thing: { room = 1 },
+  state: { values, total },
+}: Drawing): (Value | undefined)[] {
+  const isWhole = total <= Math.min(room, values.length)
+  const kept = isWhole ? values : values.slice(-Math.max(1, room - 1))
+  const counter: Value = { text: `+${total - kept.length}`, tone: 'muted', matches: [] }
+  const cells = isWhole || room === 1 ? kept : [counter, ...kept]
+  return Array.from({ length: room }, (_, i) => cells[i])
+}
+
+function drawCells(drawing: Drawing): void {
+  const { x, y, width } = afterLabel(drawing)
+  const cells = cellsOf(drawing)
+  const pitch = (width + GAP) / cells.length
+  for (const [i, value] of cells.entries())
+    drawCell(drawing, { x: x + i * pitch, y: y + 2, width: pitch - GAP, height: CELL - 4 }, value)
+}
+
+function drawList(drawing: Drawing): void {
+  const {
+    sketch,
+    thing: { label = '' },
+    box,
+  } = drawing
+  sketch.text([centreOf(box)[0], box.y + LINE / 2], label, {
+    size: TYPE,
+    anchor: 'middle',
+    ink: quietInk(drawing),
+    room: box.width,
+  })
+  const top = box.y + (label ? LINE : 0) + 2
+  for (const [i, value] of cellsOf(drawing).entries())
+    drawCell(drawing, { ...box, y: top + i * CELL, height: CELL - 4 }, value)
+}
+
+/** The head of a queue is at its closed end, on the right. Entries too narrow for their names are bars. */
+function drawQueue(drawing: Drawing): void {
+  const {
+    sketch,
+    thing: { room = 1 },
+    state: { values, total },
+  } = drawing
+  const { x, y, width } = afterLabel(drawing)
+  sketch.path(`M${x} ${y + 1}h${width}v${CELL - 2}h${-width}`, { stroke: quietInk(drawing) })
+  const pitch = (width - GAP) / Math.max(room, total)
+  const areNamed =
+    total === values.length && values.every(({ text }) => textWidth(text, TYPE) + 6 <= pitch)
+  for (let i = 0; i < total; i++) {
+    const box = {
+      x: x + width - 1 - (i + 1) * pitch,
+      y: y + 4,
+      width: Math.max(pitch - 2, pitch * 0.7),
+      height: CELL - 8,
+    }
+    if (areNamed) drawCell(drawing, box, values[i])
+    else sketch.rect(box, { fill: TONES[values.at(-1)?.tone ?? 'plain'].stroke }, 1)
+  }
+}
+
+/** A lock is open, and a token absent, while its state is empty or muted. */
+const heldIn = ({ values }: State): Value | undefined =>
+  values.findLast(({ text, tone }) => text !== '' && tone !== 'muted')
+
+/** Centres a sign with a text on its right, and returns the middle of the sign. */
+function besideSign(drawing: Drawing, text: string): readonly [number, number] {
+  const { sketch, box, state, isOnInk } = drawing
+  const held = heldIn(state)
+  const whole = boxAround(centreOf(box), Math.min(box.width, 25 + textWidth(text, TYPE)), LINE)
+  const [, y] = centreOf(box)
+  const ink = held && !isOnInk ? inkOf(held.tone) : quietInk(drawing)
+  sketch.text([whole.x + 25, y], text, { size: TYPE, bold: !!held, ink, room: box.width - 25 })
+  sketch.highlight(
+    whole,
+    state.values.flatMap(({ matches }) => matches),
+  )
+  return [whole.x + 10, y]
+}
+
+function drawLock(drawing: Drawing): void {
+  const { sketch, thing, state, isOnInk } = drawing
+  const held = heldIn(state)
+  const words = state.values.map(({ text }) => text).join(', ')
+  const [x, y] = besideSign(drawing, `${thing.label ?? ''} ${words}`.trim())
+  const stroke = isOnInk ? 'on-ink' : held ? inkOf(held.tone) : 'edge'
+  const shackle = held
+    ? `M${x - 5} ${y - 2}v-4a5 5 0 0 1 10 0v4`
+    : `M${x - 4} ${y - 2}v-5a5 5 0 0 0 -10 0v3`
+  sketch.path(shackle, { stroke, weight: 2.5 })
+  sketch.rect(
+    { x: x - 8, y: y - 2, width: 16, height: 12 },
+    held ? { fill: stroke, stroke } : { stroke },
+    2,
+  )
+}
+
+function drawToken(drawing: Drawing): void {
+  const held = heldIn(drawing.state)
+  if (!held) return
+  const centre = besideSign(drawing, held.text)
+  drawing.sketch.rect(boxAround(centre, 21, 21), { fill: TONES[held.tone].stroke }, 11)
+  drawing.sketch.rect(boxAround(centre, 12, 12), { stroke: 'surface' }, 6)
+}
+
+/** One dot for each voter. A stroke follows the dot that makes a majority. */
+function drawVotes(drawing: Drawing): void {
+  const { sketch, thing, state, peers } = drawing
+  if (state.total === 0) return
+  const voters = Math.max(thing.room ?? peers, state.total)
+  const box = afterLabel(drawing)
+  const pitch = Math.min(23, box.width / voters)
+  const [middle, y] = centreOf(box)
+  const left = middle - (pitch * voters) / 2
+  for (let i = 0; i < voters; i++) {
+    const dot = boxAround([left + (i + 0.5) * pitch, y], pitch * 0.7, pitch * 0.7)
+    sketch.rect(
+      dot,
+      i < state.total ? { fill: 'reply', stroke: 'reply' } : { fill: 'surface', stroke: 'edge' },
+      pitch,
+    )
+  }
+  const x = left + (Math.floor((thing.room ?? peers) / 2) + 1) * pitch
+  sketch.line([x, y - 13], [x, y + 13], { stroke: drawing.isOnInk ? 'on-ink' : 'ink', weight: 2 })
+}
+
+/** Progress fills its bar, and a timer drains it. */
+function drawBar(drawing: Drawing): void {
+  const {
+    sketch,
+    thing,
+    state: { part, values },
+    isOnInk,
+  } = drawing
+  if (part === undefined) return
+  const rest = afterLabel(drawing)
+  const bar = boxAround(centreOf(rest), rest.width - 4, 9)
+  const isTimer = thing.as === 'timer'
+  const fill = isTimer ? 'timer' : isOnInk ? 'on-ink' : inkOf(values.at(-1)?.tone ?? 'strong')
+  sketch.rect(bar, { fill: isOnInk ? 'kernel' : 'line' }, 4.5)
+  sketch.rect({ ...bar, width: bar.width * (isTimer ? 1 - part : part) }, { fill }, 4.5)
+}
+
+const KIT: Readonly<Record<ThingKind, (drawing: Drawing) => void>> = {
+  value: drawValue,
+  cells: drawCells,
+  list: drawList,
+  queue: drawQueue,
+  lock: drawLock,
+  token: drawToken,
+  votes: drawVotes,
+  progress: drawBar,
+  timer: drawBar,
+}
+
+export const drawThing = (drawing: Drawing): void => KIT[drawing.thing.as ?? 'value'](drawing)

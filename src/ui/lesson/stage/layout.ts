@@ -1,0 +1,231 @@
+/** Places the machines of a stage. The places depend on the declaration, the machines and the room, but not on any state. */
+import { scaleLinear } from 'd3-scale'
+import { pointRadial } from 'd3-shape'
+import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { bisect } from '../../../trace/search.ts'
+import type { Side, StagePlan } from '../../../trace/stage-plan.ts'
+import type { Size } from '../scene.ts'
+import { type Box, centreOf, grown, overlap, type Point } from '../sketch.ts'
+import { type Actor, bodiesOf, type Slot, slotAt, union } from './slots.ts'
+
+export interface PlacedMachine {
+  readonly node: LessonNode
+  readonly slot: Slot
+  readonly box: Box
+  /** On a cable, its drop runs from `port` to `tap`. */
+  readonly port: Point
+  readonly tap: Point
+}
+
+export interface StageLayout {
+  readonly plan: StagePlan
+  readonly scale: number
+  readonly slots: readonly Slot[]
+  readonly machines: ReadonlyMap<LessonNode, PlacedMachine>
+  readonly bus: Box | undefined
+}
+
+const MARGIN = 12
+const GAP = 9
+/** From a machine to the middle of the cable. */
+const DROP = 40
+const CABLE = 12
+/** The least distance between two shapes over which a message can be seen to travel. */
+const WAY = 56
+/** A stage is drawn at the first of these parts of its usual scale at which it fits. */
+const SCALES = Array.from({ length: 120 }, (_, i) => 0.98 ** i)
+
+interface Arrangement {
+  readonly slots: readonly Slot[]
+  readonly bus?: Box
+  readonly fits: boolean
+}
+type Arrange = (plan: StagePlan, actors: readonly Actor[], room: Box) => Arrangement
+
+const ORIGIN: Point = [0, 0]
+const tierOf = ({ set }: Actor): number => set.tier ?? 0
+
+/** Spreads slots that stand at the origin over the width. Sets are farther apart than their members. */
+function spread(slots: readonly Slot[], room: Box): { xs: number[]; fits: boolean } {
+  const shares = slots.map(({ set }, i): number =>
+    i === 0 ? 0.5 : set === slots[i - 1]?.set ? 1 : 2,
+  )
+  const spare = slots.reduce((rest, { extent }) => rest - extent.width, room.width)
+  const gap = spare / shares.reduce((sum, share) => sum + share, 0.5)
+  let x = room.x
+  const xs = slots.map(({ extent }, i) => {
+    x += gap * (shares[i] ?? 0) + extent.width
+    return x - extent.width - extent.x
+  })
+  return { xs, fits: gap >= GAP }
+}
+
+const alongCable: Arrange = (plan, actors, room) => {
+  const rows = (['above', 'below'] as const).map((side, tier) => {
+    const own = actors.filter((actor) => Math.min(1, tierOf(actor)) === tier)
+    const measured = own.map((actor) => slotAt(plan, actor, ORIGIN, side))
+    const { xs, fits } = spread(measured, room)
+    const slots = measured.map((slot, i) => {
+      const y = side === 'above' ? -DROP - slot.box.y - slot.box.height : DROP - slot.box.y
+      return slotAt(plan, slot, [xs[i] ?? 0, y], side)
+    })
+    return { slots, fits }
+  })
+  const slots = rows.flatMap((row) => row.slots)
+  const all = union([
+    { ...room, y: -DROP, height: DROP + 26 },
+    ...slots.map(({ extent }) => extent),
+  ])
+  const middle = centreOf(room)[1] - centreOf(all)[1]
+  return {
+    slots: slots.map((slot) => {
+      const [x, y] = centreOf(slot.body)
+      return slotAt(plan, slot, [x, y + middle], slot.side)
+    }),
+    bus: { ...room, y: middle - CABLE / 2, height: CABLE },
+    fits: all.height <= room.height && rows.every(({ fits }) => fits),
+  }
+}
+
+/** Stretches coordinates as far as every slot stays within the room. `reach` is a slot's extent on this axis. */
+function stretched(
+  values: readonly number[],
+  reach: readonly Point[],
+  start: number,
+  length: number,
+  most = Number.POSITIVE_INFINITY,
+) {
+  const limits = values.flatMap((high, i) =>
+    values.flatMap((low, j) =>
+      high - low > 1e-6
+        ? (length - (reach[i]?.[1] ?? 0) + (reach[j]?.[0] ?? 0)) / (high - low)
+        : [],
+    ),
+  )
+  const unit = Math.max(0, Math.min(most, 100 * length, ...limits))
+  const ends = values.flatMap((value, i) => (reach[i] ?? ORIGIN).map((end) => value * unit + end))
+  const zero = start + (length - Math.min(...ends) - Math.max(...ends)) / 2
+  return { unit, place: scaleLinear([0, 1], [zero, zero + unit]) }
+}
+
+/** `distortion` limits how much more one axis is stretched than the other. */
+function atPoints(
+  plan: StagePlan,
+  actors: readonly Actor[],
+  points: readonly Point[],
+  room: Box,
+  distortion = Number.POSITIVE_INFINITY,
+): Arrangement {
+  const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)]
+  const middle = (Math.min(...ys) + Math.max(...ys)) / 2
+  const sideOf = (i: number): Side => ((ys[i] ?? 0) > middle + 1e-6 ? 'below' : 'above')
+  const extents = actors.map((actor, i) => slotAt(plan, actor, ORIGIN, sideOf(i)).extent)
+  const across = (most?: number) =>
+    stretched(
+      xs,
+      extents.map(({ x, width }) => [x, x + width]),
+      room.x,
+      room.width,
+      most,
+    )
+  const down = (most?: number) =>
+    stretched(
+      ys,
+      extents.map(({ y, height }) => [y, y + height]),
+      room.y,
+      room.height,
+      most,
+    )
+  const most = Math.max(1, Math.min(across().unit, down().unit)) * distortion
+  const [x, y] = [across(most).place, down(most).place]
+  const slots = actors.map((actor, i) =>
+    slotAt(plan, actor, [x(xs[i] ?? 0), y(ys[i] ?? 0)], sideOf(i)),
+  )
+  const areClose = (a: Slot, b: Slot): boolean =>
+    overlap(grown(a.extent, GAP), b.extent) ||
+    (a.set !== b.set && overlap(grown(a.body, WAY), b.body))
+  const all = union(slots.map(({ extent }) => extent))
+  const isInside = all.width <= room.width + 1 && all.height <= room.height + 1
+  return {
+    slots,
+    fits: isInside && !slots.some((a, i) => slots.slice(0, i).some((b) => areClose(a, b))),
+  }
+}
+
+/** Each actor's place among those of its tier, from 0 to 1. */
+function shareOf(actors: readonly Actor[], actor: Actor, offset: number): number {
+  const peers = actors.filter((each) => tierOf(each) === tierOf(actor))
+  return (peers.indexOf(actor) + offset) / peers.length
+}
+
+const onRing: Arrange = (plan, actors, room) => {
+  const inner = actors.filter((actor) => tierOf(actor) > 0).length > 1 ? 0.4 : 0
+  const points = actors.map((actor) =>
+    pointRadial(2 * Math.PI * shareOf(actors, actor, 0), tierOf(actor) > 0 ? inner : 1),
+  )
+  return atPoints(plan, actors, points, room, 1.15)
+}
+
+const inTiers: Arrange = (plan, actors, room) =>
+  atPoints(
+    plan,
+    actors,
+    actors.map((actor) => [shareOf(actors, actor, 0.5), tierOf(actor)]),
+    room,
+  )
+
+/** Machines without a declared place stand in a further row. */
+const inGraph: Arrange = (plan, actors, room) => {
+  const unplaced = actors.filter(({ set, index }) => !set.at?.[index])
+  const last = Math.max(0, ...actors.map(({ set, index }) => set.at?.[index]?.[1] ?? 0))
+  const points = actors.map((actor): Point => {
+    const [x = unplaced.indexOf(actor), y = last + 1] = actor.set.at?.[actor.index] ?? []
+    return [x, y]
+  })
+  return atPoints(plan, actors, points, room)
+}
+
+const RULES: Readonly<Record<StagePlan['layout'], Arrange>> = {
+  cable: alongCable,
+  ring: onRing,
+  tiers: inTiers,
+  graph: inGraph,
+}
+
+/** The side of a square stage whose shapes have their usual size. A smaller one shrinks them, to leave messages their way. */
+const USUAL_SIDE = 530
+
+export function layOutStage(
+  plan: StagePlan,
+  actors: readonly Actor[],
+  { width, height }: Size,
+): StageLayout {
+  const at = (scale: number): Arrangement =>
+    RULES[plan.layout](
+      plan,
+      actors,
+      grown({ x: 0, y: 0, width: width / scale, height: height / scale }, -MARGIN),
+    )
+  const usual = Math.max(Math.sqrt(width * height) / USUAL_SIDE, width / 840)
+  const scales = SCALES.map((each) => each * usual)
+  const scale = scales[
+    Math.min(
+      scales.length - 1,
+      bisect(0, scales.length, (i) => !at(scales[i] as number).fits),
+    )
+  ] as number
+  const { slots, bus } = at(scale)
+  const machines = slots.flatMap((slot) => {
+    const [x, y] = centreOf(slot.body)
+    const tap: Point = [x, bus ? centreOf(bus)[1] : y]
+    const port: Point = [x, y < tap[1] ? slot.body.y + slot.body.height : slot.body.y]
+    return bodiesOf(slot).map((box, i) => ({
+      node: slot.nodes[i] as LessonNode,
+      slot,
+      box,
+      port,
+      tap,
+    }))
+  })
+  return { plan, scale, slots, bus, machines: new Map(machines.map((each) => [each.node, each])) }
+}

@@ -1,0 +1,99 @@
+/** One machine on the stage: its shape, its name and its state. */
+import { NONE } from '../../../trace/record.ts'
+import { type CardView, cardView } from '../machines/card-view.ts'
+import type { Moment } from '../moment.ts'
+import { boxAround, centreOf, grown, type Listed, type Sketch } from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import { TONES } from '../tones.ts'
+import { cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from './bodies.ts'
+import { drawThing, LARGE_TYPE, TYPE } from './kit.ts'
+import type { PlacedMachine } from './layout.ts'
+import { ringTimerOf } from './slots.ts'
+import { stateOf } from './state.ts'
+
+function drawState(
+  sketch: Sketch,
+  moment: Moment,
+  { slot }: PlacedMachine,
+  view: CardView,
+  isDark: boolean,
+): void {
+  for (const { thing, box, isInside } of slot.things) {
+    const state = stateOf(moment, view, thing.state)
+    if (!state) continue
+    drawThing({ sketch, thing, state, box, isOnInk: isInside && isDark, peers: slot.peers })
+    sketch.highlight(boxAround(centreOf(box), box.width, box.height - 4), view.match(thing.state))
+  }
+}
+
+function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view: CardView): void {
+  const { node, box, slot } = machine
+  const { shape = 'node', colour = 'status', crowd } = slot.set
+  const isDown = view.status?.power === 'crash'
+  const tone = isDown ? 'loss' : (stateOf(moment, view, colour)?.values.at(-1)?.tone ?? 'plain')
+  const timer = crowd ? undefined : ringTimerOf(slot.set)
+  const part = timer && stateOf(moment, view, timer.state)?.part
+  if (part !== undefined) drawTimerRing(sketch, box, 1 - part)
+  drawBody(
+    sketch,
+    shape,
+    timer ? grown(box, -TIMER_RING - 3) : box,
+    tone,
+    crowd ? box.width / 64 : 1,
+  )
+  const style = {
+    bold: true,
+    anchor: 'middle',
+    room: box.width - 6,
+    ink: tone === 'strong' ? TONES.strong.ink : 'ink',
+  } as const
+  const [x, y] = centreOf(box)
+  if (!crowd)
+    sketch.text(slot.name, node.name, { ...style, size: shape === 'node' ? LARGE_TYPE : TYPE + 3 })
+  else if (textWidth(slot.nodes.at(-1)?.name ?? '', TYPE) <= style.room)
+    sketch.text([x, y - 3], node.name, { ...style, size: TYPE })
+  // The things beside a crowd are those of its first machine.
+  if (node === slot.nodes[0]) drawState(sketch, moment, machine, view, tone === 'strong')
+  if (isDown) drawBolt(sketch, [box.x + box.width - 13, box.y + 16])
+}
+
+/** The state that only the stage draws, in words. */
+function stageWords(moment: Moment, { node, slot }: PlacedMachine, view: CardView): string[] {
+  const things = [...(slot.set.inside ?? []), ...(slot.set.outside ?? [])]
+  return things.flatMap(({ state: name, as }) => {
+    if (as !== 'timer' && !node.stageRows?.some(({ label }) => label === name)) return []
+    const { values = [], part } = stateOf(moment, view, name) ?? {}
+    const text =
+      as === 'timer' && part !== undefined
+        ? `${Math.round(10 * (1 - part)) * 10} % left`
+        : values.map((each) => each.text).join(' ')
+    return text ? `${name} ${text}` : []
+  })
+}
+
+/** Returns all of its state in words, including what the stage does not draw. */
+export function drawMachine(sketch: Sketch, moment: Moment, machine: PlacedMachine): Listed {
+  const { node, box, slot } = machine
+  const { model } = moment
+  const view = cardView(moment, node)
+  const description = [view.description, ...stageWords(moment, machine, view)].join(', ')
+  const entity = node.host === NONE ? undefined : model.trace.nameOf(node.host)
+  if (entity) sketch.targets.push({ type: 'machine', entity, label: view.title, description, box })
+  const before = sketch.highlights.length
+  const draw = (): void => sketch.layer(node.id, () => drawShape(sketch, moment, machine, view))
+  if (model.cards.includes(node)) draw()
+  else sketch.muted(draw)
+  // A highlight of state that has no box of its own goes to the whole machine.
+  const found = sketch.highlights.slice(before).flatMap(({ matches }) => matches)
+  const asked = [
+    ...view.matches,
+    ...[view.status?.text ?? '', ringTimerOf(slot.set)?.state ?? ''].flatMap(view.match),
+    ...[...view.rows, ...view.chips].flatMap(({ matches }) => matches),
+  ]
+  sketch.highlight(
+    box,
+    asked.filter((pattern) => !found.includes(pattern)),
+    cornerOf(slot.set.shape ?? 'node', box),
+  )
+  return { text: description, entity }
+}

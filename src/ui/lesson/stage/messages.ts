@@ -1,0 +1,136 @@
+/** Messages on the stage: a trail from the sender, and a labelled token at its end. */
+
+import { describeItem } from '../../../analysis/lesson/events.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { NONE } from '../../../trace/record.ts'
+import type { Moment } from '../moment.ts'
+import {
+  type Box,
+  boxAround,
+  centreOf,
+  clamp,
+  grown,
+  overlap,
+  type Point,
+  pathThrough,
+  type Sketch,
+} from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import { inkOf, TONES } from '../tones.ts'
+import { type Flight, flightsAt, travelled } from './flights.ts'
+import { TYPE } from './kit.ts'
+import type { StageLayout } from './layout.ts'
+
+const TOKEN = 26
+const DOT = 13
+/** A token that would cover something tries these shifts along its route. */
+const SHIFTS = Array.from({ length: 41 }, (_, i) => Math.ceil(i / 2) * 0.025 * (i % 2 ? 1 : -1))
+
+const tipOf = ({ route, part }: Flight): Point => travelled(route, part).at(-1) as Point
+
+function drawTrail(
+  sketch: Sketch,
+  { item, route, part, fate, isWaiting }: Flight,
+  { bus }: StageLayout,
+): void {
+  if (isWaiting || (bus && fate)) return
+  if (!bus && !fate) sketch.path(pathThrough(...route), { stroke: 'line', weight: 2 })
+  const paint = {
+    stroke: TONES[item.tone].stroke,
+    weight: fate ? 1.5 : bus ? 4 : 3,
+    dashed: item.dashed || !!fate,
+  }
+  sketch.path(pathThrough(...travelled(route, part)), paint)
+}
+
+/** On a cable a failure is marked on the receiver's drop, so that the cable stays free. */
+function drawFailure(sketch: Sketch, flight: Flight, { bus }: StageLayout): Box {
+  const { port, tap } = flight.to
+  const [x, y] = bus ? [tap[0], (port[1] + tap[1]) / 2] : tipOf(flight)
+  if (flight.fate === 'refused') {
+    sketch.rect(boxAround([x, y], 15, 15), { stroke: 'timer', fill: 'surface', weight: 2.5 }, 8)
+    sketch.line([x - 8, y + 8], [x + 8, y - 8], { stroke: 'timer', weight: 2.5 })
+  } else sketch.cross([x, y])
+  return boxAround([x, y], 16, 16)
+}
+
+interface Token extends Flight {
+  /** Without a label, it is a dot. */
+  readonly label?: { readonly text: string; readonly box: Box }
+}
+
+/** Moves a message to the nearest place on its route at which its label covers no machine, text or other token. */
+function labelled(sketch: Sketch, flight: Flight, text: string, obstacles: readonly Box[]): Token {
+  const width = textWidth(text, TYPE) + 16
+  for (const shift of SHIFTS) {
+    const moved = { ...flight, part: clamp(flight.part + shift, 0, 1) }
+    const [x, y] = tipOf(moved)
+    const box = boxAround([clamp(x, width / 2, sketch.width - width / 2), y], width, TOKEN)
+    if (!obstacles.some((each) => overlap(each, box)) && sketch.firstFree([box]))
+      return { ...moved, label: { text, box } }
+  }
+  return flight
+}
+
+/** On a cable, the copies of a multicast share one label. */
+function tokensOf(
+  sketch: Sketch,
+  flights: readonly Flight[],
+  { slots, bus }: StageLayout,
+): Token[] {
+  const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -12))
+  const named = new Set<Item>()
+  return flights.map((flight) => {
+    const { item, to, fate, isWaiting } = flight
+    if (fate || isWaiting || (bus && named.has(item))) return flight
+    named.add(item)
+    const text = bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : item.label
+    const token = labelled(sketch, flight, text, obstacles)
+    if (token.label) obstacles.push(token.label.box)
+    return token
+  })
+}
+
+function drawToken(sketch: Sketch, token: Token): Box {
+  const { text = '', box = boxAround(tipOf(token), DOT, DOT) } = token.label ?? {}
+  sketch.rect(box, { fill: inkOf(token.item.tone), stroke: 'surface' }, box.height / 2)
+  sketch.text(centreOf(box), text, { size: TYPE, bold: true, anchor: 'middle', ink: 'on-ink' })
+  return box
+}
+
+/** The trails go under the shapes from the index `machines` on, and the labels over everything. */
+export function drawMessages(
+  sketch: Sketch,
+  moment: Moment,
+  layout: StageLayout,
+  machines: number,
+): void {
+  const { model, prefix, highlights } = moment
+  const tokens = tokensOf(sketch, flightsAt(moment, layout), layout)
+  const above = sketch.shapes.splice(machines)
+  sketch.layer('trails', () => {
+    for (const token of tokens) drawTrail(sketch, token, layout)
+  })
+  sketch.shapes.push(...above)
+  for (const token of tokens.toSorted((a, b) => Number(!!a.label) - Number(!!b.label))) {
+    const { item, fate, arrival } = token
+    const box = fate ? drawFailure(sketch, token, layout) : drawToken(sketch, token)
+    sketch.highlight(
+      box,
+      fate ? highlights.ofLoss(fate) : highlights.of(item.label, item.node.name),
+      box.height / 2,
+    )
+    const isCopy =
+      layout.bus && !fate && token !== tokens.find((each) => each.item === item && !each.fate)
+    if (isCopy) continue
+    sketch.targets.push({
+      type: 'message',
+      entity: model.trace.nameOf(item.entity),
+      record: item.at,
+      ...(!layout.bus && arrival !== NONE && { arrival }),
+      label: item.label,
+      description: `On the network: ${describeItem(item, prefix)}`,
+      box,
+    })
+  }
+}

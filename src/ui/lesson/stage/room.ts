@@ -1,0 +1,57 @@
+/** Divides a run's part of the picture between its declared stage and its history. */
+import type { StagePlan } from '../../../trace/stage-plan.ts'
+import type { Shown } from '../division.ts'
+import { isCrowded, layoutOf } from '../sequence/layout.ts'
+import type { Box } from '../sketch.ts'
+import type { StageLayout } from './layout.ts'
+import { stageLayout } from './stage.ts'
+
+/** In a narrower picture the history is always below the stage. */
+const NARROW = 560
+/** At a smaller scale the stage's type would be below 9 px. */
+const LEAST_SCALE = 0.55
+
+export const shareOf = ({ share = 0.5 }: StagePlan): number => share
+
+export interface StageRoom {
+  readonly layout: StageLayout
+  readonly stage: Box
+  readonly history: Box
+}
+
+function split(plan: StagePlan, box: Box): [stage: Box, history: Box] {
+  const [width, height] = [box.width * shareOf(plan), box.height * shareOf(plan)]
+  return plan.history === 'right' && box.width >= NARROW
+    ? [
+        { ...box, width },
+        { ...box, x: box.x + width, width: box.width - width },
+      ]
+    : [
+        { ...box, height },
+        { ...box, y: box.y + height, height: box.height - height },
+      ]
+}
+
+/**
+ * Undefined if the cards are drawn instead, which need less room. A teacher's stored step or an experiment may ask for
+ * several figures or a long range, and these must stay whole.
+ */
+export function stageRoom({ moment, finalFigures }: Shown, box: Box): StageRoom | undefined {
+  const { model, show } = moment
+  const plan = model.stage
+  if (!plan || model.isDetailed || show.cards === false || finalFigures.length > 1) return undefined
+  const [stage, history] = finalFigures.length === 0 ? [box, box] : split(plan, box)
+  // A phone makes its picture as high as it must be, so only the width limits the stage there.
+  const room =
+    box.width < NARROW && !moment.peer ? { width: box.width, height: 2 * box.width } : stage
+  if (stageLayout(moment, plan, room).scale < LEAST_SCALE) return undefined
+  const hasRange = finalFigures[0] === null && moment.range !== undefined
+  if (
+    hasRange &&
+    (show.rounds
+      ? isCrowded(moment, history)
+      : box.width >= NARROW && layoutOf(moment, history, 0).problem)
+  )
+    return undefined
+  return { layout: stageLayout(moment, plan, stage), stage, history }
+}

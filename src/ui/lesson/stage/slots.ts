@@ -1,0 +1,159 @@
+/** Matches a stage's declaration with a run's machines, and measures the room that each needs. */
+import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
+import { identityMatcher } from '../../../analysis/matching.ts'
+import type { MachineSet, Side, StagePlan, Thing } from '../../../trace/stage-plan.ts'
+import { type Box, boxAround, centreOf, grown, type Point } from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import { BODIES, TIMER_RING } from './bodies.ts'
+import { LARGE_TYPE, TYPE, thingHeight } from './kit.ts'
+
+export const NAME_LINE = 25
+export const HEADING = 24
+const USUAL_WIDTH = 96
+const PADDING = 5
+
+/** One machine, or a whole crowd, before it has a place. */
+export interface Actor {
+  readonly set: MachineSet
+  readonly nodes: readonly LessonNode[]
+  /** Its place in its set, and the number of machines in that set. */
+  readonly index: number
+  readonly peers: number
+}
+
+export interface Slot extends Actor {
+  readonly side: Side
+  /** The shape, with its timer. Messages travel between these boxes. */
+  readonly body: Box
+  /** The shape and the things outside it. */
+  readonly box: Box
+  /** The same with room for headings. */
+  readonly extent: Box
+  readonly name: Point
+  readonly things: readonly {
+    readonly thing: Thing
+    readonly box: Box
+    readonly isInside: boolean
+  }[]
+}
+
+export function union(boxes: readonly Box[]): Box {
+  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))]
+  const right = Math.max(...boxes.map((box) => box.x + box.width))
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height))
+  return { x, y, width: right - x, height: bottom - y }
+}
+
+/** Adds a heading's room at the edge that faces away from the messages. */
+export const withHeading = (box: Box, side: Side, height = HEADING): Box => ({
+  ...box,
+  y: box.y - (side === 'below' ? 0 : height),
+  height: box.height + height,
+})
+
+const isInvolved = ({ traffic, outages, partitions }: LessonModel, node: LessonNode): boolean =>
+  outages.some(({ host }) => host === node.host) ||
+  partitions.some(({ isolated }) => isolated?.includes(node.host)) ||
+  traffic.all.some((item) => item.node === node)
+
+/** Each machine belongs to the first set that names it. `named` are the machines that the step asks for. */
+export function actorsOf(model: LessonModel, plan: StagePlan, named: readonly string[]): Actor[] {
+  const rest = new Set(model.cards)
+  const others: MachineSet = { names: ['*'], outside: [{ state: 'status', room: 2 }] }
+  return [...plan.machines, others].flatMap((set) => {
+    const own = set.names
+      .map(identityMatcher)
+      .flatMap((matches) => [...rest].filter((node) => matches(node.name) && rest.delete(node)))
+    const nodes = own.filter(
+      (node) => !set.optional || named.includes(node.name) || isInvolved(model, node),
+    )
+    const parts = set.crowd && nodes.length > 0 ? [nodes] : nodes.map((node) => [node])
+    return parts.map((part) => ({
+      set,
+      nodes: part,
+      index: own.indexOf(part[0] as LessonNode),
+      peers: own.length,
+    }))
+  })
+}
+
+/** The first timer inside a node is a ring around it. */
+export const ringTimerOf = ({ shape = 'node', inside = [] }: MachineSet): Thing | undefined =>
+  shape === 'node' ? inside.find(({ as }) => as === 'timer') : undefined
+
+const heightOf = (things: readonly Thing[]): number =>
+  things.reduce((sum, thing) => sum + thingHeight(thing), 0)
+
+function stack(
+  things: readonly Thing[],
+  [x, top]: Point,
+  width: number,
+  isInside: boolean,
+): Slot['things'] {
+  return things.map((thing, i) => {
+    const y = top + heightOf(things.slice(0, i)) + thingHeight(thing) / 2
+    return { thing, isInside, box: boxAround([x, y], thing.width ?? width, thingHeight(thing)) }
+  })
+}
+
+function outsideOf(things: readonly Thing[], body: Box, side: Side): Slot['things'] {
+  const [x, y] = centreOf(body)
+  const height = heightOf(things)
+  if (side === 'above')
+    return stack(things.toReversed(), [x, body.y - height - PADDING], body.width, false)
+  if (side === 'below') return stack(things, [x, body.y + body.height + PADDING], body.width, false)
+  const width = Math.max(...things.map((thing) => thing.width ?? body.width))
+  const offset = (body.width + width) / 2 + 2 * PADDING
+  return stack(
+    things,
+    [x + (side === 'left' ? -offset : offset), y - height / 2],
+    body.width,
+    false,
+  )
+}
+
+export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: Side): Slot {
+  const { set, nodes, peers } = actor
+  const { shape = 'node', side = usualSide, outside = [], crowd } = set
+  const timer = ringTimerOf(set)
+  const inside = (set.inside ?? []).filter((thing) => thing !== timer)
+  const { top, bottom } = BODIES[shape]
+  const contents = NAME_LINE + heightOf(inside)
+  const width =
+    crowd?.[0] ??
+    set.width ??
+    Math.max(USUAL_WIDTH, textWidth(nodes[0]?.name ?? '', LARGE_TYPE) + 16)
+  const height = crowd?.[1] ?? Math.max(top + contents + bottom, shape === 'node' ? width : 0)
+  const body = grown(boxAround(centre, width, height), timer ? TIMER_RING + 3 : 0)
+  const y = centre[1] + (top - bottom - contents) / 2
+  const things = [
+    ...(crowd ? [] : stack(inside, [centre[0], y + NAME_LINE], width - 2 * PADDING, true)),
+    ...outsideOf(outside, body, side),
+  ]
+  const box = union([body, ...things.map((each) => each.box)])
+  const headings = Number(set.label !== undefined) + Number(plan.groups !== undefined)
+  const heading = boxAround(
+    centreOf(box),
+    textWidth(set.label ?? '', TYPE) / (crowd ? 1 : peers),
+    0,
+  )
+  const extent = withHeading(union([box, heading]), side, headings * HEADING)
+  return { ...actor, side, body, box, extent, things, name: [centre[0], y + NAME_LINE / 2] }
+}
+
+/** The box of each machine of a slot. A crowd takes the number of columns that makes its members largest. */
+export function bodiesOf({ set, nodes, body }: Slot): Box[] {
+  if (!set.crowd) return [body]
+  const pitchOf = (columns: number): number =>
+    Math.min(64, body.width / columns, body.height / Math.ceil(nodes.length / columns))
+  const columns = nodes.reduce((best, _, i) => (pitchOf(i + 1) >= pitchOf(best) ? i + 1 : best), 1)
+  const pitch = pitchOf(columns)
+  const grid = boxAround(centreOf(body), pitch * columns, pitch * Math.ceil(nodes.length / columns))
+  return nodes.map((_, i) =>
+    boxAround(
+      [grid.x + ((i % columns) + 0.5) * pitch, grid.y + (Math.floor(i / columns) + 0.5) * pitch],
+      pitch * 0.8,
+      pitch * 0.8,
+    ),
+  )
+}

@@ -1,0 +1,89 @@
+/** The stage that an author has declared. Without a declaration, the cards in ../machines are the stage. */
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { networksOf } from '../../../trace/networks.ts'
+import type { StagePlan } from '../../../trace/stage-plan.ts'
+import { networkTitle, patternsOf } from '../machines/topology.ts'
+import type { Moment } from '../moment.ts'
+import type { Size } from '../scene.ts'
+import { type Box, centreOf, grown, type Listed, overlap, type Sketch } from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import { TYPE } from './kit.ts'
+import { layOutStage, type StageLayout } from './layout.ts'
+import { drawMachine } from './machine.ts'
+import { drawMessages } from './messages.ts'
+import { drawGroups, drawHeadings, drawPartitions } from './outlines.ts'
+import { actorsOf } from './slots.ts'
+
+const SIZES_KEPT = 24
+const layouts = new WeakMap<LessonModel, Map<string, StageLayout>>()
+
+/** The layout does not depend on the instant, so it is kept while a run plays. */
+export function stageLayout(
+  { model, show }: Moment,
+  plan: StagePlan,
+  { width, height }: Size,
+): StageLayout {
+  const { whole = model } = model
+  const known = layouts.get(whole) ?? new Map<string, StageLayout>()
+  const key = JSON.stringify([width, height, show.machines])
+  const layout =
+    known.get(key) ??
+    layOutStage(plan, actorsOf(whole, plan, show.machines ?? []), { width, height })
+  if (known.size > SIZES_KEPT) known.clear()
+  layouts.set(whole, known.set(key, layout))
+  return layout
+}
+
+function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, bus: Box): void {
+  const drops = [...machines.values()].filter(({ node, slot }) => node === slot.nodes[0])
+  for (const { port, tap } of drops) sketch.line(port, tap, { stroke: 'wire', weight: 2 })
+  sketch.rect(bus, { fill: 'coax', stroke: 'wire' }, bus.height / 2)
+  const [network] = networksOf(moment.model.setup)
+  if (!network || moment.model.setup.protocol) return
+  sketch.highlight(bus, patternsOf(moment, network), bus.height / 2)
+  const title = networkTitle(network)
+  const width = textWidth(title, TYPE)
+  const lower = drops.filter(({ port }) => port[1] > bus.y).map(({ tap }) => tap[0])
+  const x = [bus.x, ...lower.map((tap) => tap + 8)].find((left) =>
+    lower.every((tap) => tap < left || tap > left + width),
+  )
+  if (x !== undefined && x + width <= sketch.width)
+    sketch.text([x, bus.y + bus.height + 18], title, { size: TYPE, ink: 'ink-3' })
+}
+
+/** A mark in a free corner opens all the state of the machines, in words. */
+function drawStateMark(sketch: Sketch, { slots }: StageLayout, list: readonly Listed[]): void {
+  const corners = [sketch.height - 16, 4].flatMap((y) =>
+    [sketch.width - 30, 6].map((x) => ({ x, y, width: 24, height: 12 })),
+  )
+  const box =
+    corners.find((corner) => !slots.some((slot) => overlap(grown(corner, 6), slot.box))) ??
+    (corners[0] as Box)
+  const [x, y] = centreOf(box)
+  for (const dx of [-8, -2, 4])
+    sketch.rect({ x: x + dx, y: y - 2, width: 4, height: 4 }, { fill: 'edge' }, 2)
+  const label = 'The state of the machines'
+  sketch.targets.push({
+    type: 'more',
+    entity: '/machines',
+    label,
+    description: 'Show all the state of the machines',
+    box,
+    list,
+  })
+}
+
+export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): void {
+  const hasNetwork = moment.show.network !== false
+  drawHeadings(sketch, moment, layout)
+  drawGroups(sketch, moment, layout)
+  if (layout.bus && hasNetwork) drawCable(sketch, moment, layout, layout.bus)
+  const background = sketch.shapes.length
+  const states = [...layout.machines.values()].map((machine) =>
+    drawMachine(sketch, moment, machine),
+  )
+  drawPartitions(sketch, moment, layout)
+  if (hasNetwork) drawMessages(sketch, moment, layout, background)
+  drawStateMark(sketch, layout, states)
+  sketch.description = `${states.map(({ text }) => text).join('. ')}.${sketch.description}`
+}

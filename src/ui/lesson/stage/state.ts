@@ -1,0 +1,68 @@
+/** Looks up the state that a thing on the stage draws. */
+import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
+import type { RowState } from '../../../analysis/lesson/model.ts'
+import { latest } from '../../../analysis/lesson/sorted.ts'
+import { pendingTimers } from '../../../trace/timers.ts'
+import type { CardView } from '../machines/card-view.ts'
+import type { Moment } from '../moment.ts'
+import { clamp } from '../sketch.ts'
+
+export interface Value {
+  readonly text: string
+  readonly tone: Tone
+  readonly matches: readonly string[]
+  /** The process that it stands for, which can be selected. */
+  readonly entity?: string | undefined
+}
+
+export interface State {
+  /** The last few of `total`. */
+  readonly values: readonly Value[]
+  readonly total: number
+  /** How much of a timer or a task has passed, from 0 to 1. */
+  readonly part?: number | undefined
+}
+
+const elapsed = (from: number, to: number, time: number): number =>
+  clamp((time - from) / Math.max(1, to - from), 0, 1)
+
+/** A row gives its part as an interval of time, or as a value such as `0.4` or `40 %`. */
+function partOf({ during, chips }: RowState, time: number): number | undefined {
+  if (during) return elapsed(...during, time)
+  const text = chipText(chips.at(-1) ?? '')
+  const part = Number.parseFloat(text) / (text.endsWith('%') ? 100 : 1)
+  return Number.isNaN(part) ? undefined : clamp(part, 0, 1)
+}
+
+/** Undefined if the machine has no such state at this instant. */
+export function stateOf(
+  { model: { trace }, prefix, time }: Moment,
+  view: CardView,
+  name: string,
+): State | undefined {
+  const { node, match } = view
+  const asValue = (chip: Chip): Value => ({
+    text: chipText(chip),
+    tone: chipTone(chip),
+    matches: match(chipText(chip)),
+  })
+  const row = [...(node.stageRows ?? []), ...node.rows].find(({ label }) => label === name)
+  if (row) {
+    const state = latest(row.history, prefix)
+    return (
+      state && { values: state.chips.map(asValue), total: state.total, part: partOf(state, time) }
+    )
+  }
+  if (name === 'status' || name === 'role') {
+    const status = name === 'role' ? latest(node.roles, prefix) : view.status
+    return status?.text ? { values: [asValue(status)], total: 1 } : undefined
+  }
+  if (name === 'processes') {
+    const values = view.chips.map((chip) => ({ ...chip, text: chip.name }))
+    return { values, total: values.length }
+  }
+  const timer = pendingTimers(trace.notes?.timers, node.name, prefix).find(
+    (each) => each.name === name,
+  )
+  return timer && { values: [], total: 0, part: elapsed(trace.time(timer.from), timer.dueNs, time) }
+}
