@@ -31,7 +31,6 @@ test('a lesson and an experiment are completed by keyboard alone, in the dark th
 
   await press(app, 'ArrowRight')
   await expect(app.story.getByRole('heading', { level: 2 })).toHaveText('Phase 1: voting')
-  await expect(page.locator('.narration')).toContainText(/PREPARE|OK/)
   expect(await app.findings()).toEqual([])
   await app.playTo('The commit point')
   await press(app, 'ArrowRight')

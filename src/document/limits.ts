@@ -11,6 +11,7 @@ export const LIMITS = {
   processParts: 512,
   count: 1024,
   interventions: 64,
+  ties: 3,
   storySteps: 40,
   predictions: 12,
   figures: 40,

@@ -10,6 +10,8 @@ export type Picture = Pick<
   | 'run'
   | 'at'
   | 'from'
+  | 'historyFrom'
+  | 'ties'
   | 'figure'
   | 'figures'
   | 'highlight'
@@ -59,7 +61,9 @@ export const mainSteps = (
 
 /** The steps of a composed lesson are shown in the order in which they are listed. */
 export const isComposed = (document: ScenarioDocument | null | undefined): boolean =>
-  document?.story.some((step) => step.from || runOfStep(document, step) !== null) ?? false
+  document?.story.some(
+    (step) => step.from || step.historyFrom || runOfStep(document, step) !== null,
+  ) ?? false
 
 export function stepPicture(document: ScenarioDocument, step: StoryStep): Picture {
   const run = runOfStep(document, step)
@@ -88,7 +92,7 @@ export function answerPicture(
   const answer = { highlight: [], ...own, figures, at: to }
   // Otherwise the answer may lie in another run, and `from` only says where playback begins.
   if (question.run === undefined) return answer
-  const { look, ...asked } = stepPicture(document, step)
+  const { look, ties, ...asked } = stepPicture(document, step)
   return { ...asked, ...answer, ...(from ? { from } : {}) }
 }
 

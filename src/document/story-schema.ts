@@ -158,7 +158,11 @@ const figureName = named(
   'the name of a figure, or plot: and the id of a sweep',
 )
 const composition = {
-  from: optional(instant, 'The first event of the range that is drawn.'),
+  from: optional(instant, 'The first event of the range that is drawn and played.'),
+  historyFrom: optional(
+    instant,
+    'An earlier event at which the range begins. What precedes `from` is drawn at once.',
+  ),
   figures: optional(
     list(figureName, 3, 1),
     'What to draw side by side: `sequence`, `topology`, a system’s figure, or `plot:` and the id of a plot.',
@@ -183,6 +187,22 @@ export const picture = {
   invariants: optional(
     list(checkId, 4),
     'The checks that this picture teaches. By default, those of the lesson that it shows failing.',
+  ),
+}
+
+export const tie = objectOf({
+  sentence: required(prose, 'The first words of a sentence of the text.'),
+  at: required(instant, 'The event at which the sentence appears.'),
+  highlight: optional(list(label, 16), 'The labels to highlight from then until the next tie.'),
+})
+const voice = {
+  ties: optional(
+    list(tie, LIMITS.ties, 1),
+    'The sentences that wait for their events, in the order of the text.',
+  ),
+  keywords: optional(
+    table(label, label, 8),
+    'Words of the text, each with the label of the thing whose colour it takes.',
   ),
 }
 
@@ -264,6 +284,7 @@ export const storyStep = objectOf({
   when: optional(list(condition, 8, 1), 'The step is shown only if these hold.'),
   title: required(label, 'The heading.'),
   text: required(prose, 'The caption. A blank line starts a paragraph.'),
+  ...voice,
   suggestions: optional(list(suggestion, 6), '“Try it” buttons, in place of the document’s.'),
   ...picture,
   try: optional(text(300), 'A hint that is appended to the text.'),
@@ -316,7 +337,7 @@ export const prediction = objectOf({
   because: optional(prose, 'The explanation shown with the answer.'),
   premise: optional(list(fact, 8, 1), 'Ignored; older files may have it.'),
   reveal: optional(
-    objectOf({ to: instant, ...picture }),
-    '`to`, the instant up to which the answering run is played, and any of a step’s picture fields.',
+    objectOf({ to: instant, ...picture, ...voice }),
+    '`to`, the instant up to which the answering run is played, any of a step’s picture fields, and `ties` and `keywords` for `because`.',
   ),
 })

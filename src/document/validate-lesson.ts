@@ -7,7 +7,13 @@ import { valuesOf } from './parameters.ts'
 import { Refusal, shown } from './refusal.ts'
 import type { Outcome } from './shorthand.ts'
 import { checkRecord } from './validate-record.ts'
-import { checkCondition, checkFigures, checkPicture, checkRunName } from './validate-story.ts'
+import {
+  checkCondition,
+  checkFigures,
+  checkPicture,
+  checkRunName,
+  checkVoice,
+} from './validate-story.ts'
 import { variableProblem } from './validate-variable.ts'
 
 export function checkLesson(document: ScenarioDocument, checks?: readonly string[]): void {
@@ -30,7 +36,9 @@ export function checkLesson(document: ScenarioDocument, checks?: readonly string
         'a question that names a run has no overrides, interventions or untilMs of its own',
       )
     if (reveal?.compare) checkPicture(document, reveal.compare, `${place}: reveal: compare`)
-    for (const at of [reveal?.from, reveal?.to]) checkInstant(document, at, `${place}: reveal`)
+    if (reveal) checkVoice(document, reveal, question.because ?? '', `${place}: reveal`)
+    for (const at of [reveal?.historyFrom, reveal?.from, reveal?.to])
+      checkInstant(document, at, `${place}: reveal`)
   })
   if (takeaway) checkFigures(document, story.length, takeaway.text, 'takeaway')
   const picture = takeaway?.picture

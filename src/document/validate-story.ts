@@ -7,6 +7,7 @@ import { identityProblem } from './identities.ts'
 import { machinesOf } from './machines.ts'
 import { type Picture, runOfStep } from './pictures.ts'
 import { either, Refusal, shown } from './refusal.ts'
+import { keywordOffsets, passagesOf, type Voice } from './ties.ts'
 import { checkRecord } from './validate-record.ts'
 
 export function checkStorySteps(document: ScenarioDocument): void {
@@ -18,6 +19,7 @@ export function checkStorySteps(document: ScenarioDocument): void {
       throw new Refusal(place, `it asks ${shown(ask)}, but no prediction has this id`)
     for (const condition of when ?? []) checkCondition(document, condition, `${place}: when`)
     checkPicture(document, step, place)
+    checkVoice(document, step, text, place)
     const asked = document.predictions.find((each) => each.id === ask)
     if (asked && step.run !== undefined && step.run !== asked.run)
       throw new Refusal(
@@ -38,6 +40,26 @@ export function checkStorySteps(document: ScenarioDocument): void {
   })
 }
 
+export function checkVoice(
+  document: ScenarioDocument,
+  { ties = [], keywords = {} }: Voice,
+  text: string,
+  place: string,
+): void {
+  const found = passagesOf(text, ties).length - 1
+  for (const [i, { sentence, at }] of ties.entries()) {
+    if (i === found)
+      throw new Refusal(
+        `${place}: ties[${i}]`,
+        `no sentence ${i > 0 ? 'after that of the previous tie' : 'of the text'} begins with ${shown(sentence)}`,
+      )
+    if (!('ms' in at)) checkRecord(document, at, `${place}: ties[${i}]: at`)
+  }
+  for (const word of Object.keys(keywords))
+    if (keywordOffsets(text, word).length === 0)
+      throw new Refusal(`${place}: keywords`, `the text does not have the words ${shown(word)}`)
+}
+
 export function checkRunName(
   document: ScenarioDocument,
   run: string | undefined,
@@ -54,7 +76,7 @@ export function checkPicture(
   place: string,
 ): void {
   checkRunName(document, picture.run, `${place}: run`)
-  for (const key of ['at', 'from'] as const) {
+  for (const key of ['at', 'from', 'historyFrom'] as const) {
     const instant = picture[key]
     if (instant && !('ms' in instant)) checkRecord(document, instant, `${place}: ${key}`)
   }

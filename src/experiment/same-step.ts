@@ -47,7 +47,8 @@ export function sameStepOf(context: Context): ExplanationPicture | null {
     own && picture.figures?.every((name) => figureAt(run.model, name, own)?.type === 'gantt')
   const last = eventsOf(run.model).at(-1)
   const to = isSchedule && picture.figures?.length && last ? cursorAfter(context, last.at) : own
-  const first = (picture.first && rangeStart(run.model.trace, step.from)) ?? undefined
+  const first =
+    (picture.first && rangeStart(run.model.trace, step.historyFrom ?? step.from)) ?? undefined
   if (!to || to.time === 0 || (picture.first && (!first || first.time > to.time))) return null
   // The step's lists of machines know nothing of those that the change adds.
   const { machines: _machines, lanes: _lanes, ...forAll } = picture.show ?? {}

@@ -17,6 +17,7 @@ import { labelProblems } from '../audit/labels.ts'
 import { cachedTrial } from './cached-runs.ts'
 import { placeProblems } from './place-rules.ts'
 import { askedInputsOf, inputsOf, SLIDE_SIZES, slideProblems, slidesOf } from './slides.ts'
+import { hasVoice, tieProblems } from './tie-rules.ts'
 import { playProblems } from './timeline-play.ts'
 
 function finishedRun(document, inputs) {
@@ -108,6 +109,13 @@ export function testLesson(document) {
               expect(statuses[i].state, `${name}: ${id}`).toBe('violated')
           })
       }
+    },
+  )
+
+  test.runIf(hasVoice(document))(
+    'every tied event lies in its step, and every keyword names a thing',
+    async () => {
+      expect(await tieProblems(document)).toEqual([])
     },
   )
 

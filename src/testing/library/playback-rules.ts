@@ -4,7 +4,7 @@ import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
 import { compareCursors } from '../../analysis/steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { atStepEnd, legibleHeight } from '../../ui/lesson/legible-height.ts'
-import { momentOf, type PictureRun } from '../../ui/lesson/moment.ts'
+import { forLayout, momentOf, type PictureRun } from '../../ui/lesson/moment.ts'
 import { type Panel, type Size, scaleFor, sceneOf } from '../../ui/lesson/scene.ts'
 import { withFixedRows } from '../../ui/lesson/sequence/fixed-rows.ts'
 import { layoutOf } from '../../ui/lesson/sequence/layout.ts'
@@ -47,7 +47,7 @@ function partialRounds(run: PictureRun, { sketch }: Panel): string[] {
     { ...run, model: withSubject(summarised(run.model, show), show) },
     run.step,
   )
-  const [moment] = withFixedRows(whole, sketch, 0)
+  const [moment] = withFixedRows(forLayout(whole), sketch, 0)
   const { slots, axis } = layoutOf(moment, sketch, 0)
   // A time axis has no place for what precedes it.
   const first = (axis && moment.range?.first) || 0

@@ -68,6 +68,9 @@ async function slideOf(
       throw new Error(
         `${words.name}: ${!to ? '"at" does not occur' : '"from" does not occur before "at"'} in the run ${each.run ?? 'with defaults'}.`,
       )
+    const [history] = each.historyFrom ? stepCursors(its.trace, [{ at: each.historyFrom }]) : [from]
+    if (!history || history.time > from.time)
+      throw new Error(`${words.name}: "historyFrom" does not occur before "from".`)
   }
   const to = stepCursors(run.trace, [picture])[0] ?? BEGIN
   const from = picture.run

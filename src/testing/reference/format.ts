@@ -68,6 +68,7 @@ const TABLES = {
   picture: [{ type: 'object', entries: story.picture }, 'pictures'],
   subject: [story.subject, 'pictures'],
   'second run': [story.secondRun, 'pictures'],
+  tie: [story.tie, 'ties'],
   'named run': [story.namedRun, 'named-runs'],
   question: [story.prediction, 'questions'],
   suggestion: [story.suggestion, 'suggestions-and-outcomes'],

@@ -5,6 +5,8 @@ export interface Piece {
   readonly text: string
   readonly bold: boolean
   readonly entry?: GlossaryEntry
+  /** The colour token of a keyword. */
+  readonly ink?: string | undefined
   /** The punctuation that touches a term. */
   readonly before?: string
   readonly after?: string

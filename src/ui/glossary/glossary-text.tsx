@@ -1,8 +1,17 @@
 /** Story text whose glossary terms open their definition. */
-import { Fragment, type ReactElement, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import {
+  Fragment,
+  type ReactElement,
+  type ReactNode,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
 import { Bold } from '../controls/bold.tsx'
 import { attachPunctuation, type Piece, termFinder } from './find-terms.ts'
+import { type Inks, withInks } from './keyword-pieces.ts'
 import { useGlossary } from './use-glossary.ts'
 import './glossary.css'
 
@@ -11,15 +20,16 @@ interface Props {
   readonly text: string
   /** The scenario's id, which decides between several meanings of a word. */
   readonly scenario?: string | undefined
+  readonly inks?: Inks | undefined
 }
 
-export function GlossaryText({ text, scenario }: Props): ReactElement {
+export function GlossaryText({ text, scenario, inks }: Props): ReactElement {
   const glossary = useGlossary()
   const split = useMemo(
     () => termFinder(typeof glossary === 'string' ? [] : glossary, scenario),
     [glossary, scenario],
   )
-  const pieces = attachPunctuation(split(text))
+  const pieces = attachPunctuation(withInks(split(text), inks))
   // The key replaces the whole element: a browser's translator may have swapped its text nodes.
   return (
     <span key={`${pieces.length} ${text}`}>
@@ -28,7 +38,11 @@ export function GlossaryText({ text, scenario }: Props): ReactElement {
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of one text never move
           <Weight key={i}>
-            {piece.entry ? <Term {...piece} entry={piece.entry} /> : <Bold text={piece.text} />}
+            {piece.entry ? (
+              <Term {...piece} entry={piece.entry} />
+            ) : (
+              inked(<Bold text={piece.text} />, piece.ink)
+            )}
           </Weight>
         )
       })}
@@ -36,9 +50,19 @@ export function GlossaryText({ text, scenario }: Props): ReactElement {
   )
 }
 
+const inked = (words: ReactNode, ink: string | undefined): ReactNode =>
+  ink ? (
+    <span className="keyword" style={{ color: `var(--${ink})` }}>
+      {words}
+    </span>
+  ) : (
+    words
+  )
+
 function Term({
   text,
   bold,
+  ink,
   before,
   after,
   entry,
@@ -64,7 +88,7 @@ function Term({
             setAnchor(null)
           }}
         >
-          {bold ? <b>{text}</b> : text}
+          {inked(bold ? <b>{text}</b> : text, ink)}
         </button>
         {after}
       </span>

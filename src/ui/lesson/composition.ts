@@ -4,6 +4,7 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
 import { compareCursors } from '../../analysis/steps.ts'
 import { rangeStart, stepCursors } from '../../analysis/story-steps.ts'
+import { countHappened, tiedEvents } from '../../analysis/tied-events.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { comparedPicture, figuresOf, machinesOfRun, type Picture } from '../../document/pictures.ts'
 import type { Cursor } from '../../trace/cursor.ts'
@@ -14,12 +15,25 @@ export function stepOfPicture(
   picture: Picture,
   { trace }: Pick<LessonModel, 'trace'>,
   to: Cursor,
+  cursor = to,
 ): PictureStep {
-  const { from, highlight = [], show } = picture
-  const first = rangeStart(trace, from) ?? undefined
+  const { from, historyFrom, ties, highlight: own = [], show } = picture
+  const first = rangeStart(trace, historyFrom) ?? rangeStart(trace, from) ?? undefined
+  const tie = ties?.[countHappened(tiedEvents(trace, ties, to), cursor) - 1]
+  const highlight = tie?.highlight ? [...own, ...tie.highlight] : own
+  const reserved = ties && [...own, ...ties.flatMap((each) => each.highlight ?? [])]
   const look = picture.look && resolveLook(trace, picture.at, picture.look)
   const placed = show?.machines && [...show.machines, ...machinesOfRun(document, picture)]
-  return { to, first, highlight, look, show, placed, figures: figuresOf(document, picture) }
+  return {
+    to,
+    first,
+    highlight,
+    reserved,
+    look,
+    show,
+    placed,
+    figures: figuresOf(document, picture),
+  }
 }
 
 /** The second run keeps pace with the first, and is complete when the first is. */

@@ -17,6 +17,8 @@ export interface PictureStep {
   /** The range is laid out up to here, if that is later than `to`. */
   readonly until?: Cursor | undefined
   readonly highlight?: readonly string[] | undefined
+  /** Whatever is highlighted at some time in a step that has ties. */
+  readonly reserved?: readonly string[] | undefined
   /** Entities that are highlighted too. */
   readonly look?: readonly string[] | undefined
   readonly figures?: readonly string[] | undefined
@@ -71,6 +73,8 @@ export interface Moment {
   readonly earlier?: number
   readonly highlights: Highlights
   readonly highlighted: ReadonlyMap<string, readonly Item[]>
+  /** The same for all of a step's ties together. */
+  readonly reserved?: Pick<Moment, 'highlights' | 'highlighted'> | undefined
 }
 
 export function momentOf({ model, cursor }: PictureRun, given: PictureStep | undefined): Moment {
@@ -84,26 +88,30 @@ export function momentOf({ model, cursor }: PictureRun, given: PictureStep | und
       ? given
       : undefined
   const ofLook = step?.look?.flatMap((name) => patternsOfEntity(model, name, trace.prefix(end)))
-  const highlights = new Highlights(
-    [...new Set([...(step?.highlight ?? []), ...(ofLook ?? [])])],
-    model,
-  )
   const prefix = trace.prefix(cursor)
   const begin = step?.first ?? step?.from
   const from = begin ? trace.prefix(begin) : 0
   const to = Math.max(prefix, step ? trace.prefix(end) : 0)
+  const matching = (patterns: readonly string[] = []): NonNullable<Moment['reserved']> => {
+    const highlights = new Highlights([...new Set([...patterns, ...(ofLook ?? [])])], model)
+    return { highlights, highlighted: highlights.items(model, from, to) }
+  }
   return {
     model,
     prefix,
     position,
-    highlights,
     time: cursor.time,
     step: step && { from, prefix: to, time: end.time },
     range: step?.first && { first: from, prefix: to, from: step.first.time, to: end.time },
     show: given?.show ?? {},
-    highlighted: highlights.items(model, from, to),
+    ...matching(step?.highlight),
+    reserved: step?.reserved && matching(step.reserved),
   }
 }
+
+/** Layouts make room for the highlights of every tie, so that nothing moves when another lights up. */
+export const forLayout = (moment: Moment): Moment =>
+  moment.reserved ? { ...moment, ...moment.reserved, reserved: undefined } : moment
 
 export function matchesOf({ highlighted }: Moment, item: Item): string[] {
   return [...highlighted].filter(([, items]) => items.includes(item)).map(([pattern]) => pattern)

@@ -11,7 +11,6 @@ import { useApp } from '../store/context.ts'
 import { showsCode, showsVariables } from '../store/predictions.ts'
 import { isInSession, isPlainSession } from '../store/typing.ts'
 import { LessonPanel } from '../story/lesson-panel.tsx'
-import { Narration } from '../story/narration.tsx'
 import { SessionControls } from '../story/session-controls.tsx'
 import { hasShell, SystemPanels, useNeedsTerminals } from '../story/system-panels.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
@@ -33,8 +32,6 @@ export function Lesson(): ReactElement {
   const isSession = useApp(isPlainSession)
   const hasControls = useApp(isInSession)
   const isCode = useApp(showsCode)
-  // A terminal has the line among its own controls.
-  const isNarrated = useApp((s) => !showsCode(s) && !hasShell(s))
   const hasVariables = useApp(showsVariables)
   const hasDocument = useApp((s) => s.document !== null)
   const floats = useApp(({ selection, pane }) => {
@@ -76,7 +73,6 @@ export function Lesson(): ReactElement {
         ) : (
           <p className="picture-wait">The run appears when the code has no errors.</p>
         )}
-        {isNarrated ? <Narration /> : null}
         <PlaceMenu />
         {floats ? <Inspector isFloating /> : null}
       </div>

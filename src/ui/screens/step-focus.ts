@@ -66,7 +66,7 @@ function storyFocus(state: AppState): PictureStep {
     return { to, figures: figuresOf(document, step).filter((name) => !name.startsWith('plot:')) }
   }
   const end = finished ? cursor : replay ? replay.to : storySteps[currentStep(state)]
-  const focus = stepOfPicture(document, picture, run, end ?? to)
+  const focus = stepOfPicture(document, picture, run, end ?? to, cursor)
   const { figures, show, first } = focus
   const isOwn = !finished || document.takeaway?.picture !== undefined
   // Where no step lies ahead, the picture follows the cursor.

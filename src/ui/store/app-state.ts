@@ -3,8 +3,7 @@
  * subscribe to the store and draw through the frame scheduler (frame.ts).
  */
 
-import type { Line } from '../../analysis/lesson/narration.ts'
-import type { Subject } from '../../analysis/lesson/subject.ts'
+import type { Keyframe, Motion } from '../../analysis/lesson/motion.ts'
 import type { Annotation } from '../../document/annotation-schema.ts'
 import type { ScenarioDocument, StoryStep, Suggestion } from '../../document/document.ts'
 import type { Values } from '../../document/parameters.ts'
@@ -48,27 +47,10 @@ export interface Approach {
   readonly to: Cursor
   /** The story step that it leads to, which is shown meanwhile. */
   readonly storyStep: number | null
-  /** What is said first, if the picture goes back in time or to another run. */
-  readonly rewind?: string | undefined
   /** The move that follows, and how long the text takes to read. Playback rests at `to` for what is left of that. */
   readonly next?: { readonly seconds: number; readonly move: () => void }
-}
-
-/** What the line under the picture says. It holds only while `cursor` is the store's. */
-export interface Narration {
-  readonly cursor: Cursor
-  readonly approach: Approach | null
-  readonly text: string
-  /** Absent before the first line, when `text` may announce a rewind. */
-  readonly line?: Line
-  readonly ahead: readonly Line[]
-  /** The story waits for each of its lines. Other playback passes over those that it has left behind. */
-  readonly waits?: boolean
-  /** In seconds at the normal rate: how much longer the text must stay, and how long playback has taken. */
-  readonly hold: number
-  readonly played: number
-  /** Once playback has arrived: the value of `played` at which it goes on, and the length of that rest. */
-  readonly rest?: { readonly until: number; readonly seconds: number }
+  /** Set once playback has arrived: how long it rests there. */
+  readonly restSeconds?: number
 }
 
 /** A revealed question whose answering run is on screen. */
@@ -124,14 +106,7 @@ export interface EventScale {
   positionAt(cursor: Cursor): number
   cursorAt(position: number): Cursor
   describe(position: number): string
-  narrate(
-    show: Subject | undefined,
-    from: number,
-    to: number,
-    parts: number,
-    asked?: number,
-    about?: string,
-  ): Line[]
+  keyframes(motion: Motion): Keyframe[]
 }
 
 /** `opening`: a link's scenario is being loaded. `protocol`: code that has not run yet. */
@@ -215,7 +190,6 @@ export interface AppState {
   /** A link's instant has not been simulated yet, so its step is unknown. */
   readonly awaitsLinkCursor: boolean
   readonly approach: Approach | null
-  readonly narration: Narration | null
   readonly tab: Tab
   /** How the user has zoomed and moved the diagram; null if not at all. */
   readonly diagramZoom: { readonly zoom: number; readonly pan: number } | null

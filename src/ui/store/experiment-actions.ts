@@ -42,7 +42,7 @@ export function showExperimentStep(store: StoreApi<Store>, index: number, motion
     seconds: readingSeconds(step),
     move: () => showExperimentStep(store, index + 1, 'play on'),
   }
-  playTo(store, to, null, from, { next })
+  playTo(store, to, null, from, next)
 }
 
 /**

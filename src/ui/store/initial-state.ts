@@ -39,7 +39,6 @@ export function initialState(): AppState {
     stepsLocated: false,
     awaitsLinkCursor: false,
     approach: null,
-    narration: null,
     leftPages: [],
     leftExperiment: null,
     tab: 'diagram',

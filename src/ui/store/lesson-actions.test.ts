@@ -41,7 +41,8 @@ function deliver() {
     events: { length: trace.length },
     positionAt: (cursor) => trace.prefix(cursor),
     cursorAt: (position) => trace.cursorAfter(Math.floor(position) - 1),
-    narrate: () => [],
+    keyframes: ({ from, legs }) =>
+      [from, ...legs.map(({ to }) => to)].map((cursor, i) => ({ second: 6 * i, cursor })),
   }
   store.setState({
     run,
@@ -139,12 +140,13 @@ test.each([0, 1])('listed steps start with the first, although the second is at 
     events: [],
     positionAt: () => 0,
     cursorAt: () => state().cursor,
-    narrate: () => [],
+    keyframes: ({ from, legs }) =>
+      [from, ...legs.map(({ to }) => to)].map((cursor, i) => ({ second: 6 * i, cursor })),
   }
   store.setState({ run, scale, storySteps: stepCursors(run.trace, story), stepsLocated: true })
   const seen = [1, 1, -1, -1, -1].map((direction) => {
     state().storyStep(direction)
-    if (state().playing) playLesson(store, 1)
+    while (state().playing) playLesson(store, 1)
     return shown()
   })
   expect(seen).toEqual(['late', 'early', 'late', undefined, undefined])

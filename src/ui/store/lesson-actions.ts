@@ -127,7 +127,9 @@ export function holdsKeys(state: Store, direction: 1 | -1): boolean {
 }
 
 const isOnWayToStep = (state: Store): boolean =>
-  typeof state.approach?.storyStep === 'number' && sideOfStep(state) === 'before'
+  state.replay
+    ? state.approach !== null
+    : typeof state.approach?.storyStep === 'number' && sideOfStep(state) === 'before'
 
 const isAtEnd = (state: Store): boolean =>
   isRunComplete(state) && state.cursor.time >= endOf(state).time
@@ -164,7 +166,6 @@ function next(store: StoreApi<Store>, runs: Runs): void {
   const { replay, approach, finished } = store.getState()
   if (finished) return leaveLesson(store)
   finishApproach(store)
-  const seen = store.getState()
   endReplay(store)
   const state = store.getState()
   // A press on a slide remote must not discard a typed session.
@@ -177,7 +178,7 @@ function next(store: StoreApi<Store>, runs: Runs): void {
     return
   }
   const index = stepAhead(state)
-  if (index !== null) showStep(store, index, 1, undefined, seen)
+  if (index !== null) showStep(store, index, 1)
   else if (userFaults(state).length > 0) playTo(store, endOf(state))
   else showTakeaway(store)
 }

@@ -1,14 +1,15 @@
-/** Moves the cursor so that every event of the picture takes the same time. */
+/** Moves the cursor: to a step or an answer by the schedule of its motion, and otherwise event by event. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import type { Keyframe } from '../../analysis/lesson/motion.ts'
 import { compareCursors } from '../../analysis/steps.ts'
 import type { Cursor } from '../../trace/cursor.ts'
+import { countWhile } from '../../trace/search.ts'
 import { paceToScale } from '../timeline/pace.ts'
 import { drawnTimeline } from '../timeline/zoom.ts'
-import type { Approach, AppState, EventScale, Narration, Store } from './app-state.ts'
+import type { Approach, AppState, EventScale, Store } from './app-state.ts'
 import { isVaried } from './changes.ts'
 import { livePace } from './live-pace.ts'
-import { narrated, narrationTo, secondsToRead, speedLimit } from './narrator.ts'
 import { endOnScreen } from './on-screen.ts'
 import {
   hasTyped,
@@ -17,15 +18,13 @@ import {
   storyOf,
   syncQuestion,
 } from './predictions.ts'
+import { motionOf, passagesHere, secondsToRead } from './voice.ts'
 
 export const RATES: readonly number[] = [0.5, 1, 2, 4, 16]
 const EVENTS_PER_SECOND = 2.5
-/** Playback to the next step speeds up so that it takes no longer than this, unless there is more to read. */
+/** An approach by events speeds up so that it takes no longer than this. */
 const LONGEST_APPROACH_S = 6
 const READING_SECONDS = { least: 2, most: 15 }
-/** Under Play, a step's motion lasts this share of the time that its text takes to read, if it has enough events. */
-const MOVING_SHARE = 0.75
-const LONGEST_EVENT_S = 4
 
 export const readingSeconds = ({ title, text }: { title: string; text: string }): number =>
   Math.min(READING_SECONDS.most, secondsToRead(`${title} ${text}`))
@@ -69,23 +68,13 @@ export function playTo(
   to: Cursor,
   storyStep: number | null = null,
   start = store.getState().cursor,
-  { next, rewind }: { next?: Approach['next']; rewind?: string | undefined } = {},
+  next?: Approach['next'],
 ): void {
   const from = compareCursors(start, to) < 0 ? start : to
-  if (!next && (prefersNoAnimation() || from === to)) {
-    jump(store, to, storyStep)
-    const still = {
-      cursor: to,
-      approach: { from, to, storyStep, rewind },
-      ahead: [],
-      hold: 0,
-      played: 0,
-    }
-    return store.setState({ narration: rewind ? { ...still, text: rewind } : null })
-  }
+  if (!next && (prefersNoAnimation() || from === to)) return jump(store, to, storyStep)
   store.setState({
     cursor: from,
-    approach: { from, to, storyStep, rewind, ...(next && { next }) },
+    approach: { from, to, storyStep, ...(next && { next }) },
     ...(storyStep === null ? {} : { pinned: storyStep }),
     playing: true,
     openQuestion: null,
@@ -100,72 +89,97 @@ export function finishApproach(store: StoreApi<Store>): void {
 
 /** A cursor cannot express progress between two events of one instant, so that is kept beside it. */
 const exactPositions = new WeakMap<Cursor, number>()
-/** While playback waits for the reader, a narration's clock runs here, because each change of the state is rendered. */
-const waited = new WeakMap<Narration, Narration>()
+/** How long each approach has played. It is kept outside the state, because each change of that is rendered. */
+const playedSeconds = new WeakMap<Approach, number>()
+const schedules = new WeakMap<Approach, readonly Keyframe[] | null>()
 
-function eventsPerSecond(approach: Approach | null, distance: number): number {
-  const usual = Math.max(EVENTS_PER_SECOND, distance / LONGEST_APPROACH_S)
-  if (!approach?.next || approach.storyStep === null) return usual
-  const longest = LONGEST_EVENT_S * Math.max(1, distance)
-  return Math.min(usual, distance / Math.min(longest, MOVING_SHARE * approach.next.seconds))
+function scheduleOf(
+  state: AppState,
+  scale: EventScale,
+  approach: Approach,
+): readonly Keyframe[] | null {
+  if (!schedules.has(approach)) {
+    const motion = motionOf(state, approach)
+    schedules.set(approach, motion && scale.keyframes(motion))
+  }
+  return schedules.get(approach) ?? null
 }
 
-/** Rests at the end of an approach until its text and its last line have been read, and then makes the next move. */
-function rest(store: StoreApi<Store>, narration: Narration, { next, storyStep }: Approach): void {
-  const { cursor, played, hold, rest } = narration
-  if (!next) return
-  if (rest) return played >= rest.until ? next.move() : store.setState({ narration })
-  const seconds = next.seconds && Math.max(READING_SECONDS.least, hold, next.seconds - played)
-  store.setState({
-    cursor,
-    narration: { ...narration, rest: { until: played + seconds, seconds } },
-    ...announced(store.getState(), storyStep),
-  })
+/** Null once the motion has ended. */
+function cursorAtSecond(keyframes: readonly Keyframe[], second: number): Cursor | null {
+  const passed = countWhile(keyframes, (each) => each.second <= second)
+  const [last, next] = [keyframes[passed - 1] as Keyframe, keyframes[passed]]
+  if (!next) return null
+  const share = (second - last.second) / (next.second - last.second)
+  const elapsed = Math.floor(share * (next.cursor.time - last.cursor.time))
+  return elapsed > 0 ? { time: last.cursor.time + elapsed, ordinal: -1 } : last.cursor
 }
 
-export function playLesson(store: StoreApi<Store>, seconds: number): void {
+/** The cursor `seconds` later, where every event takes the same time. Null once it has reached `to`. */
+function advanceByEvents(
+  store: StoreApi<Store>,
+  scale: EventScale,
+  to: Cursor,
+  seconds: number,
+): Cursor | null {
   const state = store.getState()
-  const scale = scaleOf(state)
-  if (!scale) return
   const { approach } = state
-  const to = approach?.to ?? nextQuestionCursor(state) ?? endOf(state)
   const last = scale.positionAt(to)
   const distance = approach ? last - scale.positionAt(approach.from) : 0
   const realFrom = approach?.isLive ? state.inputs?.interventions.at(-1)?.time : undefined
   const byEvents =
     approach && (approach.isLive || hasTyped(state))
       ? livePace(scale, approach, realFrom)
-      : () => eventsPerSecond(approach, distance)
+      : () => Math.max(EVENTS_PER_SECOND, distance / LONGEST_APPROACH_S)
   const drawn = state.timeRange ? undefined : drawnTimeline.get(store)
   const pace =
     drawn && approach ? paceToScale(byEvents, drawn, scale, approach, realFrom) : byEvents
   let position = exactPositions.get(state.cursor) ?? scale.positionAt(state.cursor)
-  const shown = narrationTo(state, scale, to)
-  const before = waited.get(shown) ?? shown
-  const limit = speedLimit(before, scale, position)
   // The pace may change at every event.
-  for (let left = seconds * state.rate; left > 1e-9 && position < last && limit > 0; ) {
-    const speed = Math.min(limit, pace(position))
+  for (let left = seconds; left > 1e-9 && position < last; ) {
+    const speed = pace(position)
     const ahead = Math.min(left * speed, Math.floor(position) + 1 - position)
     position += ahead
     left -= ahead / speed
   }
+  if (position >= last) return null
   const next = scale.cursorAt(position)
   const moved = { ...(compareCursors(next, state.cursor) > 0 ? next : state.cursor) }
-  const cursor = position >= last ? to : moved
-  const narration = narrated(before, scale, cursor, seconds * state.rate)
-  const { hold, played } = narration
-  const waits = position < last ? limit === 0 && hold > 0 : played < (narration.rest?.until ?? 0)
-  if (waits && shown === state.narration && narration.ahead === shown.ahead)
-    return void waited.set(shown, narration)
-  if (position < last) {
-    exactPositions.set(cursor, position)
-    return store.setState({ cursor, narration })
-  }
-  if (approach?.next) return rest(store, narration, approach)
+  exactPositions.set(moved, position)
+  return moved
+}
+
+/** Rests at the end of an approach for the `unread` seconds of its text, and for the tied passage that appeared last. */
+function rest(store: StoreApi<Store>, approach: Approach, unread: number): void {
+  const state = store.getState()
+  const lastPassage = passagesHere(state).slice(1).at(-1) ?? ''
+  const restSeconds = Math.max(READING_SECONDS.least, unread, secondsToRead(lastPassage))
+  store.setState({
+    cursor: approach.to,
+    approach: { ...approach, restSeconds },
+    ...announced(state, approach.storyStep),
+  })
+}
+
+export function playLesson(store: StoreApi<Store>, realSeconds: number): void {
+  const state = store.getState()
+  const scale = scaleOf(state)
+  if (!scale) return
+  const { approach } = state
+  const seconds = realSeconds * state.rate
+  const played = seconds + ((approach && playedSeconds.get(approach)) ?? 0)
+  if (approach) playedSeconds.set(approach, played)
+  if (approach?.restSeconds)
+    return played < approach.restSeconds ? undefined : approach.next?.move()
+  const to = approach?.to ?? nextQuestionCursor(state) ?? endOf(state)
+  const schedule = approach && scheduleOf(state, scale, approach)
+  const cursor = schedule
+    ? cursorAtSecond(schedule, played)
+    : advanceByEvents(store, scale, to, seconds)
+  if (cursor) return cursor === state.cursor ? undefined : store.setState({ cursor })
+  if (approach?.next?.seconds) return rest(store, approach, approach.next.seconds - played)
   const first = state.storySteps.findIndex((begin) => begin && compareCursors(begin, to) === 0)
   jump(store, to, approach ? approach.storyStep : first < 0 || state.experiment ? null : first)
-  store.setState({ narration })
 }
 
 /** The cursor after an event. The last event before a step stands for that step, so that its text is not passed over. */

@@ -17,7 +17,6 @@ import {
   runAnswer,
   stepHere,
 } from './predictions.ts'
-import { rewindSentence } from './rewind.ts'
 import type { Runs } from './runs.ts'
 import { afterRun } from './when-ready.ts'
 
@@ -75,7 +74,7 @@ export function startReplay(store: StoreApi<Store>, runs: Runs): void {
     // As a step does, an answer skips what precedes its range, so that it plays in one picture.
     const first = now.run && rangeStart(now.run.trace, reveal?.from)
     const start = first && compareCursors(from, first) < 0 ? first : from
-    playTo(store, to, null, start, { rewind: rewindSentence(state, now, start) })
+    playTo(store, to, null, start)
   })
 }
 

@@ -56,7 +56,8 @@ function deliver() {
     events: { length: trace.length },
     positionAt: (cursor) => trace.prefix(cursor),
     cursorAt: (position) => trace.cursorAfter(Math.floor(position) - 1),
-    narrate: () => [],
+    keyframes: ({ from, legs }) =>
+      [from, ...legs.map(({ to }) => to)].map((cursor, i) => ({ second: 6 * i, cursor })),
   }
   const places = placesIn(document, storyOf({ ...state(), run }), named)
   store.setState({

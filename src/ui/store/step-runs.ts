@@ -1,25 +1,15 @@
 /** Moves between the runs that a lesson's steps show. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { leadIn } from '../../analysis/lesson/lead-in.ts'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { positionAt } from '../../analysis/lesson/position.ts'
 import { BEGIN, compareCursors } from '../../analysis/steps.ts'
 import { rangeStart, stepCursors } from '../../analysis/story-steps.ts'
 import { bindDocument } from '../../document/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
-import {
-  figuresOf,
-  namedInputs,
-  runKey,
-  runOfStep,
-  takeawayPicture,
-} from '../../document/pictures.ts'
+import { namedInputs, runKey, runOfStep, takeawayPicture } from '../../document/pictures.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { placeholderParts } from '../../trace/placeholder.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
-import { lessonModelOf, loadLessonModel } from '../lesson/load-model.ts'
 import type { Approach, AppState, RunView, Store } from './app-state.ts'
 import { isSameRun, stepPlaces, takesChanges, withValues } from './changes.ts'
 import { endOf, jump, playTo } from './lesson-playback.ts'
@@ -35,7 +25,6 @@ import {
   stepOrder,
   storyOf,
 } from './predictions.ts'
-import { rewindSentence } from './rewind.ts'
 import { afterRun } from './when-ready.ts'
 
 export function preparedRun(
@@ -179,38 +168,23 @@ function opensRun(state: AppState, index: number, to: Cursor): boolean {
   return first === index && run.trace.prefix(to) <= LONGEST_OPENING_RECORDS
 }
 
-/** Plays from an earlier start if no event lies between `from` and `to`. */
-function withLeadIn(
-  store: StoreApi<Store>,
-  step: StoryStep,
-  from: Cursor,
-  to: Cursor,
-  play: (start?: Cursor) => void,
-): void {
-  const { document, run, cursor } = store.getState()
-  if (!document || !run?.trace.isWhole) return play()
-  const start = (model: LessonModel | null): void => {
-    const now = store.getState()
-    if (!now.playing || now.run !== run || now.cursor !== cursor) return
-    const isStill = model && positionAt(model, to) - positionAt(model, from) < 1
-    play(isStill ? leadIn(model, figuresOf(document, step), to) : undefined)
-  }
-  store.setState({ playing: true })
-  const model = lessonModelOf(run)
-  if (model) start(model)
-  else loadLessonModel(run).then(start, () => start(null))
-}
+/** Where a step's range begins to play; null without a range. */
+const firstOf = ({ run }: AppState, step: StoryStep | undefined): Cursor | null =>
+  run && rangeStart(run.trace, step?.from ?? step?.historyFrom)
+
+/** Where the motion to `to` begins, unless it continues from the cursor. */
+export const motionStart = (state: AppState, index: number, to: Cursor): Cursor =>
+  firstOf(state, storyOf(state)[index]) ?? (opensRun(state, index, to) ? BEGIN : to)
 
 /**
  * Goes to a step, playing its range if `direction` is 1, and then what `after` returns. A step that does not occur is
- * passed over. `seen` is what was on screen last, which may have been an answer.
+ * passed over.
  */
 export function showStep(
   store: StoreApi<Store>,
   index: number,
   direction: 1 | 0 | -1 = 0,
   after?: (step: StoryStep) => Approach['next'],
-  seen = store.getState(),
 ): void {
   // Read first, because showing the same run under another name resets the cursor.
   const { run, cursor } = store.getState()
@@ -219,21 +193,14 @@ export function showStep(
     const to = state.storySteps[index]
     if (!to) {
       const other = adjacentStep(state, direction || 1, index)
-      if (other !== null) return showStep(store, other, direction, after, seen)
+      if (other !== null) return showStep(store, other, direction, after)
       return direction < 0 ? jump(store, BEGIN) : showTakeaway(store)
     }
-    const first = state.run && rangeStart(state.run.trace, step.from)
+    if (direction < 1) return jump(store, to, index)
+    const first = firstOf(state, step)
     const isAhead = state.run === run && compareCursors(cursor, to) < 0
     const isWithin = isAhead && (!first || compareCursors(first, cursor) <= 0)
-    const from = isWithin ? cursor : (first ?? (opensRun(state, index, to) ? BEGIN : null))
-    if (direction < 1) return jump(store, to, index)
-    const next = after?.(step)
-    const play = (start = from ?? to): void => {
-      const rewind = rewindSentence(seen, state, start, step.compare?.run)
-      playTo(store, to, index, start, { next, rewind })
-    }
-    if (first || !next?.seconds) play()
-    else withLeadIn(store, step, from ?? to, to, play)
+    playTo(store, to, index, isWithin ? cursor : motionStart(state, index, to), after?.(step))
   })
 }
 

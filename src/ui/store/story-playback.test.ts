@@ -17,9 +17,13 @@ async function opened(id = 'two-phase-commit') {
   return { ...page, place: () => `${sideOfStep(page.state())} ${stepHere(page.state())?.id}` }
 }
 
-test('Play moves for most of the time that a text takes to read, goes on to other runs, and stops at a question', async () => {
+test('Play moves as Next does, leaves time to read, goes on to other runs, and stops at a question', async () => {
   const { store, state, act, place } = await opened()
+  let ofNext = 0
+  for (state().storyStep(1); state().playing; ofNext += 0.1) playLesson(store, 0.1)
+  await act((s) => s.storyStep(-1))
   state().play()
+  while (place().endsWith('problem')) playLesson(store, 0.1)
   expect(place()).toBe('before yes')
   let seconds = 0
   for (; place() === 'before yes'; seconds += 0.1) playLesson(store, 0.1)
@@ -27,7 +31,7 @@ test('Play moves for most of the time that a text takes to read, goes on to othe
   const [moving, reading] = [seconds, readingSeconds(stepHere(state()))]
   for (; place() === 'at yes'; seconds += 0.1) playLesson(store, 0.1)
   expect(seconds).toBeGreaterThanOrEqual(reading)
-  expect(moving).toBeGreaterThan(seconds / 2)
+  expect(moving).toBe(ofNext)
   expect(place()).toBe('before instant')
   await act(() => undefined)
   expect([place(), state().openQuestion]).toEqual(['at participant-failure', 'restart'])
@@ -36,7 +40,7 @@ test('Play moves for most of the time that a text takes to read, goes on to othe
 test('a rest of Play changes no state, so nothing is rendered until it ends', async () => {
   const { store, state, place } = await opened()
   state().play()
-  while (place() === 'before yes') playLesson(store, 0.1)
+  while (place() !== 'at yes') playLesson(store, 0.1)
   const states = new Set()
   for (; place() === 'at yes'; playLesson(store, 0.1)) states.add(state())
   expect(states.size).toBe(1)

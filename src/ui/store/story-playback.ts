@@ -5,15 +5,17 @@ import { isComposed } from '../../document/pictures.ts'
 import type { Approach, AppState, Store } from './app-state.ts'
 import { endOf, finishApproach, playTo, readingSeconds } from './lesson-playback.ts'
 import {
+  currentStep,
   hasStory,
   isAnswerShown,
   questionHere,
   showsCode,
   sideOfStep,
+  stepOrder,
   userFaults,
 } from './predictions.ts'
 import { endReplay } from './replay.ts'
-import { showStep, showTakeaway, stepAhead } from './step-runs.ts'
+import { motionStart, showStep, showTakeaway, stepAhead } from './step-runs.ts'
 
 /** Whoever reads the code or compares runs wants to watch the run that is on screen. */
 const followsStory = (state: AppState): boolean =>
@@ -24,17 +26,28 @@ const followsStory = (state: AppState): boolean =>
 
 function playAhead(store: StoreApi<Store>): void {
   finishApproach(store)
-  const seen = store.getState()
   endReplay(store)
   const state = store.getState()
   const index = stepAhead(state)
   if (index === null)
     return isComposed(state.document) ? showTakeaway(store) : playTo(store, endOf(state))
+  playStep(store, index)
+}
+
+function playStep(store: StoreApi<Store>, index: number): void {
   const after = (step: StoryStep): Approach['next'] =>
     step.ask
       ? { seconds: 0, move: () => finishApproach(store) }
       : { seconds: readingSeconds(step), move: () => playAhead(store) }
-  showStep(store, index, 1, after, seen)
+  showStep(store, index, 1, after)
+}
+
+/** A lesson opens at the end of its first step, so nobody has seen that step's motion yet. */
+function isAfterOpeningMotion(state: AppState): boolean {
+  const { cursor, replay } = state
+  const index = currentStep(state)
+  const isAtFirst = !replay && index === stepOrder(state)[0] && sideOfStep(state) === 'at'
+  return isAtFirst && !questionHere(state) && motionStart(state, index, cursor).time < cursor.time
 }
 
 /** False if the story has nothing ahead of the cursor, so that the run itself is to be played. */
@@ -48,6 +61,7 @@ export function playStory(store: StoreApi<Store>): boolean {
   if (replay && !isAnswerShown(state)) {
     if (replay.to) playTo(store, replay.to)
   } else if (!replay && side === 'at' && isAsking) state.reveal()
+  else if (isAfterOpeningMotion(state)) playStep(store, currentStep(state))
   else if (!replay && stepAhead(state) === null) return false
   else playAhead(store)
   return true

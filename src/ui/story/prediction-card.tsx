@@ -17,7 +17,9 @@ import {
   missingAnswerReason,
   runAnswer,
 } from '../store/predictions.ts'
+import { isAnswerTied } from '../store/voice.ts'
 import { Glyph } from '../theme/glyphs.tsx'
+import { Caption } from './caption.tsx'
 import { figuresOfRun, Prose } from './prose.tsx'
 
 const NONE: Answer = { choice: null, revealed: false }
@@ -35,13 +37,14 @@ function useRunAnswer(question: Prediction): RunAnswer | null {
 export function PredictionCard({ question }: { readonly question: Prediction }): ReactElement {
   const stored = useApp((s) => s.answers[question.id]) ?? NONE
   // An answer is shown only together with the run that gave it.
-  const revealed = useApp(isAnswerShown)
+  const isDecided = useApp(isAnswerShown)
+  const revealed = useApp(isAnswerTied) || isDecided
   const answer = { ...stored, revealed }
   const runs = useRunAnswer(question)
   const asksNumber = wantsNumber(runs)
   const isNone = answer.revealed && !asksNumber && runs?.choice === null
   return (
-    <div className="predict">
+    <div className="predict" data-deciding={revealed && !isDecided}>
       <Premise />
       <h3 tabIndex={-1}>
         {revealed ? null : <small>{isPlain(question) ? 'Question' : 'Predict'}</small>}
@@ -193,7 +196,7 @@ function Explanation({ question, runs }: Omit<AnswerProps, 'answer'>): ReactElem
       {changed && !isPlain(question) ? (
         <p className="quiet">That is the answer with your parameters. With the defaults:</p>
       ) : null}
-      <Prose text={question.because} />
+      <Caption text={question.because} />
     </div>
   )
 }

@@ -5,6 +5,7 @@ import { type Figures, filled } from '../../analysis/placeholders.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { directionOf } from '../../trace/text-direction.ts'
 import { GlossaryText } from '../glossary/glossary-text.tsx'
+import type { Inks } from '../glossary/keyword-pieces.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 import { preparedRun } from '../store/step-runs.ts'
@@ -22,7 +23,14 @@ export function figuresOfRun(
   }
 }
 
-export function Prose({ text }: { readonly text: string }): ReactElement | null {
+interface Props {
+  readonly text: string
+  readonly inks?: Inks | undefined
+  /** Whether the text waits for its tied event, or tells the latest one. */
+  readonly tie?: 'ahead' | 'current' | undefined
+}
+
+export function Prose({ text, inks, tie }: Props): ReactElement | null {
   const document = useApp((s) => s.document)
   const run = useApp((s) => s.run)
   const prepared = useApp((s) => s.prepared)
@@ -31,9 +39,14 @@ export function Prose({ text }: { readonly text: string }): ReactElement | null 
   const paragraphs = text.split(/\n\s*\n/).map((paragraph) => filled(paragraph, values))
   return (
     <>
-      {[...new Set(paragraphs)].filter(Boolean).map((paragraph) => (
-        <p className="told" key={paragraph} dir={directionOf(paragraph)}>
-          <GlossaryText text={paragraph} scenario={document.id} />
+      {[...new Set(paragraphs)].filter(Boolean).map((paragraph, i) => (
+        <p
+          className="told"
+          key={paragraph}
+          dir={directionOf(paragraph)}
+          data-tie={tie === 'current' && i > 0 ? undefined : tie}
+        >
+          <GlossaryText text={paragraph} scenario={document.id} inks={inks} />
         </p>
       ))}
     </>

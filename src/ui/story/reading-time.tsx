@@ -1,17 +1,12 @@
 /** A line that fills while playback rests, so that the page does not seem stuck. */
 import type { ReactElement } from 'react'
 import { useApp } from '../store/context.ts'
-import { narrationHere } from '../store/narrator.ts'
 
 export function ReadingTime(): ReactElement | null {
-  const rest = useApp((s) => (s.playing ? narrationHere(s)?.rest : undefined))
+  const rest = useApp((s) => (s.playing ? s.approach?.restSeconds : undefined))
   const page = useApp((s) => `${s.pinned} ${s.experiment?.step}`)
   const rate = useApp((s) => s.rate)
   return rest ? (
-    <i
-      key={page}
-      className="reading-time"
-      style={{ animationDuration: `${rest.seconds / rate}s` }}
-    />
+    <i key={page} className="reading-time" style={{ animationDuration: `${rest / rate}s` }} />
   ) : null
 }

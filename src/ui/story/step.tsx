@@ -19,6 +19,8 @@ import {
   stepHere,
   stepOrder,
 } from '../store/predictions.ts'
+import { isAnswerTied } from '../store/voice.ts'
+import { Caption } from './caption.tsx'
 import { missingWords } from './missing-steps.ts'
 import { PredictionCard } from './prediction-card.tsx'
 import { Prose } from './prose.tsx'
@@ -49,7 +51,7 @@ export function Step(): ReactElement {
   const changed = useApp(isChangedHere)
   const finished = useApp((s) => s.finished)
   const replaying = useApp((s) => s.replay !== null)
-  const isDecided = useApp(isAnswerShown)
+  const isDecided = useApp((s) => isAnswerShown(s) || isAnswerTied(s))
   const missing = useApp((s) => (s.authored ? missingWords(s) : null))
   const typing = useApp(hasTyped)
   const side = useApp(sideOfStep)
@@ -78,7 +80,7 @@ export function Step(): ReactElement {
     <>
       <h2>{replaying && isDecided ? 'The answer' : (caption?.title ?? step?.title ?? asks)}</h2>
       {step && !replaying ? (
-        <Prose text={caption?.text ?? `${step.text} ${step.try ?? ''}`.trim()} />
+        <Caption text={caption?.text ?? `${step.text} ${step.try ?? ''}`.trim()} />
       ) : null}
       {hasSteps ? null : <Prose text={WITHOUT_STEPS} />}
       <ChangedParameters />

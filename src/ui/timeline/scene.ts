@@ -9,7 +9,7 @@ import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { hasOneCable } from '../../trace/networks.ts'
 import { keepLast } from '../lesson/last-scene.ts'
-import { type CauseMark, momentOf, type PictureRun } from '../lesson/moment.ts'
+import { type CauseMark, forLayout, momentOf, type PictureRun } from '../lesson/moment.ts'
 import type { Panel, Size } from '../lesson/scene.ts'
 import { clamp, Sketch } from '../lesson/sketch.ts'
 import { widest } from '../lesson/text.ts'
@@ -116,11 +116,13 @@ function arrange(
   { width, height }: Size,
   { tab, timeRange, unfolded, lanesFirst }: Settings,
 ): LaidOut[] {
+  const rowsIn = (view: View, top: number): Row[] =>
+    rowsOf({ ...view, moment: forLayout(view.moment) }, top, height - top - 2)
   const views = runs.map((run) => {
     const model = withSubject(run.model, run.step?.show)
     const ofStep = momentOf({ ...run, model }, run.step)
     const isWire = tab === 'wire' && hasOneCable(model.setup)
-    const given = run.frame ?? rangeOfStep(ofStep, run.step)
+    const given = run.frame ?? rangeOfStep(forLayout(ofStep), run.step)
     const own = isWire ? given : withWholeRounds(model, given)
     const moment = unfolded.includes(EVERYTHING) ? momentOf(run, run.step) : ofStep
     return { ...run, own, isWire, moment }
@@ -148,7 +150,7 @@ function arrange(
       outer,
       isCompared: runs.length > 1,
     }
-    const rows = isWire ? [] : rowsOf(view, top, height - top - 2)
+    const rows = isWire ? [] : rowsIn(view, top)
     return { view, moment, rows, offset, work, chosen, title, isWire, top }
   })
   const isLinear = placed.some((run) => run.chosen || run.isWire)
@@ -166,7 +168,7 @@ function arrange(
         ? atScale(whole, range, scaleOf(range, folds, 0, width))
         : moment.model
     const shown = { ...view, moment: { ...moment, model } }
-    const rows = model === moment.model ? detailed : rowsOf(shown, top, height - top - 2)
+    const rows = model === moment.model ? detailed : rowsIn(shown, top)
     const messages = messagesIn({ ...shown, range }, chosen !== null)
     return { ...shown, title, range, rows, folds, messages, isWire }
   })

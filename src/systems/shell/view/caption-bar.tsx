@@ -7,9 +7,11 @@ import { hasTyped } from '../../../ui/store/predictions.ts'
 import { isWaitingForUser } from '../../../ui/store/session-clock.ts'
 import { resumeTour } from '../../../ui/store/session-experiments.ts'
 import { isPlainSession } from '../../../ui/store/typing.ts'
-import { Narration } from '../../../ui/story/narration.tsx'
 import { captionAt } from '../analysis/captions.ts'
 import { Effects } from './effects.tsx'
+
+/** In characters. A longer sentence needs smaller type to fit on two lines. */
+const LONG = 170
 
 export function CaptionBar({
   run,
@@ -17,7 +19,6 @@ export function CaptionBar({
 }: PropsWithChildren<{ readonly run: RunView }>): ReactElement {
   const store = useAppStore()
   const topic = useApp((s) => s.topic)
-  // The tour is narrated like any lesson. A typed command does not wait for its caption, so that is never held.
   const caption = useApp((s) => (hasTyped(s) ? captionAt(run, run.trace.prefix(s.cursor)) : null))
   const isWaiting = useApp(isWaitingForUser)
   const isSession = useApp(isPlainSession)
@@ -28,11 +29,18 @@ export function CaptionBar({
   return (
     <div className="caption-bar">
       {topic === null ? (
-        <Narration caption={caption}>
-          {isWaiting ? (
-            <b> Time waits while the job runs: Enter skips ahead, and Play runs on.</b>
-          ) : null}
-        </Narration>
+        <p
+          className="command-caption"
+          data-typed={caption !== null}
+          data-long={(caption?.length ?? 0) > LONG}
+        >
+          <span>
+            {caption}
+            {isWaiting ? (
+              <b> Time waits while the job runs: Enter skips ahead, and Play runs on.</b>
+            ) : null}
+          </span>
+        </p>
       ) : (
         <>
           <Effects run={run} topic={topic} />

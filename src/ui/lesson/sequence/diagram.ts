@@ -6,7 +6,7 @@ import { capital } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { drawFootnote, FOOTNOTE_WIDTH } from '../footnote.ts'
-import type { Moment } from '../moment.ts'
+import { forLayout, type Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
 import { withFixedRows } from './fixed-rows.ts'
@@ -164,8 +164,9 @@ function playheadOf({ model, prefix, position, time }: Moment, layout: Layout): 
 }
 
 export function drawSequence(sketch: Sketch, whole: Moment, panned: number): void {
-  const [moment, back] = withFixedRows(whole, sketch, panned)
-  const layout = layoutOf(moment, sketch, back)
+  const [page, back] = withFixedRows(forLayout(whole), sketch, panned)
+  const layout = layoutOf(page, sketch, back)
+  const moment = { ...page, highlights: whole.highlights }
   const { grid, axis, problem } = layout
   const frame = { ...layout, playhead: playheadOf(moment, layout) }
   const { playhead } = frame

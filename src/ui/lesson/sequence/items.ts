@@ -34,6 +34,8 @@ const NEXT_TO = 20
 
 interface Placed extends Slot {
   readonly rays: readonly Ray[]
+  /** The patterns that highlight it now. */
+  readonly lit: readonly string[]
   /** It ended before the step, or before the step's first highlighted item. */
   readonly isContext: boolean
 }
@@ -68,7 +70,7 @@ function drawLeader(sketch: Sketch, { box, rays, x }: Placed): void {
 }
 
 function drawLabel(sketch: Sketch, layout: Layout, placed: Placed, prefix: number): void {
-  const { box, item, group, rays, isContext } = placed
+  const { box, item, lit, rays, isContext } = placed
   if (!box) return
   const text = textOf(placed, layout.grid, prefix)
   const [x, y] = centreOf(box)
@@ -81,9 +83,9 @@ function drawLabel(sketch: Sketch, layout: Layout, placed: Placed, prefix: numbe
   if (!isChip) {
     const width = Math.min(box.width, textWidth(text, size) + 8)
     const inner = boxAround([x, y], width, lines.length * size + 5)
-    sketch.label(inner, '', item.tone, item.type === 'span' ? [] : group.matches)
+    sketch.label(inner, '', item.tone, item.type === 'span' ? [] : lit)
   } else if (item.type === 'span') sketch.rect(grown(box, -4), { fill: TONES[item.tone].fill })
-  else sketch.chip(box, '', item.tone, group.matches)
+  else sketch.chip(box, '', item.tone, lit)
   for (const [i, line] of lines.entries())
     sketch.text([changes ? box.x + 6 : x, y + (i - (lines.length - 1) / 2) * (size + 1)], line, {
       size,
@@ -136,6 +138,7 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
     .filter(({ item }) => item.at < Math.max(1, prefix))
     .map((slot) => ({
       ...slot,
+      lit: slot.group.matches.filter((pattern) => moment.highlights.patterns.includes(pattern)),
       item: staged(slot.item, prefix),
       rays: raysOf(moment, layout, slot, playhead),
       isContext:
@@ -145,11 +148,10 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
     for (const each of shown) sketch.ofEvent(each.item.at, each.x, () => draw(each))
   }
   drawEach((slot) => {
-    const { item, group, endXs, x, box } = slot
+    const { item, lit, endXs, x, box } = slot
     const right = (item.end < prefix ? endXs[0] : undefined) ?? playhead
     const y = laneY(grid, item.node)
-    if (item.type === 'span')
-      sketch.chip(barOf(layout, slot, right), '', item.tone, group.matches, 8)
+    if (item.type === 'span') sketch.chip(barOf(layout, slot, right), '', item.tone, lit, 8)
     else if (item.type === 'mark' && layout.axis)
       sketch.path(`M${x} ${y - 7}v14M${x} ${y}V${box ? centreOf(box)[1] : y}`, { stroke: 'ink-2' })
   })
@@ -157,7 +159,7 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
     if (!grid.isCompact) drawLeader(sketch, each)
     // The rays of a bundle lie close together, so thick ones would merge.
     const isAlone = each.group.type === 'single' && each.rays.length <= 2
-    const full = isAlone && each.group.matches.length > 0 ? 3 : 2
+    const full = isAlone && each.lit.length > 0 ? 3 : 2
     const weight = each.isContext || slots.length > 80 ? 1.1 : full
     for (const ray of each.rays) drawRay(sketch, each.item, ray, weight)
     drawStops(sketch, grid, each.item, each.rays[0])

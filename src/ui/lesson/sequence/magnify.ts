@@ -1,5 +1,5 @@
 /** A step's sequence diagram is enlarged while it has room to spare, so that the back rows can read it. */
-import type { Moment } from '../moment.ts'
+import { forLayout, type Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import { isSpacious, type Layout, layoutOf, NARROW_DIAGRAM, remembered } from './layout.ts'
 
@@ -30,7 +30,7 @@ export function magnification(moment: Moment, size: Size): number {
   const moments = peer ? [moment, { ...peer, duration, peer: moment }] : [moment]
   if (moments.some(({ range }) => !range)) return 1
   const fits = (scale: number): boolean =>
-    moments.every((each) => keepsEverything(each, size, scale))
+    moments.every((each) => keepsEverything(forLayout(each), size, scale))
   const key = ['scale', moment.range, peer?.range, duration]
   return remembered(moment, size, key, () => SCALES.find(fits) ?? 1)
 }

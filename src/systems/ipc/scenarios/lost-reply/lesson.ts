@@ -9,6 +9,11 @@ const REBOOT = [{ time: 12e6, action: 'reboot', target: 'S' }]
 const S_REBOOTS = { kind: 'reboot', entity: 'S' }
 const LOST = { kind: 'lost', entity: 'A.client/send1/REPLY.1' }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
+const EXECUTED = { kind: 'executed', entity: 'A.client/send1' }
+const SENT = { kind: 'packetOut', entity: 'A.client/send1/SEND.1' }
+const REPLIED = { kind: 'packetOut', entity: 'A.client/send1/REPLY.1' }
+const SENT_AGAIN = { kind: 'packetOut', entity: 'A.client/send1/SEND.2' }
+const RECOGNIZED = { kind: 'duplicate', entity: 'A.client/send1/SEND.2' }
 
 export const lesson: Lesson = {
   runs: [
@@ -29,45 +34,58 @@ export const lesson: Lesson = {
       from: CALLED,
       at: { kind: 'received', entity: 'A.client/send1' },
       text: 'A local call executes once. In a **remote procedure call** (RPC), the request or the reply can be lost.\n\nClient A asks to raise the balance on server S from 100 to 105.',
-      highlight: ['S: Balance'],
+      ties: [{ sentence: 'Client A asks', at: SENT, highlight: ['S: Balance'] }],
+      keywords: { request: 'ADD*' },
     }),
     step('executed', 'The server executes the request', {
       from: CALLED,
-      at: { kind: 'executed', entity: 'A.client/send1' },
+      at: EXECUTED,
       text: 'The request carries **sequence number** #1. S executes it, and the balance becomes 105.\n\nA will not know that until the reply arrives.',
-      highlight: ['execute', 'S: Balance'],
+      ties: [{ sentence: 'S executes it', at: EXECUTED, highlight: ['execute', 'S: Balance'] }],
+      keywords: { request: 'ADD*' },
     }),
     step('lost', 'The reply is lost', {
       aliases: ['frames'],
       from: CALLED,
       at: { kind: 'lost', entity: 'A.client/send1/REPLY.1', where: { reason: 'intervention' } },
-      text: 'The REPLY never reaches A, which stays blocked.\n\nTo A, a lost reply looks the same as a lost request or a crashed server. It cannot tell whether S executed the request.',
-      highlight: ['lost', 'blocked in Send'],
+      text: 'S sends its REPLY. It never reaches A, which stays blocked.\n\nTo A, a lost reply looks the same as a lost request or a crashed server. It cannot tell whether S executed the request.',
+      ties: [
+        { sentence: 'S sends', at: REPLIED, highlight: ['REPLY*'] },
+        { sentence: 'It never', at: LOST, highlight: ['lost', 'blocked in Send'] },
+      ],
+      keywords: { REPLY: 'REPLY*', 'never reaches': 'lost' },
     }),
     step('again', 'The client times out and retransmits', {
-      from: CALLED,
-      at: { kind: 'packetOut', entity: 'A.client/send1/SEND.2' },
+      historyFrom: CALLED,
+      from: LOST,
+      at: SENT_AGAIN,
       text: 'After a **timeout** of {switch:retransmitMs}, A sends request #1 again. Suppose that S keeps no record of earlier requests.',
+      keywords: { timeout: 'timeout', 'request #1': 'ADD*' },
       highlight: ['timeout'],
       ask: 'unfiltered',
     }),
     step('duplicate', 'The server filters the duplicate', {
-      from: CALLED,
-      at: { kind: 'duplicate', entity: 'A.client/send1/SEND.2' },
+      historyFrom: CALLED,
+      from: SENT_AGAIN,
+      at: RECOGNIZED,
       when: [FILTERED],
       text: 'The remedy is a **duplicate filter**, which holds each client’s latest sequence number and reply.\n\nS finds #1 there, so it executes nothing. It will resend the saved reply instead.',
-      highlight: ['duplicate', 'S: Duplicate filter'],
+      ties: [{ sentence: 'S finds #1', at: RECOGNIZED, highlight: ['duplicate'] }],
+      keywords: { '#1': 'ADD*' },
+      highlight: ['S: Duplicate filter'],
       invariants: ['executed-at-most-once'],
     }),
     step('duplicate-forgotten', 'The server executes the request again', {
-      from: CALLED,
+      historyFrom: CALLED,
+      from: SENT_AGAIN,
       at: EXECUTED_AGAIN,
       when: [is('duplicateTable', 'off')],
       text: 'Without a duplicate filter, S cannot tell a retransmission from a new request. Retrying until a reply arrives gives **at-least-once** semantics.',
       highlight: ['execute again', 'S: Balance'],
     }),
     step('expired', 'The filter entry expired too soon', {
-      from: CALLED,
+      historyFrom: CALLED,
+      from: SENT_AGAIN,
       at: EXECUTED_AGAIN,
       when: [FILTERED, atMost('alienRetentionMs', 90)],
       text: 'S kept its entry for only {switch:alienRetentionMs}, so it executes the retransmission as a new request. An entry must outlive the client’s last retry.',
@@ -77,8 +95,9 @@ export const lesson: Lesson = {
       from: CALLED,
       at: ANSWERED,
       when: [is('operation', 'not')],
-      text: 'A receives a REPLY, and its call returns. The number of executions is **{metric:executions}**.\n\nA server that answers every duplicate with the saved reply provides **at-most-once** semantics.',
-      highlight: ['A: Result', 'S: Balance'],
+      text: 'S sends a REPLY again. A receives it, and its call returns. The number of executions is **{metric:executions}**.\n\nA server that answers every duplicate with the saved reply provides **at-most-once** semantics.',
+      ties: [{ sentence: 'A receives', at: ANSWERED, highlight: ['A: Result', 'S: Balance'] }],
+      keywords: { REPLY: 'REPLY*' },
       invariants: ['executed-at-most-once', 'requests-finish'],
     }),
     step('answered-idempotent', 'An idempotent request is safe to repeat', {
@@ -89,8 +108,9 @@ export const lesson: Lesson = {
       highlight: ['A: Result', 'S: Balance'],
     }),
     step('crash', 'What if the server crashes?', {
-      from: CALLED,
-      at: { kind: 'packetOut', entity: 'A.client/send1/SEND.2' },
+      historyFrom: CALLED,
+      from: LOST,
+      at: SENT_AGAIN,
       text: 'The duplicate filter and the balance are in memory. The reply is lost again, and S reboots before A retransmits.',
       show: { network: false },
       highlight: ['crashed', 'S: Duplicate filter'],
@@ -103,7 +123,13 @@ export const lesson: Lesson = {
       id: 'unfiltered',
       question: 'What does the second ADD 5 do to the balance?',
       run: 'unfiltered',
-      reveal: { to: RETURNED, highlight: ['execute again', 'S: Balance'] },
+      reveal: {
+        to: RETURNED,
+        ties: [
+          { sentence: 'S takes', at: EXECUTED_AGAIN, highlight: ['execute again', 'S: Balance'] },
+        ],
+        keywords: { retransmission: 'ADD*', 'executes it again': 'execute again' },
+      },
       metric: 'executions',
       choices: [
         answer('It stays at 105', '=', 1),
@@ -111,7 +137,7 @@ export const lesson: Lesson = {
         answer('It keeps rising', '>', 2),
       ],
       because:
-        'S takes the retransmission for a new request and executes it again. Retransmission alone gives **at-least-once** semantics. That is safe only for an **idempotent** request, such as SET 105, which has the same effect when repeated.',
+        'S takes the retransmission for a new request and executes it again.\n\nRetransmission alone gives **at-least-once** semantics. That is safe only for an **idempotent** request, such as SET 105, which has the same effect when repeated.',
     },
     {
       id: 'rebooted',

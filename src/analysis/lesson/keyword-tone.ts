@@ -1,0 +1,82 @@
+/** Finds the tone in which the run draws the thing that a caption's keyword names. */
+import type { Cursor } from '../../trace/cursor.ts'
+import { fateOf } from './cable.ts'
+import { type Chip, chipText, nowAt, type Tone } from './figure.ts'
+import { Highlights } from './highlights.ts'
+import type { Item, LessonModel, LessonNode } from './model.ts'
+import { byRecord, type Timed } from './sorted.ts'
+
+/** Something labelled, from the record at which it appears. */
+interface Thing extends Timed {
+  readonly text: string
+  readonly tone: Tone
+  readonly owner?: string
+}
+
+const toneOf = (chip: Chip): Tone => (typeof chip === 'string' ? 'plain' : (chip.tone ?? 'plain'))
+
+function thingsOfItem(model: LessonModel, item: Item): Thing[] {
+  const { at, label, train = '', tone, stages = [], arrivals, node } = item
+  const losses = arrivals.flatMap((arrival): Thing[] => {
+    const fate = fateOf(model, item, arrival)
+    const tone = fate === 'refused' ? 'timer' : 'loss'
+    return fate ? [fate, arrival.lost ?? ''].map((text) => ({ at: arrival.at, text, tone })) : []
+  })
+  return [{ at, text: label, tone }, { at, text: train, tone }, ...stages, ...losses].map(
+    (thing) => ({ ...thing, owner: node.name }),
+  )
+}
+
+/** A row has the tone of its last value. */
+function thingsOfCard({ name, roles, statuses, rows, chips, memberships }: LessonNode): Thing[] {
+  const values = rows.flatMap(({ label, history }) =>
+    history.flatMap(({ at, chips }) =>
+      chips.flatMap((chip) =>
+        [label, chipText(chip)].map((text) => ({ at, text, tone: toneOf(chip) })),
+      ),
+    ),
+  )
+  const groups = (memberships?.all ?? []).map(
+    ({ at, group }): Thing => ({ at, text: group, tone: 'group' }),
+  )
+  return [...roles, ...statuses, ...values, ...(chips?.all.all ?? []), ...groups].map((thing) => ({
+    ...thing,
+    owner: name,
+  }))
+}
+
+/** Every kind of figure gives its parts a `label` or a `text`, and nests them in their owners. */
+function thingsOfFigure(part: unknown, owner = ''): Thing[] {
+  if (typeof part !== 'object' || part === null) return []
+  const { label, text = label, tone } = part as { label?: string; text?: string; tone?: Tone }
+  const inner = Array.isArray(part) ? part : Object.values(part).filter(Array.isArray)
+  return [
+    ...(text && tone ? [{ at: 0, text, tone, owner }] : []),
+    ...inner.flatMap((each) => thingsOfFigure(each, label ?? owner)),
+  ]
+}
+
+/** For each highlight pattern, the tone of its match in the figures at `to`, or else of its latest match until then. */
+export function keywordTones(
+  model: LessonModel,
+  patterns: readonly string[],
+  figures: readonly string[],
+  to: Cursor,
+): (Tone | undefined)[] {
+  const prefix = model.trace.prefix(to)
+  const isPast = ({ at }: Timed): boolean => at < Math.max(1, prefix)
+  const items = [...model.unfolded.all, ...(model.overview?.all ?? [])].filter(isPast)
+  const ofRun = [
+    ...items.flatMap((item) => thingsOfItem(model, item)),
+    ...model.cards.flatMap(thingsOfCard),
+    ...model.partitions.map(({ at }): Thing => ({ at, text: 'partition', tone: 'loss' })),
+  ]
+  const drawn = (figures.length > 0 ? figures : [model.defaultFigure]).map((name) =>
+    model.figures.get(name)?.(nowAt(prefix, to.time)),
+  )
+  const things = [...ofRun.filter(isPast).sort(byRecord), ...thingsOfFigure(drawn)]
+  return patterns.map((pattern) => {
+    const highlights = new Highlights([pattern], model)
+    return things.findLast(({ text, owner }) => highlights.of(text, owner).length > 0)?.tone
+  })
+}

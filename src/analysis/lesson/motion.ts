@@ -1,0 +1,147 @@
+/** The schedule of a step's motion: where the cursor is at each second. All durations are design choices. */
+import type { Cursor } from '../../trace/cursor.ts'
+import { countBelow } from '../../trace/search.ts'
+import { compareCursors } from '../steps.ts'
+import { nowAt } from './figure.ts'
+import type { LessonModel } from './model.ts'
+import { cursorAt } from './position.ts'
+import { type Subject, summarised, withSubject } from './subject.ts'
+
+const SECONDS = {
+  /** A message's way from its sender to its receiver. */
+  flight: 1.2,
+  /** The way to an event while no message travels. */
+  event: 0.3,
+  /** Added to each leg in proportion to simulated time, so that timers drain and bars grow steadily. */
+  sweep: 1.5,
+  /** This much motion before and after a tied event is never hurried. */
+  nearTie: 1.5,
+  /** The most that all other flights and events share. */
+  others: 6,
+  /** The picture stands still at a tied event, while the eye goes to the sentence. */
+  pause: 0.7,
+  /** A leg is slowed down to this length at most, for its passage to be read. */
+  reading: 4,
+}
+/** More events than this pass in a blur at any pace, so a sample of them is scheduled. */
+const MOST_EVENTS = 2000
+
+/** The motion up to a tied event or to the step's end. */
+export interface Leg {
+  readonly to: Cursor
+  readonly endsAtTie: boolean
+  /** How long the passage beside it takes to read. */
+  readonly readingSeconds: number
+}
+
+export interface Motion {
+  readonly from: Cursor
+  readonly legs: readonly Leg[]
+  readonly figures: readonly string[]
+  readonly show: Subject | undefined
+}
+
+/** Between two keyframes, simulated time passes at a constant rate. */
+export interface Keyframe {
+  readonly second: number
+  readonly cursor: Cursor
+}
+
+/** The motion from one event to the next. */
+interface Interval {
+  readonly to: Cursor
+  readonly ns: number
+  readonly seconds: number
+}
+
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
+
+/** The events between two cursors. Those that the step hides take no time. */
+function eventsBetween(model: LessonModel, from: Cursor, to: Cursor): Cursor[] {
+  const { trace, events, hidden, unfolded } = model
+  const [first, last] = [trace.prefix(from), trace.prefix(to)]
+  const records = hidden?.items
+    ? unfolded
+        .overlapping(first, last, MOST_EVENTS)
+        .flatMap(({ at, end, arrivals }) => [at, end, ...arrivals.map((each) => each.at)])
+    : events.slice(countBelow(events, first), countBelow(events, last))
+  const stride = Math.ceil(records.length / MOST_EVENTS)
+  return [...new Set(records)]
+    .filter((record, i) => first <= record && record < last && i % stride === 0)
+    .sort((a, b) => a - b)
+    .map((record) => cursorAt(model, countBelow(events, record + 1)))
+    .filter((cursor) => compareCursors(from, cursor) < 0 && compareCursors(cursor, to) < 0)
+}
+
+/** Unhurried, the fastest message under way sets the pace. */
+function intervalsBetween(model: LessonModel, from: Cursor, to: Cursor): Interval[] {
+  const { trace, unfolded } = model
+  const flights = unfolded
+    .overlapping(trace.prefix(from), trace.prefix(to), MOST_EVENTS)
+    .flatMap(({ at, arrivals }) =>
+      arrivals.map((arrival) => ({ sent: trace.time(at), arrives: trace.time(arrival.at) })),
+    )
+  return [...eventsBetween(model, from, to), to].map((end, i, all) => {
+    const start = (all[i - 1] ?? from).time
+    const ns = end.time - start
+    if (ns === 0) return { to: end, ns, seconds: 0 }
+    const shares = flights
+      .filter(({ sent, arrives }) => sent <= start && end.time <= arrives)
+      .map(({ sent, arrives }) => ns / (arrives - sent))
+    const seconds = shares.length > 0 ? SECONDS.flight * Math.max(...shares) : SECONDS.event
+    return { to: end, ns, seconds }
+  })
+}
+
+/** The first of the intervals, until they fill the time near a tie. */
+function nearest(intervals: readonly Interval[]): Interval[] {
+  let total = 0
+  return intervals.filter(({ seconds }) => {
+    total += seconds
+    return total - seconds < SECONDS.nearTie
+  })
+}
+
+/** Charts over time, such as a Gantt chart, are swept at a constant rate. */
+function isSwept(model: LessonModel, { figures, from }: Motion): boolean {
+  const now = nowAt(model.trace.prefix(from), from.time)
+  return (figures.length > 0 ? figures : [model.defaultFigure]).every(
+    (name) => 'from' in (model.figures.get(name)?.(now) ?? {}),
+  )
+}
+
+export function keyframesOf(whole: LessonModel, motion: Motion): Keyframe[] {
+  const { from, legs, show } = motion
+  const model = withSubject(summarised(whole, show), show)
+  const sweeps = isSwept(model, motion)
+  const parts = legs.map((leg, i) => ({
+    ...leg,
+    intervals: intervalsBetween(model, legs[i - 1]?.to ?? from, leg.to),
+  }))
+  const nearTies = new Set(
+    parts.flatMap(({ intervals, endsAtTie }, i) => [
+      ...(i > 0 ? nearest(intervals) : []),
+      ...(endsAtTie ? nearest(intervals.toReversed()) : []),
+    ]),
+  )
+  const others = parts.flatMap(({ intervals }) => intervals).filter((each) => !nearTies.has(each))
+  const hurry = Math.max(1, sum(others.map(({ seconds }) => seconds)) / SECONDS.others)
+  const secondsOf = (each: Interval): number => each.seconds / (nearTies.has(each) ? 1 : hurry)
+  const keyframes: Keyframe[] = [{ second: 0, cursor: from }]
+  const add = (seconds: number, cursor?: Cursor): void => {
+    const last = keyframes.at(-1) as Keyframe
+    keyframes.push({ second: last.second + seconds, cursor: cursor ?? last.cursor })
+  }
+  for (const [i, { intervals, readingSeconds, to }] of parts.entries()) {
+    const ns = sum(intervals.map((each) => each.ns))
+    // A change without duration needs a look at the picture before it.
+    if (i > 0 || ns === 0) add(SECONDS.pause)
+    const usual = sum(intervals.map(secondsOf)) + SECONDS.sweep
+    const seconds = Math.max(usual, Math.min(SECONDS.reading, readingSeconds))
+    if (ns === 0 || sweeps) add(ns === 0 ? 0 : seconds, to)
+    else
+      for (const each of intervals)
+        add(((secondsOf(each) + (SECONDS.sweep * each.ns) / ns) * seconds) / usual, each.to)
+  }
+  return keyframes
+}

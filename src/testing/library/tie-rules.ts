@@ -1,0 +1,73 @@
+/** Steps through a lesson in the page's store, and compares its ties and keywords with the runs. */
+import { keywordTones } from '../../analysis/lesson/keyword-tone.ts'
+import { compareCursors } from '../../analysis/steps.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import type { Cursor } from '../../trace/cursor.ts'
+import { sceneOf } from '../../ui/lesson/scene.ts'
+import { pictureRuns } from '../../ui/screens/step-focus.ts'
+import type { AppState } from '../../ui/store/app-state.ts'
+import { stepHere } from '../../ui/store/predictions.ts'
+import { tiedEventsHere, voiceHere } from '../../ui/store/voice.ts'
+import { testPage } from '../page.ts'
+import { SLIDE_SIZES } from './slides.ts'
+
+export const hasVoice = ({ story, predictions }: ScenarioDocument): boolean =>
+  [...story, ...predictions.map(({ reveal }) => reveal)].some(
+    (each) => each?.ties || each?.keywords,
+  )
+
+const litAt = (state: AppState, cursor: Cursor): string[] =>
+  sceneOf(pictureRuns({ ...state, cursor }), undefined, SLIDE_SIZES[0]).flatMap(({ sketch }) =>
+    sketch.highlights.flatMap(({ matches }) => matches),
+  )
+
+/** `state` is at the end of a motion that began at `from`. */
+function pageProblems(state: AppState, from: Cursor): string[] {
+  const { ties = [], keywords = {} } = voiceHere(state) ?? {}
+  const [{ model, step, cursor: to }] = pictureRuns(state)
+  const [found, events] = [stepCursors(model.trace, ties), tiedEventsHere(state)]
+  const ms = ({ time }: Cursor): string => `${time / 1e6} ms`
+  const ofTies = ties.flatMap(({ sentence, highlight = [] }, i) => {
+    const [event, previous] = [found[i], found[i - 1]]
+    const name = `the event of “${sentence}”`
+    if (!event) return `${name} does not occur`
+    if (compareCursors(event, from) <= 0 || event.time > to.time)
+      return `${name} is at ${ms(event)}, outside the motion from ${ms(from)} to ${ms(to)}`
+    if (previous && compareCursors(event, previous) < 0) return `${name} precedes the previous one`
+    if (!events[i]) return []
+    const lit = litAt(state, events[i])
+    return highlight
+      .filter((pattern) => !lit.includes(pattern))
+      .map((pattern) => `“${pattern}” lights up nothing at ${name}`)
+  })
+  const tones = keywordTones(model, Object.values(keywords), step.figures ?? [], to)
+  const ofKeywords = Object.entries(keywords)
+    .filter((_, i) => !tones[i])
+    .map(([word, pattern]) => `nothing labelled “${pattern}” gives “${word}” a colour`)
+  return [...ofTies, ...ofKeywords]
+}
+
+export async function tieProblems(document: ScenarioDocument): Promise<string[]> {
+  const { store, state, act, open } = testPage()
+  await open(document)
+  // Only Play moves through the first step.
+  const opened = state()
+  opened.play()
+  const { approach: opening } = state()
+  let from = opening?.storyStep === opened.pinned ? opening.from : undefined
+  await open(document)
+  store.subscribe(({ approach }) => {
+    from ??= approach?.from
+  })
+  const problems: string[] = []
+  for (let pages = 2 * document.story.length; pages > 0 && !state().finished; pages--) {
+    const name = `${stepHere(state())?.id}${state().replay ? ' (answer)' : ''}`
+    problems.push(
+      ...pageProblems(state(), from ?? state().cursor).map((each) => `${name}: ${each}`),
+    )
+    from = undefined
+    await act((s) => s.storyStep(1))
+  }
+  return problems
+}
