@@ -21,6 +21,7 @@ const FLAGS = [
   'manual',
   'experiments',
   'results',
+  'motion',
 ]
 
 /** @type {(reason: string) => never} */
@@ -46,6 +47,8 @@ for (const name of ['seed', 'random', 'results'])
   if (values[name] !== undefined && !values.experiments) refuse(`--${name} needs --experiments.`)
 if (values.experiments && (values.timeline || values.wire))
   refuse('--experiments shows the Diagram only.')
+for (const name of ['experiments', 'check', 'hide-text'])
+  if (values.motion && values[name]) refuse(`--motion cannot be used with --${name}.`)
 if (lessons.length === 0 && !values.manual) refuse('Name at least one scenario.')
 const systems = join(root, 'src/systems')
 for (const id of lessons.filter((lesson) => !lesson.includes('#')))
@@ -59,7 +62,7 @@ for (const id of lessons.filter((lesson) => !lesson.includes('#')))
 if (!values.manual) process.env.ONE_MACHINE_THUMBNAILS ??= 'off'
 if (!values['no-build'])
   await build({ root, logLevel: 'error', build: { reportCompressedSize: false } })
-const entry = `e2e/lessons/${values.experiments ? 'experiment-shots' : 'shots'}.ts`
+const entry = `e2e/lessons/${values.experiments ? 'experiment-shots' : values.motion ? 'motion-shots' : 'shots'}.ts`
 const { shoot } = await import(pathToFileURL(await bundle(entry, ['e2e/lessons'])).href)
 const server = await preview({ root, configFile: false, preview: { host: '127.0.0.1', port: 0 } })
 const executablePath = await findBrowser()
@@ -82,7 +85,7 @@ try {
     const folder = join(
       root,
       'shots',
-      `${lesson.includes('#') ? `link-${i + 1}` : lesson}${values.experiments ? `-experiments-${seed}` : ''}${tab ? `-${tab.toLowerCase()}` : ''}-${size}${values['hide-text'] ? '-hidden' : ''}`,
+      `${lesson.includes('#') ? `link-${i + 1}` : lesson}${values.experiments ? `-experiments-${seed}` : ''}${values.motion ? '-motion' : ''}${tab ? `-${tab.toLowerCase()}` : ''}-${size}${values['hide-text'] ? '-hidden' : ''}`,
     )
     problems += await shoot(
       browser,
