@@ -2,12 +2,14 @@
 import { boxAround, type Listed, type Point, type Sketch } from './sketch.ts'
 
 export const FOOTNOTE_WIDTH = 26
+export const PRINTED_SIZE = 11
 
 interface Footnote {
   /** Tells the marks of one picture apart. */
   readonly entity: string
   readonly label: string
   readonly list: readonly Listed[]
+  readonly printed?: string
 }
 
 export function drawFootnote(sketch: Sketch, [x, y]: Point, footnote: Footnote): void {

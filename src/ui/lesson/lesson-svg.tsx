@@ -64,13 +64,12 @@ export function LessonSvg({
     >
       <desc>{panel.sketch.description}</desc>
       <KeptShapes sketch={panel.sketch} />
-      {runs[panel.comparedRun - 1]?.isReadOnly ? null : (
-        <Targets
-          panel={panel}
-          selection={event ? { entity: event } : selection}
-          onPick={onPick && pick}
-        />
-      )}
+      <Targets
+        isReadOnly={runs[panel.comparedRun - 1]?.isReadOnly}
+        panel={panel}
+        selection={event ? { entity: event } : selection}
+        onPick={onPick && pick}
+      />
     </g>
   )
   return (

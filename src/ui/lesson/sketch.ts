@@ -71,6 +71,8 @@ export interface Target {
   /** Where the arrow leaves its sender. */
   readonly start?: Point | undefined
   readonly list?: readonly Listed[]
+  /** What stands beside a mark in an export or a handout, where its list cannot open. */
+  readonly printed?: string
   /** For a bar of the Timeline. `first` is the first record of the transaction or group that it is a stage of. */
   readonly bar?: {
     readonly owner: string

@@ -6,10 +6,12 @@ import {
   type SVGProps,
   useState,
 } from 'react'
+import { PRINTED_SIZE } from './footnote.ts'
 import { HiddenList } from './hidden-list.tsx'
 import { pointIn } from './pointer.ts'
 import type { Panel } from './scene.ts'
 import { along, type Box, boxAround, centreOf, clamp, type Target } from './sketch.ts'
+import { FONT } from './text.ts'
 
 export interface PictureSelection {
   readonly entity: string
@@ -30,6 +32,8 @@ export interface Picked extends Pick<Target, 'type' | 'entity' | 'record' | 'lab
 
 interface Props {
   readonly panel: Panel
+  /** Nothing in the panel can be selected, but its marks still open. */
+  readonly isReadOnly?: boolean | undefined
   readonly selection: PictureSelection | null | undefined
   readonly onPick: ((picked: Picked) => void) | undefined
 }
@@ -121,12 +125,17 @@ const asButton = (
   onKeyDown: (event) => onKey(event, pick),
 })
 
-export function Targets(props: Props): ReactElement {
-  const { panel, onPick } = props
-  const [opened, setOpened] = useState<{ entity: string; anchor: DOMRect }>()
-  const listed = panel.sketch.targets.find(
-    ({ type, entity }) => type === 'more' && entity === opened?.entity,
+/** The panel's marks, with lists that select nothing. */
+const marksOf = ({ sketch }: Panel): Target[] =>
+  sketch.targets.flatMap(({ list, ...mark }) =>
+    list ? { ...mark, list: list.map(({ text }) => ({ text })) } : [],
   )
+
+export function Targets(props: Props): ReactElement {
+  const { panel, onPick, isReadOnly } = props
+  const targets = isReadOnly ? marksOf(panel) : panel.sketch.targets
+  const [opened, setOpened] = useState<{ entity: string; anchor: DOMRect }>()
+  const listed = targets.find(({ type, entity }) => type === 'more' && entity === opened?.entity)
   if (opened && !listed) setOpened(undefined)
   const close = (): void => setOpened(undefined)
   const button = (target: Target, i: number): ReactElement => {
@@ -151,6 +160,18 @@ export function Targets(props: Props): ReactElement {
         {...behaviour}
       >
         <title>{description}</title>
+        {target.printed && !onPick ? (
+          <text
+            x={area.x + area.width}
+            y={centreOf(area)[1]}
+            dy="0.35em"
+            fontSize={PRINTED_SIZE}
+            fontFamily={FONT}
+            fill="var(--ink-3)"
+          >
+            {target.printed}
+          </text>
+        ) : null}
         {path && <path d={path} fill="none" strokeWidth={10} pointerEvents="stroke" />}
         <rect
           {...area}
@@ -165,7 +186,7 @@ export function Targets(props: Props): ReactElement {
   }
   return (
     <g>
-      {panel.sketch.targets.map(button)}
+      {targets.map(button)}
       {opened && listed && (
         <HiddenList
           target={listed}

@@ -5,7 +5,7 @@ import { latest } from '../../../analysis/lesson/sorted.ts'
 import { capital } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { countWhile } from '../../../trace/search.ts'
-import { drawFootnote, FOOTNOTE_WIDTH } from '../footnote.ts'
+import { drawFootnote, FOOTNOTE_WIDTH, PRINTED_SIZE } from '../footnote.ts'
 import { forLayout, type Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
@@ -126,22 +126,28 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   const gaps = frame.breaks?.filter(({ at }) => at < moment.prefix) ?? []
   const earlier = countEarlier(moment, frame) + (moment.earlier ?? 0)
   const notes = [
-    frame.axis ? '' : 'Events are in order, not to scale',
+    capital(hiddenNote(moment, frame, !!frame.omitted)),
     earlier > 0 ? `The diagram begins after ${count(earlier, 'earlier event')}` : '',
     gaps.length > 0 ? 'The sign // marks events that are left out' : '',
-    capital(hiddenNote(moment, frame, !!frame.omitted)),
+    frame.axis ? '' : 'Events are in order, not to scale',
   ]
+    .filter(Boolean)
+    .map((note) => `${note}.`)
+  const later = until < moment.prefix ? 'later events ›' : ''
+  const room = sketch.width - 3 * MARGIN - FOOTNOTE_WIDTH - textWidth(later, 12)
   drawFootnote(sketch, [MARGIN + FOOTNOTE_WIDTH / 2, y], {
     entity: '/notes',
     label: 'footnotes',
-    list: notes.filter(Boolean).map((note) => ({ text: `${note}.` })),
+    list: notes.map((text) => ({ text })),
+    printed: notes
+      .filter((_, i) => textWidth(notes.slice(0, i + 1).join(' '), PRINTED_SIZE) <= room)
+      .join(' '),
   })
-  if (until < moment.prefix)
-    sketch.text([sketch.width - MARGIN, y], 'later events ›', {
-      size: 12,
-      ink: 'ink-3',
-      anchor: 'end',
-    })
+  sketch.text([sketch.width - MARGIN, y], later, {
+    size: 12,
+    ink: 'ink-3',
+    anchor: 'end',
+  })
   for (const { x, nodes } of gaps) drawBreak(sketch, frame, x, nodes)
   if (!window?.omitted) return
   const firstAt = moment.model.items.all[window.first]?.at ?? until
