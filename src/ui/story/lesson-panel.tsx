@@ -113,7 +113,8 @@ export function LessonPanel({ inspects = true }: { readonly inspects?: boolean }
         <StoryPane />
       )}
       <ReadingTime />
-      {isInspecting ? <Inspector /> : <PaneButtons />}
+      {isInspecting ? <Inspector /> : null}
+      <PaneButtons />
     </section>
   )
 }
