@@ -43,7 +43,7 @@ const contains = ({ x, y, scale, sketch }: Panel, [px, py]: Point): boolean =>
   px >= x && py >= y && px <= x + sketch.width * scale && py <= y + sketch.height * scale
 
 function panelsOf(run: PictureRun): Panel[] {
-  const scale = scaleFor(SIZE, [run])
+  const scale = scaleFor(SIZE)
   return sceneOf([run], undefined, { width: SIZE.width / scale, height: SIZE.height / scale })
 }
 

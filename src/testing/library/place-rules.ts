@@ -6,7 +6,6 @@ import { timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
 import { SLIDE_SIZES, type Slide } from './slides.ts'
 
 const TIMELINE = { width: 860, height: 399 }
-const SESSION = { width: 1280, height: 456 }
 const LEAST_TYPE = 14
 const SETTINGS = { tab: 'timeline', timeRange: null, unfolded: [] } as const
 /** In px: the room that an arrow and its label use. */
@@ -50,8 +49,8 @@ function timelineProblems({ runs: all }: Slide): string[] {
 
 /** The Diagram's cards, with their scale on the screen. */
 function machinesOf({ runs }: Slide): Panel[] {
-  const size = runs[0].model.sections.length > 0 ? SESSION : SLIDE_SIZES[1]
-  const zoom = scaleFor(size, runs)
+  const size = SLIDE_SIZES[1]
+  const zoom = scaleFor(size)
   return sceneOf(runs, undefined, { width: size.width / zoom, height: size.height / zoom })
     .filter(({ name }) => name.endsWith('Machines'))
     .map((panel) => ({ ...panel, scale: panel.scale * zoom }))

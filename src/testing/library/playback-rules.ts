@@ -88,7 +88,7 @@ function pictureProblems(frames: readonly AppState[], box: Size): string[] {
   const height = legibleHeight(atStepEnd(pictureRuns(frames[0] as AppState)), box)
   return frames.flatMap((frame) => {
     const runs = pictureRuns(frame)
-    const zoom = scaleFor({ ...box, height }, runs)
+    const zoom = scaleFor({ ...box, height })
     const panels = sceneOf(runs, undefined, { width: box.width / zoom, height: height / zoom })
     const places = placesIn(panels)
     const moved = places.find(([what, where]) => (known.get(what) ?? where) !== where)

@@ -8,7 +8,7 @@ const HEIGHTS = [220, 280, 360, 460, 580, 720, 900]
 
 /** In px on the screen. */
 function smallestLabel(runs: readonly PictureRun[], size: Size): number {
-  const zoom = scaleFor(size, runs)
+  const zoom = scaleFor(size)
   const panels = sceneOf(runs, undefined, { width: size.width / zoom, height: size.height / zoom })
   const sizes = panels.flatMap(({ sketch, scale }) =>
     sketch.shapes.flatMap((shape) => (shape.type === 'text' ? shape.size * scale * zoom : [])),

@@ -31,7 +31,7 @@ export function LessonSvg({
   overlay,
   size,
   view,
-  scale = scaleFor(size, runs),
+  scale = scaleFor(size),
 }: PictureProps & { readonly size: Size; readonly view?: View }): ReactElement {
   const [layOut] = useState(() => keepLast(sceneOf))
   const [width, height] = [size.width / scale, size.height / scale]

@@ -8,7 +8,7 @@ import { divide, type Figures, isDiagramAlone, type Shown } from './division.ts'
 import { withChosenEvent } from './figures/chosen-event.ts'
 import { fitFigure } from './figures/figure.ts'
 import { onSharedAxes } from './figures/shared-axes.ts'
-import { heightOf, SESSION_WIDTH, type Section, sectionsOf } from './machines/sections.ts'
+import { heightOf, type Section, sectionsOf } from './machines/sections.ts'
 import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
 import { drawSequence } from './sequence/diagram.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
@@ -59,11 +59,9 @@ const BESIDE_CARDS = [0.34, 0.44].flatMap((height) =>
   [0.36, 0.48].map((width) => [width, height] as const),
 )
 
-/** Text grows with the picture and shrinks only a little. A session's picture is wide and low, and grows sooner. */
-export function scaleFor({ width, height }: Size, runs: readonly PictureRun[] = []): number {
-  const isSession = runs.length === 1 && (runs[0]?.model.sections.length ?? 0) > 0
-  const usual = isSession ? { width: SESSION_WIDTH, height: 420 } : { width: 840, height: 600 }
-  return clamp(Math.min(width / usual.width, height / usual.height), 0.9, 3)
+/** Text grows with the picture and shrinks only a little. */
+export function scaleFor({ width, height }: Size): number {
+  return clamp(Math.min(width / 840, height / 600), 0.9, 3)
 }
 
 function figureAt(
@@ -217,8 +215,7 @@ function boxBesideCards(final: Content, box: Box): Box | undefined {
 function scaleOfPart(moment: Moment, part: Box, view: View, isDiagram: boolean): number {
   const most = part.height / (DIAGRAM_CHROME + 2 * LANE_PITCH)
   const isRoomy = part.width > 800 && part.height > 150 * moment.model.lanes.length
-  const grows = isDiagram && moment.model.sections.length === 0
-  const usual = Math.max(isRoomy ? 1.15 : 1, grows ? magnification(moment, part) : 1)
+  const usual = Math.max(isRoomy ? 1.15 : 1, isDiagram ? magnification(moment, part) : 1)
   return Math.min(2, view.zoom * usual, most)
 }
 

@@ -57,7 +57,7 @@ function attempt(
   const sketch = new Sketch(panel.width / scale, panel.height / scale)
   // A session's picture is low, and its tab already names the figure.
   const isLow = moment.model.sections.length > 0
-  const [margin, top] = [14 / scale, (isLow ? 24 : 40) / scale]
+  const [margin, top] = [14 / scale, (isLow ? 28 : 40) / scale]
   const box = {
     x: margin,
     y: top,
@@ -72,7 +72,7 @@ function attempt(
   }
   const drawTitle = (room: number): void =>
     sketch.text([margin, top / 2], figure.title, {
-      size: (isLow ? 14 : panel.width > 600 ? 21 : 18) / scale,
+      size: (isLow ? 17 : panel.width > 600 ? 21 : 18) / scale,
       bold: true,
       room,
     })

@@ -21,7 +21,7 @@ const MACHINES_IN_GRAPH = 6
 /** Machines that fill the picture are magnified as far as nothing has to be left out. */
 const SCALES = [1.7, 1.45, 1.2, 1]
 /** What a session's row of tiles needs. It shrinks a little before it gives up their state. */
-export const SESSION_WIDTH = 1048
+const SESSION_WIDTH = 1048
 const ROOM_PER_CARD = 160
 const SIZES_KEPT = 12
 const layouts = new WeakMap<LessonModel, Map<string, Section[]>>()
@@ -63,7 +63,7 @@ function magnified<T extends Pick<Topology, 'cards' | 'height' | 'isWhole'>>(
       .cards.map(({ form }) => form)
       .join()
   const isSqueezed =
-    sections.length > 0 && space.width < SESSION_WIDTH && space.width > 0.85 * SESSION_WIDTH
+    sections.length > 0 && space.width < SESSION_WIDTH && space.width > 0.8 * SESSION_WIDTH
   const scale =
     (space.fills &&
       !isDetailed &&

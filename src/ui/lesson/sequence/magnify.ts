@@ -4,6 +4,8 @@ import type { Size } from '../scene.ts'
 import { isSpacious, type Layout, layoutOf, NARROW_DIAGRAM, remembered } from './layout.ts'
 
 const SCALES = [1.45, 1.3, 1.15]
+/** The compact rows of a session have little room to spare. */
+const SESSION_SCALES = [1.1]
 /** Leaves room for a label between a lane's bars and its neighbour's. */
 const LEAST_PITCH = 72
 const LEAST_PITCH_UNDER_STAGE = 44
@@ -14,11 +16,12 @@ function keepsEverything(moment: Moment, size: Size, scale: number): boolean {
   const small = { width: size.width / scale, height: size.height / scale }
   const { stage } = moment.model
   if (small.width < NARROW_DIAGRAM && (!stage || size.width >= NARROW_DIAGRAM)) return false
-  if (moment.show.axis !== 'time' && !isSpacious(moment, small)) return false
+  const isSession = moment.model.sections.length > 0
+  if (!isSession && moment.show.axis !== 'time' && !isSpacious(moment, small)) return false
   const [usual, large] = [layoutOf(moment, size, 0), layoutOf(moment, small, 0)]
   return (
     !large.problem &&
-    large.grid.pitch >= (stage ? LEAST_PITCH_UNDER_STAGE : LEAST_PITCH) &&
+    (isSession || large.grid.pitch >= (stage ? LEAST_PITCH_UNDER_STAGE : LEAST_PITCH)) &&
     large.textSize >= usual.textSize &&
     labelsOf(large) >= labelsOf(usual)
   )
@@ -32,5 +35,6 @@ export function magnification(moment: Moment, size: Size): number {
   const fits = (scale: number): boolean =>
     moments.every((each) => keepsEverything(forLayout(each), size, scale))
   const key = ['scale', moment.range, peer?.range, duration]
-  return remembered(moment, size, key, () => SCALES.find(fits) ?? 1)
+  const scales = moment.model.sections.length > 0 ? SESSION_SCALES : SCALES
+  return remembered(moment, size, key, () => scales.find(fits) ?? 1)
 }

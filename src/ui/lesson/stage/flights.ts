@@ -108,7 +108,9 @@ function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
 function onOneCable({ model, prefix, time }: Moment, flights: readonly Flight[]): Flight[] {
   const { onCable, atMachines } = trafficAt(model, prefix, time, false)
   return flights.flatMap((flight) => {
-    if (flight.fate || onCable.includes(flight.item)) return flight
+    if (flight.fate) return flight
+    // A frame crosses the cable early, and spends the rest of its time in the receiver's interface.
+    if (onCable.includes(flight.item)) return { ...flight, part: 1 - (1 - flight.part) ** 3 }
     const state = atMachines.find(({ item }) => item === flight.item)?.state
     return state ? { ...flight, isWaiting: true, part: state === 'waiting' ? 0 : 1 } : []
   })

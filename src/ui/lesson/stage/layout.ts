@@ -28,7 +28,7 @@ export interface StageLayout {
 const MARGIN = 12
 const GAP = 9
 /** From a machine to the middle of the cable. */
-const DROP = 40
+const DROP = 34
 const CABLE = 12
 /** The least distance between two shapes over which a message can be seen to travel. */
 const WAY = 56
@@ -83,7 +83,8 @@ const alongCable: Arrange = (plan, actors, room) => {
       return slotAt(plan, slot, [x, y + middle], slot.side)
     }),
     bus: { ...room, y: middle - CABLE / 2, height: CABLE },
-    fits: all.height <= room.height && rows.every(({ fits }) => fits),
+    // The lines of the headings have margins of their own.
+    fits: all.height <= room.height + GAP && rows.every(({ fits }) => fits),
   }
 }
 

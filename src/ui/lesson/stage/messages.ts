@@ -35,6 +35,12 @@ function drawTrail(
 ): void {
   if (isWaiting || (bus && fate)) return
   if (!bus && !fate) sketch.path(pathThrough(...route), { stroke: 'line', weight: 2 })
+  if (bus)
+    sketch.path(pathThrough(...route), {
+      stroke: TONES[item.tone].stroke,
+      weight: 4,
+      opacity: 0.25,
+    })
   const paint = {
     stroke: TONES[item.tone].stroke,
     weight: fate ? 1.5 : bus ? 4 : 3,

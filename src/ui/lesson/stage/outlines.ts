@@ -1,21 +1,17 @@
-/** What encloses several machines: the heading of a set, the outline of a process group, and the cut of a partition. */
+/** What encloses several machines: the heading of a set, and the cut of a partition. */
 import { partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
-import type { LessonNode } from '../../../analysis/lesson/model.ts'
-import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
-import { identityMatcher } from '../../../analysis/matching.ts'
-import { current } from '../machines/card-view.ts'
 import { drawBreak, gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, boxAround, centreOf, clamp, grown, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { LINE, TYPE } from './kit.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
-import { HEADING, union, withHeading } from './slots.ts'
+import { union } from './slots.ts'
 
-const boxOf = ({ slot, box }: PlacedMachine): Box => (slot.set.crowd ? box : slot.box)
+export const boxOf = ({ slot, box }: PlacedMachine): Box => (slot.set.crowd ? box : slot.box)
 
 /** Joins machines for as long as their common box holds no other machine, and does not cross the cable. */
-function clusters(
+export function clusters(
   { machines, bus }: StageLayout,
   members: readonly PlacedMachine[],
 ): PlacedMachine[][] {
@@ -36,68 +32,28 @@ function clusters(
 export function drawHeadings(
   sketch: Sketch,
   { highlights }: Moment,
-  { plan, slots }: StageLayout,
+  { plan, slots, bus }: StageLayout,
 ): void {
   for (const set of plan.machines) {
     const own = slots.filter((slot) => slot.set === set)
     if (!set.label || !own[0]) continue
     const all = union(own.map(({ extent }) => extent))
-    const y = own[0].side === 'below' ? all.y + all.height - 8 : all.y + 8
+    const { side } = own[0]
+    // Along a cable, the headings of one side share a line.
+    const row = bus
+      ? union(slots.filter((slot) => slot.side === side).map(({ extent }) => extent))
+      : all
+    const y = side === 'below' ? row.y + row.height - 8 : row.y + 6
     const [x] = centreOf(all)
+    const arm = (all.width - textWidth(set.label, TYPE)) / 2 - 6
+    const tick = side === 'below' ? -6 : 6
+    if (bus && own.length > 1 && arm > 0)
+      sketch.path(
+        `M${all.x} ${y + tick}V${y}h${arm}M${all.x + all.width} ${y + tick}V${y}h${-arm}`,
+        { stroke: 'line-strong' },
+      )
     sketch.text([x, y], set.label, { size: TYPE, anchor: 'middle', ink: 'ink-2' })
     sketch.highlight(boxAround([x, y], textWidth(set.label, TYPE), TYPE), highlights.of(set.label))
-  }
-}
-
-function membersByGroup({ model, prefix }: Moment): Map<string, LessonNode[]> {
-  const { cards, groups } = model.whole ?? model
-  const members = new Map<string, LessonNode[]>()
-  for (const node of cards)
-    for (const { group } of current(node.memberships, prefix)) pushTo(members, group, node)
-  for (const { label, membership, members: all } of groups) {
-    const hosts = membership && (latest(membership, prefix)?.hosts ?? [])
-    members.set(
-      label,
-      all.filter(({ host }) => hosts?.includes(host) ?? true),
-    )
-  }
-  return members
-}
-
-/** A group whose machines are not neighbours has several outlines. The largest carries its name. */
-export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout): void {
-  const matchers = (layout.plan.groups ?? []).map(identityMatcher)
-  for (const [name, nodes] of membersByGroup(moment)) {
-    const isOutlined = matchers.some((matches) => matches(name))
-    // A group that has neither an outline nor a heading can still be highlighted.
-    const matches = layout.plan.machines.some(({ label }) => label === name)
-      ? []
-      : moment.highlights.of(name)
-    if (!isOutlined && matches.length === 0) continue
-    const members = [...layout.machines.values()].filter(({ node }) => nodes.includes(node))
-    for (const [i, cluster] of clusters(layout, members).entries()) {
-      const side = cluster[0]?.slot.side ?? 'above'
-      const inner = grown(union(cluster.map(boxOf)), 5)
-      const box = isOutlined ? withHeading(inner, side, HEADING - 3) : inner
-      if (isOutlined) sketch.rect(box, { fill: 'group-tint', stroke: 'group', weight: 2 }, 12)
-      sketch.highlight(box, matches, 12)
-      if (!isOutlined || (i > 0 && textWidth(name, TYPE) > box.width)) continue
-      const width = textWidth(name, TYPE)
-      const x = clamp(centreOf(box)[0], width / 2, sketch.width - width / 2)
-      const place = sketch.firstFree([
-        boxAround([x, side === 'below' ? box.y + box.height - 13 : box.y + 13], width, TYPE),
-      ])
-      if (place && width > box.width - 6) sketch.rect(grown(place, 3), { fill: 'group-tint' })
-      if (place)
-        sketch.text(centreOf(place), name, {
-          size: TYPE,
-          bold: true,
-          anchor: 'middle',
-          ink: 'group-ink',
-        })
-    }
-    if (isOutlined && members.length > 0)
-      sketch.description += ` ${name}: ${members.map(({ node }) => node.name).join(', ')}.`
   }
 }
 

@@ -131,7 +131,9 @@ export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: 
     ...outsideOf(outside, body, side),
   ]
   const box = union([body, ...things.map((each) => each.box)])
-  const headings = Number(set.label !== undefined) + Number(plan.groups !== undefined)
+  const lines = Number(set.label !== undefined) + Number(plan.groups !== undefined)
+  // Below the machines, a set's heading and a group's name share a line.
+  const headings = side === 'below' ? Math.min(1, lines) : lines
   const heading = boxAround(
     centreOf(box),
     textWidth(set.label ?? '', TYPE) / (crowd ? 1 : peers),

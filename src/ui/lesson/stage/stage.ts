@@ -7,11 +7,12 @@ import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import { type Box, centreOf, grown, type Listed, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
+import { drawGroups } from './groups.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
 import { drawMachine } from './machine.ts'
 import { drawMessages } from './messages.ts'
-import { drawGroups, drawHeadings, drawPartitions } from './outlines.ts'
+import { drawHeadings, drawPartitions } from './outlines.ts'
 import { actorsOf } from './slots.ts'
 
 const SIZES_KEPT = 24
@@ -48,7 +49,7 @@ function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, bu
     lower.every((tap) => tap < left || tap > left + width),
   )
   if (x !== undefined && x + width <= sketch.width)
-    sketch.text([x, bus.y + bus.height + 18], title, { size: TYPE, ink: 'ink-3' })
+    sketch.text([x, bus.y + bus.height + 15], title, { size: TYPE, ink: 'ink-3' })
 }
 
 /** A mark in a free corner opens all the state of the machines, in words. */
@@ -76,7 +77,10 @@ function drawStateMark(sketch: Sketch, { slots }: StageLayout, list: readonly Li
 export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const hasNetwork = moment.show.network !== false
   drawHeadings(sketch, moment, layout)
+  const headings = sketch.shapes.length
   drawGroups(sketch, moment, layout)
+  // The names of groups avoid the headings, and their outlines must not hide them.
+  sketch.shapes.push(...sketch.shapes.splice(0, headings))
   if (layout.bus && hasNetwork) drawCable(sketch, moment, layout, layout.bus)
   const background = sketch.shapes.length
   const states = [...layout.machines.values()].map((machine) =>

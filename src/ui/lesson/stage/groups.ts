@@ -1,0 +1,159 @@
+/** The outline of a process group: a band with its name, from which a pocket reaches around each run of neighbours. */
+import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
+import { identityMatcher } from '../../../analysis/matching.ts'
+import type { Side } from '../../../trace/stage-plan.ts'
+import { current } from '../machines/card-view.ts'
+import type { Moment } from '../moment.ts'
+import {
+  along,
+  type Box,
+  boxAround,
+  centreOf,
+  clamp,
+  grown,
+  type Point,
+  type Sketch,
+} from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import { TYPE } from './kit.ts'
+import type { PlacedMachine, StageLayout } from './layout.ts'
+import { boxOf, clusters } from './outlines.ts'
+import { HEADING, union, withHeading } from './slots.ts'
+
+const PADDING = 5
+const CORNER = 10
+const BAND = HEADING - 1
+
+interface Outline {
+  readonly band: Box
+  readonly box: Box
+  readonly path: string
+}
+
+function membersByGroup({ model, prefix }: Moment): Map<string, LessonNode[]> {
+  const { cards, groups } = model.whole ?? model
+  const members = new Map<string, LessonNode[]>()
+  for (const node of cards)
+    for (const { group } of current(node.memberships, prefix)) pushTo(members, group, node)
+  for (const { label, membership, members: all } of groups) {
+    const hosts = membership && (latest(membership, prefix)?.hosts ?? [])
+    members.set(
+      label,
+      all.filter(({ host }) => hosts?.includes(host) ?? true),
+    )
+  }
+  return members
+}
+
+function rounded(corners: readonly Point[]): string {
+  const curves = corners.map((corner, i) => {
+    const [start, end] = [i - 1, (i + 1) % corners.length].map((n) => {
+      const other = corners.at(n) as Point
+      const length = Math.hypot(other[0] - corner[0], other[1] - corner[1])
+      return along(corner, other, Math.min(0.5, CORNER / length))
+    })
+    return `${start}Q${corner} ${end}`
+  })
+  return `M${curves.join('L')}Z`
+}
+
+/** The band passes the machines of `row` on the given side. */
+function outlineOf(pockets: readonly Box[], row: Box, side: Side): Outline {
+  const { x, width } = union(pockets)
+  const isBelow = side === 'below'
+  const inner = isBelow ? row.y + row.height : row.y
+  const outer = inner + (isBelow ? BAND : -BAND)
+  const corners = pockets
+    .toSorted((a, b) => a.x - b.x)
+    .flatMap((pocket, i): Point[] => {
+      const [right, end] = [pocket.x + pocket.width, pocket.y + (isBelow ? 0 : pocket.height)]
+      return [
+        [pocket.x, i === 0 ? outer : inner],
+        [pocket.x, end],
+        [right, end],
+        [right, i === pockets.length - 1 ? outer : inner],
+      ]
+    })
+  return {
+    band: { x, width, y: Math.min(inner, outer), height: BAND },
+    box: withHeading({ ...row, x, width }, side, BAND),
+    path: rounded(corners),
+  }
+}
+
+const around = (machines: readonly PlacedMachine[]): Box =>
+  grown(union(machines.map(boxOf)), PADDING)
+
+/** The members on one side of a cable share an outline. Elsewhere, only neighbours do. The widest comes first. */
+function outlinesOf(layout: StageLayout, members: readonly PlacedMachine[]): Outline[] {
+  const parts = clusters(layout, members)
+  if (!layout.bus)
+    return parts.map((part) =>
+      outlineOf([around(part)], around(part), part[0]?.slot.side ?? 'above'),
+    )
+  const outlines = (['above', 'below'] as const).flatMap((side) => {
+    const slots = layout.slots.filter(
+      ({ body }) => body.y < (layout.bus?.y ?? 0) === (side === 'above'),
+    )
+    const own = parts.filter(
+      ([first]) => first && slots.includes(first.slot) && !first.slot.set.crowd,
+    )
+    const row = grown(union(slots.map(({ box }) => box)), PADDING)
+    return own.length > 0 ? outlineOf(own.map(around), row, side) : []
+  })
+  return outlines.sort((a, b) => b.band.width - a.band.width)
+}
+
+/** Returns false if other texts leave it no room. */
+function drawName(sketch: Sketch, { band }: Outline, group: string): boolean {
+  const full = `Process group: ${group}`
+  const name = textWidth(full, TYPE) + 8 <= band.width && !/group/i.test(group) ? full : group
+  const width = textWidth(name, TYPE)
+  const slack = Math.max(0, (band.width - width) / 2 - CORNER)
+  const [x, y] = centreOf(band)
+  const place = sketch.firstFree(
+    [-slack, 0, slack].map((shift) =>
+      boxAround([clamp(x + shift, width / 2 + 3, sketch.width - width / 2 - 3), y], width, TYPE),
+    ),
+  )
+  if (!place) return false
+  if (width > band.width - 6) sketch.rect(grown(place, 3), { fill: 'group-tint' })
+  sketch.text(centreOf(place), name, { size: TYPE, bold: true, anchor: 'middle', ink: 'group-ink' })
+  return true
+}
+
+export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout): void {
+  const matchers = (layout.plan.groups ?? []).map(identityMatcher)
+  const groups = [...membersByGroup(moment)].flatMap(([name, nodes]) => {
+    const members = [...layout.machines.values()].filter(({ node }) => nodes.includes(node))
+    const hasHeading = layout.plan.machines.some(({ label }) => label === name)
+    const matches = hasHeading ? [] : moment.highlights.of(name)
+    if (members.length > 0 && matchers.some((isNamed) => isNamed(name)))
+      return { name, members, matches, outlines: outlinesOf(layout, members) }
+    // A group that has neither an outline nor a heading can still be highlighted.
+    for (const part of matches.length > 0 ? clusters(layout, members) : [])
+      sketch.highlight(around(part), matches, CORNER)
+    return []
+  })
+  // All fills come first, so that groups which share a machine keep their edges and names.
+  for (const { path } of groups.flatMap(({ outlines }) => outlines))
+    sketch.path(path, { fill: 'group-tint' })
+  for (const { outlines, matches, members } of groups) {
+    const paint = matches.length > 0 ? { stroke: 'ink', weight: 3 } : { stroke: 'group', weight: 2 }
+    const inCrowds = members
+      .filter(({ slot }) => layout.bus && slot.set.crowd)
+      .map(({ box }) => grown(box, 2))
+    for (const { path } of outlines) sketch.path(path, paint)
+    for (const box of inCrowds) sketch.rect(box, { ...paint, fill: 'group-tint' })
+    for (const box of matches.length > 0 ? [...outlines.map((each) => each.box), ...inCrowds] : [])
+      sketch.highlights.push({ matches, box })
+  }
+  for (const { name, members, outlines } of groups) {
+    let isNamed = false
+    for (const outline of outlines)
+      if (!isNamed || textWidth(name, TYPE) <= outline.band.width)
+        isNamed = drawName(sketch, outline, name) || isNamed
+    sketch.description += ` ${name}: ${members.map(({ node }) => node.name).join(', ')}.`
+  }
+}
