@@ -1,11 +1,11 @@
 /** Prints the gallery's pictures with the given ids as JSON. Each is a real run, drawn by the lessons' renderer. */
-import { cursorAt, positionAt } from '../../src/analysis/lesson/position.ts'
+import { withSubject } from '../../src/analysis/lesson/subject.ts'
 import { BEGIN } from '../../src/analysis/steps.ts'
 import { stepCursors } from '../../src/analysis/story-steps.ts'
 import { activeSteps, stepIndex } from '../../src/document/active-steps.ts'
 import type { ScenarioDocument } from '../../src/document/document.ts'
 import type { KeyMoment } from '../../src/document/library-entry.ts'
-import { namedInputs, stepPicture } from '../../src/document/pictures.ts'
+import { answerPicture, namedInputs, stepPicture } from '../../src/document/pictures.ts'
 import { entries } from '../../src/registry/catalogue.ts'
 import { defaultInputs, runScenario } from '../../src/runner/run.ts'
 import type { RunSetup } from '../../src/trace/setup.ts'
@@ -18,18 +18,20 @@ import { type Film, LEAD } from '../../src/ui/thumbs/film.ts'
 
 const THUMBNAIL = { width: 560, height: 340 }
 const LEAD_SIZE = { width: 820, height: 410 }
-const LEAD_FRAMES = 100
+const FRAMES_PER_MESSAGE = 18
 
 type KeyPicture = PictureRun & { readonly step: PictureStep }
 
 async function keyPicture(
   document: ScenarioDocument,
   moment: Omit<KeyMoment, 'says'>,
+  isAnswer = false,
 ): Promise<KeyPicture> {
   const { parameters = {}, interventions = [] } = moment
   const step = activeSteps(document, parameters)[stepIndex(document, moment.step, parameters)]
   if (!step) throw new Error(`${document.id} has no step “${moment.step}” to draw for the gallery.`)
-  const picture = stepPicture(document, step)
+  const question = isAnswer && document.predictions.find(({ id }) => id === step.ask)
+  const picture = question ? answerPicture(document, step, question) : stepPicture(document, step)
   const inputs = picture.run
     ? namedInputs(document, picture.run)
     : { ...defaultInputs(document), parameters, interventions }
@@ -73,23 +75,34 @@ function filmOf(frames: readonly PictureRun[], size: Size): Film {
   return { ...size, frames: drawn, shapes: [...indexes.keys()].map((text) => JSON.parse(text)) }
 }
 
-/** There is room for one figure, or else for the machines. A sweep would need many runs. */
+/** There is room for the stage, or else for one figure or the cards. A sweep would need many runs. */
 function thumbnailOf(run: KeyPicture): Film {
   const { model, step } = run
-  const figure = step.figures?.find((name) => !name.startsWith('plot:')) ?? model.defaultFigure
+  const own = step.figures?.find((name) => !name.startsWith('plot:')) ?? model.defaultFigure
+  const figure = model.stage ? 'topology' : own
   const show = { ...step.show, cards: figure === 'topology' }
   return filmOf([{ ...run, step: { ...step, figures: [figure], show } }], THUMBNAIL)
 }
 
-/** A step as the lesson plays it. */
+/** The stage through a step, with the same number of frames for each message that is delivered. */
 function leadOf(given: KeyPicture): Film {
-  const run = { ...given, step: { ...given.step, show: { ...given.step.show, cards: false } } }
+  const run = { ...given, step: { ...given.step, figures: ['topology'] } }
   const { model, step, cursor } = run
-  const [from, to] = [positionAt(model, step.first ?? BEGIN), positionAt(model, cursor)]
-  const frames = Array.from({ length: LEAD_FRAMES }, (_, i) => ({
-    ...run,
-    cursor: cursorAt(model, from + ((to - from) * i) / LEAD_FRAMES),
-  }))
+  const { trace } = model
+  const frames = withSubject(model, step.show)
+    .unfolded.all.filter(
+      ({ at, arrivals }) =>
+        at >= trace.prefix(step.first ?? BEGIN) && arrivals.some(({ lost }) => !lost),
+    )
+    .flatMap(({ at, end }) =>
+      Array.from({ length: FRAMES_PER_MESSAGE }, (_, i) =>
+        Math.round(
+          trace.time(at) + (trace.time(end) - trace.time(at)) * (i / FRAMES_PER_MESSAGE) ** 2,
+        ),
+      ),
+    )
+    .filter((time) => time < cursor.time)
+    .map((time) => ({ ...run, cursor: { time, ordinal: -1 } }))
   return filmOf([...frames, run], LEAD_SIZE)
 }
 
@@ -99,7 +112,7 @@ for (const id of process.argv.slice(2)) {
   const entry = entries.find(({ document }) => document.id === (isLead ? LEAD.lesson : id))
   if (entry)
     films[id] = isLead
-      ? leadOf(await keyPicture(entry.document, { step: LEAD.step }))
+      ? leadOf(await keyPicture(entry.document, { step: LEAD.step }, true))
       : thumbnailOf(await keyPicture(entry.document, entry.moment))
 }
 process.stdout.write(JSON.stringify(films))

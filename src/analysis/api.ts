@@ -8,6 +8,7 @@ export { EntityType } from '../trace/entities.ts'
 export { groupBy } from '../trace/group-by.ts'
 export { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 export { countWhile } from '../trace/search.ts'
+export type { StagePlan } from '../trace/stage-plan.ts'
 export type { Trace } from '../trace/trace.ts'
 export { fewOrCounted, listed } from '../trace/words.ts'
 export { type Decision, done, type Fate, failed, waiting, wrong } from '../trace/work.ts'
@@ -44,6 +45,7 @@ export {
   type Layer,
   type Layers,
   type Now,
+  nowAt,
   type Place,
   type Sets,
   type Slots,

@@ -18,6 +18,7 @@ export interface Activity {
   readonly from: RecordIndex
   to: RecordIndex
   readonly tone: Tone
+  readonly process?: EntityId
   /** How it is drawn once it has ended. */
   ending?: { readonly label: string; readonly tone: Tone }
 }

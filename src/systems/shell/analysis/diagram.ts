@@ -1,22 +1,24 @@
 /** The whole system in the Lesson view: what each machine runs, the files' versions, and activity over time. */
 
 import type { Chip, EntityId, FigureSource, Lesson, LessonRecord } from '../../../analysis/api.ts'
-import { NONE } from '../../../analysis/api.ts'
+import { chipText, chipTone, NONE, nowAt } from '../../../analysis/api.ts'
 import { type Activity, activityFigure } from './activity.ts'
 import { describeReasons } from './command-reasons.ts'
 import { commandTable } from './command-table.ts'
 import { describeCommandWork } from './command-work.ts'
 import { describeHints, showsHints } from './hints.ts'
 import { messageNamer } from './message-names.ts'
-import { describeReplicas } from './replica-chips.ts'
+import { describeReplicas, type ReplicaState } from './replica-chips.ts'
+import { describeStage } from './stage.ts'
 import { describeSummary } from './summary.ts'
 import { describeTracks } from './tracks.ts'
 import { packetTopics } from './transactions.ts'
-import { commandOf, commandTopic, jobsOf, shortLabel } from './work.ts'
+import { baseName, commandOf, commandTopic, jobsOf, shortLabel } from './work.ts'
 
 /** Longer text would widen every tile, and rearrange the picture in the middle of a session. */
 const CHIP_CHARACTERS = 10
 const MOST_CARDS = 9
+const CHANGED_FILES = 'Versions of changed files'
 
 /** With a processor pool there are too many messages to draw them all. A smaller system is about single messages. */
 const isLarge = ({ setup }: Lesson): boolean => setup.hosts.some(({ role }) => role === 'pool')
@@ -246,8 +248,32 @@ function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource
       }))
     return {
       type: 'table',
-      title: written.size > 0 ? 'Versions of changed files' : 'Versions on each file server',
+      title: written.size > 0 ? CHANGED_FILES : 'Versions on each file server',
       columns: servers,
+      rows,
+    }
+  }
+}
+
+/** The table of versions with a row for each server, which is low enough to be large under the stage. */
+function diskFigure(lesson: Lesson, replicas: FigureSource): FigureSource {
+  // As on the cards, the initial files are there from the start.
+  const installed =
+    lesson.records('replicaAssigned').findLast(({ name }) => !name.includes('#'))?.index ?? 0
+  return (now) => {
+    const table = replicas(nowAt(Math.max(installed, now.prefix), now.time))
+    if (table.type !== 'table') return table
+    const rows = (table.columns ?? []).map((server, i) => ({
+      label: server,
+      cells: table.rows.map(({ label = '', cells }): Chip => {
+        const cell = cells[i] ?? ''
+        const isCurrent = chipTone(cell) === 'plain' && chipText(cell) !== 'deleted'
+        return isCurrent ? { text: baseName(label), tone: 'reply' } : cell
+      }),
+    }))
+    return {
+      type: 'slots',
+      title: `${table.title === CHANGED_FILES ? 'New files' : 'Files'} on each server’s disk`,
       rows,
     }
   }
@@ -276,19 +302,23 @@ export function describeLesson(lesson: Lesson): void {
   }
   const replicas = replicaFigure(lesson, servers)
   const written = lesson.records('replicaStored').filter(whileServing(lesson))
+  const states: ReplicaState[] = []
   if (isLarge(lesson)) {
     describeSummary(lesson)
     describeCommands(lesson, talking)
     for (const isThere of [false, true])
-      describeReplicas(
-        lesson,
-        servers.filter((name) => isRemote(lesson, name) === isThere),
-        written,
+      states.push(
+        ...describeReplicas(
+          lesson,
+          servers.filter((name) => isRemote(lesson, name) === isThere),
+          written,
+        ),
       )
     for (const { name, role } of lesson.setup.hosts)
       if (role === 'workstation' || role === 'file-server') lesson.node(name, { lane: true })
   }
   const programs = describePrograms(lesson)
+  if (isLarge(lesson)) describeStage(lesson, programs, states)
   lesson.work((work) => {
     describeReasons(lesson, work, programs)
     describeCommandWork(lesson, work)
@@ -297,6 +327,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.figure('replicas', replicas)
   lesson.figure('activity', activity)
   lesson.figure('commands', commandTable(lesson))
+  if (isLarge(lesson)) lesson.figure('disks', diskFigure(lesson, replicas))
   for (const record of lesson.records('commandBegun', 'textShown'))
     lesson.event(
       record,

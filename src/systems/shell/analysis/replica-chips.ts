@@ -6,13 +6,20 @@ import { baseName } from './work.ts'
 
 const NAME_CHARACTERS = 8
 
+export interface ReplicaState {
+  readonly host: string
+  readonly at: RecordIndex
+  readonly text: string
+  readonly isStale: boolean
+}
+
 interface Server {
   readonly name: string
   readonly versions: Map<string, number>
   /** The files of which another server has a newer version, oldest first. */
   readonly behind: Set<string>
   latest: string
-  shown: { readonly at: RecordIndex; readonly text: string; readonly isStale: boolean }
+  shown: Omit<ReplicaState, 'host'>
 }
 
 function textOf({ versions }: Server, path: string): string {
@@ -30,7 +37,8 @@ export function describeReplicas(
   lesson: Lesson,
   names: readonly string[],
   changes: readonly LessonRecord<'replicaStored'>[],
-): void {
+): ReplicaState[] {
+  const states: ReplicaState[] = []
   const changed = new Set(changes.map(({ index }) => index))
   const initial = lesson
     .records('replicaStored')
@@ -42,6 +50,7 @@ export function describeReplicas(
     return { name, versions, behind: new Set(), latest: '', shown: { at: 0, text, isStale: false } }
   })
   const endChip = ({ name, shown }: Server, end: RecordIndex): void => {
+    states.push({ ...shown, host: name })
     lesson.chip(shown.at, end, name, shown.text, { durable: true })
     if (shown.isStale) lesson.chip(shown.at, end, name, 'stale', { tone: 'pending', durable: true })
   }
@@ -74,4 +83,5 @@ export function describeReplicas(
     }
   }
   for (const server of servers) endChip(server, NONE)
+  return states
 }

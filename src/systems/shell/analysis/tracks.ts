@@ -131,7 +131,7 @@ function describeTransactions(lesson: Lesson): void {
     }
     for (const { host, index, name: id } of votes.filter(({ vote }) => vote === 'yes')) {
       const learned = decisions.find((each) => each.host === host && each.name === id)?.index
-      lesson.span(index, learned, host, 'in doubt', { tone: 'pending' })
+      lesson.span(index, learned, host, 'in doubt', { tone: 'timer' })
       lesson.chip(index, learned, host, `${name} prepared`, { tone: 'timer', durable: true })
       topics(index)
     }

@@ -47,6 +47,7 @@ export type Sharing = 'neighbours' | 'callers' | 'labels' | 'trains'
 
 interface Lanes {
   readonly all: readonly unknown[]
+  readonly isCompact?: boolean
   laneOf(node: LessonNode): number
 }
 
@@ -168,7 +169,12 @@ export function entriesOf(selection: Selection, sharing: Sharing, grid: Lanes): 
             items.slice(i, i + 8),
           ) ?? (mayShare(last.group, source, sharing) ? 'alike' : undefined))
         : undefined
-    const isBroken = staysApart(selection, type, last?.group.members ?? [], i)
+    // In a session, a fan that follows its receiver's reaction would look like a multicast.
+    const isSerial =
+      grid.isCompact &&
+      type === 'fan' &&
+      last?.group.members.some((each) => receiverOf(each) === items[i - 1]?.node)
+    const isBroken = isSerial || staysApart(selection, type, last?.group.members ?? [], i)
     if (
       last &&
       type &&

@@ -6,8 +6,33 @@ import { KILLED_JOB, SCENES, STALE_REPLICA } from './scenes.ts'
 
 const REPLICATED: readonly Condition[] = [ON_TOUR, atLeast('fileServers', 3)]
 const BUILT = { kind: 'forgotten', nth: -1 }
-const begun = (command: number) => ({ kind: 'commandBegun', where: { command } })
-const BUILD = { kind: 'commandBegun', where: { line: 'make -j4' } }
+const CRASH = { kind: 'crash', entity: 'F1' }
+const REBOOT = { kind: 'reboot', entity: 'F1' }
+const CAUGHT_UP = { kind: 'replicaCaughtUp', entity: 'F1.*' }
+const VOTED = { kind: 'voted' }
+const DECIDED = { kind: 'decided', entity: 'W1*' }
+const READING = { kind: 'quorumReadBegun', entity: 'W2.*' }
+const COMPILING = { kind: 'taskBegun', entity: 'P*' }
+const COMPILED = { kind: 'taskEnded', entity: 'P*' }
+/** A step that rests on such an instant shows the frame on its way. */
+const frame = (nth: number, after: { readonly kind: string }) => ({
+  kind: 'transmitClose',
+  nth,
+  after,
+})
+const PLACING = { kind: 'transmitClose', entity: 'W1.recipe*/SEND*' }
+const SECOND_RUN = { ...PLACING, after: COMPILING }
+const BUILD_COMMIT = frame(1, COMPILED)
+
+const NOTE_LANES = ['Transaction', 'W1', 'W2', 'F*']
+const COMPILERS = {
+  lanes: ['Group', 'W1', 'P1', 'P2', 'P4', 'P6'],
+  messages: ['job *', 'make -j4', 'cc *', 'RUN*'],
+}
+const SAVING = {
+  lanes: ['Group', 'Transaction', 'W1', 'P1', 'F*'],
+  messages: ['job *', 'T2*', 'cc *', 'PREPARE', 'in doubt', 'COMMIT'],
+}
 
 export const lesson: Lesson = {
   runs: [
@@ -18,61 +43,92 @@ export const lesson: Lesson = {
   story: [
     step('start', 'Many machines, one system', {
       at: { ms: 0 },
-      text: 'Workstations, a processor pool and file servers share an Ethernet. Watch them build a program together, or press Next for a tour.',
+      text: 'Users type at the workstations. A **processor pool** runs their programs, and each file server keeps a copy of every file.\n\nThe machines share only an Ethernet, yet they act as one computer.',
       suggestions: [{ label: 'Run the build', action: 'type', target: 'W1', text: 'make' }],
-      figures: ['topology'],
+      figures: ['disks'],
     }),
     step('write', 'Every write is a transaction', {
-      from: begun(1),
-      at: { kind: 'forgotten', entity: 'W1/T*' },
+      from: { kind: 'changeProposed' },
+      at: frame(5, DECIDED),
       when: [ON_TOUR],
-      text: 'The user on W1 saves a note, and names no server. W1 commits it on all replicas with **two-phase commit**. Between its vote and the decision, each is in doubt.',
+      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT makes the note permanent. Such an all-or-nothing change is a **transaction**.',
+      ties: [
+        { sentence: 'Each says', at: VOTED, highlight: ['in doubt'] },
+        { sentence: 'COMMIT makes', at: frame(1, DECIDED) },
+      ],
+      keywords: { PREPARE: 'PREPARE', YES: 'YES', 'in doubt': 'in doubt', COMMIT: 'COMMIT' },
       figures: ['sequence'],
-      highlight: ['YES'],
+      show: { lanes: NOTE_LANES, messages: ['T1*', 'PREPARE', 'in doubt', 'COMMIT'] },
     }),
     step('read', 'A read asks a majority', {
-      from: begun(2),
+      from: READING,
       at: { kind: 'commandEnded', where: { command: 2 } },
       when: [ON_TOUR, atLeast('workstations', 2)],
-      text: 'On W2 the note has the same name. Its READ goes to a **majority** of the servers, and finds version 1, v1. Writes need a majority too, so at least one of them is current.',
+      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the servers, F1 and F2, which return version 1 (v1). W2 prints the note. Every write reaches at least a majority too, so a read cannot miss the newest version.',
+      ties: [
+        {
+          sentence: 'The READ',
+          at: { kind: 'quorumReadEnded', entity: 'W2.*' },
+          highlight: ['v1'],
+        },
+        {
+          sentence: 'W2 prints',
+          at: { kind: 'commandEnded', entity: 'W2.*' },
+          highlight: ['F1', 'F2'],
+        },
+      ],
+      keywords: { READ: 'READ note', v1: 'v1' },
       figures: ['sequence'],
-      show: { messages: ['READ note*', 'cat note'] },
-      highlight: ['READ note*'],
+      show: { lanes: NOTE_LANES, messages: ['READ note*', 'cat note'] },
     }),
     step('group', 'A job is a process group', {
-      from: { kind: 'taskBegun', entity: 'W1.*', after: BUILD },
-      at: { kind: 'taskBegun', entity: 'P*', nth: 2 },
+      from: PLACING,
+      at: SECOND_RUN,
       when: [ON_TOUR],
-      text: 'Now W1 runs make, which starts compilers on other machines. They join its **process group**, marked ① above, so one multicast could kill them all.',
+      text: 'On W1, make builds a program. It needs a compiler, cc, for each source file. Each compiler joins make’s **process group**, and RUN starts it. One message to the group could stop the whole job.',
+      ties: [{ sentence: 'Each compiler', at: COMPILING }],
+      keywords: { RUN: 'RUN*', 'process group': 'job *' },
       figures: ['sequence'],
-      highlight: ['RUN*'],
+      show: COMPILERS,
     }),
     step('make', 'make spreads over the pool', {
+      historyFrom: PLACING,
+      from: SECOND_RUN,
       at: { ms: 3100 },
       when: [ON_TOUR],
-      text: 'make keeps up to four compilers running, each on an idle machine of the **processor pool**.',
+      text: 'The run server picks an idle processor for each compiler. Any will do, because all see the same files. Now four files compile at once, and the group spans five machines.',
+      ties: [{ sentence: 'Now four', at: { ...COMPILING, nth: 4 } }],
+      keywords: { 'the group': 'job *' },
+      figures: ['sequence'],
+      show: COMPILERS,
     }),
     step('crash', 'A file server crashes', {
-      at: { kind: 'crash', entity: 'F1' },
+      from: { ms: 3100 },
+      at: CRASH,
       when: REPLICATED,
-      text: 'F1 crashes in the middle of the build.',
-      highlight: ['F1'],
+      text: 'F1 crashes before any compiler has saved its result.',
+      keywords: { 'F1 crashes': 'crashed' },
+      figures: ['sequence'],
+      show: SAVING,
       ask: 'build',
     }),
     step('behind', 'The majority has the new files', {
+      from: BUILD_COMMIT,
       at: { ms: 8900 },
       when: REPLICATED,
-      text: 'The other servers formed a quorum and committed without F1, so its disk lacks the new files.',
-      figure: 'replicas',
-      highlight: ['missing'],
-      invariants: ['reads-see-commits'],
+      text: 'The other results are committed in the same way. The build ends with the program, calc. The build’s files are missing on F1, but any majority includes a server that has them.',
+      ties: [{ sentence: 'The build ends', at: BUILT, highlight: ['calc'] }],
+      keywords: { missing: 'missing', calc: 'calc' },
+      figures: ['disks'],
+      show: { messages: ['RUN*', 'COMMIT'] },
     }),
     step('caught-up', 'F1 reboots and catches up', {
-      at: { kind: 'replicaCaughtUp', entity: 'F1.*' },
+      from: REBOOT,
+      at: CAUGHT_UP,
       when: REPLICATED,
-      text: 'After its reboot F1 copies what it missed, and all three servers agree again. Your turn: type **touch scan.c; make**, and then **crash F2** on W2.',
-      figure: 'replicas',
-      highlight: ['F1'],
+      text: 'F1 reboots, and fetches each file that it missed from another server. Now all the disks agree again.\n\nYour turn: type **touch scan.c; make**, and then **crash F2** on W2.',
+      ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
+      figures: ['disks'],
     }),
   ],
   predictions: [
@@ -82,23 +138,41 @@ export const lesson: Lesson = {
       question: 'Two of the three file servers are left. What happens to the build?',
       metric: 'commandsFailed',
       choices: [
-        answer('It finishes, a little later', '=', 0),
+        answer('It goes on, and saves its results', '=', 0),
         answer('It fails, because the compilers cannot write', '=', 1),
         answer('It fails, and so does every later command', '>', 1),
       ],
       because:
-        'The running compilers time out on F1 and commit on F2 and F3, which are still a majority. With two servers down, writes would be refused.',
-      reveal: { to: BUILT, highlight: ['F2', 'F3'], invariants: ['commands-end'] },
+        'P1 compiles main.c into main.o. W1, which coordinates the job, asks F2 and F3 to PREPARE that file. Both say YES, and two of three are a **majority**. So W1 sends COMMIT, and the build goes on.',
+      reveal: {
+        from: CRASH,
+        to: BUILD_COMMIT,
+        ties: [
+          {
+            sentence: 'W1, which',
+            at: { kind: 'transmitClose', entity: 'W1.coordinator/*', after: CRASH },
+          },
+          { sentence: 'Both say', at: { ...VOTED, nth: 2, after: CRASH }, highlight: ['in doubt'] },
+          { sentence: 'So W1', at: BUILD_COMMIT },
+        ],
+        keywords: { PREPARE: 'PREPARE', YES: 'YES', COMMIT: 'COMMIT' },
+      },
     },
   ],
   invariants: ['reads-see-commits', 'commands-end'],
   suggestions: SCENES,
   takeaway: {
     title: 'Many machines act as one',
-    picture: { run: 'build', at: BUILT, highlight: ['F2', 'F3'] },
+    picture: {
+      run: 'build',
+      from: CRASH,
+      at: BUILD_COMMIT,
+      figures: ['sequence'],
+      show: SAVING,
+    },
     sources:
       'The structure is the typical system of Mullender’s 1988 survey, and the kernel follows V. The shell, the file servers and their costs are our own design, and are not fitted to measurements.',
-    text: 'Location-free names, replication and transactions let many machines act as one that survives crashes.',
+    text: 'The user typed one command, and named no machine.\n\nA **process group** held the job together across the pool. **Transactions** on a **majority** of the file servers saved its results despite a crash.',
     today: 'Cluster schedulers, remote build farms and replicated databases.',
     omits: 'Users, permissions and program loading. The compiler only writes a checksum.',
     next: 'one-machine-image',

@@ -1,0 +1,214 @@
+/** The stage of the whole system: commands on the screens, programs in the pool, and files on the servers. */
+import type { Chip, Lesson, RecordIndex, StagePlan } from '../../../analysis/api.ts'
+import { NONE } from '../../../analysis/api.ts'
+import type { Activity } from './activity.ts'
+import type { ReplicaState } from './replica-chips.ts'
+import { transactionsOf } from './transactions.ts'
+import { baseName, jobsOf, outputOf } from './work.ts'
+
+const ON_STAGE = { stageOnly: true }
+const SCREEN_CHARACTERS = 12
+const PROCESSOR_CHARACTERS = 8
+/** A larger pool is drawn as a crowd. */
+const MOST_PROCESSORS = 9
+
+const hostsOf = ({ setup }: Lesson, role: string): string[] =>
+  setup.hosts.filter((host) => host.role === role).map(({ name }) => name)
+
+function planOf(lesson: Lesson): StagePlan {
+  const workstations = hostsOf(lesson, 'workstation')
+  const pool = hostsOf(lesson, 'pool')
+  const screen = {
+    shape: 'workstation',
+    label: 'Workstation',
+    width: 116,
+    colour: 'Command',
+    inside: [{ state: 'Command' }, { state: 'Output' }],
+  } as const
+  return {
+    layout: 'cable',
+    share: 0.575,
+    groups: ['job *'],
+    machines: [
+      { ...screen, names: workstations.slice(0, 1) },
+      {
+        names: pool,
+        shape: 'processor',
+        label: 'Processor pool',
+        width: 76,
+        colour: 'Program',
+        inside: [{ state: 'Program' }, { state: 'Progress', as: 'progress' }],
+        ...(pool.length > MOST_PROCESSORS && { crowd: [660, 100] }),
+      },
+      { ...screen, names: workstations.slice(1), tier: 1 },
+      {
+        names: ['RS'],
+        shape: 'processor',
+        label: 'Run server',
+        tier: 1,
+        width: 76,
+        inside: [{ state: 'status' }],
+      },
+      {
+        names: hostsOf(lesson, 'file-server'),
+        shape: 'server',
+        label: 'File servers',
+        tier: 1,
+        width: 116,
+        colour: 'Replica',
+        inside: [{ state: 'File', as: 'cells', width: 98 }, { state: 'Replica' }],
+      },
+      {
+        names: ['L*'],
+        shape: 'printer',
+        label: 'Printer',
+        tier: 1,
+        width: 76,
+        inside: [{ state: 'Program' }],
+      },
+    ],
+  }
+}
+
+function shortened(text: string, most: number): string {
+  const letters = [...text]
+  return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : text
+}
+
+/** A screen has two lines. The second continues the command, and when that ends, shows its last output. */
+function describeScreens(lesson: Lesson): void {
+  const workstations = hostsOf(lesson, 'workstation')
+  const show = (at: RecordIndex, host: string, row: string, text: string): void =>
+    lesson.row(
+      at,
+      host,
+      row,
+      [{ text: shortened(text, SCREEN_CHARACTERS), tone: row === 'Command' ? 'strong' : 'plain' }],
+      ON_STAGE,
+    )
+  for (const host of workstations) show(0, host, 'Command', '$ _')
+  for (const record of lesson.records('commandBegun', 'commandEnded', 'reboot')) {
+    const { type, index, host } = record
+    if (!workstations.includes(host)) continue
+    if (type === 'reboot') show(index + 1, host, 'Command', '$ _')
+    else if (type === 'commandEnded') {
+      const last = outputOf(lesson.trace, record.command)
+        .findLast((each) => each.index < index)
+        ?.output.trim()
+        .split('\n')
+        .at(-1)
+      if (last) show(index, host, 'Output', last.replace(/^\S+: /, ''))
+    } else {
+      const line = `$ ${record.line} `
+      const end = Math.max(line.lastIndexOf(' ', SCREEN_CHARACTERS), line.indexOf(' ', 2))
+      show(index, host, 'Command', line.slice(0, end))
+      show(index, host, 'Output', line.slice(end).trim())
+    }
+  }
+}
+
+/** A compiler is known by its file, and any other program by its name. */
+const programName = (label: string): string =>
+  shortened(baseName(label.replace(/^cc (-\S+ )*/, '').replace(/ .*/, '')), PROCESSOR_CHARACTERS)
+
+/** A bar shows how much of a program's running time has passed. A program that never finishes has none. */
+function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void {
+  const { trace, setup } = lesson
+  const members = jobsOf(trace).flatMap((job) => job.members)
+  const finishes = new Set(lesson.records('taskEnded').map(({ index }) => index))
+  for (const { name } of setup.hosts.filter(
+    ({ role, roleLabel }) => role === 'pool' || roleLabel === 'printer',
+  )) {
+    // A program is on its machine for as long as it is in its group, which is a little longer than it runs.
+    const own = programs
+      .filter(({ host }) => host === name)
+      .map((each) => {
+        const { from, to } = members.find(({ process }) => process === each.process) ?? each
+        return { ...each, joined: from, left: to }
+      })
+    const reboots = lesson
+      .records('reboot')
+      .flatMap(({ host, index }) => (host === name ? index + 1 : []))
+    for (const at of inOrder([
+      0,
+      ...reboots,
+      ...own.flatMap(({ joined, from, left }) => [joined, from, left]),
+    ])) {
+      const running = own.findLast(({ joined, left }) => joined <= at && at < left)
+      const chip: Chip =
+        running && running.from <= at
+          ? { text: programName(running.label), tone: 'strong' }
+          : { text: running ? 'ready' : 'idle', tone: 'plain' }
+      lesson.row(at, name, 'Program', [chip], ON_STAGE)
+      lesson.row(at, name, 'Progress', [], {
+        ...ON_STAGE,
+        ...(running &&
+          finishes.has(running.to) && {
+            during: [trace.time(running.from), trace.time(running.to)],
+          }),
+      })
+    }
+  }
+}
+
+const inOrder = (records: readonly RecordIndex[]): RecordIndex[] =>
+  [...new Set(records)].filter((at) => at !== NONE).sort((a, b) => a - b)
+
+/** A server shows the file on which it has voted, or else the one on its card. */
+function describeServer(lesson: Lesson, name: string, states: readonly ReplicaState[]): void {
+  const doubts = transactionsOf(lesson.trace).flatMap(({ votes, decisions, writes }) =>
+    votes
+      .filter(({ host, vote }) => host === name && vote === 'yes')
+      .map((vote) => ({
+        from: vote.index,
+        to: decisions.find((each) => each.host === name && each.name === vote.name)?.index ?? NONE,
+        file:
+          writes.length === 1
+            ? shortened(writes.join(), SCREEN_CHARACTERS)
+            : `${writes.length} files`,
+      })),
+  )
+  const health = lesson
+    .records('crash', 'reboot', 'replicaDamaged', 'replicaRejoined')
+    .filter(({ host }) => host === name)
+  const changes = [
+    ...states.map(({ at }) => at),
+    ...health.map(({ index }) => index),
+    ...doubts.flatMap(({ from, to }) => [from, to]),
+  ]
+  for (const at of inOrder(changes)) {
+    const doubt = doubts.findLast(({ from, to }) => from <= at && at < to)
+    const { text = '', isStale = false } = states.findLast((each) => each.at <= at) ?? {}
+    const event = health.findLast(({ index }) => index <= at)?.type
+    const conditions: [boolean, Chip][] = [
+      [event === 'crash', { text: 'crashed', tone: 'loss' }],
+      [event === 'replicaDamaged', { text: 'damaged', tone: 'loss' }],
+      [doubt !== undefined, { text: 'in doubt', tone: 'timer' }],
+      [isStale, { text: 'stale', tone: 'pending' }],
+    ]
+    const condition = conditions.find(([holds]) => holds)?.[1]
+    const file: Chip = doubt
+      ? { text: doubt.file, tone: 'pending' }
+      : { text, tone: isStale ? 'loss' : 'reply' }
+    lesson.row(at, name, 'File', [file], { ...ON_STAGE, durable: true })
+    lesson.row(at, name, 'Replica', condition ? [condition] : [], { ...ON_STAGE, durable: true })
+  }
+}
+
+/** The stage has one cable, so a system with a second site keeps its cards, which draw both networks. */
+export function describeStage(
+  lesson: Lesson,
+  programs: readonly Activity[],
+  replicas: readonly ReplicaState[],
+): void {
+  if (hostsOf(lesson, 'gateway').length > 0) return
+  lesson.stage(planOf(lesson))
+  describeScreens(lesson)
+  describeProcessors(lesson, programs)
+  for (const name of hostsOf(lesson, 'file-server'))
+    describeServer(
+      lesson,
+      name,
+      replicas.filter(({ host }) => host === name),
+    )
+}
