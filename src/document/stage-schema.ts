@@ -42,6 +42,7 @@ export const machineSet: Schema<MachineSet> = objectOf({
   names: required(list(label, 32, 1), 'The machines, in order. `*` matches any text.'),
   shape: optional(oneOf(MACHINE_SHAPES), 'Their shape; `node` by default.'),
   label: optional(text(40), 'A heading for all of them.'),
+  part: optional(text(40), 'Makes the set a further shape for each machine, such as its `disk`.'),
   tier: optional(
     wholeNumber(0, 7),
     'Their row, from 0. Tier 1 is below a cable, or inside a ring.',
@@ -61,6 +62,10 @@ export const stagePlan: Schema<StagePlan> = objectOf({
   machines: required(
     list(machineSet, 16, 1),
     'The sets of machines. Any other machine is a plain node.',
+  ),
+  links: optional(
+    list(list(label, 2, 2), 64),
+    'Pairs of names that a fixed arrow joins, as in a token ring.',
   ),
   groups: optional(list(label, 8), 'The process groups that get an outline. `*` matches any text.'),
   history: optional(

@@ -15,6 +15,7 @@ const METRICS_MAX = 24
 
 export const emptyDisplay = (): Display => ({
   cards: new Map(),
+  stageRows: new Map(),
   messages: new Map(),
   figures: [],
   metrics: [],
@@ -90,7 +91,7 @@ const crashWordsFunction = ({ crashWords }: Display, classes: Classes): Builtin 
     return null
   })
 
-const STAGE_FIELDS = ['layout', 'machines', 'history?', 'share?']
+const STAGE_FIELDS = ['layout', 'machines', 'history?', 'share?', 'links?']
 
 const stageFunction = (display: Display): Builtin =>
   builtin('stage', STAGE_FIELDS, (...values) => {
@@ -113,8 +114,8 @@ export function displayFunctions(
   }
   const sourceOf = (value: Value | undefined, what: string): string | Reader =>
     typeof value === 'string' ? value : readerOf(value, what)
-  const functions = [
-    new Builtin('show', ([cls, ...variables], computed) => {
+  const rowsFunction = (title: string, rowsByClass: Display['cards']): Builtin =>
+    new Builtin(title, ([cls, ...variables], computed) => {
       const rowOf = (name: string) =>
         [name, sourceOf(getterOf(classes.of(cls), name), name)] as const
       const rows = [
@@ -123,14 +124,22 @@ export function displayFunctions(
           (name, i) => [name, sourceOf(computed?.values[i], name)] as const,
         ),
       ]
-      for (const kind of classes.family(cls)) display.cards.set(kind, rows)
+      for (const kind of classes.family(cls)) rowsByClass.set(kind, rows)
       return null
-    }),
+    })
+  const functions = [
+    rowsFunction('show', display.cards),
+    rowsFunction('on_stage', display.stageRows),
     crashWordsFunction(display, classes),
     builtin('message', ['name', 'label?', 'tone?'], (name, label, tone) => {
       display.messages.set(textOf(name, 'A message’s name'), {
         label: label === undefined ? null : sourceOf(label, 'A label'),
-        tone: tone === undefined ? null : toneOf(tone),
+        tone:
+          tone === undefined
+            ? null
+            : tone instanceof PyFunction
+              ? readerOf(tone, 'A tone')
+              : toneOf(tone),
       })
       return null
     }),

@@ -12,7 +12,7 @@ import { TONES } from '../trace/tones.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import { type ArrowStyle, figureSchema, withMessages } from './figure-schema.ts'
 import { describeError } from './load.ts'
-import { type Display, PROTOCOL_LIMITS, type Reader } from './model.ts'
+import { type Display, PROTOCOL_LIMITS, type Reader, type Rows } from './model.ts'
 import { type Message, messageId } from './network.ts'
 
 const CHIP_MAX = 60
@@ -102,10 +102,20 @@ export class Drawing {
     sim.cause = cause
   }
 
-  drawCard({ id, state }: Machine, host: EntityId): void {
+  drawCard(machine: Machine, host: EntityId): void {
+    const { id, state } = machine
     const variables = [...state.fields.keys()].filter((name) => name !== 'id' && name !== 'index')
     const rows = this.display.cards.get(id.kind) ?? variables.map((name) => [name, name] as const)
     const plain = this.display.cards.has(id.kind) ? brief : asWritten
+    this.report(host, Kind.cardDrawn, host, this.textOfRows(machine, rows, plain))
+  }
+
+  stageRowsOf(machine: Machine): string | undefined {
+    const rows = this.display.stageRows.get(machine.id.kind)
+    return rows && this.textOfRows(machine, rows, brief)
+  }
+
+  private textOfRows({ id, state }: Machine, rows: Rows, plain: (value: Value) => Chip): string {
     const card = rows.map(([label, source]) => {
       const isVariable = typeof source === 'string'
       const value = isVariable
@@ -115,7 +125,7 @@ export class Drawing {
       const durable = id.kind.durable.includes(isVariable ? source : label.replaceAll('__', '_'))
       return { label, durable, chips: isBlank ? [] : chipsOf(value, isVariable ? plain : chipOf) }
     })
-    this.report(host, Kind.cardDrawn, host, JSON.stringify(card))
+    return JSON.stringify(card)
   }
 
   forgetCard(host: EntityId): void {
@@ -133,9 +143,10 @@ export class Drawing {
     const usual = `${name.toUpperCase()}${values.length > 0 ? `(${values.join(', ')})` : ''}`
     const chosen = ({ call }: Reader): string => this.attempt(() => str(call([], fields)), usual)
     const text = label === null ? usual : typeof label === 'string' ? label : chosen(label)
+    const wanted = tone === null || typeof tone === 'string' ? tone : chosen(tone)
     const style = {
       label: shortened(text, LABEL_MAX),
-      tone: tone ?? (isReply ? 'reply' : 'request'),
+      tone: TONES.find((each) => each === wanted) ?? (isReply ? 'reply' : 'request'),
     }
     // A figure has no room for the fields, unless the file has chosen them.
     const inFigure = label === null ? { ...style, label: name.toUpperCase() } : style

@@ -67,7 +67,16 @@ export const statementsOf = ({ body }: Module): Statement[] =>
     each.kind === 'import' ? each.aliases.map((alias) => ({ ...each, aliases: [alias] })) : [each],
   )
 
-export const DISPLAY = ['show', 'message', 'lanes', 'stage', 'figure', 'metric', 'print']
+export const DISPLAY = [
+  'show',
+  'message',
+  'lanes',
+  'stage',
+  'on_stage',
+  'figure',
+  'metric',
+  'print',
+]
 
 export function isCallOf(names: readonly string[], node: Expression): boolean {
   const callee = node.kind === 'call' ? node.callee : node

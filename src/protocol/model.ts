@@ -206,11 +206,15 @@ export interface Reader {
   readonly call: (args: Value[], keywords?: Keywords | null) => Value
 }
 
+export type Rows = readonly (readonly [label: string, source: string | Reader])[]
+
 /** How a protocol is drawn and measured. None of it affects a run. */
 export interface Display {
   /** For each class that chooses them: its rows, each a variable's name or a function of the node. */
-  readonly cards: Map<NodeClass, readonly (readonly [label: string, source: string | Reader])[]>
-  readonly messages: Map<string, { label: Reader | string | null; tone: string | null }>
+  readonly cards: Map<NodeClass, Rows>
+  /** Further rows, which only the stage draws. */
+  readonly stageRows: Map<NodeClass, Rows>
+  readonly messages: Map<string, { label: Reader | string | null; tone: Reader | string | null }>
   readonly figures: (Reader & { name: string; title: string; everyNs: number | null })[]
   readonly metrics: (Reader & { name: string; label: string; unit: string })[]
   /** For each class that chooses them: what a crash calls its variables. */

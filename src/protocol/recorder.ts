@@ -11,6 +11,7 @@ import { MAIN_NETWORK } from '../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { PrintedLine, ProtocolError } from '../trace/setup.ts'
+import type { StageState } from '../trace/stage-plan.ts'
 import type { TimerSpan } from '../trace/timers.ts'
 import type { Cluster, Listener, Machine } from './cluster.ts'
 import { Tracker } from './dependencies/tracker.ts'
@@ -77,6 +78,7 @@ export class Recorder implements Listener {
   settled: () => void = () => {}
   readonly tracker: Tracker | null
   readonly remarks: Remarks | null
+  readonly stageStates: StageState[] = []
   readonly timers: TimerSpan[] = []
   readonly printed: PrintedLine[] = []
   private readonly sim: Simulation
@@ -200,6 +202,8 @@ export class Recorder implements Listener {
       if (change !== NONE) changes.set(name, change)
     }
     this.noteTimers(machine)
+    const rows = this.sim.work && this.drawing?.stageRowsOf(machine)
+    if (rows) this.stageStates.push({ at: this.handler, machine: machine.id.name, rows })
     host.initial ??= new Map(host.values)
     this.drawing?.drawCard(machine, host.entity)
     this.drawing?.drawFigures()

@@ -180,6 +180,7 @@ export function protocolStage(
     interventions: faults,
     dependencies: recorder.tracker?.dependencies,
     timers: recorder.timers,
+    stageStates: recorder.stageStates,
     untilNs,
     begin() {
       exercise('safety')

@@ -173,6 +173,7 @@ function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummar
     checks: watching.notes,
     dependencies: stage.dependencies ?? null,
     timers: stage.timers,
+    stageStates: stage.stageStates,
     // A shell's run goes on, and adds to the lists.
     work: {
       operations: [...(sim.work?.operations ?? [])],

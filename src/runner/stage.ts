@@ -5,6 +5,7 @@ import type { Checker, FoldContext, Metric } from '../trace/fold.ts'
 import type { EntityId } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
+import type { StageState } from '../trace/stage-plan.ts'
 import type { TimerSpan } from '../trace/timers.ts'
 
 export interface Stage {
@@ -21,6 +22,7 @@ export interface Stage {
   }
   /** Complete when the run has ended. */
   readonly dependencies?: Dependencies | undefined
+  readonly stageStates?: readonly StageState[]
   readonly timers?: readonly TimerSpan[] | undefined
   readonly untilNs: number | null
   /** Boots the machines. */

@@ -5,6 +5,7 @@
 
 import type { CheckNotes } from './check-notes.ts'
 import type { Dependencies } from './dependencies.ts'
+import type { StageState } from './stage-plan.ts'
 import type { TimerSpan } from './timers.ts'
 import type { Work } from './work.ts'
 
@@ -105,6 +106,7 @@ export interface Notes {
   /** Only a Python protocol has them. */
   readonly dependencies: Dependencies | null
   readonly timers?: readonly TimerSpan[] | undefined
+  readonly stageStates?: readonly StageState[] | undefined
   /** What the simulated code itself stated. */
   readonly work: Work
 }

@@ -41,6 +41,7 @@ export interface MachineSet {
   readonly names: readonly string[]
   readonly shape?: MachineShape
   readonly label?: string
+  readonly part?: string
   readonly tier?: number
   readonly at?: readonly (readonly number[])[]
   readonly width?: number
@@ -52,9 +53,18 @@ export interface MachineSet {
   readonly optional?: boolean
 }
 
+/** What a protocol's `on_stage` gave after the handler at a record. It lies beside the trace, so it moves no link. */
+export interface StageState {
+  readonly at: number
+  readonly machine: string
+  /** JSON, as in a `cardDrawn` record. */
+  readonly rows: string
+}
+
 export interface StagePlan {
   readonly layout: (typeof LAYOUTS)[number]
   readonly machines: readonly MachineSet[]
+  readonly links?: readonly (readonly string[])[]
   readonly groups?: readonly string[]
   readonly history?: 'below' | 'right'
   readonly share?: number

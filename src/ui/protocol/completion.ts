@@ -65,6 +65,7 @@ export const FUNCTIONS = described([
   ['show(Class, "variable")', 'Chooses the variables on a class’s cards.'],
   ['message("name", label, tone)', 'Chooses how a message is drawn.'],
   ['stage(layout, machines)', 'Gives the machines places and shapes, and draws their state.'],
+  ['on_stage(Class)', 'Like show, for state that only the stage draws.'],
   ['lanes(Class)', 'Orders the lanes of the diagram.'],
 ])
 

@@ -49,6 +49,7 @@ export function describeLesson(lesson: Lesson): void {
     })
   describeMessages(lesson)
   describeCards(lesson, beginOf)
+  describeStageStates(lesson)
   describeFigures(lesson, beginOf)
   describeFaults(lesson)
   for (const record of lesson.records('nodeMarked'))
@@ -130,6 +131,15 @@ function describeCards(lesson: Lesson, beginOf: BeginOf): void {
     }
   }
   for (const host of [...bars.keys()]) endBar(host, NONE)
+}
+
+function describeStageStates(lesson: Lesson): void {
+  for (const [i, { at, machine, rows }] of (lesson.trace.notes?.stageStates ?? []).entries()) {
+    // As on the cards, the state after the first boot holds from the start.
+    const from = i < lesson.setup.hosts.length && lesson.trace.time(at) === 0 ? 0 : at
+    for (const { label, durable, chips } of JSON.parse(rows) as CardRow[])
+      lesson.row(from, machine, label.replaceAll('__', ' '), chips, { durable, stageOnly: true })
+  }
 }
 
 function describeFigures(lesson: Lesson, beginOf: BeginOf): void {
