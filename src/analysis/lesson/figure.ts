@@ -117,6 +117,8 @@ export interface GanttBar {
 /** Horizontal bars, stacked if a row has several parts. */
 export interface Bars {
   readonly type: 'bars'
+  /** Its values are not known yet, so each row has a question mark. */
+  readonly unmeasured?: boolean
   readonly unit: string
   readonly max?: number
   /** False if the labels of the parts do not stand for colours. */

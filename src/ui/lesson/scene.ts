@@ -42,6 +42,8 @@ export interface Panel {
 }
 
 const TITLE = 26
+/** The largest scale of a figure beside a stage, whose type it must not outshout. */
+const BESIDE_STAGE = 1.5
 const LANES_BELOW_CHART = 4
 const PAN_PER_ITEM = 50
 /** What a diagram needs besides its lanes. */
@@ -324,7 +326,7 @@ function panelsOf(
     const scale = scaleOfPart(moment, part, view, !figure)
     if (figure) {
       const least = Math.min(1, scale)
-      const most = scaleLimit(content, other, i, part, least)
+      const most = Math.min(room ? BESIDE_STAGE : 2, scaleLimit(content, other, i, part, least))
       const fitted = fitFigure(moment, figure, part, least, most)
       add(figure.title, part, fitted.scale, fitted.sketch)
     } else addDiagram(part, scale)

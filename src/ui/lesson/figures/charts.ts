@@ -37,7 +37,7 @@ export function drawBars(whole: Canvas, bars: Bars): void {
   const height = whole.box.height - box.height + 30 * labels.length
   if (whole.lacks(Math.max(400, (widest(labels, 14) + 16) / 0.35), height)) return
   const rows = keep(bars.rows, box.height / 13, ({ label }) => highlights.ofName(label).length > 0)
-  const textOf = (row: Row): string => `${short(totalOf(row))} ${unit}`
+  const textOf = (row: Row): string => (bars.unmeasured ? '?' : `${short(totalOf(row))} ${unit}`)
   // In a narrow panel, shorter bars lose less than cut labels.
   const left = labelColumn(canvas, labels, 0.5)
   const most = Math.max(bars.max ?? 0, ...rows.map(totalOf), ...markers.map(({ at }) => at)) || 1

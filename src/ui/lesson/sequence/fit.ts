@@ -35,7 +35,8 @@ export const NARROW_GRID = 400
 export function space(selection: Selection, grid: Grid, density: Density): Spacing {
   const { pitch, width } = grid
   const [small, medium] = grid.isCompact ? [24, 28] : [42, 54]
-  const largest = width < NARROW_GRID || pitch < small ? 12 : pitch < medium ? 14 : 16
+  const largest =
+    (width < NARROW_GRID && !grid.isUpright) || pitch < small ? 12 : pitch < medium ? 14 : 16
   const size = Math.min(density.size, largest)
   const wraps = density.wraps === true && pitch >= 4 * size + 12
   const entries = entriesOf(selection, density.sharing ?? 'neighbours', grid)

@@ -10,6 +10,8 @@ import type { Lanes } from './lanes.ts'
 export interface Grid extends Lanes {
   readonly left: number
   readonly width: number
+  /** It stands beside a stage, so it is narrow but is still read from a distance. */
+  readonly isUpright?: boolean
   timeOf(record: number): number
   /** The height at which an arrow ends. */
   endOf(item: Item, arrival: Item['arrivals'][number]): number

@@ -156,7 +156,9 @@ export function arrangeLanes(
   const until = range?.prefix ?? NONE
   const every = foldLanes(model, model.lanes.length, isWanted, until)
   const idle = every.filter((lane) => !lane.some(isBusy))
-  const isRoomy = pitchOf(every.length, 0) >= GOOD_PITCH * 1.25
+  // Under a stage, the lanes keep their places as its machines do.
+  const isRoomy =
+    pitchOf(every.length, 0) >= (model.stage && !show.rounds ? LANE_PITCH : GOOD_PITCH * 1.25)
   const least = show.keepsLanes ? LANE_PITCH : GOOD_PITCH
   const keepsIdle =
     isRoomy || (idle.length > 0 && pitchOf(every.length - idle.length + 1, idle.length) >= least)

@@ -75,15 +75,26 @@ function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeA
   const bottom = size.height - (hasNote ? FOOTER : 0) - (axis ? AXIS_HEIGHT : 0)
   const lanes = arrangeLanes(moment, items, top, bottom)
   const isNarrow = size.width < NARROW_DIAGRAM
+  const isUpright = model.stage !== undefined && size.height > 1.3 * size.width
   const roles =
     isNarrow || lanes.isCompact
       ? []
       : lanes.all.flatMap(([node]) => node?.roles.slice(0, 24).map(({ text }) => text) ?? [])
-  const names = Math.max(widest(lanes.all.map(laneName), isNarrow ? 13 : 16), widest(roles, 12))
+  const names = Math.max(
+    widest(lanes.all.map(laneName), isNarrow && !isUpright ? 13 : 16),
+    widest(roles, 12),
+  )
   const left = MARGIN + 8 + Math.min(size.width / 4, names)
   const timeOf = (record: number): number => model.trace.time(record)
   const width = size.width - left - MARGIN - 8
-  return { ...lanes, left, width, timeOf, endOf: (...arrow) => endOf(moment, lanes, ...arrow) }
+  return {
+    ...lanes,
+    left,
+    width,
+    isUpright,
+    timeOf,
+    endOf: (...arrow) => endOf(moment, lanes, ...arrow),
+  }
 }
 
 function windowEndingAt(moment: Moment, size: Size, end: number, limit = NONE): Layout {

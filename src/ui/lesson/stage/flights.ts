@@ -1,7 +1,16 @@
 /** Where each message is on the stage at one instant. */
-import { type Fate, fateOf, partitionsAt, trafficAt } from '../../../analysis/lesson/cable.ts'
+
+import {
+  type Fate,
+  fateOf,
+  partitionsAt,
+  sideOf,
+  trafficAt,
+} from '../../../analysis/lesson/cable.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
+import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { NONE } from '../../../trace/record.ts'
+import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
 import { along, centreOf, clamp, type Point } from '../sketch.ts'
 import { cornerOf } from './bodies.ts'
@@ -20,13 +29,15 @@ export interface Flight {
   readonly fate?: Fate | undefined
   /** It waits at one end while another frame has the cable. */
   readonly isWaiting?: boolean
+  /** It has arrived, and stays as an arrow because it is highlighted. */
+  readonly hasArrived?: boolean
 }
 
 const MESSAGES_SEARCHED = 256
 /** Opposite directions are this far to either side of the line between two machines. */
-const LANE = 7
+const LANE = 14
 
-const distance = (a: Point, b: Point): number => Math.hypot(b[0] - a[0], b[1] - a[1])
+export const distance = (a: Point, b: Point): number => Math.hypot(b[0] - a[0], b[1] - a[1])
 const legsOf = (route: readonly Point[]): number[] =>
   route.slice(1).map((point, i) => distance(route[i] as Point, point))
 
@@ -45,8 +56,10 @@ export function travelled(route: readonly Point[], part: number): Point[] {
   return [...route]
 }
 
-function edgeTowards({ slot: { body, set } }: PlacedMachine, target: Point): Point {
+function edgeTowards({ slot: { body, box, set, side } }: PlacedMachine, target: Point): Point {
   const centre = centreOf(body)
+  // A message from that side joins the tail of a queue, instead of crossing it.
+  if (side === 'left' && target[0] < box.x) return [box.x - LANE, centre[1]]
   const isRound = cornerOf(set.shape ?? 'node', body) === body.width / 2
   const part = isRound
     ? body.width / 2 / distance(centre, target)
@@ -57,7 +70,7 @@ function edgeTowards({ slot: { body, set } }: PlacedMachine, target: Point): Poi
   return along(centre, target, Math.min(0.5, part))
 }
 
-function routeOf({ bus }: StageLayout, from: PlacedMachine, to: PlacedMachine): Point[] {
+export function routeOf({ bus }: StageLayout, from: PlacedMachine, to: PlacedMachine): Point[] {
   if (bus) return [from.port, from.tap, to.tap, to.port]
   if (from.slot === to.slot) return [centreOf(from.box), centreOf(to.box)]
   const [start, end] = [
@@ -74,6 +87,23 @@ function routeOf({ bus }: StageLayout, from: PlacedMachine, to: PlacedMachine): 
 /** A message that reaches a machine which is down or refuses it gets nearly there. Any other loss is halfway. */
 const reachOf = (lost: string | undefined, fate: Fate | undefined): number =>
   !fate ? 1 : fate === 'refused' || lost === 'host down' ? 0.92 : 0.5
+
+/** The route of a frame up to the break in the cable that stops it at a record, if one is drawn. */
+function untilBreak(
+  { model }: Moment,
+  { machines, bus }: StageLayout,
+  from: PlacedMachine,
+  to: PlacedMachine,
+  at: number,
+): Point[] | undefined {
+  const cut = partitionsAt(model, at).find(
+    (each) => sideOf([each], from.node) !== sideOf([each], to.node),
+  )
+  const gap = bus && cut && gapOf({ cards: [...machines.values()], bus }, cut)
+  if (!gap) return undefined
+  const x = (gap[0] + gap[1]) / 2
+  return [from.port, from.tap, [x + 22 * Math.sign(from.tap[0] - x), from.tap[1]]]
+}
 
 function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
   const { model, prefix, time } = moment
@@ -92,12 +122,13 @@ function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
         : at < prefix
           ? 1
           : clamp((time - sent) / (trace.time(at) - sent || 1), 0, 1)
-    const part = passed * reachOf(lost, fate)
+    const stopped = fate === 'cut off' && untilBreak(moment, layout, from, to, at)
+    const part = passed * (stopped ? 1 : reachOf(lost, fate))
     return {
       item,
       to,
       arrival: at,
-      route: routeOf(layout, from, to),
+      route: stopped || routeOf(layout, from, to),
       part,
       fate: at < prefix ? fate : undefined,
     }
@@ -114,6 +145,19 @@ function onOneCable({ model, prefix, time }: Moment, flights: readonly Flight[])
     const state = atMachines.find(({ item }) => item === flight.item)?.state
     return state ? { ...flight, isWaiting: true, part: state === 'waiting' ? 0 : 1 } : []
   })
+}
+
+/** The latest highlighted message that has arrived in each direction in which none is under way. */
+function arrived(moment: Moment, layout: StageLayout, underWay: readonly Flight[]): Flight[] {
+  const directionOf = ({ item, to }: Flight): string => `${item.node.id} ${to.node.id}`
+  const flights = [...moment.highlighted.values()]
+    .flat()
+    .sort(byRecord)
+    .flatMap((item) => flightsOf(moment, layout, item))
+    .filter(({ arrival, fate }) => arrival < moment.prefix && !fate)
+  const latest = new Map(flights.map((flight) => [directionOf(flight), flight]))
+  for (const flight of underWay) latest.delete(directionOf(flight))
+  return [...latest.values()].map((flight) => ({ ...flight, part: 0.5, hasArrived: true }))
 }
 
 /** The messages under way, and the step's failures. A failure stays until the next message between its two machines. */
@@ -145,5 +189,6 @@ export function flightsAt(moment: Moment, layout: StageLayout): Flight[] {
         ? (isSplit || flight.fate !== 'cut off') && !isSuperseded(flight)
         : flight.arrival >= prefix,
     )
-  return layout.bus && !model.setup.protocol ? onOneCable(moment, flights) : flights
+  if (!layout.bus) return [...flights, ...arrived(moment, layout, flights)]
+  return model.setup.protocol ? flights : onOneCable(moment, flights)
 }

@@ -79,7 +79,10 @@ function drawCell({ sketch }: Drawing, box: Box, value: Value | undefined): void
     return
   }
   const { text, tone, matches, entity } = value
-  sketch.chip(box, '', tone, matches)
+  const { ink: _ink, ...paint } = TONES[tone]
+  // Cells touch, so a highlighted one gets a heavy edge in place of an outline around it.
+  sketch.rect(box, matches.length > 0 ? { ...paint, stroke: 'ink', weight: 3 } : paint)
+  if (matches.length > 0) sketch.highlights.push({ matches, box })
   sketch.text(centreOf(box), text, {
     size: TYPE,
     bold: true,
@@ -159,7 +162,7 @@ const heldIn = ({ values }: State): Value | undefined =>
 function besideSign(drawing: Drawing, text: string): readonly [number, number] {
   const { sketch, box, state, isOnInk } = drawing
   const held = heldIn(state)
-  const whole = boxAround(centreOf(box), Math.min(box.width, 25 + textWidth(text, TYPE)), LINE)
+  const whole = boxAround(centreOf(box), Math.min(box.width, 25 + textWidth(text, TYPE)), LINE - 2)
   const [, y] = centreOf(box)
   const ink = held && !isOnInk ? inkOf(held.tone) : quietInk(drawing)
   sketch.text([whole.x + 25, y], text, { size: TYPE, bold: !!held, ink, room: box.width - 25 })

@@ -22,6 +22,8 @@ export interface StageLayout {
   readonly scale: number
   readonly slots: readonly Slot[]
   readonly machines: ReadonlyMap<LessonNode, PlacedMachine>
+  /** The further shapes of machines, which take no messages. */
+  readonly parts: readonly PlacedMachine[]
   readonly bus: Box | undefined
 }
 
@@ -228,5 +230,14 @@ export function layOutStage(
       tap,
     }))
   })
-  return { plan, scale, slots, bus, machines: new Map(machines.map((each) => [each.node, each])) }
+  return {
+    plan,
+    scale,
+    slots,
+    bus,
+    parts: machines.filter(({ slot }) => slot.set.part),
+    machines: new Map(
+      machines.filter(({ slot }) => !slot.set.part).map((each) => [each.node, each]),
+    ),
+  }
 }

@@ -8,7 +8,7 @@ import { TONES } from '../tones.ts'
 import { cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from './bodies.ts'
 import { drawThing, LARGE_TYPE, TYPE } from './kit.ts'
 import type { PlacedMachine } from './layout.ts'
-import { ringTimerOf } from './slots.ts'
+import { nameOf, ringTimerOf } from './slots.ts'
 import { stateOf } from './state.ts'
 
 function drawState(
@@ -19,14 +19,23 @@ function drawState(
   isDark: boolean,
 ): void {
   for (const { thing, box, isInside } of slot.things) {
-    const state = stateOf(moment, view, thing.state)
+    // The state that gives a machine its colour also tells of its crash.
+    const tellsCrash = view.status?.power === 'crash' && thing.state === slot.set.colour
+    const state = stateOf(moment, view, tellsCrash ? 'status' : thing.state)
     if (!state) continue
+    const before = sketch.highlights.length
     drawThing({ sketch, thing, state, box, isOnInk: isInside && isDark, peers: slot.peers })
+    if (sketch.highlights.length > before) continue
     sketch.highlight(boxAround(centreOf(box), box.width, box.height - 4), view.match(thing.state))
   }
 }
 
-function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view: CardView): void {
+export function drawShape(
+  sketch: Sketch,
+  moment: Moment,
+  machine: PlacedMachine,
+  view: CardView,
+): void {
   const { node, box, slot } = machine
   const { shape = 'node', colour = 'status', crowd } = slot.set
   const isDown = view.status?.power === 'crash'
@@ -49,7 +58,10 @@ function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view:
   } as const
   const [x, y] = centreOf(box)
   if (!crowd)
-    sketch.text(slot.name, node.name, { ...style, size: shape === 'node' ? LARGE_TYPE : TYPE + 3 })
+    sketch.text(slot.name, nameOf(slot.set, node), {
+      ...style,
+      size: shape === 'node' ? LARGE_TYPE : TYPE + 3,
+    })
   else if (textWidth(slot.nodes.at(-1)?.name ?? '', TYPE) <= style.room)
     sketch.text([x, y - 3], node.name, { ...style, size: TYPE })
   // The things beside a crowd are those of its first machine.

@@ -17,12 +17,12 @@ import {
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
-import { type Flight, flightsAt, travelled } from './flights.ts'
+import { distance, type Flight, flightsAt, travelled } from './flights.ts'
 import { TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
 
 const TOKEN = 26
-const DOT = 13
+const DOT = 16
 /** A token that would cover something tries these shifts along its route. */
 const SHIFTS = Array.from({ length: 41 }, (_, i) => Math.ceil(i / 2) * 0.025 * (i % 2 ? 1 : -1))
 
@@ -30,10 +30,14 @@ const tipOf = ({ route, part }: Flight): Point => travelled(route, part).at(-1) 
 
 function drawTrail(
   sketch: Sketch,
-  { item, route, part, fate, isWaiting }: Flight,
+  { item, route, part, fate, isWaiting, hasArrived }: Flight,
   { bus }: StageLayout,
 ): void {
-  if (isWaiting || (bus && fate)) return
+  if (isWaiting || (bus && fate && fate !== 'cut off')) return
+  if (hasArrived) {
+    sketch.arrow(route[0] as Point, route[1] as Point, item.tone, { weight: 2.5 })
+    return
+  }
   if (!bus && !fate) sketch.path(pathThrough(...route), { stroke: 'line', weight: 2 })
   if (bus)
     sketch.path(pathThrough(...route), {
@@ -49,10 +53,10 @@ function drawTrail(
   sketch.path(pathThrough(...travelled(route, part)), paint)
 }
 
-/** On a cable a failure is marked on the receiver's drop, so that the cable stays free. */
+/** On a cable, a failure other than a partition is marked on the receiver's drop, so that the cable stays free. */
 function drawFailure(sketch: Sketch, flight: Flight, { bus }: StageLayout): Box {
   const { port, tap } = flight.to
-  const [x, y] = bus ? [tap[0], (port[1] + tap[1]) / 2] : tipOf(flight)
+  const [x, y] = bus && flight.fate !== 'cut off' ? [tap[0], (port[1] + tap[1]) / 2] : tipOf(flight)
   if (flight.fate === 'refused') {
     sketch.rect(boxAround([x, y], 15, 15), { stroke: 'timer', fill: 'surface', weight: 2.5 }, 8)
     sketch.line([x - 8, y + 8], [x + 8, y - 8], { stroke: 'timer', weight: 2.5 })
@@ -78,28 +82,54 @@ function labelled(sketch: Sketch, flight: Flight, text: string, obstacles: reado
   return flight
 }
 
-/** On a cable, the copies of a multicast share one label. */
+/** The copies of a multicast share one label, which the one with the longest way carries. */
 function tokensOf(
   sketch: Sketch,
   flights: readonly Flight[],
   { slots, bus }: StageLayout,
 ): Token[] {
-  const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -12))
+  const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -4))
   const named = new Set<Item>()
-  return flights.map((flight) => {
-    const { item, to, fate, isWaiting } = flight
-    if (fate || isWaiting || (bus && named.has(item))) return flight
-    named.add(item)
-    const text = bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : item.label
-    const token = labelled(sketch, flight, text, obstacles)
-    if (token.label) obstacles.push(token.label.box)
-    return token
+  const lengthOf = ({ route }: Flight): number => distance(route[0] as Point, route.at(-1) as Point)
+  return flights
+    .toSorted((a, b) => a.item.at - b.item.at || lengthOf(b) - lengthOf(a))
+    .map((flight) => {
+      const { item, to, fate, isWaiting } = flight
+      if (fate || isWaiting || named.has(item)) return flight
+      const text =
+        bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : item.label
+      const token = labelled(sketch, flight, text, obstacles)
+      if (token.label) obstacles.push(token.label.box)
+      if (token.label) named.add(item)
+      return token
+    })
+}
+
+/** An arrowhead at the front of a token tells which way it travels. */
+function drawHead(sketch: Sketch, token: Token, box: Box): void {
+  const [from, to] = travelled(token.route, Math.max(0.01, token.part)).slice(-2) as [Point, Point]
+  const length = distance(from, to) || 1
+  const [dx, dy] = [(to[0] - from[0]) / length, (to[1] - from[1]) / length]
+  const edge = Math.min(box.width / 2 / Math.abs(dx), box.height / 2 / Math.abs(dy), box.width)
+  const [x, y] = centreOf(box)
+  const corner = (ahead: number, aside: number): Point => [
+    x + dx * (edge + ahead) - dy * aside,
+    y + dy * (edge + ahead) + dx * aside,
+  ]
+  sketch.path(`${pathThrough(corner(11, 0), corner(-5, 8), corner(-5, -8))}Z`, {
+    fill: inkOf(token.item.tone),
   })
 }
 
 function drawToken(sketch: Sketch, token: Token): Box {
-  const { text = '', box = boxAround(tipOf(token), DOT, DOT) } = token.label ?? {}
-  sketch.rect(box, { fill: inkOf(token.item.tone), stroke: 'surface' }, box.height / 2)
+  const { item, label, hasArrived, isWaiting } = token
+  const { text = '', box = boxAround(tipOf(token), DOT, DOT) } = label ?? {}
+  if (hasArrived) {
+    if (label) sketch.label(grown(box, -2), text, item.tone)
+    return box
+  }
+  if (!isWaiting) drawHead(sketch, token, box)
+  sketch.rect(box, { fill: inkOf(item.tone) }, box.height / 2)
   sketch.text(centreOf(box), text, { size: TYPE, bold: true, anchor: 'middle', ink: 'on-ink' })
   return box
 }
@@ -121,11 +151,10 @@ export function drawMessages(
   for (const token of tokens.toSorted((a, b) => Number(!!a.label) - Number(!!b.label))) {
     const { item, fate, arrival } = token
     const box = fate ? drawFailure(sketch, token, layout) : drawToken(sketch, token)
-    sketch.highlight(
-      box,
-      fate ? highlights.ofLoss(fate) : highlights.of(item.label, item.node.name),
-      box.height / 2,
-    )
+    // A token is the heaviest thing on the stage already, so it needs no outline.
+    const matches = fate ? highlights.ofLoss(fate) : highlights.of(item.label, item.node.name)
+    if (fate) sketch.highlight(box, matches, box.height / 2)
+    else if (matches.length > 0) sketch.highlights.push({ matches, box })
     const isCopy =
       layout.bus && !fate && token !== tokens.find((each) => each.item === item && !each.fate)
     if (isCopy) continue
@@ -135,7 +164,7 @@ export function drawMessages(
       record: item.at,
       ...(!layout.bus && arrival !== NONE && { arrival }),
       label: item.label,
-      description: `On the network: ${describeItem(item, prefix)}`,
+      description: `${token.hasArrived ? 'Arrived' : 'On the network'}: ${describeItem(item, prefix)}`,
       box,
     })
   }

@@ -37,6 +37,9 @@ export interface Slot extends Actor {
   }[]
 }
 
+export const nameOf = ({ part }: MachineSet, { name }: LessonNode): string =>
+  part ? `${name} ${part}` : name
+
 export function union(boxes: readonly Box[]): Box {
   const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))]
   const right = Math.max(...boxes.map((box) => box.x + box.width))
@@ -63,7 +66,9 @@ export function actorsOf(model: LessonModel, plan: StagePlan, named: readonly st
   return [...plan.machines, others].flatMap((set) => {
     const own = set.names
       .map(identityMatcher)
-      .flatMap((matches) => [...rest].filter((node) => matches(node.name) && rest.delete(node)))
+      .flatMap((matches) =>
+        model.cards.filter((node) => matches(node.name) && (set.part || rest.delete(node))),
+      )
     const nodes = own.filter(
       (node) => !set.optional || named.includes(node.name) || isInvolved(model, node),
     )

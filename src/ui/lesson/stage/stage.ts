@@ -1,19 +1,22 @@
 /** The stage that an author has declared. Without a declaration, the cards in ../machines are the stage. */
+
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
+import { cardView } from '../machines/card-view.ts'
 import { networkTitle, patternsOf } from '../machines/topology.ts'
 import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import { type Box, centreOf, grown, type Listed, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
+import { routeOf } from './flights.ts'
 import { drawGroups } from './groups.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
-import { drawMachine } from './machine.ts'
+import { drawMachine, drawShape } from './machine.ts'
 import { drawMessages } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
-import { actorsOf } from './slots.ts'
+import { actorsOf, nameOf } from './slots.ts'
 
 const SIZES_KEPT = 24
 const layouts = new WeakMap<LessonModel, Map<string, StageLayout>>()
@@ -52,6 +55,17 @@ function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, bu
     sketch.text([x, bus.y + bus.height + 15], title, { size: TYPE, ink: 'ink-3' })
 }
 
+function drawLinks(sketch: Sketch, layout: StageLayout): void {
+  const shapes = [...layout.machines.values(), ...layout.parts]
+  for (const names of layout.plan.links ?? []) {
+    const [from, to] = names.map((name) =>
+      shapes.find(({ slot, node }) => nameOf(slot.set, node) === name),
+    )
+    const [start, end] = from && to ? routeOf({ ...layout, bus: undefined }, from, to) : []
+    if (start && end) sketch.arrow(start, end, 'muted')
+  }
+}
+
 /** A mark in a free corner opens all the state of the machines, in words. */
 function drawStateMark(sketch: Sketch, { slots }: StageLayout, list: readonly Listed[]): void {
   const corners = [sketch.height - 16, 4].flatMap((y) =>
@@ -82,10 +96,14 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   // The names of groups avoid the headings, and their outlines must not hide them.
   sketch.shapes.push(...sketch.shapes.splice(0, headings))
   if (layout.bus && hasNetwork) drawCable(sketch, moment, layout, layout.bus)
+  drawLinks(sketch, layout)
+  for (const { body } of layout.slots.filter(({ set }) => set.crowd))
+    sketch.rect(grown(body, 2), { stroke: 'line-strong' }, 10)
   const background = sketch.shapes.length
   const states = [...layout.machines.values()].map((machine) =>
     drawMachine(sketch, moment, machine),
   )
+  for (const part of layout.parts) drawShape(sketch, moment, part, cardView(moment, part.node))
   drawPartitions(sketch, moment, layout)
   if (hasNetwork) drawMessages(sketch, moment, layout, background)
   drawStateMark(sketch, layout, states)

@@ -44,7 +44,7 @@ export function stateOf(
   const asValue = (chip: Chip): Value => ({
     text: chipText(chip),
     tone: chipTone(chip),
-    matches: match(chipText(chip)),
+    matches: [name, chipText(chip)].flatMap(match),
   })
   const row = [...(node.stageRows ?? []), ...node.rows].find(({ label }) => label === name)
   if (row) {

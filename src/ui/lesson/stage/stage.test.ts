@@ -1,0 +1,118 @@
+import { expect, test } from 'vitest'
+import { loadDocument } from '../../../document/load.ts'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { labelProblems } from '../../../testing/audit/labels.ts'
+import { trial } from '../../../testing/trial.ts'
+import { LAYOUTS, MACHINE_SHAPES } from '../../../trace/stage-plan.ts'
+import { loadLessonModel } from '../load-model.ts'
+import { sceneOf } from '../scene.ts'
+import { centreOf, overlap } from '../sketch.ts'
+
+const PING = `
+class Peer(Node):
+    count = 3
+    def start(self):
+        self.log = []
+        if self.index == 1:
+            self.set_timer("ping", 10)
+    def on_ping(self):
+        self.send(nodes(Peer)[1], "hello")
+    def on_hello(self, sender):
+        self.log = ["a", "b", "c", "d"]
+show(Peer, "log")
+latency(10)
+run_for(50)
+`
+const RING = `stage("ring", [{"names": ["P*"], "outside": [
+    {"state": "log", "as": "cells", "room": 3}, {"state": "ping", "as": "timer"}, {"state": "size"}]}])
+on_stage(Peer, size=lambda p: f"size {len(p.log)}")`
+
+const load = (display) => loadDocument({ format: 1, protocol: PING + display })
+
+async function stageOf(document, interventions = []) {
+  const model = await loadLessonModel(trial(document, { interventions }))
+  return (ms, step = {}) => {
+    const cursor = { time: ms * 1e6, ordinal: -1 }
+    const whole = { first: { time: 0, ordinal: 0 }, to: cursor, figures: ['topology'], ...step }
+    return sceneOf([{ model, cursor }], whole, { width: 840, height: 600 })[0]
+  }
+}
+
+const textsOf = ({ sketch }) => sketch.shapes.flatMap(({ text }) => text ?? [])
+const boxesOf = ({ sketch }, type) =>
+  sketch.targets.filter((each) => each.type === type).map(({ box }) => box)
+
+test('a message travels from its sender to its receiver, and stays only if it is highlighted', async () => {
+  const at = await stageOf(load(RING).document)
+  const [sender, receiver] = boxesOf(at(0), 'machine').map(centreOf)
+  const ys = [12, 15, 18].map((ms) => centreOf(boxesOf(at(ms), 'message')[0])[1])
+  expect([sender[1], ...ys, receiver[1]]).toEqual(
+    [...new Set([sender[1], ...ys, receiver[1]])].sort((a, b) => a - b),
+  )
+  expect([9, 15, 21].map((ms) => textsOf(at(ms)).includes('HELLO'))).toEqual([false, true, false])
+  expect(textsOf(at(21, { highlight: ['HELLO'] }))).toContain('HELLO')
+})
+
+test('a timer drains with the time', async () => {
+  const at = await stageOf(load(RING).document)
+  const left = (ms) => at(ms).sketch.shapes.find(({ fill }) => fill === 'timer')?.box.width
+  expect(left(8) / left(2)).toBeCloseTo(0.25)
+  expect(left(11)).toBeUndefined()
+  expect(at(2).sketch.description).toContain('ping 80 % left')
+})
+
+test('values beyond the declared room are counted, and listed in words', async () => {
+  const stage = (await stageOf(load(RING).document))(21)
+  expect(textsOf(stage)).toEqual(expect.arrayContaining(['+2', 'c', 'd', 'size 4']))
+  expect(stage.sketch.targets.at(-1).list[1].text).toContain('log a b c d')
+})
+
+test('a partition is drawn, stops a message at a cross, and moves no machine', async () => {
+  const { document } = load(RING)
+  const cut = (await stageOf(document, [{ time: 1e6, action: 'isolate', target: 'P2' }]))(21)
+  expect(textsOf(cut)).toContain('cut off')
+  expect(textsOf(cut)).not.toContain('size 4')
+  expect(cut.sketch.signs).toHaveLength(1)
+  expect(boxesOf(cut, 'partition')).toHaveLength(1)
+  expect(boxesOf(cut, 'machine')).toEqual(boxesOf((await stageOf(document))(0), 'machine'))
+})
+
+test.each([RING, ''])(
+  'a machine that a step leaves out keeps its place and its state',
+  async (display) => {
+    const at = await stageOf(load(display).document)
+    const muted = at(21, { show: { machines: ['P1'] } })
+    expect(boxesOf(muted, 'machine')).toEqual(boxesOf(at(21), 'machine'))
+    expect(muted.sketch.shapes.find(({ text }) => text === 'd').ink).toBe('ink-3')
+  },
+)
+
+test('a stage adds no record, so it moves no link', () => {
+  const [plain, staged] = ['', RING].map((display) => trial(load(display).document).trace)
+  expect(staged.length).toBe(plain.length)
+})
+
+test.each(LAYOUTS)('a scenario file arranges every shape without overlaps: %s', async (layout) => {
+  for (const shape of MACHINE_SHAPES) {
+    const view = { stage: { layout, machines: [{ names: ['P*'], shape, tier: 1 }] } }
+    const { document } = loadDocument({ ...libraryDocument('two-phase-commit'), view })
+    const stage = (await stageOf(document))(60)
+    const boxes = boxesOf(stage, 'machine')
+    expect(textsOf(stage)).toEqual(expect.arrayContaining(['C', 'P1', 'P2', 'P3']))
+    expect(boxes.filter((a) => boxes.some((b) => a !== b && overlap(a, b)))).toEqual([])
+    expect(labelProblems(stage)).toEqual([])
+  }
+})
+
+test.each([
+  ['stage("circle", [{"names": ["P*"]}])', /layout must be .*ring/],
+  ['stage("ring", [{"names": ["P*"], "shap": "node"}])', /shap is not a known field/],
+  ['stage("ring")', /needs its “machines”/],
+])('%s is refused with its cause', (display, cause) => {
+  expect(load(display).sentence).toMatch(cause)
+})
+
+test('a protocol may use the name stage for something of its own', () => {
+  const { document } = load('def stage(n):\n    return n + 1\nassert stage(1) == 2')
+  expect(trial(document).setup.stage).toBeUndefined()
+})
