@@ -1,4 +1,4 @@
-TONES = {"follower": "plain", "candidate": "pending", "leader": "strong"}
+TONES = {"follower": "plain", "candidate": "request", "leader": "strong"}
 PENTAGON = [(0, 0.8), (1, 0), (2, 0.8), (1.7, 2.2), (0.3, 2.2)]
 DIAMOND = [(1, 0), (0, 1), (2, 1), (1, 2), (1, 1)]
 FAN = [(0, 1.15), (1, 0), (2, 1.15), (1.45, 1.7), (0.55, 1.7)]
@@ -11,11 +11,24 @@ def activity(s):
     return (f"{s.role}, term {s.current_term}", TONES[s.role])
 
 
+def standing(s):
+    if s.role == "follower" and s.voted_for not in (None, s.id):
+        return f"voted for {s.voted_for}"
+    return (s.role, TONES[s.role])
+
+
+on_stage(Server, standing=standing, votes=lambda s: [] if s.role == "follower" else s.votes)
+stage("ring", history="right", share=0.6, machines=[{
+    "names": ["S*"], "width": 80, "colour": "standing",
+    "inside": [{"state": "timeout", "as": "timer"}, {"state": "term", "label": "term"}],
+    "outside": [{"state": "standing"}, {"state": "votes", "as": "votes"}],
+}])
 show(Server, term="current_term", voted__for=lambda s: s.voted_for or "nobody",
      status=lambda s: (s.role, TONES[s.role]), bar=activity)
 crash_words(Server, role="its role as {}", voted_for="its vote for {}", current_term="its term")
 message("request_vote", lambda term: f"RequestVote({term})")
-message("vote", lambda term, granted: "YES" if granted else "NO")
+message("vote", lambda term, granted: "YES" if granted else "NO",
+        tone=lambda term, granted: "reply" if granted else "loss")
 message("heartbeat", lambda term: f"heartbeat({term})", tone="group")
 message("reject", lambda term: f"reject({term})", tone="loss")
 
