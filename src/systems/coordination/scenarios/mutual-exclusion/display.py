@@ -44,6 +44,45 @@ for name, tone in {"reply": "reply", "grant": "reply", "release": "group", "toke
     message(name, tone=tone)
 
 
+def process_set(*outside):
+    return {"names": ["P*"], "width": 92, "colour": "activity", "tier": len(nodes(Server)),
+            "inside": [{"state": "activity"}], "outside": list(outside)}
+
+
+def activity(p):
+    return (p.state, state_of(p)[1])
+
+
+def replies(p):
+    return [(q, "reply") for q in others(p) if p.state != "idle" and q not in p.awaited]
+
+
+on_stage(Process, activity=activity)
+on_stage(Member, activity=activity,
+         token=lambda p: ("token", "timer") if state_of(p)[0].endswith("token") else None)
+on_stage(Peer, activity=activity, replies=replies,
+         stamp=lambda p: None if p.state == "idle" else (written(p.stamp), "request"),
+         defers=lambda p: [(q, "timer") for q in p.deferred])
+on_stage(Server, lock=lambda s: (f"held by {s.holder}", "strong") if s.holder else ("free", "muted"))
+ROW = {"as": "cells", "room": N - 1, "width": 60 + 36 * (N - 1)}
+if ALGORITHM == "central":
+    stage("tiers", history="right", share=0.56, machines=[process_set(), {
+        "names": ["S"], "shape": "server", "width": 150,
+        "inside": [{"state": "lock", "as": "lock"}],
+        "outside": [dict(ROW, state="queue", label="queue")],
+    }])
+elif ALGORITHM == "ring":
+    names = [str(p) for p in nodes(Member)]
+    stage("ring", [process_set({"state": "token", "as": "token"})], history="right", share=0.56,
+          links=[[name, names[(i + 1) % N]] for i, name in enumerate(names)])
+else:
+    stage("ring", history="right", share=0.56, machines=[process_set(
+        {"state": "stamp", "label": "stamp"},
+        dict(ROW, state="replies", label="replies"),
+        dict(ROW, state="defers", label="defers"),
+    )])
+
+
 def graph(title, is_current=lambda name, a, b: False):
     """Draws the messages that have not arrived, and those that still explain a state."""
     everyone = {p.id: p for p in states(Process, crashed=True) + states(Server, crashed=True)}

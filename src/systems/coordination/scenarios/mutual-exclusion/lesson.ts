@@ -3,16 +3,14 @@ import { is, type Lesson } from '../../../../document/shorthand.ts'
 import { handled } from '../instants.ts'
 
 const GRAPH = { figures: ['permissions'], show: { cards: false } }
-const QUEUE = { ...GRAPH, figures: ['unanswered'], highlight: ['defers*'] }
-const TIMELINE = {
-  from: { ms: 0 },
-  figures: ['sequence'],
-  show: { cards: false, axis: 'time' },
-} as const
+const HISTORY = {
+  show: { messages: ['REQUEST*', 'REPLY', 'GRANT', 'RELEASE', 'TOKEN', 'inside*'] },
+}
+const MESSAGES = { show: { messages: ['REQUEST*', 'REPLY'] } }
 const LAST_EXIT = handled('P*', 'leave', -1)
 const OVERLAP = { witness: { kind: 'violation', entity: 'exclusion' }, ...GRAPH }
 const UNSERVED = { occurs: { kind: 'violation', entity: 'served' } }
-const AT_THE_END = { witness: { kind: 'runEnd' }, ...GRAPH, figures: QUEUE.figures }
+const AT_THE_END = { witness: { kind: 'runEnd' }, ...GRAPH, figures: ['unanswered'] }
 const NO_FAULT = { never: { kind: 'intervention' } }
 const ONCE = { entries: '1' }
 const CENTRAL = { ...ONCE, algorithm: 'central' }
@@ -37,75 +35,121 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'Two processes in the critical section', {
       run: 'unguarded',
-      at: { ms: 14 },
-      ...TIMELINE,
-      show: { ...TIMELINE.show, machines: ['P1', 'S', 'P3'] },
-      text: 'Only one process at a time may be inside the **critical section**, for example to update a shared file. The processes share no memory, so they ask by message.\n\nThis server grants every request. P3 enters while P1 is still inside.',
-      highlight: ['inside too'],
+      from: { ms: 0 },
+      at: { ms: 9.2 },
+      ...HISTORY,
+      text: 'Only one process at a time may be inside the **critical section**, for example to update a shared file. P1 sends a REQUEST to the server S, and enters on its GRANT. But this server grants every request, so P3 is inside too.',
+      highlight: ['GRANT'],
+      ties: [
+        { sentence: 'P1 sends', at: handled('P1', 'grant') },
+        { sentence: 'But this', at: handled('P3', 'grant') },
+      ],
+      keywords: { REQUEST: 'REQUEST', GRANT: 'GRANT', 'inside too': 'inside too' },
       suggestions: [{ label: 'Grant one request at a time', set: { bug: 'none' } }],
     }),
     step('central', 'A central server keeps a queue', {
       run: 'central',
+      historyFrom: { ms: 0 },
+      from: { ms: 5 },
       at: { ms: 10.5 },
-      ...GRAPH,
-      text: 'Now the server S grants only one request at a time. P1 is inside, so the requests of P3 and P2 get no answer yet. S queues them in the order of their arrival.',
-      highlight: ['S'],
+      ...HISTORY,
+      text: 'Now S grants its lock to one process at a time, and P1 holds it. The REQUEST of P3 gets no answer: S puts it in a queue. That of P2 waits behind it.',
+      ties: [
+        { sentence: 'The REQUEST', at: handled('S', 'request', 2), highlight: ['S: queue'] },
+        {
+          sentence: 'That of',
+          at: handled('S', 'request', 3),
+          highlight: ['S: queue', 'P2: REQUEST', 'P3: REQUEST'],
+        },
+      ],
+      keywords: { REQUEST: 'REQUEST' },
       suggestions: [],
       invariants: ['exclusion'],
     }),
     step('release', 'A release lets the next process in', {
       run: 'central',
-      at: { ms: 18 },
-      ...TIMELINE,
-      text: 'On P1’s RELEASE, S sends a GRANT to P3, whose REQUEST arrived before P2’s.\n\nAn entry costs three messages: REQUEST, GRANT and RELEASE. The server is a single point of failure.',
-      highlight: ['P3: REQUEST', 'RELEASE'],
+      from: { ms: 10.5 },
+      at: { ms: 17 },
+      ...HISTORY,
+      text: 'When P1 leaves, it sends RELEASE. S sends a GRANT to P3, the first in its queue.\n\nAn entry costs three messages, and the server is a single point of failure.',
+      highlight: ['RELEASE', 'GRANT'],
+      ties: [{ sentence: 'S sends', at: handled('S', 'release') }],
+      keywords: { RELEASE: 'RELEASE', GRANT: 'GRANT' },
       suggestions: [{ label: 'Lose P3’s RELEASE', action: 'lose', target: 'P3/release.1' }],
     }),
     step('ring', 'A token goes around a ring', {
       run: 'ring',
-      at: handled('P4', 'token'),
       from: { ms: 0 },
-      ...GRAPH,
-      text: 'Only the holder of the **token** may enter, and it passes the token on when it leaves.\n\nWaiting processes therefore enter in the order of the ring, and P1 is next. The token keeps moving even when no process wants it.',
-      highlight: ['inside, token'],
+      at: { ms: 12 },
+      ...HISTORY,
+      text: 'The second algorithm has no server. Four processes pass one **token** around a ring. Only its holder may enter. When P2 leaves, it passes the token to P3. Waiting processes thus enter in the order of the ring.',
+      ties: [
+        { sentence: 'Only its', at: handled('P2', 'token') },
+        { sentence: 'When P2', at: handled('P2', 'leave') },
+      ],
+      keywords: { token: 'TOKEN' },
       suggestions: [{ label: 'Lose the token', action: 'lose', target: 'P4/token.1' }],
     }),
     step('request', 'Ricart–Agrawala: ask everyone', {
       run: 'peers',
-      at: handled('P2', 'want'),
-      ...GRAPH,
-      text: 'A process sends a REQUEST to all the others, and enters when **all** of them have replied.\n\nA request has a stamp: 1.2 is timestamp 1 at P2, from a counter that only incoming requests advance. The lower stamp has priority, and 1.1 comes before 1.2.',
+      from: { ms: 0 },
+      at: { ms: 2.5 },
+      ...MESSAGES,
+      text: 'In the third algorithm, a process needs a reply from **all** the others. P1 sends a REQUEST with the stamp 1.1: logical time 1, process 1. P2 asks too, with 1.2. The lower stamp has priority.',
+      ties: [
+        { sentence: 'P1 sends', at: handled('P1', 'want') },
+        { sentence: 'P2 asks', at: handled('P2', 'want') },
+      ],
+      keywords: { REQUEST: 'REQUEST*' },
       suggestions: [{ label: 'Do not break ties', set: { bug: 'no-tie-break' } }],
     }),
     step('defer', 'Two replies let P1 in', {
       run: 'peers',
-      at: handled('P2', 'reply'),
-      ...GRAPH,
-      text: 'P3 is idle and replies to both. P2 replies to P1, which has priority. With two replies, P1 enters.\n\nA process that is inside or has priority **defers** its reply: it does not send it until it leaves. So P2 has only one reply, and waits.',
-      highlight: ['defers*'],
+      historyFrom: { ms: 0 },
+      from: { ms: 2.5 },
+      at: { ms: 6.5 },
+      ...MESSAGES,
+      text: 'A process sends its REPLY at once, unless it is inside or has priority. P1 has the lower stamp, so it **defers** its reply to P2. With two replies, P1 enters. P2 lacks one, and waits.',
+      highlight: ['REPLY'],
+      ties: [
+        { sentence: 'P1 has', at: handled('P1', 'request'), highlight: ['P1: defers'] },
+        { sentence: 'With two', at: handled('P1', 'reply', 2), highlight: ['P1: defers'] },
+      ],
+      keywords: { REPLY: 'REPLY', defers: 'P1: defers' },
       suggestions: [{ label: 'Never defer a reply', set: { bug: 'no-deferral' } }],
       invariants: ['exclusion'],
     }),
     step.withoutButtons('later-request', 'A new stamp exceeds all those received', {
       run: 'peers',
-      at: handled('P3', 'want'),
-      ...QUEUE,
-      text: 'Now P3 sends a REQUEST to both others. P2’s request to P1 is still unanswered.\n\nA new timestamp is one more than the highest that the process has received. P3 has received timestamp 1, so its stamp is 2.3.',
-      highlight: ['REQUEST 2.3'],
+      from: { ms: 6.5 },
+      at: { ms: 8 },
+      ...MESSAGES,
+      text: 'A new request takes the highest time that its process has received, plus one. This is a Lamport clock that counts only requests. P3 has received time 1, so its REQUEST has the stamp 2.3.',
+      ties: [{ sentence: 'P3 has', at: handled('P3', 'want'), highlight: ['P3: stamp'] }],
+      keywords: { REQUEST: 'REQUEST*' },
     }),
     step.withoutButtons('queue', 'The deferred replies form a queue', {
       run: 'peers',
-      at: handled('P2', 'request', 2),
-      ...QUEUE,
-      text: 'Both defer their replies to P3: P1 is inside, and P2 has the lower stamp.\n\nEach arrow is a request that awaits its reply. P2 must wait for P1, and P3 for both, so the order of entry is P1, P2, P3.',
+      historyFrom: { ms: 6.5 },
+      from: { ms: 8 },
+      at: { ms: 10 },
+      ...MESSAGES,
+      text: 'P1 is inside, and P2 has a lower stamp than P3. So each defers its reply to P3 until it has had its turn.\n\nP2 waits for P1, and P3 for both. They will enter in the order of their stamps.',
+      highlight: ['P3: REQUEST*'],
+      ties: [
+        {
+          sentence: 'So each',
+          at: handled('P2', 'request', 2),
+          highlight: ['P1: defers', 'P2: defers'],
+        },
+      ],
+      keywords: { defers: 'P1: defers' },
     }),
     step('order', 'Three requests overlap', {
-      at: { ms: 5.9 },
       from: { ms: 0 },
-      figures: ['sequence'],
-      // P3's request to P1 would cross P2's lane just where P2 sends, and seem to arrive there.
-      show: { cards: false, lanes: ['P2', 'P3'], messages: ['REQUEST*'] },
-      text: 'In this run P3 asks first, and P2 asks before that request reaches it.\n\nP1, which is not drawn, receives both requests and then asks with stamp 2.1.',
+      at: { ms: 2.5 },
+      ...MESSAGES,
+      text: 'This time P3 asks first, and P2 asks before it hears of that. P1 will ask after it has received both requests.',
       suggestions: [],
       ask: 'order',
     }),
@@ -118,10 +162,11 @@ export const lesson: Lesson = {
       text: 'Five processes compete all the time, and a message takes 2 ms. Ricart–Agrawala sends 2(N − 1) messages per entry, and a busy ring about one.\n\nThe **synchronization delay** runs from one exit to the next entry. Under this load, only the server needs two messages for it; an idle ring may need up to N.',
     }),
     step('crash', 'An idle process crashes', {
-      at: handled('P2', 'want'),
-      ...GRAPH,
-      text: 'Ricart–Agrawala has no server that could fail. Here P3 crashes before it has asked for anything.',
-      highlight: ['P3'],
+      from: { ms: 0 },
+      at: { ms: 2.5 },
+      ...MESSAGES,
+      text: 'Ricart–Agrawala has no server that could fail. Here P3 crashes while it is idle, and then P1 and P2 ask.',
+      keywords: { crashes: 'crashed' },
       suggestions: [],
       ask: 'crash',
     }),
@@ -138,15 +183,17 @@ export const lesson: Lesson = {
         answer('P3, P2, P1', '=', 'P3, P2, P1'),
       ],
       reveal: {
-        ...TIMELINE,
-        from: { ms: 6.001 },
-        to: LAST_EXIT,
-        show: { ...TIMELINE.show, messages: ['REPLY', 'waiting*', 'inside*'] },
-        highlight: ['inside*'],
-        invariants: ['served'],
+        from: { ms: 2.5 },
+        to: { ms: 10 },
+        show: { messages: ['REPLY', 'inside*'] },
+        highlight: ['P2: defers', 'P3: defers'],
+        ties: [
+          { sentence: 'P2 and P3', at: handled('P2', 'reply', 2) },
+          { sentence: 'P1 had', at: handled('P3', 'request', 2) },
+        ],
       },
       because:
-        'P2 asked before it had heard from P3, so both have timestamp 1, and the lower number wins. P1 had seen their requests, so its timestamp is 2. The picture begins as P2 enters, and each exit releases the deferred replies.',
+        'P2 and P3 both have time 1, so the lower number enters first. P1 had seen their requests, so it has time 2, and both defer it.',
     },
     {
       id: 'crash',
@@ -158,9 +205,9 @@ export const lesson: Lesson = {
         answer('Only P1', '=', 1),
         answer('P1, and then P2', '=', 2),
       ],
-      reveal: { to: { ms: 12 }, highlight: ['REQUEST*'], invariants: ['served'] },
+      reveal: { to: { ms: 12 }, highlight: ['P1: replies', 'P2: replies'] },
       because:
-        'Each needs a reply from P3, and cannot tell a crash from a deferred reply. The algorithm has replaced one point of failure by N of them.',
+        'Each needs a reply from P3, and cannot tell a crash from a deferred reply. Every process is now a point of failure.',
     },
   ],
   invariants: ['exclusion', 'served'],
@@ -208,7 +255,13 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Deferred replies replace the server’s queue',
-    picture: { run: 'peers', at: handled('P2', 'request', 2), ...QUEUE },
+    picture: {
+      run: 'peers',
+      from: { ms: 6.5 },
+      at: { ms: 10 },
+      ...MESSAGES,
+      highlight: ['P1: defers', 'P2: defers', 'P3: REQUEST*'],
+    },
     text: 'In Ricart–Agrawala, the queue is made of **deferred replies**: P2 waits for P1, and P3 for both. No server is needed, but an entry costs **2(N − 1)** messages, and one crash can block everyone.',
     today: 'Chubby, ZooKeeper and etcd are central lock servers, replicated by consensus.',
     omits:
