@@ -18,7 +18,7 @@ const MESSAGES: ByCode<string> = {
 }
 export const TONES: Readonly<Record<string, Tone>> = {
   prepared: 'timer',
-  committed: 'strong',
+  committed: 'reply',
   aborted: 'loss',
 }
 
@@ -219,6 +219,33 @@ export function describeMessages(lesson: Lesson, hiddenRequest?: string): void {
   })
 }
 
+const VOTES: ByCode<Chip> = {
+  yes: { text: 'YES', tone: 'reply' },
+  no: { text: 'NO', tone: 'loss' },
+  'read only': { text: 'READ', tone: 'muted' },
+}
+
+/** The votes that have reached a coordinator since it last began to commit, for the stage. */
+function describeVotes(lesson: Lesson): void {
+  const commits = lesson.records('commitBegun')
+  const asked = new Map(
+    lesson.packets
+      .filter(({ code }) => code === 'prepare')
+      .map(({ exchange, sent }) => [exchange, sent]),
+  )
+  for (const [i, { index, host }] of commits.entries()) {
+    const next = commits[i + 1]?.index ?? lesson.trace.length
+    const votes = new Map<string, Chip>()
+    lesson.row(index, host, 'Votes', [], { stageOnly: true })
+    for (const { exchange, code, from, arrivals } of lesson.packets) {
+      const [vote, arrival] = [VOTES[code], arrivals.find(({ lost }) => !lost)]
+      if (!vote || !arrival || (asked.get(exchange) ?? 0) < index || arrival.at > next) continue
+      votes.set(hostName(lesson.trace, from), vote)
+      lesson.row(arrival.at, host, 'Votes', [...votes.values()], { stageOnly: true })
+    }
+  }
+}
+
 function nameUserAccesses(lesson: Lesson): void {
   const named = userNames(lesson)
   lesson.nameMessages(({ code, value, text }) => {
@@ -254,6 +281,7 @@ export function describeLesson(lesson: Lesson): void {
   describeLogs(lesson, withIds)
   describeBranches(lesson)
   describePhases(lesson)
+  describeVotes(lesson)
   describeHolders(lesson, withIds)
   describeWaiters(lesson)
   const participants = lesson

@@ -11,6 +11,7 @@ import {
 import { COMMIT_PHASES, COMMIT_TOLERATES } from '../shared.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 /** P1 crashes just after it sends its vote: after the calls to each participant and one forced write. */
 function crashAfterVote(fanOut: string, msPerParticipant: number): PlacedFault[] {
@@ -202,5 +203,6 @@ export const twoPhaseCommit = scenarioDocument({
       when: { transport: 'group' },
     }),
   ],
+  view: { stage },
   ...lesson,
 })

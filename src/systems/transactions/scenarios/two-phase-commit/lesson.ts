@@ -12,7 +12,7 @@ const AGREEMENT = metricIs('decisionsDiffering', '=', 0)
 const PARALLEL = { fanOut: 'parallel' }
 /** All votes have arrived, and C's COMMIT record is not yet on its disk. */
 const VOTED_MS = 78.5
-const WITH_STATES = { from: BEGUN, figures: ['sequence', 'states'] }
+const FIRST_VOTE = { kind: 'voted' }
 const CRASH_C = { label: 'Crash the coordinator now', action: 'crash', target: 'C' }
 const VOTE_NO = { label: 'Make P1 vote NO', set: { noVotes: 1, readOnly: 0 } }
 const OTHER_RUNS = [
@@ -61,25 +61,42 @@ export const lesson: Lesson = {
       run: 'commit',
       from: { ms: 50 },
       at: { ms: 58.2 },
-      text: 'The transaction T1 has updated and locked x at three **participants**. The updates are only in memory, where a crash would lose them.\n\nEither all three must commit or none. In **two-phase commit**, the **coordinator** C decides for all.',
-      highlight: ['P*: Lock x'],
+      text: 'A transaction updates x at three **participants**. Each locks x, and keeps its update in memory. The two slots on each disk are its log, which is still empty.\n\nEither all three must commit, or none. The **coordinator** C decides for all.',
+      ties: [
+        {
+          sentence: 'Each locks',
+          at: {
+            kind: 'change:lockHolder',
+            entity: 'P3/*',
+            after: { kind: 'received', entity: 'C*' },
+          },
+          highlight: ['P*: Lock x'],
+        },
+      ],
+      keywords: { updates: 'UPDATE' },
       suggestions: [{ label: 'Crash P2 now', action: 'crash', target: 'P2' }, VOTE_NO],
     }),
     step('yes', 'Phase 1: voting', {
       aliases: ['promise', 'again', 'together', 'only-read'],
       run: 'commit',
+      from: BEGUN,
       at: { ms: VOTED_MS },
-      ...WITH_STATES,
-      text: 'C sends PREPARE. Each participant **forces** a PREPARED record to its log on disk, so that it can commit even after a crash, and votes YES.\n\nIt is now **in doubt**: it has given up the right to decide alone.',
-      highlight: ['YES', 'P*: Log'],
+      text: 'C sends PREPARE. Each participant **forces** a PREPARED record to its log, so that it can commit even after a crash. Then it votes YES. A prepared participant is **in doubt**: it may no longer decide alone.',
+      ties: [
+        { sentence: 'Each participant', at: { kind: 'logForced' }, highlight: ['P*: Log'] },
+        { sentence: 'Then it', at: FIRST_VOTE, highlight: ['C: Votes'] },
+      ],
+      keywords: { PREPARE: 'PREPARE', YES: 'YES', 'in doubt': 'in doubt' },
     }),
     step('instant', 'The commit point', {
       aliases: ['commits'],
       run: 'commit',
+      historyFrom: BEGUN,
+      from: { ms: VOTED_MS },
       at: C_COMMITS,
-      ...WITH_STATES,
-      text: 'Every vote is YES, so C begins phase 2: it forces a COMMIT record to its log. From this **commit point** on, the transaction is committed, even if every machine crashes.\n\nSo far only C knows.',
-      highlight: ['C: Log', 'log COMMIT'],
+      text: 'Every vote is YES, so C forces a COMMIT record to its log. From this **commit point** on, the transaction is committed, even if every machine crashes. So far only C knows.',
+      ties: [{ sentence: 'From this', at: C_COMMITS, highlight: ['C: Log', 'log COMMIT'] }],
+      keywords: { YES: 'YES' },
       suggestions: [
         CRASH_C,
         { label: 'Drop the next COMMIT message', action: 'lose', target: 'C.coordinator*/SEND.1' },
@@ -89,37 +106,53 @@ export const lesson: Lesson = {
     step('forgotten', 'Phase 2: the decision', {
       aliases: ['told', 'messages'],
       run: 'commit',
-      from: BEGUN,
+      historyFrom: BEGUN,
+      from: C_COMMITS,
       at: FORGOTTEN,
-      text: 'C sends COMMIT. Each participant logs it, releases its lock and replies ACK. C then logs END and may forget the transaction.\n\nThe whole protocol took {metric:messagesSent@commit} messages and {metric:forcedWrites@commit} forced log writes.',
-      highlight: ['P*: log COMMIT', 'ACK'],
+      text: 'C sends COMMIT. Each participant logs it, releases its lock and replies ACK. C logs END, and may forget the transaction. It took {metric:messagesSent@commit} messages and {metric:forcedWrites@commit} forced writes.',
+      ties: [
+        {
+          sentence: 'Each participant',
+          at: { kind: 'decided', entity: 'P*' },
+          highlight: ['P*: Lock x'],
+        },
+        { sentence: 'C logs', at: FORGOTTEN },
+      ],
+      keywords: { ACK: 'ACK' },
       suggestions: OTHER_RUNS,
       invariants: ['one-decision'],
     }),
     step('aborted', 'One NO aborts everywhere', {
       aliases: ['no'],
       run: 'veto',
+      from: BEGUN,
       at: { ms: 85 },
-      ...WITH_STATES,
-      text: 'Here P1 cannot commit, so it aborts and votes NO. C sends ABORT to the others.\n\nC logs nothing: asked later about a transaction that is not in its log, it answers ABORTED. This is **presumed abort**.',
-      highlight: ['NO', 'C: ABORT'],
+      text: 'Suppose instead that P1 cannot commit. It aborts, and votes NO. C sends ABORT to the others, and logs nothing: a transaction that is not in its log counts as aborted. This is **presumed abort**.',
+      ties: [
+        { sentence: 'It aborts', at: FIRST_VOTE, highlight: ['NO'] },
+        { sentence: 'C sends', at: { kind: 'decided', entity: 'C/T*' }, highlight: ['NO'] },
+      ],
+      keywords: { NO: 'NO' },
       suggestions: [],
       invariants: ['one-decision'],
     }),
     step('participant-failure', 'A participant crashes', {
       aliases: ['dark', 'found'],
-      from: BEGUN,
+      historyFrom: BEGUN,
+      from: { ms: 77.5 },
       at: C_COMMITS,
-      text: 'P3 crashes just after voting YES. It loses its memory, but its log survives.',
-      highlight: ['P3: crashed', 'P3: Log'],
+      text: 'This time all vote YES, and then P3 crashes. Only its log survives.',
+      highlight: ['P3: Log'],
+      keywords: { YES: 'YES', crashes: 'crashed' },
       suggestions: [],
       ask: 'restart',
     }),
     step('end', 'The coordinator crashes', {
+      historyFrom: BEGUN,
+      from: { ms: 77.5 },
       at: { ms: 81 },
-      ...WITH_STATES,
-      text: 'All three participants have voted YES. C crashes before it sends a decision, and stays down.',
-      highlight: ['C: crashed'],
+      text: 'Again all vote YES. C crashes before it sends a decision, and stays down.',
+      keywords: { YES: 'YES', crashes: 'crashed' },
       suggestions: [{ label: 'Reboot the coordinator', action: 'reboot', target: 'C' }],
       ask: 'blocking',
     }),
@@ -129,33 +162,42 @@ export const lesson: Lesson = {
       id: 'restart',
       question: 'P3 reboots a second later. What does it do with the transaction?',
       run: 'participant-crash',
-      reveal: {
-        from: C_COMMITS,
-        to: FORGOTTEN,
-        highlight: ['P3: DECISION?', 'P3: log COMMIT'],
-      },
       metric: 'participantState',
       choices: [
         answer('It asks C, and then commits', '=', 'in-doubt-then-committed'),
         answer('It aborts: it logged no COMMIT', '=', 'in-doubt-then-aborted'),
         answer('Nothing: the crash erased it', '=', 'nothing'),
       ],
+      reveal: {
+        historyFrom: C_COMMITS,
+        from: C_COMMITS,
+        to: FORGOTTEN,
+        ties: [
+          {
+            sentence: 'P3 finds',
+            at: { kind: 'recovered', entity: 'P3/*' },
+            highlight: ['P3: Log'],
+          },
+          { sentence: 'It asks', at: LAST_DECISION, highlight: ['P3: DECISION?'] },
+        ],
+        keywords: { 'in doubt': 'in doubt', COMMITTED: 'COMMITTED' },
+      },
       because:
-        'C’s COMMIT to P3 times out. After rebooting, P3 finds PREPARED in its log, so it is still in doubt and may not decide alone. It asks for the decision, and C answers COMMITTED from its own log.',
+        'P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
     },
     {
       id: 'blocking',
       question: 'What do the participants do?',
       run: 'coordinator-crash',
-      reveal: { to: { ms: 700 }, highlight: ['P*: in doubt', 'P*: Lock x'] },
       metric: 'participantState',
       choices: [
         answer('They commit, since all voted YES', '=', 'committed'),
         answer('They abort after a timeout', '=', 'aborted'),
         answer('They wait, and keep their locks', '=', 'in-doubt'),
       ],
+      reveal: { to: { ms: 700 }, highlight: ['P*: Lock x'] },
       because:
-        'The participants cannot know whether C’s COMMIT record reached its disk, so either guess could contradict its log. They can only keep asking. Two-phase commit is a **blocking** protocol.',
+        'They cannot know whether C logged COMMIT, so either guess could be wrong. They can only keep asking: two-phase commit is a **blocking** protocol.',
     },
   ],
   invariants: ['one-decision', 'commit-after-prepared'],
