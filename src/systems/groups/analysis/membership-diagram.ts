@@ -2,6 +2,7 @@
 
 import type { EntityId, Lesson, LessonRecord, Sets } from '../../../analysis/api.ts'
 import { hostName } from '../../../analysis/api.ts'
+import { describeStageState } from './membership-stage.ts'
 import { describeWork } from './membership-work.ts'
 
 const NAMES: Readonly<Record<string, string>> = { 'GROUP-QUERY': 'PROBE', 'GROUP-HERE': 'EXISTS' }
@@ -227,4 +228,5 @@ export function describeLesson(lesson: Lesson): void {
       list.map((each) => trace.localName(each)),
     )
   addFigures(lesson, lists)
+  describeStageState(lesson, lists)
 }

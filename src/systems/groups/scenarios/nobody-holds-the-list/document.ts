@@ -10,6 +10,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const machine = { role: 'workstation', processor: 'sun10' }
 const joining = { founder: { process: 'founder' }, ...bound('byHand') }
@@ -110,5 +111,6 @@ export const nobodyHoldsTheList = scenarioDocument({
       source: 'Two members crash with their host, and the founder is not notified',
     }),
   ],
+  view: { stage },
   ...lesson,
 })

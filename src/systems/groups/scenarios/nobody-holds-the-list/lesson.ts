@@ -5,6 +5,9 @@ const JOINED = { ms: 850 }
 const END = { kind: 'runEnd' }
 const PROBING = ['PROBE', 'EXISTS', 'timeout', '* joins', 'creates *']
 const FIRST_GROUP = ['A', 'B', 'C']
+const MEMBERSHIP = { messages: ['* joins', 'creates *'] }
+const FOUNDED = { kind: 'joined', where: { member: 'A.*' } }
+const HELPER_JOINS = { kind: 'joined', where: { member: 'C.*' } }
 const NO_LIST = { list: 'no' }
 const TABLES = { figures: ['tables'], show: { machines: FIRST_GROUP } }
 const crashOf = (host: string) => ({
@@ -30,20 +33,28 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'Who knows the members?', {
       run: 'usual',
+      from: { ms: 150 },
       at: JOINED,
-      text: 'This group has four members on three hosts, and there is no membership server.\n\nEach kernel has a table of the members on **its own host** only. The group is the union of these tables, and no host knows all of it.',
-      figures: ['tables'],
-      show: { machines: FIRST_GROUP },
-      highlight: ['*: Table'],
+      show: MEMBERSHIP,
+      text: 'Processes on several hosts form a group, without any membership server. Each kernel’s table lists only the members on **its own host**. The group has four members, and no host knows them all.',
+      ties: [
+        { sentence: 'Each kernel', at: FOUNDED },
+        { sentence: 'The group has', at: HELPER_JOINS },
+      ],
+      keywords: { group: 'in group *' },
     }),
     step('founded', 'Creating a group', {
       aliases: ['founded-at-home', 'second', 'founded-local'],
       run: 'usual',
       from: { ms: 0 },
-      at: { kind: 'joined', where: { member: 'A.*' } },
-      text: 'A’s kernel picks a random **group identifier** and multicasts PROBE to it. A host with a member of that group would answer. B and C have none, and ignore it.\n\nAfter two timeouts A takes the identifier to be free, and the founder becomes the first member.',
-      show: { machines: FIRST_GROUP, lanes: FIRST_GROUP, messages: PROBING },
-      highlight: ['creates *', 'A: Table'],
+      at: { ms: 210 },
+      show: { messages: PROBING },
+      text: 'How did it begin? A picks a random **group identifier**, and multicasts PROBE to it. No host has a member of that group, so all ignore it. After a second timeout, A takes the identifier as free and creates the group.',
+      ties: [
+        { sentence: 'No host', at: { kind: 'frameDone' } },
+        { sentence: 'After a', at: FOUNDED, highlight: ['A: Table'] },
+      ],
+      keywords: { PROBE: 'PROBE', timeout: 'timeout' },
       suggestions: [
         { label: 'Crash A before the others join', action: 'crash', target: 'A', at: { ms: 500 } },
       ],
@@ -61,35 +72,39 @@ export const lesson: Lesson = {
       ],
       run: 'usual',
       from: { kind: 'sendOpen', entity: 'C.helper/query1' },
-      at: JOINED,
-      text: 'Two workers on B have joined, and now a helper on C does. C’s kernel checks with PROBE that the group EXISTS, and adds the helper to its own table.\n\nThe tables of A and B do not change.',
-      show: { machines: FIRST_GROUP, messages: PROBING },
-      highlight: ['helper joins', 'C: Table'],
+      at: { ms: 805 },
+      show: { messages: PROBING },
+      text: 'Two workers on B have joined. Now a helper on C wants to, so C sends PROBE. One answer that the group EXISTS is enough: C adds the helper to its own table. The other tables do not change.',
+      ties: [{ sentence: 'One answer', at: HELPER_JOINS, highlight: ['C: Table'] }],
+      keywords: { PROBE: 'PROBE', EXISTS: 'EXISTS' },
     }),
     step('predict', 'What if a host crashes?', {
-      at: JOINED,
-      text: 'Host B is about to crash with two members on it.',
-      figures: ['tables'],
-      show: { machines: FIRST_GROUP },
-      highlight: ['B', 'B’s table'],
+      historyFrom: { ms: 150 },
+      from: { ms: 1150 },
+      at: { ms: 1390 },
+      show: MEMBERSHIP,
+      text: 'D now has a group of its own. B is about to crash, with two members on it.',
+      highlight: ['B: Table'],
       ask: 'crash',
     }),
     step.withoutButtons('crash', 'The alternative: a full list goes stale', {
       aliases: ['left-in-table', 'crash-elsewhere', 'list'],
       run: 'listed',
+      historyFrom: { ms: 150 },
+      from: { ms: 1300 },
       at: END,
-      text: 'In this run the founder on A keeps a list of its own, and each new member reports to it. Nothing reports B’s crash, so the list still names both workers.\n\nKeeping a full list current takes a **failure detector**.',
-      figures: ['member-list'],
-      show: { machines: FIRST_GROUP },
-      highlight: ['A: List', 'the list on A'],
+      show: MEMBERSHIP,
+      text: 'Suppose that every member had reported to the founder, which keeps a full list. B crashes, and nothing reports that. The list still names both workers.\n\nKeeping a full list current takes a **failure detector**.',
+      ties: [{ sentence: 'B crashes', at: { kind: 'crash' } }],
+      keywords: { crashes: 'crashed', 'both workers': 'worker ×' },
     }),
     step('end', 'What if the network is partitioned?', {
       aliases: ['end-at-home', 'end-unlisted'],
       from: { ms: 940 },
       at: { ms: 1150 },
-      text: 'In this run A’s group is 256. During a partition, D happens to pick 256 for a new group, and probes for it.',
       show: { lanes: ['A', 'D'], messages: [...PROBING, 'A: in group *'] },
-      highlight: ['partition', 'A: group *'],
+      text: 'This time A’s group is 256. During a partition, D also picks 256, and sends PROBE.',
+      keywords: { partition: 'partition', PROBE: 'PROBE' },
       ask: 'partition',
     }),
   ],
@@ -104,9 +119,14 @@ export const lesson: Lesson = {
         answer('One multicast with the new list', '=', 1),
         answer('Probes, to find out who is left', '>', 1),
       ],
+      reveal: {
+        to: END,
+        ties: [
+          { sentence: 'B’s members', at: { kind: 'crash' }, highlight: ['A: Table', 'C: Table'] },
+        ],
+      },
       because:
-        'B’s members and B’s table vanish together. No other kernel ever knew of those members, so the remaining tables are still correct.',
-      reveal: { to: END, figures: ['tables'], highlight: ['B', 'crashed'] },
+        'B’s members and its table vanish together. No other kernel knew of them, so the other tables are still correct, and the cable stays silent.',
     },
     {
       id: 'partition',
@@ -118,13 +138,18 @@ export const lesson: Lesson = {
         answer('One: D picks another identifier', '=', 1),
         answer('Two: D creates its group anyway', '>', 1),
       ],
-      because:
-        'D cannot tell a partition from an unused identifier: both are silence. It creates a second group 256, and nothing checks again later. A large identifier space makes this unlikely, but not impossible.',
       reveal: {
-        to: { kind: 'joined', where: { member: 'D.*' } },
-        figures: ['tables'],
-        highlight: ['A: group *', 'D: group *', 'another group *'],
+        to: { ms: 1210 },
+        ties: [
+          {
+            sentence: 'It creates',
+            at: { kind: 'joined', where: { member: 'D.*' } },
+            highlight: ['D: Table'],
+          },
+        ],
       },
+      because:
+        'To D, a partition and a free identifier are both silence. It creates another group 256. Long random identifiers make this unlikely, but not impossible.',
     },
   ],
   invariants: ['union-is-truth'],
@@ -166,13 +191,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Nobody holds the list',
     text: 'If each kernel knows only its local members, a join changes one table and a crash needs no recovery. In return, no host can say who is in the group.',
-    picture: {
-      run: 'usual',
-      at: JOINED,
-      figures: ['tables'],
-      show: { cards: false },
-      compare: { run: 'later', at: END, place: 'below' },
-    },
+    picture: 'problem',
     today: 'In IP multicast, hosts join locally and senders do not know the receivers.',
     sources:
       'The tables and the probing follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The number of probes and their timeout are our own.',
