@@ -13,15 +13,16 @@ import {
   describeProcessing,
   isTransferDetail,
 } from '../../files/analysis/transfers.ts'
-import { describeQueues } from './queues.ts'
+import { describeQueues, movesOf } from './queues.ts'
 import { describeWork } from './request-work.ts'
+import { describeStageState } from './stage-state.ts'
 
 const WARM_UP_NS = 5e9
 const FEWEST_PLOTTED = 50
 const RESOURCES = [
-  ['Processor', 'processor'],
-  ['Disk', 'disk'],
-  ['Network', 'network'],
+  ['Processor', 'processor', 'strong'],
+  ['Disk', 'disk', 'request'],
+  ['Network', 'network', 'reply'],
 ] as const
 
 type Point = readonly [number, number]
@@ -41,7 +42,9 @@ function describeFigures(lesson: Lesson): void {
   // The totals of processors and disks are means over the servers.
   const demandMs = (totals: Totals, key: (typeof RESOURCES)[number][1]): number =>
     (totals[key] * (key === 'network' ? 1 : load.servers)) / totals.requests / 1e6
-  describeQueues(lesson, (now) => {
+  const moves = movesOf(lesson)
+  describeStageState(lesson, moves, samples)
+  describeQueues(lesson, moves, (now) => {
     const [last] = now.past(samples, 1)
     return last ? last.response / last.requests / 1e6 : null
   })
@@ -51,15 +54,20 @@ function describeFigures(lesson: Lesson): void {
     const perSecond = last ? (last.requests * 1e9) / (now.time - WARM_UP_NS) : 0
     return {
       type: 'bars',
-      title: `Utilization at ${Math.round(perSecond)} requests a second`,
+      title: last
+        ? `Utilization at ${Math.round(perSecond)} requests a second`
+        : 'Utilization: not measured yet',
+      unmeasured: !last,
       unit: '%',
       max: 100,
       markers: [{ at: 100, label: 'saturation' }],
-      rows: RESOURCES.map(([label, key]) => ({
+      rows: RESOURCES.map(([label, key, tone]) => ({
         label: last
           ? `${label}: ${demandMs(last, key).toFixed(0)} ms${key === 'network' ? '' : shared}`
           : label,
-        parts: [{ value: last ? (100 * last[key]) / (now.time - WARM_UP_NS) : 0 }],
+        parts: last
+          ? [{ value: Math.round((100 * last[key]) / (now.time - WARM_UP_NS)), tone }]
+          : [],
       })),
     }
   })
@@ -103,7 +111,7 @@ function throughputPlot(
     },
     y: { label: 'Requests per second', min: 0 },
     series: [
-      { label: 'bounds', points: demands ? bounds : [], tone: 'muted' },
+      { label: 'bounds', points: demands ? bounds : [], tone: 'timer' },
       { label: 'predicted', points: curve.map(({ perSecond }, i) => [i + 1, perSecond]) },
       { label: 'this run', points: measured, dots: true },
     ],

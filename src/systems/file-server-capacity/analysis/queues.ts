@@ -4,13 +4,13 @@ import { brief, hostName } from '../../../analysis/api.ts'
 
 /** A request that is not at the disk needs the processor, to be looked up or to be sent. */
 type Station = 'Thinking' | 'Processor' | 'Disk'
-const TONES = { Processor: 'strong', Disk: 'request' } as const
+export const TONES = { Processor: 'strong', Disk: 'request' } as const
 const QUEUE_CELLS = { Processor: 16, Disk: 4 }
 const NAMES_SHOWN = 7
 
-type Moves = Map<string, { index: number; station: Station | null }[]>
+export type Moves = Map<string, { index: number; station: Station | null }[]>
 
-function movesOf(lesson: Lesson): Moves {
+export function movesOf(lesson: Lesson): Moves {
   const moves: Moves = new Map()
   const hostOf = (process: EntityId): string => hostName(lesson.trace, process)
   for (const client of lesson.processes('thinking-client'))
@@ -87,8 +87,11 @@ function networkOf(
   }
 }
 
-export function describeQueues(lesson: Lesson, responseMs: (now: Now) => number | null): void {
-  const moves = movesOf(lesson)
+export function describeQueues(
+  lesson: Lesson,
+  moves: Moves,
+  responseMs: (now: Now) => number | null,
+): void {
   const at = (now: Now, station: Station): string[] =>
     [...moves]
       .map(([client, own]) => ({ client, ...(now.past(own, 1)[0] ?? own[0]) }))

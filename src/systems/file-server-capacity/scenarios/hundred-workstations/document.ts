@@ -3,6 +3,7 @@ import { process, tolerated } from '../../../../document/machine-parts.ts'
 import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const WARM_UP_MS = 5000
 const BLOCK_BYTES = Object.fromEntries(
@@ -159,5 +160,6 @@ export const hundredWorkstations = scenarioDocument({
       seeds: 1,
     },
   ]),
+  view: { stage },
   ...lesson,
 })

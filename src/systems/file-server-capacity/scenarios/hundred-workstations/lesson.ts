@@ -2,8 +2,10 @@ import { answer, answerBetween, outcome, run, step } from '../../../../document/
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const FORTY = { workstations: 40, seconds: 9 }
-const START = { ms: 585 }
 const END = { kind: 'runEnd' }
+const REQUESTED = { kind: 'loadRequested' }
+const ANSWERED = { kind: 'loadAnswered' }
+const ONE_REQUEST = { lanes: ['F1*', 'W3'], axis: 'time' } as const
 const NO_CARDS = { cards: false }
 const FASTER_DISK = { label: 'Halve the disk access time', set: { diskMs: 9.4 } }
 const ONE_THREAD = { label: 'Use one server thread', set: { threads: 1 } }
@@ -23,62 +25,71 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'How far does a file server scale?', {
       run: 'ten',
-      at: START,
-      figure: 'network',
-      show: NO_CARDS,
-      text: 'Each diskless workstation pauses for a **think time** of about a second, sends a READ and waits for the DATA. Its request queues for the server’s processor, then for the disk, and for the processor again. This loop is a **closed queueing network**.',
+      from: { ms: 300 },
+      at: { ms: 325 },
+      show: ONE_REQUEST,
+      text: 'Ten diskless workstations share the file server F1. Each pauses for a **think time** of about a second. Then it sends a READ, and is dark while it waits. Requests queue for the server’s processor and for its disk.',
+      highlight: ['READ'],
+      ties: [{ sentence: 'Then it', at: REQUESTED }],
+      keywords: { READ: 'READ' },
     }),
     step.withoutButtons('request', 'A request uses three resources', {
       aliases: ['overlap'],
       run: 'ten',
-      from: { kind: 'loadRequested' },
-      at: { kind: 'loadAnswered' },
-      show: { machines: ['F1', 'W3'], cards: false, axis: 'time' },
-      text: 'The model’s parameters give each READ its **service demands**: 40 ms of the server’s processor in all, 19 ms of its disk and 4 ms of the network. The server has threads, so other requests can use whichever resource is free.',
-      highlight: ['processor', 'disk read'],
+      historyFrom: { ms: 300 },
+      from: { ms: 325 },
+      at: ANSWERED,
+      show: ONE_REQUEST,
+      text: 'The READ needs about 40 ms of the processor in all. It needs the disk for 19 ms, and the network for 4 ms. These are its **service demands**. With its DATA, W3 thinks again. This loop is a **closed queueing network**.',
+      highlight: ['READ', 'DATA'],
+      ties: [
+        { sentence: 'It needs', at: { kind: 'diskOpen', after: REQUESTED } },
+        { sentence: 'With its', at: ANSWERED },
+      ],
+      keywords: { READ: 'READ', DATA: 'DATA' },
     }),
     step('utilization', 'Utilization = throughput × demand', {
       run: 'ten',
+      from: { ms: 19000 },
       at: END,
       figure: 'utilization',
-      show: NO_CARDS,
-      text: 'With ten workstations the throughput is {metric:requestsPerSecond@ten}. Each request demands about 40 ms of the processor, which is therefore {metric:serverCpuPercent@ten} busy. The resource with the largest demand is always the busiest: it is the **bottleneck**.',
-      highlight: ['Processor*'],
+      text: 'Ten workstations make about 10 requests a second. At about 40 ms each, they keep the processor busy for two fifths of the time.\n\nThe resource with the largest demand is always the busiest: it is the **bottleneck**.',
+
       suggestions: [{ label: 'Double the workstations', set: { workstations: 20 } }],
     }),
     step('more', 'Add workstations', {
-      at: START,
-      figure: 'network',
-      show: NO_CARDS,
-      text: 'Forty workstations each think for about a second. The demands are still set to 40 ms of processor, 19 ms of disk and 4 ms of network.',
+      from: { ms: 0 },
+      at: { ms: 200 },
+      figure: 'utilization',
+      text: 'Now forty workstations start. A request still needs 40 ms of processor, 19 ms of disk and 4 ms of network.',
       ask: 'forty',
       suggestions: [FASTER_DISK, ONE_THREAD],
     }),
     step('curve', 'Beyond the knee, the queue grows', {
       run: 'forty',
+      from: END,
       at: END,
-      figures: ['throughput', 'plot:knee-response'],
+      figures: ['throughput'],
       show: NO_CARDS,
-      text: 'Two bounds limit the throughput: what the workstations could request without queueing, which rises, and what the saturated processor can serve, which is flat. The curve is predicted from the demands.\n\nThe bounds meet at the **knee**. Beyond it the throughput levels off, and more workstations mostly add to the response time.',
+      text: 'Throughput has two bounds. At first, each workstation adds about one request a second. But the processor can serve only 25.\n\nThe bounds meet at the **knee**. Beyond it, more workstations only lengthen the queue and the response time.',
+      keywords: { bounds: 'bounds' },
       suggestions: [{ label: 'Add a second server', set: { servers: 2 } }],
     }),
     step('upgrade', 'Which upgrade helps?', {
-      at: START,
-      figure: 'response',
-      show: NO_CARDS,
-      compare: { run: 'before', at: END, figures: ['queues'], place: 'below' },
-      text: 'Before the upgrade, forty workstations wait {metric:responseMs@forty} for each reply. Now we replace the workstations and keep the server.',
+      from: { ms: 0 },
+      at: { ms: 200 },
+      figure: 'utilization',
+      text: 'A reply took {metric:responseMs@forty}. We start again with forty faster workstations. The server and the think time stay the same.',
       ask: 'upgrade',
       suggestions: [FASTER_DISK],
     }),
     step('faster-server', 'Upgrade the bottleneck', {
       run: 'server',
+      from: { ms: 13500 },
       at: END,
-      figure: 'queues',
-      show: NO_CARDS,
-      compare: { run: 'before', at: END, place: 'below', highlight: ['Processor'] },
-      text: 'Doubling the speed of the server’s processor instead ends its saturation. The queue drains, and the response time falls from {metric:responseMs@before} to {metric:responseMs@server}.',
-      highlight: ['Processor'],
+      figure: 'utilization',
+      text: 'Now we double the speed of the server’s processor instead. It is no longer saturated, and its queue is gone.\n\nThe response time falls from {metric:responseMs@before} to {metric:responseMs@server}.',
+      highlight: ['Mean response'],
       suggestions: [ONE_THREAD],
     }),
   ],
@@ -87,32 +98,20 @@ export const lesson: Lesson = {
       id: 'forty',
       question: 'How many requests a second does the server complete?',
       run: 'forty',
-      reveal: {
-        to: END,
-        figure: 'utilization',
-        compare: { run: 'forty', at: END, figures: ['queues'], place: 'below' },
-        show: NO_CARDS,
-        highlight: ['Processor*'],
-      },
       metric: 'requestsPerSecond',
       choices: [
         answer('About 25', '<', 32),
         answerBetween('About 40', 32, 46),
         answer('About 53', '>', 46),
       ],
+      reveal: { to: END },
       because:
-        'The processor **saturates** at one request every 40 ms, and this run reaches {metric:requestsPerSecond}. Requests pile up in front of it, while the disk and the network have time to spare.',
+        'The processor **saturates** at one request every 40 ms. Requests pile up in its queue, while the disk and the network have time to spare.',
     },
     {
       id: 'upgrade',
       question: 'What is the response time if every workstation’s processor is twice as fast?',
       run: 'clients',
-      reveal: {
-        to: END,
-        figure: 'queues',
-        highlight: ['Processor'],
-        compare: { run: 'before', at: END, place: 'below', highlight: ['Processor'] },
-      },
       metric: 'responseMs',
       unit: 'ms',
       choices: [
@@ -120,8 +119,9 @@ export const lesson: Lesson = {
         answerBetween('About half as long', 200, 450),
         answer('About equally long', '>', 450),
       ],
+      reveal: { to: END, highlight: ['Mean response'] },
       because:
-        'Requests spend their time queueing for the server’s processor, which is still saturated. Faster workstations only wait in the same queue.',
+        'The server’s processor is still saturated. Faster workstations only wait in the same queue.',
     },
   ],
   invariants: ['bottleneck-law', 'response-time-law'],

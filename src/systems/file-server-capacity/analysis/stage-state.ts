@@ -1,0 +1,61 @@
+/** The state that the stage draws: each server's two queues, and the mean response time. */
+import type { Lesson } from '../../../analysis/api.ts'
+import { brief, hostName } from '../../../analysis/api.ts'
+import type { Totals } from '../../../trace/server-load.ts'
+import { type Moves, TONES } from './queues.ts'
+
+const ON_STAGE = { stageOnly: true }
+
+function describeStation(
+  lesson: Lesson,
+  moves: Moves,
+  server: string,
+  station: 'Processor' | 'Disk',
+): void {
+  const clients = new Set(
+    lesson
+      .records('loadRequested')
+      .filter((each) => each.server >= 0 && hostName(lesson.trace, each.server) === server)
+      .map(({ host }) => host),
+  )
+  const changes = [...clients]
+    .flatMap((client) => (moves.get(client) ?? []).map((move) => ({ ...move, client })))
+    .sort((a, b) => a.index - b.index)
+  const queue = new Set<string>()
+  const tone = TONES[station]
+  const show = (at: number): void => {
+    lesson.row(
+      at,
+      server,
+      `${station} queue`,
+      [...queue].map((text) => ({ text, tone })),
+      ON_STAGE,
+    )
+    const text = `${queue.size} request${queue.size === 1 ? '' : 's'}`
+    lesson.row(at, server, `${station} load`, [queue.size > 0 ? { text, tone } : 'idle'], ON_STAGE)
+  }
+  show(0)
+  for (const change of changes) {
+    const hasLeft = queue.delete(change.client)
+    if (change.station === station) queue.add(change.client)
+    if (hasLeft || change.station === station) show(change.index)
+  }
+}
+
+export function describeStageState(
+  lesson: Lesson,
+  moves: Moves,
+  samples: readonly (Totals & { readonly index: number })[],
+): void {
+  for (const { name } of lesson.setup.hosts.filter(({ role }) => role === 'file-server')) {
+    describeStation(lesson, moves, name, 'Processor')
+    describeStation(lesson, moves, name, 'Disk')
+  }
+  // The things beside a crowd are those of its first machine.
+  const [first = ''] = moves.keys()
+  for (const { index, response, requests } of samples)
+    lesson.row(index, first, 'Mean response', [`${brief(response / requests / 1e6)} ms`], {
+      ...ON_STAGE,
+      durable: true,
+    })
+}
