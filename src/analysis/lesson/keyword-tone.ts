@@ -1,7 +1,8 @@
 /** Finds the tone in which the run draws the thing that a caption's keyword names. */
 import type { Cursor } from '../../trace/cursor.ts'
+import { identityMatcher } from '../matching.ts'
 import { fateOf } from './cable.ts'
-import { type Chip, chipText, nowAt, type Tone } from './figure.ts'
+import { chipText, chipTone, nowAt, type Tone } from './figure.ts'
 import { Highlights } from './highlights.ts'
 import type { Item, LessonModel, LessonNode } from './model.ts'
 import { byRecord, type Timed } from './sorted.ts'
@@ -12,8 +13,6 @@ interface Thing extends Timed {
   readonly tone: Tone
   readonly owner?: string
 }
-
-const toneOf = (chip: Chip): Tone => (typeof chip === 'string' ? 'plain' : (chip.tone ?? 'plain'))
 
 function thingsOfItem(model: LessonModel, item: Item): Thing[] {
   const { at, label, train = '', tone, stages = [], arrivals, node } = item
@@ -28,11 +27,12 @@ function thingsOfItem(model: LessonModel, item: Item): Thing[] {
 }
 
 /** A row has the tone of its last value. */
-function thingsOfCard({ name, roles, statuses, rows, chips, memberships }: LessonNode): Thing[] {
-  const values = rows.flatMap(({ label, history }) =>
+function thingsOfCard(card: LessonNode): Thing[] {
+  const { name, roles, statuses, rows, stageRows = [], chips, memberships } = card
+  const values = [...rows, ...stageRows].flatMap(({ label, history }) =>
     history.flatMap(({ at, chips }) =>
       chips.flatMap((chip) =>
-        [label, chipText(chip)].map((text) => ({ at, text, tone: toneOf(chip) })),
+        [label, chipText(chip)].map((text) => ({ at, text, tone: chipTone(chip) })),
       ),
     ),
   )
@@ -43,6 +43,18 @@ function thingsOfCard({ name, roles, statuses, rows, chips, memberships }: Lesso
     ...thing,
     owner: name,
   }))
+}
+
+/** The stage draws every timer in one colour. */
+function timersOf({ stage, cards }: LessonModel): Thing[] {
+  return (stage?.machines ?? []).flatMap(({ names, inside = [], outside = [] }) => {
+    const owners = cards.filter(({ name }) => names.some((each) => identityMatcher(each)(name)))
+    return [...inside, ...outside]
+      .filter(({ as }) => as === 'timer')
+      .flatMap(({ state }) =>
+        owners.map(({ name }): Thing => ({ at: 0, text: state, tone: 'timer', owner: name })),
+      )
+  })
 }
 
 /** Every kind of figure gives its parts a `label` or a `text`, and nests them in their owners. */
@@ -74,7 +86,11 @@ export function keywordTones(
   const drawn = (figures.length > 0 ? figures : [model.defaultFigure]).map((name) =>
     model.figures.get(name)?.(nowAt(prefix, to.time)),
   )
-  const things = [...ofRun.filter(isPast).sort(byRecord), ...thingsOfFigure(drawn)]
+  const things = [
+    ...ofRun.filter(isPast).sort(byRecord),
+    ...timersOf(model),
+    ...thingsOfFigure(drawn),
+  ]
   return patterns.map((pattern) => {
     const highlights = new Highlights([pattern], model)
     return things.findLast(({ text, owner }) => highlights.of(text, owner).length > 0)?.tone

@@ -1,10 +1,8 @@
 /** The schedule of a step's motion: where the cursor is at each second. All durations are design choices. */
 import type { Cursor } from '../../trace/cursor.ts'
 import { countBelow } from '../../trace/search.ts'
-import { compareCursors } from '../steps.ts'
 import { nowAt } from './figure.ts'
-import type { LessonModel } from './model.ts'
-import { cursorAt } from './position.ts'
+import type { Item, LessonModel } from './model.ts'
 import { type Subject, summarised, withSubject } from './subject.ts'
 
 const SECONDS = {
@@ -56,31 +54,42 @@ interface Interval {
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
 
-/** The events between two cursors. Those that the step hides take no time. */
+/** What the history draws between two cursors. A stage also has the messages of machines without lanes. */
+function itemsBetween(
+  { trace, unfolded, traffic, stage }: LessonModel,
+  from: Cursor,
+  to: Cursor,
+): Item[] {
+  return (stage ? [unfolded, traffic] : [unfolded]).flatMap((items) =>
+    items.overlapping(trace.prefix(from), trace.prefix(to), MOST_EVENTS),
+  )
+}
+
+/** The instants of the events between two cursors. Those that the step hides take no time. */
 function eventsBetween(model: LessonModel, from: Cursor, to: Cursor): Cursor[] {
-  const { trace, events, hidden, unfolded } = model
+  const { trace, events, hidden } = model
   const [first, last] = [trace.prefix(from), trace.prefix(to)]
-  const records = hidden?.items
-    ? unfolded
-        .overlapping(first, last, MOST_EVENTS)
-        .flatMap(({ at, end, arrivals }) => [at, end, ...arrivals.map((each) => each.at)])
-    : events.slice(countBelow(events, first), countBelow(events, last))
-  const stride = Math.ceil(records.length / MOST_EVENTS)
-  return [...new Set(records)]
-    .filter((record, i) => first <= record && record < last && i % stride === 0)
-    .sort((a, b) => a - b)
-    .map((record) => cursorAt(model, countBelow(events, record + 1)))
-    .filter((cursor) => compareCursors(from, cursor) < 0 && compareCursors(cursor, to) < 0)
+  const records = [
+    ...itemsBetween(model, from, to).flatMap(({ at, end, arrivals }) => [
+      at,
+      end,
+      ...arrivals.map((each) => each.at),
+    ]),
+    ...(hidden?.items ? [] : events.slice(countBelow(events, first), countBelow(events, last))),
+  ].filter((record) => first <= record && record < last)
+  const times = [...new Set(records.map((record) => trace.time(record)))].sort((a, b) => a - b)
+  const stride = Math.ceil(times.length / MOST_EVENTS)
+  return times
+    .filter((time, i) => from.time < time && time < to.time && i % stride === 0)
+    .map((time) => ({ time, ordinal: -1 }))
 }
 
 /** Unhurried, the fastest message under way sets the pace. */
 function intervalsBetween(model: LessonModel, from: Cursor, to: Cursor): Interval[] {
-  const { trace, unfolded } = model
-  const flights = unfolded
-    .overlapping(trace.prefix(from), trace.prefix(to), MOST_EVENTS)
-    .flatMap(({ at, arrivals }) =>
-      arrivals.map((arrival) => ({ sent: trace.time(at), arrives: trace.time(arrival.at) })),
-    )
+  const { trace } = model
+  const flights = itemsBetween(model, from, to).flatMap(({ at, arrivals }) =>
+    arrivals.map((arrival) => ({ sent: trace.time(at), arrives: trace.time(arrival.at) })),
+  )
   return [...eventsBetween(model, from, to), to].map((end, i, all) => {
     const start = (all[i - 1] ?? from).time
     const ns = end.time - start
@@ -102,8 +111,9 @@ function nearest(intervals: readonly Interval[]): Interval[] {
   })
 }
 
-/** Charts over time, such as a Gantt chart, are swept at a constant rate. */
-function isSwept(model: LessonModel, { figures, from }: Motion): boolean {
+/** Charts over time, such as a Gantt chart, are swept at a constant rate, unless messages travel on a stage beside them. */
+function isSwept(model: LessonModel, { figures, from, show }: Motion): boolean {
+  if (model.stage && show?.cards !== false) return false
   const now = nowAt(model.trace.prefix(from), from.time)
   return (figures.length > 0 ? figures : [model.defaultFigure]).every(
     (name) => 'from' in (model.figures.get(name)?.(now) ?? {}),

@@ -24,6 +24,7 @@ import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { runsOnScreen } from '../store/on-screen.ts'
 import { challengeHere, pictureHere, questionHere } from '../store/predictions.ts'
+import { endHere, voiceHere } from '../store/voice.ts'
 
 const SIGNS: Partial<Record<InvariantState, string>> = {
   holds: '✓',
@@ -153,6 +154,7 @@ export function InvariantList({
   // A picture is a new object each time, so only what matters of it is watched.
   useApp((s) => `${pictureOf(s)?.invariants} ${pictureOf(s)?.run} ${s.prepared.size}`)
   const isBrief = useApp((s) => s.presenting) || failedOnly
+  const tiedEnd = useApp((s) => (voiceHere(s)?.ties && !s.other ? endHere(s) : null))
   const composed = useComposedRuns()
   const runs =
     composed ??
@@ -184,11 +186,21 @@ export function InvariantList({
     !failsAnyway(each) &&
     each.statuses.some((status) => status?.state === 'holds' || hasFailed(status))
   const shown = listed.filter((each) => listsAll || challenge || !experiment || isNews(each))
-  if (shown.length === 0) return null
+  // A list that appears during a tied step has its space from the start, or the caption would shrink for it.
+  const awaited =
+    shown.length === 0 && run && tiedEnd && cursor.time < tiedEnd.time
+      ? listedInvariants(compareInvariants([{ ...run, prefix: run.trace.prefix(tiedEnd) }]), {
+          document,
+          picture,
+          isAsking,
+          isBrief,
+        })
+      : []
+  if (shown.length + awaited.length === 0) return null
   return (
-    <div className="invariant-list">
+    <div className="invariant-list" data-awaited={awaited.length > 0}>
       <h3>Invariants{challenge ? ' at the end of the run' : ''}</h3>
-      {shown.map((each) => (
+      {[...shown, ...awaited].map((each) => (
         <Invariant
           key={each.id}
           invariant={each}
