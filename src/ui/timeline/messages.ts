@@ -4,14 +4,28 @@ import { describeItem } from '../../analysis/lesson/events.ts'
 import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
 import { moment as timeText } from '../../analysis/numbers.ts'
 import type { Span } from '../../analysis/timeline/track.ts'
+import { cached } from '../../analysis/timeline/track.ts'
 import { groupBy } from '../../trace/group-by.ts'
-import { drawFailure, drawFailures, drawRay, pathOf, type Ray } from '../lesson/sequence/arrows.ts'
+import { forLayout, type Moment } from '../lesson/moment.ts'
+import {
+  drawFailure,
+  drawFailures,
+  drawRay,
+  pathOf,
+  type Ray,
+  SHORTEST_ARROW,
+} from '../lesson/sequence/arrows.ts'
+import { crosses } from '../lesson/sequence/grid.ts'
+import { touches } from '../lesson/sequence/labels.ts'
+import { hasPassed, placesAtTip } from '../lesson/sequence/moving-label.ts'
 import {
   along,
   type Box,
   boxAround,
   centreOf,
   clamp,
+  grown,
+  overlap,
   type Point,
   type Sketch,
 } from '../lesson/sketch.ts'
@@ -33,11 +47,15 @@ const CROWDED_LABELS = 8
 const BURST_GAP = 70
 /** How far short of its receiver a lost message stops. */
 const SHORT = 9
+/** A label within this distance of an arrow is seen to belong to it. */
+const NEAR = 16
 
 interface Arrow extends Span {
   readonly item: Item
   readonly rays: readonly Ray[]
   readonly matches: readonly string[]
+  /** It is highlighted at some time in the step. */
+  readonly isSubject: boolean
 }
 
 /** Where a message that a partition stops leaves the last row of its sender's side. */
@@ -90,8 +108,7 @@ function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, time }: 
     ]
     const shareAt = (ns: number): number => clamp((ns - sent) / Math.max(1, arrives - sent), 0, 1)
     const hasEnded = arrival.at < prefix && arrives <= plot.range.to
-    // A message that has only just been sent is already visible.
-    const least = Math.min(1, 12 / Math.hypot(to[0] - from[0], to[1] - from[1]))
+    const least = Math.min(1, SHORTEST_ARROW / Math.hypot(to[0] - from[0], to[1] - from[1]))
     const reach = hasEnded ? 1 : Math.max(least, shareAt(Math.min(time, plot.range.to)))
     if (arrives < plot.range.from) return []
     const fate = hasEnded ? destiny : undefined
@@ -175,8 +192,45 @@ function labelOf(burst: readonly Arrow[]): Label {
   }
 }
 
+/** Where a label stands at an instant, if it is shown. */
+type LabelPlace = (now: Now) => Box | undefined
+
+/** A label travels with its arrow until that has reached `box`. Meanwhile it gives way to the `earlier` labels. */
+function labelPlace(
+  plot: Plot,
+  burst: readonly Arrow[],
+  rows: readonly Row[],
+  box: Box,
+  earlier: readonly LabelPlace[],
+): LabelPlace {
+  const [, level] = centreOf(box)
+  return cached((now: Now) => {
+    if (now.time >= plot.past.to || burst.every(({ end }) => end < now.prefix)) return box
+    const rays = burst.flatMap((arrow) =>
+      hasBegun(arrow, now) ? raysOf(plot, arrow.item, rows, now) : [],
+    )
+    const isAtBox = (ray: Ray): boolean =>
+      hasPassed(ray, box) && crosses(ray.line, level) && touches(grown(box, NEAR), ray.line)
+    if (rays.some(isAtBox)) return box
+    const taken = earlier.flatMap((placeAt) => placeAt(now) ?? [])
+    return rays
+      .flatMap((ray) => placesAtTip(ray, box))
+      .find(
+        (place) =>
+          place.x >= plot.left &&
+          place.x + place.width <= plot.right &&
+          !taken.some((other) => overlap(place, other)),
+      )
+  })
+}
+
 /** Places a label on its arrow, or beside the bundle that the arrow is in, with a leader line to it. */
-function labelBurst(plot: Plot, burst: readonly Arrow[], rows: readonly Row[]): Box | undefined {
+function labelBurst(
+  plot: Plot,
+  burst: readonly Arrow[],
+  rows: readonly Row[],
+  placed: LabelPlace[],
+): Box | undefined {
   const look = labelOf(burst)
   const anchors = anchorsOf(burst, rows)
   const places = (width: number): Point[] =>
@@ -189,11 +243,11 @@ function labelBurst(plot: Plot, burst: readonly Arrow[], rows: readonly Row[]): 
   const box = findPlace(plot, look, places, tips)
   if (!box) return undefined
   const flight = { at: burst[0]?.at ?? 0, end: Math.max(...burst.map(({ end }) => end)) }
+  const placeAt = labelPlace(plot, burst, rows, box, [...placed])
+  placed.push(placeAt)
   plot.layers.during(flight, (sketch, now) => {
-    // A label waits for its arrow to come near.
-    const isNear = now.time >= plot.past.to || plot.x(now.time) > box.x - BURST_GAP
-    if (isNear || flight.end < now.prefix)
-      writeLabel(sketch, box, labelOf(burst.filter((arrow) => hasBegun(arrow, now))))
+    const place = placeAt(now)
+    if (place) writeLabel(sketch, place, labelOf(burst.filter((arrow) => hasBegun(arrow, now))))
   })
   const [middle, level] = centreOf(box)
   const [[x, y] = [middle, level]] = anchors
@@ -247,7 +301,11 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
   const raysAt = ({ item, end, rays }: Arrow, now: Now): readonly Ray[] =>
     end < now.prefix ? rays : raysOf(plot, item, rows, now)
 
-  const patterns = [...moment.highlighted]
+  const patternsOf = ({ highlighted }: Moment, item: Item): string[] =>
+    [...highlighted]
+      .filter(([, all]) => all.some(({ at }) => at === item.at))
+      .map(([pattern]) => pattern)
+  const ofAllTies = forLayout(moment)
   const arrows = items
     .filter(({ at }) => at < moment.prefix)
     .map((item) => ({
@@ -255,9 +313,8 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
       at: item.at,
       end: Math.max(item.at, ...item.arrivals.map(({ at }) => at)),
       rays: raysOf(plot, item, rows, moment),
-      matches: patterns
-        .filter(([, all]) => all.some(({ at }) => at === item.at))
-        .map(([pattern]) => pattern),
+      matches: patternsOf(moment, item),
+      isSubject: patternsOf(ofAllTies, item).length > 0,
     }))
     .filter(({ rays }) => rays.length > 0)
   const rays = arrows.flatMap((arrow) => arrow.rays)
@@ -294,16 +351,17 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
         if (failed.length <= MOST_FAILURES) drawFailures(sketch, moment, [ray, ...others])
         else if (ray.fate) drawFailure(sketch, ray.tip, ray.fate)
       })
+    const placed: LabelPlace[] = []
     const rank = (burst: readonly Arrow[]): number =>
-      burst.some(({ matches }) => matches.length > 0)
+      burst.some(({ isSubject }) => isSubject)
         ? Number.MAX_SAFE_INTEGER
         : burst[0]?.item.tone === 'muted'
           ? -1
           : Number(arrows.length > CROWDED_LABELS) * burst.length
     for (const [i, burst] of bursts.sort((a, b) => rank(b) - rank(a)).entries()) {
       const box =
-        i < most && (!isCrowded || burst.length > 1 || burst[0]?.matches.length)
-          ? labelBurst(plot, burst, rows)
+        i < most && (!isCrowded || burst.length > 1 || burst[0]?.isSubject)
+          ? labelBurst(plot, burst, rows, placed)
           : undefined
       for (const [n, arrow] of burst.entries())
         if (!isCrowded || (box && n === 0)) addTarget(plot, arrow, n === 0 ? box : undefined)

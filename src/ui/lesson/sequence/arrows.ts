@@ -1,7 +1,7 @@
 /** Draws the arrows of one message: in flight, waiting, delivered, lost, refused or cut off. */
 import { type Fate, fateOf, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
-import { type Moment, progressOf } from '../moment.ts'
+import type { Moment } from '../moment.ts'
 import {
   along,
   type Box,
@@ -32,6 +32,8 @@ export interface Ray {
   readonly wait: readonly Point[]
 }
 
+/** A message that has only just been sent is already visible. */
+export const SHORTEST_ARROW = 12
 const WAIT_OFFSET = 19
 /** Steeper than any arrow that arrives, so that it stays clear of its fan. */
 const UNDER_WAY_SLANT = 4
@@ -81,7 +83,7 @@ export function endOf(
 }
 
 export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: number): Ray[] {
-  const { grid, axis } = layout
+  const { grid } = layout
   const { item, x, endXs, takenXs } = slot
   const { prefix } = moment
   const own = grid.laneOf(item.node)
@@ -97,14 +99,9 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
     const isBack = moment.model.outages.every(({ host, end }) => host !== node.host || end < at)
     const isPlain = fate === 'cut off' || (arrival.lost === 'host down' && isBack)
     const lost = isPlain ? fate : fate && arrival.lost
-    const height = Math.abs(to[1] - from[1])
     const lastGap = Math.abs(to[1] - grid.y(2 * grid.laneOf(node) + side))
-    // The tip must show beyond the label, which is in the first gap.
-    const firstGap = Math.abs(grid.y(2 * own - side) - from[1])
-    const least = Math.min(1.8 * firstGap, firstGap + 24, height) / height
-    const flown = axis
-      ? Math.min(1, at < prefix ? 1 : (playhead - x) / Math.max(1, to[0] - x))
-      : least + ((1 - least) * (progressOf(moment, item.at, at) - 0.3)) / 0.7
+    const least = SHORTEST_ARROW / Math.hypot(to[0] - x, to[1] - from[1])
+    const flown = at < prefix ? 1 : Math.max(least, (playhead - x) / Math.max(1, to[0] - x))
     const end: Point = taken ? [to[0], to[1] + side * Math.min(WAIT_OFFSET, lastGap)] : to
     const tip = lost ? to : along(from, end, Math.min(flown, 1))
     const takenX = taken && taken < prefix ? takenXs[i] : undefined

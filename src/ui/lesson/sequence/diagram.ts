@@ -1,6 +1,5 @@
 /** The sequence diagram: lanes, phases, partitions and the playhead around the items in view. */
 
-import { scaleLinear } from 'd3-scale'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { capital } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
@@ -16,6 +15,7 @@ import { drawItems } from './items.ts'
 import { type Lane, laneName } from './lanes.ts'
 import { FOOTER, type Layout, layoutOf, MARGIN } from './layout.ts'
 import { drawPartitions } from './partitions.ts'
+import { playheadOf } from './playhead.ts'
 import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
 
 interface Frame extends Layout {
@@ -154,19 +154,6 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   if (firstAt >= moment.prefix || slots.every(({ item }) => item.end >= firstAt)) return
   const machines = moment.model.lanes.filter(({ isTrack }) => !isTrack)
   drawBreak(sketch, frame, xOf(frame, firstAt) - 6, machines)
-}
-
-function playheadOf({ model, prefix, position, time }: Moment, layout: Layout): number {
-  const { ticks, width, grid, axis } = layout
-  if (axis) return Math.min(xAtTime(axis, grid, time), grid.left + grid.width)
-  const passed = countWhile(ticks, ({ at }) => at < prefix)
-  const [last, next] = [ticks[passed - 1], ticks[passed]]
-  if (!last || !next) return grid.left + (last ? width : 0) + 4
-  const positions = [last, next].map(
-    ({ at }) => countWhile(model.events, (event) => event < at) + 1,
-  )
-  const x = scaleLinear(positions, [last.reach, Math.max(last.reach, next.x)]).clamp(true)
-  return x(position) + 4
 }
 
 export function drawSequence(sketch: Sketch, whole: Moment, panned: number): void {

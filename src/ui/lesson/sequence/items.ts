@@ -4,7 +4,7 @@ import type { Item } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
-import { along, type Box, boxAround, centreOf, grown, type Sketch } from '../sketch.ts'
+import { along, type Box, boxAround, centreOf, grown, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
 import {
@@ -26,8 +26,9 @@ import {
   textOf,
   wrapped,
 } from './grid.ts'
-import { touches } from './labels.ts'
+import { isFree, touches } from './labels.ts'
 import type { Layout } from './layout.ts'
+import { hasPassed, placesAtTip } from './moving-label.ts'
 
 /** A label this near to the start of its arrow needs no leader. */
 const NEXT_TO = 20
@@ -129,6 +130,29 @@ function addTarget(sketch: Sketch, { model, prefix }: Moment, layout: Layout, ea
   })
 }
 
+/** Where a label stands now. Without room beside its arrowhead, it keeps the place that is reserved for it. */
+function labelPlace(
+  placed: Placed,
+  shown: readonly Placed[],
+  { grid, slots }: Layout,
+  prefix: number,
+): Box | undefined {
+  const { box, group } = placed
+  if (!box || placed.rays.length === 0) return box
+  if (slots.every((each) => each.group !== group || each.item.end < prefix)) return box
+  const rays = shown.flatMap((each) => (each.group === group ? each.rays : []))
+  if (rays.some((ray) => hasPassed(ray, box) && box.x < ray.tip[0] + NEXT_TO / 2)) return box
+  const others = shown.flatMap((each) => (each.group === group ? [] : each.rays))
+  const isClear = (place: Box): boolean =>
+    isFree(place, placed, shown, grid) &&
+    !others.some(
+      ({ line: [from], tip }) =>
+        overlap(place, boxAround(tip, 12, 12)) ||
+        (crosses([from, tip], centreOf(place)[1]) && touches(place, [from, tip])),
+    )
+  return rays.flatMap((ray) => placesAtTip(ray, box)).find(isClear) ?? box
+}
+
 export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhead: number): void {
   const { prefix, step, range } = moment
   const { slots, brackets, textSize, grid } = layout
@@ -144,6 +168,12 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
       isContext:
         slot.group.matches.length === 0 && (slot.source.repeats?.at(-1) ?? slot.item).end < focus,
     }))
+  const moving = new Set<Placed>()
+  for (const each of shown) {
+    const box = labelPlace(each, shown, layout, prefix)
+    if (box !== each.box) moving.add(each)
+    each.box = box
+  }
   const drawEach = (draw: (placed: Placed) => void): void => {
     for (const each of shown) sketch.ofEvent(each.item.at, each.x, () => draw(each))
   }
@@ -156,7 +186,7 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
       sketch.path(`M${x} ${y - 7}v14M${x} ${y}V${box ? centreOf(box)[1] : y}`, { stroke: 'ink-2' })
   })
   drawEach((each) => {
-    if (!grid.isCompact) drawLeader(sketch, each)
+    if (!grid.isCompact && !moving.has(each)) drawLeader(sketch, each)
     // The rays of a bundle lie close together, so thick ones would merge.
     const isAlone = each.group.type === 'single' && each.rays.length <= 2
     const full = isAlone && each.lit.length > 0 ? 3 : 2

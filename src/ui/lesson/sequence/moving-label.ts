@@ -1,0 +1,25 @@
+/** A message's label travels beside its arrowhead until the arrow has passed the label's own place. */
+import { type Box, boxAround, centreOf, clamp } from '../sketch.ts'
+import type { Ray } from './arrows.ts'
+
+/** From the tip to a label beside it. */
+const GAP = 8
+/** The length of an arrowhead, which the label must not hide. */
+const HEAD = 12
+
+/** Whether the arrow has come as near to the label as it ever will, with its head clear of it. */
+export function hasPassed({ line: [from, to], tip }: Ray, label: Box): boolean {
+  const side = Math.sign(to[1] - from[1])
+  const needed = (centreOf(label)[1] - from[1]) * side + label.height / 2 + HEAD
+  const flown = Math.abs(tip[1] - from[1])
+  return Math.round(flown) >= Math.floor(clamp(needed, 0, Math.abs(to[1] - from[1])))
+}
+
+/** Right of the tip, where nothing is drawn yet, and then left of it. Both stay between the two lanes. */
+export function placesAtTip({ line: [from, to], tip }: Ray, { width, height }: Box): Box[] {
+  const down = Math.sign(to[1] - from[1])
+  const margin = height / 2 + 2
+  const y =
+    from[1] + down * clamp(Math.abs(tip[1] - from[1]), margin, Math.abs(to[1] - from[1]) - margin)
+  return [1, -1].map((side) => boxAround([tip[0] + side * (width / 2 + GAP), y], width, height))
+}
