@@ -1,5 +1,6 @@
 /** The runs and pictures of a teacher's steps. */
 import type { RunInputs } from '../trace/run-inputs.ts'
+import { tiesOfStep } from './annotated-ties.ts'
 import { type AnnotatedStep, type Annotation, labelsOf } from './annotation-schema.ts'
 import type { ScenarioDocument } from './document.ts'
 import { changedParameters } from './parameters.ts'
@@ -63,9 +64,11 @@ export function pictureOfStep(step: AnnotatedStep): Picture {
   // Two runs can share a scale only over ranges.
   const first = from ?? (compare === undefined ? undefined : 0)
   const range = first === undefined || first > time ? {} : { from: { ms: first / 1e6 } }
+  const ties = tiesOfStep(step)
   return {
     at: { ms: time / 1e6 },
     ...range,
+    ...(ties.length > 0 ? { ties } : {}),
     ...(highlight.length > 0 ? { highlight } : {}),
     ...(figure === undefined ? {} : { figure }),
     ...(beside === undefined ? {} : { figures: [figure ?? 'sequence', beside] }),

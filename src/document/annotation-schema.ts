@@ -44,6 +44,14 @@ const question = objectOf({
   because: prose,
 })
 
+const tie = objectOf({
+  /** The index of a sentence of the caption. */
+  sentence: wholeNumber(0, TEXT_LIMITS.prose),
+  /** ns */
+  time: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+  highlight: v.exactOptional(sentence),
+})
+
 const step = objectOf({
   /** ns */
   time: wholeNumber(0, Number.MAX_SAFE_INTEGER),
@@ -66,6 +74,7 @@ const step = objectOf({
   run: v.exactOptional(wholeNumber(0, LIMITS.storySteps)),
   compare: v.exactOptional(wholeNumber(0, LIMITS.storySteps)),
   question: v.exactOptional(question),
+  ties: v.exactOptional(list(tie, LIMITS.ties)),
 })
 
 const challenge = objectOf({
@@ -103,6 +112,7 @@ export const annotation = objectOf({
 
 export type Annotation = v.InferOutput<typeof annotation>
 export type AnnotatedStep = v.InferOutput<typeof step>
+export type AnnotatedTie = v.InferOutput<typeof tie>
 export type AnnotatedQuestion = v.InferOutput<typeof question>
 export type AnnotatedChallenge = v.InferOutput<typeof challenge>
 

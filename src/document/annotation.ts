@@ -1,6 +1,7 @@
 /** Applies a teacher's annotation to its scenario. The result is an ordinary document. */
 import { isTyped } from '../trace/run-inputs.ts'
 import { annotatedInputs, pictureOfStep, runId } from './annotated-runs.ts'
+import { tieProblem } from './annotated-ties.ts'
 import type {
   AnnotatedChallenge,
   AnnotatedQuestion,
@@ -44,6 +45,8 @@ function checkedTest(typed: TypedTest, place: string): ReturnType<typeof testOf>
 
 function storyStepOf(step: AnnotatedStep, i: number): StoryStep {
   const { title, text, question } = step
+  const problem = tieProblem(step)
+  if (problem) throw new Refusal('', `Step ${i + 1}: ${problem}`)
   return {
     id: `step-${i + 1}`,
     ...pictureOfStep(step),

@@ -3,6 +3,7 @@
 import { type ReactElement, type Ref, useRef } from 'react'
 import { moment } from '../../analysis/numbers.ts'
 import { pictureOfStep } from '../../document/annotated-runs.ts'
+import { withCaption } from '../../document/annotated-ties.ts'
 import {
   type AnnotatedQuestion,
   type AnnotatedStep,
@@ -17,6 +18,7 @@ import { useApp } from '../store/context.ts'
 import { NEW_QUESTION } from './deciders.ts'
 import { figureOptions, PictureForm } from './picture-form.tsx'
 import { QuestionForm } from './question-form.tsx'
+import { TieForm } from './tie-form.tsx'
 
 interface Props {
   readonly step: AnnotatedStep
@@ -45,7 +47,7 @@ export function StepForm({ step, onChange, captionRef }: Props): ReactElement {
         ref={captionRef}
         value={step.text}
         maxLength={TEXT_LIMITS.prose}
-        onChange={(text) => onChange({ ...step, text })}
+        onChange={(text) => onChange(withCaption(step, text))}
       />
       <TextField
         label="Heading (optional)"
@@ -71,6 +73,7 @@ export function StepForm({ step, onChange, captionRef }: Props): ReactElement {
         ) : null}
       </div>
       <HighlightNote step={step} />
+      <TieForm step={step} now={now} onChange={onChange} />
       <PictureForm
         step={step}
         figures={figures}
