@@ -27,7 +27,7 @@ const RING = `stage("ring", [{"names": ["P*"], "outside": [
     {"state": "log", "as": "cells", "room": 3}, {"state": "ping", "as": "timer"}, {"state": "size"}]}])
 on_stage(Peer, size=lambda p: f"size {len(p.log)}")`
 
-const load = (display) => loadDocument({ format: 1, protocol: PING + display })
+const load = (display) => loadDocument({ format: 1, protocol: PING + display }, { hosts: 8 })
 
 async function stageOf(document, interventions = []) {
   const model = await loadLessonModel(trial(document, { interventions }))
@@ -95,7 +95,7 @@ test('a stage adds no record, so it moves no link', () => {
 test.each(LAYOUTS)('a scenario file arranges every shape without overlaps: %s', async (layout) => {
   for (const shape of MACHINE_SHAPES) {
     const view = { stage: { layout, machines: [{ names: ['P*'], shape, tier: 1 }] } }
-    const { document } = loadDocument({ ...libraryDocument('two-phase-commit'), view })
+    const { document } = loadDocument({ ...libraryDocument('two-phase-commit'), view }, { hosts: 16 })
     const stage = (await stageOf(document))(60)
     const boxes = boxesOf(stage, 'machine')
     expect(textsOf(stage)).toEqual(expect.arrayContaining(['C', 'P1', 'P2', 'P3']))

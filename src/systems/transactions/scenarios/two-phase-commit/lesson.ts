@@ -129,7 +129,7 @@ export const lesson: Lesson = {
       at: { ms: 85 },
       text: 'Suppose instead that P1 cannot commit. It aborts, and votes NO. C sends ABORT to the others, and logs nothing: a transaction that is not in its log counts as aborted. This is **presumed abort**.',
       ties: [
-        { sentence: 'It aborts', at: FIRST_VOTE, highlight: ['NO'] },
+        { sentence: 'It aborts', at: FIRST_VOTE },
         { sentence: 'C sends', at: { kind: 'decided', entity: 'C/T*' }, highlight: ['NO'] },
       ],
       keywords: { NO: 'NO' },
