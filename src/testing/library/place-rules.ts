@@ -66,6 +66,18 @@ function smallLabels(panel: Panel): string[] {
     .map(({ text }) => `“${text}” is too small`)
 }
 
+/** Cards stand in for a declared stage that has no room. A lesson's own steps must never need that. */
+function stageProblems({ runs }: Slide): string[] {
+  if (!runs[0].model.stage || runs[0].step.show?.cards === false) return []
+  const hasStage = (size): boolean => {
+    const zoom = scaleFor(size)
+    return sceneOf(runs, undefined, { width: size.width / zoom, height: size.height / zoom }).some(
+      ({ sketch }) => sketch.isStage && sketch.shapes.some(({ layer }) => layer),
+    )
+  }
+  return SLIDE_SIZES.every(hasStage) ? [] : ['the stage gives way to cards']
+}
+
 export function placeProblems(slides: readonly Slide[]): string[] {
   const known = new Map<unknown, Map<string, number>>()
   return slides.flatMap((slide) => {
@@ -80,6 +92,7 @@ export function placeProblems(slides: readonly Slide[]): string[] {
     const moved = [...cards].filter(([name, x]) => Math.abs((before.get(name) ?? x) - x) > 1)
     return [
       ...timelineProblems(slide),
+      ...stageProblems(slide),
       ...panels.flatMap(smallLabels),
       ...moved.map(([name]) => `the card of ${name} moves`),
     ].map((problem) => `${slide.name}: ${problem}`)

@@ -15,7 +15,7 @@ const labelsOf = ({ slots }: Layout): number => slots.filter(({ box }) => box).l
 function keepsEverything(moment: Moment, size: Size, scale: number): boolean {
   const small = { width: size.width / scale, height: size.height / scale }
   const { stage } = moment.model
-  if (small.width < NARROW_DIAGRAM && (!stage || size.width >= NARROW_DIAGRAM)) return false
+  if (small.width < NARROW_DIAGRAM) return false
   const isSession = moment.model.sections.length > 0
   if (!isSession && moment.show.axis !== 'time' && !isSpacious(moment, small)) return false
   const [usual, large] = [layoutOf(moment, size, 0), layoutOf(moment, small, 0)]

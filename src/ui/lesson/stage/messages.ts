@@ -90,9 +90,11 @@ function tokensOf(
 ): Token[] {
   const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -4))
   const named = new Set<Item>()
-  const lengthOf = ({ route }: Flight): number => distance(route[0] as Point, route.at(-1) as Point)
+  const lengthOf = ({ route }: Flight): number =>
+    Math.round(distance(route[0] as Point, route.at(-1) as Point))
   return flights
-    .toSorted((a, b) => a.item.at - b.item.at || lengthOf(b) - lengthOf(a))
+    .toReversed()
+    .sort((a, b) => a.item.at - b.item.at || lengthOf(b) - lengthOf(a))
     .map((flight) => {
       const { item, to, fate, isWaiting } = flight
       if (fate || isWaiting || named.has(item)) return flight
@@ -100,7 +102,7 @@ function tokensOf(
         bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : item.label
       const token = labelled(sketch, flight, text, obstacles)
       if (token.label) obstacles.push(token.label.box)
-      if (token.label) named.add(item)
+      if (token.label && !token.hasArrived) named.add(item)
       return token
     })
 }

@@ -95,7 +95,10 @@ test('a stage adds no record, so it moves no link', () => {
 test.each(LAYOUTS)('a scenario file arranges every shape without overlaps: %s', async (layout) => {
   for (const shape of MACHINE_SHAPES) {
     const view = { stage: { layout, machines: [{ names: ['P*'], shape, tier: 1 }] } }
-    const { document } = loadDocument({ ...libraryDocument('two-phase-commit'), view }, { hosts: 16 })
+    const { document } = loadDocument(
+      { ...libraryDocument('two-phase-commit'), view },
+      { hosts: 16 },
+    )
     const stage = (await stageOf(document))(60)
     const boxes = boxesOf(stage, 'machine')
     expect(textsOf(stage)).toEqual(expect.arrayContaining(['C', 'P1', 'P2', 'P3']))

@@ -115,11 +115,11 @@ export const lesson: Lesson = {
       from: { ms: 230 },
       at: LAST_ELECTED,
       show: VOTING,
-      text: 'Back at the split vote, every timer has a new random length. That of S2 runs out well before the others, so it is the only candidate in term 2. Two others say YES, and S2 becomes the leader.',
+      text: 'Back at the split vote, every timer has a new random length. That of S2 runs out well before the others, so it is the only candidate in term 2. The others say YES, and S2 becomes the leader.',
       highlight: ['YES'],
       ties: [
         { sentence: 'That of S2', at: handled('S2', 'timeout', 2) },
-        { sentence: 'Two others', at: LAST_ELECTED, highlight: ['S2: votes'] },
+        { sentence: 'The others', at: LAST_ELECTED, highlight: ['S2: votes'] },
       ],
       keywords: { timer: 'timeout', YES: 'YES' },
       suggestions: [{ label: 'Make the timeouts equal', set: { randomTimeouts: 'off' } }],

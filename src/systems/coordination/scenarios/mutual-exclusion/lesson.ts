@@ -55,10 +55,10 @@ export const lesson: Lesson = {
       ...HISTORY,
       text: 'Now S grants its lock to one process at a time, and P1 holds it. The REQUEST of P3 gets no answer: S puts it in a queue. That of P2 waits behind it.',
       ties: [
-        { sentence: 'The REQUEST', at: handled('S', 'request', 2), highlight: ['S: queue'] },
+        { sentence: 'The REQUEST', at: handled('*', 'request', 2), highlight: ['S: queue'] },
         {
           sentence: 'That of',
-          at: handled('S', 'request', 3),
+          at: handled('*', 'request', 3),
           highlight: ['S: queue', 'P2: REQUEST', 'P3: REQUEST'],
         },
       ],
@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       ...HISTORY,
       text: 'When P1 leaves, it sends RELEASE. S sends a GRANT to P3, the first in its queue.\n\nAn entry costs three messages, and the server is a single point of failure.',
       highlight: ['RELEASE', 'GRANT'],
-      ties: [{ sentence: 'S sends', at: handled('S', 'release') }],
+      ties: [{ sentence: 'S sends', at: handled('*', 'release') }],
       keywords: { RELEASE: 'RELEASE', GRANT: 'GRANT' },
       suggestions: [{ label: 'Lose P3’s RELEASE', action: 'lose', target: 'P3/release.1' }],
     }),
