@@ -298,3 +298,29 @@ test('an embedded challenge offers only its faults, and reports the solution', a
   await dialog.getByRole('button', { name: /^Crash/ }).click()
   await received('solved').toMatchObject([{ faultsUsed: 1, link: expect.stringContaining('#s=') }])
 })
+
+test('a teacher ties a sentence to an event, and the link keeps the tie', async ({
+  app,
+  page,
+  browser,
+  baseURL,
+}) => {
+  await app.openLesson('lost-reply')
+  await app.more('Annotate')
+  await addStep(page, 2, 'A calls.')
+  await addStep(page, 9, 'The request travels. S executes it.')
+  await page.getByLabel('Position in the run').fill('6')
+  await page.getByText('Tie a sentence to an event').click()
+  const fields = page.getByRole('group', { name: 'S executes it.' })
+  await fields.getByRole('button', { name: /^Tie to/ }).click()
+  await fields.getByLabel('Labels that light up').fill('S: Balance')
+  expect(await app.findings()).toEqual([])
+
+  const student = await freshWindow(browser, baseURL, await sharedLink(page))
+  await student.playTo('Step 2')
+  await expect(student.story.locator('[data-tie="current"]')).toHaveText('S executes it.')
+  await expect(student.page.locator('[data-highlight*="S: Balance"]')).not.toHaveCount(0)
+  await student.page.getByLabel('Position in the run').fill('4')
+  await expect(student.story.locator('[data-tie="ahead"]')).toHaveText('S executes it.')
+  await student.page.context().close()
+})

@@ -1,0 +1,30 @@
+import { expect, test } from './page.ts'
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
+
+test('a tied sentence keeps its space and waits for its event, unless motion is reduced', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('lost-reply')
+  await app.playTo('The reply is lost')
+  const sentence = app.story.locator('.told', { hasText: 'It never reaches A' })
+  await expect(sentence).toHaveAttribute('data-tie', 'current')
+  const ink = await page
+    .locator('svg text', { hasText: /^lost$/ })
+    .first()
+    .evaluate((label) => getComputedStyle(label).fill)
+  await expect(sentence.getByText('never reaches', { exact: true })).toHaveCSS('color', ink)
+  expect(await app.findings()).toEqual([])
+  const place = await sentence.boundingBox()
+
+  await page.keyboard.press('ArrowLeft')
+  await expect(sentence).toHaveAttribute('data-tie', 'ahead')
+  await expect(sentence).toHaveCSS('opacity', '1')
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await expect(sentence).toHaveCSS('opacity', '0')
+  expect(await sentence.boundingBox()).toEqual(place)
+  expect(await app.story.ariaSnapshot()).toContain('It never reaches A')
+  await page.keyboard.press('PageDown')
+  await expect(sentence).toHaveCSS('opacity', '1')
+})
