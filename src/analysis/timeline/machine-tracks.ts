@@ -104,7 +104,7 @@ function diskTracks(trace: Trace, { entity, disks }: HostSetup): Track[] {
       const label = forced || `disk ${access}: ${blockName(trace, disk, block, span.at)}`
       return close < prefix && trace.field(close, 'diskClose', 'outcome') !== 'done'
         ? { label: `${label} fails`, tone: 'loss' }
-        : { label, tone: 'strong' }
+        : { label, tone: 'strong', ...(forced && { forms: [label, 'force log', 'log'] }) }
     }),
   )
 }

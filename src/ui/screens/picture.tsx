@@ -114,7 +114,11 @@ export function Picture(): ReactElement {
   const stage = figure ? undefined : model.stage
   const isLarge = state.presenting && tab === 'timeline' && !stage
   return (
-    <div className="stage-and-timeline" data-history={timed.length === 1 && stage?.history}>
+    <div
+      className="stage-and-timeline"
+      data-staged={stage !== undefined}
+      data-history={timed.length === 1 && stage?.history}
+    >
       {replacesCards(state) ? null : (
         <div
           className="machines-place"

@@ -1,6 +1,7 @@
 /** Chooses the rows that have something in the range, and divides the height among them. */
 import type { LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
+import { identityMatcher } from '../../analysis/matching.ts'
 import { count } from '../../analysis/numbers.ts'
 import { multicastTrack } from '../../analysis/timeline/group-tracks.ts'
 import { laneTracks, messagesOf } from '../../analysis/timeline/lane-tracks.ts'
@@ -121,7 +122,10 @@ function inAuthorsOrder({ whole, lanesFirst = [] }: View, nodes: LessonNode[]): 
 function chooseNodes(view: View, height: number): LessonNode[] {
   const { moment, outer: range } = view
   const { model, highlighted, highlights } = moment
-  const all = inAuthorsOrder(view, nodesOfModel(model, model.hidden?.lanes))
+  const asked = model.hidden && moment.show.lanes?.map(identityMatcher)
+  const all = inAuthorsOrder(view, nodesOfModel(model, model.hidden?.lanes)).filter(
+    ({ name }) => asked?.some((matches) => matches(name)) ?? true,
+  )
   const messages = spansIn(model.trace, messagesOf(model), range, MOST_MESSAGES)
   if (view.unfolded.includes(EVERYTHING) || all.length * GOOD_PITCH <= height) return all
   const marked = new Set([...highlighted.values()].flat().flatMap(nodesOf))
@@ -191,7 +195,9 @@ function extrasOf({ moment: { model }, range }: View, node: LessonNode): [Span, 
       .findLast(({ tone }) => tone === 'strong')?.label
     const lookOf: Track['lookOf'] = (each, prefix) => {
       const look = track.lookOf(each, prefix)
-      return label && look.tone === 'strong' ? { ...look, label } : look
+      return label && look.tone === 'strong'
+        ? { ...look, label, ...(look.forms && { forms: [label, ...look.forms] }) }
+        : look
     }
     return [span, { ...track, lookOf }]
   }

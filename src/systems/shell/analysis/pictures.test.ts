@@ -143,3 +143,37 @@ test('the caption describes what is going on, and names the machines', async () 
     'W2 keeps trying to read note, which T1 has locked. T1 is in doubt at F1, F2 and F3 until W1 is back.',
   )
 })
+
+/** The texts on one machine of the stage. */
+function drawnOn(model, ms, name) {
+  const { shapes } = pictureOf(model, ms).machines
+  return textsOf({ shapes: shapes.filter(({ layer }) => layer === name) }).slice(1)
+}
+
+test('the stage shows commands, programs and files on their machines', async () => {
+  expect(drawnOn(stale, 390, 'W1')).toEqual(['$ echo old >', 'note'])
+  expect(drawnOn(stale, 4300, 'W2')).toEqual(['$ cat note', 'new'])
+  expect(drawnOn(stale, 3000, 'F1')).toEqual(['note v1', 'stale'])
+  expect([0, 1000, 9000].flatMap((ms) => drawnOn(build, ms, 'P1'))).toEqual([
+    'idle',
+    'main.c',
+    'idle',
+  ])
+  expect(drawnOn(build, 1400, 'F1')).toEqual(['7 files', 'crashed'])
+  const blocked = await session(
+    [100, 'W1', 'echo hi > note'],
+    [180, 'crash', 'W1'],
+    [200, 'crash', 'P3'],
+  )
+  expect(drawnOn(blocked, 400, 'F2')).toEqual(['note', 'in doubt'])
+  for (const name of ['W1', 'P3']) expect(drawnOn(blocked, 400, name)).toEqual(['crashed'])
+})
+
+test.each([WIDE, PHONE])(
+  'a job has one outline on a stage of width $width, although its members are not neighbours',
+  (size) => {
+    const { machines } = pictureOf(build, 1000, { size })
+    expect(machines.description).toContain('job 1 “make”: W1, P1, P2, P4')
+    expect(machines.shapes.filter(({ stroke }) => stroke === 'group')).toHaveLength(1)
+  },
+)

@@ -6,7 +6,9 @@ import type { ReplicaState } from './replica-chips.ts'
 import { transactionsOf } from './transactions.ts'
 import { baseName, jobsOf, outputOf } from './work.ts'
 
-const ON_STAGE = { stageOnly: true }
+/** The rows are durable so that they can say that their machine has crashed. */
+const ON_STAGE = { stageOnly: true, durable: true }
+const CRASHED: Chip = { text: 'crashed', tone: 'loss' }
 const SCREEN_CHARACTERS = 12
 const PROCESSOR_CHARACTERS = 8
 /** A larger pool is drawn as a crowd. */
@@ -21,7 +23,7 @@ function planOf(lesson: Lesson): StagePlan {
   const screen = {
     shape: 'workstation',
     label: 'Workstation',
-    width: 116,
+    width: 110,
     colour: 'Command',
     inside: [{ state: 'Command' }, { state: 'Output' }],
   } as const
@@ -35,10 +37,13 @@ function planOf(lesson: Lesson): StagePlan {
         names: pool,
         shape: 'processor',
         label: 'Processor pool',
-        width: 76,
+        width: 68,
         colour: 'Program',
-        inside: [{ state: 'Program' }, { state: 'Progress', as: 'progress' }],
-        ...(pool.length > MOST_PROCESSORS && { crowd: [660, 100] }),
+        inside: [
+          { state: 'Program', width: 62 },
+          { state: 'Progress', as: 'progress' },
+        ],
+        ...(pool.length > MOST_PROCESSORS && { crowd: [600, 100] }),
       },
       { ...screen, names: workstations.slice(1), tier: 1 },
       {
@@ -87,10 +92,13 @@ function describeScreens(lesson: Lesson): void {
       ON_STAGE,
     )
   for (const host of workstations) show(0, host, 'Command', '$ _')
-  for (const record of lesson.records('commandBegun', 'commandEnded', 'reboot')) {
+  for (const record of lesson.records('commandBegun', 'commandEnded', 'crash', 'reboot')) {
     const { type, index, host } = record
     if (!workstations.includes(host)) continue
-    if (type === 'reboot') show(index + 1, host, 'Command', '$ _')
+    if (type === 'crash') {
+      lesson.row(index, host, 'Command', [CRASHED], ON_STAGE)
+      show(index, host, 'Output', '')
+    } else if (type === 'reboot') show(index, host, 'Command', '$ _')
     else if (type === 'commandEnded') {
       const last = outputOf(lesson.trace, record.command)
         .findLast((each) => each.index < index)
@@ -126,12 +134,10 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
         const { from, to } = members.find(({ process }) => process === each.process) ?? each
         return { ...each, joined: from, left: to }
       })
-    const reboots = lesson
-      .records('reboot')
-      .flatMap(({ host, index }) => (host === name ? index + 1 : []))
+    const power = lesson.records('crash', 'reboot').filter(({ host }) => host === name)
     for (const at of inOrder([
       0,
-      ...reboots,
+      ...power.map(({ index }) => index),
       ...own.flatMap(({ joined, from, left }) => [joined, from, left]),
     ])) {
       const running = own.findLast(({ joined, left }) => joined <= at && at < left)
@@ -139,7 +145,8 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
         running && running.from <= at
           ? { text: programName(running.label), tone: 'strong' }
           : { text: running ? 'ready' : 'idle', tone: 'plain' }
-      lesson.row(at, name, 'Program', [chip], ON_STAGE)
+      const isDown = power.findLast(({ index }) => index <= at)?.type === 'crash'
+      lesson.row(at, name, 'Program', [isDown ? CRASHED : chip], ON_STAGE)
       lesson.row(at, name, 'Progress', [], {
         ...ON_STAGE,
         ...(running &&
@@ -181,7 +188,7 @@ function describeServer(lesson: Lesson, name: string, states: readonly ReplicaSt
     const { text = '', isStale = false } = states.findLast((each) => each.at <= at) ?? {}
     const event = health.findLast(({ index }) => index <= at)?.type
     const conditions: [boolean, Chip][] = [
-      [event === 'crash', { text: 'crashed', tone: 'loss' }],
+      [event === 'crash', CRASHED],
       [event === 'replicaDamaged', { text: 'damaged', tone: 'loss' }],
       [doubt !== undefined, { text: 'in doubt', tone: 'timer' }],
       [isStale, { text: 'stale', tone: 'pending' }],
@@ -190,8 +197,8 @@ function describeServer(lesson: Lesson, name: string, states: readonly ReplicaSt
     const file: Chip = doubt
       ? { text: doubt.file, tone: 'pending' }
       : { text, tone: isStale ? 'loss' : 'reply' }
-    lesson.row(at, name, 'File', [file], { ...ON_STAGE, durable: true })
-    lesson.row(at, name, 'Replica', condition ? [condition] : [], { ...ON_STAGE, durable: true })
+    lesson.row(at, name, 'File', [file], ON_STAGE)
+    lesson.row(at, name, 'Replica', condition ? [condition] : [], ON_STAGE)
   }
 }
 

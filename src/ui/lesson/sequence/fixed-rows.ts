@@ -21,6 +21,8 @@ interface Page {
 const GOOD_PITCH = 30
 /** A set of up to this many similar machines is drawn whole. A larger one is a pool, whose machines may share a row. */
 const FEW = 3
+/** The lanes that an author has chosen may be this much closer before they share a row. */
+const SQUEEZE = 1.25
 const MOST_OPEN = 64
 
 const heightOf = (nodes: Iterable<LessonNode>): number =>
@@ -127,7 +129,7 @@ function mergeSpans(items: readonly Item[], lane: Lane): Item[] {
 
 function modelOf({ model, show }: Moment, { at, end, nodes }: Page, height: number): LessonModel {
   const lanes = show.lanes ? model.lanes : lanesOf(model, nodes, height)
-  const shared = sharedLanes(model, lanes, height)
+  const shared = sharedLanes(model, lanes, height * (show.lanes ? SQUEEZE : 1))
   const kept = (items: Intervals<Item>): Intervals<Item> => {
     const onLanes = among(itemsIn(items, at, end), (node) => lanes.includes(node))
     return new Intervals(shared.reduce(mergeSpans, onLanes))

@@ -79,7 +79,8 @@ function stageWords(moment: Moment, { node, slot }: PlacedMachine, view: CardVie
       as === 'timer' && part !== undefined
         ? `${Math.round(10 * (1 - part)) * 10} % left`
         : values.map((each) => each.text).join(' ')
-    return text ? `${name} ${text}` : []
+    const isSaid = view.status?.text === text || view.chips.some((chip) => chip.name === text)
+    return text && !isSaid ? `${name} ${text}` : []
   })
 }
 

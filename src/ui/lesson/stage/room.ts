@@ -8,6 +8,10 @@ import { stageLayout } from './stage.ts'
 
 /** In a narrower picture the history is always below the stage. */
 const NARROW = 560
+/** In a picture that is this many times wider than high, it is always beside the stage. */
+const FLAT = 2.4
+/** The part of such a picture's width that a stage has if it is usually above its history. */
+const FLAT_SHARE = 0.45
 /** At a smaller scale the stage's type would be below 9 px. */
 const LEAST_SCALE = 0.55
 
@@ -20,8 +24,9 @@ export interface StageRoom {
 }
 
 function split(plan: StagePlan, box: Box): [stage: Box, history: Box] {
-  const [width, height] = [box.width * shareOf(plan), box.height * shareOf(plan)]
-  return plan.history === 'right' && box.width >= NARROW
+  const width = box.width * (plan.history === 'right' ? shareOf(plan) : FLAT_SHARE)
+  const height = box.height * shareOf(plan)
+  return (plan.history === 'right' || box.width > FLAT * box.height) && box.width >= NARROW
     ? [
         { ...box, width },
         { ...box, x: box.x + width, width: box.width - width },

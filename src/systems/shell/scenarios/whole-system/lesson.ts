@@ -22,6 +22,7 @@ const frame = (nth: number, after: { readonly kind: string }) => ({
 })
 const PLACING = { kind: 'transmitClose', entity: 'W1.recipe*/SEND*' }
 const SECOND_RUN = { ...PLACING, after: COMPILING }
+const PROPOSED = { kind: 'changeProposed', after: CRASH }
 const BUILD_COMMIT = frame(1, COMPILED)
 
 const NOTE_LANES = ['Transaction', 'W1', 'W2', 'F*']
@@ -49,7 +50,7 @@ export const lesson: Lesson = {
     }),
     step('write', 'Every write is a transaction', {
       from: { kind: 'changeProposed' },
-      at: frame(5, DECIDED),
+      at: frame(3, DECIDED),
       when: [ON_TOUR],
       text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT makes the note permanent. Such an all-or-nothing change is a **transaction**.',
       ties: [
@@ -114,13 +115,13 @@ export const lesson: Lesson = {
     }),
     step('behind', 'The majority has the new files', {
       from: BUILD_COMMIT,
-      at: { ms: 8900 },
+      at: BUILT,
       when: REPLICATED,
-      text: 'The other results are committed in the same way. The build ends with the program, calc. The build’s files are missing on F1, but any majority includes a server that has them.',
-      ties: [{ sentence: 'The build ends', at: BUILT, highlight: ['calc'] }],
+      text: 'The other results are committed in the same way. The last is the finished program, calc. They are all missing on F1, but any majority includes a server that has them.',
+      ties: [{ sentence: 'The last is', at: BUILT, highlight: ['calc'] }],
       keywords: { missing: 'missing', calc: 'calc' },
       figures: ['disks'],
-      show: { messages: ['RUN*', 'COMMIT'] },
+      show: { lanes: ['W1', 'F*'], messages: ['COMMIT'] },
     }),
     step('caught-up', 'F1 reboots and catches up', {
       from: REBOOT,
@@ -143,15 +144,11 @@ export const lesson: Lesson = {
         answer('It fails, and so does every later command', '>', 1),
       ],
       because:
-        'P1 compiles main.c into main.o. W1, which coordinates the job, asks F2 and F3 to PREPARE that file. Both say YES, and two of three are a **majority**. So W1 sends COMMIT, and the build goes on.',
+        'W1 coordinates for P1, and asks F2 and F3 to PREPARE its result, main.o. Both say YES, and two of three are a **majority**. So W1 sends COMMIT, and the build goes on.',
       reveal: {
-        from: CRASH,
+        from: PROPOSED,
         to: BUILD_COMMIT,
         ties: [
-          {
-            sentence: 'W1, which',
-            at: { kind: 'transmitClose', entity: 'W1.coordinator/*', after: CRASH },
-          },
           { sentence: 'Both say', at: { ...VOTED, nth: 2, after: CRASH }, highlight: ['in doubt'] },
           { sentence: 'So W1', at: BUILD_COMMIT },
         ],
@@ -165,7 +162,7 @@ export const lesson: Lesson = {
     title: 'Many machines act as one',
     picture: {
       run: 'build',
-      from: CRASH,
+      from: PROPOSED,
       at: BUILD_COMMIT,
       figures: ['sequence'],
       show: SAVING,
