@@ -9,8 +9,12 @@ import { findBrowser } from './browser.mjs'
 import { BROWSER_FLAGS } from './browser-flags.mjs'
 import { root } from './project.mjs'
 
-const FRAME_MS = 800
-const MOST_FRAMES = 120
+const FRAME_MS = 250
+const MOST_FRAMES = 240
+const CONTROLS_FADE_MS = 10_000
+const STEPS_SKIPPED = [/Every write/, /A read/]
+/** The group, the pool, the crash and its answer. */
+const STEPS_FILMED = 4
 
 await build({ root, logLevel: 'error' })
 const server = await preview({ root, configFile: false, preview: { host: '127.0.0.1', port: 0 } })
@@ -21,38 +25,39 @@ const browser = await chromium.launch({
 })
 const folder = mkdtempSync(join(tmpdir(), 'one-machine-'))
 try {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } })
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
   // The page's clock is turned by hand, so that the film is the same on a slow computer.
   await page.clock.install()
   await page.goto(server.resolvedUrls?.local[0] ?? '')
   await page.locator('a[href*=".whole-system@"]').first().click()
-  await page.locator('[data-settled="true"]').waitFor()
-  await page.getByRole('button', { name: 'Timeline' }).click()
-  await page.mouse.move(0, 0)
-  /** @type {string[]} */
-  const frames = []
-  /** @type {(host: string, line: string) => Promise<void>} */
-  const type = async (host, line) => {
-    await page.clock.resume()
-    await page.getByRole('textbox', { name: `Command on ${host}` }).fill(line)
-    await page.keyboard.press('Enter')
-    await page.getByText(`$ ${line}`).waitFor()
-    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + FRAME_MS)
+  const settled = page.locator('[data-settled="true"]')
+  await settled.waitFor()
+  await page.getByRole('button', { name: 'Present' }).click()
+  await page.mouse.move(0, 300)
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  for (const name of STEPS_SKIPPED) {
+    await page.keyboard.press('PageDown')
+    await page.getByRole('heading', { name }).waitFor()
+    await settled.waitFor()
   }
-  /** @type {(text: RegExp) => Promise<void>} */
-  const filmUntil = async (text) => {
-    while (
-      frames.length < MOST_FRAMES &&
-      !text.test((await page.locator('main').textContent()) ?? '')
-    ) {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + CONTROLS_FADE_MS)
+  /** @type {string[]} */
+  const film = []
+  let frames = 0
+  for (let step = 0; step < STEPS_FILMED; step++) {
+    await page.keyboard.press('PageDown')
+    for (let isAtRest = false; !isAtRest; frames++) {
+      if (frames === MOST_FRAMES) throw new Error(`The steps take more than ${MOST_FRAMES} frames.`)
       await page.clock.runFor(FRAME_MS)
-      frames.push(join(folder, `${frames.length}.png`))
-      await page.screenshot({ path: frames.at(-1) ?? '', animations: 'disabled' })
+      const path = join(folder, `${frames}.png`)
+      isAtRest = (await settled.count()) > 0
+      await page.screenshot({ path, animations: 'disabled' })
+      film.push('-delay', isAtRest ? '250' : '16', path)
     }
   }
-  await type('W1', 'make')
-  await filmUntil(/has finished on W1/)
-  const film = ['-delay', '30', ...frames, '-delay', '250', frames.at(-1) ?? '']
+  // A reader who has turned animations off sees only the first frame, so the film opens on its last.
+  film.unshift(...film.splice(-3))
   execFileSync('convert', [
     ...film,
     '-resize',

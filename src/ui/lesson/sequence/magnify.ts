@@ -17,6 +17,7 @@ function keepsEverything(moment: Moment, size: Size, scale: number): boolean {
   const { stage } = moment.model
   if (small.width < NARROW_DIAGRAM) return false
   const isSession = moment.model.sections.length > 0
+  if (isSession && small.width < NARROW_DIAGRAM) return false
   if (!isSession && moment.show.axis !== 'time' && !isSpacious(moment, small)) return false
   const [usual, large] = [layoutOf(moment, size, 0), layoutOf(moment, small, 0)]
   return (

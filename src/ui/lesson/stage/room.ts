@@ -8,8 +8,8 @@ import { stageLayout } from './stage.ts'
 
 /** In a narrower picture the history is always below the stage. */
 const NARROW = 560
-/** In a picture that is this many times wider than high, it is always beside the stage. */
-const FLAT = 2.4
+/** In a session's picture that is this many times wider than high, it is always beside the stage. */
+const FLAT = 2.2
 /** The part of such a picture's width that a stage has if it is usually above its history. */
 const FLAT_SHARE = 0.45
 /** At a smaller scale the stage's type would be below 9 px. */
@@ -23,10 +23,10 @@ export interface StageRoom {
   readonly history: Box
 }
 
-function split(plan: StagePlan, box: Box): [stage: Box, history: Box] {
+function split(plan: StagePlan, box: Box, isFlat: boolean): [stage: Box, history: Box] {
   const width = box.width * (plan.history === 'right' ? shareOf(plan) : FLAT_SHARE)
   const height = box.height * shareOf(plan)
-  return (plan.history === 'right' || box.width > FLAT * box.height) && box.width >= NARROW
+  return (plan.history === 'right' || isFlat) && box.width >= NARROW
     ? [
         { ...box, width },
         { ...box, x: box.x + width, width: box.width - width },
@@ -45,7 +45,8 @@ export function stageRoom({ moment, finalFigures }: Shown, box: Box): StageRoom 
   const { model, show } = moment
   const plan = model.stage
   if (!plan || model.isDetailed || show.cards === false || finalFigures.length > 1) return undefined
-  const [stage, history] = finalFigures.length === 0 ? [box, box] : split(plan, box)
+  const isFlat = model.sections.length > 0 && box.width > FLAT * box.height
+  const [stage, history] = finalFigures.length === 0 ? [box, box] : split(plan, box, isFlat)
   // A phone makes its picture as high as it must be, so only the width limits the stage there.
   const room =
     box.width < NARROW && !moment.peer ? { width: box.width, height: 2 * box.width } : stage

@@ -13,6 +13,7 @@ const VOTED = { kind: 'voted' }
 const DECIDED = { kind: 'decided', entity: 'W1*' }
 const READING = { kind: 'quorumReadBegun', entity: 'W2.*' }
 const COMPILING = { kind: 'taskBegun', entity: 'P*' }
+const ALL_COMPILING = { ms: 2480 }
 const COMPILED = { kind: 'taskEnded', entity: 'P*' }
 /** A step that rests on such an instant shows the frame on its way. */
 const frame = (nth: number, after: { readonly kind: string }) => ({
@@ -25,14 +26,13 @@ const SECOND_RUN = { ...PLACING, after: COMPILING }
 const PROPOSED = { kind: 'changeProposed', after: CRASH }
 const BUILD_COMMIT = frame(1, COMPILED)
 
-const NOTE_LANES = ['Transaction', 'W1', 'W2', 'F*']
 const COMPILERS = {
   lanes: ['Group', 'W1', 'P1', 'P2', 'P4', 'P6'],
   messages: ['job *', 'make -j4', 'cc *', 'RUN*'],
 }
 const SAVING = {
-  lanes: ['Group', 'Transaction', 'W1', 'P1', 'F*'],
-  messages: ['job *', 'T2*', 'cc *', 'PREPARE', 'in doubt', 'COMMIT'],
+  lanes: ['Group', 'Transaction', 'W1', 'F*'],
+  messages: ['job *', 'T2*', 'make -j4', 'PREPARE', 'in doubt', 'COMMIT'],
 }
 
 export const lesson: Lesson = {
@@ -59,7 +59,7 @@ export const lesson: Lesson = {
       ],
       keywords: { PREPARE: 'PREPARE', YES: 'YES', 'in doubt': 'in doubt', COMMIT: 'COMMIT' },
       figures: ['sequence'],
-      show: { lanes: NOTE_LANES, messages: ['T1*', 'PREPARE', 'in doubt', 'COMMIT'] },
+      show: { lanes: ['Transaction', 'W1', 'F*'], messages: ['T1*', 'PREPARE', 'in doubt', 'COMMIT'] },
     }),
     step('read', 'A read asks a majority', {
       from: READING,
@@ -80,7 +80,7 @@ export const lesson: Lesson = {
       ],
       keywords: { READ: 'READ note', v1: 'v1' },
       figures: ['sequence'],
-      show: { lanes: NOTE_LANES, messages: ['READ note*', 'cat note'] },
+      show: { lanes: ['W2', 'F*'], messages: ['READ note*', 'cat note'] },
     }),
     step('group', 'A job is a process group', {
       from: PLACING,
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
     step('make', 'make spreads over the pool', {
       historyFrom: PLACING,
       from: SECOND_RUN,
-      at: { ms: 3100 },
+      at: ALL_COMPILING,
       when: [ON_TOUR],
       text: 'The run server picks an idle processor for each compiler. Any will do, because all see the same files. Now four files compile at once, and the group spans five machines.',
       ties: [{ sentence: 'Now four', at: { ...COMPILING, nth: 4 } }],
@@ -104,7 +104,7 @@ export const lesson: Lesson = {
       show: COMPILERS,
     }),
     step('crash', 'A file server crashes', {
-      from: { ms: 3100 },
+      from: ALL_COMPILING,
       at: CRASH,
       when: REPLICATED,
       text: 'F1 crashes before any compiler has saved its result.',
@@ -115,7 +115,7 @@ export const lesson: Lesson = {
     }),
     step('behind', 'The majority has the new files', {
       from: BUILD_COMMIT,
-      at: BUILT,
+      at: { ms: 8900 },
       when: REPLICATED,
       text: 'The other results are committed in the same way. The last is the finished program, calc. They are all missing on F1, but any majority includes a server that has them.',
       ties: [{ sentence: 'The last is', at: BUILT, highlight: ['calc'] }],
@@ -127,7 +127,7 @@ export const lesson: Lesson = {
       from: REBOOT,
       at: CAUGHT_UP,
       when: REPLICATED,
-      text: 'F1 reboots, and fetches each file that it missed from another server. Now all the disks agree again.\n\nYour turn: type **touch scan.c; make**, and then **crash F2** on W2.',
+      text: 'F1 reboots, and fetches each file that it missed from another server. Now all the disks agree again.\n\nYour turn: in W1’s terminal, type **touch scan.c; make**, and then **crash F2** on W2.',
       ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
       figures: ['disks'],
     }),
@@ -139,7 +139,7 @@ export const lesson: Lesson = {
       question: 'Two of the three file servers are left. What happens to the build?',
       metric: 'commandsFailed',
       choices: [
-        answer('It goes on, and saves its results', '=', 0),
+        answer('It goes on without F1', '=', 0),
         answer('It fails, because the compilers cannot write', '=', 1),
         answer('It fails, and so does every later command', '>', 1),
       ],
