@@ -12,7 +12,7 @@ import { describeReplicas, type ReplicaState } from './replica-chips.ts'
 import { describeStage } from './stage.ts'
 import { describeSummary } from './summary.ts'
 import { describeTracks } from './tracks.ts'
-import { packetTopics } from './transactions.ts'
+import { inDoubt, packetTopics, transactionsOf } from './transactions.ts'
 import { baseName, commandOf, commandTopic, jobsOf, shortLabel } from './work.ts'
 
 /** Longer text would widen every tile, and rearrange the picture in the middle of a session. */
@@ -268,7 +268,13 @@ function diskFigure(lesson: Lesson, replicas: FigureSource): FigureSource {
       cells: table.rows.map(({ label = '', cells }): Chip => {
         const cell = cells[i] ?? ''
         const isCurrent = chipTone(cell) === 'plain' && chipText(cell) !== 'deleted'
-        return isCurrent ? { text: baseName(label), tone: 'reply' } : cell
+        if (isCurrent) return { text: baseName(label), tone: 'reply' }
+        const hasVoted = transactionsOf(lesson.trace).some(
+          (each) =>
+            each.writes.includes(baseName(label)) && inDoubt(each, now.prefix).includes(server),
+        )
+        if (hasVoted) return { text: 'in doubt', tone: 'timer' }
+        return chipText(cell) === 'missing' ? { text: 'absent', tone: 'loss' } : cell
       }),
     }))
     return {

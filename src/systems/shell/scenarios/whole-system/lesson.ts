@@ -21,7 +21,7 @@ const frame = (nth: number, after: { readonly kind: string }) => ({
   nth,
   after,
 })
-const PLACING = { kind: 'transmitClose', entity: 'W1.recipe*/SEND*' }
+const PLACING = { kind: 'transmitClose', entity: '*.recipe*/SEND*' }
 const SECOND_RUN = { ...PLACING, after: COMPILING }
 const PROPOSED = { kind: 'changeProposed', after: CRASH }
 const BUILD_COMMIT = frame(1, COMPILED)
@@ -49,31 +49,34 @@ export const lesson: Lesson = {
       figures: ['disks'],
     }),
     step('write', 'Every write is a transaction', {
-      from: { kind: 'changeProposed' },
+      from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
       at: frame(3, DECIDED),
       when: [ON_TOUR],
       text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT makes the note permanent. Such an all-or-nothing change is a **transaction**.',
       ties: [
-        { sentence: 'Each says', at: VOTED, highlight: ['in doubt'] },
+        { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
         { sentence: 'COMMIT makes', at: frame(1, DECIDED) },
       ],
       keywords: { PREPARE: 'PREPARE', YES: 'YES', 'in doubt': 'in doubt', COMMIT: 'COMMIT' },
       figures: ['sequence'],
-      show: { lanes: ['Transaction', 'W1', 'F*'], messages: ['T1*', 'PREPARE', 'in doubt', 'COMMIT'] },
+      show: {
+        lanes: ['Transaction', 'W1', 'F*'],
+        messages: ['T1*', 'PREPARE', 'in doubt', 'COMMIT'],
+      },
     }),
     step('read', 'A read asks a majority', {
       from: READING,
       at: { kind: 'commandEnded', where: { command: 2 } },
       when: [ON_TOUR, atLeast('workstations', 2)],
-      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the servers, F1 and F2, which return version 1 (v1). W2 prints the note. Every write reaches at least a majority too, so a read cannot miss the newest version.',
+      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the servers, F1 and F2. Both return version 1 (v1). Every write needs a majority too, so a read cannot miss the newest version.',
       ties: [
         {
           sentence: 'The READ',
-          at: { kind: 'quorumReadEnded', entity: 'W2.*' },
-          highlight: ['v1'],
+          at: { ...frame(-1, READING), entity: 'W2*cat/*/SEND*' },
+          highlight: ['F1', 'F2'],
         },
         {
-          sentence: 'W2 prints',
+          sentence: 'Both return',
           at: { kind: 'commandEnded', entity: 'W2.*' },
           highlight: ['F1', 'F2'],
         },
@@ -117,9 +120,9 @@ export const lesson: Lesson = {
       from: BUILD_COMMIT,
       at: { ms: 8900 },
       when: REPLICATED,
-      text: 'The other results are committed in the same way. The last is the finished program, calc. They are all missing on F1, but any majority includes a server that has them.',
+      text: 'The other results are committed in the same way. The last is the finished program, calc. The results are absent from F1, but any majority includes a server that has them.',
       ties: [{ sentence: 'The last is', at: BUILT, highlight: ['calc'] }],
-      keywords: { missing: 'missing', calc: 'calc' },
+      keywords: { absent: 'absent', calc: 'calc' },
       figures: ['disks'],
       show: { lanes: ['W1', 'F*'], messages: ['COMMIT'] },
     }),
@@ -129,6 +132,7 @@ export const lesson: Lesson = {
       when: REPLICATED,
       text: 'F1 reboots, and fetches each file that it missed from another server. Now all the disks agree again.\n\nYour turn: in W1’s terminal, type **touch scan.c; make**, and then **crash F2** on W2.',
       ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
+      show: { lanes: ['F*'], messages: ['FETCH*'] },
       figures: ['disks'],
     }),
   ],
@@ -149,7 +153,11 @@ export const lesson: Lesson = {
         from: PROPOSED,
         to: BUILD_COMMIT,
         ties: [
-          { sentence: 'Both say', at: { ...VOTED, nth: 2, after: CRASH }, highlight: ['in doubt'] },
+          {
+            sentence: 'Both say',
+            at: { ...frame(2, CRASH), entity: 'W1.coordinator/*/REPLY*' },
+            highlight: ['in doubt'],
+          },
           { sentence: 'So W1', at: BUILD_COMMIT },
         ],
         keywords: { PREPARE: 'PREPARE', YES: 'YES', COMMIT: 'COMMIT' },
