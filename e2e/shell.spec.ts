@@ -55,7 +55,7 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
       window.seen.hasVotes = /YES/.test(
         document.querySelector('g[aria-label="Sequence diagram"]')?.textContent,
       )
-      if (window.seen.hasVotes) document.querySelector('.playback .solid').click()
+      if (window.seen.hasVotes) document.querySelector('.playback .play').click()
       else requestAnimationFrame(watch)
     }
     watch()

@@ -44,7 +44,7 @@ test('an answer waits for the picture', async ({ app, page }) => {
   await press(app, 'PageDown', 2)
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   const wasEarly = page.evaluate(async () => {
-    while (document.querySelector('.playback .solid').textContent !== 'Pause')
+    while (document.querySelector('.playback .play').textContent !== 'Pause')
       await new Promise(requestAnimationFrame)
     return document.querySelector('.choice.right') !== null
   })
