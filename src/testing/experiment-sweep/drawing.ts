@@ -31,7 +31,7 @@ function diagramOf(whole: Moment, sketch: Sketch): Diagram {
       group: slot.group.members,
       text: slot.box && textOf(slot, grid, moment.prefix),
       x: slot.x,
-      box: slot.box,
+      box: slot.box && (sketch.targets[i]?.box ?? slot.box),
       rays: pointsOf(sketch.targets[i]?.path),
       isInBracket: slot.source.cycle !== undefined,
     }))

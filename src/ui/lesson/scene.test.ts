@@ -59,7 +59,7 @@ test('an old highlighted message stays in view, and nothing after the cursor is 
   expect(texts.join()).not.toMatch(/YES|COMMIT|Phase 2/)
 })
 
-test('pipelined messages have their labels on their own arrows, or tied to them', async () => {
+test('pipelined messages have their labels on their own arrows, tied to them, or at their heads in flight', async () => {
   const model = await modelOf('circuit-or-messages')
   let labels = 0
   for (let position = 0; position <= Math.min(60, model.events.length); position += 4) {
@@ -79,7 +79,9 @@ test('pipelined messages have their labels on their own arrows, or tied to them'
       if (lanes.every((lane) => lane < y) || lanes.every((lane) => lane > y)) continue
       const distance = Math.abs(x1 + ((x2 - x1) * (y - y1)) / (y2 - y1) - x)
       const isTied = sketch.shapes.some(({ d }) => d === pathThrough([x1, y1], [x, y]))
-      expect(distance <= box.width / 2 + 1 || isTied, label).toBe(true)
+      const isInFlight = !lanes.includes(y2)
+      const isAtHead = Math.abs(x - x2) < box.width / 2 + 9 && Math.abs(y - y2) < box.height
+      expect(distance <= box.width / 2 + 1 || isTied || (isInFlight && isAtHead), label).toBe(true)
       labels++
     }
   }

@@ -295,18 +295,14 @@ function drawStops(
   }
 }
 
-/** Draws the lines, and returns a function that writes the labels once all lines are drawn. */
-export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly Row[]): () => void {
-  const { sketch, layers, moment } = plot
-  const raysAt = ({ item, end, rays }: Arrow, now: Now): readonly Ray[] =>
-    end < now.prefix ? rays : raysOf(plot, item, rows, now)
-
+function arrowsOf(plot: Plot, items: readonly Item[], rows: readonly Row[]): Arrow[] {
+  const { moment } = plot
   const patternsOf = ({ highlighted }: Moment, item: Item): string[] =>
     [...highlighted]
       .filter(([, all]) => all.some(({ at }) => at === item.at))
       .map(([pattern]) => pattern)
   const ofAllTies = forLayout(moment)
-  const arrows = items
+  return items
     .filter(({ at }) => at < moment.prefix)
     .map((item) => ({
       item,
@@ -317,6 +313,15 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
       isSubject: patternsOf(ofAllTies, item).length > 0,
     }))
     .filter(({ rays }) => rays.length > 0)
+}
+
+/** Draws the lines, and returns a function that writes the labels once all lines are drawn. */
+export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly Row[]): () => void {
+  const { sketch, layers, moment } = plot
+  const raysAt = ({ item, end, rays }: Arrow, now: Now): readonly Ray[] =>
+    end < now.prefix ? rays : raysOf(plot, item, rows, now)
+
+  const arrows = arrowsOf(plot, items, rows)
   const rays = arrows.flatMap((arrow) => arrow.rays)
   const bursts = burstsOf(arrows)
   const isCrowded = rays.length > MOST_ARROWS || bursts.length > MOST_LABELS
