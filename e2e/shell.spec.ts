@@ -228,6 +228,15 @@ test('a session that begins in the tour commits in parallel, and Undo returns to
   await expect(page).not.toHaveURL(/fanOut/)
 })
 
+test('the stage stays beside the Timeline, in the tour and in a session', async ({ app, page }) => {
+  const stage = page.locator('[data-stage]')
+  await page.getByRole('button', { name: 'Timeline' }).click()
+  await expect(stage).toBeVisible()
+  await type(app, 'echo hi > a')
+  await expect(stage).toBeVisible()
+  await expect(stage).toContainText(/\$ echo hi.*F1a v1/)
+})
+
 test('history, completion, a second terminal, Undo and Ctrl-C', async ({ app, page }) => {
   await type(app, 'echo "<b>hi</b>" > greeting')
   await prompt(page).press('ArrowUp')

@@ -6,7 +6,8 @@ import { wholeSystem } from '../scenarios/whole-system/document.ts'
 import { captionAt } from './captions.ts'
 import { transactionsOf } from './transactions.ts'
 
-const WIDE = { width: 1340, height: 392 }
+/** A session's picture in a window of 1366×768, before it is scaled by 0.9. */
+const WIDE = { width: 1517, height: 475 }
 const PHONE = { width: 433, height: 440 }
 
 function session(...lines) {

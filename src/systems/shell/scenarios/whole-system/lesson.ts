@@ -22,9 +22,10 @@ const frame = (nth: number, after: { readonly kind: string }) => ({
   after,
 })
 const PLACING = { kind: 'transmitClose', entity: '*.recipe*/SEND*' }
-const SECOND_RUN = { ...PLACING, after: COMPILING }
+const SECOND_COMPILER = { ...COMPILING, nth: 2 }
 const PROPOSED = { kind: 'changeProposed', after: CRASH }
-const BUILD_COMMIT = frame(1, COMPILED)
+/** The first COMMIT of the build has almost reached F2, so its arrow is past the lane of F1. */
+const BUILD_COMMIT = { kind: 'burstClose', entity: 'F2/cpu', after: COMPILED }
 
 const COMPILERS = {
   lanes: ['Group', 'W1', 'P1', 'P2', 'P4', 'P6'],
@@ -50,12 +51,12 @@ export const lesson: Lesson = {
     }),
     step('write', 'Every write is a transaction', {
       from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
-      at: frame(3, DECIDED),
+      at: frame(1, DECIDED),
       when: [ON_TOUR],
-      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT makes the note permanent. Such an all-or-nothing change is a **transaction**.',
+      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**.',
       ties: [
         { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
-        { sentence: 'COMMIT makes', at: frame(1, DECIDED) },
+        { sentence: 'COMMIT tells', at: frame(1, DECIDED) },
       ],
       keywords: { PREPARE: 'PREPARE', YES: 'YES', 'in doubt': 'in doubt', COMMIT: 'COMMIT' },
       figures: ['sequence'],
@@ -87,7 +88,7 @@ export const lesson: Lesson = {
     }),
     step('group', 'A job is a process group', {
       from: PLACING,
-      at: SECOND_RUN,
+      at: SECOND_COMPILER,
       when: [ON_TOUR],
       text: 'On W1, make builds a program. It needs a compiler, cc, for each source file. Each compiler joins make’s **process group**, and RUN starts it. One message to the group could stop the whole job.',
       ties: [{ sentence: 'Each compiler', at: COMPILING }],
@@ -97,7 +98,7 @@ export const lesson: Lesson = {
     }),
     step('make', 'make spreads over the pool', {
       historyFrom: PLACING,
-      from: SECOND_RUN,
+      from: SECOND_COMPILER,
       at: ALL_COMPILING,
       when: [ON_TOUR],
       text: 'The run server picks an idle processor for each compiler. Any will do, because all see the same files. Now four files compile at once, and the group spans five machines.',
