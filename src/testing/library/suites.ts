@@ -6,6 +6,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
 import { testBaseline, testShownRuns } from '../release/baseline-tests.ts'
+import { testTeacherSteps } from '../release/teacher-step-tests.ts'
 import { testCalls } from './call-tests.ts'
 import { testCauses } from './cause-tests.ts'
 import { testChallenges } from './challenge-tests.ts'
@@ -33,6 +34,7 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testGolden,
   testBaseline,
   testShownRuns,
+  testTeacherSteps,
   testRenderer,
   testFigures,
   testExplanations,

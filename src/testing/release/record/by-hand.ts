@@ -3,7 +3,7 @@ import { defaultInputs } from '../../../document/default-inputs.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { entryOf, linkTo, withFaults } from './links.ts'
 
-const ENTRIES: Readonly<Record<string, readonly string[]>> = {
+export const PYTHON_ENTRIES: Readonly<Record<string, readonly string[]>> = {
   'lamport-clocks': ['1ms:call:P1:local', '2ms:call:P1:send P2', '20ms:call:P2:send P3'],
   'causal-multicast': ['1ms:call:P1:multicast X', '10ms:call:P2:multicast Y'],
   snapshots: ['1ms:call:B1:transfer B2 25', '2ms:call:B2:snapshot'],
@@ -18,7 +18,7 @@ const ENTRIES: Readonly<Record<string, readonly string[]>> = {
 }
 
 export const byHandLinks = () =>
-  Object.entries(ENTRIES).map(([id, entries]) => {
+  Object.entries(PYTHON_ENTRIES).map(([id, entries]) => {
     const inputs = { ...defaultInputs(libraryDocument(id)), parameters: { byHand: 'on' } }
     return entryOf('by hand', linkTo(withFaults(inputs, entries)))
   })

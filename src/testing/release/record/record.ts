@@ -17,6 +17,8 @@ import { byHandLinks } from './by-hand.ts'
 import { recordEdited } from './edited.ts'
 import { renewEditions } from './editions.ts'
 import { recordClassLists, recordLinks } from './links.ts'
+import { recordOutcomes } from './outcomes.ts'
+import { recordTeacherSteps } from './teacher-steps.ts'
 import { recordWork } from './work.ts'
 
 const documents = [...library, ...exercises, ...caseStudies]
@@ -99,6 +101,8 @@ export async function record(release: string): Promise<void> {
     classes: await recordClassLists(),
     names: names(),
     commands: await commands(),
+    outcomes: await recordOutcomes(),
+    steps: await recordTeacherSteps(),
   }
   renewEditions()
   mkdirSync(`${FOLDER}/${release}`, { recursive: true })

@@ -1,0 +1,131 @@
+/** What the fields of a teacher's step do to its picture, in terms that do not depend on the picture's look. */
+import { nowAt } from '../../analysis/lesson/figure.ts'
+import { Highlights } from '../../analysis/lesson/highlights.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import type { AnnotatedStep, Annotation } from '../../document/annotation-schema.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { namedInputs, type Picture } from '../../document/pictures.ts'
+import { stepOfPicture } from '../../ui/lesson/composition.ts'
+import { loadLessonModel } from '../../ui/lesson/load-model.ts'
+import type { PictureRun } from '../../ui/lesson/moment.ts'
+import { type Panel, sceneOf } from '../../ui/lesson/scene.ts'
+import { cachedPlots, cachedTrial } from '../library/cached-runs.ts'
+import type { Trial } from '../trial.ts'
+
+export interface Effects {
+  /** The figures that are drawn. */
+  readonly figures: readonly string[]
+  /** The patterns that highlight something. */
+  readonly highlights: readonly string[]
+  /** The patterns of the message filter for which something is drawn. */
+  readonly messages: readonly string[]
+  /** Fields of `show`, and `look`, without which the picture would differ. */
+  readonly fields: readonly string[]
+}
+
+export interface RecordedStep {
+  readonly step: AnnotatedStep
+  /** Fields that a scenario file can have, but the page's form cannot. */
+  readonly inFile?: Partial<Picture>
+  readonly effects: Effects
+}
+
+/** An entry of the corpus: a teacher's steps over the runs of one lesson. */
+export interface RecordedSteps {
+  readonly scenario: string
+  readonly revision: number
+  readonly runs: NonNullable<Annotation['runs']>
+  /** For each run. */
+  readonly fingerprints: readonly string[]
+  readonly steps: readonly RecordedStep[]
+}
+
+export interface Drawing {
+  readonly run: PictureRun
+  readonly panels: readonly Panel[]
+}
+
+/** Large, so that little is left out for lack of room. */
+const SIZE = { width: 1200, height: 900 }
+
+export const withFileFields = (picture: Picture, inFile: Partial<Picture> = {}): Picture => ({
+  ...picture,
+  ...inFile,
+  show: { ...picture.show, ...inFile.show },
+})
+
+/** Draws the steps of a teacher's document. Its runs are the lesson's, so other tests have made them already. */
+export class TeacherPictures {
+  private readonly lesson: ScenarioDocument
+  private readonly own: ScenarioDocument
+
+  constructor(lesson: ScenarioDocument, own: ScenarioDocument) {
+    this.lesson = lesson
+    this.own = own
+  }
+
+  trial({ run }: Picture): Trial {
+    return cachedTrial(this.lesson, run ? namedInputs(this.own, run) : {})
+  }
+
+  async draw(picture: Picture): Promise<Drawing> {
+    const model = await loadLessonModel(this.trial(picture))
+    const [cursor] = stepCursors(model.trace, [picture])
+    if (!cursor) throw new Error(`The run ends before ${JSON.stringify(picture.at)}.`)
+    // Without the story, the other steps reserve no room for their machines.
+    const step = stepOfPicture({ ...this.own, story: [] }, picture, model, cursor)
+    const run = { model, cursor, step, plots: cachedPlots(this.lesson, step.figures) }
+    return { run, panels: sceneOf([run], undefined, SIZE) }
+  }
+
+  /** Only the given `fields` are tried, because each costs another picture. */
+  async effects(picture: Picture, fields: readonly string[] = []): Promise<Effects> {
+    const drawing = await this.draw(picture)
+    const effective: string[] = []
+    for (const field of fields) {
+      const without =
+        field === 'look' ? { look: [] } : { show: { ...picture.show, [field]: undefined } }
+      const other = await this.draw({ ...picture, ...without })
+      if (textsOf(drawing.panels).length > 0 && shapesOf(other) !== shapesOf(drawing))
+        effective.push(field)
+    }
+    const matched = drawing.panels.flatMap(({ sketch }) =>
+      sketch.highlights.flatMap(({ matches }) => matches),
+    )
+    return {
+      figures: (drawing.run.step?.figures ?? []).filter((name) => hasFigure(drawing, name)),
+      highlights: (picture.highlight ?? []).filter((pattern) => matched.includes(pattern)),
+      messages: drawnMessages(drawing, picture.show?.messages ?? []),
+      fields: effective,
+    }
+  }
+}
+
+const shapesOf = ({ panels }: Drawing): string =>
+  JSON.stringify(panels.map(({ sketch }) => sketch.shapes))
+
+export const textsOf = (panels: readonly Panel[]): string[] =>
+  panels.flatMap(({ sketch }) =>
+    sketch.shapes.flatMap((shape) => (shape.type === 'text' ? shape.full : [])),
+  )
+
+function hasFigure({ run: { model, cursor, plots }, panels }: Drawing, name: string): boolean {
+  if (name === 'sequence') return panels.some(({ sketch }) => sketch.events.size > 0)
+  if (name === 'topology')
+    return panels.some(({ sketch }) => sketch.targets.some(({ type }) => type === 'machine'))
+  const now = nowAt(model.trace.prefix(cursor), cursor.time, cursor.time)
+  const title = (plots?.get(name) ?? model.figures.get(name)?.(now))?.title
+  return textsOf(panels.filter((panel) => panel.name === title)).some((text) => text !== title)
+}
+
+function drawnMessages({ run: { model }, panels }: Drawing, patterns: readonly string[]): string[] {
+  if (patterns.length === 0) return []
+  const records = new Set(
+    panels.flatMap(({ sketch }) => [...sketch.events.values()].map(({ record }) => record)),
+  )
+  const filter = new Highlights(patterns, { ...model, cards: [], lanes: [] })
+  const matched = model.unfolded.all.flatMap((item) =>
+    records.has(item.at) ? filter.ofItem(item, 0) : [],
+  )
+  return patterns.filter((pattern) => matched.includes(pattern))
+}

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import { annotated } from '../../document/annotation.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import type { Picture } from '../../document/pictures.ts'
+import { corpus, missing } from './corpus.ts'
+import {
+  type Effects,
+  type RecordedSteps,
+  TeacherPictures,
+  withFileFields,
+} from './step-effects.ts'
+
+const recordsHash = (fingerprint: string): string => fingerprint.split('·')[1]
+
+async function lostEffects(
+  pictures: TeacherPictures,
+  picture: Picture,
+  released: Effects,
+): Promise<string[]> {
+  const today = await pictures.effects(picture, released.fields)
+  const lost = [
+    ...missing(released.figures, today.figures).map((name) => `the figure ${name} is not drawn`),
+    ...missing(released.fields, today.fields).map((name) => `the field ${name} has no effect`),
+  ]
+  // Patterns compete for room, which depends on the look, so a missing one is tried alone.
+  for (const pattern of missing(released.highlights, today.highlights)) {
+    const alone = await pictures.effects({ ...picture, highlight: [pattern] })
+    if (alone.highlights.length === 0) lost.push(`“${pattern}” highlights nothing`)
+  }
+  for (const pattern of missing(released.messages, today.messages)) {
+    const show = { ...picture.show, messages: [pattern] }
+    const alone = await pictures.effects({ ...picture, show })
+    if (alone.messages.length === 0) lost.push(`the filter “${pattern}” draws nothing`)
+  }
+  return lost
+}
+
+async function problemsOf(lesson: ScenarioDocument, entry: RecordedSteps): Promise<string[]> {
+  const { runs, steps, revision, fingerprints } = entry
+  const annotation = { title: '', takeaway: '', runs, steps: steps.map(({ step }) => step) }
+  const load = annotated(lesson, annotation)
+  if (!load.ok) return [load.sentence]
+  const pictures = new TeacherPictures(lesson, load.document)
+  const problems: string[] = []
+  for (const [i, { step, inFile, effects }] of steps.entries()) {
+    const picture = withFileFields(load.document.story[i], inFile)
+    const { fingerprint } = pictures.trial(picture).summary
+    // In a corrected run, the step's time may mean another event. The page says that the lesson was revised.
+    const isSameRun = recordsHash(fingerprint) === recordsHash(fingerprints[step.run])
+    if (lesson.revision > revision && !isSameRun) continue
+    const lost = await lostEffects(pictures, picture, effects)
+    if (lost.length > 0)
+      problems.push(`${lost.join('; ')} in ${JSON.stringify({ ...step, ...inFile })}`)
+  }
+  return problems
+}
+
+/** Call it beside the lesson's other tests, whose runs it shares. */
+export function testTeacherSteps(lesson: ScenarioDocument): void {
+  for (const entry of corpus('steps').filter(({ scenario }) => scenario === lesson.id))
+    test(`a teacher’s steps of ${entry.release} still draw and highlight`, async () => {
+      expect(await problemsOf(lesson, entry)).toEqual([])
+    })
+}
