@@ -96,7 +96,7 @@ function testsOfSystems(sources, files) {
 function besideScenario(file) {
   const [, id = ''] = /^src\/testing\/.*\/([\w-]+)\.txt$/.exec(file) ?? []
   const system = id && readSystems().find(({ scenarios }) => scenarios.includes(id))
-  return system ? `src/systems/${system.name}/scenarios/${id}/golden.txt` : file
+  return system ? `src/systems/${system.name}/scenarios/${id}/test-settings.ts` : file
 }
 
 /** @type {(sources: Sources, file: string) => string[]} */

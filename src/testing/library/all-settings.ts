@@ -5,13 +5,9 @@ const files = import.meta.glob<TestSettings>('../../systems/*/scenarios/*/test-s
   eager: true,
   import: 'settings',
 })
-const here = import.meta.url
 
 export const SETTINGS = new Map(
-  Object.entries(files).map(([path, settings]) => [
-    path.split('/').at(-2)!,
-    { ...settings, folder: new URL('.', new URL(path, here)) },
-  ]),
+  Object.entries(files).map(([path, settings]) => [path.split('/').at(-2)!, settings]),
 )
 
 export const OTHER_ANSWERS = [...SETTINGS].flatMap(([id, { otherAnswers }]) =>

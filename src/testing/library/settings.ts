@@ -1,6 +1,5 @@
 /** What a scenario's test-settings.ts declares. */
 import type { Mutation } from '../../document/library-entry.ts'
-import type { Layer } from '../../trace/record.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 
 /** A run of the scenario. Faults are written as on the command line: `2s:crash:S`. */
@@ -59,8 +58,6 @@ export const changes = cause('changes')
 export interface TestSettings {
   readonly outage: readonly [Outage, ...Outage[]]
   readonly causes: readonly [Cause, ...Cause[]]
-  /** The layer and start time of golden.txt; by default, the messages from the start. */
-  readonly golden?: { readonly layer: Layer; readonly fromMs?: number }
   /** For each question, parameters that change its answer: proof that the run computes it. */
   readonly otherAnswers: readonly {
     readonly prediction: string

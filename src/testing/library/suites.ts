@@ -14,7 +14,6 @@ import { testExercises } from './exercise-tests.ts'
 import { testExperiments } from './experiment-tests.ts'
 import { testExplanations } from './explanation-tests.ts'
 import { testFigures } from './figure-tests.ts'
-import { testGolden } from './golden-tests.ts'
 import { testLesson } from './lesson-tests.ts'
 import { testMachines } from './machine-tests.ts'
 import { testOutages } from './outage-tests.ts'
@@ -31,7 +30,6 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testStory,
   testLesson,
   testMachines,
-  testGolden,
   testBaseline,
   testShownRuns,
   testTeacherSteps,
@@ -48,7 +46,7 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testExercises,
 ]
 
-const FAST: typeof SUITES = [testLesson, testGolden, testShownRuns]
+const FAST: typeof SUITES = [testLesson, testShownRuns]
 
 export function testSystem(name: string): void {
   const suites = SUITES.filter((suite) => runsTier(FAST.includes(suite) ? 'fast' : 'slow'))

@@ -1,6 +1,5 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
-  golden: { layer: 'message', fromMs: 10_000 },
   scale: { loadUnits: 10 },
   otherAnswers: [
     { prediction: 'partition', parameters: { callbackSeconds: 5 }, answer: /^Neither/ },

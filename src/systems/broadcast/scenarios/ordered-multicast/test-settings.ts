@@ -1,7 +1,6 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'packet' },
   otherAnswers: [
     { prediction: 'gap', parameters: { ordering: 'off' }, answer: /^It delivers/ },
     { prediction: 'survives', parameters: { resilience: 1 }, answer: /including C1/ },

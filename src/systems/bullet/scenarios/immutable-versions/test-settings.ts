@@ -1,7 +1,6 @@
 import { lowers, outage, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'message', fromMs: 4000 },
   otherAnswers: [
     { prediction: 'mixed', parameters: { files: 'in-place' }, answer: /^The new/ },
     { prediction: 'survives', parameters: { replyAfterDisk: 'on' }, answer: /^The new/ },

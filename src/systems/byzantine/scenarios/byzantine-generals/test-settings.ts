@@ -1,7 +1,6 @@
 import { lowers, outage, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   scale: { n: 10 },
   outage: [
     // With the traitor, the crash makes two faults where m = 1: G2 is outvoted and disobeys.

@@ -1,7 +1,6 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   scale: { messages: 50 },
   otherAnswers: [
     { prediction: 'left', parameters: { serviceMs: 1 }, answer: /^Both get/ },

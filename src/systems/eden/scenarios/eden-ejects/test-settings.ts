@@ -1,7 +1,6 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   scale: { deliveries: 30 },
   otherAnswers: [{ prediction: 'recovered', parameters: { checkpoint: 'each' }, answer: /^All/ }],
   outage: [

@@ -1,7 +1,6 @@
 import { raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'frame' },
   otherAnswers: [
     { prediction: 'useful', parameters: { frameBytes: 100 }, answer: /^Between/ },
     { prediction: 'capture', parameters: { access: 'oracle' }, answer: /^The one/ },

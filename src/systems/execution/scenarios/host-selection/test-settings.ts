@@ -1,7 +1,6 @@
 import { lowers, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'message', fromMs: 5000 },
   otherAnswers: [
     { prediction: 'first-response', parameters: { happens: 'nothing' }, answer: /^On H6/ },
     { prediction: 'herd', parameters: { placements: 'counted' }, answer: /^One or two/ },

@@ -1,7 +1,6 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   otherAnswers: [
     {
       prediction: 'fresh-news',

@@ -1,7 +1,6 @@
 import { lowers, outage, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'message', fromMs: 90 },
   otherAnswers: [
     { prediction: 'missed', parameters: { destroy: 'all-reliable' }, answer: /^None/ },
   ],

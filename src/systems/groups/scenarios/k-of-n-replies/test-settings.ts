@@ -1,7 +1,6 @@
 import { changes, lowers, outage, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'packet' },
   otherAnswers: [
     { prediction: 'twice', parameters: { resend: 'idempotent' }, answer: /^None/ },
     { prediction: 'crashed', parameters: { class: '1', members: 1 }, answer: /nowhere/ },

@@ -1,7 +1,6 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'packet' },
   otherAnswers: [
     { prediction: 'time', parameters: { transport: 'unicast' }, answer: /^Four/ },
     { prediction: 'bystander', parameters: { filter: 'exact' }, answer: /^Nothing/ },

@@ -1,7 +1,6 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'packet' },
   otherAnswers: [
     { prediction: 'unfiltered', parameters: { duplicateTable: 'kept' }, answer: /stays/ },
     { prediction: 'rebooted', parameters: { binding: 'checked' }, answer: /^Once/ },

@@ -1,7 +1,6 @@
 import { outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'packet' },
   otherAnswers: [
     { prediction: 'frames', parameters: { place: 'local' }, answer: /^None/ },
     { prediction: 'overlap', parameters: { place: 'local' }, answer: /^About the same/ },

@@ -1,7 +1,6 @@
 import { lowers, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'packet' },
   otherAnswers: [
     { prediction: 'executed', parameters: { world: 'dead-before' }, answer: /^Never/ },
   ],

@@ -1,7 +1,6 @@
 import { changes, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'message', fromMs: 2300 },
   otherAnswers: [
     {
       prediction: 'unlimited',

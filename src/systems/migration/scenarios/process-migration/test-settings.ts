@@ -2,7 +2,6 @@ import type { TestSettings } from '../../../../testing/library/settings.ts'
 import { changes, lowers, outage, raises } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'message', fromMs: 5430 },
   otherAnswers: [
     { prediction: 'freeze', parameters: { addressSpaceKB: 64 }, answer: /^From/ },
     { prediction: 'crash', parameters: { dirtyKBps: 0 }, answer: /^Nowhere/ },

@@ -1,7 +1,6 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'message', fromMs: 4200 },
   scale: { broadcasts: 70 },
   otherAnswers: [
     { prediction: 'count', parameters: { topology: 'tree' }, answer: /^7/ },

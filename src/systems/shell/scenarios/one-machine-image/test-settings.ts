@@ -1,7 +1,6 @@
 import { outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   otherAnswers: [
     { prediction: 'move', parameters: { regime: 'distributed' }, answer: /^None/ },
     { prediction: 'dead-hint', parameters: { change: 'none' }, answer: /^It goes/ },

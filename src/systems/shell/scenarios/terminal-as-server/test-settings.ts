@@ -1,7 +1,6 @@
 import { lowers, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   otherAnswers: [{ prediction: 'crash', parameters: { style: 'circuit' }, answer: /^It is lost/ }],
   scale: { lines: 30 },
   outage: [

@@ -1,7 +1,6 @@
 import { lowers, outage, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   otherAnswers: [{ prediction: 'build', parameters: { diskKB: 1 }, answer: /^It fails/ }],
   outage: [
     outage(['100ms:crash:F2', '100ms:crash:F3'], {

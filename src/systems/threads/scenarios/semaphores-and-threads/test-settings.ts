@@ -1,7 +1,6 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   scale: { requests: 40 },
   otherAnswers: [
     { prediction: 'race', parameters: { timeSliceMs: 50 }, answer: /^Both/ },

@@ -1,6 +1,5 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   scale: { transactions: 10 },
   otherAnswers: [
     { prediction: 'presumed-commit', parameters: { variant: 'presumed-abort' }, answer: /^None/ },

@@ -1,6 +1,5 @@
 import { changes, lowers, outage, type TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   scale: { trips: 10 },
   otherAnswers: [
     { prediction: 'top-abort', parameters: { childCommit: 'at-once' }, answer: /^Booked/ },

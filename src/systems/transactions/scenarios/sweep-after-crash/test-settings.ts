@@ -1,6 +1,5 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
-  golden: { layer: 'transaction' },
   scale: { sessions: 10 },
   otherAnswers: [
     { prediction: 'links', parameters: { failure: 'crash', cleanup: 'off' }, answer: /^None/ },

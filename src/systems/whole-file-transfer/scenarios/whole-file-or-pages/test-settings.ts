@@ -1,7 +1,6 @@
 import type { TestSettings } from '../../../../testing/library/settings.ts'
 import { changes, lowers, outage, raises } from '../../../../testing/library/settings.ts'
 export const settings: TestSettings = {
-  golden: { layer: 'message', fromMs: 60_000 },
   scale: { fileKB: 120 },
   otherAnswers: [
     { prediction: 'part', parameters: { fileKB: 4 }, answer: /^About equally/ },
