@@ -42,8 +42,16 @@ export const SLOW = [
   'worker/',
 ]
 
-/** One quick file keeps each of these slow folders in the fast tier. */
-export const QUICK = ['experiment/by-hand.', 'search/crash-points.', 'ui/store/compared-runs.']
+/** These files represent the slow folders in the fast tier. */
+export const QUICK = [
+  'experiment/by-hand.',
+  'search/crash-points.',
+  'systems/byzantine/library.',
+  'systems/groups/library.',
+  'systems/rpc/library.',
+  'testing/release/default-runs.',
+  'ui/store/compared-runs.',
+]
 
 /** @type {(starts: string[], file: string) => boolean} */
 const isListed = (starts, file) => starts.some((start) => file.startsWith(`src/${start}`))
@@ -56,10 +64,6 @@ const isListed = (starts, file) => starts.some((start) => file.startsWith(`src/$
  */
 export const runsTier = (tier) => (process.env.ONE_MACHINE_TIER || tier) === tier
 
-/**
- * A system's library.test.ts has suites of both tiers.
- * @param {string} file
- */
+/** @param {string} file */
 export const runsFile = (file) =>
-  /^src\/systems\/[^/]+\/library\.test\.ts$/.test(file) ||
   runsTier(isListed(SLOW, file) && !isListed(QUICK, file) ? 'slow' : 'fast')

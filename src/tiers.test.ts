@@ -20,8 +20,8 @@ test('every listed path leads to a test', () => {
   ).toEqual([])
 })
 
-test('every test is in a tier', () => {
-  expect(new Set([...filesOf('fast'), ...filesOf('slow')])).toEqual(new Set(tests))
+test('every test is in exactly one tier', () => {
+  expect([...filesOf('fast'), ...filesOf('slow')].sort()).toEqual(tests.toSorted())
 })
 
 test.each(['experiment/', 'search/', 'ui/store/'])('the fast tier has a test of %s', (folder) => {

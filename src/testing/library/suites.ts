@@ -1,11 +1,10 @@
 /** The tests that every scenario of the library gets. Each system's library.test.ts runs them on its own scenarios. */
 
 import { describe } from 'vitest'
-import { runsTier } from '../../../scripts/tiers.mjs'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
-import { testBaseline, testShownRuns } from '../release/baseline-tests.ts'
+import { testBaseline } from '../release/baseline-tests.ts'
 import { testTeacherSteps } from '../release/teacher-step-tests.ts'
 import { testCalls } from './call-tests.ts'
 import { testCauses } from './cause-tests.ts'
@@ -31,7 +30,6 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testLesson,
   testMachines,
   testBaseline,
-  testShownRuns,
   testTeacherSteps,
   testRenderer,
   testFigures,
@@ -46,12 +44,9 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testExercises,
 ]
 
-const FAST: typeof SUITES = [testLesson, testShownRuns]
-
 export function testSystem(name: string): void {
-  const suites = SUITES.filter((suite) => runsTier(FAST.includes(suite) ? 'fast' : 'slow'))
   for (const entry of scenarios[name])
     describe(entry.document.id, () => {
-      for (const suite of suites) suite(entry.document, entry)
+      for (const suite of SUITES) suite(entry.document, entry)
     })
 }

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { compare, compareShown } from './compare.ts'
+import { compare } from './compare.ts'
 
 const LINES_SHOWN = 40
 
@@ -16,16 +15,6 @@ export function testBaseline({ id }: { readonly id: string }): void {
     expect(
       update ? [] : changed.slice(0, LINES_SHOWN),
       `If this is intended, run: npm run baseline -- ${id}`,
-    ).toEqual([])
-  })
-}
-
-/** The part of `testBaseline` that is cheap enough for the fast tier. */
-export function testShownRuns(document: ScenarioDocument): void {
-  test('the runs that it shows or suggests match its baseline', () => {
-    expect(
-      compareShown(document).slice(0, LINES_SHOWN),
-      `If this is intended, run: npm run baseline -- ${document.id}`,
     ).toEqual([])
   })
 }

@@ -1,9 +1,7 @@
 /** Compares a scenario with its file in baseline/, and with what releases recorded. */
-import type { ScenarioDocument } from '../../document/document.ts'
 import { caseStudies, exercises, library, libraryDocument } from '../../registry/catalogue.ts'
 import { differences, readBaseline, writeBaseline } from './baseline-file.ts'
-import { pinnedRuns } from './pinned-runs.ts'
-import { releasedIds, runSection, type Section, sectionsOf } from './sections.ts'
+import { releasedIds, type Section, sectionsOf } from './sections.ts'
 
 /** One for each baseline file. */
 export const baselineIds = (): string[] => [
@@ -42,16 +40,6 @@ function condensed(values: Section['values']): Section['values'] {
     else lines[key] = value
   }
   return lines
-}
-
-/** The differences in the runs that a lesson shows or suggests. The tests of its slides need the same runs. */
-export function compareShown(document: ScenarioDocument): string[] {
-  const shown = pinnedRuns(document).filter(({ isShown }) => isShown)
-  const today = new Map(
-    shown.map((run) => [run.heading, condensed(runSection(document, run).values)]),
-  )
-  const stored = [...readBaseline(document.id)].filter(([heading]) => today.has(heading))
-  return differences(new Map(stored), today)
 }
 
 /** With `update`, the file is rewritten unless a promise is broken. */

@@ -6,10 +6,9 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { changedParameters, valuesOf } from '../../document/parameters.ts'
 import { runKey, runOfStep } from '../../document/pictures.ts'
-import { derivedMetrics } from '../../search/derive.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
-import { cachedTrial } from '../library/cached-runs.ts'
+import { cachedDerivedMetrics, cachedTrial } from '../library/cached-runs.ts'
 import { askedInputsOf, inputsOf } from '../library/slides.ts'
 import { type Trial, trial } from '../trial.ts'
 import { corpus } from './corpus.ts'
@@ -103,7 +102,7 @@ export function simulate(document: ScenarioDocument, { inputs, isShown, released
     isShown && !pairs
       ? cachedTrial(document, inputs)
       : trial(document, inputs, 'everything', { derived: pairs })
-  const derived = released.some((each) => each.derived) && derivedMetrics(document, inputs)
+  const derived = released.some((each) => each.derived) && cachedDerivedMetrics(document, inputs)
   const results = { ...resultsOf(run), ...(pairs && { pairs }), ...(derived && { derived }) }
   return { trace: run.trace, results }
 }

@@ -84,7 +84,7 @@ function instantsIn(document: ScenarioDocument, { inputs, names }: PinnedRun, tr
   return Object.fromEntries(instants)
 }
 
-export function runSection(document: ScenarioDocument, run: PinnedRun): Section {
+function runSection(document: ScenarioDocument, run: PinnedRun): Section {
   const { trace, results } = simulate(document, run)
   const values = { ...valuesOfRun(results), ...instantsIn(document, run, trace) }
   const released = run.released.map(({ release, inputs, ...its }) => {
