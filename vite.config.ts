@@ -16,6 +16,7 @@ import { offline } from './scripts/vite/offline.ts'
 import { PAGE_PACKAGES } from './scripts/vite/packages.ts'
 import { registry } from './scripts/vite/registry.ts'
 import { singleFile } from './scripts/vite/single-file.ts'
+import { LibraryFirst } from './scripts/vite/test-order.ts'
 
 // Not for the development server, whose client needs inline scripts and a socket.
 const contentPolicy: Plugin = {
@@ -97,6 +98,7 @@ export default defineConfig(({ mode }) => ({
   optimizeDeps: { entries: [], include: PAGE_PACKAGES, holdUntilCrawlEnd: false },
   test: {
     environment: 'node',
+    sequence: { sequencer: LibraryFirst },
     projects: [
       {
         extends: true,
