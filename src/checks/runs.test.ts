@@ -15,6 +15,7 @@ import { slowOrDead } from '../systems/ipc/scenarios/slow-or-dead/document.ts'
 import { whereTheMillisecondGoes } from '../systems/ipc/scenarios/where-the-millisecond-goes/document.ts'
 import { nameLookup } from '../systems/naming/scenarios/name-lookup/document.ts'
 import { halfDoneWork } from '../systems/transactions/scenarios/half-done-work/document.ts'
+import { spreadSeeds } from '../testing/sweep-size.ts'
 import { Kind } from '../trace/kinds.ts'
 import { nameIn } from '../trace/named-entities.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
@@ -114,8 +115,8 @@ test.each([
   expect(watch(ethernetCollision, { parameters }).broken).toEqual(broken)
 })
 
-test('with all its fixes on, no verdict of two to six stations goes red over a hundred seeds', () => {
-  for (let seed = 1; seed <= 100; seed++) {
+test('with all its fixes on, no verdict of two to six stations goes red over many seeds', () => {
+  for (const seed of spreadSeeds(100)) {
     const parameters = {
       stations: 2 + (seed % 5),
       start: seed % 2 ? 'together' : 'random',

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { provenanceLabel } from '../analysis/provenance.ts'
 import { library, libraryDocument } from '../registry/catalogue.ts'
 import { runRequests } from '../runner/run-requests.ts'
+import { sweepCases } from '../testing/sweep-size.ts'
 import { curvePoints, curveRequests } from './curve.ts'
 import { metcalfeBoggs } from './curves/ethernet.ts'
 import { labCurves } from './curves.ts'
@@ -36,7 +37,10 @@ test('omits a curve whose scenario is missing', () => {
 })
 
 describe.each(labCurves(library).map((curve) => [curve.id, curve] as const))('%s', (_, curve) => {
-  const first = { ...curve, lines: curve.lines.map((line) => ({ ...line, seeds: [1] })) }
+  const first = {
+    ...curve,
+    lines: curve.lines.map((line) => ({ ...line, seeds: [1], points: sweepCases(line.points) })),
+  }
 
   test('has a number for every point', () => {
     const results = runRequests(curveRequests(first), libraryDocument)

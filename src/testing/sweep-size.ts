@@ -5,3 +5,16 @@ export const sweepSize = (all: number): number =>
 /** The cases of a sweep over a list: all in `npm run test:full`, otherwise every fifth. */
 export const sweepCases = <T>(all: readonly T[]): T[] =>
   all.filter((_, i) => process.env.ONE_MACHINE_FULL || i % 5 === 0)
+
+/**
+ * The seeds from 1 to `last` in `npm run test:full`, otherwise every seventh. For tests that derive times and choices from
+ * the seed: the sample spans the range, and its remainders by 2, 3, 4 and 5 vary.
+ */
+export const spreadSeeds = (last: number): number[] =>
+  Array.from({ length: last }, (_, i) => i + 1).filter(
+    (seed) => process.env.ONE_MACHINE_FULL || seed % 7 === 1,
+  )
+
+/** Further sizes or themes of a check, which only `npm run test:full` makes. */
+export const onlyInFull = <T>(cases: readonly T[]): readonly T[] =>
+  process.env.ONE_MACHINE_FULL ? cases : []

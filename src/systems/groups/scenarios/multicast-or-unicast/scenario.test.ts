@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { spreadSeeds } from '../../../../testing/sweep-size.ts'
 import { trial } from '../../../../testing/trial.ts'
 import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { multicastOrUnicast } from './document.ts'
@@ -43,7 +44,7 @@ describe('who pays', () => {
 })
 
 test('loss, crashes and cuts violate no invariant', { timeout: 60_000 }, () => {
-  for (let seed = 1; seed <= 60; seed++) {
+  for (const seed of spreadSeeds(60)) {
     const parameters = {
       transport: seed % 2 ? 'group' : 'unicast',
       filter: ['exact', 'hash', 'none'][seed % 3] as string,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { spreadSeeds } from '../../../../testing/sweep-size.ts'
 import { trial } from '../../../../testing/trial.ts'
 import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { nobodyHoldsTheList } from './document.ts'
@@ -35,7 +36,7 @@ test.each([
   expect(run({ [key]: value }).violations.map(({ check: id }) => id)).toContain(check)
 })
 test('loss, crashes, reboots and cuts violate no invariant', { timeout: 60_000 }, () => {
-  for (let seed = 1; seed <= 60; seed++) {
+  for (const seed of spreadSeeds(60)) {
     const at = (ms: number, action: string, target: string, amount?: number): Intervention => ({
       time: 7e8 + seed * ms * 1e6,
       action,

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { spreadSeeds } from '../../../../testing/sweep-size.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
@@ -63,7 +64,7 @@ test.each([
 })
 
 test('loss, duplicates, delay, crashes and cuts violate no invariant', { timeout: 60_000 }, () => {
-  for (let seed = 1; seed <= 60; seed++) {
+  for (const seed of spreadSeeds(60)) {
     const at = (ms: number, action: string, target: string, amount?: number): Intervention => ({
       time: 2e6 + seed * ms * 1e4,
       action,

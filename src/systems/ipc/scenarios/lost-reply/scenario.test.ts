@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { bindDocument } from '../../../../document/bind.ts'
-import { sweepSize } from '../../../../testing/sweep-size.ts'
+import { spreadSeeds, sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Field } from '../../../../trace/fields.ts'
 import { Kind, SendResult } from '../../../../trace/kinds.ts'
@@ -145,7 +145,7 @@ describe('at most once', () => {
   })
 
   test('a Send that succeeded was carried out, with the table off too', { timeout: 60_000 }, () => {
-    for (let seed = 1; seed <= 50; seed++) {
+    for (const seed of spreadSeeds(50)) {
       const { trace } = run({ lossPercent: 30, requests: 5, duplicateTable: 'off' }, { seed })
       const done = new Set(records(trace, Kind.executed).map((i) => trace.entity(i)))
       for (const i of records(trace, Kind.sendClose, /\/send\d+$/))

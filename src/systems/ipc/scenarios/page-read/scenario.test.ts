@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { spreadSeeds } from '../../../../testing/sweep-size.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind, MoveRefusal } from '../../../../trace/kinds.ts'
 import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
@@ -66,7 +67,7 @@ test('invariants hold at every parameter’s extremes, with loss', {
   for (const segments of ['on', 'off'])
     for (const direction of ['read', 'write'])
       for (const pageBytes of [128, 4096])
-        for (let seed = 1; seed <= 10; seed++) {
+        for (const seed of spreadSeeds(10)) {
           const interventions = [{ time: seed * 700_000, action: 'lose', target: '*' }]
           const parameters = { segments, direction, pageBytes, clock: seed % 2 ? '8' : '10' }
           const { summary } = trial(pageRead, { parameters, seed, interventions }, 'summaries')

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { spreadSeeds } from '../../../../testing/sweep-size.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
@@ -106,7 +107,7 @@ describe('user faults', () => {
     expect(ended.summary.violations).toEqual([])
   })
   test('invariants hold under loss, crashes and reboots', { timeout: 60_000 }, () => {
-    for (let seed = 1; seed <= 120; seed++) {
+    for (const seed of spreadSeeds(120)) {
       const liveness = LIVENESS[seed % 3] as string
       const host = seed % 2 ? 'S' : 'A'
       const interventions = [

@@ -1,6 +1,6 @@
 /** Two-phase commit: costs, crash points and mutants. */
 import { describe, expect, test } from 'vitest'
-import { sweepSize } from '../../../../testing/sweep-size.ts'
+import { sweepCases, sweepSize } from '../../../../testing/sweep-size.ts'
 import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
@@ -203,7 +203,7 @@ describe('a crash at any point', () => {
       const states = new Set<string>()
       const times = arrows(commitment({ transport }))
       expect(times.length).toBeGreaterThan(60)
-      for (const time of times) {
+      for (const time of sweepCases(times)) {
         const interventions = [
           { time, action: 'crash', target },
           { time: time + 700_000_000, action: 'reboot', target },

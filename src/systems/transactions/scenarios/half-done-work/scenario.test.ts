@@ -5,6 +5,7 @@ import { defaultInputs } from '../../../../runner/run.ts'
 import { enumerate, tryCrashPoints } from '../../../../search/crash-points.ts'
 import { derivedMetrics } from '../../../../search/derive.ts'
 import { columnsOf, crashPointOf } from '../../../../search/results/crash-points.ts'
+import { onlyInFull } from '../../../../testing/sweep-size.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { ParameterValue } from '../../../../trace/run-inputs.ts'
@@ -27,18 +28,21 @@ const LOOSE = { atomic: 'off', ...QUICK }
 const BACK = { ...LOOSE, writePolicy: 'back' }
 
 describe('a crash at every point', { timeout: 180_000 }, () => {
-  test.each([2, 3])('of %d writes in order leaves one state more', (writesPerJob) => {
-    const found = everyCrashPoint({ ...LOOSE, writesPerJob })
-    expect(found).toHaveLength(writesPerJob + 1)
-    // The client asks for the next write only when the last one is on the disk.
-    const names = ['debit', 'credit', 'log', 'receipt']
-    const halves = Array.from({ length: writesPerJob - 1 }, (_, i) =>
-      i === 0 ? 'debit-only' : names.slice(0, i + 1).join('-and-'),
-    )
-    expect(found.map(({ state }) => state)).toEqual(['after', 'before', ...halves])
-    for (const { state, broken } of found)
-      expect([state, broken.size > 0]).toEqual([state, halves.includes(String(state))])
-  })
+  test.each([3, ...onlyInFull([2])])(
+    'of %d writes in order leaves one state more',
+    (writesPerJob) => {
+      const found = everyCrashPoint({ ...LOOSE, writesPerJob })
+      expect(found).toHaveLength(writesPerJob + 1)
+      // The client asks for the next write only when the last one is on the disk.
+      const names = ['debit', 'credit', 'log', 'receipt']
+      const halves = Array.from({ length: writesPerJob - 1 }, (_, i) =>
+        i === 0 ? 'debit-only' : names.slice(0, i + 1).join('-and-'),
+      )
+      expect(found.map(({ state }) => state)).toEqual(['after', 'before', ...halves])
+      for (const { state, broken } of found)
+        expect([state, broken.size > 0]).toEqual([state, halves.includes(String(state))])
+    },
+  )
 
   test('of three writes that wait in memory leaves all eight, wherever the arm stands', () => {
     expect(states(BACK).sort()).toEqual([
