@@ -12,6 +12,7 @@ import {
   PING,
   replace,
   result,
+  sampleCheck,
   settled,
 } from './protocol-page.ts'
 
@@ -22,6 +23,7 @@ test('a teacher sets a repair exercise, a student solves it within its locks, an
   page,
 }) => {
   test.slow()
+  if (!process.env.ONE_MACHINE_FULL) await page.addInitScript(sampleCheck)
   await openFile(app, BROKEN_PING)
   const teacher = await linkAfter(page, async () => {
     await button(page, 'Set as exercise').click()
@@ -84,6 +86,7 @@ test('on a phone an exercise opens at the top, with its task in view', async ({ 
 
 test('an embedded exercise reports that it is solved', async ({ app, page }) => {
   test.slow()
+  if (!process.env.ONE_MACHINE_FULL) await page.addInitScript(sampleCheck)
   await openFile(
     app,
     JSON.stringify({

@@ -108,7 +108,8 @@ test('the downloaded single file runs scenarios from a disk', async ({ page }, i
   const cards = await page
     .locator('.scn')
     .evaluateAll((links) => links.map((link) => [link.hash, link.querySelector('h3').textContent]))
-  for (const [hash, title] of sweepCases(cards)) {
+  // All lessons are embedded in the same way, so one in 25 is enough outside test:full.
+  for (const [hash, title] of sweepCases(sweepCases(cards))) {
     await page.evaluate((link) => location.assign(link), hash)
     await expect(page).toHaveTitle(`${title} · One Machine`)
     await expect(page.locator('[data-settled=true]')).toBeVisible()

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
+import { onlyInFull } from '../src/testing/sweep-size.ts'
 import { type AppPage, expect, test } from './page.ts'
 import { labRows, library, libraryDocument, resultOf, rowRequests, runRequests } from './product.ts'
 
@@ -227,7 +228,7 @@ test('a lesson leads to the parameter sweep, and that leads back', async ({ app,
   await expect(page.getByRole('button', { name: 'Timeline', pressed: true })).toBeVisible()
 })
 
-for (const theme of ['dark', 'projector'])
+for (const theme of ['dark', ...onlyInFull(['projector'])])
   test(`a scenario’s plot has no finding in the ${theme} theme`, async ({ app }) => {
     const { page } = app
     await page.addInitScript((name) => localStorage.setItem('one-machine.theme', name), theme)

@@ -1,5 +1,6 @@
 // The Lesson view around its picture. The wording is read from the document.
 
+import { onlyInFull } from '../src/testing/sweep-size.ts'
 import { expect, test } from './page.ts'
 import { activeSteps, lectures, libraryDocument } from './product.ts'
 
@@ -37,11 +38,13 @@ test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
 for (const [mode, width, height] of [
   ['laptop', 1366, 768],
   ['presentation', 1280, 720],
-  ['embed', 960, 540],
   ['narrow embed', 320, 540],
-  ['embed in a column', 600, 540],
   ['phone', 390, 844],
-  ['landscape phone', 844, 390],
+  ...onlyInFull([
+    ['embed', 960, 540],
+    ['embed in a column', 600, 540],
+    ['landscape phone', 844, 390],
+  ]),
 ])
   test(`${mode}: every step, question and answer is in view`, async ({ app, page }) => {
     await page.setViewportSize({ width, height })

@@ -57,7 +57,7 @@ const stages = {
     const passed = await tool('playwright', ['test', ...args], {
       ...(path ? { CHROMIUM_PATH: path } : {}),
       // Tests that are asked for by name run whether or not they are among a sweep's usual cases.
-      ...(args.includes('-g') ? { ONE_MACHINE_FULL: '1' } : {}),
+      ...(args.includes('-g') || args.includes('--grep') ? { ONE_MACHINE_FULL: '1' } : {}),
       ONE_MACHINE_PORT: process.env.ONE_MACHINE_PORT ?? String(await freePort()),
       ONE_MACHINE_REPORT: reports.browser,
     })

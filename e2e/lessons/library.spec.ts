@@ -1,4 +1,5 @@
-// Every step of every lesson on a laptop. The presentation and the key moment in the system's reference are sweeps.
+// Every step of a lesson with the browser's own fonts, and its key moment. These are sweeps, because
+// src/testing/library/lesson-tests.ts checks the labels and highlights of every lesson's slides.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { sweepCases } from '../../src/testing/sweep-size.ts'
 import { expect, test } from '../page.ts'
@@ -38,9 +39,10 @@ async function stopsOf(page) {
 }
 const faulty = (stops) => stops.filter(({ problems }) => problems.length > 0)
 
-const presentedToo = sweepCases(library)
+const walked = sweepCases(library)
+const presentedToo = sweepCases(walked)
 
-for (const lesson of library)
+for (const lesson of walked)
   test(`${lesson.id}: highlights are in view, labels are legible and the timeline opens`, async ({
     app,
     page,
@@ -65,7 +67,7 @@ for (const lesson of library)
     await page.waitForFunction(() => !document.fullscreenElement)
   })
 
-for (const { id, title } of sweepCases(library))
+for (const { id, title } of presentedToo)
   test(`${id}: its key moment opens`, ({ app }) =>
     openMoment(
       app,
