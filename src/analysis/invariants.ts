@@ -16,12 +16,13 @@ export type InvariantState =
   | 'pending'
   | 'met so far'
   | 'holds'
+  | 'not judged'
   | 'assumption failed'
   | 'violated'
 
 export interface InvariantStatus extends CheckSetup {
   readonly state: InvariantState
-  /** Why it is violated, or which assumption failed. */
+  /** Why it is violated or not judged, or which assumption failed. */
   readonly sentence: string | null
   /** The known limit's name, when an assumption failed. */
   readonly limit: string | null
@@ -78,6 +79,9 @@ function statusAt(trace: Trace, check: CheckSetup, prefix: number): InvariantSta
     const sentence = numbered(trace, trace.field(record, kind, 'explanation'))
     return { ...check, state, sentence, limit, record, times: found.length }
   }
+  const reason = prefix >= trace.length && trace.notes?.checks.get(check.id)?.notJudged
+  if (reason)
+    return { ...check, state: 'not judged', sentence: reason, limit: null, record: null, times: 0 }
   const record = records.find((each) => trace.kind(each) === Kind.exercised) ?? null
   const state = unfailedState(trace, check, prefix, record !== null)
   return { ...check, state, sentence: null, limit: null, record, times: 0 }
@@ -137,6 +141,9 @@ function cameToRest(trace: Trace): boolean {
 
 export const hasFailed = (status: InvariantStatus | null): boolean =>
   status?.state === 'violated' || status?.state === 'assumption failed'
+
+export const isNotJudged = (status: InvariantStatus | null): boolean =>
+  status?.state === 'not judged'
 
 /** The invariant that failed first, violations before failed assumptions. */
 export function firstFailure(run: Run, prefix: number): InvariantStatus | undefined {

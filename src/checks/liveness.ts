@@ -1,5 +1,11 @@
 /** Builds liveness checks: once faults are repaired, each operation of a surviving client completes or fails visibly. */
-import type { Checker, FoldContext, KnownLimit, Verdict } from '../trace/fold.ts'
+import {
+  type Checker,
+  type FoldContext,
+  type KnownLimit,
+  NOT_AT_REST,
+  type Verdict,
+} from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
 import type { EntityId, RecordHead, RecordIndex } from '../trace/record.ts'
 import { Faults } from './faults.ts'
@@ -59,6 +65,7 @@ class Tracker implements Operations {
   private readonly verdict: Verdict
   private readonly deadlineNs: number
   private hasBegun = false
+  private hasFinishedAny = false
 
   constructor(context: FoldContext, verdict: Verdict, deadlineNs: number) {
     this.context = context
@@ -84,6 +91,7 @@ class Tracker implements Operations {
 
   finish(key: OperationKey): void {
     if (!this.pending.delete(JSON.stringify(key))) return
+    this.hasFinishedAny = true
     this.tellProgress()
     this.verdict.exercised()
   }
@@ -97,7 +105,11 @@ class Tracker implements Operations {
     const stoppedEarly = reason !== EndReason.quiescent
     for (const operation of this.pending.values()) {
       if (!this.survives(operation)) continue
-      if (stoppedEarly && endNs - operation.sinceNs < this.deadlineNs) continue
+      if (stoppedEarly && endNs - operation.sinceNs < this.deadlineNs) {
+        // An endless workload always has operations in progress, and is judged by its earlier ones.
+        if (!this.hasFinishedAny) this.verdict.notJudged(NOT_AT_REST)
+        continue
+      }
       const { client, what, record } = operation
       const stuck = `${this.context.nameOf(client)}: ${what} has neither completed nor failed.`
       const known =

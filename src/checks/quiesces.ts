@@ -1,5 +1,5 @@
 import { EntityType } from '../trace/entities.ts'
-import type { Checker, FoldContext } from '../trace/fold.ts'
+import { type Checker, type FoldContext, NOT_AT_REST } from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import { Faults } from './faults.ts'
@@ -70,7 +70,8 @@ export const quiesces: Checker = {
       verdict.met(sent && givenUp.length === 0 && onlyReadersWait(open, readers)),
     )
     return (endNs, reason) => {
-      if (reason !== EndReason.quiescent || !sent) return
+      if (!sent) return
+      if (reason !== EndReason.quiescent) return verdict.notJudged(NOT_AT_REST)
       verdict.exercised()
       for (const frame of givenUp)
         verdict.broken(`${context.nameOf(frame)} was abandoned and never retransmitted.`)

@@ -9,6 +9,7 @@ import { BadInput } from '../engine/assert.ts'
 import { DISSECTOR } from '../export/dissector.ts'
 import { pcapng } from '../export/pcapng.ts'
 import { traceEvents } from '../export/trace-events.ts'
+import { MESSAGE_HELD } from '../protocol/held-messages.ts'
 import { watchSteps } from '../runner/missing-steps.ts'
 import { watchNotes } from '../runner/notes.ts'
 import { runScenario } from '../runner/run.ts'
@@ -73,6 +74,9 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   if (setup && json !== undefined) writeParts(json, traceEvents(trace, setup))
   const makefile = makefileReport(document)
   const { fingerprint, simulatedNs, events, records, metrics, violations } = summary
+  const { limits = [], notJudged = [] } = summary
+  // Liveness assumes that messages arrive, so a held one also fails an assumption.
+  const held = notJudged.filter(({ limit }) => limit === MESSAGE_HELD.limit)
   const text = JSON.stringify({
     scenario: document.id,
     revision: document.revision,
@@ -88,7 +92,8 @@ export async function run(argv: readonly string[]): Promise<Printed> {
       ...(derived ? derivedMetrics(document, inputs) : {}),
     },
     violations,
-    limits: summary.limits ?? [],
+    limits: [...limits, ...held],
+    notJudged,
     endReason: summary.endReason,
     error: summary.error,
     ...(summary.unanswered ? { unanswered: summary.unanswered } : {}),

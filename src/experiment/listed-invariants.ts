@@ -1,6 +1,6 @@
 /** Chooses the invariants that stand beside a picture: those that it teaches, and those that the user's change violates. */
 
-import { type ComparedInvariant, hasFailed } from '../analysis/invariants.ts'
+import { type ComparedInvariant, hasFailed, isNotJudged } from '../analysis/invariants.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { isComposed, type Picture } from '../document/pictures.ts'
 
@@ -35,10 +35,16 @@ export function listedInvariants(
       return isSerious || (document.invariants?.includes(id) ?? true)
     return !taught && !isAsking && (document.invariants?.includes(id) ?? true)
   }
+  // The simulator's standard checks are left to the complete list.
+  const hasLostVerdict = ({ id, statuses }: ComparedInvariant): boolean =>
+    statuses.some(isNotJudged) &&
+    failedAnyway !== undefined &&
+    (document.protocol !== undefined || (document.checks?.includes(id) ?? false))
   return all.filter(
     (each) =>
       taught?.includes(each.id) ||
       featured?.includes(each.id) ||
+      hasLostVerdict(each) ||
       (each.statuses.some(hasFailed) && isWorthListing(each)),
   )
 }

@@ -6,15 +6,17 @@ import type { Simulation } from '../engine/simulation.ts'
 import { lengthNs } from '../protocol/by-hand.ts'
 import { Cluster } from '../protocol/cluster.ts'
 import { Faults, METRES_APART } from '../protocol/faults.ts'
+import { awaitsRelease, MESSAGE_HELD, violatedAfterRelease } from '../protocol/held-messages.ts'
 import { describeError, loadProtocol } from '../protocol/load.ts'
-import type { Protocol } from '../protocol/model.ts'
+import type { Invariant, Protocol } from '../protocol/model.ts'
 import { offeredBy } from '../protocol/offers.ts'
 import { Recorder } from '../protocol/recorder.ts'
 import { evaluateAside } from '../protocol/side-evaluation.ts'
 import { Violation, violationSentence } from '../protocol/violation.ts'
 import { PythonError } from '../python/errors.ts'
 import { str, toNumber } from '../python/operations.ts'
-import { awaitsRelease } from '../trace/calls.ts'
+import type { Value } from '../python/values.ts'
+import { isByHand } from '../trace/calls.ts'
 import type { Checker, Metric, Verdict } from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
@@ -148,9 +150,8 @@ export function protocolStage(
   const recorder = new Recorder(cluster, run)
   const faults = new Faults(cluster)
   cluster.listener = faults.listener = recorder
-  cluster.invariants.onViolation = (invariant) => {
+  const report = (invariant: Invariant, result: Value): void => {
     const because = invariant.kind === 'safety' ? recorder.handler : NONE
-    const { result } = cluster.invariants
     const reason = result instanceof Violation ? result.text : cluster.nonLinearizable?.sentence
     const told = reason ? new Violation(reason) : result
     const sentence = violationSentence(invariant, told, recorder.event)
@@ -158,6 +159,7 @@ export function protocolStage(
     verdicts.get(invariant.id)?.broken(sentence, because)
     if (sim.records > record) recorder.tracker?.violated(invariant, record)
   }
+  cluster.invariants.onViolation = (invariant) => report(invariant, cluster.invariants.result)
   cluster.invariants.onFailedAssumption = (invariant, limit) => {
     const says = violationSentence(invariant, cluster.invariants.result, recorder.event)
     verdicts.get(invariant.id)?.assumptionFailed({ limit, says, because: recorder.handler })
@@ -170,6 +172,16 @@ export function protocolStage(
     return { id, label, kind, says: checkers[i]?.says ?? '' }
   })
   const untilNs = lengthNs(protocol, bound.parameters, [...bound.interventions, ...interventions])
+  const excuseHeldMessages = (): void => {
+    const violated = violatedAfterRelease(protocolOf(bound), seed, faults.all, sim.now)
+    cluster.invariants.onViolation = (invariant) => {
+      const result = violated.get(invariant.id)
+      if (result !== undefined) return report(invariant, result)
+      verdicts.get(invariant.id)?.notJudged(MESSAGE_HELD)
+      // Without its verdict, the invariant does not count as exercised.
+      verdicts.delete(invariant.id)
+    }
+  }
   return {
     setup: describe(bound, seed, protocol, untilNs, recorder, checks),
     checkers,
@@ -187,7 +199,8 @@ export function protocolStage(
       if (reason !== EndReason.time && reason !== EndReason.quiescent) return reason
       try {
         recorder.advancing()
-        if (awaitsRelease(bound.parameters, interventions)) return reason
+        if (isByHand(bound.parameters) && awaitsRelease(cluster, interventions))
+          excuseHeldMessages()
         cluster.invariants.checkLiveness()
         exercise('liveness')
         return reason

@@ -179,6 +179,7 @@ function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummar
       decisions: [...(sim.work?.decisions ?? [])],
     },
   })
+  const notJudged = watching.notJudged()
   const summary: RunSummary = {
     fingerprint: `${stage.setup.setupFingerprint}·${sim.fingerprint}`,
     simulatedNs: sim.now,
@@ -194,6 +195,7 @@ function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummar
     },
     violations: watching.violations,
     ...(watching.limits.length > 0 ? { limits: watching.limits } : {}),
+    ...(notJudged.length > 0 ? { notJudged } : {}),
     exercised: watching.exercised,
     didNotApply: [...missing].map((i) => written(all[i] as Intervention)),
     ...stage.summary(

@@ -120,6 +120,7 @@ export class FakeRun {
     const end = checker.start(this.context, {
       exercised: () => void this.exercised++,
       met: () => {},
+      notJudged: () => {},
       assumptionFailed: (limit) => void this.limits.push(limit),
       broken: (sentence) => void this.told.push(sentence),
     })

@@ -1,5 +1,5 @@
 /** The operations that a user can ask a machine for, and the text of such a call, as in `send P2`. */
-import type { Intervention, ParameterValue, RunInputs } from './run-inputs.ts'
+import type { Intervention, ParameterValue } from './run-inputs.ts'
 
 /** Without `choices`, a `range` or a `type`, it is any word. */
 export interface OfferedArgument {
@@ -71,13 +71,6 @@ export const servesCalls = (process: string): boolean =>
 /** Whether the lesson's own workload and faults are off. */
 export const isByHand = (values: Readonly<Record<string, ParameterValue>>): boolean =>
   values.byHand === 'on'
-
-/** A held message is not lost, so the end of such a run does not show whether the work gets done. */
-export const awaitsRelease = (
-  values: RunInputs['parameters'],
-  all: readonly Intervention[],
-): boolean =>
-  isByHand(values) && all.some(({ action, amount }) => action === 'hold' && amount === HELD_US)
 
 export const either = (words: readonly string[]): string =>
   words.length > 1 ? `${words.slice(0, -1).join(', ')} or ${words.at(-1)}` : words.join()

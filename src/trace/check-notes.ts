@@ -6,4 +6,6 @@ export interface CheckNotes {
   readonly turns: RecordIndex[]
   /** For a violation that was found only later, the record that had made it true. */
   readonly since: Map<RecordIndex, RecordIndex>
+  /** Why the end of the run has given no verdict. */
+  notJudged?: string
 }

@@ -87,4 +87,12 @@ export interface Verdict {
   met(isMet: boolean): void
   /** Not a violation, but the check is no longer shown as holding. */
   assumptionFailed(limit: KnownLimit): void
+  /** The end of the run allows no verdict. That is neither a success nor a failure. */
+  notJudged(reason: Omit<KnownLimit, 'because'>): void
+}
+
+/** For a check that is judged only when no events remain. */
+export const NOT_AT_REST: KnownLimit = {
+  limit: 'not-at-rest',
+  says: 'The run reached its time limit before it came to rest.',
 }

@@ -178,6 +178,8 @@ export interface RunSummary {
   }[]
   /** Absent when no assumption failed. */
   readonly limits?: readonly LimitReached[]
+  /** The checks on which the end of the run allows no verdict. Absent if there are none. */
+  readonly notJudged?: readonly LimitReached[]
   /** The error in a Python protocol that ended the run. */
   readonly error?: ProtocolError
   /** Present if a Python protocol has called `print`. */

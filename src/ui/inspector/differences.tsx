@@ -102,6 +102,7 @@ function Measure({ row }: { readonly row: MetricRow }): ReactElement {
 const SIGNS = {
   'not yet exercised': 'e-none',
   'not exercised in this run': 'e-none',
+  'not judged': 'e-none',
   'assumption failed': 'e-none',
   'not violated so far': 'e-none',
   'met so far': 'e-ok',

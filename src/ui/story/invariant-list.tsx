@@ -8,6 +8,7 @@ import {
   type InvariantState,
   type InvariantStatus,
   invariantsAt,
+  isNotJudged,
 } from '../../analysis/invariants.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { capital } from '../../analysis/names.ts'
@@ -29,6 +30,7 @@ const SIGNS: Partial<Record<InvariantState, string>> = {
   holds: '✓',
   pending: '…',
   'met so far': '✓',
+  'not judged': '?',
   violated: '✕',
   'assumption failed': '!',
 }
@@ -36,7 +38,7 @@ const SIGNS: Partial<Record<InvariantState, string>> = {
 /** The signs alone say that an invariant holds, or has not been put to the test. */
 const needsWords = (status: InvariantStatus | null): boolean =>
   hasFailed(status) ||
-  ['pending', 'met so far', 'not violated so far'].includes(status?.state ?? '')
+  ['pending', 'met so far', 'not violated so far', 'not judged'].includes(status?.state ?? '')
 
 const stateWords = (status: InvariantStatus | null): string =>
   status?.limit === NOT_EVALUABLE
@@ -163,10 +165,13 @@ export function InvariantList({
     }))
   if (!document) return null
   const picture = pictureOf(store.getState())
+  const { replay, experiment } = store.getState()
   // An experiment stops at its witness, but only the end of the run decides a liveness goal.
   const atEnd = compareInvariants(runs.map((each) => ({ ...each, prefix: each.trace.length })))
   const all = compareInvariants(runs).map((each, i) =>
-    reported?.includes(each.id) ? (atEnd[i] ?? each) : each,
+    reported?.includes(each.id) || (experiment && atEnd[i]?.statuses.some(isNotJudged))
+      ? (atEnd[i] ?? each)
+      : each,
   )
   const usual = failedAnyway(store.getState(), picture)
   const listed = listsAll
@@ -176,13 +181,14 @@ export function InvariantList({
         named: challenge?.violates,
         failedAnyway: usual?.map(({ id }) => id),
       })
-  const { replay, experiment } = store.getState()
   const failsAnyway = (each: ComparedInvariant): boolean =>
     !replay && !!usual?.some(({ id, state }) => id === each.id && state === each.statuses[0]?.state)
-  // An experiment lists what is decided, except a failure that the baseline has too.
+  // An experiment lists what is decided or cannot be, except a failure that the baseline has too.
   const isNews = (each: ComparedInvariant): boolean =>
     !failsAnyway(each) &&
-    each.statuses.some((status) => status?.state === 'holds' || hasFailed(status))
+    each.statuses.some(
+      (status) => status?.state === 'holds' || hasFailed(status) || isNotJudged(status),
+    )
   const shown = listed.filter((each) => listsAll || challenge || !experiment || isNews(each))
   if (shown.length === 0) return null
   return (

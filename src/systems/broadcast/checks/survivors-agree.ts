@@ -1,4 +1,4 @@
-import { type Checker, EndReason, type KnownLimit } from '../../../checks/api.ts'
+import { type Checker, EndReason, type KnownLimit, NOT_AT_REST } from '../../../checks/api.ts'
 import { GroupLimits, stoppedLimit } from './group-limits.ts'
 import { memberLogs } from './member-logs.ts'
 
@@ -16,7 +16,7 @@ export const survivorsAgree: Checker = {
     })
     const { logs, ended } = memberLogs(context)
     return (_, reason) => {
-      if (reason !== EndReason.quiescent) return
+      if (reason !== EndReason.quiescent) return verdict.notJudged(NOT_AT_REST)
       const longest = Math.max(0, ...[...logs.values()].map((log) => log.length))
       if (longest > 0) verdict.exercised()
       for (const [process, log] of logs) {

@@ -1,5 +1,5 @@
 import type { BranchState, Checker, EntityId } from '../../../checks/api.ts'
-import { EndReason, Faults } from '../../../checks/api.ts'
+import { EndReason, Faults, NOT_AT_REST } from '../../../checks/api.ts'
 import { Blocking } from './blocking.ts'
 
 export const knowerFrees: Checker = {
@@ -24,7 +24,7 @@ export const knowerFrees: Checker = {
       verdict.met(informed.size > 0 && inDoubt.size === 0)
     })
     return (_, reason) => {
-      if (reason !== EndReason.quiescent) return
+      if (reason !== EndReason.quiescent) return verdict.notJudged(NOT_AT_REST)
       for (const [branch, state] of states) {
         if (state !== 'prepared' || faults.isDown(branch)) continue
         const site = [...informed].find(
