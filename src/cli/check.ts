@@ -10,6 +10,7 @@ import {
   CHECK_RUNS,
   type CheckResult,
   errorSentence,
+  notTriedSentence,
   noWorkSentence,
   tooSlowSentence,
   WORKLOAD,
@@ -38,11 +39,14 @@ function refuseInvalidCalls(document: ScenarioDocument, inputs: RunInputs): void
 
 function warn(document: ScenarioDocument, result: CheckResult, isIdle: boolean): void {
   const say = (sentence: string): void => void process.stderr.write(`${sentence}\n`)
-  if (isIdle) say(noWorkSentence(document))
+  if (isIdle) say(noWorkSentence(document, result))
   else if (result.isTooSlow) say(tooSlowSentence(budgetOf(document)))
-  else if (!result.found)
+  else if (!result.found) {
+    const notTried = notTriedSentence(document, result)
+    if (notTried) say(notTried)
     for (const [goal, reached] of Object.entries(result.sometimes))
       if (reached === 0) say(`No run reached the goal ${goal}.`)
+  }
   if (result.actsOnTrueTime) say(ACTS_ON_TRUE_TIME)
 }
 
@@ -106,6 +110,7 @@ export async function check(argv: readonly string[]): Promise<Printed> {
     tried: search.trials.tried,
     sometimes,
     linesNeverRun,
+    operationsNotTried: result.operationsNotTried ?? [],
     tooSlow: isTooSlow || undefined,
     noWork: isIdle || undefined,
     error: found?.error ?? undefined,

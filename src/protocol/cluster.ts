@@ -69,7 +69,7 @@ export class Cluster {
   private readonly limits: RunLimits
   private readonly log: Message[] = []
   private readonly counts = new Map<string, number>()
-  private readonly histories = new Map<string, Value[]>()
+  readonly histories = new Map<string, Value[]>()
 
   constructor(sim: Simulation, protocol: Protocol, seed: number) {
     this.sim = sim

@@ -64,13 +64,17 @@ function handlerLines(module: Module): number[] {
 
 export class Coverage {
   private readonly lines: readonly number[]
-  private readonly ofOperations: readonly number[]
+  /** The lines of each operation that has work to do, by its name. */
+  private readonly ofOperations: readonly (readonly [string, number[]])[]
 
-  /** `operations` names the methods that a user can ask for. */
-  constructor(module: Module, operations: readonly string[]) {
+  /** `operations` has the methods that a user can ask for, by the name that they are offered under. */
+  constructor(module: Module, operations: ReadonlyMap<string, readonly string[]>) {
     this.lines = handlerLines(module)
-    const work = workLines(module, operations)
-    this.ofOperations = this.lines.filter((line) => work.has(line))
+    this.ofOperations = [...operations].flatMap(([name, methods]) => {
+      const work = workLines(module, methods)
+      const lines = this.lines.filter((line) => work.has(line))
+      return lines.length > 0 ? [[name, lines] as const] : []
+    })
   }
 
   /** Call it before a run. */
@@ -81,7 +85,13 @@ export class Coverage {
   /** Whether the run has done some of the operations' work. Undefined if they have none. */
   get hasRunOperation(): boolean | undefined {
     if (this.ofOperations.length === 0) return undefined
-    return this.ofOperations.some((line) => state.reached[line] !== 0)
+    return this.operationsNotTried.length < this.ofOperations.length
+  }
+
+  get operationsNotTried(): string[] {
+    return this.ofOperations
+      .filter(([, lines]) => lines.every((line) => state.reached[line] === 0))
+      .map(([name]) => name)
   }
 
   get neverRun(): number[] {

@@ -360,6 +360,7 @@ export class ProtocolTrials implements Trials {
     this.latest = {
       sometimes: Object.fromEntries(reached),
       linesNeverRun: this.work.coverage.neverRun,
+      operationsNotTried: this.work.coverage.operationsNotTried,
       mostSteps: interpreter.steps - firstStep,
       hasWorked: this.work.hasWorked(cluster),
     }

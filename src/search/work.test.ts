@@ -8,6 +8,7 @@ import { defaultInputs } from '../runner/run.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { Check } from './check.ts'
 import { parseFault } from './mutants.ts'
+import { notTriedSentence, noWorkSentence } from './results/check.ts'
 
 const load = (protocol) => loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known()).document
 const checked = (document, parameters = {}, calls = [], runs = 100) =>
@@ -49,6 +50,8 @@ run_for(100)
 `
 const BY_HAND = 'BY_HAND = param("byHand", ["off", "on"]) == "on"'
 const BEAT = 'self.set_timer("beat", 20)'
+const HELLO = 'self.send(nodes(Server), "hello")'
+const beating = (line) => counter(BEAT).replace('on_beat(self):', `on_beat(self):\n        ${line}`)
 
 describe('by hand', () => {
   test('Check runs the lesson’s own workload', () => {
@@ -106,6 +109,10 @@ describe('without work', () => {
       counter('self.asked = 99; self.send(nodes(Server), "add")'),
       true,
     ],
+    ['a workload ends without an operation', counter(HELLO), true],
+    ['an endless workload changes a variable', beating('self.asked += 1'), true],
+    ['an endless workload records a history', beating('record("beats", 1)'), true],
+    ['heartbeats are sent to another node', beating(HELLO), false],
     ['the only operation reads', counter(BEAT).replace('@operation', ''), true],
   ])('%s', (_, code, hasWorked) => {
     expect(checked(load(code), {}, [], 10)).toMatchObject({ found: null, hasWorked })
@@ -117,6 +124,13 @@ describe('without work', () => {
       'No run of Check did any work',
     )
   })
+})
+
+test('an operation is named until a run tries it', () => {
+  const [working, idle] = [load(counter(HELLO).replace('duplication', 'loss')), load(counter(BEAT))]
+  expect(notTriedSentence(working, checked(working))).toContain('operation “add”.')
+  expect(noWorkSentence(idle, checked(idle))).toContain('operation “add”.')
+  expect(notTriedSentence(working, checked(working, {}, ['1ms:call:C:add']))).toBeNull()
 })
 
 test('the command takes calls, and refuses faults and unknown calls', async () => {

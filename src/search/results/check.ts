@@ -2,7 +2,7 @@
 
 import { grouped } from '../../analysis/numbers.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { isCall } from '../../trace/calls.ts'
+import { either, isCall } from '../../trace/calls.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { ProtocolError } from '../../trace/setup.ts'
 
@@ -25,6 +25,8 @@ export interface Tally {
   readonly actsOnTrueTime?: boolean | undefined
   /** The lines of a protocol's handlers that no run executed. Absent before the first run. */
   readonly linesNeverRun?: readonly number[] | undefined
+  /** The operations of a protocol whose code no run reached. Absent before the first run. */
+  readonly operationsNotTried?: readonly string[] | undefined
   /** For each goal that was reached, the run with the fewest faults. */
   readonly examples?: Readonly<Record<string, Example>> | undefined
 }
@@ -40,6 +42,9 @@ const isSimpler = (one: Example, other: Example): boolean =>
 
 export const EMPTY_TALLY: Tally = { sometimes: {}, mostSteps: 0 }
 
+const inBoth = <T>(one?: readonly T[], other?: readonly T[]): readonly T[] | undefined =>
+  one?.filter((each) => other?.includes(each) ?? true) ?? other
+
 export function sumOfTallies(one: Tally, other: Tally): Tally {
   const sums = new Map(Object.entries(one.sometimes))
   for (const [id, runs] of Object.entries(other.sometimes)) sums.set(id, (sums.get(id) ?? 0) + runs)
@@ -48,10 +53,10 @@ export function sumOfTallies(one: Tally, other: Tally): Tally {
     const known = examples.get(id)
     if (!known || isSimpler(example, known)) examples.set(id, example)
   }
-  const lines = other.linesNeverRun
   return {
     sometimes: Object.fromEntries(sums),
-    linesNeverRun: one.linesNeverRun?.filter((line) => lines?.includes(line) ?? true) ?? lines,
+    linesNeverRun: inBoth(one.linesNeverRun, other.linesNeverRun),
+    operationsNotTried: inBoth(one.operationsNotTried, other.operationsNotTried),
     examples: Object.fromEntries(examples),
     mostSteps: Math.max(one.mostSteps, other.mostSteps),
     hasWorked: one.hasWorked || (other.hasWorked ?? one.hasWorked),
@@ -93,10 +98,23 @@ export function checkedParameters(
   return checked
 }
 
-export const noWorkSentence = ({ protocol }: Pick<ScenarioDocument, 'protocol'>): string =>
-  protocol === undefined
-    ? 'No run did any work that an invariant judges, so nothing was checked.'
-    : 'No run did any work, so nothing was checked. Let a node begin some in start(), or ask for an operation first.'
+/** Null if Check has tried every operation. An exercise is checked without calls, so there is nothing to advise. */
+export function notTriedSentence(
+  { exercise }: Pick<ScenarioDocument, 'exercise'>,
+  { operationsNotTried = [] }: Tally,
+): string | null {
+  if (exercise || operationsNotTried.length === 0) return null
+  const names = either(operationsNotTried.map((name) => `“${name}”`))
+  return `No run tried the operation ${names}. To check an operation, ask for it first, or let the workload call it.`
+}
+
+export function noWorkSentence(document: ScenarioDocument, tally: Tally): string {
+  if (document.protocol === undefined)
+    return 'No run did any work that an invariant judges, so nothing was checked.'
+  const advice =
+    notTriedSentence(document, tally) ?? 'Let a node send a message or set a timer in start().'
+  return `No run did any work, so nothing was checked. ${advice}`
+}
 
 export interface Violation {
   /** The invariant's id; for a protocol, the name of its function. */

@@ -4,7 +4,7 @@ import { listed } from '../../analysis/describe-intervention.ts'
 import { count, grouped } from '../../analysis/numbers.ts'
 import { failureOf } from '../../analysis/protocol/failure.ts'
 import { loadProtocol } from '../../protocol/load.ts'
-import { CHECK_RUNS } from '../../search/results/check.ts'
+import { CHECK_RUNS, notTriedSentence } from '../../search/results/check.ts'
 import { NONE } from '../../trace/record.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -91,6 +91,7 @@ export function CheckBar({
   readonly children: ReactNode
 }): ReactElement {
   const isRunning = check?.status === 'running'
+  const notTried = check?.status === 'clean' && notTriedSentence(check.document, check)
   return (
     <>
       <div className="check-bar">
@@ -117,6 +118,7 @@ export function CheckBar({
           Other runs may still fail.
         </p>
       ) : null}
+      {notTried ? <p className="check-note">⚠ {notTried}</p> : null}
       {check?.status === 'clean' ? <Goals check={check} /> : null}
     </>
   )

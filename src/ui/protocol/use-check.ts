@@ -153,7 +153,7 @@ export function startCheck(store: StoreApi<Store>): void {
         if (check.status !== 'running') return
         if (check.done < CHECK_RUNS) update({ status: 'cancelled' })
         else if (check.hasWorked) update({ status: 'clean' })
-        else update({ status: 'no work', sentence: noWorkSentence(document) })
+        else update({ status: 'no work', sentence: noWorkSentence(document, check) })
       },
     },
   )
