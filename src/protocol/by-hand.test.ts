@@ -113,17 +113,14 @@ test.each([
   ['scale -1e2', '-200.0'],
   ['open Mode.WRITE', '2'],
   ['total', '3'],
+  ['total (1,2)', '3'],
   ['pick 999999999 998', '1000000997'],
 ])('%s gives %s', (text, result) => {
   expect(results(typed(text))).toEqual([`${text}: ${result}`])
 })
 
 test.each([
-  ['flag maybe', 'True or False'],
-  ['scale x', 'a number such as 2.5'],
-  ['scale 1e999', 'a number such as 2.5'],
-  ['open 2', 'Mode.READ or Mode.WRITE'],
-  ['total 5', '(1, 2)'],
+  [`flag ${'x'.repeat(25)}`, 'True or False'],
   ['pick 1000000000', 'from 0 to 999999999'],
   ['pick 1 3', 'in steps of 2'],
 ])('%s is refused for its type', (text, says) => {
@@ -131,6 +128,29 @@ test.each([
     { says: expect.stringContaining(says), isInvalid: true },
   ])
 })
+
+test.each([
+  ['()', 'a', "'a'", null],
+  ['[1, 2]', '5', '5', null],
+  ['{}', 'P2', 'P2', null],
+  ['True', 'off', "'off'", 'True or False'],
+  ['False', '2', '2', 'True or False'],
+  ['1.5', 'x', "'x'", 'a number such as 2.5'],
+  ['1.5', '1e999', "'1e999'", 'a number such as 2.5'],
+  ['Mode.READ', '2', '2', 'Mode.READ or Mode.WRITE'],
+])(
+  'in place of the default %s, the code gets %s as it is written',
+  (initial, word, value, usual) => {
+    const code = `${TYPED}    @operation\n    def echo(self, x=${initial}):\n        return repr(x)\n`
+    const made = trial(load(code).document, {
+      interventions: [parseFault(`1ms:call:P1:echo ${word}`)],
+    })
+    expect(results(made)).toEqual([`echo ${word}: ${value}`])
+    expect(made.summary.warnings ?? []).toMatchObject(
+      usual ? [{ says: expect.stringContaining(usual) }] : [],
+    )
+  },
+)
 
 test('a call at the end of the first hour has time to finish', () => {
   expect(results(run('3600s:call:P1:send P2'))).toEqual(['send P2: 0'])

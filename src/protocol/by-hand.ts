@@ -46,6 +46,7 @@ export function lengthNs(
 /** Each method returns whether the action took place. */
 export class ByHand {
   readonly refused: RefusedCall[] = []
+  readonly warnings = new Set<string>()
   private readonly cluster: Cluster
 
   constructor(cluster: Cluster) {
@@ -63,6 +64,7 @@ export class ByHand {
     const call = parseCall(offeredBy(this.cluster.protocol), { ...what, target })
     if (typeof call === 'string') return this.refuse(what, call, true)
     if (!machine?.isRunning) return this.refuse(what, downSentence(target, call), false)
+    if (call.warning) this.warnings.add(call.warning)
     const service = machine.id.services.find(({ offer }) => offer.name === call.name) as Service
     this.cluster.handle(machine, service.method, null, service.fieldsOf(call.args), call)
     return true

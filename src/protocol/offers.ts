@@ -5,7 +5,7 @@ import type { Interpreter } from '../python/interpreter.ts'
 import { Member } from '../python/objects.ts'
 import { iterate, str } from '../python/operations.ts'
 import { Builtin, Float, type Keywords, PyFunction, Range, type Value } from '../python/values.ts'
-import type { Offer, OfferedArgument, Offers } from '../trace/calls.ts'
+import { isDecimal, type Offer, type OfferedArgument, type Offers } from '../trace/calls.ts'
 import { atLine } from './classes.ts'
 import { labelOf } from './declarations.ts'
 import type { NodeId, Protocol, Service } from './model.ts'
@@ -13,44 +13,47 @@ import { wrong } from './signature.ts'
 
 const CHOICES_MAX = 64
 const NUMBER_MAX = 1e9
+const TRUTH_VALUES = new Map(Object.entries({ True: true, 1: true, False: false, 0: false }))
 
 interface Argument {
   readonly offered: OfferedArgument
   readonly read: (word: string) => Value
 }
 
-/** Without choices, the default gives the type. Without either, or with `None`, the word does. */
+/** Without choices, the default gives the type. Where it gives none that fits, the word does. */
 function freeArgument(
   name: string,
   initial: Value | undefined,
   nodes: readonly NodeId[],
 ): Argument {
-  const usual = initial === undefined ? '1' : str(initial)
+  const shown = initial === undefined ? '1' : str(initial)
+  // The page writes the default into a call, where a space would split a tuple into two arguments.
+  const usual = typeof initial === 'string' ? shown : shown.replaceAll(' ', '')
   const offered = { name, usual, isOptional: initial !== undefined }
-  if (initial === undefined || initial === null) {
-    const read = (word: string): Value => {
-      if (word === usual && initial === null) return null
-      if (/^[+-]?\d{1,15}$/.test(word)) return Number(word)
-      return nodes.find((node) => node.name === word) ?? word
-    }
-    return { offered, read }
+  const asWritten = (word: string): Value => {
+    if (word === usual && initial !== undefined) return initial
+    if (/^[+-]?\d{1,15}$/.test(word)) return Number(word)
+    return nodes.find((node) => node.name === word) ?? word
   }
   if (typeof initial === 'string') return { offered, read: String }
   if (typeof initial === 'number')
     return { offered: { ...offered, range: [-NUMBER_MAX, NUMBER_MAX] }, read: Number }
+  const guessed = { ...offered, takesAnyWord: true }
   if (typeof initial === 'boolean')
     return {
-      offered: { ...offered, type: 'truth', choices: ['True', 'False'] },
-      read: (word) => word === 'True' || word === '1',
+      offered: { ...guessed, type: 'truth', choices: ['True', 'False'] },
+      read: (word) => TRUTH_VALUES.get(word) ?? asWritten(word),
     }
   if (initial instanceof Float)
     return {
-      offered: { ...offered, type: 'decimal' },
-      read: (word) => (word === usual ? initial : new Float(Number(word))),
+      offered: { ...guessed, type: 'decimal' },
+      read: (word) => (isDecimal(word) ? new Float(Number(word)) : asWritten(word)),
     }
-  // No word stands for another list or object than the default.
   const members = initial instanceof Member ? initial.cls.traits?.members : undefined
-  return oneOf(offered, nodes.some((node) => node === initial) ? nodes : (members ?? [initial]))
+  const values = nodes.some((node) => node === initial) ? nodes : members
+  if (!values) return { offered, read: asWritten }
+  const chosen = oneOf(guessed, values)
+  return { ...chosen, read: (word) => chosen.read(word) ?? asWritten(word) }
 }
 
 function oneOf(offered: OfferedArgument, values: readonly Value[]): Argument {

@@ -126,6 +126,7 @@ function summaryOf(
   const warnings = Object.entries(problems).flatMap(([place, says]) =>
     says ? [{ place, says }] : [],
   )
+  for (const says of byHand.warnings) warnings.push({ place: 'call', says })
   return {
     ...(error && { error }),
     ...(printed.length > 0 && { printed }),

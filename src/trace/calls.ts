@@ -13,6 +13,8 @@ export interface OfferedArgument {
   readonly step?: number | undefined
   /** A truth value may also be written as 0 or 1, and a decimal number has any size. */
   readonly type?: 'truth' | 'decimal' | undefined
+  /** Its type is only guessed from a default, so another word is passed on with a warning. */
+  readonly takesAnyWord?: boolean | undefined
   /** A call may leave it out, and then means the usual value. */
   readonly isOptional?: boolean | undefined
 }
@@ -45,6 +47,8 @@ export interface Call {
   readonly args: readonly string[]
   /** As it was written, with single spaces. */
   readonly text: string
+  /** An argument does not have the type of its default. */
+  readonly warning?: string
 }
 
 /** A call that was not carried out. The run goes on without it. */
@@ -81,7 +85,7 @@ export const usualCall = ({ name, args }: Offer): string =>
 export const offersOf = (offers: Offers | undefined, machine: string): readonly Offer[] =>
   (offers && Object.hasOwn(offers, machine) && offers[machine]) || []
 
-const isDecimal = (word: string): boolean =>
+export const isDecimal = (word: string): boolean =>
   /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(word) && Number.isFinite(Number(word))
 
 function requirementOf(argument: OfferedArgument, word: string): string | null {
@@ -121,6 +125,7 @@ export function parseCall(
   if (words.length > found.args.length)
     return `“${name}” has too many arguments. Write it ${example}.`
   const args: string[] = []
+  let warning = ''
   for (const [i, argument] of found.args.entries()) {
     const given = words[i] ?? (argument.isOptional ? argument.usual : undefined)
     if (given === undefined) return `“${name}” needs the argument “${argument.name}”, ${example}.`
@@ -129,11 +134,19 @@ export function parseCall(
       ? given
       : (choices.find((each) => isSameWord(each, given)) ?? given)
     const requirement = requirementOf(argument, word)
+    const subject = `The argument “${argument.name}” of “${name}”`
+    if (requirement && !(argument.takesAnyWord && word.length <= WORD_LENGTH_MAX))
+      return `${subject} must be ${requirement}, not “${word}”.`
     if (requirement)
-      return `The argument “${argument.name}” of “${name}” must be ${requirement}, not “${word}”.`
+      warning = `${subject} is usually ${requirement}. The code gets “${word}” unconverted.`
     args.push(word)
   }
-  return { name, args, text: [name, ...args.slice(0, words.length)].join(' ') }
+  return {
+    name,
+    args,
+    text: [name, ...args.slice(0, words.length)].join(' '),
+    ...(warning && { warning }),
+  }
 }
 
 export const downSentence = (machine: string, { text }: Call): string =>
