@@ -1,3 +1,4 @@
+import { servesCalls } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { type Checker, type FoldContext, NOT_AT_REST } from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
@@ -77,11 +78,17 @@ export const quiesces: Checker = {
         verdict.broken(`${context.nameOf(frame)} was abandoned and never retransmitted.`)
       for (const [exchange, process] of open) {
         if (readers.has(process)) continue
+        const server = servers.get(process) ?? NONE
         const helper = missingHelper(process)
         if (suspended.has(process))
           verdict.assumptionFailed({
             limit: 'left-suspended',
             says: `${context.nameOf(process)} was suspended during a Send and never resumed.`,
+          })
+        else if (suspended.has(server) && servesCalls(context.nameOf(process)))
+          verdict.assumptionFailed({
+            limit: 'left-suspended',
+            says: `${context.nameOf(process)} waits for ${context.nameOf(server)}, which was suspended and never resumed.`,
           })
         else if (helper !== undefined)
           verdict.assumptionFailed({

@@ -133,6 +133,7 @@ export { NEVER, Timers } from './process/timers.ts'
 export { State, type TracedObject } from './process/traced-objects.ts'
 export { computeInTurns, LONG_TURN_NS, TURN_NS } from './process/turns.ts'
 export {
+  IsSuspended,
   type Operations,
   Refuse,
   Settle,

@@ -65,7 +65,7 @@ import {
 } from './system-calls.ts'
 import { THREAD_CALLS } from './threads.ts'
 import { StateCall, state } from './traced-objects.ts'
-import { NextRequestCall, nextRequest, SharedMemoryCall } from './user-calls.ts'
+import { IsSuspendedCall, NextRequestCall, nextRequest, SharedMemoryCall } from './user-calls.ts'
 
 export const CORE_CALLS: readonly SystemCallEntry[] = [
   handle(SendCall, trapSend),
@@ -109,6 +109,7 @@ export const CORE_CALLS: readonly SystemCallEntry[] = [
   handle(ClearEnvironmentCall, clearEnvironment),
   handle<GuestCall>(GuestCall, guestCall),
   handle(SharedMemoryCall, (kernel, _, { create }) => ({ result: kernel.volatile(create) })),
+  handle(IsSuspendedCall, (kernel, _, { pid }) => ({ result: !!kernel.process(pid)?.suspended })),
   handle(NextRequestCall, nextRequest),
   handle(ReadKeyboardCall, readKeyboard),
   handle(LoadCall, (_kernel, process, call) => ({ result: process.memory.load(call.address) })),

@@ -28,6 +28,8 @@ export interface Turn {
   readonly report: (fate: Fate | null) => void
   /** Lets the later calls go ahead in a new process, while this one waits. They share only `SharedMemory`. */
   readonly stepAside: () => void
+  /** Before a wait that may never end: steps aside if the user then asks for a call that could end it. */
+  readonly stepAsideFor: (isRemedy: (call: Call) => boolean) => void
 }
 
 interface Request extends Pick<Turn, 'report'> {
@@ -49,6 +51,10 @@ interface Queue {
   /** The calls that have stepped aside. */
   asides: number
   isIdle?: boolean
+  /** Tells the call in progress of a new one. */
+  onAsked?: ((call: Call) => void) | undefined
+  /** The latest call for which another has stepped aside. Those queued before it do so too. */
+  remedy?: Call
 }
 
 export class NextRequestCall extends SystemCall<Request, { queue: Queue }> {}
@@ -69,6 +75,11 @@ export class SharedMemoryCall<State = unknown> extends SystemCall<State, { creat
 export const SharedMemory = <State>(create: () => State): SharedMemoryCall<State> =>
   new SharedMemoryCall({ create })
 
+export class IsSuspendedCall extends SystemCall<boolean, { pid: Pid }> {}
+
+/** Whether a process of the caller's own machine is suspended. */
+export const IsSuspended = (pid: Pid): IsSuspendedCall => new IsSuspendedCall({ pid })
+
 function* serve(operations: Operations, queue: Queue, self: Pid, replace: () => void): Program {
   const perform = operations.start(self)
   const stepAside = (): void => {
@@ -76,10 +87,19 @@ function* serve(operations: Operations, queue: Queue, self: Pid, replace: () => 
     queue.asides++
     replace()
   }
+  const stepAsideFor: Turn['stepAsideFor'] = (isRemedy) => {
+    queue.onAsked = (call) => {
+      if (!isRemedy(call)) return
+      queue.remedy = call
+      stepAside()
+    }
+    if (queue.requests.some(({ call }) => call === queue.remedy)) stepAside()
+  }
   while (queue.process?.pid === self) {
+    queue.onAsked = undefined
     const { call, report } = yield* new NextRequestCall({ queue })
     report(operations.isDescribed ? null : { state: 'waiting', result: '' })
-    report((yield* perform(call, { report, stepAside })) ?? null)
+    report((yield* perform(call, { report, stepAside, stepAsideFor })) ?? null)
   }
 }
 
@@ -127,5 +147,6 @@ export function ask(kernel: Kernel, owner: ProcessSpec, operations: Operations, 
   }
   if (!queue.process || queue.process.dead) replace()
   else if (queue.isIdle) wake(kernel, queue.process, queue.requests.shift())
+  else queue.onAsked?.(call)
   queue.isIdle = false
 }

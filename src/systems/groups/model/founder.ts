@@ -13,6 +13,7 @@ import {
   message,
   NO_PROCESS,
   Note,
+  QueryGroup,
   Receive,
   Reply,
   Request,
@@ -33,8 +34,13 @@ export function* founder({ byHand, ...options }: FounderOptions): Program {
   for (;;) {
     const received = yield* Receive()
     const creates = received.message.code === Request.run
-    const code = creates && group !== NO_PROCESS ? Result.refused : Result.ok
-    if (creates && group === NO_PROCESS) group = yield* CreateGroup(kind)
+    // A group ends with its last member, and nobody tells its founder.
+    const exists = creates && group !== NO_PROCESS && (yield* QueryGroup(group)).exists
+    const code = exists ? Result.refused : Result.ok
+    if (creates && !exists) {
+      group = yield* CreateGroup(kind)
+      list.clear()
+    }
     noteReport(list, received)
     if (options.list === 'yes') yield* Show('list', list.size)
     yield* Reply(message(code, group), received.from)

@@ -18,6 +18,7 @@ import {
   Emit,
   failed,
   fromMs,
+  IsSuspended,
   JoinGroup,
   LeaveGroup,
   listed,
@@ -25,6 +26,7 @@ import {
   NO_PROCESS,
   offer,
   optional,
+  QueryGroup,
   QueryProcess,
   Receive,
   Refuse,
@@ -98,7 +100,16 @@ export function* standBy(job: Pid): Program {
 
 const OWN_TABLE = ['changes only its own table', 'each kernel records only its members'] as const
 
-function* createGroup({ call, member, known, hostOf }: Context): Step<Fate> {
+const isControl = ({ name }: Call): boolean => name === 'suspend' || name === 'destroy'
+
+function* createGroup({ call, turn, member, who, known, hostOf }: Context): Step<Fate> {
+  if (yield* IsSuspended(member))
+    return yield* Refuse(
+      call,
+      `${who} is suspended`,
+      'a suspended process does nothing until it is resumed',
+    )
+  turn.report({ state: 'waiting', result: who })
   const { message: reply } = yield* Send(member, message(Request.run))
   if (reply?.code === Result.refused) return yield* Refuse(call, 'its group exists already')
   if (!reply?.value)
@@ -112,12 +123,20 @@ function* createGroup({ call, member, known, hostOf }: Context): Step<Fate> {
   return yield* Settle(done('created', sentence), ...OWN_TABLE)
 }
 
-function* createJob({ call, member, known, hostOf, operator }: Context): Step<Fate> {
-  if (known.list || !operator?.byHand) return yield* Refuse(call, 'the job exists already')
+function* createJob({ call, turn, group, member, known, hostOf, operator }: Context): Step<Fate> {
+  if (!operator?.byHand) return yield* Refuse(call, 'the lesson’s workload creates the job itself')
+  if (known.list && (yield* QueryGroup(group as Pid)).exists)
+    return yield* Refuse(call, 'the job exists already')
   const list = new Set<Pid>()
   known.list = list
-  for (const worker of operator.members.slice(0, Number(call.args[0])))
-    if ((yield* Send(worker, message(Request.add))).message) list.add(worker)
+  let wanted = Number(call.args[0])
+  for (const worker of operator.members) {
+    turn.report({ state: 'waiting', result: `an answer from ${hostOf(worker)}` })
+    const { result } = yield* Send(worker, message(Request.add))
+    if (result === 'replied') list.add(worker)
+    // The next worker replaces one that was destroyed with an earlier job.
+    if (result !== 'noSuchProcess' && --wanted === 0) break
+  }
   const hosts = listed([...list].map(hostOf))
   if (!hosts) known.list = undefined
   return yield* Settle(
@@ -142,6 +161,8 @@ function* changeMembership(context: Context, group: Pid): Step<Fate> {
   if (!joins && !(yield* LeaveGroup(group, member)))
     return yield* Refuse(call, `${who} is not a member`)
   const result = joins ? yield* JoinGroup(group, member) : 'left'
+  if (result === 'noSuchGroup' && (yield* learnsNewGroup(context)))
+    return yield* changeMembership(context, known.group as Pid)
   if (result !== 'joined' && result !== 'left') {
     const fate = failed(NOT_JOINED[result], `${who} cannot join: it ${NOT_JOINED[result]}`)
     return { ...fate, isRefused: result !== 'noSuchGroup' }
@@ -151,6 +172,7 @@ function* changeMembership(context: Context, group: Pid): Step<Fate> {
   if (keeper === member) return yield* Settle(done(result, sentence), ...OWN_TABLE)
   const host = hostOf(keeper)
   const restsOn = [yield* Because(`tells ${host}`, 'no kernel announces a change of membership')]
+  context.turn.stepAsideFor(isControl)
   const { message: reply } = yield* ask(context, keeper, joins ? Request.add : Request.other)
   const doubt = done(
     `${result}, unconfirmed`,
@@ -163,6 +185,16 @@ function* changeMembership(context: Context, group: Pid): Step<Fate> {
 function* ask({ turn, member, hostOf }: Context, keeper: Pid, code: number) {
   turn.report({ state: 'waiting', result: `an answer from ${hostOf(keeper)}` })
   return yield* Send(keeper, message(code, member))
+}
+
+/** When a group has ended, its founder may have created another. A founder knows its own. */
+function* learnsNewGroup(context: Context): Step<boolean> {
+  const { known, keeper } = context
+  if (known.keeper || !keeper) return false
+  const { message: reply } = yield* ask(context, keeper, Request.read)
+  if (!reply?.value || reply.value === known.group) return false
+  known.group = reply.value as Pid
+  return true
 }
 
 /** The records tell which members it reaches. Without a list, a caller can rely only on the first ACK. */
@@ -188,8 +220,7 @@ function* control({ call, turn, known, member, operator }: Context, job: Pid): S
 
 function* perform(context: Context): Step<Fate | undefined> {
   const { call, member, who, known, keeper, operator, hostOf } = context
-  const isControl = call.name === 'suspend' || call.name === 'destroy'
-  if ((operator || !isControl) && (yield* QueryProcess(member)).result !== 'replied')
+  if ((operator || !isControl(call)) && (yield* QueryProcess(member)).result !== 'replied')
     return yield* Refuse(
       call,
       `${who} no longer exists`,
@@ -206,8 +237,11 @@ function* perform(context: Context): Step<Fate | undefined> {
         'it needs the group’s identifier from the founder',
       )
     known.group = reply.value as Pid
+  } else if (isControl(call) && keeper && !known.keeper) {
+    const { exists } = yield* QueryGroup(known.group as Pid)
+    if (!exists) yield* learnsNewGroup(context)
   }
-  if (!isControl) return yield* changeMembership(context, known.group as Pid)
+  if (!isControl(call)) return yield* changeMembership(context, known.group as Pid)
   yield* control(context, known.group as Pid)
   return undefined
 }

@@ -1,6 +1,7 @@
 import { testStaged } from '../../../testing/staged.ts'
 
 const GROUP = 'A:create, B:join'
+const SECOND_GROUP = `${GROUP}, B:leave, A:leave, A:create`
 
 testStaged('nobody-holds-the-list', 1000, [
   ['+0:A:create', {}, 'A creates a group', 'changes only its own table'],
@@ -19,6 +20,17 @@ testStaged('nobody-holds-the-list', 1000, [
   [`${GROUP}, C:join, isolate:B, A:destroy`, {}, 'DESTROY misses the group’s processes on B'],
   [`${GROUP}, B:suspend, C:join`, {}, 'C’s join waits for an answer from A'],
   [`${GROUP}, B:suspend 2000, C:join`, {}, 'C’s helper joins the group'],
+  ['A:create, A:suspend, A:create', {}, 'fails: A’s founder is suspended'],
+  ['A:create, D:join, A:suspend, D:create', {}, 'fails: D’s', 'is suspended'],
+  ['A:create, D:join, D:create, +5:A:suspend', {}, 'waits for D’s'],
+  ['A:create, A:suspend, A:create, A:destroy', {}, 'A destroys the group’s processes on A'],
+  [`${GROUP}, B:suspend, B:leave, B:join, B:destroy`, {}, 'reaches A and B'],
+  ['B:suspend, A:leave', { byHand: 'off' }, 'waits for an answer from A'],
+  [`${GROUP}, A:leave, A:create`, {}, 'fails: its group exists already'],
+  ['A:create, A:leave, A:create', {}, 'A creates a group'],
+  [`${GROUP}, A:leave, crash:B, A:create`, {}, 'A creates a group'],
+  [`${SECOND_GROUP}, B:join`, {}, 'B’s worker joins the group'],
+  [`${SECOND_GROUP}, B:destroy`, {}, 'B destroys the group’s processes on A'],
   ['A:create, D:create', { numbers: 1 }, 'D creates no group'],
   ['reboot:A, A:join', { byHand: 'off' }, 'A’s founder no longer exists'],
   ['B:leave', { byHand: 'off' }, 'B’s worker leaves the group'],
@@ -40,6 +52,9 @@ testStaged('job-as-a-group', 100, [
   ['O:create, crash:W2, O:suspend', {}, 'on W1 and W3', 'never answers is dead'],
   ['O:create, O:destroy, W1:join', {}, 'fails: W1’s worker no longer exists'],
   ['O:create, O:create', {}, 'fails: the job exists already'],
+  ['O:create, O:destroy, O:create 2', {}, 'O creates a job on W4 and W5'],
+  ['O:create 6, O:destroy, O:create', {}, 'No worker confirms'],
+  ['W1:join, W1:leave, O:create 2', {}, 'O creates a job on W1 and W2'],
   ['O:destroy', {}, 'DESTROY finds no process in the job'],
   ['+50:W2:leave', { byHand: 'off' }, 'W2’s worker leaves the job'],
   ['+250:O:suspend', { byHand: 'off' }, 'O suspends the job’s processes on 6 machines'],

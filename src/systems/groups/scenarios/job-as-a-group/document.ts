@@ -15,7 +15,7 @@ const calm = { lossPercent: 0 }
 
 export const jobAsAGroup = scenarioDocument({
   id: 'job-as-a-group',
-  revision: 3,
+  revision: 4,
   title: 'Job control with process groups',
   subtitle: 'Suspend, resume and destroy by multicast',
   section: 'Process groups',

@@ -17,7 +17,7 @@ const after = (off: number) => parameter('byHand', { off, on: 0 })
 
 export const nobodyHoldsTheList = scenarioDocument({
   id: 'nobody-holds-the-list',
-  revision: 4,
+  revision: 5,
   title: 'Group membership',
   subtitle: 'Joining and leaving without a central list',
   section: 'Process groups',
