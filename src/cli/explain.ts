@@ -4,11 +4,14 @@ import { buildLessonModel } from '../analysis/lesson/build.ts'
 import { literal, withoutMarks } from '../analysis/marks.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { ownInterventions } from '../document/placed-faults.ts'
+import { askedPairs } from '../experiment/context.ts'
 import { explain, omissionsOf } from '../experiment/explain.ts'
 import type { ExplainedRun, Explanation, ExplanationStep } from '../experiment/explanation.ts'
+import { faultsOf } from '../experiment/faults.ts'
 import { operationsOf, type TimedOperation } from '../experiment/operations.ts'
 import { lessonsFor } from '../registry/lessons.ts'
 import { runScenario } from '../runner/run.ts'
+import { groupBy } from '../trace/group-by.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
@@ -124,15 +127,31 @@ function printedOperation(operation: TimedOperation): PrintedOperation {
   return { machine, label, startMs, endMs, state, result }
 }
 
+/** A call that was queued may start after the next is asked for. Each machine's calls are put back in their order. */
+function inOrderOfCalls(run: ExplainedRun): TimedOperation[] {
+  const operations = operationsOf(run)
+  const asked = [...askedPairs(run, faultsOf(run, null)).values()].flatMap(
+    ({ after }) => after ?? [],
+  )
+  for (const calls of groupBy(asked, ({ host }) => host).values()) {
+    const places = calls.map(({ index }) => index).sort((a, b) => a - b)
+    for (const [i, place] of places.entries()) operations[place] = calls[i] as TimedOperation
+  }
+  return operations
+}
+
 /** The fields that `--explain` adds. */
 export async function explainedFields(
   document: ScenarioDocument,
   inputs: RunInputs,
 ): Promise<{ explanation: PrintedExplanation | null; operations: PrintedOperation[] }> {
   const run = await recorded(document, inputs)
+  const explanation = printed(await explainRun(document, run))
+  const operations = inOrderOfCalls(run)
+  const subject = operations.findIndex(({ index }) => index === explanation?.subject)
   return {
-    explanation: printed(await explainRun(document, run)),
-    operations: operationsOf(run).map(printedOperation),
+    explanation: explanation && { ...explanation, subject: subject < 0 ? null : subject },
+    operations: operations.map(printedOperation),
   }
 }
 

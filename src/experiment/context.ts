@@ -17,7 +17,7 @@ export interface Context extends Experiment {
 }
 
 /** In the order of the calls. A call's operation begins at the call's record, or else is the next on its machine. */
-function askedPairs(run: ExplainedRun, faults: readonly Fault[]): Map<Fault, Pair> {
+export function askedPairs(run: ExplainedRun, faults: readonly Fault[]): Map<Fault, Pair> {
   const calls = faults.filter(({ intervention, isChange }) => isChange && isCall(intervention))
   const free = new Set(calls.length > 0 ? operationsOf(run) : [])
   const found = new Map<Fault, Pair>()

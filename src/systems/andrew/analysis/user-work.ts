@@ -1,6 +1,6 @@
 /** The fates of a user's calls on the shared file. No client can tell that what it reads is out of date. */
 import type { Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
-import { argumentsOf, done, failed, literal, NONE } from '../../../analysis/api.ts'
+import { argumentsOf, done, failed, NONE } from '../../../analysis/api.ts'
 
 type Outcome = readonly [fate: Fate, words?: readonly string[] | undefined]
 
@@ -16,7 +16,7 @@ export function versionNames(lesson: Lesson): (digest: number) => string | undef
       .records('fileCallAsked')
       .findLast(({ entity, index }) => entity === write?.entity && index < write.index)
     const [, text = 'new'] = call?.request.split(' ') ?? []
-    return write && (text === 'new' ? `v${writes.indexOf(write)}` : `“${literal(text)}”`)
+    return write && (text === 'new' ? `v${writes.indexOf(write)}` : `“${text}”`)
   }
 }
 
