@@ -247,7 +247,7 @@ export class Cluster {
     const { id: sender, sent } = machineOf(from)
     let remote = 0
     for (const receiver of to) {
-      needHandler(receiver.kind, name, 'message')
+      needHandler(receiver.kind, name, 'message', fields)
       if (receiver !== sender) remote++
     }
     this.messages += to.length
@@ -275,7 +275,7 @@ export class Cluster {
 
   setTimer(state: Instance, name: string, ms: number, fields: Keywords | null): void {
     const machine = machineOf(state)
-    needHandler(machine.id.kind, name, 'timer')
+    needHandler(machine.id.kind, name, 'timer', fields)
     const key = timerKey(name, fields)
     this.sim.cancel(machine.timers.get(key)?.handle ?? -1)
     machine.timers.delete(key)

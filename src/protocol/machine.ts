@@ -65,8 +65,29 @@ export function timerKey(name: string, fields: Keywords | null): string {
   return `${name}(${parts.sort().join()})`
 }
 
-export function needHandler({ cls, handlers }: NodeClass, name: string, what: string): void {
-  if (handlers.has(name)) return
+type Trigger = 'message' | 'timer'
+
+/** A handler's first parameters get the node and a message's sender, so no field may have their names. */
+function refuseReservedFields(handler: PyFunction, what: Trigger, { names }: Keywords): void {
+  const reserved = Math.min(what === 'message' ? 2 : 1, handler.code.positional)
+  for (let i = 0; i < reserved; i++) {
+    const name = handler.parameters[i]?.name ?? ''
+    if (names.includes(name))
+      throw new PythonError(
+        `A ${what} cannot have the field “${name}”, because ${handler.name} gets that by itself. Leave it out, or rename it.`,
+      )
+  }
+}
+
+export function needHandler(
+  { cls, handlers }: NodeClass,
+  name: string,
+  what: Trigger,
+  fields: Keywords | null,
+): void {
+  const handler = handlers.get(name)
+  if (handler && fields) refuseReservedFields(handler, what, fields)
+  if (handler) return
   const near = nearest(name, [...handlers.keys()], 'on_')
   const stem = [...handlers.keys()].find((each) => name.startsWith(each))
   const remedy =
