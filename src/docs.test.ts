@@ -93,18 +93,26 @@ test('the operations of every lesson', () => {
   }
   const lessons = library.filter(({ switches }) => switches.some(({ key }) => key === 'byHand'))
   const rows = lessons.flatMap((lesson) => {
-    const { offers } = trial(lesson, { parameters: { byHand: 'on' } }, 'nothing').setup
+    const { offers, until } = trial(lesson, { parameters: { byHand: 'on' } }, 'nothing').setup
+    // A protocol's run grows with its calls.
+    const endMs = lesson.protocol ? 0 : (lesson.until.atMostMs ?? until / 1e6)
+    const end = endMs ? ` (ends by ${endMs / 1000} s)` : ''
     const all = Object.entries(offers).flatMap(([machine, own]) =>
       own.map((offer) => ({ machine, offer })),
     )
+    const otherThanMachines = (choices = []) => choices.filter((each) => !(each in offers))
     const kinds = groupBy(all, ({ offer }) =>
-      [offer.name, offer.label, ...offer.args.map(({ name }) => name)].join(),
+      [
+        offer.name,
+        offer.label,
+        ...offer.args.map(({ name, choices }) => [name, otherThanMachines(choices)]),
+      ].join(),
     )
     return [...kinds.values()].map((alike, i) => {
       const [{ machine, offer }] = alike
       const others = alike.slice(1).map((each) => each.machine)
       return [
-        i === 0 ? `${lesson.title}, ${code(lesson.id)}` : '',
+        i === 0 ? `${lesson.title}, ${code(lesson.id)}${end}` : '',
         offer.label,
         code(`${machine}:${usualCall(offer)}`),
         offer.args.map(argument).join('; '),

@@ -116,11 +116,12 @@ export async function run(argv: readonly string[]): Promise<Printed> {
 function warningsOf(
   document: ScenarioDocument,
   { interventions }: RunInputs,
-  { warnings = [], refusedCalls = [] }: RunSummary,
+  { warnings = [], refusedCalls = [], cutShort }: RunSummary,
 ): string[] {
   return [
     ...scriptWarnings(document, interventions),
     ...warnings,
+    ...(cutShort ? [{ place: 'call', says: cutShort }] : []),
     ...refusedCalls.map(({ says }) => ({ place: 'call', says })),
   ].map(({ place, says }) => `${place}: ${says}`)
 }

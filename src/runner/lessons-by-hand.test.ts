@@ -40,3 +40,12 @@ test('a call after the end of a lesson with a fixed length is reported', () => {
   expect(summary.didNotApply).toHaveLength(1)
   expect(summary.refusedCalls[0].says).toMatch(/^The run ends at \d+ ms, before W1 is asked/)
 })
+
+test.each([
+  ['job-as-a-group', ['0s:call:O:create', '16s:call:O:suspend 5000'], /20000 ms.*“suspend 5000”/],
+  ['job-as-a-group', ['0s:call:O:create', '16s:call:O:suspend 1000'], /^$/],
+  ['process-migration', ['59.99s:call:Old:migrate'], /60000 ms.*“migrate”/],
+])('%s says whether its time limit cuts %j short', (id, calls, says) => {
+  const { summary } = trial(lesson(id), { ...byHand, interventions: calls.map(parseFault) })
+  expect(summary.cutShort ?? '').toMatch(says)
+})

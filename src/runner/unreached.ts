@@ -6,7 +6,22 @@ import { NS_PER_MS } from '../trace/time-units.ts'
 
 const inMs = (ns: number): string => `${Math.round(ns / 1000) / (NS_PER_MS / 1000)} ms`
 
-export function withUnreached(summary: RunSummary, entries: readonly Intervention[]): RunSummary {
+/** Work that is still open after half of the run is blocked, and more time would not help it. */
+function withCutShort(summary: RunSummary, entries: readonly Intervention[]): RunSummary {
+  const { simulatedNs, unanswered } = summary
+  const last = entries.findLast(
+    (each) => isCall(each) && each.time <= simulatedNs && 2 * each.time > simulatedNs,
+  )
+  // Only a run that should have come to rest has the list of unanswered processes.
+  if (!last || !unanswered) return summary
+  return {
+    ...summary,
+    cutShort: `The run reaches its limit of ${inMs(simulatedNs)} before it comes to rest, so the effects of “${last.text}” at ${inMs(last.time)} may be incomplete.`,
+  }
+}
+
+export function withUnreached(given: RunSummary, entries: readonly Intervention[]): RunSummary {
+  const summary = withCutShort(given, entries)
   const { simulatedNs, didNotApply, refusedCalls = [] } = summary
   const late = entries.filter(
     (each) => each.time > simulatedNs && !didNotApply.includes(written(each)),

@@ -178,6 +178,8 @@ export interface RunSummary {
   }[]
   /** Absent when no assumption failed. */
   readonly limits?: readonly LimitReached[]
+  /** A sentence, if the time limit may have cut the user's last call short. */
+  readonly cutShort?: string
   /** The checks on which the end of the run allows no verdict. Absent if there are none. */
   readonly notJudged?: readonly LimitReached[]
   /** The error in a Python protocol that ended the run. */

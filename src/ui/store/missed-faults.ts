@@ -22,6 +22,7 @@ export function missedFaultsNotice(
   )
   if (refusal) return refusal.says
   if (own.length > 0) return `${describeMissed(run, own, 'you')}. Remove it under “Your faults”.`
+  if (summary?.cutShort) return summary.cutShort
   const placed = authored && inputs.interventions.length === 0 ? interventions.slice(0, given) : []
   const missedInFile = missed(placed)
   return missedInFile.length > 0
