@@ -51,7 +51,7 @@ test.each([
 test.each([
   ['causal-multicast', [POST, hold('P1/post.1@P3')]],
   ['mutual-exclusion', ['call:P1:request', hold('*')]],
-  ['mutual-exclusion', ['call:P1:request', hold('P1/request.1'), hold('C/grant.1')]],
+  ['mutual-exclusion', ['call:P1:request', hold('P1/request.1'), hold('P2/reply.1')]],
 ])('%s is not judged after %j', async (id, entries) => {
   const held = [{ limit: 'message-held', says: expect.stringContaining('Not judged') }]
   expect(await printed(id, ...entries)).toMatchObject({ status: 0, limits: held, notJudged: held })

@@ -50,12 +50,13 @@ function addJoins(
   const { host, entity, name } = start
   const head = { label: `join of ${name}`, plural: 'joins' }
   const who = `${host}’s ${name}`
-  // A founder's first membership comes with its creation of the group.
-  const isFounder = lesson.records('groupCreated').some(({ creator }) => creator === entity)
-  const ends = lesson
-    .records('joined', 'joinRefused')
-    .filter(({ member }) => member === entity)
-    .slice(Number(isFounder))
+  // A founder's membership comes with each creation of a group.
+  const events = lesson
+    .records('groupCreated', 'joined', 'joinRefused')
+    .filter((each) => (each.type === 'groupCreated' ? each.creator : each.member) === entity)
+  const ends = events.flatMap((each, i) =>
+    each.type === 'groupCreated' || events[i - 1]?.type === 'groupCreated' ? [] : [each],
+  )
   for (const [i, end] of ends.entries()) {
     const isIn = end.type === 'joined'
     const isRefused = !isIn && end.reason !== 'noSuchGroup'

@@ -100,19 +100,17 @@ export function* standBy(job: Pid): Program {
 
 const OWN_TABLE = ['changes only its own table', 'each kernel records only its members'] as const
 
+const SUSPENDED = 'a suspended process does nothing until it is resumed'
+
 const isControl = ({ name }: Call): boolean => name === 'suspend' || name === 'destroy'
 
 function* createGroup({ call, turn, member, who, known, hostOf }: Context): Step<Fate> {
-  if (yield* IsSuspended(member))
-    return yield* Refuse(
-      call,
-      `${who} is suspended`,
-      'a suspended process does nothing until it is resumed',
-    )
+  if (yield* IsSuspended(member)) return yield* Refuse(call, `${who} is suspended`, SUSPENDED)
   turn.report({ state: 'waiting', result: who })
   const { message: reply } = yield* Send(member, message(Request.run))
-  if (reply?.code === Result.refused) return yield* Refuse(call, 'its group exists already')
-  if (!reply?.value)
+  if (!reply) return yield* Refuse(call, `${who} no longer exists`)
+  if (reply.code === Result.refused) return yield* Refuse(call, 'its group exists already')
+  if (!reply.value)
     return yield* Settle(
       failed('no identifier', `${hostOf(member)} creates no group`),
       'gives up',
@@ -229,6 +227,8 @@ function* perform(context: Context): Step<Fate | undefined> {
   if (call.name === 'create') return yield* (operator ? createJob : createGroup)(context)
   known.group ??= context.group
   if (!known.group && keeper) {
+    if (keeper === member && (yield* IsSuspended(member)))
+      return yield* Refuse(call, `${who} is suspended`, SUSPENDED)
     const { message: reply } = yield* ask(context, keeper, Request.read)
     if (!reply?.value)
       return yield* Refuse(

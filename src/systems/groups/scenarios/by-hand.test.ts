@@ -1,4 +1,5 @@
-import { testStaged } from '../../../testing/staged.ts'
+import { expect, test } from 'vitest'
+import { stage, testStaged } from '../../../testing/staged.ts'
 
 const GROUP = 'A:create, B:join'
 const SECOND_GROUP = `${GROUP}, B:leave, A:leave, A:create`
@@ -21,11 +22,12 @@ testStaged('nobody-holds-the-list', 1000, [
   [`${GROUP}, B:suspend, C:join`, {}, 'C’s join waits for an answer from A'],
   [`${GROUP}, B:suspend 2000, C:join`, {}, 'C’s helper joins the group'],
   ['A:create, A:suspend, A:create', {}, 'fails: A’s founder is suspended'],
-  ['A:create, D:join, A:suspend, D:create', {}, 'fails: D’s', 'is suspended'],
-  ['A:create, D:join, D:create, +5:A:suspend', {}, 'waits for D’s'],
+  ['A:create, D:join, A:suspend, D:create', { group: 'open' }, 'fails: D’s founder2 is suspended'],
+  ['A:create, D:join, D:create, +5:A:suspend', { group: 'open' }, 'waits for D’s founder2'],
+  ['A:create, D:join, D:create, +5:A:destroy', { group: 'open' }, 'founder2 no longer exists'],
   ['A:create, A:suspend, A:create, A:destroy', {}, 'A destroys the group’s processes on A'],
   [`${GROUP}, B:suspend, B:leave, B:join, B:destroy`, {}, 'reaches A and B'],
-  ['B:suspend, A:leave', { byHand: 'off' }, 'waits for an answer from A'],
+  ['B:suspend, A:leave', { byHand: 'off' }, 'fails: A’s founder is suspended'],
   [`${GROUP}, A:leave, A:create`, {}, 'fails: its group exists already'],
   ['A:create, A:leave, A:create', {}, 'A creates a group'],
   [`${GROUP}, A:leave, crash:B, A:create`, {}, 'A creates a group'],
@@ -35,6 +37,12 @@ testStaged('nobody-holds-the-list', 1000, [
   ['reboot:A, A:join', { byHand: 'off' }, 'A’s founder no longer exists'],
   ['B:leave', { byHand: 'off' }, 'B’s worker leaves the group'],
 ])
+
+test('creating a second group is not told as a join', async () => {
+  const { run } = await stage('nobody-holds-the-list', 1000, 'A:create, A:leave, A:join, A:create')
+  const acts = run.model.work().decisions.map(({ act }) => act)
+  expect(acts.filter((act) => act.endsWith('founder'))).toEqual(['refuses founder'])
+})
 
 const CUT = 'O:create, isolate:W2, O:destroy'
 
