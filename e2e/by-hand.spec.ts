@@ -255,3 +255,17 @@ test('an event is chosen by click or key, and names its concurrent events', asyn
   await page.keyboard.press('Enter')
   await expect(picture(app)).not.toContainText('concurrent with c')
 })
+
+test('liveness is not judged until a held message is released', async ({ app }) => {
+  await openWith(app, 'mutual-exclusion', { algorithm: 'central' }, [[0, 'P1', 'request']])
+  await app.page.keyboard.press('End')
+  const dialog = await menuOfMessage(app, /^REQUEST/i)
+  await dialog.getByRole('button', { name: 'Hold it until you release it' }).click()
+  await app.settled()
+  await app.page.keyboard.press('End')
+  await app.story.getByText(': not judged').click()
+  await expect(app.story.getByText('A message is still held')).toBeVisible()
+  await app.story.getByRole('button', { name: /^Release/ }).click()
+  await app.settled()
+  await expect(app.story).not.toContainText('not judged')
+})

@@ -79,7 +79,7 @@ function statusAt(trace: Trace, check: CheckSetup, prefix: number): InvariantSta
     const sentence = numbered(trace, trace.field(record, kind, 'explanation'))
     return { ...check, state, sentence, limit, record, times: found.length }
   }
-  const reason = prefix >= trace.length && trace.notes?.checks.get(check.id)?.notJudged
+  const reason = prefix >= trace.length && trace.notes?.checks.get(check.id)?.notJudged?.says
   if (reason)
     return { ...check, state: 'not judged', sentence: reason, limit: null, record: null, times: 0 }
   const record = records.find((each) => trace.kind(each) === Kind.exercised) ?? null

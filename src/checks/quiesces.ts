@@ -6,13 +6,22 @@ import { type EntityId, NONE } from '../trace/record.ts'
 import { Faults } from './faults.ts'
 import { openExchanges } from './sends.ts'
 
-function suspendedProcesses(context: FoldContext): ReadonlySet<EntityId> {
+/** The returned function tells which suspension keeps a sender blocked, if any does. */
+function watchSuspensions(
+  context: FoldContext,
+): (sender: EntityId, server: EntityId) => string | null {
   const suspended = new Set<EntityId>()
   context.on('controlled', ({ target, operation }) => {
     if (operation === 'suspend') suspended.add(target)
     if (operation === 'resume') suspended.delete(target)
   })
-  return suspended
+  return (sender, server) => {
+    const name = context.nameOf(sender)
+    if (suspended.has(sender)) return `${name} was suspended during a Send and never resumed.`
+    return suspended.has(server) && servesCalls(name)
+      ? `${name} waits for ${context.nameOf(server)}, which was suspended and never resumed.`
+      : null
+  }
 }
 
 const onlyReadersWait = (
@@ -50,7 +59,7 @@ export const quiesces: Checker = {
     const readers = new Set<EntityId>()
     context.on('inputAwaited', ({ reader }) => readers.add(reader))
     context.on('lineDelivered', ({ reader }) => readers.delete(reader))
-    const suspended = suspendedProcesses(context)
+    const suspensionOf = watchSuspensions(context)
     const givenUp: EntityId[] = []
     /** Frames that had got through, over all stations, when a frame was first tried. */
     const before = new Map<EntityId, number>()
@@ -78,18 +87,9 @@ export const quiesces: Checker = {
         verdict.broken(`${context.nameOf(frame)} was abandoned and never retransmitted.`)
       for (const [exchange, process] of open) {
         if (readers.has(process)) continue
-        const server = servers.get(process) ?? NONE
         const helper = missingHelper(process)
-        if (suspended.has(process))
-          verdict.assumptionFailed({
-            limit: 'left-suspended',
-            says: `${context.nameOf(process)} was suspended during a Send and never resumed.`,
-          })
-        else if (suspended.has(server) && servesCalls(context.nameOf(process)))
-          verdict.assumptionFailed({
-            limit: 'left-suspended',
-            says: `${context.nameOf(process)} waits for ${context.nameOf(server)}, which was suspended and never resumed.`,
-          })
+        const says = suspensionOf(process, servers.get(process) ?? NONE)
+        if (says) verdict.assumptionFailed({ limit: 'left-suspended', says })
         else if (helper !== undefined)
           verdict.assumptionFailed({
             limit: 'process-gone',

@@ -74,9 +74,6 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   if (setup && json !== undefined) writeParts(json, traceEvents(trace, setup))
   const makefile = makefileReport(document)
   const { fingerprint, simulatedNs, events, records, metrics, violations } = summary
-  const { limits = [], notJudged = [] } = summary
-  // Liveness assumes that messages arrive, so a held one also fails an assumption.
-  const held = notJudged.filter(({ limit }) => limit === MESSAGE_HELD.limit)
   const text = JSON.stringify({
     scenario: document.id,
     revision: document.revision,
@@ -92,8 +89,7 @@ export async function run(argv: readonly string[]): Promise<Printed> {
       ...(derived ? derivedMetrics(document, inputs) : {}),
     },
     violations,
-    limits: [...limits, ...held],
-    notJudged,
+    ...limitsOf(summary),
     endReason: summary.endReason,
     error: summary.error,
     ...(summary.unanswered ? { unanswered: summary.unanswered } : {}),
@@ -111,6 +107,15 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   })
   reportOutput(summary)
   return { text: `${text}\n`, status: statusOf(summary) }
+}
+
+/** Liveness assumes that messages arrive, so a held one also fails an assumption. */
+function limitsOf({
+  limits = [],
+  notJudged = [],
+}: RunSummary): Pick<RunSummary, 'limits' | 'notJudged'> {
+  const held = notJudged.filter(({ limit }) => limit === MESSAGE_HELD.limit)
+  return { limits: [...limits, ...held], notJudged }
 }
 
 function warningsOf(

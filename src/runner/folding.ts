@@ -2,8 +2,8 @@
 import type { Simulation } from '../engine/simulation.ts'
 import type { CheckNotes } from '../trace/check-notes.ts'
 import { EntityType } from '../trace/entities.ts'
-import { type Checker, type FoldContext, type KnownLimit, type Metric, on } from '../trace/fold.ts'
-import { EndReason, Kind } from '../trace/kinds.ts'
+import { type Checker, type FoldContext, type Metric, on } from '../trace/fold.ts'
+import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import type { LimitReached, RunSetup, RunSummary } from '../trace/setup.ts'
@@ -13,16 +13,9 @@ type Violation = RunSummary['violations'][number]
 /** Messages kept per checker; further violations are only counted. */
 const SENTENCES_MAX = 20
 
-const BROKEN_OFF: KnownLimit = {
-  limit: 'broken-off',
-  says: 'An error or a limit of the simulator broke the run off before its end.',
-}
-
 export interface Watching {
   readonly violations: Violation[]
   readonly limits: LimitReached[]
-  /** Call it after `end`. A check with a finding has been judged. */
-  readonly notJudged: () => LimitReached[]
   readonly violationCount: () => number
   readonly exercised: string[]
   readonly notes: ReadonlyMap<string, CheckNotes>
@@ -63,7 +56,6 @@ export function watch(
   const exercisedIds: string[] = []
   const limits: LimitReached[] = []
   const notes = new Map<string, CheckNotes>()
-  const skipped = new Map<string, KnownLimit>()
   let count = 0
   const undos: (() => void)[] = []
   const ends = checkers.map((checker) => {
@@ -88,7 +80,7 @@ export function watch(
         limits.push({ check: checker.id, limit, time: sim.now, says })
         sim.report(Kind.limit, entity, sim.string(says), because, sim.string(limit))
       },
-      notJudged: (reason) => void skipped.set(checker.id, reason),
+      notJudged: (reason) => void notes.set(checker.id, { turns, since, notJudged: reason }),
       met: (isMet) => {
         if (sim.records > 0 && isMet !== (turns.length % 2 === 1)) turns.push(sim.records - 1)
       },
@@ -105,13 +97,6 @@ export function watch(
   return {
     violations,
     limits,
-    notJudged: () =>
-      [...skipped].map(([check, { limit, says }]) => ({
-        check,
-        limit,
-        time: sim.now,
-        says: `Not judged. ${says}`,
-      })),
     violationCount: () => count,
     exercised: exercisedIds,
     notes,
@@ -126,11 +111,6 @@ export function watch(
     },
     end: (reason) => {
       for (const end of ends) end?.(sim.now, reason)
-      if (reason !== EndReason.time && reason !== EndReason.quiescent)
-        for (const { id, kind } of checkers)
-          if (kind === 'liveness' || skipped.has(id)) skipped.set(id, BROKEN_OFF)
-      for (const { check } of [...violations, ...limits]) skipped.delete(check)
-      for (const [id, { says }] of skipped) (notes.get(id) as CheckNotes).notJudged = says
       return Object.fromEntries(readers.map(({ name, read }) => [name, read(sim.now)]))
     },
   }

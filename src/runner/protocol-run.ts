@@ -135,6 +135,30 @@ function summaryOf(
   }
 }
 
+/** Passes the cluster's findings to the verdicts. Returns the function that reports a violation. */
+function reportFailures(
+  cluster: Cluster,
+  recorder: Recorder,
+  verdicts: ReadonlyMap<string, Verdict>,
+): (invariant: Invariant, result: Value) => void {
+  const { sim } = cluster
+  const report = (invariant: Invariant, result: Value): void => {
+    const because = invariant.kind === 'safety' ? recorder.handler : NONE
+    const reason = result instanceof Violation ? result.text : cluster.nonLinearizable?.sentence
+    const told = reason ? new Violation(reason) : result
+    const sentence = violationSentence(invariant, told, recorder.event)
+    const record = sim.records
+    verdicts.get(invariant.id)?.broken(sentence, because)
+    if (sim.records > record) recorder.tracker?.violated(invariant, record)
+  }
+  cluster.invariants.onViolation = (invariant) => report(invariant, cluster.invariants.result)
+  cluster.invariants.onFailedAssumption = (invariant, limit) => {
+    const says = violationSentence(invariant, cluster.invariants.result, recorder.event)
+    verdicts.get(invariant.id)?.assumptionFailed({ limit, says, because: recorder.handler })
+  }
+  return report
+}
+
 export function protocolStage(
   sim: Simulation,
   run: EntityId,
@@ -151,20 +175,7 @@ export function protocolStage(
   const recorder = new Recorder(cluster, run)
   const faults = new Faults(cluster)
   cluster.listener = faults.listener = recorder
-  const report = (invariant: Invariant, result: Value): void => {
-    const because = invariant.kind === 'safety' ? recorder.handler : NONE
-    const reason = result instanceof Violation ? result.text : cluster.nonLinearizable?.sentence
-    const told = reason ? new Violation(reason) : result
-    const sentence = violationSentence(invariant, told, recorder.event)
-    const record = sim.records
-    verdicts.get(invariant.id)?.broken(sentence, because)
-    if (sim.records > record) recorder.tracker?.violated(invariant, record)
-  }
-  cluster.invariants.onViolation = (invariant) => report(invariant, cluster.invariants.result)
-  cluster.invariants.onFailedAssumption = (invariant, limit) => {
-    const says = violationSentence(invariant, cluster.invariants.result, recorder.event)
-    verdicts.get(invariant.id)?.assumptionFailed({ limit, says, because: recorder.handler })
-  }
+  const report = reportFailures(cluster, recorder, verdicts)
   if (recorder.tracker) recorder.settled = goalWatcher(cluster, verdicts)
   const exercise = (wanted: string): void => {
     for (const { id, kind } of checkers) if (kind === wanted) verdicts.get(id)?.exercised()

@@ -26,6 +26,7 @@ import { SHELL_PROGRAM } from '../trace/terminal.ts'
 import { TraceWriter } from '../trace/writer.ts'
 import { contextOf, type Watching, watch } from './folding.ts'
 import { machineStage } from './machine-run.ts'
+import { settleNotJudged } from './not-judged.ts'
 import { protocolStage } from './protocol-run.ts'
 import type { Registry } from './registry.ts'
 import type { Stage } from './stage.ts'
@@ -169,6 +170,7 @@ function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummar
   sim.cause = NONE
   sim.emit(Kind.runEnd, run, reason)
   const metrics = watching.end(reason)
+  const notJudged = settleNotJudged(watching, stage.setup.checks, reason, sim.now)
   writer?.flush(sim.now, true, {
     checks: watching.notes,
     dependencies: stage.dependencies ?? null,
@@ -179,7 +181,6 @@ function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummar
       decisions: [...(sim.work?.decisions ?? [])],
     },
   })
-  const notJudged = watching.notJudged()
   const summary: RunSummary = {
     fingerprint: `${stage.setup.setupFingerprint}·${sim.fingerprint}`,
     simulatedNs: sim.now,

@@ -1,4 +1,5 @@
 /** What a check knows besides its records. It lies beside the trace, because links count the records of an instant. */
+import type { KnownLimit } from './fold.ts'
 import type { RecordIndex } from './record.ts'
 
 export interface CheckNotes {
@@ -7,5 +8,5 @@ export interface CheckNotes {
   /** For a violation that was found only later, the record that had made it true. */
   readonly since: Map<RecordIndex, RecordIndex>
   /** Why the end of the run has given no verdict. */
-  notJudged?: string
+  notJudged?: KnownLimit | undefined
 }

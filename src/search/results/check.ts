@@ -101,14 +101,14 @@ export function checkedParameters(
 /** Null if Check has tried every operation. An exercise is checked without calls, so there is nothing to advise. */
 export function notTriedSentence(
   { exercise }: Pick<ScenarioDocument, 'exercise'>,
-  { operationsNotTried = [] }: Tally,
+  { operationsNotTried = [] }: Partial<Tally>,
 ): string | null {
   if (exercise || operationsNotTried.length === 0) return null
   const names = either(operationsNotTried.map((name) => `“${name}”`))
   return `No run tried the operation ${names}. To check an operation, ask for it first, or let the workload call it.`
 }
 
-export function noWorkSentence(document: ScenarioDocument, tally: Tally): string {
+export function noWorkSentence(document: ScenarioDocument, tally: Partial<Tally>): string {
   if (document.protocol === undefined)
     return 'No run did any work that an invariant judges, so nothing was checked.'
   const advice =
