@@ -12,11 +12,11 @@ export function numberLiteral(tree: Tree): Expression {
   if (Number.isNaN(value) || (hasRadix ? /__|_$/ : /(?<!\d)_|_(?!\d)/).test(text)) {
     tree.refuse('This is not a valid number.')
   }
-  if (!hasRadix && /[.e]/i.test(text)) return { ...span, kind: 'float', value }
+  if (!hasRadix && /[.e]/i.test(text)) return { kind: 'float', ...span, value }
   if (/^0+[1-9]/.test(bare)) tree.refuse('An integer cannot begin with 0.')
   if (!Number.isSafeInteger(value))
     tree.refuse('This integer is too large: integers must stay below 2**53.')
-  return { ...span, kind: 'constant', value }
+  return { kind: 'constant', ...span, value }
 }
 
 const ESCAPE = /\\(?:\r\n|[0-7]{1,3}|x[\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8}|[^{}])/y
@@ -152,6 +152,6 @@ export function stringLiteral(tree: Tree, convert: (tree: Tree) => Expression): 
   const literals = tree.name === 'ContinuedString' ? tree.children : [tree]
   const parts = merged(literals.flatMap((each) => new Reader(each, convert).parts(false)))
   return parts.every((part) => typeof part === 'string')
-    ? { ...tree.span, kind: 'constant', value: parts.join('') }
-    : { ...tree.span, kind: 'fstring', parts }
+    ? { kind: 'constant', ...tree.span, value: parts.join('') }
+    : { kind: 'fstring', ...tree.span, parts }
 }

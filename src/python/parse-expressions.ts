@@ -17,8 +17,8 @@ import type {
 import { spanOf, splitAt, type Tree } from './tree.ts'
 
 export const nameOf = (tree: Tree): Name => ({
-  ...tree.span,
   kind: 'name',
+  ...tree.span,
   name: tree.text.normalize('NFKC'),
 })
 
@@ -37,19 +37,19 @@ function convert(tree: Tree): Expression {
     case 'ContinuedString':
       return stringLiteral(tree, expression)
     case 'None':
-      return { ...span, kind: 'constant', value: null }
+      return { kind: 'constant', ...span, value: null }
     case 'Boolean':
-      return { ...span, kind: 'constant', value: tree.text === 'True' }
+      return { kind: 'constant', ...span, value: tree.text === 'True' }
     case 'ParenthesizedExpression':
       return expression(inside[0]!)
     case 'TupleExpression':
-      return { ...span, kind: 'tuple', items: items(inside) }
+      return { kind: 'tuple', ...span, items: items(inside) }
     case 'ArrayExpression':
-      return { ...span, kind: 'list', items: items(inside) }
+      return { kind: 'list', ...span, items: items(inside) }
     case 'SetExpression':
-      return { ...span, kind: 'set', items: items(inside) }
+      return { kind: 'set', ...span, items: items(inside) }
     case 'DictionaryExpression':
-      return { ...span, kind: 'dict', entries: splitAt(inside, ',').map(entry) }
+      return { kind: 'dict', ...span, entries: splitAt(inside, ',').map(entry) }
     case 'ComprehensionExpression':
       return comprehension('generator', inside, span)
     case 'ArrayComprehensionExpression':
@@ -68,8 +68,8 @@ function convert(tree: Tree): Expression {
     case 'ConditionalExpression': {
       const [whenTrue, test, whenFalse] = [0, 2, 4].map((i) => expression(children[i]!))
       return {
-        ...span,
         kind: 'conditional',
+        ...span,
         test: test!,
         whenTrue: whenTrue!,
         whenFalse: whenFalse!,
@@ -80,8 +80,8 @@ function convert(tree: Tree): Expression {
     case 'LambdaExpression': {
       const list = children.find((child) => child.name === 'ParamList')
       return {
-        ...span,
         kind: 'lambda',
+        ...span,
         parameters: parameters(list?.children ?? []),
         body: expression(children.at(-1)!),
       }
@@ -94,8 +94,8 @@ function convert(tree: Tree): Expression {
 function walrus(trees: Tree[]): Expression {
   if (trees[0]!.name !== 'VariableName') trees[0]!.refuse('Only a name can stand before ":=".')
   return {
-    ...spanOf(trees),
     kind: 'walrus',
+    ...spanOf(trees),
     target: nameOf(trees[0]!),
     value: expression(trees[2]!),
   }
@@ -104,7 +104,7 @@ function walrus(trees: Tree[]): Expression {
 function item(trees: Tree[]): Expression {
   if (trees.length === 1) return expression(trees[0]!)
   if (trees[0]!.text !== '*' || trees.length > 2) trees[0]!.refuse()
-  return { ...spanOf(trees), kind: 'starred', value: expression(trees[1]!) }
+  return { kind: 'starred', ...spanOf(trees), value: expression(trees[1]!) }
 }
 
 export const items = (trees: Tree[]): Expression[] => splitAt(trees, ',').map(item)
@@ -112,13 +112,13 @@ export const items = (trees: Tree[]): Expression[] => splitAt(trees, ',').map(it
 /** One expression, or a tuple without parentheses. */
 export function expressions(trees: Tree[]): Expression {
   if (trees.some((tree) => tree.name === ','))
-    return { ...spanOf(trees), kind: 'tuple', items: items(trees) }
+    return { kind: 'tuple', ...spanOf(trees), items: items(trees) }
   return item(trees)
 }
 
 function entry(trees: Tree[]): Entry {
   const key = trees.length === 2 ? null : expression(trees[0]!)
-  return { ...spanOf(trees), kind: 'entry', key, value: expression(trees.at(-1)!) }
+  return { kind: 'entry', ...spanOf(trees), key, value: expression(trees.at(-1)!) }
 }
 
 function comprehension(type: Comprehension['type'], trees: Tree[], span: Span): Expression {
@@ -130,15 +130,15 @@ function comprehension(type: Comprehension['type'], trees: Tree[], span: Span): 
     const [target, rest] = splitAt(loop, 'in')
     const [source, ...conditions] = splitAt(rest!, 'if').map(item)
     return {
-      ...spanOf(loop),
       kind: 'clause',
+      ...spanOf(loop),
       target: expressions(target!),
       source: source!,
       conditions,
     }
   })
   const key = type === 'dict' ? expression(head[0]!) : null
-  return { ...span, kind: 'comprehension', type, key, element: expression(head.at(-1)!), clauses }
+  return { kind: 'comprehension', ...span, type, key, element: expression(head.at(-1)!), clauses }
 }
 
 /** The arguments of a list. The commas of a generator's target separate no arguments. */
@@ -166,24 +166,24 @@ export function call(callee: Expression, list: Tree, span: Span): Expression {
       const name = operator ? nameOf(first).name : null
       if (name && names.has(name)) first.refuse(`The argument "${name}" is given twice.`)
       names.add(name)
-      keywords.push({ ...spanOf(run), kind: 'keyword', name, value: expression(run.at(-1)!) })
+      keywords.push({ kind: 'keyword', ...spanOf(run), name, value: expression(run.at(-1)!) })
     } else if (run.length === 2 ? names.has(null) : names.size > 0) {
       first.refuse('An argument without a name cannot follow one with a name.')
     } else if (operator) args.push(walrus(run))
     else args.push(run.length > 2 ? comprehension('generator', run, spanOf(run)) : item(run))
   }
-  return { ...span, kind: 'call', callee, args, keywords }
+  return { kind: 'call', ...span, callee, args, keywords }
 }
 
 function member([owner, ...rest]: Tree[], span: Span): Expression {
   const object = expression(owner!)
   if (rest[0]!.name === '.')
-    return { ...span, kind: 'attribute', object, name: nameOf(rest[1]!).name }
+    return { kind: 'attribute', ...span, object, name: nameOf(rest[1]!).name }
   const inside = (rest[0]!.name === 'Subscript' ? rest[0]!.children : rest).slice(1, -1)
   const isSlice = inside.length === 1 && inside[0]!.name === 'Slice'
   return {
-    ...span,
     kind: 'subscript',
+    ...span,
     object,
     index: isSlice ? slice(inside[0]!) : expressions(inside),
   }
@@ -193,22 +193,22 @@ function slice(tree: Tree): Slice {
   const [lower = null, upper = null, step = null] = splitAt(tree.children, ':').map((run) =>
     run[0] ? expression(run[0]) : null,
   )
-  return { ...tree.span, kind: 'slice', lower, upper, step }
+  return { kind: 'slice', ...tree.span, lower, upper, step }
 }
 
 function arithmetic(trees: Tree[], span: Span): Expression {
   if (trees.length === 2) {
     if (trees[0]!.text === '*') return item(trees)
     return {
-      ...span,
       kind: 'unary',
+      ...span,
       operator: trees[0]!.text as '-',
       operand: expression(trees[1]!),
     }
   }
   return {
-    ...span,
     kind: 'binary',
+    ...span,
     operator: binaryOperator(trees[1]!, trees[1]!.text),
     left: expression(trees[0]!),
     right: expression(trees[2]!),
@@ -239,12 +239,12 @@ function logical(trees: Tree[]): Expression {
   const first = trees[0]!
   for (const kind of ['or', 'and'] as const) {
     const runs = splitAt(trees, kind)
-    if (runs.length > 1) return { ...span, kind, operands: runs.map(logical) }
+    if (runs.length > 1) return { kind, ...span, operands: runs.map(logical) }
   }
   if (first.name === 'not') {
     return {
-      ...span,
       kind: 'not',
+      ...span,
       operand: first.source.nested(first.from, () => logical(trees.slice(1))),
     }
   }
@@ -263,7 +263,7 @@ function logical(trees: Tree[]): Expression {
       words = []
     }
   }
-  return operators.length === 0 ? operands[0]! : { ...span, kind: 'compare', operands, operators }
+  return operators.length === 0 ? operands[0]! : { kind: 'compare', ...span, operands, operators }
 }
 
 export function parameters(trees: Tree[]): ParameterNode[] {
@@ -288,7 +288,7 @@ export function parameters(trees: Tree[]): ParameterNode[] {
       throw errorAt(named.span, 'A parameter without a default cannot follow one with a default.')
     }
     names.add(name)
-    list.push({ ...named.span, kind: 'parameter', name, type, default: value })
+    list.push({ kind: 'parameter', ...named.span, name, type, default: value })
   }
   if (
     plain === 'keywordOnly' &&

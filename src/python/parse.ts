@@ -58,31 +58,31 @@ function statement(tree: Tree, decorators: Expression[]): Statement {
   switch (tree.name) {
     case 'ExpressionStatement':
       if (children.length === 1 && children[0]!.name === 'Ellipsis')
-        return { ...span, kind: 'pass' }
-      return { ...span, kind: 'expression', value: expressions(children) }
+        return { kind: 'pass', ...span }
+      return { kind: 'expression', ...span, value: expressions(children) }
     case 'AssignStatement':
       return assignment(children, span)
     case 'UpdateStatement': {
       const [target, value] = splitAt(children, 'UpdateOp').map(expressions)
       const sign = children.find((child) => child.name === 'UpdateOp')!
       const operator = binaryOperator(sign, sign.text.slice(0, -1))
-      return { ...span, kind: 'augmented', target: target!, operator, value: value! }
+      return { kind: 'augmented', ...span, target: target!, operator, value: value! }
     }
     case 'DeleteStatement':
-      return { ...span, kind: 'del', targets: items(rest) }
+      return { kind: 'del', ...span, targets: items(rest) }
     case 'PassStatement':
-      return { ...span, kind: 'pass' }
+      return { kind: 'pass', ...span }
     case 'BreakStatement':
-      return { ...span, kind: 'break' }
+      return { kind: 'break', ...span }
     case 'ContinueStatement':
-      return { ...span, kind: 'continue' }
+      return { kind: 'continue', ...span }
     case 'ReturnStatement':
-      return { ...span, kind: 'return', value: rest.length > 0 ? expressions(rest) : null }
+      return { kind: 'return', ...span, value: rest.length > 0 ? expressions(rest) : null }
     case 'AssertStatement': {
       const [test, message = null] = items(rest)
       if (rest.length !== (message ? 3 : 1))
         tree.refuse('"assert" takes a condition and at most one message.')
-      return { ...span, kind: 'assert', test: test!, message }
+      return { kind: 'assert', ...span, test: test!, message }
     }
     case 'IfStatement':
     case 'WhileStatement':
@@ -94,10 +94,10 @@ function statement(tree: Tree, decorators: Expression[]): Statement {
       if (rest.length > 1 && rest[1]!.name !== 'from')
         tree.refuse('Write raise ValueError("text").')
       const [value = null, cause = null] = splitAt(rest, 'from').map(expressions)
-      return { ...span, kind: 'raise', value, cause }
+      return { kind: 'raise', ...span, value, cause }
     }
     case 'ImportStatement':
-      return { ...span, kind: 'import', aliases: aliasesOf(tree) }
+      return { kind: 'import', ...span, aliases: aliasesOf(tree) }
     case 'DecoratedStatement':
       return statement(children.at(-1)!, children.slice(0, -1).map(decorator))
     case 'FunctionDefinition':
@@ -118,8 +118,8 @@ function assignment(children: Tree[], span: Span): Statement {
   ) {
     children[0]!.refuse('Only a single variable can have a type annotation.')
   }
-  if (targets.length > 1) return { ...span, kind: 'assign', value: targets.pop()!, targets }
-  return { ...span, kind: 'pass' }
+  if (targets.length > 1) return { kind: 'assign', ...span, value: targets.pop()!, targets }
+  return { kind: 'pass', ...span }
 }
 
 function control(tree: Tree): Statement {
@@ -164,7 +164,7 @@ function tryStatement(tree: Tree): Statement {
     (each) => each && block(each),
   )
   const span = spanTo(tree, handlers.at(-1)?.body ?? [], otherwise, final)
-  return { ...span, kind: 'try', body, handlers, otherwise, final }
+  return { kind: 'try', ...span, body, handlers, otherwise, final }
 }
 
 function decorator(tree: Tree): Expression {

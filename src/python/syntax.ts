@@ -7,6 +7,7 @@ export interface Span {
   readonly to: number
 }
 
+/** Write `kind` before `...span`. V8 gives an object that begins with a spread a shape of its own, which slows all its readers. */
 type Of<Kind extends string, Fields = unknown> = Span & { readonly kind: Kind } & Readonly<Fields>
 
 export type BinaryOperator =
