@@ -364,13 +364,17 @@ export class Cluster {
     return this.histories.get(name) ?? []
   }
 
-  deliveries(last: number): Delivery[] {
+  /** The last deliveries, less those of the messages that `without` names. */
+  deliveries(last: number, without: readonly string[] = []): Delivery[] {
     this.read = EVERYTHING
     // Figures ask after every handler, so the cost must not grow with the run.
     const found: Delivery[] = []
-    for (let i = this.log.length - 1; i >= 0 && found.length < last; i--)
-      found.push(...(this.log[i] as Message).deliveries.toReversed())
-    return found.slice(0, last).reverse()
+    for (let i = this.log.length - 1, left = last; i >= 0 && left > 0; i--) {
+      const { name, deliveries } = this.log[i] as Message
+      if (!without.includes(name)) found.push(...deliveries.slice(-left).reverse())
+      left -= deliveries.length
+    }
+    return found.reverse()
   }
 
   areConnected(a: NodeId, b: NodeId): boolean {

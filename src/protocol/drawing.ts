@@ -10,6 +10,7 @@ import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import { TONES } from '../trace/tones.ts'
 import type { Cluster, Machine } from './cluster.ts'
+import { FIGURE_WATCHER, FigureReads } from './figure-reads.ts'
 import { type ArrowStyle, figureSchema, withMessages } from './figure-schema.ts'
 import { describeError } from './load.ts'
 import { type Display, PROTOCOL_LIMITS, type Reader } from './model.ts'
@@ -64,6 +65,12 @@ function chipsOf(value: Value, chip: (value: Value) => Chip): Chip[] {
   return (isMany ? iterate(value).slice(-CHIPS_MAX) : [value]).map(chip)
 }
 
+type WatchedFigure = Display['figures'][number] & {
+  readonly reads: FigureReads
+  /** The steps that its last evaluation took. */
+  steps: number
+}
+
 export class Drawing {
   private readonly cluster: Cluster
   private readonly display: Display
@@ -72,6 +79,7 @@ export class Drawing {
   private readonly last = new Map<EntityId | string, string>()
   private readonly styles = new Map<string, ArrowStyle>()
   private readonly validated = new Map<string, { source: string; text: string }>()
+  private readonly figures: readonly WatchedFigure[]
   private readonly everyNs: number
   private nextSampleNs: number
   private characters = 0
@@ -83,6 +91,11 @@ export class Drawing {
     this.display = display
     this.run = run
     this.lastStep = display.steps + PROTOCOL_LIMITS.steps
+    this.figures = display.figures.map((figure) => ({
+      ...figure,
+      reads: new FigureReads(cluster),
+      steps: 0,
+    }))
     const periods = display.figures.map(({ everyNs }) => everyNs ?? Number.POSITIVE_INFINITY)
     this.everyNs = Math.max(Math.ceil(runNs / SAMPLES_MAX), Math.min(...periods))
     this.nextSampleNs = this.everyNs
@@ -96,7 +109,7 @@ export class Drawing {
     sim.cause = NONE
     for (; this.nextSampleNs < now; this.nextSampleNs += this.everyNs) {
       sim.now = this.nextSampleNs
-      this.drawFigures(true)
+      this.drawOutdatedFigures(true)
     }
     sim.now = now
     sim.cause = cause
@@ -144,25 +157,46 @@ export class Drawing {
     sim.report(Kind.messageDrawn, message.entity, sim.string(style.label), NONE, itsTone)
   }
 
-  drawFigures(isSample = false): void {
+  /** Evaluates every figure. */
+  drawFigures(): void {
+    for (const { reads } of this.figures) reads.outdate()
+    this.drawOutdatedFigures()
+  }
+
+  /** Most handlers, such as a heartbeat's, change no variable that a figure reads. */
+  drawFiguresAfterHandler({ watchers }: Machine): void {
+    if (watchers.end() & FIGURE_WATCHER) this.drawFigures()
+    else this.drawOutdatedFigures()
+  }
+
+  private drawOutdatedFigures(isSample = false): void {
     if (this.cluster.machines.some(({ state }) => !state.host)) return
-    for (const { name, title, everyNs, call } of this.display.figures) {
-      if (isSample && everyNs === null) continue
-      const failure = (problem: string): string =>
-        JSON.stringify({
-          type: 'code',
-          title: `${title}: error`,
-          lines: problem.match(/.{1,44}(\s|$)|\S+/g),
-        })
-      const text =
-        this.characters > FIGURE_CHARACTERS_MAX || this.display.steps > this.lastStep
-          ? failure('The figures of this run are too large. Draw less, or shorten the run.')
-          : this.attempt(
-              () => this.textOf(name, withMessages(toPlain(call([])), this.styles), title),
-              failure,
-            )
-      if (this.report(name, Kind.figureDrawn, this.run, text, name)) this.characters += text.length
+    for (const figure of this.figures)
+      if (!isSample || figure.everyNs !== null) this.drawFigure(figure)
+  }
+
+  private drawFigure(figure: WatchedFigure): void {
+    const { name, title, call, reads } = figure
+    const { steps } = this.display
+    const isTooLarge = this.characters > FIGURE_CHARACTERS_MAX || steps > this.lastStep
+    if (!isTooLarge && reads.areUnchanged) {
+      // A skipped evaluation is charged too, so that the records do not depend on what is skipped.
+      this.display.steps += figure.steps
+      return
     }
+    const failure = (problem: string): string =>
+      JSON.stringify({
+        type: 'code',
+        title: `${title}: error`,
+        lines: problem.match(/.{1,44}(\s|$)|\S+/g),
+      })
+    const evaluate = (): string =>
+      this.textOf(name, withMessages(toPlain(call([])), this.styles), title)
+    const text = isTooLarge
+      ? failure('The figures of this run are too large. Draw less, or shorten the run.')
+      : this.attempt(() => reads.during(evaluate), failure)
+    figure.steps = this.display.steps - steps
+    if (this.report(name, Kind.figureDrawn, this.run, text, name)) this.characters += text.length
   }
 
   /** Most events leave a figure as it was, and validating it costs more than comparing it. */

@@ -14,7 +14,7 @@ export const ANY_STEP = 1 << 29
 export const EVERYTHING = -1
 
 /** Beyond so many, invariants and goals share their bits as watchers. */
-const WATCHERS_MAX = 30
+export const WATCHERS_MAX = 30
 
 interface Watched<T extends Goal> {
   readonly goal: T

@@ -87,6 +87,7 @@ export class Recorder implements Listener {
   private readonly queued = new Map<Message, RecordIndex>()
   private readonly arrivals = new Map<Delivery, RecordIndex>()
   private answering: NodeId | null = null
+  private isBooting = false
 
   constructor(cluster: Cluster, run: EntityId) {
     const { sim } = cluster
@@ -149,6 +150,7 @@ export class Recorder implements Listener {
       ? `${id.name} is asked for “${asked.text}”`
       : eventWords(id, handler, delivery, this.cluster.protocol.display)
     const isBoot = handler === 'start' && !asked
+    this.isBooting = isBoot
     const trigger = arrival ?? (isBoot && host.power !== NONE ? host.power : this.handler)
     this.tracker?.begin({ machine, host: host.entity, trigger, record: this.handler }, isBoot)
     this.remarks?.handlerBegins({ machine, record: this.handler, name: handler, delivery, asked })
@@ -202,7 +204,8 @@ export class Recorder implements Listener {
     this.noteTimers(machine)
     host.initial ??= new Map(host.values)
     this.drawing?.drawCard(machine, host.entity)
-    this.drawing?.drawFigures()
+    if (this.isBooting) this.drawing?.drawFigures()
+    else this.drawing?.drawFiguresAfterHandler(machine)
     this.tracker?.end(changes, last)
     this.remarks?.handlerEnds()
   }

@@ -168,16 +168,18 @@ export const fieldsDict = (fields: Keywords | null): Dict =>
 
 export function describeDelivery({ message, receiver, state, endedNs }: Delivery): Dict {
   const { name, sender, fields, sentNs } = message
-  return dictOf([
-    ['id', messageId(message)],
-    ['name', name],
-    ['sender', sender],
-    ['receiver', receiver],
-    ['fields', fieldsDict(fields)],
-    ['state', state],
-    ['sent', new Float(sentNs / NS_PER_MS)],
-    ['ended', endedNs === null ? null : new Float(endedNs / NS_PER_MS)],
-  ])
+  const dict = new Dict()
+  // Figures make thousands of these, and plain words need no hashing.
+  dict.map
+    .set('id', messageId(message))
+    .set('name', name)
+    .set('sender', sender)
+    .set('receiver', receiver)
+    .set('fields', fieldsDict(fields))
+    .set('state', state)
+    .set('sent', new Float(sentNs / NS_PER_MS))
+    .set('ended', endedNs === null ? null : new Float(endedNs / NS_PER_MS))
+  return dict
 }
 
 export const helperFunctions = (): Builtin[] => [
@@ -220,10 +222,12 @@ export function runFunctions(binding: Binding, classes: Classes): Builtin[] {
     builtin('sent', ['message?'], (message) =>
       observing(binding, 'sent').sent(message === undefined ? null : textOf(message, 'Its name')),
     ),
-    builtin('messages', ['last?'], (last) => {
+    builtin('messages', ['last?', 'without?'], (last, without = new List([])) => {
       const world = observing(binding, 'messages')
       const most = last === undefined ? Number.POSITIVE_INFINITY : wholeOf(last, 'last', 1, 1e6)
-      return new List(world.deliveries(most).map(describeDelivery))
+      if (typeof without === 'string') throw wrong('without', 'a list of names', without)
+      const names = iterate(without).map((name) => textOf(name, 'A message’s name'))
+      return new List(world.deliveries(most, names).map(describeDelivery))
     }),
     builtin('connected', ['a', 'b'], (a, b) =>
       observing(binding, 'connected').areConnected(recipientOf(a), recipientOf(b)),

@@ -80,7 +80,7 @@ def box(node, label, note, tone):
 
 def recent_messages():
     """The last message in each direction, without pings, and without a state transfer that is over"""
-    log = [m for m in messages(last=40) if m["name"] not in ("ping", "view")]
+    log = messages(last=40, without=["ping", "view"])
     recent = {(m["sender"], m["receiver"]): m for m in log if m["sent"] > log[-1]["sent"] - RECENT_MS}
     hidden = ("state", "installed") if any(m["name"] == "forward" for m in recent.values()) else ()
     return sorted([m for m in recent.values() if m["name"] not in hidden], key=lambda m: m["sent"])

@@ -33,7 +33,7 @@ def timers():
 def latest(name):
     """The highest term's messages of this name: one for each pair of servers, in the order of their arrival"""
     term = max(s.current_term for s in states(Server, crashed=True))
-    log = {(m["sender"], m["receiver"]): m for m in messages(last=32)
+    log = {(m["sender"], m["receiver"]): m for m in messages(last=32, without=["heartbeat"])
            if m["name"] == name and m["fields"]["term"] == term}
     return sorted(log.values(), key=lambda m: m["ended"] or float("inf"))
 

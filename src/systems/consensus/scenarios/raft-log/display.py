@@ -93,7 +93,8 @@ def terms():
 def ballots():
     """The latest vote on each log"""
     shown, rows = indexes(), []
-    votes = {m["receiver"]: m for m in messages(last=16) if m["name"] == "vote"}
+    votes = {m["receiver"]: m for m in messages(last=16, without=["append", "appended"])
+             if m["name"] == "vote"}
     for s in states(Server, crashed=True):
         rows.append(log_row(s, shown))
         last = max(0, len(s.log) - 1 - shown[0])

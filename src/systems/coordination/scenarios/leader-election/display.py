@@ -25,7 +25,7 @@ message("heartbeat", tone="muted")
 
 def last_election():
     """Its messages. A process starts a new election only after 20 ms of silence."""
-    log = [m for m in messages() if m["name"] != "heartbeat"]
+    log = messages(without=["heartbeat"])
     starts = [i for i in range(1, len(log)) if log[i]["sent"] - log[i - 1]["sent"] >= 20]
     return log[max([0] + starts):]
 
