@@ -63,3 +63,26 @@ test('embedded in a sandboxed frame without an origin, it still runs', async ({ 
   )
   await expect(inside.getByRole('button', { name: 'Play' })).toBeVisible()
 })
+
+test('a lesson whose card is in view is simulated before the click, and not again', async ({
+  app,
+  page,
+}) => {
+  await page.addInitScript(() => {
+    window.requested = []
+    const { postMessage } = Worker.prototype
+    Worker.prototype.postMessage = function (message) {
+      if (message.inputs?.scenario === 'slow-or-dead')
+        window.requested.push(JSON.stringify(message.inputs))
+      postMessage.call(this, message)
+    }
+  })
+  await app.open()
+  const card = page.locator('#scn-slow-or-dead')
+  await card.scrollIntoViewIfNeeded()
+  await page.waitForFunction(() => window.requested.length > 0)
+  await card.click()
+  await expect(app.story).toHaveAttribute('data-settled', 'true')
+  const [early, ...later] = await page.evaluate(() => window.requested)
+  expect(later).not.toContain(early)
+})

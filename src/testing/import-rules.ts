@@ -35,6 +35,7 @@ const page = {
     ...data,
     'ui',
     'worker/client',
+    'worker/client-early-runs',
     'worker/client-pool',
     'worker/messages',
     'worker/start',

@@ -17,6 +17,8 @@ export interface RunJob {
   readonly derived?: boolean
 }
 export interface RunListener {
+  /** Nobody has requested the run yet, so any other may displace it. */
+  isEarly?: boolean
   setup?(setup: RunSetup): void
   /** The simulation pauses until the returned promise settles. */
   chunk?(chunk: Chunk): Promise<void> | undefined
@@ -30,11 +32,11 @@ export interface RunListener {
 const SILENT_MS = 10_000
 /** The first attempt may only have been slow, on a busy computer. */
 const RETRY_SILENT_MS = 60_000
-/** Until a worker's first message. The development server sends its code module by module. */
-const LOADING_MS = import.meta.env.DEV ? 60_000 : SILENT_MS
 const WATCH_MS = 250
 /** A worker that has not stopped a cancelled run within this time is terminated. */
 const ABORT_TIMEOUT_MS = 200
+/** An early run may still be compiling the simulator, which a new worker would have to do again. */
+const EARLY_ABORT_TIMEOUT_MS = 3000
 
 /**
  * The worker is replaced after a run of this many records. Otherwise the browser would collect hundreds of megabytes
@@ -63,7 +65,6 @@ interface PendingRun {
 export class SimulationClient {
   private worker: Worker | null = null
   private starting = false
-  private ready = false
   private lastId = 0
   private current: PendingRun | null = null
   private next: PendingRun | null = null
@@ -98,15 +99,16 @@ export class SimulationClient {
   /** Asks the worker to stop between two slices. It is kept, because a new one would compile its code again. */
   private abort(pending: PendingRun): void {
     this.post({ type: 'give-up', runId: pending.runId })
+    const timeoutMs = pending.listener.isEarly ? EARLY_ABORT_TIMEOUT_MS : ABORT_TIMEOUT_MS
     setTimeout(() => {
       if (this.current !== pending) return
       this.terminate()
       this.startNext()
-    }, ABORT_TIMEOUT_MS)
+    }, timeoutMs)
   }
 
   get isIdle(): boolean {
-    return this.current === null && this.next === null
+    return [this.current, this.next].every((run) => !run || run.listener.isEarly)
   }
 
   /** Starts the worker, unless there is one. */
@@ -166,8 +168,6 @@ export class SimulationClient {
   private onMessage(message: FromWorker): void {
     this.lastMessageAt = performance.now()
     this.missedChecks = 0
-    // A preloaded worker said “ready” before anyone listened.
-    this.ready = true
     if (message.type === 'ready') return
     const { current } = this
     if (message.runId !== current?.runId) return
@@ -227,7 +227,7 @@ export class SimulationClient {
   private checkTimeout(): void {
     // A worker that waits for the page is not silent.
     if (!this.current || this.current.unacknowledged > 0) return
-    const limit = this.current.deaths > 0 ? RETRY_SILENT_MS : this.ready ? SILENT_MS : LOADING_MS
+    const limit = this.current.deaths > 0 ? RETRY_SILENT_MS : SILENT_MS
     this.missedChecks = performance.now() - this.lastMessageAt > limit ? this.missedChecks + 1 : 0
     if (this.missedChecks >= 2) this.onWorkerDeath('silent')
   }
@@ -252,7 +252,6 @@ export class SimulationClient {
   private terminate(): void {
     this.worker?.terminate()
     this.worker = null
-    this.ready = false
     this.current = null
     this.missedChecks = 0
   }

@@ -8,6 +8,7 @@ import { linkTo } from '../store/plain-links.ts'
 import { LEAD } from '../thumbs/film.ts'
 import { Thumb } from '../thumbs/thumb.tsx'
 import { leaveBy } from './state.ts'
+import { useExpectedLesson } from './use-expected-lesson.ts'
 
 export function Shelf({
   title,
@@ -76,9 +77,14 @@ export function ScenarioLink({
   readonly children: ReactNode
 }): ReactElement {
   const store = useAppStore()
-  const ahead = (): void => fetchAhead(entry.id)
+  const ref = useExpectedLesson(entry.id)
+  const ahead = (): void => {
+    fetchAhead(entry.id)
+    store.getState().expectLesson(entry.id)
+  }
   return (
     <a
+      ref={ref}
       id={`${place}-${entry.id}`}
       className={className}
       href={linkTo(entry)}

@@ -8,9 +8,15 @@ import { loadRuntime } from './parts.ts'
 type Runtime = Awaited<ReturnType<typeof loadRuntime>>
 
 export function createPageStore(change: Partial<AppState>): StoreApi<Store> {
-  const early: Pick<Store, 'notify' | 'open' | 'show' | 'gallery'> = {
+  const early: Pick<Store, 'notify' | 'open' | 'expectLesson' | 'show' | 'gallery'> = {
     notify: (notice) => store.setState({ notice }),
     open: (id) => withRuntime(store, () => store.getState().open(id)),
+    // Nobody has asked for anything, so a failure to load is not reported again.
+    expectLesson: (id) =>
+      void started?.then(
+        () => store.getState().expectLesson(id),
+        () => undefined,
+      ),
     show: (dialog) => withRuntime(store, () => store.getState().show(dialog)),
     gallery: () => withRuntime(store, () => store.getState().gallery()),
   }

@@ -11,6 +11,9 @@ import { findScenario } from './library.ts'
 export { Spoken } from '../chrome/spoken.tsx'
 export { openFile } from '../store/open-file.ts'
 
+/** A worker's first run in Python also compiles the interpreter, so the gallery makes a short one while it is being read. */
+const WARM_UP = { lesson: 'paxos', afterMs: 600 }
+
 /** `pressed` holds the keys that were pressed while this module was loading. */
 export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[]): void {
   const runs = new Runs(store)
@@ -20,4 +23,5 @@ export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[])
   for (const event of pressed) press(store, event)
   new Address(store, findScenario).start()
   listenToKeys(store)
+  setTimeout(() => store.getState().expectLesson(WARM_UP.lesson), WARM_UP.afterMs)
 }

@@ -335,6 +335,8 @@ export interface Opening
 
 export interface AppActions {
   open(id: string): void
+  /** In the gallery, begins to simulate a lesson, so that it opens sooner. */
+  expectLesson(id: string): void
   openRun(opening: Opening): void
   gallery(): void
   /** `query` is what follows `#lab?` in the address. */

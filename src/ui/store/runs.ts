@@ -12,6 +12,7 @@ import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
 import { Trace } from '../../trace/trace.ts'
 import { type RunListener, SimulationClient } from '../../worker/client.ts'
+import { EarlyRuns } from '../../worker/client-early-runs.ts'
 import type { RunView, Store } from './app-state.ts'
 import { stepPlaces } from './changes.ts'
 import { linkedCursor } from './linked-cursor.ts'
@@ -49,6 +50,7 @@ interface Incoming {
 export class Runs {
   private readonly store: StoreApi<Store>
   private readonly main = new SimulationClient()
+  readonly early = new EarlyRuns(this.main)
   private otherClient: SimulationClient | null = null
   private backgroundClient: SimulationClient | null = null
   /** The document whose run is being prepared. */
@@ -104,7 +106,7 @@ export class Runs {
       if (missed !== null && !showsCode(this.store.getState())) notify({ sentence: missed })
     }
     this.stopMain?.()
-    this.stopMain = this.main.run(
+    this.stopMain = this.early.run(
       { inputs, document, level: 'everything' },
       {
         setup: (setup) => Object.assign(incoming, { setup, trace: new Trace(), chunks: 0 }),

@@ -8,6 +8,7 @@ import { finishDraft } from './annotating.ts'
 import type { AppActions, AppState, FindScenario, Store } from './app-state.ts'
 import { finishEntry } from './by-hand.ts'
 import { comparedRuns } from './compared-runs.ts'
+import { expectLesson } from './expect-lesson.ts'
 import { awaitsExplanation, isExplaining } from './experiment.ts'
 import { invalidate } from './frame.ts'
 import { initialState } from './initial-state.ts'
@@ -88,6 +89,7 @@ export function addActions(
 ): void {
   const actions: AppActions = {
     ...comparedRuns(store, runs, find),
+    expectLesson: (id) => void expectLesson(store, runs, find, id),
     ...navigationActions(store),
     ...viewActions(store),
     ...lessonActions(store, runs, find),
