@@ -1,11 +1,8 @@
 /** From a click on a fault to the first frame that shows it, against a release or the build in ONE_MACHINE_BASE. Needs dist/. */
-import { existsSync } from 'node:fs'
-import { type Browser, chromium } from '@playwright/test'
-import { preview } from 'vite'
-import { findBrowser } from '../scripts/browser.mjs'
-import { BROWSER_FLAGS } from '../scripts/browser-flags.mjs'
+import type { Browser } from '@playwright/test'
+import { withBrowser } from './browser.ts'
 import { chooseMachine, cpuClock, READING_MS } from './clicks.ts'
-import { releasedSite } from './released-site.ts'
+import { LAST_RELEASE, releasedSite } from './released-site.ts'
 import { detail, limitedRatio, median } from './statistics.ts'
 
 /** A lesson, the presses that lead to a step, and the machine that is crashed there. */
@@ -14,8 +11,7 @@ const FAULTS = [
   ['two-phase-commit', 2, 'P2'],
   ['raft-election', 1, 'S2'],
 ] as const
-const RELEASE = '1.1.0'
-const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 7)
+const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 5)
 const SETTLED = '[data-settled="true"]'
 
 interface Sample {
@@ -26,24 +22,12 @@ interface Sample {
 
 export default async function bench(): Promise<void> {
   const other = process.env.ONE_MACHINE_BASE
-  const folders = ['dist', other ?? releasedSite(RELEASE)]
-  for (const folder of folders)
-    if (!existsSync(`${folder}/index.html`)) throw new Error(`There is no build in ${folder}.`)
-  const servers = await Promise.all(
-    folders.map((outDir) =>
-      preview({ configFile: false, build: { outDir }, preview: { host: '127.0.0.1', port: 0 } }),
-    ),
-  )
-  const browser = await chromium.launch({
-    executablePath: await findBrowser(),
-    args: BROWSER_FLAGS,
-  })
-  try {
+  await withBrowser(['dist', other ?? releasedSite(LAST_RELEASE)], async (browser, sites) => {
     for (const fault of FAULTS) {
-      const samples = servers.map((): Sample[] => [])
+      const samples = sites.map((): Sample[] => [])
       for (let round = 0; round < ROUNDS; round++)
-        for (const [i, { resolvedUrls }] of servers.entries())
-          samples[i].push(await firstFrame(browser, resolvedUrls.local[0], fault))
+        for (const [i, site] of sites.entries())
+          samples[i].push(await firstFrame(browser, site, fault))
       const [ours, base] = samples.map((each) => ({
         ms: median(each.map(({ ms }) => ms)),
         cpuMs: median(each.map(({ cpuMs }) => cpuMs)),
@@ -52,15 +36,12 @@ export default async function bench(): Promise<void> {
       detail(`Fault to first frame, ${fault[0]}`, words(ours))
       detail('  in the other build', words(base))
       limitedRatio(
-        `Fault to first frame, ${fault[0]}, against ${other ?? RELEASE}`,
+        `Fault to first frame, ${fault[0]}, against ${other ?? LAST_RELEASE}`,
         ours.cpuMs / base.cpuMs,
         1,
       )
     }
-  } finally {
-    await browser.close()
-    await Promise.all(servers.map((server) => server.close()))
-  }
+  })
 }
 
 async function firstFrame(

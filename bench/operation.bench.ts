@@ -1,9 +1,6 @@
 /** From a click on an operation to its first frame: against a fault, and the 30th against the first. Needs dist/. */
-import { existsSync } from 'node:fs'
-import { type Browser, chromium, type Page } from '@playwright/test'
-import { preview } from 'vite'
-import { findBrowser } from '../scripts/browser.mjs'
-import { BROWSER_FLAGS } from '../scripts/browser-flags.mjs'
+import type { Browser, Page } from '@playwright/test'
+import { withBrowser } from './browser.ts'
 import { chooseMachine, cpuClock, READING_MS } from './clicks.ts'
 import { detail, limitedRatio, median } from './statistics.ts'
 
@@ -12,23 +9,14 @@ const OPERATIONS = [
   ['lost-reply', 'A', 'Add to the balance'],
   ['primary-backup', 'C1', 'Write to x'],
 ] as const
-const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 7)
+const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 5)
 
 const listed = (count: number): string => `Your operations and faults (${count})`
 
 export default async function bench(): Promise<void> {
-  if (!existsSync('dist/index.html')) throw new Error('There is no build in dist.')
-  const server = await preview({ configFile: false, preview: { host: '127.0.0.1', port: 0 } })
-  const browser = await chromium.launch({
-    executablePath: await findBrowser(),
-    args: BROWSER_FLAGS,
+  await withBrowser(['dist'], async (browser, [site]) => {
+    for (const each of OPERATIONS) await compare(browser, site, each)
   })
-  try {
-    for (const each of OPERATIONS) await compare(browser, server.resolvedUrls.local[0], each)
-  } finally {
-    await browser.close()
-    await server.close()
-  }
 }
 
 async function compare(

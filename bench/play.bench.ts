@@ -1,47 +1,26 @@
 /** The processor time of one frame of Play in the Timeline, against an earlier release. Needs dist/. */
-import { existsSync } from 'node:fs'
-import { type Browser, chromium } from '@playwright/test'
-import { preview } from 'vite'
-import { installedBrowser } from '../scripts/browser.mjs'
-import { BROWSER_FLAGS, SANDBOX } from '../scripts/browser-flags.mjs'
-import { releasedSite } from './released-site.ts'
+import type { Browser } from '@playwright/test'
+import { withBrowser } from './browser.ts'
+import { LAST_RELEASE, releasedSite } from './released-site.ts'
 import { detail, limitedRatio, median } from './statistics.ts'
 
-const REFERENCE = '1.1.0'
 const LIMIT = 1
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const FRAMES = 240
 
 export default async function bench(): Promise<void> {
-  if (!existsSync('dist/index.html')) throw new Error('There is no dist/: npm run build first.')
-  const servers = await Promise.all(
-    ['dist', process.env.ONE_MACHINE_BASE ?? releasedSite(REFERENCE)].map((outDir) =>
-      preview({ configFile: false, build: { outDir }, preview: { host: '127.0.0.1', port: 0 } }),
-    ),
-  )
-  const executablePath = [process.env.CHROMIUM_PATH, '/usr/bin/chromium', installedBrowser()].find(
-    (path) => path && existsSync(path),
-  )
-  const browser = await chromium.launch({
-    executablePath,
-    args: BROWSER_FLAGS,
-    chromiumSandbox: SANDBOX,
-  })
-  try {
+  const other = process.env.ONE_MACHINE_BASE
+  await withBrowser(['dist', other ?? releasedSite(LAST_RELEASE)], async (browser, sites) => {
     for (const id of ['whole-system', 'hundred-workstations']) {
       const times = [[], []]
       for (let round = 0; round < ROUNDS; round++)
-        for (const [i, server] of servers.entries())
-          times[i].push(await frameMs(browser, server.resolvedUrls.local[0], id))
+        for (const [i, site] of sites.entries()) times[i].push(await frameMs(browser, site, id))
       const [now, before] = times.map(median)
       detail(`A frame of ${id}`, `${now.toFixed(1)} ms`)
-      detail(`  at ${REFERENCE}`, `${before.toFixed(1)} ms`)
-      limitedRatio(`A frame of ${id}, against ${REFERENCE}`, now / before, LIMIT)
+      detail(`  at ${other ?? LAST_RELEASE}`, `${before.toFixed(1)} ms`)
+      limitedRatio(`A frame of ${id}, against ${other ?? LAST_RELEASE}`, now / before, LIMIT)
     }
-  } finally {
-    await browser.close()
-    for (const server of servers) await server.close()
-  }
+  })
 }
 
 /** Runs in the page. Every frame is a 60th of a second, so that a slow computer plays the same frames. */

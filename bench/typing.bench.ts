@@ -1,8 +1,6 @@
 // In the built page: from Enter to the first frame of a command, the 100th against the first. Needs dist/.
-import { chromium, type Page } from '@playwright/test'
-import { preview } from 'vite'
-import { installedBrowser } from '../scripts/browser.mjs'
-import { BROWSER_FLAGS, SANDBOX } from '../scripts/browser-flags.mjs'
+import type { Page } from '@playwright/test'
+import { withBrowser } from './browser.ts'
 import { median, row } from './statistics.ts'
 
 const LINE = 'echo x > main.c'
@@ -22,23 +20,17 @@ async function type(page: Page): Promise<number> {
 }
 
 export default async function bench(): Promise<void> {
-  const server = await preview({ configFile: false, preview: { host: '127.0.0.1', port: 0 } })
-  const browser = await chromium.launch({
-    executablePath: installedBrowser(),
-    args: BROWSER_FLAGS,
-    chromiumSandbox: SANDBOX,
-  })
-  const open = async (): Promise<Page> => {
-    const page = await browser.newPage({
-      viewport: { width: 1366, height: 768 },
-      reducedMotion: 'reduce',
-    })
-    await page.goto(server.resolvedUrls.local[0])
-    await page.locator('#scn-whole-system').click()
-    await page.locator('[data-settled="true"]').waitFor()
-    return page
-  }
-  try {
+  await withBrowser(['dist'], async (browser, [site]) => {
+    const open = async (): Promise<Page> => {
+      const page = await browser.newPage({
+        viewport: { width: 1366, height: 768 },
+        reducedMotion: 'reduce',
+      })
+      await page.goto(site)
+      await page.locator('#scn-whole-system').click()
+      await page.locator('[data-settled="true"]').waitFor()
+      return page
+    }
     const old = await open()
     for (let i = 1; i < 100; i++) await type(old)
     const pairs: number[][] = []
@@ -50,8 +42,5 @@ export default async function bench(): Promise<void> {
     const [first, late] = [0, 1].map((i) => median(pairs.map((pair) => pair[i])))
     row('From Enter to the first frame: first command', `${first.toFixed(0)} ms`)
     row('From Enter to the first frame: 100th command', `${late.toFixed(0)} ms`)
-  } finally {
-    await browser.close()
-    await server.close()
-  }
+  })
 }

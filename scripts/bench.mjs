@@ -1,5 +1,5 @@
 // npm run bench [-- [--write] name …]: runs each bench/<name>.bench.ts. --write puts the results into bench/README.md.
-import { fork } from 'node:child_process'
+import { execFileSync, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism, cpus, totalmem, type } from 'node:os'
@@ -19,7 +19,9 @@ const known = readdirSync(join(root, 'bench'))
  * @returns {Promise<Row[] | null>} null if it could not measure
  */
 async function measure(name) {
-  const path = await bundle(`bench/${name}.bench.ts`, ['src', 'bench', 'scripts'])
+  const path = await bundle(`bench/${name}.bench.ts`, ['src', 'bench', 'scripts'], [], {
+    hasSourceMap: false,
+  })
   const child = fork(join(root, 'scripts/bench-process.mjs'), [path], { cwd: root })
   /** @type {Row[]} */
   const rows = []
@@ -27,6 +29,14 @@ async function measure(name) {
   const [status] = await once(child, 'close')
   if (status !== 0) process.exitCode = 1
   return status === 0 ? rows : null
+}
+
+/** The commit that is measured. The tables themselves do not count as a change. */
+function commit() {
+  /** @param {string[]} args */
+  const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim()
+  const changes = git('status', '--porcelain', '--', '.', ':!bench/README.md')
+  return `${git('rev-parse', '--short=8', 'HEAD')}${changes && ' with uncommitted changes'}`
 }
 
 /**
@@ -44,7 +54,10 @@ function write(name, rows) {
   if (!block.test(text)) throw new Error(`bench/README.md has no “<!-- bench ${name} -->” block.`)
   writeFileSync(
     DOCS,
-    text.replace(block, () => `\`npm run bench -- ${name}\` on ${hardware}:\n\n${table}\n`),
+    text.replace(
+      block,
+      () => `\`npm run bench -- ${name}\` at commit ${commit()}, on ${hardware}:\n\n${table}\n`,
+    ),
   )
 }
 
