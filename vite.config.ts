@@ -7,6 +7,8 @@ import { type Plugin, type PluginOption, runnerImport, type UserConfig } from 'v
 import { defineConfig } from 'vitest/config'
 import { runsFile } from './scripts/tiers.mjs'
 import { boundImports } from './scripts/vite/bound-imports.ts'
+import { bundledPage } from './scripts/vite/bundled-page.ts'
+import { bundledWorker } from './scripts/vite/bundled-worker.ts'
 import { codeSplitting } from './scripts/vite/chunks.ts'
 import { withContentPolicy } from './scripts/vite/content-policy.ts'
 import { editorData } from './scripts/vite/editor-data.ts'
@@ -52,7 +54,7 @@ function page(plugins: PluginOption[] = []): UserConfig {
     // Relative, so that dist/ works from any path of any static host.
     base: './',
     define: { 'import.meta.env.VERSION': JSON.stringify(version) },
-    plugins: [react(), signs(), library, editor, plugins],
+    plugins: [react(), signs(), plugins],
     build: {
       // The oldest supported browsers, which also decide the prefixes in style sheets.
       target: ['chrome111', 'firefox121', 'safari16.4', 'ios16.4'],
@@ -88,12 +90,19 @@ function engineFlags(): string[] {
   }).flatMap(([name, value]) => (known.includes(`--${name} (`) ? [`--${name}=${value}`] : []))
 }
 
+// `npm start` sets this. Without it, Vite serves each module, with source maps and hot replacement.
+const isBundled = process.env.ONE_MACHINE_BUNDLE === 'on'
+
 // `npm run build` uses the mode "site"; a plain `vite build` writes only the page.
 export default defineConfig(({ mode }) => ({
   ...page([
+    library,
+    editor,
     registry(),
+    isBundled && bundledPage(page()),
+    bundledWorker(),
     contentPolicy,
-    mode === 'site' && [singleFile(page()), manual(), offline()],
+    mode === 'site' && [singleFile(page([library, editor])), manual(), offline()],
   ]),
   optimizeDeps: { entries: [], include: PAGE_PACKAGES, holdUntilCrawlEnd: false },
   test: {

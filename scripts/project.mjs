@@ -11,7 +11,7 @@ import {
   rmSync,
   statSync,
 } from 'node:fs'
-import { basename, dirname, isAbsolute, join } from 'node:path'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { generateRegistry } from './registry.mjs'
 import { missingInstall, nodeProblem } from './requirements.mjs'
@@ -85,29 +85,31 @@ function install() {
 }
 
 /**
- * Bundles a TypeScript entry for Node, unless no source has changed since the last time.
+ * Bundles a TypeScript entry for Node or for a Web Worker, unless no source has changed since the last time.
  * @param {string} entry relative to the root
  * @param {string[]} folders the folders whose files count as its sources
  * @param {import('rolldown').Plugin[]} [plugins]
+ * @param {{ isWorker?: boolean, hasSourceMap?: boolean }} [options]
  * @returns {Promise<string>} the bundle's path
  */
-export async function bundle(entry, folders, plugins = []) {
+export async function bundle(
+  entry,
+  folders,
+  plugins = [],
+  { isWorker = false, hasSourceMap = true } = {},
+) {
   generateRegistry()
-  const hash = createHash('sha256').update(entry)
-  const settings = [join(root, 'package-lock.json'), fileURLToPath(import.meta.url)]
-  for (const file of [...folders.flatMap(filesUnder), ...settings]) {
-    const { mtimeMs, size } = statSync(file)
-    hash.update(`${file}\0${mtimeMs}\0${size}\n`)
-  }
+  const stamp = stampOf(folders, /\.(ts|json|py)$/, [entry])
   const name = basename(entry, '.ts')
   const folder = join(cache, 'bundles')
-  const target = join(folder, `${name}-${hash.digest('hex').slice(0, 16)}.mjs`)
+  const target = join(folder, `${name}-${stamp}.mjs`)
   if (existsSync(target)) return target
 
   if (!ensureInstalled()) process.exit(2)
   const { rolldown } = await import('rolldown')
   const build = await rolldown({
     ...forNode(entry),
+    ...(isWorker && { platform: 'browser', external: [] }),
     plugins: [rawImports, ...plugins],
     logLevel: 'silent',
   })
@@ -117,7 +119,12 @@ export async function bundle(entry, folders, plugins = []) {
   )
   // Renamed into place, so that a second command never imports half a file.
   const draft = `${target}.${process.pid}`
-  await build.write({ file: draft, format: 'esm', codeSplitting: false, sourcemap: 'inline' })
+  await build.write({
+    file: draft,
+    format: isWorker ? 'iife' : 'esm',
+    codeSplitting: false,
+    sourcemap: hasSourceMap && 'inline',
+  })
   await build.close()
   renameSync(draft, target)
   for (const file of stale) rmSync(join(folder, file), { force: true })
@@ -198,14 +205,33 @@ export const rawImports = {
 }
 
 /**
+ * A hash that changes with any of these sources, and with the installed packages.
+ * @param {string[]} folders relative to the root
+ * @param {RegExp} pattern selects their files
+ * @param {string[]} files further sources, relative to the root
+ */
+export function stampOf(folders, pattern, files) {
+  const hash = createHash('sha256')
+  const named = [...files, 'package-lock.json', 'scripts/project.mjs'].map((file) =>
+    resolve(root, file),
+  )
+  for (const file of [...folders.flatMap((folder) => filesUnder(folder, pattern)), ...named]) {
+    const { mtimeMs, size } = statSync(file)
+    hash.update(`${file}\0${mtimeMs}\0${size}\n`)
+  }
+  return hash.digest('hex').slice(0, 16)
+}
+
+/**
  * @param {string} folder relative to the root
+ * @param {RegExp} pattern
  * @returns {string[]}
  */
-function filesUnder(folder) {
-  const path = join(root, folder)
+function filesUnder(folder, pattern) {
+  const path = resolve(root, folder)
   if (!existsSync(path)) return []
   return readdirSync(path, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.(ts|json|py)$/.test(file) && !file.endsWith('.test.ts'))
+    .filter((file) => pattern.test(file) && !file.endsWith('.test.ts'))
     .sort()
     .map((file) => join(path, file))
 }

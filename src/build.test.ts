@@ -1,8 +1,21 @@
 // The library as the development server and the build give it to the page.
-import { readdirSync, readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { Script } from 'node:vm'
 import { createServer, normalizePath } from 'vite'
 import { expect, onTestFinished, test } from 'vitest'
+import { bundledPage } from '../scripts/vite/bundled-page.ts'
+import { bundledWorker } from '../scripts/vite/bundled-worker.ts'
+import { isSource } from '../scripts/vite/evaluated.ts'
 import { scenarioLibrary } from '../scripts/vite/library.ts'
 import { PAGE_PACKAGES } from '../scripts/vite/packages.ts'
 import { documents, gallery } from './registry/catalogue.ts'
@@ -48,6 +61,45 @@ test('the server reloads the library after a change of a protocol', async () => 
     normalizePath(resolve('src/systems/consensus/scenarios/paxos/protocol.py')),
   )
   await expect.poll(() => module.transformResult, { timeout: 60_000 }).toBeNull()
+})
+
+test.each([
+  ['src/systems/consensus/scenarios/paxos/protocol.py', true],
+  ['src/kernel/kernel.ts', true],
+  ['src/kernel/kernel.test.ts', false],
+  ['src/ui/store/store.ts', false],
+  ['test-results/report.json', false],
+])('in a checkout below a folder named src, the library depends on %s: %s', (file, expected) => {
+  const checkout = resolve('/home/teacher/src/one-machine')
+  expect(isSource(normalizePath(resolve(checkout, file)), checkout)).toBe(expected)
+})
+
+test('npm start serves the page and the worker as bundles, and builds the page again after an edit', async () => {
+  const root = realpathSync(mkdtempSync(join(tmpdir(), 'one-machine-')))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  const source = join(root, 'src/main.ts')
+  mkdirSync(join(root, 'src'))
+  writeFileSync(join(root, 'index.html'), '<script type="module" src="/src/main.ts"></script>')
+  writeFileSync(source, 'alert("original")')
+  const server = await createServer({
+    root,
+    configFile: false,
+    logLevel: 'silent',
+    plugins: [bundledPage({}), bundledWorker()],
+    server: { host: '127.0.0.1', port: 0, watch: null },
+  })
+  onTestFinished(() => server.close())
+  const [site] = (await server.listen()).resolvedUrls.local
+  const get = async (path) => (await fetch(new URL(path, site))).text()
+  const script = async () => get(/assets\/[^"]+/.exec(await get('?embed=1'))[0])
+  expect(await script()).toContain('original')
+  writeFileSync(source, 'alert("edited")')
+  server.watcher.emit('change', normalizePath(source))
+  await expect.poll(script, { timeout: 60_000 }).toContain('edited')
+  // A classic script, as which the worker starts, cannot import anything.
+  const worker = await get('simulation.worker.js')
+  expect(() => new Script(worker)).not.toThrow()
+  expect(worker).toContain('self.onmessage')
 })
 
 test('the server knows every package that the page imports', () => {

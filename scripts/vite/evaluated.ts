@@ -1,19 +1,33 @@
 /** Computes data for the page from the simulation's sources, which the page itself must not load. */
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { constants, setPriority } from 'node:os'
+import { relative } from 'node:path'
 import { promisify } from 'node:util'
-import type { Plugin } from 'vite'
-import { bundle } from '../project.mjs'
+import { normalizePath, type Plugin } from 'vite'
+import { bundle, root } from '../project.mjs'
 
 /** The files that such data can depend on. The import rules keep the simulation from importing src/ui. */
-const SOURCE = /\/src\/(?!ui\/).*(?<!\.test)\.(ts|json|py)$/
+const SOURCE = /^src\/(?!ui\/).*(?<!\.test)\.(ts|json|py)$/
 
-export const bundleOf = (script: string): Promise<string> => bundle(script, ['src', 'scripts/vite'])
+/** `file` is absolute, and the checkout may itself lie in a folder named src. */
+export const isSource = (file: string, checkout = root): boolean =>
+  SOURCE.test(normalizePath(relative(checkout, file)))
+
+export const bundleOf = (script: string): Promise<string> =>
+  bundle(script, ['src', 'scripts/vite'], [], { hasSourceMap: false })
 
 /** Runs a bundled script in a process of its own, so that Vite can work meanwhile, and returns what it prints. */
-export async function outputOf(path: string, args: readonly string[] = []): Promise<string> {
+export async function outputOf(
+  path: string,
+  args: readonly string[] = [],
+  isInBackground = false,
+): Promise<string> {
   const command = ['--max-semi-space-size=64', path, ...args]
-  return (await promisify(execFile)(process.execPath, command, { maxBuffer: 2 ** 26 })).stdout
+  const running = promisify(execFile)(process.execPath, command, { maxBuffer: 2 ** 26 })
+  const { pid } = running.child
+  if (isInBackground && pid) setPriority(pid, constants.priority.PRIORITY_LOW)
+  return (await running).stdout
 }
 
 export function writeAtomically(file: string, text: string): void {
@@ -34,18 +48,22 @@ interface Evaluated<Data> {
   readonly hooks: Pick<Plugin, 'resolveId' | 'watchChange' | 'hotUpdate'>
 }
 
-/** The JSON that `script` prints, and the hooks that reload the virtual modules made from it when a source changes. */
-export function evaluated<Data>(script: string, modules: RegExp): Evaluated<Data> {
+/** The JSON that `script` prints. */
+export const evaluated = <Data>(script: string, modules: RegExp): Evaluated<Data> =>
+  fromSources(() => evaluate(script), modules)
+
+/** Computes data once, and again when a source changes. The hooks then reload the virtual modules made from it. */
+export function fromSources<Data>(compute: () => Promise<Data>, modules: RegExp): Evaluated<Data> {
   let data: Promise<Data> | undefined
   return {
-    data: () => (data ??= evaluate(script)),
+    data: () => (data ??= compute()),
     hooks: {
       resolveId: { filter: { id: modules }, handler: (id) => `\0${id}` },
       watchChange(file) {
-        if (SOURCE.test(file)) data = undefined
+        if (isSource(file)) data = undefined
       },
       hotUpdate({ file, modules: changed }) {
-        if (!SOURCE.test(file)) return undefined
+        if (!isSource(file)) return undefined
         const loaded = [...this.environment.moduleGraph.idToModuleMap]
         return [
           ...changed,

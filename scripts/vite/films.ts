@@ -40,7 +40,11 @@ function readKept(): Kept {
  * A picture is drawn again when its lesson has changed. A change of the renderer affects all of them, so it counts only
  * if `isExact`.
  */
-export async function filmsOf(library: Library, isExact: boolean): Promise<Films> {
+export async function filmsOf(
+  library: Library,
+  isExact: boolean,
+  isInBackground: boolean,
+): Promise<Films> {
   const [kept, script] = [readKept(), readFileSync(SCRIPT, 'utf8')]
   const lessons = new Map(
     library.lessons.map(({ id, moment }) => [
@@ -57,6 +61,7 @@ export async function filmsOf(library: Library, isExact: boolean): Promise<Films
     const stdout = await outputOf(
       await bundleOf(SCRIPT),
       stale.map(([id]) => id),
+      isInBackground,
     )
     const [drawn, renderer] = [JSON.parse(stdout), wanted ?? rendererHash()]
     for (const [id, lesson] of stale) kept[id] = { lesson, renderer, film: drawn[id] }

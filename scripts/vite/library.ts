@@ -52,7 +52,9 @@ export function scenarioLibrary(): Plugin {
       if (kind === undefined || name === undefined) return indexOf(library)
       if (kind === 'film' || name === 'films') {
         if (process.env.ONE_MACHINE_THUMBNAILS === 'off') return 'export default {}'
-        if (!films.has(library)) films.set(library, filmsOf(library, isSite))
+        // The development server's gallery works without its pictures, so they must not slow the first lesson.
+        if (!films.has(library))
+          films.set(library, filmsOf(library, isSite, this.environment.mode === 'dev'))
         const all = (await films.get(library)) as Films
         return kind === 'film'
           ? `export default JSON.parse(${JSON.stringify(JSON.stringify(all[name]))})`

@@ -43,7 +43,6 @@ export async function startWorker(): Promise<Worker> {
 }
 
 async function createWorker(): Promise<Worker> {
-  if (import.meta.env.DEV) return new Worker(workerUrl, { type: 'module' })
   codeUrl ??= loadCode().then(
     (code) => URL.createObjectURL(new Blob([code], { type: 'text/javascript' })),
     (cause: unknown) => {
