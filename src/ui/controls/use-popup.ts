@@ -1,8 +1,7 @@
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react'
+import { keepInView } from './keep-in-view.ts'
 
 const GAP = 14
-const within = (place: number, room: number): string =>
-  `${Math.max(4, Math.min(place, room - 4))}px`
 
 /** Shows a popover beside a point of the window, with the focus, until the user presses elsewhere. */
 export function usePopup(
@@ -18,20 +17,15 @@ export function usePopup(
     const [element, opener] = [ref.current, document.activeElement]
     if (!element) return undefined
     element.showPopover?.()
-    const observer = new ResizeObserver(() => {
-      const { offsetWidth: width, offsetHeight: height, style } = element
-      style.left = within(
-        x + GAP + width < innerWidth ? x + GAP : x - GAP - width,
-        innerWidth - width,
-      )
-      style.top = within(y + GAP, innerHeight - height)
+    const stopPlacing = keepInView(element, ({ right }) => {
+      const width = element.offsetWidth
+      return [x + GAP + width < right ? x + GAP : x - GAP - width, y + GAP]
     })
-    observer.observe(element)
     element.focus({ preventScroll: true })
     const press = (event: Event): unknown => onPress(event)
     addEventListener('pointerdown', press, true)
     return () => {
-      observer.disconnect()
+      stopPlacing()
       removeEventListener('pointerdown', press, true)
       const hasFocus = element.contains(document.activeElement)
       if (hasFocus && opener instanceof SVGElement) opener.focus({ preventScroll: true })

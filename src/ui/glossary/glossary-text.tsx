@@ -2,6 +2,7 @@
 import { Fragment, type ReactElement, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
 import { Bold } from '../controls/bold.tsx'
+import { keepInView } from '../controls/keep-in-view.ts'
 import { attachPunctuation, type Piece, termFinder } from './find-terms.ts'
 import { useGlossary } from './use-glossary.ts'
 import './glossary.css'
@@ -85,18 +86,12 @@ function Popover({
   const ref = useRef<HTMLSpanElement>(null)
   useLayoutEffect(() => {
     const box = ref.current as HTMLElement
-    const place = (): void => {
-      const { left, top, bottom } = anchor.getBoundingClientRect()
-      const fitsBelow = bottom + box.offsetHeight + 2 * GAP <= innerHeight
-      box.style.left = `${Math.max(GAP, Math.min(left, innerWidth - box.offsetWidth - GAP))}px`
-      box.style.top = `${Math.max(GAP, fitsBelow ? bottom + GAP : top - box.offsetHeight - GAP)}px`
-    }
     box.showPopover?.()
-    place()
-    const listening = new AbortController()
-    for (const type of ['scroll', 'resize'])
-      addEventListener(type, place, { capture: true, signal: listening.signal })
-    return () => listening.abort()
+    return keepInView(box, (visible) => {
+      const { left, top, bottom } = anchor.getBoundingClientRect()
+      const fitsBelow = bottom + box.offsetHeight + 2 * GAP <= visible.bottom
+      return [left, fitsBelow ? bottom + GAP : top - box.offsetHeight - GAP]
+    })
   }, [anchor])
   return (
     <span ref={ref} className="glossary-popover" popover="manual" role="note">
