@@ -1,50 +1,21 @@
 // Operations and faults that are placed by pointing at the picture, with motion on.
 import { expect, test } from './page.ts'
+import {
+  ask,
+  bar,
+  begin,
+  button,
+  drag,
+  entries,
+  expectEntries,
+  heading,
+  laneOf,
+  menuOf,
+  middle,
+  textOf,
+} from './pointing.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'no-preference' })
-
-const heading = (app) => app.story.getByRole('heading', { level: 2 })
-const menuOf = (app) => app.page.locator('.place-menu')
-const button = (root, name) => root.getByRole('button', { name })
-const bar = (app) => app.page.getByRole('group', { name: 'Ask now' })
-const middle = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 })
-const laneOf = async (app, name) =>
-  middle(await button(app.picture, `Act on ${name}`).boundingBox())
-const textOf = async (app, text) =>
-  middle(await app.picture.locator('svg text').filter({ hasText: text }).last().boundingBox())
-
-/** The entries of the address, without their times. */
-const entries = ({ page }) =>
-  [...page.url().matchAll(/do=[^:]*:([^!]*)/g)].map(([, entry]) => entry.replaceAll('$20', ' '))
-const expectEntries = (app, ...all) => expect.poll(() => entries(app)).toEqual(all)
-
-async function begin(app, lesson) {
-  await app.openLesson(lesson)
-  for (const faster of ']]]') await app.page.keyboard.press(faster)
-  await button(app.story, 'Try your own').click()
-  await expect(bar(app)).toBeVisible()
-  await app.settled()
-}
-
-async function ask(app, name, choices = {}) {
-  const form = bar(app)
-    .getByRole('form')
-    .filter({ has: button(app.page, name) })
-  for (const [label, word] of Object.entries(choices))
-    await form.getByLabel(label, { exact: true }).selectOption(word)
-  await button(form, name).click()
-  await app.settled()
-}
-
-async function drag(app, from, to, preview) {
-  const { mouse } = app.page
-  await mouse.move(from.x, from.y)
-  await mouse.down()
-  await mouse.move(to.x, to.y, { steps: 4 })
-  await expect(app.picture.locator('.place-preview')).toContainText(preview)
-  await mouse.up()
-  await app.settled()
-}
 
 test('a drag between lanes sends, and an entry is moved and removed on its lane', async ({
   app,
@@ -227,31 +198,6 @@ test('an operation names its machine as the card does, and Enter in a field asks
   await expect.poll(() => entries(app)).toEqual([expect.stringMatching(/^call:A:write/)])
   await app.settled()
   await expect(button(bar(app), /^A: /)).toHaveCount(0)
-})
-
-test.describe('by touch', () => {
-  test.use({ viewport: { width: 1024, height: 768 } })
-
-  test('a tap opens the menu, and a finger drags between lanes', async ({ app, page }) => {
-    await begin(app, 'lamport-clocks')
-    const session = await page.context().newCDPSession(page)
-    const touch = (type, ...ys) =>
-      session.send('Input.dispatchTouchEvent', {
-        type,
-        touchPoints: ys.map((y) => ({ x: 400, y })),
-      })
-    // The tap comes first, because the browser may take one after a quick drag for the end of a fling.
-    const { y: tapped } = await laneOf(app, 'P2')
-    await Promise.all([touch('touchStart', tapped), touch('touchEnd')])
-    await button(menuOf(app), 'Do local work').click()
-    await expectEntries(app, 'call:P2:local')
-    await app.settled()
-    const [one, three] = [await laneOf(app, 'P1'), await laneOf(app, 'P3')]
-    await touch('touchStart', one.y)
-    for (const y of [one.y + 40, three.y - 40, three.y]) await touch('touchMove', y)
-    await touch('touchEnd')
-    await expectEntries(app, 'call:P2:local', 'call:P1:send P3')
-  })
 })
 
 test('Chord offers a server that is not in the ring only to join it', async ({ app }) => {

@@ -1,10 +1,9 @@
 /** A click on a lane opens its menu. A drag asks for an operation on another lane, moves an entry, or delays an arrowhead. */
-import { type ReactElement, type RefObject, useEffect, useEffectEvent, useState } from 'react'
+import type { ReactElement, RefObject } from 'react'
 import { instantWords } from '../../analysis/lesson/lane-events.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
 import type { PictureRun } from '../lesson/moment.ts'
-import { pointIn } from '../lesson/pointer.ts'
 import type { Panel } from '../lesson/scene.ts'
 import { clamp, type Point, pathThrough } from '../lesson/sketch.ts'
 import { textWidth } from '../lesson/text.ts'
@@ -12,19 +11,8 @@ import { isByHandHere, presentOf } from '../store/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { Pointing } from './pointing.ts'
 import type { Lane } from './surfaces.ts'
+import { usePointer } from './use-pointer.ts'
 import './act.css'
-
-/** A shorter drag is a click. */
-const LEAST_DRAG = 8
-const EVENTS = [
-  'pointerdown',
-  'pointermove',
-  'pointerup',
-  'pointerleave',
-  'pointercancel',
-  'click',
-  'contextmenu',
-] as const
 
 interface Props {
   readonly svg: RefObject<SVGSVGElement | null>
@@ -32,63 +20,6 @@ interface Props {
   /** With them, arrowheads can be dragged. */
   readonly panels?: readonly Panel[]
   readonly lanes: readonly Lane[]
-}
-
-interface Pointer {
-  readonly at: Point
-  /** Where it was pressed. */
-  readonly from?: Point
-  readonly isDrag?: boolean
-}
-
-function usePointer(ref: Props['svg'], pointing: Pointing, byHand: boolean): Pointer | null {
-  const [pointer, setPointer] = useState<Pointer | null>(null)
-  const onEvent = useEffectEvent((event: PointerEvent, svg: SVGSVGElement): void => {
-    const { type } = event
-    const at = pointIn(svg, event)
-    const [x, y] = at
-    const isTaken = (event.target as Element).closest(
-      '[data-type="message"], [data-type="choice"], .lane-add',
-    )
-    const lane = isTaken ? undefined : pointing.laneAt(at)
-    const from = pointer?.from
-    const isDrag = !!from && (pointer.isDrag || Math.hypot(x - from[0], y - from[1]) > LEAST_DRAG)
-    if (type === 'pointerdown') {
-      const isWanted =
-        event.button === 0 && event.isPrimary && (pointing.laneAt(at) || pointing.headAt(at))
-      // Otherwise the picture is panned.
-      if (isWanted && (byHand || pointing.entryAt(at) || pointing.headAt(at)))
-        event.preventDefault()
-      setPointer(isWanted ? { at, from: at } : null)
-    } else if (type === 'pointermove') {
-      if (isDrag && event.buttons > 0) svg.setPointerCapture(event.pointerId)
-      const isOver = event.buttons === 0 && (lane || pointing.headAt(at))
-      setPointer(from && event.buttons > 0 ? { at, from, isDrag } : isOver ? { at } : null)
-    } else if (type === 'pointerup') {
-      if (isDrag) pointing.drop(svg, from, at)
-      if (isDrag) setPointer(null)
-    } else if (lane && (type === 'contextmenu' || (type === 'click' && from))) {
-      event.preventDefault()
-      pointing.open(svg, lane, at, { entry: pointing.entryAt(at) })
-      setPointer(null)
-    }
-    // A finger leaves before its click.
-    else if (type !== 'pointerleave' || event.pointerType !== 'touch') setPointer(null)
-  })
-  const onKey = useEffectEvent((event: KeyboardEvent): void => {
-    if (event.key !== 'Escape' || !pointer?.from) return
-    event.preventDefault()
-    setPointer(null)
-  })
-  useEffect(() => {
-    const [svg, listening] = [ref.current, new AbortController()]
-    const { signal } = listening
-    for (const type of EVENTS)
-      svg?.addEventListener(type, (event) => onEvent(event, svg), { signal })
-    addEventListener('keydown', (event) => onKey(event), { signal, capture: true })
-    return () => listening.abort()
-  }, [ref])
-  return pointer
 }
 
 export function LaneGestures({ svg, run, panels = [], lanes }: Props): ReactElement {

@@ -57,6 +57,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
     width > 0 && runs.length > 0
       ? layOut(runs, { width: width / scale, height: height / scale }, settings)
       : null
+  const scrolls = scene !== null && scene.height * scale > height + 1
   const time = runs[0]?.cursor.time ?? 0
   const end = Math.ceil(1.08 * Math.max(0, ...runs.map(({ model }) => lastTime(model.trace))))
   useLayoutEffect(() => {
@@ -81,19 +82,14 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
       <section
         ref={ref}
         className="timeline"
+        data-overflows={scrolls}
         aria-label={tab === 'wire' ? 'Wire' : 'Timeline'}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls and pans it
         tabIndex={0}
         onKeyDown={onKeyDown}
       >
         {scene && (
-          <TimelineSvg
-            {...picture}
-            scene={scene}
-            scale={scale}
-            width={width}
-            scrolls={scene.height * scale > height + 1}
-          />
+          <TimelineSvg {...picture} scene={scene} scale={scale} width={width} scrolls={scrolls} />
         )}
       </section>
       {scene && runs[0] ? (
