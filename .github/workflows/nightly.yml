@@ -11,7 +11,9 @@ permissions:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    # A teacher's copy should not spend its minutes on these unasked.
+    if: ${{ github.event_name != 'schedule' || vars.NIGHTLY_TESTS == 'on' }}
+    runs-on: ubuntu-24.04
     # The exercises of one system, which a shard cannot divide, can take half an hour.
     timeout-minutes: 150
     strategy:

@@ -5,6 +5,12 @@ on:
   push:
     branches: [main]
   workflow_dispatch:
+    inputs:
+      # The runner's Chrome updates itself, so a test can begin to fail without any change here.
+      skip_tests:
+        description: Publish without running the tests
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -15,10 +21,11 @@ concurrency:
 
 jobs:
   test:
+    if: ${{ !inputs.skip_tests }}
     uses: ./.github/workflows/tests.yml
 
   build:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -33,7 +40,8 @@ jobs:
 
   deploy:
     needs: [test, build]
-    runs-on: ubuntu-latest
+    if: ${{ !cancelled() && needs.build.result == 'success' && (needs.test.result == 'success' || inputs.skip_tests) }}
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write

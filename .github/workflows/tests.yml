@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   tier:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
