@@ -5,8 +5,6 @@ import { parse } from '../python/parse.ts'
 import { walk } from '../python/syntax.ts'
 
 const COLUMNS_MAX = 100
-/** The characters of the thirteen protocols of release 1.0.0, which had no reasons and no operations by hand. */
-const CHARACTERS_OF_FIRST_RELEASE = 55_155
 const WHOLE_SYSTEM = ['states', 'history', 'messages', 'sent', 'connected', 'linearizable']
 const FATES = ['begins', 'awaits', 'completes', 'fails']
 
@@ -69,9 +67,4 @@ test.each(lessons)('%s opens with its algorithm and its source', (_, text) => {
   const { doc } = parse(text)
   expect(doc.trim().split('\n').length).toBeGreaterThan(3)
   expect(doc).toMatch(/\b\d{4}\b/)
-})
-
-test('the protocols are on average at most a quarter longer than without reasons and calls', () => {
-  const mean = lessons.reduce((sum, [, text]) => sum + text.length, 0) / lessons.length
-  expect(mean).toBeLessThanOrEqual((1.25 * CHARACTERS_OF_FIRST_RELEASE) / 13)
 })

@@ -81,9 +81,11 @@ def causal_order():
     """No message is delivered before its causes"""
     for text, causes in history("causes"):
         for p in states(Process):
-            for cause in causes if text in p.delivered else []:
-                if cause not in p.delivered[: p.delivered.index(text)]:
-                    return violation(f"{p.id} delivers “{text}” before “{cause}”")
+            if text in p.delivered:
+                earlier = p.delivered[: p.delivered.index(text)]
+                for cause in causes:
+                    if cause not in earlier:
+                        return violation(f"{p.id} delivers “{text}” before “{cause}”")
     return True
 
 

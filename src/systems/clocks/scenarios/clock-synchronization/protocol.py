@@ -1,7 +1,7 @@
 """Clock synchronization: Cristian's algorithm and NTP
 
-A client asks a server for the time, and assumes the reply took half the round trip
-(Cristian 1989). NTP also subtracts the server's busy time (Mills 1991).
+A client asks a server for the time, and assumes that the reply took half of the round trip
+(Cristian 1989). NTP also subtracts the time that the server took (Mills 1991).
 """
 
 METHOD = param("method", ["ntp", "cristian", "copy"])
@@ -11,7 +11,7 @@ OUT = PATHS[param("path", list(PATHS))]
 CHECK_ORIGIN = param("origin", True)
 DISCARD_SLOW = param("discard", True)
 BY_HAND = param("byHand", False)
-DRIFT = 0.0001  # 6 ms a minute
+DRIFT = 0.0001  # 6 ms in a minute
 MAX_DELAY = 40
 
 
@@ -21,7 +21,7 @@ class Server(Node):
 
     def on_request(self, sender, T1):
         if not self.waiting:
-            self.set_timer("ready", 8)  # busy
+            self.set_timer("ready", 8)  # The server is busy.
         self.waiting.append((sender, T1, self.now()))
 
     def on_ready(self):
@@ -36,7 +36,7 @@ class Client(Node):
 
     def init(self):
         self.correction = 0
-        self.origin = None  # T1 of the open request
+        self.origin = None  # T1 of the unanswered request
 
     def time(self):
         return self.now() + self.correction
@@ -70,12 +70,13 @@ class Client(Node):
             offset = ((T2 - T1) + (T3 - T4)) / 2
         else:
             delay = T4 - T1
-            offset = T3 + (delay / 2 if METHOD == "cristian" else 0) - T4
+            travel = delay / 2 if METHOD == "cristian" else 0
+            offset = T3 + travel - T4
         if DISCARD_SLOW and delay > MAX_DELAY:
             self.because("discards the reply", f"a delay of {delay:.0f} ms is too long")
             return self.mark("too slow", tone="loss")
         self.because(f"adds {T4 + offset - T3:.0f} ms to S’s time",
-            "it assumes the reply took that long")
+                     "it assumes that the reply took that long")
         self.correction += offset
         record("set", (self.id, abs(T4 + offset - true_time()), delay, T1, T4, true_time(), offset))
 
@@ -83,9 +84,10 @@ class Client(Node):
 @always
 def error_bound():
     """A new setting is off by at most half the round-trip delay"""
-    for c, error, delay, *_ in history("set"):
+    for client, error, delay, *_ in history("set"):
         if error > delay / 2:
-            return violation(f"{c} is set {error:.1f} ms wrong, with a delay of {delay:.1f} ms")
+            return violation(
+                f"{client} is set {error:.1f} ms wrong, with a delay of {delay:.1f} ms")
     return True
 
 

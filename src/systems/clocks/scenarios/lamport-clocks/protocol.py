@@ -19,7 +19,8 @@ class Process(Node):
     durable = ["C", "actions"] + (["V"] if VECTORS else [])
 
     def init(self):
-        self.C = self.actions = 0
+        self.C = 0
+        self.actions = 0
         if VECTORS:
             self.V = [0] * N  # the events of each process that are known here
 

@@ -15,7 +15,8 @@ BY_HAND = param("byHand", False)
 
 class Server(Node):
     count = param("servers", [5, 3])
-    durable = ["current_term"] * (SAVED != "vote") + ["voted_for"] * (SAVED != "term")
+    durable = {"both": ["current_term", "voted_for"],
+               "term": ["current_term"], "vote": ["voted_for"]}[SAVED]
 
     def init(self):
         self.current_term, self.voted_for = 0, None
@@ -36,7 +37,8 @@ class Server(Node):
                 self.because("steps down", f"it sees the higher term {term}")
                 self.cancel_timer("heartbeat_due")
                 self.reset_timer()
-            self.current_term, self.voted_for, self.role = term, None, "follower"
+            self.current_term, self.voted_for = term, None
+            self.role = "follower"
 
     def on_timeout(self):
         self.because("starts an election", "it has heard from no current leader in time")
@@ -48,7 +50,8 @@ class Server(Node):
         if self.role == "leader":
             return
         self.current_term += 1
-        self.role, self.voted_for, self.votes = "candidate", self.id, [self.id]
+        self.role, self.voted_for = "candidate", self.id
+        self.votes = [self.id]
         self.send(self.peers, "request_vote", term=self.current_term)
         self.reset_timer()
 

@@ -31,7 +31,7 @@ class Server(Node):
             self.term, self.voted_for, self.role = term, None, "follower"
 
     def on_timeout(self):
-        if self.role == "leader":  # A heartbeat is due.
+        if self.role == "leader":  # It is time for a heartbeat.
             return self.broadcast()
         self.because("starts an election", "it has heard from no current leader in time")
         self.term, self.role = self.term + 1, "candidate"
@@ -74,21 +74,26 @@ class Server(Node):
             self.replicate(peer, self.next_index[peer])
         self.set_timer("timeout", 10)
 
-    def replicate(self, peer, i):  # Sends entry i, if any.
+    def replicate(self, peer, i):  # Sends entry i, if there is one.
         self.next_index[peer] = i
         self.send(peer, "append", term=self.term, i=i, entries=self.log[i:i + 1],
                   prev_term=self.log[i - 1][0], commit=self.commit_index)
 
     def on_append(self, sender, term, i, entries, prev_term, commit):
+        # The numbers are those of the rules for AppendEntries in Figure 2 of the paper.
         self.observe(term)
         if term == self.term:
             self.role = "follower"
             self.reset_timer()
+        # 1. Refuse a leader of an earlier term.
+        # 2. Refuse unless the log has the preceding entry, with the same term.
         ok = term == self.term and i <= len(self.log) and (
             self.log[i - 1][0] == prev_term or BUG == "no-check")
         index = i - 1 + len(entries) if ok else i - 1
+        # 3 and 4. Store an entry that the log does not have yet.
         if ok and self.log[i:index + 1] != entries:
-            self.log[i:] = entries  # This deletes conflicts.
+            self.log[i:] = entries  # This deletes conflicting entries.
+        # 5. Commit what the leader has committed, as far as the logs are known to match.
         self.commit(min(commit, index) if ok else 0)
         self.send(sender, "appended", term=self.term, ok=ok, index=index)
 
@@ -107,12 +112,14 @@ class Server(Node):
                 self.replicate(sender, index + 1)
         elif not ok and self.match_index[sender] < index < self.next_index[sender]:
             if BUG != "no-repair":
-                self.replicate(sender, index)  # Step back one entry.
+                self.replicate(sender, index)  # Step back by one entry.
 
     def commit(self, index):
+        # Apply each newly committed entry to the state machine, in the order of the log.
         for i in range(self.commit_index + 1, index + 1):
             self.commit_index, (client, serial, value) = i, self.log[i][1]
             record("applied", (i, self.log[i]))
+            # A retransmitted request may be in the log twice, but takes effect once (section 8).
             if serial > self.serials.get(client, 0) or BUG == "no-filter":
                 self.x, self.serials[client] = value or self.x, serial
             if self.role == "leader":
@@ -129,7 +136,7 @@ class Client(Node):
 
     def start(self):
         if BY_HAND:
-            self.serial += 1  # A crash may interrupt a request.
+            self.serial += 1  # A crash may have interrupted a request.
         else:
             self.set_timer("call", 30 * self.index + self.random(30))
 
@@ -153,7 +160,7 @@ class Client(Node):
 
     def on_retry(self):
         self.send(self.leader, "request", serial=self.serial, value=self.todo[0])
-        self.leader = nodes(Server)  # A retry goes to all.
+        self.leader = nodes(Server)  # A retransmission goes to all.
         self.set_timer("retry", 25)
 
     def on_reply(self, sender, serial, x):

@@ -140,8 +140,9 @@ def agreed():
     if BY_HAND and not any(p.electing or p.leader for p in running()):
         return True  # Nobody has asked for an election.
     for p in running():
-        if p.leader != running()[-1].id:
-            return violation(f"{p.id} follows {p.leader or 'nobody'}, not {running()[-1].id}")
+        highest = running()[-1].id
+        if p.leader != highest:
+            return violation(f"{p.id} follows {p.leader or 'nobody'}, not {highest}")
     return True
 
 

@@ -50,7 +50,8 @@ class Peer(Process):  # Ricart and Agrawala
 
     def on_want(self):
         self.state = "waiting"
-        self.stamp = (self.highest + 1, 0 if BUG == "no-tie-break" else self.index)
+        tie_break = 0 if BUG == "no-tie-break" else self.index
+        self.stamp = (self.highest + 1, tie_break)
         self.awaited = others(self)
         self.send(self.awaited, "request", stamp=self.stamp)
 
@@ -91,7 +92,7 @@ class Server(Node):
 
     def on_release(self, sender):
         self.holder = self.queue.pop(0) if self.queue else None
-        if self.holder:
+        if self.holder is not None:
             self.send(self.holder, "grant")
 
 

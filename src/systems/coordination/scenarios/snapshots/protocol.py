@@ -17,7 +17,8 @@ class Bank(Node):
 
     def init(self):
         self.peers = others(self)
-        self.balance, self.transfers = 100, 0
+        self.balance = 100
+        self.transfers = 0
         self.recorded = None  # the balance in the snapshot
         self.channel = {b: [] for b in self.peers}
         self.awaited = set()  # peers whose marker has not arrived
@@ -48,6 +49,7 @@ class Bank(Node):
     def on_transfer(self, sender, amount):
         self.balance += amount
         self.log("ended")
+        # It was sent before the cut, and arrives after it.
         if sender in self.awaited and RECORDING:
             self.because(f"records ${amount} in transit", "it arrives before the marker")
             self.channel[sender].append(amount)

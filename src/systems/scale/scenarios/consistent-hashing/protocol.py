@@ -50,6 +50,8 @@ class Server(Node):
         if self.id == ASKER and not BY_HAND:
             self.set_timer("lookup", 5)
 
+    # Chord's lookup
+
     def finger(self, i):
         return owner(self.n + 2**(i - 1), self.members or [self.id])
 
@@ -75,7 +77,7 @@ class Server(Node):
 
     def on_find_successor(self, sender, key, origin, hops, route=None):
         trail = {} if route is None else {"route": route + [self.id]}
-        for i in range(M if FINGERS else 1, 0, -1):
+        for i in range(M if FINGERS else 1, 0, -1):  # the closest preceding node
             node = self.finger(i)
             if 0 < distance(self.n, IDS[str(node)][0]) < (distance(self.n, key) or 2**M):
                 self.because(f"asks {node}", f"{node} is its closest finger before K{key}")
@@ -91,6 +93,8 @@ class Server(Node):
         else:
             self.found = (node, hops)
             self.cancel_timer("lookup")
+
+    # Membership: a server announces its joining or leaving to all, which Chord avoids.
 
     @operation
     def join(self):
@@ -130,6 +134,8 @@ class Server(Node):
 
     def on_leave(self, sender, version):
         self.on_join(sender, version, False)
+
+    # Handover: a server keeps a key until the new owner has confirmed that it stores it.
 
     def on_hand_over(self):
         for key in self.keys:

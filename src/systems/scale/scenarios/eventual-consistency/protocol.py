@@ -144,7 +144,8 @@ def removals_stay():
 @eventually
 def converged():
     """The replicas converge"""
-    for a, b in zip(states(Replica), states(Replica)[1:]):
+    replicas = states(Replica)
+    for a, b in zip(replicas, replicas[1:]):
         if a.state != b.state:
             return violation(f"{a.id} and {b.id} still differ")
     return True

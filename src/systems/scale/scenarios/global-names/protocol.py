@@ -47,7 +47,8 @@ class Server(Node):
 
     def on_answer(self, sender, name, address, ttl):
         if name in self.askers:
-            self.send(self.askers.pop(name), "answer", name=name, address=address, ttl=ttl)
+            asker = self.askers.pop(name)
+            self.send(asker, "answer", name=name, address=address, ttl=ttl)
 
 SERVERS = {str(node): node for node in nodes(Server)}
 
@@ -103,7 +104,8 @@ def staleness_bounded():
     for c in states(Client):
         for time, address in c.answers[-1:]:
             if address == OLD and time > limit:
-                return violation(f"The old address arrives {time - MOVE_AT:.0f} ms after the move")
+                age = round(time - MOVE_AT)
+                return violation(f"The old address arrives {age} ms after the move")
     return True
 
 @eventually
