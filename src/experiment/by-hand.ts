@@ -68,14 +68,23 @@ function arrivalsOf({ graph, run }: Context): PictureEvent[] {
   )
 }
 
-/** What follows an operation's start is part of it, unless another call brings it about on another machine. */
-export function isPartOf(context: Context, at: RecordIndex, { start, host }: Operation): boolean {
+/**
+ * What follows an operation's start is part of it, unless another call brings it about on another machine. Nor is a reply
+ * that the operation has not waited for, such as a third vote that is still on its way when two have made a quorum.
+ */
+export function isPartOf(context: Context, at: RecordIndex, operation: Operation): boolean {
+  const { start, end, host } = operation
   const origin = originOf(context.run.model, at)
+  const arrivals = context.graph.eventsAt(at).filter(({ type }) => type === 'arrival')
   const isForeign =
     origin !== start &&
     [...context.asked.values()].some(({ after }) => after?.start === origin) &&
-    context.graph.eventsAt(at).some(({ type, node }) => type === 'arrival' && node?.host !== host)
-  return start <= at && !isForeign
+    arrivals.some(({ node }) => node?.host !== host)
+  const isSurplus =
+    origin === start &&
+    end < at &&
+    arrivals.some(({ node, item }) => node?.host === host && !!item && item.at < end)
+  return start <= at && !isForeign && !isSurplus
 }
 
 /** The next entry follows the messages that the last call and the last decision have sent. */
