@@ -57,7 +57,16 @@ def counting():
     majority, counts = Server.count // 2 + 1, {}
     edges = [{"from": s.id, "to": s.id, "label": "vote 1: its own", "tone": "reply"}
              for s in states(Server) if s.role != "follower"]
-    for m in latest("vote"):
+    answers = latest("vote")
+    drawn = [(m["sender"], m["receiver"]) for m in answers
+             if m["fields"]["granted"] and m["state"] == "delivered"]
+    # A server keeps its votes when their messages are old, or another server has a higher term.
+    for s in states(Server):
+        for voter in s.votes[1:] if s.role != "follower" else []:
+            if (voter, s.id) not in drawn:
+                n = counts[s.id] = counts.get(s.id, 1) + 1
+                edges.append({"from": voter, "to": s.id, "label": f"vote {n}", "tone": "reply"})
+    for m in answers:
         edges.append(vote_arrow(m))
         if m["fields"]["granted"] and m["state"] == "delivered":
             n = counts[m["receiver"]] = counts.get(m["receiver"], 1) + 1
