@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
+import { figureOf } from '../../testing/lesson-run.ts'
 import { testStated } from '../../testing/protocols/stated.ts'
 import { faultsIn, told } from '../../testing/told.ts'
 import { trial } from '../../testing/trial.ts'
@@ -57,6 +58,70 @@ test('a value that a majority holds from different ballots is not chosen', () =>
   ])
   expect([results, violated]).toEqual([['Y', 'Y'], []])
 })
+
+test('a proposer adopts the value of the highest ballot, although another was accepted later', () => {
+  const lost = [
+    'P1/accept.1@A3',
+    'P2/prepare.1@A1',
+    'P2/accept.1@A1',
+    'P1/accept.1@A2',
+    'P1/prepare.2@A3',
+  ]
+  const faults = [...lost.map((message) => `0ns:lose:${message}`), '0ns:delay:P1/accept.1@A1=25ms']
+  const { decisions } = trial(paxos, { seed: 6, interventions: faults.map(parseFault) }).trace.notes
+    .work
+  expect(decisions.filter(({ act }) => /^(accepts|adopts)/.test(act)).slice(0, 4)).toMatchObject([
+    { act: 'accepts Y' },
+    { act: 'accepts Y' },
+    { act: 'accepts X' },
+    { act: 'adopts Y', reason: 'that is the value of the highest ballot reported (12)' },
+  ])
+})
+
+test.each([1, 2, 3].flatMap((seed) => ['3', '5'].map((acceptors) => [seed, acceptors])))(
+  'with seed %i and %s acceptors, only a vote of the quorum is a cause of the decision',
+  async (seed, acceptors) => {
+    const calls = ['0ms:call:P1:propose X', '8ms:call:P2:propose Y']
+    const { causes } = await told(paxos, calls, { seed, parameters: { byHand: 'on', acceptors } })
+    const [, quorum] = /P2 decides X, because a quorum \((.*)\)/.exec(causes)
+    for (const voter of causes.match(/A\d(?= accepts)/g)) expect(quorum).toContain(voter)
+  },
+)
+
+test('an ACCEPT that outlives its proposer gets the value chosen', async () => {
+  const { title, causes, rows, decisions } = await told(paxos, ['6.3ms:crash:P1'], { seed: 6 })
+  expect(title).toBe('X is chosen although P1 crashes')
+  expect(causes).toMatch(
+    /^P1 crashes.*\nA\d accepts X, because it has made no promise for a higher/,
+  )
+  expect(rows).toEqual(['P1’s proposal of X: decides X → never learns that X is chosen'])
+  expect(decisions()).toMatch(/P2 adopts X, because .* \(11\)/)
+})
+
+test('a follower tolerates one lost heartbeat, and says why it does not tolerate several', async () => {
+  const losses = [2, 3, 4, 5].map((n) => `200ms:lose:S2/heartbeat.${n}@S1`)
+  const one = await told(election, losses.slice(0, 1), { seed: 92 })
+  expect(one.decisions().match(/S\d starts an election/g)).toEqual(['S2 starts an election'])
+  const several = await told(election, losses, { seed: 92 })
+  expect(several.causes).toMatch(
+    /to S1 is lost.\nS1 starts an election, because it has heard from no current leader in time/,
+  )
+})
+
+test.each(['178ms:isolate:S2', '300ms:isolate:S2', '300ms:crash:S5'])(
+  'after %s, every leader is drawn with the votes of a majority',
+  async (fault) => {
+    const run = trial(election, { seed: 92, interventions: faultsIn(fault) })
+    const figureAt = await figureOf(run, 'counting')
+    const counts = []
+    for (let prefix = run.trace.length; prefix > 0; prefix -= 20) {
+      const { nodes = [], edges } = figureAt(prefix)
+      for (const { id } of nodes.filter(({ label }) => label.endsWith('leader')))
+        counts.push(edges.filter(({ to, label }) => to === id && /^vote [123]/.test(label)).length)
+    }
+    expect(new Set(counts)).toEqual(new Set([3]))
+  },
+)
 
 test('a server that is asked first wins the election', () => {
   const { results } = byHand(election, '5ms:call:S4:elect 90ms:call:S4:elect')
@@ -140,7 +205,6 @@ testStated('paxos', [
     /X is chosen/,
     /keeps its accepted value and its promise for ballot 12/,
   ],
-  ['6.3ms:crash:P1', { seed: 6 }, /X is chosen although P1 crashes/, /accepts X/],
   ['9ms:crash:P1', { seed: 6 }, /X is chosen although P1 crashes/, /adopts X/],
   ['4ms:crash:P1', { seed: 6 }, /P1 crashes before it learns the result/, /^(?!.*accepts X)/s],
   [

@@ -79,8 +79,9 @@ class Proposer(Node):
         if len(self.promises) >= QUORUM:
             earlier = [each for each in self.promises.values() if each]
             if earlier and ADOPT in ("highest", "always"):
-                _, self.value = max(earlier)
-                self.because(f"adopts {self.value}", "it must take the latest accepted value")
+                highest, self.value = max(earlier)
+                self.because(f"adopts {self.value}",
+                             f"that is the value of the highest ballot reported ({highest})")
             elif earlier and ADOPT == "lowest":  # Two broken variants follow.
                 _, self.value = min(earlier)
             elif ADOPT == "always":
