@@ -338,6 +338,7 @@ function cast(
     restarts: process.restarts,
     user: users.indexOf(process.user) + 1,
     create: () => part.create(args, self),
+    onExit: () => part.onExit?.(args, kernel),
     operations: takesCalls ? part.operations?.(args, self) : undefined,
   })
 }

@@ -33,6 +33,7 @@ export function destroyProcess(kernel: Kernel, process: Process, reason: number)
       reason === DestroyReason.crash ? reason : DestroyReason.destroyed,
     )
   const at = reason === DestroyReason.crash ? kernel.machine.lastCrash : end
+  if (!process.leader) process.spec.onExit?.()
   for (const cleanUp of process.onExit) cleanUp(reason, at)
   kernel.processes.delete(process.spec.local)
   process.environment?.processes.delete(process)

@@ -34,6 +34,8 @@ export interface ProcessSpec {
   /** The owning user, which restricted groups check, or 0 for none. */
   readonly user: number
   readonly operations?: Operations | undefined
+  /** Called when the process ends, but not when one of its threads does. */
+  readonly onExit?: () => void
 }
 
 /** A request that awaits Receive or Reply. Under V it has an `alien` if it is remote and a `sender` if it is local. */

@@ -2,6 +2,7 @@
 
 import { BadInput } from '../../engine/assert.ts'
 import type { Program } from '../../engine/program.ts'
+import type { Kernel } from '../kernel.ts'
 import type { ArgumentSpec } from './argument-specs.ts'
 import type { Pid } from './pid.ts'
 import type { Operations } from './user-calls.ts'
@@ -35,6 +36,8 @@ export interface ProgramDefinition<Declared = Specs, Args = ProcessLookup> {
   readonly create: (args: Args, self: Pid) => Program
   /** What a user can ask of it, in a scenario that has the parameter `byHand`. */
   readonly operations?: (args: Args, self: Pid) => Operations | undefined
+  /** Called when its process ends, even if that is before the program's first instruction. */
+  readonly onExit?: (args: Args, kernel: Kernel) => void
 }
 
 /** Gives `create` the argument types that `args` declares. */

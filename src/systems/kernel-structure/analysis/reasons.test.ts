@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { explainedRun } from '../../../testing/experiments.ts'
-import { faultsIn, testReasons } from '../../../testing/told.ts'
+import { faultsIn, testReasons, told } from '../../../testing/told.ts'
 
 testReasons('hosted-or-bare', [
   [
@@ -32,3 +32,22 @@ test('a machine that restarts without a process shows its kernel', async () => {
   const row = model.cards.find(({ id }) => id === 'A').rows.find(({ label }) => label === 'Kernel')
   expect(row.history.at(-1).chips).toEqual(['microkernel'])
 })
+
+test.each([
+  '0.01ms:destroy:S.files',
+  '3.4ms:reboot:S 3.5ms:destroy:S.files',
+  '3.4ms:reboot:S 50ms:destroy:S.files',
+])(
+  'after %s, only a monolithic kernel halts, even if the service has not run yet',
+  async (faults) => {
+    for (const [build, act] of [
+      ['monolithic', 'S halts'],
+      ['microkernel', 'S keeps running'],
+    ]) {
+      const { decisions } = await told(libraryDocument('hosted-or-bare'), faults.split(' '), {
+        parameters: { build },
+      })
+      expect(decisions().match(/S (halts|keeps running)/g)).toEqual([act])
+    }
+  },
+)

@@ -22,7 +22,7 @@ const ROUTE = {
 
 export const document = scenarioDocument({
   id: 'hosted-or-bare',
-  revision: 2,
+  revision: 3,
   title: 'Kernel structure: hosted, monolithic, microkernel',
   subtitle: 'Where the time goes',
   section: 'Structure',
