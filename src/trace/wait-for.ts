@@ -21,6 +21,11 @@ export class WaitForGraph {
     else this.open.delete(key)
   }
 
+  /** A process that has been destroyed waits for nothing, although others may still wait for it. */
+  remove(process: EntityId): void {
+    for (const [key, { from }] of this.open) if (from === process) this.open.delete(key)
+  }
+
   get waits(): ChannelWait[] {
     return [...this.open.values()]
   }

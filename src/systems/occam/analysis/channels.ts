@@ -1,5 +1,5 @@
 /** Blocked outputs in the sequence diagram, and the wait-for graph of a ring's inputs and outputs. */
-import type { Edge, Graph, Lesson, Place, Tone } from '../../../analysis/api.ts'
+import type { Edge, Graph, Lesson, Now, Place, Tone } from '../../../analysis/api.ts'
 import { hostName } from '../../../analysis/api.ts'
 
 export function describeRendezvous(lesson: Lesson): void {
@@ -20,7 +20,13 @@ export function describeRendezvous(lesson: Lesson): void {
 }
 
 type Direction = 'input' | 'output'
-const TONES = { 'not started': 'muted', ready: 'reply', blocked: 'timer', done: 'strong' } as const
+const TONES = {
+  'not started': 'muted',
+  ready: 'reply',
+  blocked: 'timer',
+  done: 'strong',
+  crashed: 'loss',
+} as const
 type State = keyof typeof TONES
 /** Clockwise round a rectangle, with a Transputer's input and output side by side. */
 const PLACES: readonly Place[] = [
@@ -60,15 +66,16 @@ export function describeRing(lesson: Lesson, order: string): void {
   }))
 }
 
-/** `stuckAt` is the record after which the ring is deadlocked. */
 export function addWaitForGraph(
   lesson: Lesson,
   hosts: readonly string[],
   order: string,
-  stuckAt: number,
+  isDeadlocked: (now: Now) => boolean,
 ): void {
   const records = lesson.records('occamWaits', 'occamInput', 'occamOutput')
-  const crashes = lesson.records('crash')
+  const crashes = lesson
+    .records('crash', 'processDestroyed')
+    .filter((record) => record.type === 'crash' || record.reason === 'destroyed')
   lesson.figure('wait-for', (now) => {
     const gone = new Set(now.past(crashes).map(({ host }) => host))
     const states = new Map<string, State>()
@@ -81,7 +88,7 @@ export function addWaitForGraph(
           record.direction === 'input' ? 'ready' : 'blocked',
         )
     }
-    const isStuck = now.prefix > stuckAt
+    const isStuck = gone.size === 0 && isDeadlocked(now)
     const stateOf = (id: string): State => states.get(id) ?? 'not started'
     const nodes: Graph['nodes'][number][] = []
     const edges: Edge[] = []
@@ -97,7 +104,7 @@ export function addWaitForGraph(
         const at = 2 * hosts.length === PLACES.length ? PLACES[nodes.length] : undefined
         const previous = hosts.at(i - 1) ?? host
         const isInVain = state === 'ready' && gone.has(previous)
-        const note = isInVain ? 'blocked' : state
+        const note = gone.has(host) ? 'crashed' : isInVain ? 'blocked' : state
         nodes.push({ id, note, tone: isStuck ? 'loss' : TONES[note], ...(at && { at }) })
         if (gone.has(host)) continue
         if (isInVain) wait(id, `${previous} output`, '', 'request')

@@ -1,4 +1,4 @@
-import { hostName, type Lesson, type Tone } from '../../../analysis/api.ts'
+import { hostName, type Lesson, type Now, type Tone } from '../../../analysis/api.ts'
 import { WaitForGraph } from '../../../trace/wait-for.ts'
 import { describeWork } from './channel-work.ts'
 import { addWaitForGraph, describeRendezvous, describeRing } from './channels.ts'
@@ -42,7 +42,19 @@ export function describeLesson(lesson: Lesson): void {
   }
 
   const graph = new WaitForGraph()
-  const history = lesson.records('occamWaits', 'occamInput', 'occamOutput').map((record) => {
+  const records = lesson.records('occamWaits', 'occamInput', 'occamOutput', 'processDestroyed')
+  const lastStep = records.findLast(({ type }) => type !== 'processDestroyed')?.index ?? 0
+  /** A cycle is a deadlock only after the last step on any channel. A later crash may break it. */
+  const stateAt = (index: number) => ({
+    index,
+    waits: graph.waits,
+    cycle: index < lastStep ? [] : graph.inCycle(),
+  })
+  const history = records.map((record) => {
+    if (record.type === 'processDestroyed') {
+      graph.remove(record.entity)
+      return stateAt(record.index)
+    }
     graph.apply(record)
     const { waits } = graph
     const own = new Set(
@@ -60,26 +72,25 @@ export function describeLesson(lesson: Lesson): void {
     const verb = isRing && order !== 'par' && own.has('output') ? 'buffers' : 'inputs'
     if (record.type === 'occamInput')
       lesson.mark(record, record.host, `${verb} value ${record.value}`, 'strong')
-    return { index: record.index, waits }
+    return stateAt(record.index)
   })
   for (const record of lesson.records('occamFinished'))
     lesson.status(record, record.host, isRing ? 'done' : `result ${record.result}`, 'strong')
-  const stopped = new Set(lesson.records('processDestroyed').map(({ entity }) => entity))
-  const cycle = graph.inCycle().filter((process) => !stopped.has(process))
-  const stuckAt = history.at(-1)?.index ?? 0
-  for (const process of cycle) lesson.status(stuckAt + 1, process, 'deadlocked', 'loss')
+  for (const [i, { index, waits, cycle }] of history.entries()) {
+    const before = history[i - 1]?.cycle ?? []
+    for (const process of cycle)
+      if (!before.includes(process)) lesson.status(index + 1, process, 'deadlocked', 'loss')
+    for (const process of before)
+      if (!cycle.includes(process) && waits.some(({ from }) => from === process))
+        lesson.status(index, process, 'blocked forever', 'loss')
+  }
+  const cycleAt = (now: Now): readonly number[] => now.past(history, 1)[0]?.cycle ?? []
   describeRendezvous(lesson)
   if (isRing) describeRing(lesson, String(order))
   if (isRing && nodes.length <= MOST_DETAILED)
-    return addWaitForGraph(
-      lesson,
-      nodes.map(name),
-      String(order),
-      cycle.length > 0 ? stuckAt : Infinity,
-    )
+    return addWaitForGraph(lesson, nodes.map(name), String(order), (now) => cycleAt(now).length > 0)
   lesson.figure('wait-for', (now) => {
-    const tone = (process: number): Tone =>
-      now.prefix > stuckAt && cycle.includes(process) ? 'loss' : 'plain'
+    const tone = (process: number): Tone => (cycleAt(now).includes(process) ? 'loss' : 'plain')
     return {
       type: 'graph',
       layout: 'ring',

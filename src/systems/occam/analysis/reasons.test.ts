@@ -1,4 +1,9 @@
-import { stated, testReasons } from '../../../testing/told.ts'
+import { expect, test } from 'vitest'
+import { recordsOf } from '../../../analysis/lesson/records.ts'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { figureOf } from '../../../testing/lesson-run.ts'
+import { faultsIn, stated, testReasons } from '../../../testing/told.ts'
+import { trial } from '../../../testing/trial.ts'
 
 testReasons('occam-channels', [
   [
@@ -17,3 +22,23 @@ testReasons('occam-channels', [
   [['0ms:lose:T2.node2/value1/DATA.1'], {}, /T2 and T3 are blocked/, /never resends/],
   [['2000ns:crash:T3'], {}, /blocked forever/, /channel has no timeout/],
 ])
+
+test.each(['12.404us:isolate:T2 12.404us:reboot:T3', '1ms:crash:T3', '1ms:destroy:T3.node3'])(
+  'the wait-for graph shows a deadlock only until %s breaks its cycle',
+  async (faults) => {
+    const run = trial(libraryDocument('occam-channels'), {
+      parameters: { order: 'output-first' },
+      interventions: faultsIn(faults),
+    })
+    const figureAt = await figureOf(run, 'wait-for')
+    const [fault] = recordsOf(run.trace, ['crash', 'processDestroyed'])
+    expect(figureAt(fault.index).title).toBe('Wait-for graph: deadlock')
+    for (const { title, nodes } of [figureAt(fault.index + 1), figureAt()]) {
+      expect(title).toBe('Wait-for graph')
+      expect(nodes.filter(({ id }) => id.startsWith('T3')).map(({ note }) => note)).toEqual([
+        'crashed',
+        'crashed',
+      ])
+    }
+  },
+)
