@@ -19,6 +19,12 @@ testReasons('immutable-versions', [
     /no reply has come within 100 ms/,
     stated(/confirms that it has the new version/),
   ],
+  [
+    { files: 'in-place' },
+    {},
+    /R1 reads a mixture of two saves/,
+    /a save can overwrite the file between two of its requests/,
+  ],
   [['5s:crash:F2'], {}, /copy .* to F2 fails/, /gives up the copy/],
 ])
 
@@ -91,6 +97,10 @@ test('a read of a file that changes in place is whole only by chance', async () 
     .decisions.map(({ reason }) => reason)
     .join('\n')
   expect(reasons).toMatch(/a save can overwrite the file/)
-
+  expect(reasons).not.toMatch(/a version never changes/)
+  const results = model.work().operations.map(({ result }) => result)
+  expect(results).toEqual(
+    expect.arrayContaining(['reads a mixture', expect.stringMatching(/^reads W’s save/)]),
+  )
   expect(reasons).not.toMatch(/the name (denoted it|still denotes)/)
 })

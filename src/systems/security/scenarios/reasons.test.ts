@@ -1,10 +1,21 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
+import { testReasons, told } from '../../../testing/told.ts'
 
-testReasons('forged-capability', [
-  [['81ms:crash:B'], {}, /This fault changes nothing/, stated(/check field does not match/)],
-])
+// Without the lesson's own text for this change, the screen must quote the server's reason.
+testReasons(
+  'forged-capability',
+  [
+    [
+      { checkField: 'on' },
+      { checkField: 'off' },
+      /Mallory’s write is refused/,
+      /S refuses Mallory’s request, because the capability’s check field does not match/,
+    ],
+  ],
+  {},
+  { outcomes: [] },
+)
 
 testReasons('secure-rpc', [
   [{ encryption: 'off' }, { calls: 2 }, /Eve reads/, /can read an unencrypted packet/],

@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/told.ts'
+import { testReasons } from '../../../../testing/told.ts'
 
 testReasons('eden-ejects', [
   [
@@ -9,9 +9,10 @@ testReasons('eden-ejects', [
   ],
   [
     ['461ms:reboot:H1'],
-    {},
-    /This fault changes nothing/,
-    stated(/no confirmed checkpoint holds m3/),
+    { failure: 'none' },
+    /A finds only 2 of 3/,
+    /no confirmed checkpoint holds m3/,
+    /H1 restores the mailbox with m1 and m2/,
   ],
   [['355ms:isolate:B'], {}, /B’s read fails/, /no node has managed to run/],
 ])
