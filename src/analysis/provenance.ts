@@ -52,7 +52,7 @@ export const CATEGORIES = {
     label: 'analytic result or protocol count',
     title: 'Analytic results and protocol counts',
     about:
-      'These follow from a formula or from the rules of a protocol. They are not measurements.',
+      'These follow from a formula, from the rules of a protocol, or by arithmetic from inputs and fitted costs. They do not validate the model.',
   },
   illustration: {
     label: 'invented workload, not validation',

@@ -14,6 +14,10 @@ import { keyOf } from '../lab/run-request.ts'
 import { tableRow } from '../lab/table.ts'
 import { canEnforce } from '../lab/tags.ts'
 import { library, libraryDocument, measured } from '../registry/catalogue.ts'
+import {
+  independentPredictions,
+  isPublishedPrediction,
+} from '../testing/reference/independent-predictions.ts'
 import { runRequests } from './run-requests.ts'
 
 /** Hours of simulated time: the scenario's own test covers these. */
@@ -93,16 +97,42 @@ test.each(inCategory('prediction').map((row) => [row.id, row]))(
   },
 )
 
+const publishedPredictions = all.filter(isPublishedPrediction)
+const independent = independentPredictions(all)
+
+test('every published prediction belongs to exactly one independent prediction', () => {
+  const idsOf = (rows) => rows.map(({ id }) => id).sort()
+  expect(idsOf(independent.flatMap(({ rows }) => rows))).toEqual(idsOf(publishedPredictions))
+  expect(independent.filter(({ rows }) => rows.length === 0)).toEqual([])
+})
+
+test('totals that we derive from QuickSilver’s costs are not called published', () => {
+  const totals = all.filter(({ source }) => source.includes('Haskin'))
+  expect(new Set(totals.map(({ tag }) => provenanceLabel(tag)))).toEqual(new Set(['derived']))
+})
+
+function evidence() {
+  const met = independent.filter(({ rows }) => !rows.some(isFarOff))
+  const near = publishedPredictions.filter((row) => !isFarOff(row))
+  return `The model makes ${independent.length} independent predictions, of which ${met.length} are within 10 % at every listed point. They consist of
+${publishedPredictions.length} published measurements, of which ${near.length} are within 10 %. The points of one curve count as one prediction.\n`
+}
+
+function independentTable() {
+  return tableOf(
+    ['Independent prediction', 'Measurements', 'Missed by over 10 %'],
+    independent.map(({ name, rows }) => [name, rows.length, rows.filter(isFarOff).length]),
+  )
+}
+
 function misses() {
-  const predicted = inCategory('prediction')
-  const missed = predicted.filter(isFarOff)
+  const missed = inCategory('prediction').filter(isFarOff)
   const rows = [...new Set(missed.map(whyMissed))].map((why) => {
     const its = missed.filter((row) => whyMissed(row) === why)
     const names = its.map((row) => `${row.figure}: ${formatError(errorOf(row))}`)
     return [names.join('; '), why].map(cell)
   })
-  const count = `${predicted.length - missed.length} of these ${predicted.length} are within 10 %.`
-  return `\n${count} The others are:\n\n${tableOf(['Error', 'Cause'], rows)}`
+  return `\n${evidence()}This grouping is our judgement, and leaves out the recalled values.\n\n${independentTable()}\nThese are the misses, including those of recalled values:\n\n${tableOf(['Error', 'Cause'], rows)}`
 }
 const formatError = (percent) => `${percent > 0 ? '+' : '−'}${Math.round(Math.abs(percent))} %`
 
@@ -132,16 +162,19 @@ test('docs/figures.md is up to date (UPDATE_GOLDEN=1 rewrites it)', { timeout: 3
   expect(updated('docs/figures.md', 'figures', `${text}\n`)).toBe(`${text}\n`)
 })
 
-test('the README’s counts are up to date (UPDATE_GOLDEN=1 rewrites them)', () => {
+test('the README’s counts are up to date (UPDATE_GOLDEN=1 rewrites them)', {
+  timeout: 300_000,
+}, () => {
   const counts = CATEGORY_IDS.map((id) => {
-    const rows = inCategory(id)
+    const rows = id === 'prediction' ? publishedPredictions : inCategory(id)
     const recalled = rows.filter(({ tag }) => isRecalled(tag))
     return [CATEGORIES[id].title, rows.length, rows.filter(isEnforced).length, recalled.length]
   })
-  const text = tableOf(
+  const table = tableOf(
     ['Reference values', 'Comparisons', 'Tolerance enforced', 'Recalled'],
     counts,
   )
+  const text = `${evidence()}\n${table}`
   expect(updated('README.md', 'figures', text)).toBe(text)
 })
 

@@ -40,6 +40,8 @@ const sequentialReads: readonly SetRow[] = (
   unit: 'ms',
   source: `${PAPER}, Table 6-2`,
   tag: 'F',
+  category: 'analytic',
+  note: 'Most of the time is the disk’s, which is an input.',
 }))
 
 const processorBound: SetRow = {

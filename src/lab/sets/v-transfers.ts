@@ -37,11 +37,17 @@ const LOADS: readonly (readonly [Quantity, unitKB: number, ms: number, miss?: st
   ['local', 64, 59.7, LOCAL_COPY],
 ]
 
+const SUM_OF_FITTED = {
+  category: 'analytic',
+  note: 'This is the sum of 64 MoveTos and one exchange, to which the model is fitted.',
+} as const
+
 const loads = LOADS.map(([quantity, unitKB, ms, miss]): SetRow => {
   const { label, metric, place } = QUANTITIES[quantity]
   return {
     ...common,
     ...prediction(ms, miss),
+    ...(unitKB === 1 && SUM_OF_FITTED),
     id: `v-load-${quantity}-${unitKB}`,
     figure: `${label} for a 64 KB load in units of ${unitKB} KB`,
     parameters: { unitKB, place },
@@ -84,7 +90,7 @@ const FASTER_NETWORK = { clock: '8', network: 'eth10' }
 const onFasterNetwork = {
   ...common,
   metric: 'exchangeMs',
-  source: `${PAPER}, section 8`,
+  source: `${PAPER}, section 8 (we assume the 8 MHz processor)`,
   note: 'The section names the 8 MHz processor only for its first measurement; we assume it for all three.',
 }
 

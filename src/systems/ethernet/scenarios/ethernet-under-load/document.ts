@@ -155,6 +155,7 @@ export const ethernetUnderLoad = scenarioDocument({
     }),
     referenceValue('wireBusyPercent', 98, '%', {
       source: 'Shoch and Hupp 1980: use of the experimental Ethernet under artificial load',
+      category: 'illustration',
       tag: 'V',
       headline: true,
       when: { network: 'eth3', frameBytes: 512, turnaroundMicros: 0, runMs: 2000 },

@@ -167,6 +167,8 @@ export const fileServerCache = scenarioDocument({
     {
       ...DEMANDS,
       metric: 'requestWireMs',
+      // This is little more than 4 KB at 10 Mb/s.
+      category: 'analytic',
       value: 3.6,
       tag: 'F',
       tolerancePercent: 8,

@@ -132,10 +132,11 @@ export const remoteDiskBeatsLocal = scenarioDocument({
   figures: ([20, 15, 10] as const).map((remoteDiskMs) =>
     referenceValue('pageMs', { 10: 12.02, 15: 17.13, 20: 22.22 }[remoteDiskMs], 'ms', {
       source: 'Cheriton and Zwaenepoel 1983, Table 6-2',
+      category: 'analytic',
       tag: 'F',
       ...(remoteDiskMs === 20 ? { headline: true } : { when: { remoteDiskMs } }),
       tolerancePercent: 5,
-      note: 'As in the paper’s test, the server starts to read ahead when it has replied.',
+      note: 'As in the paper’s test, the server starts to read ahead when it has replied. Most of the time is the disk’s, which is an input.',
     }),
   ),
   ...lesson,

@@ -108,9 +108,10 @@ export const messageExchange = scenarioDocument({
     }),
     referenceValue('offeredLoadKbps', 400, 'kbit/s', {
       source: 'Cheriton and Zwaenepoel 1983, section 5.4: load of one exchanging pair',
+      category: 'analytic',
       tag: 'F',
       tolerancePercent: 5,
-      note: 'Counts the 64 bytes of each V packet; with the link’s own bytes it would be about 440.',
+      note: 'This is two V packets of 64 bytes in the fitted time of an exchange; with the link’s own bytes it would be about 440.',
     }),
     referenceValue('exchangesPerSecond', 558, '/s', {
       source: 'Cheriton and Zwaenepoel 1983, section 5.4: highest rate of one server, 10 MHz',

@@ -80,8 +80,10 @@ export const programLoad = scenarioDocument({
     referenceValue('loadMs', 518.3, 'ms', {
       source: TABLE,
       tag: 'F',
+      category: 'analytic',
       when: { unitKB: 1 },
       tolerancePercent: 5,
+      note: 'This is the sum of 64 MoveTos and one exchange, to which the model is fitted.',
     }),
     referenceValue('slowdownRatio', 1.78, '', {
       source: 'Derived from the copy costs in Zwaenepoel 1985, as recalled',

@@ -139,7 +139,13 @@ export const threeDialects = scenarioDocument({
       tolerancePercent: 10,
       when: { dialect: 'amoeba', messageBytes: 8192 },
     }),
-    { ...cedar(4, 1.097), calibrated: true, tolerancePercent: 2 },
+    {
+      ...cedar(4, 1.097),
+      source:
+        'Birrell and Nelson 1984, Table I, median without arguments (our call has 4 bytes, for which the table gives 1.127 ms)',
+      calibrated: true,
+      tolerancePercent: 2,
+    },
     cedar(8, 1.153),
     cedar(20, 1.25),
     cedar(80, 1.695),

@@ -14,7 +14,7 @@ const count = (metric: string, variant: string, value: number, formula: string):
   referenceValue(metric, value, '', {
     when: { variant },
     ...(variant === 'presumed-abort'
-      ? { source: `${formula}, N = 3 (Haskin et al. 1988, Table I)`, tag: 'F' }
+      ? { source: `${formula}, N = 3 (Haskin et al. 1988, Table I)`, tag: 'D' }
       : { source: `${formula}, N = 3 (Mohan, Lindsay and Obermarck 1986)`, tag: '[MEM✓]' }),
     category: 'analytic',
     tolerancePercent: 0,

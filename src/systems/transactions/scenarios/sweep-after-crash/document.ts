@@ -22,7 +22,7 @@ const SERVERS = [
   ['A', 'clock', 'stateless'],
 ] as const
 
-const COSTS = { source: 'Haskin et al. 1988, Table I', tag: 'F', tolerancePercent: 0 }
+const COSTS = { source: 'Haskin et al. 1988, Table I', tag: 'D', tolerancePercent: 0 }
 
 const server = ([host, name, participation]: readonly [string, string, string]): ProcessSpec =>
   process(`${host}.${name}`, 'resource-server', {

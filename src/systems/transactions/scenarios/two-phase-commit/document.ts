@@ -28,7 +28,8 @@ function crashAfterVote(fanOut: string, msPerParticipant: number): PlacedFault[]
   ]
 }
 
-const exact = { tag: 'F', tolerancePercent: 0 } as const
+/** The table gives requests and log forces for each subordinate. We derive the totals, with two messages for a request. */
+const exact = { tag: 'D', tolerancePercent: 0 } as const
 const TABLE = 'Haskin et al. 1988, Table I, presumed abort'
 
 export const twoPhaseCommit = scenarioDocument({
