@@ -35,7 +35,7 @@ export function erasedBy(
   const phrases = new Set((lost.length > 0 ? lost : changed).map(({ phrase }) => phrase))
   const named = [...phrases].slice(0, NAMED_MAX)
   if (!own && phrases.size > NAMED_MAX) named.push(`${phrases.size - NAMED_MAX} more`)
-  const what = `${own ? '' : `the value${phrases.size > 1 ? 's' : ''} of `}${listed(named)}`
+  const what = `${own ? '' : `its variable${phrases.size > 1 ? 's' : ''} `}${listed(named)}`
   return lost.length > 0
     ? { act: `loses ${what}`, reason: 'a crash erases its memory' }
     : { act: `keeps ${what}`, reason: 'its disk survives a crash' }

@@ -90,7 +90,7 @@ test.each([
 
 test('a crash names what it erases, but nothing durable or unchanged', () => {
   expect(run(poll('pass'), ['9ms:crash:C', '9ms:crash:V1']).decisions).toMatchObject([
-    { act: 'loses the value of votes', reason: 'a crash erases its memory' },
+    { act: 'loses its variable votes', reason: 'a crash erases its memory' },
   ])
 })
 
@@ -110,7 +110,7 @@ class Old(Node):
 
 test('a crash that erases nothing names what the disk keeps', () => {
   const { decisions } = run(poll('pass').replace('["last"]', '["last", "votes"]'), ['9ms:crash:C'])
-  expect(decisions).toMatchObject([{ act: 'keeps the values of votes and last' }])
+  expect(decisions).toMatchObject([{ act: 'keeps its variables votes and last' }])
 })
 
 test('a crash uses the words that the code gives, and names no other variable', () => {

@@ -66,7 +66,7 @@ test('has words for every fault, and leaves out one that had no effect', async (
     'The partition heals.',
     'C pauses for 2 ms.',
     expect.stringMatching(
-      /^S crashes\. It keeps the values of .*total.*, because its disk survives a crash\.$/,
+      /^S crashes\. It keeps its variables .*total.*, because its disk survives a crash\.$/,
     ),
     'S restarts.',
   ])

@@ -87,7 +87,7 @@ test('a step gives the reason that its handler states', async () => {
 
 test('a restart tells the loss of a variable that only `start` assigns', async () => {
   const steps = await told(judged('return b.n == 7 or true_time() < 5'), ['5ms:reboot:S2'])
-  expect(texts(steps).join()).toMatch(/S2 crashes and restarts\. It loses the values of n and /)
+  expect(texts(steps).join()).toMatch(/S2 crashes and restarts\. It loses its variables n and /)
 })
 
 test('the votes of a quorum share one step, and heartbeats get none', async () => {
