@@ -207,6 +207,8 @@ export interface Graph {
   readonly nodes: readonly {
     readonly id: string
     readonly label?: string
+    /** A former label, which the highlights of stored lessons may still name. */
+    readonly alias?: string
     readonly machine?: string
     readonly note?: string
     readonly tone?: Tone

@@ -17,7 +17,7 @@ const differ = (generals: readonly General[]): boolean =>
 
 const interactiveConsistency: Checker = {
   id: 'interactive-consistency',
-  label: 'agreement and validity',
+  label: 'interactive consistency',
   says: 'Loyal lieutenants decide alike (agreement) and obey a loyal commander (validity).',
   start(context, verdict) {
     const generals = new Map<EntityId, General>()

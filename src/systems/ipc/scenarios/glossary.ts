@@ -119,7 +119,7 @@ export const glossary = [
     'Blast protocol': {
       aliases: ['blast'],
       definition:
-        'A transfer protocol in which the sender transmits all packets back to back and the receiver acknowledges them together.',
+        'A transfer protocol in which the sender transmits all packets without waiting for acknowledgements, and the receiver acknowledges them together.',
     },
     'Selective retransmission': {
       aliases: ['selective repeat'],

@@ -62,12 +62,14 @@ export function treeGraph(trees: readonly TreeState[], pages: number): Graph {
         if (!copy || source) continue
         const [id, share] = [`${clerk} ${child}`, room / copied.length]
         const x = left + share * copied.indexOf(child)
-        const label = isLeaf(child) ? rangeName(child) : `copy of ${rangeName(child)}`
-        const note = isLeaf(child) ? { note: `${copy.value} sold` } : {}
+        const label = isLeaf(child) ? rangeName(child) : `index of ${rangeName(child)}`
+        const details = isLeaf(child)
+          ? { note: `${copy.value} sold` }
+          : { alias: `copy of ${rangeName(child)}` }
         nodes.push({
           id,
           label,
-          ...note,
+          ...details,
           tone: child === conflict ? 'loss' : 'request',
           at: [x + share / 2, y],
         })

@@ -210,6 +210,7 @@ export function drawGraph(canvas: Canvas, graph: Graph): void {
     const content = contentOf(node)
     const matches = [
       ...matchesFor(canvas, content),
+      ...highlights.of(node.alias ?? ''),
       ...(node.who ?? []).flatMap((name) => [
         ...highlights.ofName(name),
         ...highlights.of(node.name, name),

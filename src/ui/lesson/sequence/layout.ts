@@ -137,7 +137,9 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
           ({ at }) => at < range.first,
         )
       : []
-  const before = [...open, ...earlier].sort(byRecord)
+  // A range that begins with a restart needs the bar of the crash, or the machine would seem to have been running.
+  const down = all.filter(({ power, end }) => power === 'crash' && end === range.first)
+  const before = [...open, ...down, ...earlier].sort(byRecord)
   const between = all.slice(indexOf(earlier[0]?.at ?? range.first), indexOf(range.first))
   const matches = new Map<Item, string[]>()
   return {

@@ -34,7 +34,7 @@ export const lesson: Lesson = {
       run: 'obey',
       at: DECIDED,
       ...ORDERS,
-      text: 'A machine with a **Byzantine fault**, a traitor, may send anything. Here the lieutenants simply obey G1, and act differently: one round assumes that there is no traitor.\n\nLoyal lieutenants must all decide alike (**agreement**), and must obey a loyal commander (**validity**).',
+      text: 'A machine with a **Byzantine fault**, a traitor, may send anything. Here the lieutenants simply obey G1, and act differently: one round assumes that there is no traitor.\n\n**Interactive consistency** requires loyal lieutenants to decide alike (**agreement**), and to obey a loyal commander (**validity**).',
       highlight: ['G3'],
     }),
     step.withoutButtons('relay', 'Relay the order, then take the majority', {
@@ -94,7 +94,7 @@ export const lesson: Lesson = {
       at: DECIDED,
       figures: ['tree'],
       show: { cards: false },
-      text: 'Two traitors require seven generals and three rounds. Every message is relayed to all who have not yet handled it.\n\nThis algorithm, OM(m) for m traitors, sends {metric:messagesSent@seven} messages here. The number grows exponentially with m.',
+      text: 'With oral messages, two traitors require seven generals and three rounds. Every message is relayed to all who have not yet handled it.\n\nThis algorithm, OM(m) for m traitors, sends {metric:messagesSent@seven} messages here. The number grows exponentially with m.',
       suggestions: [SIGN],
     }),
   ],
@@ -111,7 +111,7 @@ export const lesson: Lesson = {
       ],
       reveal: { to: DECIDED },
       because:
-        'G2 has one vote for ATTACK and one for RETREAT. The tie makes it retreat, against the order of a loyal commander.',
+        'G2 has one vote for ATTACK and one for RETREAT. The tie makes it retreat, against the order of a loyal commander. Agreement holds, since G2 is the only loyal lieutenant.',
     },
     {
       id: 'signatures',
@@ -183,7 +183,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Three generals cannot tolerate one traitor',
     picture: 'twin',
-    text: 'With oral messages, tolerating m traitors takes m + 1 rounds and **3m + 1** generals. Signatures reduce that to m + 2 generals, provided that messages arrive on time.',
+    text: 'With oral messages, tolerating m traitors takes m + 1 rounds and **3m + 1** generals. Signatures reduce that to m + 2 generals. Both algorithms need messages to arrive on time.',
     today: 'Flight control computers, PBFT and proof-of-stake blockchains.',
     omits:
       'The signatures are not real cryptography. Clocks do not drift, and rounds are synchronous.',

@@ -79,7 +79,7 @@ export const lesson: Lesson = {
       run: 'vector',
       at: END,
       ...alone('stamped-cones'),
-      text: 'A **vector clock** has one counter for each process. A process adds 1 to its own at every event. A receiver first takes the larger value in each position.\n\nNow x happened before y exactly if no entry of x exceeds that of y. Events a and j each lead in some entry, so they are concurrent.',
+      text: 'A **vector clock** has one counter for each process. A process adds 1 to its own at every event. A receiver first takes the larger value in each position.\n\nNow x happened before y exactly if their vectors differ and no entry of x exceeds that of y. Events a and j each lead in some entry, so they are concurrent.',
       highlight: ['a', 'j'],
     }),
     step('order', 'One order that all can agree on', {

@@ -1,7 +1,8 @@
 """Primary-backup replication with a view server
 
 A view server names a primary and a backup, and replaces one that stops pinging. The primary
-answers only after its backup has confirmed (Alsberg and Day 1976).
+answers only after its backup has confirmed, as in the labs of MIT 6.824 and DSLabs. That two hosts
+must know of an update before the client is answered goes back to Alsberg and Day (1976).
 """
 
 WAIT_FOR_ACK = param("acknowledge", True)

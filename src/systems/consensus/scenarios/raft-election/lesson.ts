@@ -212,7 +212,7 @@ export const lesson: Lesson = {
     text: 'One saved vote per term and a majority ensure that a term has **at most one leader**, whatever the timing. Random timeouts make it likely that some term soon has one.',
     today: 'Raft elects the leaders of etcd, Consul, CockroachDB and Kafka’s controllers.',
     omits:
-      'There is no log, so every candidate is eligible, and a heartbeat is answered only to reject it. Disk writes take no time. Pre-votes and changes of membership are left out.',
+      'There is no log, so every candidate is eligible, and a heartbeat is answered only to reject it. Disk writes take no time. Unlike the paper’s servers, a candidate never repeats an unanswered RequestVote within its term. Pre-votes and changes of membership are left out.',
     sources:
       'The rules follow Figure 2 and section 5.2 of Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014), which recommends timeouts of 150 to 300 ms. The latency of 8 to 12 ms is our choice.',
     next: 'raft-log',

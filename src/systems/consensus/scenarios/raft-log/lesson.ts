@@ -171,7 +171,7 @@ export const lesson: Lesson = {
     text: 'A leader commits an entry **of its own term** once a majority stores it, and earlier entries commit with it. The election restriction then keeps them in every later leader’s log, and the consistency check copies that log to the followers.',
     today: 'etcd, Consul, CockroachDB and TiKV replicate their data in this way.',
     omits:
-      'A message carries at most one entry, and disk writes take no time. A new leader appends no empty entry, and reads use the log in place of a round of heartbeats or a lease. A repeated read gets the current value, not the saved response. Snapshots and changes of membership are left out.',
+      'A message carries at most one entry, and disk writes take no time. A new leader appends no empty entry, and reads use the log in place of a round of heartbeats or a lease. A repeated read gets the current value, not the saved response. Unlike the paper’s servers, a candidate never repeats an unanswered RequestVote within its term. Snapshots and changes of membership are left out.',
     sources:
       'The rules follow Figure 2 and sections 5.3, 5.4 and 8 of Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014), and the run with five servers is its Figure 8. Timeouts are shortened to between 20 and 40 ms, and a client retransmits to all servers.',
     next: 'price-of-consistency',

@@ -62,7 +62,7 @@ export const lesson: Lesson = {
     step('placed', 'Blast: send without waiting', {
       aliases: ['loaded'],
       at: { kind: 'packetOut', where: { packetType: 'DATA' } },
-      text: 'In a **blast protocol**, F sends all eight packets back to back, and W acknowledges only the last.',
+      text: 'In a **blast protocol**, F sends all eight packets without waiting for an ACK, and W acknowledges only the last.\n\nF’s interface holds one packet, so F copies the next only when the network has carried this one.',
       figures: ['stages'],
       show: { cards: false },
       compare: { run: 'stop-and-wait', at: RETURNED, place: 'below' },

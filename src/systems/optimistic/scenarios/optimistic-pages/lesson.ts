@@ -20,7 +20,9 @@ export const lesson: Lesson = {
   runs: [
     run('unvalidated', 'Without validation', { overrides: { ...ONE_PAGE, validation: 'off' } }),
     run('apart', 'Different pages', { overrides: { rounds: 1 } }),
-    run('skew', 'C2 read what C1 wrote', { overrides: { workload: 'write-skew', rounds: 1 } }),
+    run('skew', 'Two reads and one write each', {
+      overrides: { workload: 'write-skew', rounds: 1 },
+    }),
     run('same-page', 'The same page', { overrides: ONE_PAGE }),
     run('random', 'Random pages', { overrides: { workload: 'random', rounds: 200 } }),
   ],
@@ -40,7 +42,7 @@ export const lesson: Lesson = {
       aliases: ['copy'],
       run: 'apart',
       at: { ms: 179 },
-      text: 'The file is a tree of pages. A version copies only the pages that it touches and the path to them. It shares the rest with its base, v0.\n\nNeither clerk waits for the other or sees the other’s changes.',
+      text: 'The file is a tree of pages. A version copies only the pages that it touches and the index above them. It shares the rest with its base, v0.\n\nNeither clerk waits for the other or sees the other’s changes.',
       ...TREES,
       highlight: ['C*’s version'],
       suggestions: [

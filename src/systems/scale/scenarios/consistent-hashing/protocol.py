@@ -1,7 +1,8 @@
 """Consistent hashing, and Chord's lookup
 
-A key belongs to the next server clockwise (Karger et al. 1997). Chord finds that server by
-fingers, which halve the distance at each hop (Stoica et al. 2003).
+Keys and servers are hashed into one space, so that a new server moves few keys (Karger et al.
+1997). In Chord, a key belongs to the next server clockwise on a ring. A lookup finds that server
+by fingers, which halve the distance at each hop (Stoica et al. 2003).
 """
 
 SCHEME = param("scheme", ["chord", "ring", "virtual", "modulo"])

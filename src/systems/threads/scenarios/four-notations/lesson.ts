@@ -152,10 +152,9 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Wait belongs in a loop',
-    text: 'A monitor’s Signal reserves nothing, so the woken thread must test again. A semaphore counts instead, and a rendezvous leaves the data to one task.',
+    text: 'Under Mesa semantics, a monitor’s Signal reserves nothing, so the woken thread must test again. A semaphore counts instead, and a rendezvous leaves the data to one task.',
     picture: 'overtaken',
-    today:
-      'Java’s wait and notify, Go’s select, and fork-join libraries such as Rayon descend from these notations.',
+    today: 'Java’s wait and notify have Mesa semantics, and Go’s select resembles Ada’s.',
     sources:
       'Mullender (1988) names the four notations. Their semantics are written from memory of Modula-2+, Algol 68 and Ada. The fourth, implicit parallelism, has a step of its own when it is the chosen notation. The listings are pseudocode, and all times are illustrative.',
     omits:

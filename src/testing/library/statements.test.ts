@@ -1,0 +1,118 @@
+/** Statements of the lessons that are true only with a qualification. Where a run can show why, the test makes that run. */
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { hasFailed, invariantsAt } from '../../analysis/invariants.ts'
+import { recordsOf } from '../../analysis/lesson/records.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { sceneOf } from '../../ui/lesson/scene.ts'
+import { figureOf } from '../lesson-run.ts'
+import { faultsIn } from '../told.ts'
+import { trial } from '../trial.ts'
+import { inputsOf, SLIDE_SIZES, slideProblems, slidesOf } from './slides.ts'
+
+const textOf = (id: string, step: string) =>
+  libraryDocument(id).story.find((each) => each.id === step).text
+const runOf = (id: string, run: string) =>
+  trial(libraryDocument(id), inputsOf(libraryDocument(id), run))
+async function slideOf(id: string, step: string) {
+  const document = libraryDocument(id)
+  const story = document.story.filter((each) => each.id === step)
+  return (await slidesOf({ ...document, story, takeaway: undefined }))[0]
+}
+const panelsOf = ({ runs }) => sceneOf(runs, undefined, SLIDE_SIZES[0])
+
+describe('byzantine-generals', () => {
+  const document = libraryDocument('byzantine-generals')
+  const violated = (inputs) => trial(document, inputs).summary.metrics.violatedConditionState
+
+  test('two traitors require seven generals only with oral messages', () => {
+    const results = ['om', 'sm'].map((algorithm) =>
+      violated({ parameters: { algorithm, n: 4, m: 2, traitors: 2 } }),
+    )
+    expect(results).toEqual(['validity', 'neither'])
+    expect(textOf(document.id, 'cost')).toMatch(/^With oral messages, two traitors/)
+  })
+
+  test('agreement is not called violated when only validity is', () => {
+    const run = runOf(document.id, 'three')
+    expect(run.summary.metrics.violatedConditionState).toBe('validity')
+    const failed = invariantsAt(run, run.trace.length).filter(hasFailed)
+    expect(failed.map(({ label }) => label)).toEqual(['interactive consistency'])
+  })
+
+  test.each(['om', 'sm'])('%s needs messages to arrive on time', (algorithm) => {
+    const interventions = faultsIn('0ms:isolate:G1')
+    expect(violated({ parameters: { algorithm, traitors: 0 }, interventions })).toBe('validity')
+    expect(document.takeaway.text).toContain('Both algorithms need messages to arrive on time')
+  })
+})
+
+describe('optimistic-pages', () => {
+  const id = 'optimistic-pages'
+
+  test('in a write skew, neither clerk reads the other’s write', () => {
+    const { trace } = runOf(id, 'skew')
+    const reads = recordsOf(trace, ['bookingRead']).slice(0, 4)
+    expect(reads.map(({ value }) => value)).toEqual([0, 0, 0, 0])
+    expect(libraryDocument(id).runs.find((run) => run.id === 'skew').title).toBe(
+      'Two reads and one write each',
+    )
+  })
+
+  test('a copied index is not called a copy of its pages, but stored highlights still find it', async () => {
+    const slide = await slideOf(id, 'concurrent')
+    const runs = slide.runs.map((run) => ({
+      ...run,
+      step: { ...run.step, highlight: ['copy of pages 0–4'] },
+    }))
+    const panels = panelsOf({ runs })
+    const words = panels.map(({ sketch }) => sketch.description).join()
+    expect(words).toContain('index of pages 0–4')
+    expect(words).not.toContain('copy of')
+    expect(slideProblems({ ...slide, runs }, panels)).toEqual([])
+  })
+})
+
+test('a diagram that begins with a restart shows that the machine was down', async () => {
+  const panels = panelsOf(await slideOf('coordinator-in-doubt', 'back'))
+  const texts = panels.flatMap(({ sketch }) => sketch.shapes.map(({ text }) => text))
+  expect(texts).toEqual(expect.arrayContaining(['crashed', 'restart']))
+})
+
+test('the gaps in a blast are those that its step explains', async () => {
+  const [copies, network] = (await figureOf(runOf('program-load', 'blast'), 'stages'))().rows
+  expect(copies.bars.slice(1, 8).map(({ from }) => from)).toEqual(
+    network.bars.slice(0, 7).map(({ to }) => to),
+  )
+  expect(textOf('program-load', 'placed')).toMatch(
+    /^(?!.*back to back).*copies the next only when/s,
+  )
+})
+
+test('the rule for vector clocks does not let an event happen before itself', () => {
+  const { text } = libraryDocument('lamport-clocks').story.find(({ text }) =>
+    text.includes('no entry of x'),
+  )
+  expect(text).toContain('their vectors differ')
+})
+
+test.each([
+  ['four-notations', 'text', /Under Mesa semantics.*reserves nothing/],
+  ['four-notations', 'today', /^(?!.*fork-join).*Mesa/],
+  ['eventual-consistency', 'text', /addition wins over a concurrent removal/],
+  ['paxos', 'omits', /paper ends a duel by electing one proposer/],
+  ['raft-election', 'omits', /never repeats an unanswered RequestVote/],
+  ['raft-log', 'omits', /never repeats an unanswered RequestVote/],
+  ['snapshots', 'omits', /reach every process/],
+  ['consistent-hashing', 'omits', /straight to the asker/],
+  ['consistent-hashing', 'sources', /clockwise rule are Chord’s/],
+])('the takeaway of %s has its qualification in “%s”', (id, field, qualification) => {
+  expect(libraryDocument(id).takeaway[field]).toMatch(qualification)
+})
+
+test.each([
+  ['scale/scenarios/consistent-hashing', /In Chord, a key belongs to the next server clockwise/],
+  ['consensus/scenarios/primary-backup', /has confirmed, as in the labs/],
+])('%s credits its rule to the source that has it', (folder, credit) => {
+  expect(readFileSync(`src/systems/${folder}/protocol.py`, 'utf8')).toMatch(credit)
+})
