@@ -57,7 +57,7 @@ export interface Causes {
   readonly context: readonly ContextLine[]
   /** The decision that settles the fate. It is quoted without a number if none that is new explains the fate. */
   readonly ground?: string | undefined
-  /** The user's faults that cannot be causes, beside one that is. */
+  /** Names the user's faults that get no number, such as a second crash that comes after the operation has ended. */
   readonly others?: string | undefined
 }
 

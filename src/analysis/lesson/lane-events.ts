@@ -11,7 +11,7 @@ export interface LaneEvent {
   readonly time: number
   /** When it is complete. A crash before then would cut a frame or a write short. */
   readonly done: number
-  /** They follow “after”. */
+  /** Describes the event, in a form that can follow the word “after” in a sentence. */
   readonly words: string
 }
 

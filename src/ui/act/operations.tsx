@@ -72,7 +72,7 @@ export function OperationBar(): ReactElement | null {
 
 type MachineOffer = readonly [machine: string, offer: Offer]
 
-/** The bar has no place, and asks at the present. */
+/** A menu in the picture passes the point that was clicked. The toolbar passes none, so its calls start at the cursor. */
 interface OperationProps extends Partial<PlaceProps> {
   /** The same operation on one or more machines. */
   readonly offers: readonly MachineOffer[]
