@@ -1,5 +1,5 @@
 import { hostName, type Lesson, type Now, type Tone } from '../../../analysis/api.ts'
-import { WaitForGraph } from '../../../trace/wait-for.ts'
+import { type ChannelWait, WaitForGraph } from '../../../trace/wait-for.ts'
 import { describeWork } from './channel-work.ts'
 import { addWaitForGraph, describeRendezvous, describeRing } from './channels.ts'
 
@@ -29,28 +29,25 @@ function describeProduct(lesson: Lesson): void {
   }))
 }
 
-export function describeLesson(lesson: Lesson): void {
-  lesson.work((work) => describeWork(lesson, work))
-  describeProduct(lesson)
-  const name = (process: number): string => hostName(lesson.trace, process)
-  const nodes = lesson.processes('occam-node')
-  const { shape, order } = lesson.setup.programs?.[lesson.trace.nameOf(nodes[0] ?? 0)]?.args ?? {}
-  const isRing = shape === 'ring'
-  for (const [i, node] of isRing ? nodes.entries() : []) {
-    const steps = order === 'one-reversed' && i === 0 ? ['input', 'output'] : ['output', 'input']
-    lesson.row(0, node, order === 'par' ? 'PAR' : 'SEQ', steps, { durable: true })
-  }
+interface WaitState {
+  readonly index: number
+  readonly waits: readonly ChannelWait[]
+  /** The processes that are deadlocked. */
+  readonly cycle: readonly number[]
+}
 
+/** Shows what each Transputer waits for, and returns the wait-for graph after each change. */
+function describeWaits(lesson: Lesson, isSequential: boolean): WaitState[] {
   const graph = new WaitForGraph()
   const records = lesson.records('occamWaits', 'occamInput', 'occamOutput', 'processDestroyed')
   const lastStep = records.findLast(({ type }) => type !== 'processDestroyed')?.index ?? 0
   /** A cycle is a deadlock only after the last step on any channel. A later crash may break it. */
-  const stateAt = (index: number) => ({
+  const stateAt = (index: number): WaitState => ({
     index,
     waits: graph.waits,
     cycle: index < lastStep ? [] : graph.inCycle(),
   })
-  const history = records.map((record) => {
+  return records.map((record) => {
     if (record.type === 'processDestroyed') {
       graph.remove(record.entity)
       return stateAt(record.index)
@@ -69,13 +66,14 @@ export function describeLesson(lesson: Lesson): void {
       own.size > 0 ? 'pending' : 'plain',
     )
     // In a SEQ, only a buffer process can input while the output is blocked.
-    const verb = isRing && order !== 'par' && own.has('output') ? 'buffers' : 'inputs'
+    const verb = isSequential && own.has('output') ? 'buffers' : 'inputs'
     if (record.type === 'occamInput')
       lesson.mark(record, record.host, `${verb} value ${record.value}`, 'strong')
     return stateAt(record.index)
   })
-  for (const record of lesson.records('occamFinished'))
-    lesson.status(record, record.host, isRing ? 'done' : `result ${record.result}`, 'strong')
+}
+
+function describeDeadlock(lesson: Lesson, history: readonly WaitState[]): void {
   for (const [i, { index, waits, cycle }] of history.entries()) {
     const before = history[i - 1]?.cycle ?? []
     for (const process of cycle)
@@ -84,6 +82,24 @@ export function describeLesson(lesson: Lesson): void {
       if (!cycle.includes(process) && waits.some(({ from }) => from === process))
         lesson.status(index, process, 'blocked forever', 'loss')
   }
+}
+
+export function describeLesson(lesson: Lesson): void {
+  lesson.work((work) => describeWork(lesson, work))
+  describeProduct(lesson)
+  const name = (process: number): string => hostName(lesson.trace, process)
+  const nodes = lesson.processes('occam-node')
+  const { shape, order } = lesson.setup.programs?.[lesson.trace.nameOf(nodes[0] ?? 0)]?.args ?? {}
+  const isRing = shape === 'ring'
+  for (const [i, node] of isRing ? nodes.entries() : []) {
+    const steps = order === 'one-reversed' && i === 0 ? ['input', 'output'] : ['output', 'input']
+    lesson.row(0, node, order === 'par' ? 'PAR' : 'SEQ', steps, { durable: true })
+  }
+
+  const history = describeWaits(lesson, isRing && order !== 'par')
+  for (const record of lesson.records('occamFinished'))
+    lesson.status(record, record.host, isRing ? 'done' : `result ${record.result}`, 'strong')
+  describeDeadlock(lesson, history)
   const cycleAt = (now: Now): readonly number[] => now.past(history, 1)[0]?.cycle ?? []
   describeRendezvous(lesson)
   if (isRing) describeRing(lesson, String(order))
