@@ -1,11 +1,12 @@
 /** Figures that can replace the sequence diagram. They hold data; the renderer lays them out. */
 
 import type { RecordIndex } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import type { Tone } from '../../trace/tones.ts'
 import type { LiveMachine, LiveMessage } from './live.ts'
+import type { Now } from './now.ts'
 
-export type { Tone }
+export { nowAt } from './now.ts'
+export type { Now, Tone }
 
 export type Chip =
   | string
@@ -17,27 +18,6 @@ export type Chip =
       /** Selecting a cell of a table selects this record. */
       readonly record?: RecordIndex | undefined
     }
-
-export interface Now {
-  /** Records with a lower index have happened. */
-  readonly prefix: number
-  /** ns */
-  readonly time: number
-  /** Where the current step ends, ns: an axis that ends here stays still while the step plays. */
-  readonly until: number
-  /** The records of a sorted list that have happened; at most the `last` ones. */
-  past<T extends { readonly index: number }>(records: readonly T[], last?: number): readonly T[]
-}
-
-export const nowAt = (prefix: number, time: number, until = time): Now => ({
-  prefix,
-  time,
-  until,
-  past: (records, last = records.length) => {
-    const end = countWhile(records, ({ index }) => index < prefix)
-    return records.slice(Math.max(0, end - last), end)
-  },
-})
 
 /** Called for every frame: look things up here, and index the trace outside. */
 export type FigureSource = (now: Now) => Figure

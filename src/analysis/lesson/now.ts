@@ -1,0 +1,24 @@
+/** The instant for which a figure is drawn. */
+
+import { countWhile } from '../../trace/search.ts'
+
+export interface Now {
+  /** Records with a lower index have happened. */
+  readonly prefix: number
+  /** ns */
+  readonly time: number
+  /** Where the current step ends, ns: an axis that ends here stays still while the step plays. */
+  readonly until: number
+  /** The records of a sorted list that have happened; at most the `last` ones. */
+  past<T extends { readonly index: number }>(records: readonly T[], last?: number): readonly T[]
+}
+
+export const nowAt = (prefix: number, time: number, until = time): Now => ({
+  prefix,
+  time,
+  until,
+  past: (records, last = records.length) => {
+    const end = countWhile(records, ({ index }) => index < prefix)
+    return records.slice(Math.max(0, end - last), end)
+  },
+})
