@@ -1,7 +1,33 @@
-/** A distributed transaction's id, such as `T50`, comes from its start time. The page counts transactions from `T1` instead. */
+/**
+ * What the page calls a distributed transaction. Its id, such as `T50`, comes from its start time. The page shows the
+ * user's name for it instead, or else counts from `T1`.
+ */
 import type { Trace } from '../trace/trace.ts'
 import { indexesOf, recordsOf } from './lesson/records.ts'
 import { perTrace } from './per-trace.ts'
+
+/** By id. A name that is used again becomes `T#2`. */
+const userNamesOf = perTrace((trace): ReadonlyMap<string, string> => {
+  const names = new Map<string, string>()
+  const uses = new Map<string, number>()
+  for (const { transaction, label } of recordsOf(trace, ['userBegan'])) {
+    const nth = (uses.get(label) ?? 0) + 1
+    uses.set(label, nth)
+    names.set(`T${transaction}`, nth > 1 ? `${label}#${nth}` : label)
+  }
+  return names
+})
+
+/** Replaces ids such as `T50` and `T50.1` in a text by the user's names, `T` and `T1`. */
+export function userNames({ trace }: { readonly trace: Trace }): (text: string) => string {
+  const names = userNamesOf(trace)
+  return (text) =>
+    text.replace(
+      /\b(T\d+)((?:\.\d+)*)\b/g,
+      (path, id, below) =>
+        names.get(id)?.replace(/^\w+/, (top) => top + below.replaceAll('.', '')) ?? path,
+    )
+}
 
 const namesOf = perTrace((trace): ReadonlyMap<string, string> => {
   // The user's transactions and a shell's have names already.
@@ -24,3 +50,22 @@ export function numbered<T>(trace: Trace, value: T): T {
   const entries = Object.entries(value).map(([key, each]) => [key, numbered(trace, each)])
   return Object.fromEntries(entries)
 }
+
+const idsByName = perTrace(
+  (trace): ReadonlyMap<string, string> =>
+    new Map([...namesOf(trace), ...userNamesOf(trace)].map(([id, name]) => [name, id])),
+)
+
+/** Whether a teacher's pattern has an id or its beginning. `T1*` has a name, and must not find the id `T150`. */
+export const mentionsId = (trace: Trace, pattern: string): boolean =>
+  pattern.match(/\bT\d+/g)?.some((word) => !idsByName(trace).has(word)) ?? false
+
+/** A label with ids in place of names, as stored steps may quote it. */
+export const withIds = (trace: Trace, label: string): string =>
+  label.replace(/\w+(?:#\d+)?/g, (word) => idsByName(trace).get(word) ?? word)
+
+/** `UPDATE` for `UPDATE T1`, and `voting` for `voting on T1`. Stored steps may quote a label from before it had the name. */
+export const withoutName = (trace: Trace, label: string): string =>
+  idsByName(trace).size === 0
+    ? label
+    : label.replace(/(?: on)? (\S+)$/, (ending, word) => (idsByName(trace).has(word) ? '' : ending))

@@ -3,6 +3,7 @@
 import { countWhile } from '../../trace/search.ts'
 import { withoutIsolates } from '../../trace/text-direction.ts'
 import { identityMatcher } from '../matching.ts'
+import { mentionsId, withIds, withoutName } from '../transaction-names.ts'
 import type { Item, LessonModel } from './model.ts'
 
 const ITEMS_SEARCHED = 1000
@@ -28,12 +29,17 @@ export class Highlights {
   private readonly ofLabels: readonly Matcher[]
   /** Stored lessons may name a script by its number. */
   private readonly numbers: ReadonlyMap<string, string>
+  private readonly trace: LessonModel['trace']
 
-  constructor(patterns: readonly string[], { cards, lanes, setup }: LessonModel) {
+  constructor(patterns: readonly string[], { cards, lanes, setup, trace }: LessonModel) {
     this.patterns = patterns
+    this.trace = trace
     this.all = patterns.map((pattern) => {
       const matches = identityMatcher(plain(pattern))
-      return { pattern, test: (text) => matches(plain(text)) }
+      const hasId = mentionsId(trace, pattern)
+      const test = (text: string): boolean =>
+        matches(plain(text)) || (hasId && matches(withIds(trace, plain(text))))
+      return { pattern, test }
     })
     this.numbers = new Map(setup.scripts?.scripts.map(({ name }, i) => [name, `${i + 1}`]))
     this.ofLabels = this.all.filter(
@@ -47,11 +53,12 @@ export class Highlights {
     return this.all.filter(({ test }) => test(name) || test(usual)).map(({ pattern }) => pattern)
   }
 
-  /** The patterns that match a label, with or without its fields, alone or after its owner's name. */
+  /** The patterns that match a label, with or without its fields or transaction, alone or after its owner's name. */
   of(label: string, owner?: string): string[] {
     if (label === '' || this.ofLabels.length === 0) return []
     const forms = [
       label,
+      withoutName(this.trace, label),
       label.replace(/^([\w-]+)\(.*\)/s, '$1'),
       label.replace(/[\w-]+(?:\.[\w-]+)?/g, (word) => this.numbers.get(word) ?? word),
     ]

@@ -1,13 +1,12 @@
 /** Two-phase commit in the Lesson view: votes, logs, locks and the time spent in doubt. */
 
 import type { ByCode, Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { hostName } from '../../../analysis/api.ts'
+import { hostName, userNames } from '../../../analysis/api.ts'
 import { describeCommitWork } from './commit-work.ts'
 import { keepAlivesOf } from './keep-alives.ts'
 import { dequeued } from './lock-waits.ts'
 import { describeReaderWork } from './reader-work.ts'
 import { describeStates, TWO_PHASE } from './states-figure.ts'
-import { userNames } from './user-names.ts'
 
 const MESSAGES: ByCode<string> = {
   'decision request': 'DECISION?',

@@ -1,8 +1,8 @@
 /** Figures for every run with logs or locks. */
 import type { Figure, Lesson, Tone } from '../../../analysis/api.ts'
+import { userNames } from '../../../analysis/api.ts'
 import { type DiskLog, type DurableState, diskLogsAt, durableWords } from './disk-logs.ts'
 import { findCycle, hasLocks, type LockWaits, lockWaitsAt } from './lock-waits.ts'
-import { userNames } from './user-names.ts'
 
 const TONES: Readonly<Record<DurableState, Tone>> = {
   disk: 'plain',

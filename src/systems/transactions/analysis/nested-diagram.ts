@@ -1,10 +1,9 @@
 /** Nested transactions in the Lesson view: the transaction tree, and who holds each lock. */
 
 import type { EntityId, Figure, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { callsOf, hostName, listed } from '../../../analysis/api.ts'
+import { callsOf, hostName, listed, userNames } from '../../../analysis/api.ts'
 import { describeBranches, describeLogs, describeMessages, describePhases } from './diagram.ts'
 import { describeTripWork, isWithin, topOf } from './nested-work.ts'
-import { userNames } from './user-names.ts'
 
 const parentOf = (path: string): string => path.replace(/\.\d+$/, '')
 /** Enough for the two latest attempts. */

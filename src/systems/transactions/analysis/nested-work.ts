@@ -1,9 +1,8 @@
 /** The fate of each trip, which may take several top-level transactions. The client states why it aborts. */
 
 import type { EntityId, Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
-import { crashAfter, done, hostName, listed, pushTo } from '../../../analysis/api.ts'
+import { crashAfter, done, hostName, listed, pushTo, userNames } from '../../../analysis/api.ts'
 import { type CommitEvent, fateOf, transactionsOf } from './commit-work.ts'
-import { userNames } from './user-names.ts'
 
 interface Trip {
   readonly start: LessonRecord<'tripBegun'>

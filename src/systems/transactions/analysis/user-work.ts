@@ -1,9 +1,8 @@
 /** The fate of each call in a user's transactions, and the locks that explain it. */
 
 import type { Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
-import { done, failed, listed, waiting } from '../../../analysis/api.ts'
+import { done, failed, listed, userNames, waiting } from '../../../analysis/api.ts'
 import { findCycle, lockWaitsAt } from './lock-waits.ts'
-import { userNames } from './user-names.ts'
 
 const KINDS = ['userAsked', 'userBegan', 'clientRead', 'clientWrote', 'clientEnded'] as const
 
