@@ -1,16 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { documents } from '../registry/catalogue.ts'
-import { editionOf, hasEditions } from './edited-lesson.ts'
-import { editionsOf } from './editions.ts'
+import { libraryDocument } from '../registry/catalogue.ts'
+import { unstoredEditions } from '../testing/release/record/editions.ts'
 import { changesBetween, withChanges } from './text-changes.ts'
 
 test('the code and display of every protocol in the library are stored', () => {
-  const isStored = (lesson) => editionsOf(lesson.id).map(editionOf).includes(editionOf(lesson))
-  const lessons = documents.filter(hasEditions)
-  expect(lessons.length).toBeGreaterThan(0)
+  const changed = { ...libraryDocument('paxos'), protocolDisplay: '' }
+  expect(unstoredEditions([changed])).toEqual(['paxos'])
   expect(
-    lessons.filter((lesson) => !isStored(lesson)).map(({ id }) => id),
+    unstoredEditions(),
     'Links to edited copies would stop opening at the next change. Run: npm run editions',
   ).toEqual([])
 })

@@ -18,6 +18,13 @@ export const packEditions = (editions: readonly ScenarioDocument[]): string[] =>
     .map((each) => JSON.stringify(each))
     .map((text, i, all) => formatPacked(changesBetween(all[i - 1] ?? '', text)))
 
+/** The ids of the lessons whose code or display is in no stored edition. */
+export const unstoredEditions = (lessons: readonly ScenarioDocument[] = documents): string[] =>
+  lessons
+    .filter(hasEditions)
+    .filter((lesson) => !editionsOf(lesson.id).map(editionOf).includes(editionOf(lesson)))
+    .map(({ id }) => id)
+
 /** Returns the ids whose editions changed. */
 export function renewEditions(): string[] {
   const packed = new Map(PACKED_EDITIONS)
