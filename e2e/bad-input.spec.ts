@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { AppPage, expect, test } from './page.ts'
+import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
 const LINKS: readonly (readonly [string, RegExp])[] = [
   ['s=1p.message-exchange@1.zzzzzz', /incomplete: part of it is missing/],
@@ -60,4 +62,23 @@ test('a partition must be within the cable', async ({ app }) => {
   }
   await metre.fill('3')
   await expect(cut).toBeEnabled()
+})
+
+test('a link to an unknown edition shows its changed lines, and saves them', async ({
+  app,
+  page,
+}) => {
+  const line = '# <b>Mine</b>\n'
+  const link = encodeLink({
+    inputs: defaultInputs(libraryDocument('paxos')),
+    cursor: { time: 0, ordinal: 0 },
+    selection: null,
+    view: USUAL_VIEW,
+    edit: { edition: 'future', changes: [100, line] },
+  })
+  await app.open(link.slice(1))
+  await expect(page.getByRole('status').filter({ hasText: 'never published' })).toContainText(line)
+  const saved = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save the changed lines' }).click()
+  expect(readFileSync(await (await saved).path(), 'utf8')).toBe(line)
 })

@@ -3,7 +3,7 @@
 import * as v from 'valibot'
 import type { Schema } from './base-schemas.ts'
 import { placeOf } from './plain.ts'
-import { Refusal } from './refusal.ts'
+import { Refusal, UNKNOWN_FIELD } from './refusal.ts'
 import { type Path, repairHint } from './repair-hints.ts'
 
 /** Throws a refusal for the first error. */
@@ -37,7 +37,7 @@ function unknownSiblings<T>(schema: Schema<T>, input: unknown, missing: Path): s
     .issues?.filter(({ expected }) => expected === 'never')
     .map(pathOf)
     .find((path) => path.slice(0, -1).join() === above)
-  return strange === undefined ? '' : `; ${strange.at(-1)} is not a known field`
+  return strange === undefined ? '' : `; ${strange.at(-1)} ${UNKNOWN_FIELD}`
 }
 
 function describeIssue(
@@ -49,7 +49,7 @@ function describeIssue(
   // Names the object first, and then the missing or unknown key.
   const last = path[path.length - 1]
   if (issue.expected === 'never')
-    return new Refusal(placeOf(input, path.slice(0, -1)), `${last} is not a known field`)
+    return new Refusal(placeOf(input, path.slice(0, -1)), `${last} ${UNKNOWN_FIELD}`)
   const missing = issue.type === 'strict_object' || issue.type === 'loose_object'
   const problem =
     missing && issue.received === 'undefined' ? `is missing${beside()}` : issue.message

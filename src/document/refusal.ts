@@ -12,6 +12,11 @@ export class Refusal extends Error {
 /** The page looks for an update when a refusal contains these words. */
 export const NEWER_VERSION = 'a newer One Machine'
 
+/** A later version may have more fields, scenarios, parameters and challenges. */
+export const MAY_BE_NEWER = `It may need ${NEWER_VERSION}.`
+
+export const UNKNOWN_FIELD = 'is not a known field'
+
 export interface Refused {
   readonly ok: false
   readonly sentence: string

@@ -5,6 +5,7 @@ import { documents, libraryDocument } from '../registry/catalogue.ts'
 import { carried, editedCopy, hasEditions, withLesson } from './edited-lesson.ts'
 import { editionsOf } from './editions.ts'
 import { decodeLink, encodeLink } from './link.ts'
+import { signed } from './signed.ts'
 import { USUAL_VIEW } from './state.ts'
 
 const edited = (lesson, isLibrary = true, code = `${lesson.protocol}# Mine\n`) =>
@@ -87,4 +88,23 @@ test.each([
 test('a user’s own scenario and an exercise are carried whole', () => {
   for (const document of [edited(paxos, false), edited(libraryDocument('repair-name-cache'))])
     expect(carried(document)).toEqual({ document })
+})
+
+test('only a link with an edit has version 2, and it opens with version 1 too, as 1.2.0 wrote it', () => {
+  const link = linkTo(edited(paxos))
+  expect(link).toMatch(/^#s=2d\./)
+  expect(linkTo(edited(paxos, false))).toMatch(/^#s=1d\./)
+  const released = signed(`d.${link.split('.')[1]}`, 1)
+  expect(decodeLink(released)).toEqual({ ok: true, state: stateOf(edited(paxos)) })
+})
+
+test('a link to an edition that was never stored gives back the user’s lines', () => {
+  const unpublished = { ...paxos, protocol: `${paxos.protocol}# Unpublished\n` }
+  const ownLines = '# Mine\n'.repeat(100)
+  const state = stateOf(edited(unpublished, true, unpublished.protocol + ownLines))
+  expect(withLesson(state, paxos, editionsOf('paxos'))).toEqual({
+    ok: false,
+    sentence: expect.stringMatching(/never published.*“# Mine\n.{200,300}…”\.$/s),
+    ownLines,
+  })
 })

@@ -14,7 +14,8 @@ import { changesBetween, withChanges } from './text-changes.ts'
 const DEFAULT_PICTURE =
   'The lesson’s story and picture no longer fit this code, so it is shown with the default picture.'
 const PARTS_LEFT_OUT = 'Some of the lesson’s steps do not fit this code, and are left out.'
-const UNKNOWN_EDITION = `This link changes an edition of the lesson that does not exist here. It may need ${NEWER_VERSION}.`
+const UNKNOWN_EDITION = `This link changes an edition of the lesson that does not exist here. Either that edition was never published, or the link needs ${NEWER_VERSION}.`
+const QUOTED_CHARS_MAX = 300
 
 /** The links of 1.0.0 and 1.1.0 hold the whole code, and do not say which of these two editions it came from. */
 const UNNAMED_EDITIONS = 2
@@ -77,7 +78,16 @@ function nearest(
 
 export type OpenedEdit =
   | { readonly ok: true; readonly document: ScenarioDocument; readonly note: string | null }
-  | { readonly ok: false; readonly sentence: string }
+  | { readonly ok: false; readonly sentence: string; readonly ownLines?: string }
+
+/** The changes fit only their own edition, but the lines that the user wrote can still be recovered. */
+function withoutEdition({ changes }: LessonEdit): OpenedEdit {
+  const ownLines = changes.filter((change) => typeof change === 'string').join('')
+  const text = ownLines.trim()
+  if (text === '') return { ok: false, sentence: UNKNOWN_EDITION }
+  const quoted = text.length > QUOTED_CHARS_MAX ? `${text.slice(0, QUOTED_CHARS_MAX)}…` : text
+  return { ok: false, sentence: `${UNKNOWN_EDITION} Its changed lines are “${quoted}”.`, ownLines }
+}
 
 /** The document that a link with `edit` or `isLesson` opens, and a sentence if the lesson does not fit. */
 export function withLesson(
@@ -94,7 +104,7 @@ export function withLesson(
     return inLesson(own, edition && named(editionOf(edition)))
   }
   const lesson = named(edit.edition)
-  if (!lesson || !hasEditions(lesson)) return { ok: false, sentence: UNKNOWN_EDITION }
+  if (!lesson || !hasEditions(lesson)) return withoutEdition(edit)
   const { scenario: id, revision } = inputs
   const protocol = withChanges(lesson.protocol ?? '', edit.changes)
   const title = lesson.story.length > 0 && { title: lesson.title }

@@ -3,14 +3,20 @@
  * repaired only if the checksum confirms the repair.
  */
 import { type Plain, toPlain } from '../document/plain.ts'
-import { NEWER_VERSION, orRefused, Refusal } from '../document/refusal.ts'
+import {
+  MAY_BE_NEWER,
+  NEWER_VERSION,
+  orRefused,
+  Refusal,
+  UNKNOWN_FIELD,
+} from '../document/refusal.ts'
 import { CHECKSUM, checksum } from './encoding.ts'
 import type { Carrier } from './payloads.ts'
 import { formatPreset, parsePreset } from './preset.ts'
 import { fromRaw, isPacked, type Raw, toRaw } from './raw.ts'
 import { signed } from './signed.ts'
 import type { LinkState } from './state.ts'
-import { upgrade, VERSION } from './upgraders.ts'
+import { upgrade, VERSION, versionFor } from './upgraders.ts'
 
 /** Longer links are refused unread; beyond this the page offers a file. */
 export const LINK_CHARS_MAX = 16 * 1024
@@ -31,7 +37,10 @@ export function encodeWith(carrier: Carrier | null, state: LinkState): string {
   const packs = isPacked(state)
   if (packs && !carrier) throw new Error('No encoder is available for a packed link.')
   const raw = toRaw(state)
-  return signed(packs && carrier ? `d.${carrier.format(raw)}` : `p.${formatPreset(raw)}`)
+  return signed(
+    packs && carrier ? `d.${carrier.format(raw)}` : `p.${formatPreset(raw)}`,
+    versionFor(raw),
+  )
 }
 
 /** Returns null if the link is packed and no carrier has been loaded yet. */
@@ -43,11 +52,11 @@ export function decodeWith(
   const decoded = orRefused(() => ({ ok: true, state: decode(carrier, text, author) }) as const)
   if (decoded.ok) return decoded.state && { ok: true, state: decoded.state }
   const { sentence } = decoded
-  return {
-    ok: false,
-    // An error about one field is a fragment that starts with the field's name, so it needs a prefix.
-    sentence: /^[A-Z].*\.$/s.test(sentence) ? sentence : `This link cannot be opened: ${sentence}.`,
-  }
+  // An error about one field is a fragment that starts with the field's name, so it needs a prefix.
+  const whole = /^[A-Z].*\.$/s.test(sentence)
+    ? sentence
+    : `This link cannot be opened: ${sentence}.`
+  return { ok: false, sentence: whole.includes(UNKNOWN_FIELD) ? `${whole} ${MAY_BE_NEWER}` : whole }
 }
 
 function decode(carrier: Carrier | null, text: string, author: Author): LinkState | null {

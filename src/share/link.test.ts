@@ -163,12 +163,15 @@ describe('a link that cannot be opened says why', () => {
     ['#s=hello', 'This address is not a link to a run'],
     [`#s=${'a'.repeat(LINK_CHARS_MAX)}`, 'This link is longer than 16 KB. Ask for a file instead.'],
     [
-      signed('2p.message-exchange@1'),
-      'This link was made by a newer One Machine (its version is 2',
+      signed('3p.message-exchange@1'),
+      'This link was made by a newer One Machine (its version is 3',
     ],
     [signed('1x.message-exchange@1'), 'an unknown encoding (x)'],
     [signed('1p.message-exchange'), 'scenario must be a scenario and its revision'],
-    [signed('1p.message-exchange@1!tilt=3'), 'tilt is not a known field'],
+    [
+      signed('1p.message-exchange@1!tilt=3'),
+      'tilt is not a known field. It may need a newer One Machine.',
+    ],
     [signed('1p.message-exchange@1!zoom=3'), 'zoom must be a factor and a distance'],
     [signed('1p.message-exchange@1!range=9-9'), 'its zoom shows nothing'],
     [signed('1p.message-exchange@1!layer=atom'), 'layer must be one of transaction, message'],
@@ -189,6 +192,10 @@ describe('a link that cannot be opened says why', () => {
     signed(`1d.${toBase64Url(deflateSync(strToU8(json), { level: 9 }))}`)
   test.each([
     ['[]', 'it contains no run'],
+    [
+      '{"scenario":"x@1","edit":{"edition":"a","changes":[],"tilt":3}}',
+      'tilt is not a known field. It may need a newer One Machine.',
+    ],
     ['{"scenario":"x@1","document":{}}', 'the scenario in it: hosts is missing'],
     ['{"scenario":"x@1","__proto__":{"polluted":1}}', '"__proto__" cannot be a name'],
     ['{"scenario":"x@1","switches":{"constructor":1}}', '"constructor" cannot be a name'],

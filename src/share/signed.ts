@@ -1,8 +1,7 @@
 import { checksum } from './encoding.ts'
-import { VERSION } from './upgraders.ts'
 
 /** The link for `<codec>.<payload>`. */
-export function signed(payload: string): string {
-  const body = `${VERSION}${payload}`
+export function signed(payload: string, version = 1): string {
+  const body = `${version}${payload}`
   return `#s=${body}.${checksum(body)}`
 }

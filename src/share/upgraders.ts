@@ -5,7 +5,10 @@
 import { Refusal } from '../document/refusal.ts'
 import type { Raw } from './raw.ts'
 
-export const VERSION = 1
+export const VERSION = 2
+
+/** The lowest version that has the link's fields. An older page then opens all that it can, and offers an update for the rest. */
+export const versionFor = (raw: Raw): number => (raw.edit === undefined ? 1 : 2)
 
 export type Upgrader = (raw: Raw) => Raw
 export const upgraders: readonly Upgrader[] = [
@@ -17,6 +20,8 @@ export const upgraders: readonly Upgrader[] = [
     const nanos = Number(match[1]) * 1000 + Number((match[2] ?? '').padEnd(3, '0'))
     return { ...raw, t: String(nanos) }
   },
+  // 1 → 2: `edit` was added. Release 1.2.0 wrote it in links of version 1, so those may have it too.
+  (raw) => raw,
 ]
 
 export function upgrade(raw: Raw, version: number): Raw {

@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect } from 'react'
 import { Button } from '../controls/button.tsx'
 import { characterOf } from '../keyboard/key-character.ts'
-import { download } from '../share/files.ts'
+import { download } from '../share/download.ts'
 import type { Store } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
 import { readChosen } from '../store/read-files.ts'

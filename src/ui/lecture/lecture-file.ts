@@ -11,7 +11,8 @@ import {
   lectureContents,
   lectureLesson,
 } from '../../share/lecture.ts'
-import { download, slugOf } from '../share/files.ts'
+import { download } from '../share/download.ts'
+import { slugOf } from '../share/files.ts'
 
 const FORMAT = 'one-machine-lecture-1'
 const schema = objectOf({

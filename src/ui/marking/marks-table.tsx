@@ -5,7 +5,7 @@ import type { Mark } from '../../marking/mark.ts'
 import { marksCsv } from '../../marking/reports.ts'
 import { Button } from '../controls/button.tsx'
 import { ROLE } from '../lab/table-roles.ts'
-import { download } from '../share/files.ts'
+import { download } from '../share/download.ts'
 import type { Results } from './session.ts'
 
 const VERDICTS: Readonly<Record<Mark['verdict'], string>> = {

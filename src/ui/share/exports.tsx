@@ -5,7 +5,8 @@ import { Button } from '../controls/button.tsx'
 import { saveLecture } from '../lecture/lecture-file.ts'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
 import { useAppStore } from '../store/context.ts'
-import { download, FILES, failedToLoad, fileStem } from './files.ts'
+import { download } from './download.ts'
+import { FILES, failedToLoad, fileStem } from './files.ts'
 
 /** Resolves to the message to show. The signal fires when the dialog closes or another export starts. */
 type Task = (signal: AbortSignal) => Promise<string>

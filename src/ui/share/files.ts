@@ -67,11 +67,3 @@ export const slugOf = (title: string): string =>
 /** A scenario without an id is named after its title. */
 export const fileStem = ({ document }: AppState): string =>
   document && document.id !== 'untitled' ? document.id : slugOf(document?.title ?? '')
-
-export function download(name: string, content: Blob): void {
-  const link = document.createElement('a')
-  link.href = URL.createObjectURL(content)
-  link.download = name
-  link.click()
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
-}

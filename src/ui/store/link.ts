@@ -8,7 +8,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { ignoredFieldsNotice } from '../../document/ignored-fields.ts'
 import { changedParameters, valuesOf } from '../../document/parameters.ts'
 import { isComposed, TAKEAWAY } from '../../document/pictures.ts'
-import { NEWER_VERSION, orRefused, type Refused } from '../../document/refusal.ts'
+import { MAY_BE_NEWER, orRefused, type Refused } from '../../document/refusal.ts'
 import { fitsLink } from '../../share/interventions.ts'
 import { type Author, decodeWith, encodeWith } from '../../share/link-text.ts'
 import type { Carrier } from '../../share/payloads.ts'
@@ -16,6 +16,7 @@ import { resolveRevision } from '../../share/revision.ts'
 import type { LinkState } from '../../share/state.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { loadFailure, notLoaded } from '../loading/load-failure.ts'
+import { download } from '../share/download.ts'
 import type { AppState, FindScenario, Mark, Notice, Opening, Source } from './app-state.ts'
 import { isSameRun } from './changes.ts'
 import { experimentIndex } from './experiment.ts'
@@ -158,9 +159,6 @@ export type LinkResult =
     }
   | ({ readonly ok: false } & Notice)
 
-/** A later version may have more scenarios, parameters and challenges. */
-const MAY_BE_NEWER = `It may need ${NEWER_VERSION}.`
-
 const NOT_TO_SCALE =
   'This link asks for playback to scale, which no longer exists. The Timeline draws time to scale.'
 
@@ -204,6 +202,12 @@ export function readLink(
   )
 }
 
+function offerToSave(lines: string | undefined): Pick<Notice, 'action'> {
+  if (!lines) return {}
+  const run = (): void => download('changed-lines.txt', new Blob([lines], { type: 'text/plain' }))
+  return { action: { label: 'Save the changed lines', run } }
+}
+
 function editedOpening(
   state: LinkState,
   lesson: ScenarioDocument | undefined,
@@ -211,7 +215,7 @@ function editedOpening(
   const { editsCurrent, withLesson } = carrier as Carrier
   const open = (editions: readonly ScenarioDocument[]): LinkResult => {
     const edited = withLesson(state, lesson, editions)
-    if (!edited.ok) return edited
+    if (!edited.ok) return { ...edited, ...offerToSave(edited.ownLines) }
     const { document, note } = edited
     const result = openingOf({ ...state, document }, document)
     return result.ok ? { ...result, note } : result
