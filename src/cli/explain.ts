@@ -86,7 +86,7 @@ export async function explained(
   return explainRun(document, await recorded(document, inputs), showsCode)
 }
 
-async function explainRun(
+export async function explainRun(
   document: ScenarioDocument,
   run: ExplainedRun,
   showsCode?: boolean,

@@ -1,7 +1,7 @@
 /** A counterexample of each planted or public bug, and whether its explanation stops at the faulty code. */
 import { readFileSync } from 'node:fs'
 import { currentHandler } from '../../analysis/protocol/code-trace.ts'
-import { explained, recorded } from '../../cli/explain.ts'
+import { explainRun, recorded } from '../../cli/explain.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { namedInputs } from '../../document/pictures.ts'
@@ -51,8 +51,9 @@ export const knownBugs = (): KnownBug[] => [
 
 /** Whether a step's handler executes the faulty line, or a step tells of the variable's loss. */
 export async function isFaultShown({ document, inputs, faulty }: KnownBug): Promise<boolean> {
-  const steps = (await explained(document, inputs))?.steps ?? []
-  const { trace } = (await recorded(document, inputs)).model
+  const run = await recorded(document, inputs)
+  const steps = (await explainRun(document, run))?.steps ?? []
+  const { trace } = run.model
   return steps.some(({ causes, picture, isAtEnd }) => {
     const { sentence = '', isFault } = causes.at(-1) ?? {}
     if (typeof faulty === 'string') return new RegExp(`loses its .*\\b${faulty}\\b`).test(sentence)

@@ -16,6 +16,7 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { known } from '../../runner/known.ts'
 import { judgeAttempt } from '../../search/attempt.ts'
 import { Check } from '../../search/check.ts'
+import type { CheckResult } from '../../search/results/check.ts'
 import { command } from '../command.ts'
 import { cachedTrial } from '../library/cached-runs.ts'
 import { trial } from '../trial.ts'
@@ -166,11 +167,21 @@ async function linkSection({ release, kind, link, state, output }): Promise<Sect
 /** Enough to reject each exercise's starter. A correct answer would use all the runs that it is given. */
 const MARKING_RUNS = 300
 
+const checks = new Map<string, CheckResult>()
+
+/** Several releases have recorded the same answers. */
+function cachedCheck(answer: ScenarioDocument): CheckResult {
+  const key = json(answer)
+  if (!checks.has(key))
+    checks.set(key, new Check(answer, defaultInputs(answer)).result(MARKING_RUNS))
+  return checks.get(key) as CheckResult
+}
+
 export async function marksOf({ link, list }): Promise<Mark[]> {
   const simulator: Simulator = {
     findScenario: libraryDocument,
     judgeAttempt: async (question) => judgeAttempt(question),
-    check: async (document) => new Check(document, defaultInputs(document)).result(MARKING_RUNS),
+    check: async (document) => cachedCheck(document),
   }
   const assignment = await openAssignment(link, simulator)
   return markClass(assignment, readClassList(list).submissions, { simulator, site: '' })
