@@ -68,8 +68,12 @@ function page(plugins: PluginOption[] = []): UserConfig {
   }
 }
 
-/** Tests that mock modules or globals run isolated. The others share loaded modules, which halves their time. */
-const USES_MOCKS = /\bvi\.(?!fn\b|waitFor\b)|\bglobalThis\b(?!\.\w+ \?\?=)|PROGRAMS as Map/
+/**
+ * Tests that mock modules or globals run isolated. The others share loaded modules, which halves their time. A spy on a
+ * method needs no isolation, because Vitest removes it after each file.
+ */
+const USES_MOCKS =
+  /\bvi\.(?!fn\b|waitFor\b|spyOn\(\w+\.prototype|restoreAllMocks|dynamicImportSettled)|\bglobalThis\b(?!\.\w+ \?\?=)|PROGRAMS as Map/
 const tests = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .map((file) => `src/${file.replaceAll('\\', '/')}`)
   .filter((file) => /\.test\.tsx?$/.test(file))
