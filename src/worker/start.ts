@@ -53,5 +53,6 @@ async function createWorker(): Promise<Worker> {
       )
     },
   )
-  return new Worker(trustedScriptUrl(await codeUrl))
+  const url = await codeUrl
+  return new Worker(trustedScriptUrl(url))
 }
