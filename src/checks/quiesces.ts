@@ -1,17 +1,27 @@
+import { servesCalls } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
-import type { Checker, FoldContext } from '../trace/fold.ts'
+import { type Checker, type FoldContext, NOT_AT_REST } from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import { Faults } from './faults.ts'
 import { openExchanges } from './sends.ts'
 
-function suspendedProcesses(context: FoldContext): ReadonlySet<EntityId> {
+/** The returned function tells which suspension keeps a sender blocked, if any does. */
+function watchSuspensions(
+  context: FoldContext,
+): (sender: EntityId, server: EntityId) => string | null {
   const suspended = new Set<EntityId>()
   context.on('controlled', ({ target, operation }) => {
     if (operation === 'suspend') suspended.add(target)
     if (operation === 'resume') suspended.delete(target)
   })
-  return suspended
+  return (sender, server) => {
+    const name = context.nameOf(sender)
+    if (suspended.has(sender)) return `${name} was suspended during a Send and never resumed.`
+    return suspended.has(server) && servesCalls(name)
+      ? `${name} waits for ${context.nameOf(server)}, which was suspended and never resumed.`
+      : null
+  }
 }
 
 const onlyReadersWait = (
@@ -49,7 +59,7 @@ export const quiesces: Checker = {
     const readers = new Set<EntityId>()
     context.on('inputAwaited', ({ reader }) => readers.add(reader))
     context.on('lineDelivered', ({ reader }) => readers.delete(reader))
-    const suspended = suspendedProcesses(context)
+    const suspensionOf = watchSuspensions(context)
     const givenUp: EntityId[] = []
     /** Frames that had got through, over all stations, when a frame was first tried. */
     const before = new Map<EntityId, number>()
@@ -70,18 +80,16 @@ export const quiesces: Checker = {
       verdict.met(sent && givenUp.length === 0 && onlyReadersWait(open, readers)),
     )
     return (endNs, reason) => {
-      if (reason !== EndReason.quiescent || !sent) return
+      if (!sent) return
+      if (reason !== EndReason.quiescent) return verdict.notJudged(NOT_AT_REST)
       verdict.exercised()
       for (const frame of givenUp)
         verdict.broken(`${context.nameOf(frame)} was abandoned and never retransmitted.`)
       for (const [exchange, process] of open) {
         if (readers.has(process)) continue
         const helper = missingHelper(process)
-        if (suspended.has(process))
-          verdict.assumptionFailed({
-            limit: 'left-suspended',
-            says: `${context.nameOf(process)} was suspended during a Send and never resumed.`,
-          })
+        const says = suspensionOf(process, servers.get(process) ?? NONE)
+        if (says) verdict.assumptionFailed({ limit: 'left-suspended', says })
         else if (helper !== undefined)
           verdict.assumptionFailed({
             limit: 'process-gone',

@@ -9,6 +9,7 @@ import { BadInput } from '../engine/assert.ts'
 import { DISSECTOR } from '../export/dissector.ts'
 import { pcapng } from '../export/pcapng.ts'
 import { traceEvents } from '../export/trace-events.ts'
+import { MESSAGE_HELD } from '../protocol/held-messages.ts'
 import { watchSteps } from '../runner/missing-steps.ts'
 import { watchNotes } from '../runner/notes.ts'
 import { runScenario } from '../runner/run.ts'
@@ -88,7 +89,7 @@ export async function run(argv: readonly string[]): Promise<Printed> {
       ...(derived ? derivedMetrics(document, inputs) : {}),
     },
     violations,
-    limits: summary.limits ?? [],
+    ...limitsOf(summary),
     endReason: summary.endReason,
     error: summary.error,
     ...(summary.unanswered ? { unanswered: summary.unanswered } : {}),
@@ -108,14 +109,24 @@ export async function run(argv: readonly string[]): Promise<Printed> {
   return { text: `${text}\n`, status: statusOf(summary) }
 }
 
+/** Liveness assumes that messages arrive, so a held one also fails an assumption. */
+function limitsOf({
+  limits = [],
+  notJudged = [],
+}: RunSummary): Pick<RunSummary, 'limits' | 'notJudged'> {
+  const held = notJudged.filter(({ limit }) => limit === MESSAGE_HELD.limit)
+  return { limits: [...limits, ...held], notJudged }
+}
+
 function warningsOf(
   document: ScenarioDocument,
   { interventions }: RunInputs,
-  { warnings = [], refusedCalls = [] }: RunSummary,
+  { warnings = [], refusedCalls = [], cutShort }: RunSummary,
 ): string[] {
   return [
     ...scriptWarnings(document, interventions),
     ...warnings,
+    ...(cutShort ? [{ place: 'call', says: cutShort }] : []),
     ...refusedCalls.map(({ says }) => ({ place: 'call', says })),
   ].map(({ place, says }) => `${place}: ${says}`)
 }

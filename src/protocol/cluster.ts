@@ -69,7 +69,7 @@ export class Cluster {
   private readonly limits: RunLimits
   private readonly log: Message[] = []
   private readonly counts = new Map<string, number>()
-  private readonly histories = new Map<string, Value[]>()
+  readonly histories = new Map<string, Value[]>()
 
   constructor(sim: Simulation, protocol: Protocol, seed: number) {
     this.sim = sim
@@ -247,7 +247,7 @@ export class Cluster {
     const { id: sender, sent } = machineOf(from)
     let remote = 0
     for (const receiver of to) {
-      needHandler(receiver.kind, name, 'message')
+      needHandler(receiver.kind, name, 'message', fields)
       if (receiver !== sender) remote++
     }
     this.messages += to.length
@@ -275,7 +275,7 @@ export class Cluster {
 
   setTimer(state: Instance, name: string, ms: number, fields: Keywords | null): void {
     const machine = machineOf(state)
-    needHandler(machine.id.kind, name, 'timer')
+    needHandler(machine.id.kind, name, 'timer', fields)
     const key = timerKey(name, fields)
     this.sim.cancel(machine.timers.get(key)?.handle ?? -1)
     machine.timers.delete(key)
@@ -364,13 +364,17 @@ export class Cluster {
     return this.histories.get(name) ?? []
   }
 
-  deliveries(last: number): Delivery[] {
+  /** The last deliveries, less those of the messages that `without` names. */
+  deliveries(last: number, without: readonly string[] = []): Delivery[] {
     this.read = EVERYTHING
     // Figures ask after every handler, so the cost must not grow with the run.
     const found: Delivery[] = []
-    for (let i = this.log.length - 1; i >= 0 && found.length < last; i--)
-      found.push(...(this.log[i] as Message).deliveries.toReversed())
-    return found.slice(0, last).reverse()
+    for (let i = this.log.length - 1, left = last; i >= 0 && left > 0; i--) {
+      const { name, deliveries } = this.log[i] as Message
+      if (!without.includes(name)) found.push(...deliveries.slice(-left).reverse())
+      left -= deliveries.length
+    }
+    return found.reverse()
   }
 
   areConnected(a: NodeId, b: NodeId): boolean {

@@ -80,6 +80,7 @@ export function watch(
         limits.push({ check: checker.id, limit, time: sim.now, says })
         sim.report(Kind.limit, entity, sim.string(says), because, sim.string(limit))
       },
+      notJudged: (reason) => void notes.set(checker.id, { turns, since, notJudged: reason }),
       met: (isMet) => {
         if (sim.records > 0 && isMet !== (turns.length % 2 === 1)) turns.push(sim.records - 1)
       },

@@ -1,11 +1,11 @@
 /** The tests that every scenario of the library gets. Each system's library.test.ts runs them on its own scenarios. */
 
 import { describe } from 'vitest'
-import { runsTier } from '../../../scripts/tiers.mjs'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
-import { testBaseline, testShownRuns } from '../release/baseline-tests.ts'
+import { testBaseline } from '../release/baseline-tests.ts'
+import { testTeacherSteps } from '../release/teacher-step-tests.ts'
 import { testCalls } from './call-tests.ts'
 import { testCauses } from './cause-tests.ts'
 import { testChallenges } from './challenge-tests.ts'
@@ -13,7 +13,6 @@ import { testExercises } from './exercise-tests.ts'
 import { testExperiments } from './experiment-tests.ts'
 import { testExplanations } from './explanation-tests.ts'
 import { testFigures } from './figure-tests.ts'
-import { testGolden } from './golden-tests.ts'
 import { testLesson } from './lesson-tests.ts'
 import { testMachines } from './machine-tests.ts'
 import { testOutages } from './outage-tests.ts'
@@ -30,9 +29,8 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testStory,
   testLesson,
   testMachines,
-  testGolden,
   testBaseline,
-  testShownRuns,
+  testTeacherSteps,
   testRenderer,
   testFigures,
   testExplanations,
@@ -46,12 +44,9 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testExercises,
 ]
 
-const FAST: typeof SUITES = [testLesson, testGolden, testShownRuns]
-
 export function testSystem(name: string): void {
-  const suites = SUITES.filter((suite) => runsTier(FAST.includes(suite) ? 'fast' : 'slow'))
   for (const entry of scenarios[name])
     describe(entry.document.id, () => {
-      for (const suite of suites) suite(entry.document, entry)
+      for (const suite of SUITES) suite(entry.document, entry)
     })
 }

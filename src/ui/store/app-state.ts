@@ -309,6 +309,8 @@ export interface Opening
 
 export interface AppActions {
   open(id: string): void
+  /** In the gallery, begins to simulate a lesson, so that it opens sooner. */
+  expectLesson(id: string): void
   openRun(opening: Opening): void
   gallery(): void
   /** `query` is what follows `#lab?` in the address. */

@@ -1,5 +1,5 @@
-import { hostName, type Lesson, type Tone } from '../../../analysis/api.ts'
-import { WaitForGraph } from '../../../trace/wait-for.ts'
+import { hostName, type Lesson, type Now, type Tone } from '../../../analysis/api.ts'
+import { type ChannelWait, WaitForGraph } from '../../../trace/wait-for.ts'
 import { describeWork } from './channel-work.ts'
 import { addWaitForGraph, describeRendezvous, describeRing } from './channels.ts'
 
@@ -29,20 +29,29 @@ function describeProduct(lesson: Lesson): void {
   }))
 }
 
-export function describeLesson(lesson: Lesson): void {
-  lesson.work((work) => describeWork(lesson, work))
-  describeProduct(lesson)
-  const name = (process: number): string => hostName(lesson.trace, process)
-  const nodes = lesson.processes('occam-node')
-  const { shape, order } = lesson.setup.programs?.[lesson.trace.nameOf(nodes[0] ?? 0)]?.args ?? {}
-  const isRing = shape === 'ring'
-  for (const [i, node] of isRing ? nodes.entries() : []) {
-    const steps = order === 'one-reversed' && i === 0 ? ['input', 'output'] : ['output', 'input']
-    lesson.row(0, node, order === 'par' ? 'PAR' : 'SEQ', steps, { durable: true })
-  }
+interface WaitState {
+  readonly index: number
+  readonly waits: readonly ChannelWait[]
+  /** The processes that are deadlocked. */
+  readonly cycle: readonly number[]
+}
 
+/** Shows what each Transputer waits for, and returns the wait-for graph after each change. */
+function describeWaits(lesson: Lesson, isSequential: boolean): WaitState[] {
   const graph = new WaitForGraph()
-  const history = lesson.records('occamWaits', 'occamInput', 'occamOutput').map((record) => {
+  const records = lesson.records('occamWaits', 'occamInput', 'occamOutput', 'processDestroyed')
+  const lastStep = records.findLast(({ type }) => type !== 'processDestroyed')?.index ?? 0
+  /** A cycle is a deadlock only after the last step on any channel. A later crash may break it. */
+  const stateAt = (index: number): WaitState => ({
+    index,
+    waits: graph.waits,
+    cycle: index < lastStep ? [] : graph.inCycle(),
+  })
+  return records.map((record) => {
+    if (record.type === 'processDestroyed') {
+      graph.remove(record.entity)
+      return stateAt(record.index)
+    }
     graph.apply(record)
     const { waits } = graph
     const own = new Set(
@@ -57,29 +66,47 @@ export function describeLesson(lesson: Lesson): void {
       own.size > 0 ? 'pending' : 'plain',
     )
     // In a SEQ, only a buffer process can input while the output is blocked.
-    const verb = isRing && order !== 'par' && own.has('output') ? 'buffers' : 'inputs'
+    const verb = isSequential && own.has('output') ? 'buffers' : 'inputs'
     if (record.type === 'occamInput')
       lesson.mark(record, record.host, `${verb} value ${record.value}`, 'strong')
-    return { index: record.index, waits }
+    return stateAt(record.index)
   })
+}
+
+function describeDeadlock(lesson: Lesson, history: readonly WaitState[]): void {
+  for (const [i, { index, waits, cycle }] of history.entries()) {
+    const before = history[i - 1]?.cycle ?? []
+    for (const process of cycle)
+      if (!before.includes(process)) lesson.status(index + 1, process, 'deadlocked', 'loss')
+    for (const process of before)
+      if (!cycle.includes(process) && waits.some(({ from }) => from === process))
+        lesson.status(index, process, 'blocked forever', 'loss')
+  }
+}
+
+export function describeLesson(lesson: Lesson): void {
+  lesson.work((work) => describeWork(lesson, work))
+  describeProduct(lesson)
+  const name = (process: number): string => hostName(lesson.trace, process)
+  const nodes = lesson.processes('occam-node')
+  const { shape, order } = lesson.setup.programs?.[lesson.trace.nameOf(nodes[0] ?? 0)]?.args ?? {}
+  const isRing = shape === 'ring'
+  for (const [i, node] of isRing ? nodes.entries() : []) {
+    const steps = order === 'one-reversed' && i === 0 ? ['input', 'output'] : ['output', 'input']
+    lesson.row(0, node, order === 'par' ? 'PAR' : 'SEQ', steps, { durable: true })
+  }
+
+  const history = describeWaits(lesson, isRing && order !== 'par')
   for (const record of lesson.records('occamFinished'))
     lesson.status(record, record.host, isRing ? 'done' : `result ${record.result}`, 'strong')
-  const stopped = new Set(lesson.records('processDestroyed').map(({ entity }) => entity))
-  const cycle = graph.inCycle().filter((process) => !stopped.has(process))
-  const stuckAt = history.at(-1)?.index ?? 0
-  for (const process of cycle) lesson.status(stuckAt + 1, process, 'deadlocked', 'loss')
+  describeDeadlock(lesson, history)
+  const cycleAt = (now: Now): readonly number[] => now.past(history, 1)[0]?.cycle ?? []
   describeRendezvous(lesson)
   if (isRing) describeRing(lesson, String(order))
   if (isRing && nodes.length <= MOST_DETAILED)
-    return addWaitForGraph(
-      lesson,
-      nodes.map(name),
-      String(order),
-      cycle.length > 0 ? stuckAt : Infinity,
-    )
+    return addWaitForGraph(lesson, nodes.map(name), String(order), (now) => cycleAt(now).length > 0)
   lesson.figure('wait-for', (now) => {
-    const tone = (process: number): Tone =>
-      now.prefix > stuckAt && cycle.includes(process) ? 'loss' : 'plain'
+    const tone = (process: number): Tone => (cycleAt(now).includes(process) ? 'loss' : 'plain')
     return {
       type: 'graph',
       layout: 'ring',
