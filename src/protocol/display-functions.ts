@@ -102,6 +102,24 @@ const stageFunction = (display: Display): Builtin =>
     return null
   })
 
+const rowsFunction = (
+  title: string,
+  rowsByClass: Display['cards'],
+  classes: Classes,
+  sourceOf: (value: Value | undefined, what: string) => string | Reader,
+): Builtin =>
+  new Builtin(title, ([cls, ...variables], computed) => {
+    const rowOf = (name: string) => [name, sourceOf(getterOf(classes.of(cls), name), name)] as const
+    const rows = [
+      ...variables.map((each) => rowOf(textOf(each, 'A variable'))),
+      ...(computed?.names ?? []).map(
+        (name, i) => [name, sourceOf(computed?.values[i], name)] as const,
+      ),
+    ]
+    for (const kind of classes.family(cls)) rowsByClass.set(kind, rows)
+    return null
+  })
+
 export function displayFunctions(
   display: Display,
   classes: Classes,
@@ -114,22 +132,9 @@ export function displayFunctions(
   }
   const sourceOf = (value: Value | undefined, what: string): string | Reader =>
     typeof value === 'string' ? value : readerOf(value, what)
-  const rowsFunction = (title: string, rowsByClass: Display['cards']): Builtin =>
-    new Builtin(title, ([cls, ...variables], computed) => {
-      const rowOf = (name: string) =>
-        [name, sourceOf(getterOf(classes.of(cls), name), name)] as const
-      const rows = [
-        ...variables.map((each) => rowOf(textOf(each, 'A variable'))),
-        ...(computed?.names ?? []).map(
-          (name, i) => [name, sourceOf(computed?.values[i], name)] as const,
-        ),
-      ]
-      for (const kind of classes.family(cls)) rowsByClass.set(kind, rows)
-      return null
-    })
   const functions = [
-    rowsFunction('show', display.cards),
-    rowsFunction('on_stage', display.stageRows),
+    rowsFunction('show', display.cards, classes, sourceOf),
+    rowsFunction('on_stage', display.stageRows, classes, sourceOf),
     crashWordsFunction(display, classes),
     builtin('message', ['name', 'label?', 'tone?'], (name, label, tone) => {
       display.messages.set(textOf(name, 'A message’s name'), {
