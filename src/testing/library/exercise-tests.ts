@@ -6,7 +6,6 @@ import { Check } from '../../search/check.ts'
 import { CHECK_RUNS } from '../../search/results/check.ts'
 import { edited } from '../fixtures/answers/edits.ts'
 import { ANSWERS } from '../fixtures/answers/index.ts'
-import { sweepCases } from '../sweep-size.ts'
 
 const PASSING_RUNS = process.env.ONE_MACHINE_FULL ? CHECK_RUNS : 200
 const SLOW_RUNS = process.env.ONE_MACHINE_FULL ? CHECK_RUNS : 30
@@ -47,7 +46,7 @@ export function testExercises(_, { exercises = [] }) {
       else expect(Object.keys({ ...wrong, ...vacuous }).length).toBeGreaterThanOrEqual(8)
     })
 
-    test.each(sweepCases(Object.entries(right)))('solved: %s', async (_, edits) => {
+    test.each(Object.entries(right))('solved: %s', async (_, edits) => {
       const { met, reason, steps } = await marked(teacher, edits, PASSING_RUNS)
       expect(met, reason).toBe(true)
       expect(10 * steps).toBeLessThanOrEqual(budget)
@@ -69,7 +68,7 @@ export function testExercises(_, { exercises = [] }) {
     })
 
     const early = Object.entries(wrong).filter(([name]) => !(name in caughtFrom))
-    test.each([['the starter', []], ...sweepCases(early)])('violates: %s', async (_, edits) => {
+    test.each([['the starter', []], ...early])('violates: %s', async (_, edits) => {
       const { met, reason } = await marked(teacher, edits, CHECK_RUNS)
       expect([met, reason]).toEqual([false, expect.stringMatching(VIOLATED)])
     })
