@@ -63,7 +63,8 @@ export function observedValue(run: Run, question: Observed): Metrics[string] {
   const prefix = cursor ? run.trace.prefix(cursor) : run.trace.length
   if (variable !== undefined) return variableValue(run, variable, prefix)
   const status = invariantsAt(run, prefix).find(({ id }) => id === invariant)
-  if (!status || status.state === 'assumption failed') return status?.state ?? null
+  if (!status || status.state === 'assumption failed' || status.state === 'not judged')
+    return status?.state ?? null
   return status.state === 'violated' ? 'violated' : 'holds'
 }
 
