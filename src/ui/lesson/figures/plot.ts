@@ -104,7 +104,7 @@ function drawLegend(sketch: Sketch, plot: Plot, series: readonly Series[], box: 
 export function drawPlot(whole: PlotCanvas, plot: Plot): ((point: Point) => Point) | undefined {
   const { sketch } = whole
   const labels = widest(plot.legend ? [] : plot.series.map(({ label }) => label), 14) + 8
-  if (whole.lacks?.(Math.max(440, labels / 0.36), 230)) return undefined
+  if (whole.lacks?.(Math.max(300, labels / 0.36), 230)) return undefined
   const height = whole.box.height - 24 - legendHeight(plot, whole.box.width)
   const box = { ...whole.box, y: whole.box.y + 24, height }
   const bottom = box.y + box.height - AXIS_HEIGHT - 16

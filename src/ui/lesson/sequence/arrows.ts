@@ -25,6 +25,7 @@ export interface Ray {
   readonly at: number
   /** Those of the other copies that end at the same place. */
   readonly twins?: readonly number[]
+  readonly isInFlight?: boolean
   readonly fate: Fate | undefined
   /** The word beside the sign of its fate. */
   readonly lost: string | undefined
@@ -120,6 +121,7 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
       tip,
       at,
       twins: twin ? [...(twin.twins ?? []), twin.at] : [],
+      isInFlight: at >= prefix,
       fate,
       lost,
       wait: taken && at < prefix ? wait : [],
@@ -136,8 +138,10 @@ export function drawRay(sketch: Sketch, { tone, dashed }: Item, ray: Ray, weight
   const stroke = tone === 'muted' ? 'edge' : TONES[tone].stroke
   const [corner, end] = wait
   for (const at of [ray.at, ...(ray.twins ?? [])]) sketch.tips.set(at, tip)
-  if (!lost && !corner) sketch.arrow(line[0], tip, tone, { weight, dashed })
+  if (!lost && !corner && !ray.isInFlight) sketch.arrow(line[0], tip, tone, { weight, dashed })
   else sketch.line(line[0], tip, { stroke, weight, dashed })
+  // An arrowhead would seem to point at whichever lane the message is passing.
+  if (ray.isInFlight) sketch.rect(boxAround(tip, 8, 8), { fill: stroke }, 4)
   if (!corner) return
   sketch.line(tip, corner, { stroke, weight: 1.5, dashed: true })
   sketch.rect(boxAround(tip, 7, 7), { stroke, fill: 'surface' }, 4)

@@ -12,9 +12,9 @@ import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { NONE } from '../../../trace/record.ts'
 import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
-import { along, centreOf, clamp, type Point } from '../sketch.ts'
-import { cornerOf } from './bodies.ts'
+import { clamp, type Point } from '../sketch.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
+import { lengthOf, routeOf } from './routes.ts'
 
 /** One copy of a message, on its way to one receiver. */
 export interface Flight {
@@ -34,55 +34,6 @@ export interface Flight {
 }
 
 const MESSAGES_SEARCHED = 256
-/** Opposite directions are this far to either side of the line between two machines. */
-const LANE = 14
-
-export const distance = (a: Point, b: Point): number => Math.hypot(b[0] - a[0], b[1] - a[1])
-const legsOf = (route: readonly Point[]): number[] =>
-  route.slice(1).map((point, i) => distance(route[i] as Point, point))
-
-/** The corners of a route, up to a part of its length. */
-export function travelled(route: readonly Point[], part: number): Point[] {
-  const legs = legsOf(route)
-  let rest = part * legs.reduce((sum, leg) => sum + leg, 0)
-  for (const [i, leg] of legs.entries()) {
-    if (rest <= leg)
-      return [
-        ...route.slice(0, i + 1),
-        along(route[i] as Point, route[i + 1] as Point, rest / (leg || 1)),
-      ]
-    rest -= leg
-  }
-  return [...route]
-}
-
-function edgeTowards({ slot: { body, box, set, side } }: PlacedMachine, target: Point): Point {
-  const centre = centreOf(body)
-  // A message from that side joins the tail of a queue, instead of crossing it.
-  if (side === 'left' && target[0] < box.x) return [box.x - LANE, centre[1]]
-  const isRound = cornerOf(set.shape ?? 'node', body) === body.width / 2
-  const part = isRound
-    ? body.width / 2 / distance(centre, target)
-    : Math.min(
-        body.width / 2 / Math.abs(target[0] - centre[0]),
-        body.height / 2 / Math.abs(target[1] - centre[1]),
-      )
-  return along(centre, target, Math.min(0.5, part))
-}
-
-export function routeOf({ bus }: StageLayout, from: PlacedMachine, to: PlacedMachine): Point[] {
-  if (bus) return [from.port, from.tap, to.tap, to.port]
-  if (from.slot === to.slot) return [centreOf(from.box), centreOf(to.box)]
-  const [start, end] = [
-    edgeTowards(from, centreOf(to.slot.body)),
-    edgeTowards(to, centreOf(from.slot.body)),
-  ]
-  const shift = LANE / (distance(start, end) || 1)
-  return [start, end].map(([x, y]) => [
-    x + (start[1] - end[1]) * shift,
-    y + (end[0] - start[0]) * shift,
-  ])
-}
 
 /** A message that reaches a machine which is down or refuses it gets nearly there. Any other loss is halfway. */
 const reachOf = (lost: string | undefined, fate: Fate | undefined): number =>
@@ -147,6 +98,17 @@ function onOneCable({ model, prefix, time }: Moment, flights: readonly Flight[])
   })
 }
 
+/** A multicast is one frame, which branches at each drop. All its copies have therefore come equally far. */
+function asOneFrame(flights: readonly Flight[]): Flight[] {
+  const moving = flights.filter(({ fate, isWaiting }) => !fate && !isWaiting)
+  return flights.map((flight) => {
+    if (!moving.includes(flight)) return flight
+    const copies = moving.filter(({ item }) => item === flight.item)
+    const reach = Math.max(...copies.map(({ route, part }) => part * lengthOf(route)))
+    return { ...flight, part: Math.min(1, reach / lengthOf(flight.route)) }
+  })
+}
+
 /** The latest highlighted message that has arrived in each direction in which none is under way. */
 function arrived(moment: Moment, layout: StageLayout, underWay: readonly Flight[]): Flight[] {
   const directionOf = ({ item, to }: Flight): string => `${item.node.id} ${to.node.id}`
@@ -190,5 +152,5 @@ export function flightsAt(moment: Moment, layout: StageLayout): Flight[] {
         : flight.arrival >= prefix,
     )
   if (!layout.bus) return [...flights, ...arrived(moment, layout, flights)]
-  return model.setup.protocol ? flights : onOneCable(moment, flights)
+  return model.setup.protocol ? flights : asOneFrame(onOneCable(moment, flights))
 }

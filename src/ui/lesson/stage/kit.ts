@@ -20,6 +20,8 @@ export interface Drawing {
   readonly box: Box
   /** The thing lies on a dark shape. */
   readonly isOnInk: boolean
+  /** Its machine is on its left. */
+  readonly facesLeft: boolean
   /** How many machines its set has. They are the voters, unless the thing says otherwise. */
   readonly peers: number
 }
@@ -130,7 +132,7 @@ function drawList(drawing: Drawing): void {
     drawCell(drawing, { ...box, y: top + i * CELL, height: CELL - 4 }, value)
 }
 
-/** The head of a queue is at its closed end, on the right. Entries too narrow for their names are bars. */
+/** The head of a queue is at its closed end, which faces its machine. Entries too narrow for their names are bars. */
 function drawQueue(drawing: Drawing): void {
   const {
     sketch,
@@ -138,13 +140,14 @@ function drawQueue(drawing: Drawing): void {
     state: { values, total },
   } = drawing
   const { x, y, width } = afterLabel(drawing)
-  sketch.path(`M${x} ${y + 1}h${width}v${CELL - 2}h${-width}`, { stroke: quietInk(drawing) })
+  const [tail, length] = drawing.facesLeft ? [x + width, -width] : [x, width]
+  sketch.path(`M${tail} ${y + 1}h${length}v${CELL - 2}h${-length}`, { stroke: quietInk(drawing) })
   const pitch = (width - GAP) / Math.max(room, total)
   const areNamed =
     total === values.length && values.every(({ text }) => textWidth(text, TYPE) + 6 <= pitch)
   for (let i = 0; i < total; i++) {
     const box = {
-      x: x + width - 1 - (i + 1) * pitch,
+      x: drawing.facesLeft ? x + GAP + i * pitch : x + width - 1 - (i + 1) * pitch,
       y: y + 4,
       width: Math.max(pitch - 2, pitch * 0.7),
       height: CELL - 8,
@@ -154,7 +157,7 @@ function drawQueue(drawing: Drawing): void {
   }
 }
 
-/** A lock is open, and a token absent, while its state is empty or muted. */
+/** A lock is open, and a token absent, while its value is muted. */
 const heldIn = ({ values }: State): Value | undefined =>
   values.findLast(({ text, tone }) => text !== '' && tone !== 'muted')
 
@@ -175,6 +178,7 @@ function besideSign(drawing: Drawing, text: string): readonly [number, number] {
 
 function drawLock(drawing: Drawing): void {
   const { sketch, thing, state, isOnInk } = drawing
+  if (state.total === 0) return
   const held = heldIn(state)
   const words = state.values.map(({ text }) => text).join(', ')
   const [x, y] = besideSign(drawing, `${thing.label ?? ''} ${words}`.trim())

@@ -24,7 +24,15 @@ function drawState(
     const state = stateOf(moment, view, tellsCrash ? 'status' : thing.state)
     if (!state) continue
     const before = sketch.highlights.length
-    drawThing({ sketch, thing, state, box, isOnInk: isInside && isDark, peers: slot.peers })
+    drawThing({
+      sketch,
+      thing,
+      state,
+      box,
+      isOnInk: isInside && isDark,
+      peers: slot.peers,
+      facesLeft: !isInside && slot.side === 'right',
+    })
     if (sketch.highlights.length > before) continue
     sketch.highlight(boxAround(centreOf(box), box.width, box.height - 4), view.match(thing.state))
   }

@@ -1,6 +1,7 @@
 /** Messages on the stage: a trail from the sender, and a labelled token at its end. */
 
 import { describeItem } from '../../../analysis/lesson/events.ts'
+import type { Tone } from '../../../analysis/lesson/figure.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Moment } from '../moment.ts'
@@ -17,9 +18,10 @@ import {
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
-import { distance, type Flight, flightsAt, travelled } from './flights.ts'
+import { type Flight, flightsAt } from './flights.ts'
 import { TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
+import { distance, lengthOf, travelled } from './routes.ts'
 
 const TOKEN = 26
 const DOT = 16
@@ -28,6 +30,11 @@ const SHIFTS = Array.from({ length: 41 }, (_, i) => Math.ceil(i / 2) * 0.025 * (
 
 const tipOf = ({ route, part }: Flight): Point => travelled(route, part).at(-1) as Point
 
+export function drawRoute(sketch: Sketch, route: readonly Point[], tone: Tone, weight = 2): void {
+  for (const [i, end] of route.slice(1).entries())
+    sketch.arrow(route[i] as Point, end, tone, { weight })
+}
+
 function drawTrail(
   sketch: Sketch,
   { item, route, part, fate, isWaiting, hasArrived }: Flight,
@@ -35,7 +42,7 @@ function drawTrail(
 ): void {
   if (isWaiting || (bus && fate && fate !== 'cut off')) return
   if (hasArrived) {
-    sketch.arrow(route[0] as Point, route[1] as Point, item.tone, { weight: 2.5 })
+    drawRoute(sketch, route, item.tone, 2.5)
     return
   }
   if (!bus && !fate) sketch.path(pathThrough(...route), { stroke: 'line', weight: 2 })
@@ -82,7 +89,7 @@ function labelled(sketch: Sketch, flight: Flight, text: string, obstacles: reado
   return flight
 }
 
-/** The copies of a multicast share one label, which the one with the longest way carries. */
+/** The copies of a multicast share one label, which goes on the longest way without oncoming traffic. */
 function tokensOf(
   sketch: Sketch,
   flights: readonly Flight[],
@@ -90,11 +97,13 @@ function tokensOf(
 ): Token[] {
   const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -4))
   const named = new Set<Item>()
-  const lengthOf = ({ route }: Flight): number =>
-    Math.round(distance(route[0] as Point, route.at(-1) as Point))
+  const roomOf = ({ route, item, to }: Flight): number =>
+    flights.some((each) => each.item.node === to.node && each.to.node === item.node)
+      ? 0
+      : Math.round(lengthOf(route))
   return flights
     .toReversed()
-    .sort((a, b) => a.item.at - b.item.at || lengthOf(b) - lengthOf(a))
+    .sort((a, b) => a.item.at - b.item.at || roomOf(b) - roomOf(a))
     .map((flight) => {
       const { item, to, fate, isWaiting } = flight
       if (fate || isWaiting || named.has(item)) return flight

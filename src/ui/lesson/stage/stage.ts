@@ -9,13 +9,13 @@ import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import { type Box, centreOf, grown, type Listed, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
-import { routeOf } from './flights.ts'
 import { drawGroups } from './groups.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
 import { drawMachine, drawShape } from './machine.ts'
-import { drawMessages } from './messages.ts'
+import { drawMessages, drawRoute } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
+import { routeOf } from './routes.ts'
 import { actorsOf, nameOf } from './slots.ts'
 
 const SIZES_KEPT = 24
@@ -61,8 +61,7 @@ function drawLinks(sketch: Sketch, layout: StageLayout): void {
     const [from, to] = names.map((name) =>
       shapes.find(({ slot, node }) => nameOf(slot.set, node) === name),
     )
-    const [start, end] = from && to ? routeOf({ ...layout, bus: undefined }, from, to) : []
-    if (start && end) sketch.arrow(start, end, 'muted')
+    if (from && to) drawRoute(sketch, routeOf({ ...layout, bus: undefined }, from, to), 'muted')
   }
 }
 

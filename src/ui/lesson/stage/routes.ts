@@ -1,0 +1,84 @@
+/** The ways between the machines of a stage. */
+import { along, centreOf, clamp, type Point } from '../sketch.ts'
+import { cornerOf } from './bodies.ts'
+import type { PlacedMachine, StageLayout } from './layout.ts'
+import type { Slot } from './slots.ts'
+
+/** Opposite directions are this far to either side of the line between two machines. */
+const LANE = 14
+
+export const distance = (a: Point, b: Point): number => Math.hypot(b[0] - a[0], b[1] - a[1])
+const legsOf = (route: readonly Point[]): number[] =>
+  route.slice(1).map((point, i) => distance(route[i] as Point, point))
+
+export const lengthOf = (route: readonly Point[]): number =>
+  legsOf(route).reduce((sum, leg) => sum + leg, 0)
+
+/** The corners of a route, up to a part of its length. */
+export function travelled(route: readonly Point[], part: number): Point[] {
+  const legs = legsOf(route)
+  let rest = part * lengthOf(route)
+  for (const [i, leg] of legs.entries()) {
+    if (rest <= leg)
+      return [
+        ...route.slice(0, i + 1),
+        along(route[i] as Point, route[i + 1] as Point, rest / (leg || 1)),
+      ]
+    rest -= leg
+  }
+  return [...route]
+}
+
+function edgeTowards({ slot: { body, set } }: PlacedMachine, target: Point): Point {
+  const centre = centreOf(body)
+
+  const isRound = cornerOf(set.shape ?? 'node', body) === body.width / 2
+  const part = isRound
+    ? body.width / 2 / distance(centre, target)
+    : Math.min(
+        body.width / 2 / Math.abs(target[0] - centre[0]),
+        body.height / 2 / Math.abs(target[1] - centre[1]),
+      )
+  return along(centre, target, Math.min(0.5, part))
+}
+
+/** The open end of a queue that stands to the left or right of a machine. */
+function tailOf({ things, side }: Slot): Point | undefined {
+  const box = things.find(({ thing, isInside }) => thing.as === 'queue' && !isInside)?.box
+  if (!box || side === 'above' || side === 'below') return undefined
+  return [box.x + (side === 'left' ? -2 : box.width + 2), centreOf(box)[1]]
+}
+
+/** The point of a shape's left or right edge that is nearest to another point. */
+const facing = ({ body }: Slot, [x, y]: Point): Point => [
+  x < body.x ? body.x : body.x + body.width,
+  clamp(y, body.y + 8, body.y + body.height - 8),
+]
+
+/** What comes to a machine with such a queue joins its tail, and what leaves starts at the machine itself. */
+function throughQueues(from: Slot, to: Slot): Point[] | undefined {
+  const [own, tail] = [tailOf(from), tailOf(to)]
+  if (!own) return tail && [facing(from, tail), tail]
+  if (!tail) {
+    const start = facing(from, [to.body.x, from.body.y])
+    return [start, facing(to, start)]
+  }
+  const [x] = centreOf(from.body)
+  return [[x, clamp(tail[1], from.body.y, from.body.y + from.body.height)], [x, tail[1]], tail]
+}
+
+export function routeOf({ bus }: StageLayout, from: PlacedMachine, to: PlacedMachine): Point[] {
+  if (bus) return [from.port, from.tap, to.tap, to.port]
+  if (from.slot === to.slot) return [centreOf(from.box), centreOf(to.box)]
+  const queued = throughQueues(from.slot, to.slot)
+  if (queued) return queued
+  const [start, end] = [
+    edgeTowards(from, centreOf(to.slot.body)),
+    edgeTowards(to, centreOf(from.slot.body)),
+  ]
+  const shift = LANE / (distance(start, end) || 1)
+  return [start, end].map(([x, y]) => [
+    x + (start[1] - end[1]) * shift,
+    y + (end[0] - start[0]) * shift,
+  ])
+}
