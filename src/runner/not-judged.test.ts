@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { invariantsAt } from '../analysis/invariants.ts'
+import { observedValue } from '../analysis/observed.ts'
 import { run } from '../cli/run.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
@@ -33,6 +34,12 @@ const livenessAtEnd = (made) =>
   invariantsAt(made, made.trace.length)
     .filter(({ kind }) => kind === 'liveness')
     .map(({ state }) => state)
+
+test('a question about an invariant that is not judged does not answer that it holds', () => {
+  const made = byHand('causal-multicast', [POST, hold('P1/post.1@P3')])
+  const invariant = made.setup.checks.find(({ kind }) => kind === 'liveness').id
+  expect(observedValue(made, { invariant })).toBe('not judged')
+})
 
 test.each([
   ['P2', 'P1/post.1@P3'],
