@@ -1,10 +1,17 @@
 /** The state that the stage draws: each server's two queues, and the mean response time. */
-import type { Lesson } from '../../../analysis/api.ts'
+import type { Chip, Lesson } from '../../../analysis/api.ts'
 import { brief, hostName } from '../../../analysis/api.ts'
+import { count } from '../../../analysis/numbers.ts'
 import type { Totals } from '../../../trace/server-load.ts'
 import { type Moves, TONES } from './queues.ts'
 
 const ON_STAGE = { stageOnly: true }
+const LASTING = { ...ON_STAGE, durable: true }
+
+const speedOf = (factor: number | string | boolean): Chip => ({
+  text: `${factor}× as fast`,
+  tone: 'group',
+})
 
 function describeStation(
   lesson: Lesson,
@@ -24,14 +31,16 @@ function describeStation(
   const queue = new Set<string>()
   const tone = TONES[station]
   const show = (at: number): void => {
+    // One request is being served, and the others wait.
+
     lesson.row(
       at,
       server,
       `${station} queue`,
-      [...queue].map((text) => ({ text, tone })),
+      [...queue].slice(1).map((text) => ({ text, tone })),
       ON_STAGE,
     )
-    const text = `${queue.size} request${queue.size === 1 ? '' : 's'}`
+    const text = queue.size > 1 ? `${queue.size - 1} waiting` : 'busy'
     lesson.row(at, server, `${station} load`, [queue.size > 0 ? { text, tone } : 'idle'], ON_STAGE)
   }
   show(0)
@@ -47,15 +56,22 @@ export function describeStageState(
   moves: Moves,
   samples: readonly (Totals & { readonly index: number })[],
 ): void {
+  const { serverSpeedup = 1, clientSpeedup = 1 } = lesson.inputs?.parameters ?? {}
   for (const { name } of lesson.setup.hosts.filter(({ role }) => role === 'file-server')) {
     describeStation(lesson, moves, name, 'Processor')
     describeStation(lesson, moves, name, 'Disk')
+    lesson.row(
+      0,
+      name,
+      'Processor speed',
+      [serverSpeedup === 1 ? 'processor' : speedOf(serverSpeedup)],
+      LASTING,
+    )
   }
   // The things beside a crowd are those of its first machine.
   const [first = ''] = moves.keys()
+  const speed = clientSpeedup === 1 ? [] : [speedOf(clientSpeedup)]
+  lesson.row(0, first, 'Population', [count(moves.size, 'workstation'), ...speed], LASTING)
   for (const { index, response, requests } of samples)
-    lesson.row(index, first, 'Mean response', [`${brief(response / requests / 1e6)} ms`], {
-      ...ON_STAGE,
-      durable: true,
-    })
+    lesson.row(index, first, 'Mean response', [`${brief(response / requests / 1e6)} ms`], LASTING)
 }

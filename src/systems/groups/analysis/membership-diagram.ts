@@ -10,22 +10,25 @@ const MEMBERS: readonly unknown[] = ['founder', 'joiner']
 
 function nameMessages(lesson: Lesson): void {
   const closes = new Map(lesson.records('frameDone').map(({ entity, index }) => [entity, index]))
-  // Without a member anywhere, every interface filters the probe out.
-  const unheard = lesson.packets.filter(
+  // The interface of a host without a member filters the probe out, and the trace has no arrival there.
+  const probes = lesson.packets.filter(
     ({ type, arrivals, entity }) =>
-      type === 'GROUP-QUERY' && arrivals.length === 0 && closes.has(entity),
+      type === 'GROUP-QUERY' && arrivals.every(({ lost }) => !lost) && closes.has(entity),
   )
-  for (const { sent, from, entity, isRetransmission: dashed } of unheard) {
-    const arrivals = lesson.setup.hosts
-      .filter(({ name }) => name !== hostName(lesson.trace, from))
+  for (const { sent, from, entity, arrivals: heard, isRetransmission: dashed } of probes) {
+    const involved = [from, ...heard.map(({ to }) => to)].map((each) =>
+      hostName(lesson.trace, each),
+    )
+    const ignored = lesson.setup.hosts
+      .filter(({ name }) => !involved.includes(name))
       .map(({ name }) => ({ to: name, at: closes.get(entity) ?? sent, lost: 'ignored' }))
-    lesson.message(sent, from, arrivals, { label: 'PROBE', tone: 'group', dashed })
+    lesson.message(sent, from, [...heard, ...ignored], { label: 'PROBE', tone: 'group', dashed })
   }
-  const silent = new Set(unheard.map(({ exchange }) => exchange))
+  const exchanges = new Set(probes.map(({ exchange }) => exchange))
   for (const { index, entity, host, outcome } of lesson.records('timerEnd'))
-    if (outcome === 'fired' && silent.has(lesson.trace.parentOf(entity)))
+    if (outcome === 'fired' && exchanges.has(lesson.trace.parentOf(entity)))
       lesson.mark(index, host, 'timeout', 'timer')
-  const redrawn = new Set(unheard.map(({ entity }) => entity))
+  const redrawn = new Set(probes.map(({ entity }) => entity))
   lesson.nameMessages(({ type, program, request, entity }) => {
     if (redrawn.has(entity)) return null
     if (request === '' && type === 'REPLY') return 'ACK'

@@ -12,8 +12,12 @@ def activity(s):
 
 
 def standing(s):
-    if s.role == "follower" and s.voted_for not in (None, s.id):
-        return f"voted for {s.voted_for}"
+    """A follower's vote matters until its term has a leader."""
+    if s.role == "follower" and s.current_term not in dict(history("elected")):
+        if history("boots").count(s.id) > 1:
+            return ("restarted", "timer")
+        if s.voted_for is not None:
+            return f"voted for {s.voted_for}"
     return (s.role, TONES[s.role])
 
 

@@ -4,6 +4,7 @@ import { handled } from '../../../coordination/scenarios/instants.ts'
 
 const FIGURES_ONLY = { cards: false }
 const VOTING = { messages: ['RequestVote*', 'YES', 'NO'] }
+const TERMS = { messages: ['candidate*', 'leader*'], axis: 'time' } as const
 const LEADING = { messages: ['heartbeat*', 'leader*'] }
 const SPLIT = { seed: 602, interventions: [fault(1, 'crash', 'S5')] }
 const LAST_ELECTED = { kind: 'change:text', entity: '*/role', where: { after: 'leader' }, nth: -1 }
@@ -59,7 +60,7 @@ export const lesson: Lesson = {
       from: { ms: 180 },
       at: handled('S2', 'vote', 2),
       show: VOTING,
-      text: 'Each server has one vote in a term. It says YES to the first candidate that asks. With three votes of five, a **majority**, S2 becomes the leader. It does not wait for the last two.',
+      text: 'Each server has one vote in a term. It says YES to the first candidate that asks. With three votes of five, a **majority**, S2 becomes the leader. It does not wait for the last two. (The next lesson adds a condition on the candidate’s log.)',
       highlight: ['YES'],
       ties: [
         { sentence: 'It says', at: handled('S*', 'request_vote') },
@@ -71,36 +72,37 @@ export const lesson: Lesson = {
     step('heartbeats', 'Heartbeats reset the timers', {
       run: 'clean',
       from: { ms: 240 },
-      at: { ms: 350 },
+      at: { ms: 356 },
+      highlight: ['heartbeat*'],
       show: LEADING,
-      text: 'The leader sends a heartbeat with its term every 75 ms. Each one refills a follower’s timer. So no timer runs out while the leader can be heard.',
+      text: 'The leader sends a heartbeat with its term every 75 ms. Each one refills a follower’s timer. So no timer runs out while the leader can be heard.\n\nA server that sees a higher term adopts it, and becomes a follower.',
       ties: [{ sentence: 'Each one', at: handled('S1', 'heartbeat', 2) }],
       keywords: { heartbeat: 'heartbeat*', timer: 'timeout' },
     }),
     step('partition', 'Two servers believe that they lead', {
-      from: { ms: 400 },
+      from: { ms: 431 },
       at: { ms: 490 },
-      show: VOTING,
-      highlight: ['YES'],
-      text: 'S2 is cut off, and still leads term 1. The others hear nothing from it, so S4 times out and wins term 2.',
+      show: LEADING,
+      highlight: ['heartbeat(2)'],
+      text: 'While S2, the leader of term 1, is cut off, S4 times out and wins term 2.',
       keywords: { 'cut off': 'partition' },
       suggestions: [],
       ask: 'partition',
     }),
     step('split', 'Two candidates at once', {
-      from: { ms: 160 },
-      at: { ms: 175 },
-      show: VOTING,
-      text: 'We start again, with S5 down. S2 and S3 time out almost together, and both send RequestVote.',
-      keywords: { RequestVote: 'RequestVote*' },
+      from: { ms: 150 },
+      at: { ms: 177.5 },
+      show: TERMS,
+      text: 'We start again, with S5 down. S2 and S3 time out almost together, and both become candidates.',
+      keywords: { candidates: 'candidate*' },
       suggestions: [],
       ask: 'split',
     }),
     step('equal', 'Equal timeouts repeat the tie', {
       run: 'fixed',
       from: { ms: 120 },
-      at: { ms: 375 },
-      show: { messages: ['candidate*'] },
+      at: { ms: 410 },
+      show: TERMS,
       text: 'Suppose that every timer were set to exactly 150 ms. All four servers become candidates together, and each votes for itself. Nobody has a majority, so they time out together again, term after term.',
       ties: [
         { sentence: 'All four', at: handled('S4', 'timeout') },
@@ -112,16 +114,16 @@ export const lesson: Lesson = {
     }),
     step('random', 'Random timeouts break the tie', {
       run: 'split',
+      historyFrom: { ms: 120 },
       from: { ms: 230 },
-      at: LAST_ELECTED,
-      show: VOTING,
-      text: 'Back at the split vote, every timer has a new random length. That of S2 runs out well before the others, so it is the only candidate in term 2. The others say YES, and S2 becomes the leader.',
-      highlight: ['YES'],
+      at: { ms: 410 },
+      show: TERMS,
+      text: 'Back at the split vote, every timer has a new random length. That of S2 runs out well before the others, so it is the only candidate in term 2. The others vote for it, and S2 becomes the leader.',
       ties: [
         { sentence: 'That of S2', at: handled('S2', 'timeout', 2) },
         { sentence: 'The others', at: LAST_ELECTED, highlight: ['S2: votes'] },
       ],
-      keywords: { timer: 'timeout', YES: 'YES' },
+      keywords: { timer: 'timeout', candidate: 'candidate*' },
       suggestions: [{ label: 'Make the timeouts equal', set: { randomTimeouts: 'off' } }],
       invariants: ['one_leader'],
     }),
@@ -150,7 +152,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'partition',
-      question: 'S2 is about to be reconnected. Which server leads afterwards?',
+      question: 'Which server leads once S2 is reconnected?',
       run: 'partition',
       metric: 'finalLeaders',
       choices: [
@@ -165,7 +167,7 @@ export const lesson: Lesson = {
       reveal: {
         from: { ms: 507 },
         to: { ms: 545 },
-        show: LEADING,
+        show: { messages: [...LEADING.messages, 'S2: follower*'] },
         highlight: ['heartbeat(2)'],
         ties: [{ sentence: 'S2 receives', at: handled('S2', 'heartbeat'), highlight: ['S2'] }],
         keywords: { heartbeat: 'heartbeat*' },
@@ -184,9 +186,10 @@ export const lesson: Lesson = {
         answer('Both of the two candidates', '=', 2),
       ],
       reveal: {
+        from: { ms: 177.5 },
         to: { ms: 230 },
-        show: { messages: ['YES'] },
-        highlight: ['YES'],
+        show: { messages: ['YES', 'S1: NO', 'S4: NO'] },
+        highlight: ['YES', 'NO'],
         ties: [
           {
             sentence: 'Each has',

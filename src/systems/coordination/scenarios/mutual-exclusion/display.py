@@ -53,6 +53,13 @@ def activity(p):
     return (p.state, state_of(p)[1])
 
 
+def lock(s):
+    holders = [p for p in inside() if p != s.holder] + [s.holder]
+    if s.holder is None:
+        return ("free", "muted")
+    return (listed(holders), "loss") if len(holders) > 1 else (f"held by {s.holder}", "strong")
+
+
 def replies(p):
     return [(q, "reply") for q in others(p) if p.state != "idle" and q not in p.awaited]
 
@@ -63,8 +70,8 @@ on_stage(Member, activity=activity,
 on_stage(Peer, activity=activity, replies=replies,
          stamp=lambda p: None if p.state == "idle" else (written(p.stamp), "request"),
          defers=lambda p: [(q, "timer") for q in p.deferred])
-on_stage(Server, lock=lambda s: (f"held by {s.holder}", "strong") if s.holder else ("free", "muted"))
-ROW = {"as": "cells", "room": N - 1, "width": 60 + 36 * (N - 1)}
+on_stage(Server, lock=lock)
+ROW = {"as": "cells", "room": N - 1, "width": 94 + 36 * (N - 1)}
 if ALGORITHM == "central":
     stage("tiers", history="right", share=0.56, machines=[process_set(), {
         "names": ["S"], "shape": "server", "width": 150,
@@ -78,8 +85,8 @@ elif ALGORITHM == "ring":
 else:
     stage("ring", history="right", share=0.56, machines=[process_set(
         {"state": "stamp", "label": "stamp"},
-        dict(ROW, state="replies", label="replies"),
-        dict(ROW, state="defers", label="defers"),
+        dict(ROW, state="replies", label="has reply"),
+        dict(ROW, state="defers", label="owes reply"),
     )])
 
 

@@ -1,17 +1,8 @@
-import type { StagePlan } from '../../../../trace/stage-plan.ts'
+import type { StagePlan, Thing } from '../../../../trace/stage-plan.ts'
 
 const SERVERS = [1, 2, 3, 4]
 
-const stationOf = (name: string, row: number) =>
-  ({
-    names: ['F*'],
-    at: SERVERS.map((column) => [column, row]),
-    width: 124,
-    colour: `${name} load`,
-    side: 'left',
-    inside: [{ state: `${name} load` }],
-    outside: [{ state: `${name} queue`, as: 'queue', room: 20, width: 250 }],
-  }) as const
+const queueOf = (state: string): Thing[] => [{ state, as: 'queue', room: 18, width: 205 }]
 
 export const stage: StagePlan = {
   layout: 'graph',
@@ -26,12 +17,34 @@ export const stage: StagePlan = {
     {
       names: ['W*'],
       shape: 'workstation',
-      label: 'Workstations',
-      at: [[0, 0.5]],
-      crowd: [270, 180],
-      outside: [{ state: 'Mean response', label: 'A reply takes', large: true }],
+      at: [[0, 0.332]],
+      crowd: [256, 230],
+      side: 'below',
+      outside: [
+        { state: 'Population' },
+        { state: 'Mean response', label: 'A reply takes', large: true },
+      ],
     },
-    { ...stationOf('Processor', 0), shape: 'processor', label: 'Queue for the server’s processor' },
-    { ...stationOf('Disk', 1), shape: 'server', part: 'disk', label: 'Queue for its disk' },
+    {
+      names: ['F*'],
+      shape: 'processor',
+      at: SERVERS.map((n) => [1, 2 * n - 2]),
+      width: 124,
+      colour: 'Processor load',
+      inside: [{ state: 'Processor speed' }, { state: 'Processor load' }],
+      side: 'left',
+      outside: queueOf('Processor queue'),
+    },
+    {
+      names: ['F*'],
+      part: 'disk',
+      shape: 'server',
+      at: SERVERS.map((n) => [0.49, 2 * n - 1]),
+      width: 124,
+      colour: 'Disk load',
+      inside: [{ state: 'Disk load' }],
+      side: 'right',
+      outside: queueOf('Disk queue'),
+    },
   ],
 }

@@ -131,7 +131,7 @@ export const lesson: Lesson = {
       from: REBOOT,
       at: CAUGHT_UP,
       when: REPLICATED,
-      text: 'F1 reboots, and fetches each file that it missed from another server. Now all the disks agree again.\n\nYour turn: in W1’s terminal, type **touch scan.c; make**, and then **crash F2** on W2.',
+      text: 'F1 reboots, and fetches each file that it missed from another server. Now all the disks agree again.\n\nThe two servers that stayed up have kept the system working throughout.',
       ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
       show: { lanes: ['F*'], messages: ['FETCH*'] },
       figures: ['disks'],
@@ -149,7 +149,7 @@ export const lesson: Lesson = {
         answer('It fails, and so does every later command', '>', 1),
       ],
       because:
-        'W1 coordinates for P1, and asks F2 and F3 to PREPARE its result, main.o. Both say YES, and two of three are a **majority**. So W1 sends COMMIT, and the build goes on.',
+        'F1 is silent, so P1’s result, main.o, goes to F2 and F3 only: a **majority** is enough. W1 asks these two to PREPARE it. Both say YES, as all who take part must. So W1 sends COMMIT.',
       reveal: {
         from: PROPOSED,
         to: BUILD_COMMIT,
@@ -178,7 +178,7 @@ export const lesson: Lesson = {
     },
     sources:
       'The structure is the typical system of Mullender’s 1988 survey, and the kernel follows V. The shell, the file servers and their costs are our own design, and are not fitted to measurements.',
-    text: 'The user typed one command, and named no machine.\n\nA **process group** held the job together across the pool. **Transactions** on a **majority** of the file servers saved its results despite a crash.',
+    text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash.',
     today: 'Cluster schedulers, remote build farms and replicated databases.',
     omits: 'Users, permissions and program loading. The compiler only writes a checksum.',
     next: 'one-machine-image',

@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       run: 'commit',
       from: { ms: 50 },
       at: { ms: 58.2 },
-      text: 'A transaction updates x at three **participants**. Each locks x, and keeps its update in memory. The two slots on each disk are its log, which is still empty.\n\nEither all three must commit, or none. The **coordinator** C decides for all.',
+      text: 'Transaction T1 updates x at three **participants**. Each locks x, and keeps its update in memory. The two slots on each disk are its log, which is still empty.\n\nEither all three must commit, or none. The **coordinator** C decides for all.',
       ties: [
         {
           sentence: 'Each locks',
@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       historyFrom: BEGUN,
       from: C_COMMITS,
       at: FORGOTTEN,
-      text: 'C sends COMMIT. Each participant logs it, releases its lock and replies ACK. C logs END, and may forget the transaction. It took {metric:messagesSent@commit} messages and {metric:forcedWrites@commit} forced writes.',
+      text: 'C sends COMMIT. Each participant logs it, releases its lock and replies ACK. C logs END, which is dashed because it is not forced to disk. It took {metric:messagesSent@commit} messages and {metric:forcedWrites@commit} forced writes.',
       ties: [
         {
           sentence: 'Each participant',
@@ -183,7 +183,7 @@ export const lesson: Lesson = {
         keywords: { 'in doubt': 'in doubt', COMMITTED: 'COMMITTED' },
       },
       because:
-        'P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
+        'C’s COMMIT to P3 times out. P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
     },
     {
       id: 'blocking',
