@@ -182,6 +182,3 @@ for (const [name, { id, layer, fields }] of Object.entries(table))
 export function fieldInfo(field: number): FieldInfo | undefined {
   return infos[field]
 }
-export function isChange(kind: number): boolean {
-  return kind >= CHANGE
-}
