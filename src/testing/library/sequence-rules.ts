@@ -258,12 +258,15 @@ export function rangeIsDrawn(picture: SampledPicture): string[] {
   const halfway = diagramOf({ ...picture, cursor, panels })
   const { unfolded } = diagramOf(picture).model
   const startOf = ({ rays, target }: Drawn): string => String(rays[0]?.[0] ?? target.box.x)
+  // A range that begins with a restart includes the crash that it ends.
+  const isEarlier = ({ at, end, power }: Drawn['item']): boolean =>
+    at < first && !(power === 'crash' && end === first)
   return [
-    ...diagramOf(picture)
-      .model.unfolded.all.filter(({ at }) => first <= at && at < prefix && !records.has(at))
+    ...unfolded.all
+      .filter((item) => !isEarlier(item) && item.at < prefix && !records.has(item.at))
       .map(({ label }) => `${label} is missing`),
     ...drawn
-      .filter(({ item }) => item.at < first && !(item.type === 'span' && item.end > first))
+      .filter(({ item }) => isEarlier(item) && !(item.type === 'span' && item.end > first))
       .filter(
         ({ item }) =>
           !withExchanges(
