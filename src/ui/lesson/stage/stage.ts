@@ -7,7 +7,15 @@ import { cardView } from '../machines/card-view.ts'
 import { networkTitle, patternsOf } from '../machines/topology.ts'
 import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
-import { type Box, centreOf, grown, type Listed, overlap, type Sketch } from '../sketch.ts'
+import {
+  type Box,
+  boxAround,
+  centreOf,
+  grown,
+  type Listed,
+  overlap,
+  type Sketch,
+} from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { drawGroups } from './groups.ts'
 import { TYPE } from './kit.ts'
@@ -16,7 +24,7 @@ import { drawMachine, drawShape } from './machine.ts'
 import { drawMessages, drawRoute } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
 import { routeOf } from './routes.ts'
-import { actorsOf, nameOf } from './slots.ts'
+import { actorsOf, nameOf, union } from './slots.ts'
 
 const SIZES_KEPT = 24
 const layouts = new WeakMap<LessonModel, Map<string, StageLayout>>()
@@ -55,13 +63,20 @@ function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, bu
     sketch.text([x, bus.y + bus.height + 15], title, { size: TYPE, ink: 'ink-3' })
 }
 
-function drawLinks(sketch: Sketch, layout: StageLayout): void {
+/** The links between machines stand for the network. Those between the parts of one machine do not. */
+function drawLinks(sketch: Sketch, moment: Moment, layout: StageLayout): void {
+  const [network] = networksOf(moment.model.setup)
+  const matches = network && !layout.bus ? patternsOf(moment, network) : []
   const shapes = [...layout.machines.values(), ...layout.parts]
   for (const names of layout.plan.links ?? []) {
     const [from, to] = names.map((name) =>
       shapes.find(({ slot, node }) => nameOf(slot.set, node) === name),
     )
-    if (from && to) drawRoute(sketch, routeOf({ ...layout, bus: undefined }, from, to), 'muted')
+    const isNetwork = from?.node !== to?.node
+    if (!from || !to || (isNetwork && moment.show.network === false)) continue
+    const route = routeOf({ ...layout, bus: undefined }, from, to)
+    drawRoute(sketch, route, 'muted')
+    if (isNetwork) sketch.highlight(union(route.map((point) => boxAround(point, 0, 10))), matches)
   }
 }
 
@@ -95,7 +110,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   // The names of groups avoid the headings, and their outlines must not hide them.
   sketch.shapes.push(...sketch.shapes.splice(0, headings))
   if (layout.bus && hasNetwork) drawCable(sketch, moment, layout, layout.bus)
-  drawLinks(sketch, layout)
+  drawLinks(sketch, moment, layout)
   for (const { body } of layout.slots.filter(({ set }) => set.crowd))
     sketch.rect(grown(body, 2), { stroke: 'line-strong' }, 10)
   const background = sketch.shapes.length
