@@ -53,20 +53,21 @@ try {
       const path = join(folder, `${frames}.png`)
       isAtRest = (await settled.count()) > 0
       await page.screenshot({ path, animations: 'disabled' })
-      film.push('-delay', isAtRest ? '250' : '16', path)
+      film.push('-delay', isAtRest ? '250' : '16', `${path}[900x]`)
     }
   }
   // A reader who has turned animations off sees only the first frame, so the film opens on its last.
   film.unshift(...film.splice(-3))
+  // Colours are reduced last, so that a frame stores only the pixels that change.
   execFileSync('convert', [
     ...film,
-    '-resize',
-    '900x',
     '+dither',
-    '-colors',
-    '48',
     '-layers',
-    'Optimize',
+    'OptimizeFrame',
+    '-layers',
+    'OptimizeTransparency',
+    '-colors',
+    '128',
     join(root, 'docs/whole-system.gif'),
   ])
 } finally {
