@@ -114,6 +114,7 @@ function arrived(moment: Moment, layout: StageLayout, underWay: readonly Flight[
   const directionOf = ({ item, to }: Flight): string => `${item.node.id} ${to.node.id}`
   const flights = [...moment.highlighted.values()]
     .flat()
+    .filter(({ end }) => end >= (moment.step?.from ?? 0))
     .sort(byRecord)
     .flatMap((item) => flightsOf(moment, layout, item))
     .filter(({ arrival, fate }) => arrival < moment.prefix && !fate)

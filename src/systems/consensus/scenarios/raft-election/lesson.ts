@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       from: { ms: 180 },
       at: handled('S2', 'vote', 2),
       show: VOTING,
-      text: 'Each server has one vote in a term. It says YES to the first candidate that asks. With three votes of five, a **majority**, S2 becomes the leader. It does not wait for the last two. (The next lesson adds a condition on the candidate’s log.)',
+      text: 'Each server has one vote in a term. It says YES to the first candidate that asks, and resets its timer. With three votes of five, a **majority**, S2 becomes the leader. It does not wait for the last two. (The next lesson adds a condition on the candidate’s log.)',
       highlight: ['YES'],
       ties: [
         { sentence: 'It says', at: handled('S*', 'request_vote') },
@@ -100,6 +100,7 @@ export const lesson: Lesson = {
     }),
     step('equal', 'Equal timeouts repeat the tie', {
       run: 'fixed',
+      historyFrom: { ms: 0 },
       from: { ms: 120 },
       at: { ms: 410 },
       show: TERMS,
@@ -114,7 +115,7 @@ export const lesson: Lesson = {
     }),
     step('random', 'Random timeouts break the tie', {
       run: 'split',
-      historyFrom: { ms: 120 },
+      historyFrom: { ms: 0 },
       from: { ms: 230 },
       at: { ms: 410 },
       show: TERMS,
@@ -141,7 +142,7 @@ export const lesson: Lesson = {
         highlight: ['S3', 'S3: YES', 'S3: NO'],
         place: 'right',
       },
-      text: 'S2 and S4 both stand in term 1. S3 says YES to S2, and restarts. On the left it forgets that vote and votes again, so term 1 has two leaders.\n\nOn the right it has saved its vote on disk, and says NO to S4.',
+      text: 'S2 and S4 both stand in term 1. S3 says YES to S2, and restarts. On the left it forgets that vote and votes again, so term 1 has two leaders.\n\nOn the right it has saved its term and its vote before replying, and says NO to S4.',
       ties: [
         { sentence: 'S3 says', at: { kind: 'reboot', entity: 'S3' } },
         { sentence: 'On the left', at: LAST_ELECTED },

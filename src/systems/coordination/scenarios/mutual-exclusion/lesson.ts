@@ -134,7 +134,7 @@ export const lesson: Lesson = {
       historyFrom: { ms: 6.5 },
       from: { ms: 8 },
       at: { ms: 15 },
-      show: { messages: ['P3: REQUEST*', 'P1: REPLY', 'inside*'], axis: 'time' },
+      show: { ...HISTORY.show, axis: 'time' },
       text: 'Both P1 and P2 have lower stamps than P3. So each defers its reply to P3. When P1 leaves, it sends the replies that it owes. That lets P2 in, while P3 still waits for P2. They enter in the order of their stamps.',
       ties: [
         {
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
       figures: ['plot:cost'],
       compare: { run: 'busy', at: LAST_EXIT, figures: ['plot:handover'], place: 'below' },
       show: { cards: false },
-      text: 'Five processes compete all the time, and a message takes 2 ms. Ricart–Agrawala sends 2(N − 1) messages per entry, and the ring just over one, since the token seldom finds a process idle.\n\nThe **synchronization delay** runs from one exit to the next entry. Here only the server needs two messages for it.',
+      text: 'Five processes compete all the time, and a message takes 2 ms. Ricart–Agrawala sends 2(N − 1) messages per entry, and the ring just over one, since the token seldom finds a process idle.\n\nThe **synchronization delay** runs from one exit to the next entry. Here only the server needs two messages for it, but an idle ring may need N.',
     }),
     step('crash', 'An idle process crashes', {
       from: { ms: 0 },
@@ -186,7 +186,7 @@ export const lesson: Lesson = {
       reveal: {
         from: { ms: 2.5 },
         to: { ms: 24 },
-        show: { messages: ['P2: REPLY', 'P3: REPLY', 'inside*'], axis: 'time' },
+        show: { messages: ['REPLY', 'inside*'], axis: 'time' },
         ties: [
           { sentence: 'P2 and P3', at: handled('P2', 'reply', 2) },
           { sentence: 'P1 had', at: handled('P3', 'request', 2) },

@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 200 },
       figure: 'utilization',
-      text: 'Now forty workstations start. A request still needs 40 ms of processor, 19 ms of disk and 4 ms of network.',
+      text: 'Now forty workstations start, and their requests overlap. Each needs about 40 ms of processor, 19 ms of disk and 4 ms of network.',
       ask: 'forty',
       suggestions: [FASTER_DISK, ONE_THREAD],
     }),
@@ -162,7 +162,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'The bottleneck sets the limit',
     picture: 'more',
-    text: 'The largest service demand limits throughput. In 1986 that was the server’s processor, not the Ethernet.',
+    text: 'The largest service demand limits throughput. In a 1986 study of diskless workstations, that was the server’s processor, not the Ethernet.',
     today: 'Capacity planning for any service starts with the same bottleneck analysis.',
     omits: 'The model omits writes, caches and bursts of activity.',
     sources:

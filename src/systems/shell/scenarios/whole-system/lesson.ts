@@ -27,6 +27,8 @@ const PROPOSED = { kind: 'changeProposed', after: CRASH }
 /** The first COMMIT of the build has almost reached F2, so its arrow is past the lane of F1. */
 const BUILD_COMMIT = { kind: 'burstClose', entity: 'F2/cpu', after: COMPILED }
 
+const FIRST_RESULT_SAVED = { kind: 'forgotten', after: CRASH }
+
 const COMPILERS = {
   lanes: ['Group', 'W1', 'P1', 'P2', 'P4', 'P6'],
   messages: ['job *', 'make -j4', 'cc *', 'RUN*'],
@@ -51,9 +53,9 @@ export const lesson: Lesson = {
     }),
     step('write', 'Every write is a transaction', {
       from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
-      at: frame(1, DECIDED),
+      at: { kind: 'forgotten' },
       when: [ON_TOUR],
-      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**.',
+      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**. Its bar runs up to the decision, and names the outcome.',
       ties: [
         { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
         { sentence: 'COMMIT tells', at: frame(1, DECIDED) },
@@ -118,7 +120,7 @@ export const lesson: Lesson = {
       ask: 'build',
     }),
     step('behind', 'The majority has the new files', {
-      from: BUILD_COMMIT,
+      from: FIRST_RESULT_SAVED,
       at: { ms: 8900 },
       when: REPLICATED,
       text: 'The other results are committed in the same way. The last is the finished program, calc. The results are absent from F1, but any majority includes a server that has them.',
@@ -149,10 +151,10 @@ export const lesson: Lesson = {
         answer('It fails, and so does every later command', '>', 1),
       ],
       because:
-        'F1 is silent, so P1’s result, main.o, goes to F2 and F3 only: a **majority** is enough. W1 asks these two to PREPARE it. Both say YES, as all who take part must. So W1 sends COMMIT.',
+        'P1’s result, main.o, reaches only F2 and F3, but a **majority** is enough. W1, which coordinates its job, asks these two to PREPARE it. Both say YES, as all who take part must. So W1 sends COMMIT.',
       reveal: {
         from: PROPOSED,
-        to: BUILD_COMMIT,
+        to: FIRST_RESULT_SAVED,
         ties: [
           {
             sentence: 'Both say',
@@ -178,7 +180,7 @@ export const lesson: Lesson = {
     },
     sources:
       'The structure is the typical system of Mullender’s 1988 survey, and the kernel follows V. The shell, the file servers and their costs are our own design, and are not fitted to measurements.',
-    text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash.',
+    text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash: here the COMMIT for main.o is on its way.',
     today: 'Cluster schedulers, remote build farms and replicated databases.',
     omits: 'Users, permissions and program loading. The compiler only writes a checksum.',
     next: 'one-machine-image',

@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       historyFrom: BEGUN,
       from: C_COMMITS,
       at: FORGOTTEN,
-      text: 'C sends COMMIT. Each participant logs it, releases its lock and replies ACK. C logs END, which is dashed because it is not forced to disk. It took {metric:messagesSent@commit} messages and {metric:forcedWrites@commit} forced writes.',
+      text: 'C sends COMMIT. Each participant logs it, releases its lock and replies ACK. C logs END, and may forget T1. (A record is dashed until it is on disk.)\n\nThe whole protocol took {metric:messagesSent@commit} messages and {metric:forcedWrites@commit} forced writes.',
       ties: [
         {
           sentence: 'Each participant',
