@@ -86,7 +86,7 @@ export class TeacherPictures {
       const without =
         field === 'look' ? { look: [] } : { show: { ...picture.show, [field]: undefined } }
       const other = await this.draw({ ...picture, ...without })
-      if (textsOf(drawing.panels).length > 0 && shapesOf(other) !== shapesOf(drawing))
+      if (textsOf(drawing.panels).length > 0 && contentOf(other) !== contentOf(drawing))
         effective.push(field)
     }
     const matched = drawing.panels.flatMap(({ sketch }) =>
@@ -101,8 +101,14 @@ export class TeacherPictures {
   }
 }
 
-const shapesOf = ({ panels }: Drawing): string =>
-  JSON.stringify(panels.map(({ sketch }) => sketch.shapes))
+/** A diagram's footnotes are part of it, although the page shows only their mark. */
+const contentOf = ({ panels }: Drawing): string =>
+  JSON.stringify(
+    panels.map(({ sketch }) => [
+      sketch.shapes,
+      sketch.targets.flatMap(({ printed }) => printed ?? []),
+    ]),
+  )
 
 export const textsOf = (panels: readonly Panel[]): string[] =>
   panels.flatMap(({ sketch }) =>
