@@ -69,6 +69,16 @@ function pagesOf({ sections, items }: LessonModel, height: number): Page[] {
   return pages
 }
 
+/** The page in view reaches back to whatever the step highlights, so that a highlight does not depend on the room. */
+function pageAt(moment: Moment, size: Size, viewed: number): Page {
+  const pages = remembered(moment, size, 'pages', () => pagesOf(moment.model, size.height))
+  const own = latest(pages, viewed) as Page
+  const ends = [...moment.highlighted.values()].map(([newest]) => newest?.end ?? NONE)
+  const joined = pages.filter(({ at, end }) => at <= own.at && end > Math.min(own.at, ...ends))
+  const nodes = new Set(joined.flatMap((page) => [...page.nodes]))
+  return { at: (joined[0] ?? own).at, end: own.end, nodes }
+}
+
 /** Spare height goes to the idle machines of small sets, so that the next command finds its rows there. */
 function lanesOf(model: LessonModel, used: ReadonlySet<LessonNode>, height: number): LessonNode[] {
   let nodes = used.size > 0 ? used : new Set(model.lanes.slice(0, 1))
@@ -157,10 +167,7 @@ export function withFixedRows(moment: Moment, size: Size, back: number): [Moment
           end: range.prefix,
           nodes: nodesIn(itemsIn(model.items, range.first, range.prefix)),
         }))
-      : (latest(
-          remembered(moment, size, 'pages', () => pagesOf(model, size.height)),
-          viewed,
-        ) as Page)
+      : pageAt(moment, size, viewed)
   const own = remembered(moment, size, ['rows', page.at, page.end], () =>
     modelOf(moment, page, size.height),
   )
