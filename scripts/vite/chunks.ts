@@ -3,6 +3,7 @@ import type { Rolldown } from 'vite'
 /** What every lesson needs before its first picture, besides its own document and description. */
 const LESSON_ENTRIES = [
   '/src/ui/screens/scenario.tsx',
+  '/src/analysis/api.ts',
   '/src/analysis/lesson/build.ts',
   '/src/registry/lessons.ts',
 ]
