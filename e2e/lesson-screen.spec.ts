@@ -53,7 +53,9 @@ for (const [mode, width, height] of [
     if (mode === 'presentation') await page.keyboard.press('p')
     const expectInView = async (text) => {
       for (const paragraph of text.split('\n\n'))
-        await expect(app.story).toContainText(paragraph.replaceAll('**', '').split('{')[0])
+        await expect(app.story).toContainText(paragraph.replaceAll('**', '').split('{')[0], {
+          useInnerText: true,
+        })
       for (const part of [
         heading(app),
         page.locator('.picture-place'),
@@ -71,7 +73,7 @@ for (const [mode, width, height] of [
     for (const { text, ask, id } of steps) {
       await expectInView(text)
       if (id === 'instant' || id === steps.at(-1).id) expect(await app.findings()).toEqual([])
-      if (id === 'instant' && mode === 'narrow embed') {
+      if (id === 'yes' && mode === 'narrow embed') {
         const picture = page.locator('.lesson-drawing')
         await picture.press('ArrowDown')
         await expect.poll(() => picture.evaluate((box) => box.scrollTop)).toBeGreaterThan(0)
@@ -110,7 +112,7 @@ test('a fault replaces the step with its outcome, also after a reload', async ({
 
 test('a message that has already arrived can be explained and dropped', async ({ app, page }) => {
   await openAt(app, 'instant')
-  const vote = page.locator('.picture-place').getByRole('button', { name: /YES/ }).first()
+  const vote = app.picture.locator('[data-type="message"]', { hasText: 'YES' }).first()
   await vote.press('Enter')
   await app.inspector.getByRole('button', { name: 'Why?' }).click()
   await expect(app.story.getByRole('list', { name: 'Causes' })).toContainText('PREPARE')
