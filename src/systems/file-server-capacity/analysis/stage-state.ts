@@ -13,26 +13,53 @@ const speedOf = (factor: number | string | boolean): Chip => ({
   tone: 'group',
 })
 
+interface Change {
+  readonly index: number
+  readonly client: string
+  readonly station: string | null
+  readonly isArrival?: boolean
+}
+
+/** A request is at a server from its arrival until its reply or a crash, however long its workstation waits. */
+function changesAt(lesson: Lesson, moves: Moves, server: string): Change[] {
+  const nameOf = (entity: number): string => hostName(lesson.trace, entity)
+  const ofPackets = lesson.packets.flatMap(({ type, from, sent, arrivals }) =>
+    arrivals.flatMap(({ to, at, lost }): Change[] => {
+      if (type === 'SEND' && !lost && nameOf(to) === server)
+        return [{ index: at, client: nameOf(from), station: 'Processor', isArrival: true }]
+      return type === 'REPLY' && nameOf(from) === server
+        ? [{ index: sent, client: nameOf(to), station: null }]
+        : []
+    }),
+  )
+  const crashes = lesson
+    .records('crash')
+    .filter(({ host }) => host === server)
+    .map(({ index }) => ({ index, station: null }))
+  const ofClients = [...moves].flatMap(([client, own]) =>
+    [...own, ...crashes].map((move) => ({ ...move, client })),
+  )
+  const present = new Set<string>()
+  return [...ofPackets, ...ofClients]
+    .sort((a, b) => a.index - b.index)
+    .filter(({ client, station, isArrival }: Change) => {
+      const wasPresent = present.has(client)
+      if (isArrival) present.add(client)
+      else if (station === null || station === 'Thinking') present.delete(client)
+      return isArrival ? !wasPresent : wasPresent
+    })
+}
+
 function describeStation(
   lesson: Lesson,
-  moves: Moves,
+  changes: readonly Change[],
   server: string,
   station: 'Processor' | 'Disk',
 ): void {
-  const clients = new Set(
-    lesson
-      .records('loadRequested')
-      .filter((each) => each.server >= 0 && hostName(lesson.trace, each.server) === server)
-      .map(({ host }) => host),
-  )
-  const changes = [...clients]
-    .flatMap((client) => (moves.get(client) ?? []).map((move) => ({ ...move, client })))
-    .sort((a, b) => a.index - b.index)
   const queue = new Set<string>()
   const tone = TONES[station]
   const show = (at: number): void => {
     // One request is being served, and the others wait.
-
     lesson.row(
       at,
       server,
@@ -58,8 +85,9 @@ export function describeStageState(
 ): void {
   const { serverSpeedup = 1, clientSpeedup = 1 } = lesson.inputs?.parameters ?? {}
   for (const { name } of lesson.setup.hosts.filter(({ role }) => role === 'file-server')) {
-    describeStation(lesson, moves, name, 'Processor')
-    describeStation(lesson, moves, name, 'Disk')
+    const changes = changesAt(lesson, moves, name)
+    describeStation(lesson, changes, name, 'Processor')
+    describeStation(lesson, changes, name, 'Disk')
     lesson.row(
       0,
       name,
