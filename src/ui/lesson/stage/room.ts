@@ -15,6 +15,9 @@ const FLAT_SHARE = 0.45
 /** At a smaller scale the stage's type would be below 9 px. */
 const LEAST_SCALE = 0.55
 
+/** A stage beside its history narrows to this part of the width before it gives way to cards. */
+const LEAST_SHARE = 0.36
+
 export const shareOf = ({ share = 0.5 }: StagePlan): number => share
 
 export interface StageRoom {
@@ -37,14 +40,12 @@ function split(plan: StagePlan, box: Box, isFlat: boolean): [stage: Box, history
       ]
 }
 
-/**
- * Undefined if the cards are drawn instead, which need less room. A teacher's stored step or an experiment may ask for
- * several figures or a long range, and these must stay whole.
- */
-export function stageRoom({ moment, finalFigures }: Shown, box: Box): StageRoom | undefined {
+function roomFor(
+  plan: StagePlan,
+  { moment, finalFigures }: Shown,
+  box: Box,
+): StageRoom | undefined {
   const { model, show } = moment
-  const plan = model.stage
-  if (!plan || model.isDetailed || show.cards === false || finalFigures.length > 1) return undefined
   const isFlat = model.sections.length > 0 && box.width > FLAT * box.height
   const [stage, history] = finalFigures.length === 0 ? [box, box] : split(plan, box, isFlat)
   // A phone makes its picture as high as it must be, so only the width limits the stage there.
@@ -60,4 +61,20 @@ export function stageRoom({ moment, finalFigures }: Shown, box: Box): StageRoom 
   )
     return undefined
   return { layout: stageLayout(moment, plan, stage), stage, history }
+}
+
+/**
+ * Undefined if the cards are drawn instead, which need less room. A teacher's stored step or an experiment may ask for
+ * several figures or a long range, and these must stay whole.
+ */
+export function stageRoom(shown: Shown, box: Box): StageRoom | undefined {
+  const { model, show } = shown.moment
+  const plan = model.stage
+  if (!plan || model.isDetailed || show.cards === false || shown.finalFigures.length > 1)
+    return undefined
+  const mayNarrow = plan.history === 'right' && box.width >= NARROW
+  return (
+    roomFor(plan, shown, box) ??
+    (mayNarrow ? roomFor({ ...plan, share: LEAST_SHARE }, shown, box) : undefined)
+  )
 }
