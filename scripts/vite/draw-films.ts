@@ -5,7 +5,7 @@ import { stepCursors } from '../../src/analysis/story-steps.ts'
 import { activeSteps, stepIndex } from '../../src/document/active-steps.ts'
 import type { ScenarioDocument } from '../../src/document/document.ts'
 import type { KeyMoment } from '../../src/document/library-entry.ts'
-import { answerPicture, namedInputs, stepPicture } from '../../src/document/pictures.ts'
+import { namedInputs, stepPicture, TAKEAWAY, takeawayPicture } from '../../src/document/pictures.ts'
 import { entries } from '../../src/registry/catalogue.ts'
 import { defaultInputs, runScenario } from '../../src/runner/run.ts'
 import type { RunSetup } from '../../src/trace/setup.ts'
@@ -25,13 +25,13 @@ type KeyPicture = PictureRun & { readonly step: PictureStep }
 async function keyPicture(
   document: ScenarioDocument,
   moment: Omit<KeyMoment, 'says'>,
-  isAnswer = false,
 ): Promise<KeyPicture> {
   const { parameters = {}, interventions = [] } = moment
   const step = activeSteps(document, parameters)[stepIndex(document, moment.step, parameters)]
-  if (!step) throw new Error(`${document.id} has no step “${moment.step}” to draw for the gallery.`)
-  const question = isAnswer && document.predictions.find(({ id }) => id === step.ask)
-  const picture = question ? answerPicture(document, step, question) : stepPicture(document, step)
+  const picture =
+    moment.step === TAKEAWAY ? takeawayPicture(document) : step && stepPicture(document, step)
+  if (!picture)
+    throw new Error(`${document.id} has no step “${moment.step}” to draw for the gallery.`)
   const inputs = picture.run
     ? namedInputs(document, picture.run)
     : { ...defaultInputs(document), parameters, interventions }
@@ -112,7 +112,7 @@ for (const id of process.argv.slice(2)) {
   const entry = entries.find(({ document }) => document.id === (isLead ? LEAD.lesson : id))
   if (entry)
     films[id] = isLead
-      ? leadOf(await keyPicture(entry.document, { step: LEAD.step }, true))
+      ? leadOf(await keyPicture(entry.document, { step: TAKEAWAY }))
       : thumbnailOf(await keyPicture(entry.document, entry.moment))
 }
 process.stdout.write(JSON.stringify(films))

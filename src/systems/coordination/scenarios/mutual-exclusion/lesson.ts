@@ -83,7 +83,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 12 },
       ...HISTORY,
-      text: 'The second algorithm has no server. Four processes pass one **token** around a ring. Only its holder may enter. When P2 leaves, it passes the token to P3. Waiting processes thus enter in the order of the ring.',
+      text: 'The second algorithm has no server. Four processes pass one **token** around a ring. Only its holder may enter. When P2 leaves, it passes the token to P3. Waiting processes thus enter in the order of the ring, and an idle one passes it on at once.',
       ties: [
         { sentence: 'Only its', at: handled('P2', 'token') },
         { sentence: 'When P2', at: handled('P2', 'leave') },
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
       figures: ['plot:cost'],
       compare: { run: 'busy', at: LAST_EXIT, figures: ['plot:handover'], place: 'below' },
       show: { cards: false },
-      text: 'Five processes compete all the time, and a message takes 2 ms. Ricart–Agrawala sends 2(N − 1) messages per entry, and the ring just over one, since the token seldom finds a process idle.\n\nThe **synchronization delay** runs from one exit to the next entry. Here only the server needs two messages for it, but an idle ring may need N.',
+      text: 'Here N = 5 busy processes compete, and a message takes 2 ms. Ricart–Agrawala sends 2(N − 1) messages per entry, and the ring just over one, since the token seldom finds a process idle.\n\nThe **synchronization delay** runs from one exit to the next entry. Only the server needs two messages for it, but an idle ring may need N.',
     }),
     step('crash', 'An idle process crashes', {
       from: { ms: 0 },

@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
       at: { kind: 'forgotten' },
       when: [ON_TOUR],
-      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**. Its bar runs up to the decision, and names the outcome.',
+      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**, and these rounds are **two-phase commit**.',
       ties: [
         { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
         { sentence: 'COMMIT tells', at: frame(1, DECIDED) },
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       from: READING,
       at: { kind: 'commandEnded', where: { command: 2 } },
       when: [ON_TOUR, atLeast('workstations', 2)],
-      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the servers, F1 and F2. Both return version 1 (v1). Every write needs a majority too, so a read cannot miss the newest version.',
+      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the servers, F1 and F2. Both return version 1 (v1). Every write needs a majority too. Two majorities share a server, so a read cannot miss the newest version.',
       ties: [
         {
           sentence: 'The READ',
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
       from: REBOOT,
       at: CAUGHT_UP,
       when: REPLICATED,
-      text: 'F1 reboots, and fetches each file that it missed from another server. Now all the disks agree again.\n\nThe two servers that stayed up have kept the system working throughout.',
+      text: 'F1 reboots, and fetches each file that it missed from another server. Now all the disks agree again.\n\nYour turn: in the terminals, type **touch scan.c; make** on W1, and then **crash F2** on W2.',
       ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
       show: { lanes: ['F*'], messages: ['FETCH*'] },
       figures: ['disks'],
@@ -151,7 +151,7 @@ export const lesson: Lesson = {
         answer('It fails, and so does every later command', '>', 1),
       ],
       because:
-        'P1’s result, main.o, reaches only F2 and F3, but a **majority** is enough. W1, which coordinates its job, asks these two to PREPARE it. Both say YES, as all who take part must. So W1 sends COMMIT.',
+        'P1 times out on F1, and writes main.o to F2 and F3, a **majority**. W1, which coordinates its job, asks these two to PREPARE it. Both say YES, as all who take part must. So W1 sends COMMIT.',
       reveal: {
         from: PROPOSED,
         to: FIRST_RESULT_SAVED,
@@ -180,7 +180,7 @@ export const lesson: Lesson = {
     },
     sources:
       'The structure is the typical system of Mullender’s 1988 survey, and the kernel follows V. The shell, the file servers and their costs are our own design, and are not fitted to measurements.',
-    text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash: here the COMMIT for main.o is on its way.',
+    text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash. We are back in the build, and the COMMIT for main.o is on its way.',
     today: 'Cluster schedulers, remote build farms and replicated databases.',
     omits: 'Users, permissions and program loading. The compiler only writes a checksum.',
     next: 'one-machine-image',
