@@ -27,11 +27,12 @@ const all = labRows([...library, ...measured])
 const results = new Map()
 
 /** Runs on demand, so that `-t SCENARIO` pays only for that scenario. */
-function baseline(row) {
-  const missing = rowRequests(row).filter((each) => !results.has(keyOf(each)))
-  for (const [key, result] of runRequests(missing, libraryDocument)) results.set(key, result)
-  return resultOf(row, results)
+function measureRow(row, known) {
+  const missing = rowRequests(row).filter((each) => !known.has(keyOf(each)))
+  for (const [key, result] of runRequests(missing, libraryDocument)) known.set(key, result)
+  return resultOf(row, known)
 }
+const baseline = (row) => measureRow(row, results)
 
 test('rows have unique ids, a source and a machine, and no internal notes', () => {
   expect(new Set(all.map(({ id }) => id)).size).toBe(all.length)
@@ -239,14 +240,15 @@ function withMore<T>(by: readonly Parameter[], look: () => T): T {
   }
 }
 
-function isMoved(row: LabRow): boolean {
-  const now = runRequests(rowRequests(row), libraryDocument)
-  return resultOf(row, now).spread?.mean !== baseline(row).spread?.mean
+/** A test of rows under one change of the presets. Rows that measure the same run share it. */
+function differsFromBaseline(): (row: LabRow) => boolean {
+  const changed = new Map()
+  return (row) => measureRow(row, changed).spread?.mean !== baseline(row).spread?.mean
 }
 
 /** Rows that change when these parameters are raised by 10 %. */
 function moved(by: readonly Parameter[], among: readonly LabRow[]): readonly string[] {
-  return withMore(by, () => among.filter(isMoved).map(({ id }) => id))
+  return withMore(by, () => among.filter(differsFromBaseline()).map(({ id }) => id))
 }
 
 /** Costs that only data transfers incur. */
@@ -310,7 +312,7 @@ describe('a 10 % increase', () => {
   })
 
   test.each(asked.map((each) => [each.name, each] as const))('of %s moves a row', (_, each) => {
-    expect(withMore([each], () => onPreset(each.preset).some(isMoved))).toBe(true)
+    expect(withMore([each], () => onPreset(each.preset).some(differsFromBaseline()))).toBe(true)
   })
 
   const OF_A_CABLE = ['bitNs', 'nsPerMetre', 'slotBits', 'gapBits', 'preambleBits', 'jamBits']
