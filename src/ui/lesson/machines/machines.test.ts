@@ -7,6 +7,8 @@ import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
 
 const modelOf = (id, inputs = {}) => loadLessonModel(trial(libraryDocument(id), inputs))
+/** A lesson's machines as cards, even if it declares a stage. */
+const cardsOf = async (id, inputs = {}) => ({ ...(await modelOf(id, inputs)), stage: undefined })
 const endOf = ({ trace }) => trace.length - 1
 
 test('the Ethernet lessons’ cable carries a signal whenever a station sends', async () => {
@@ -58,7 +60,7 @@ test('machines keep their places between figures, and between runs with other fa
 
 test('the band is no higher than it needs, and only alone does it fill the picture', async () => {
   const [ring, commit, alone] = await Promise.all(
-    ['apollo-store', 'two-phase-commit', 'stable-storage'].map((id) => modelOf(id)),
+    ['apollo-store', 'two-phase-commit', 'stable-storage'].map((id) => cardsOf(id)),
   )
   const hasCable = ({ shapes }) => shapes.some(({ fill }) => fill === 'coax')
   const [usual, bare] = [{}, { show: { network: false } }].map((step) =>
@@ -118,7 +120,7 @@ test.each([
 ])(
   'isolating %s breaks the cable only if that separates the sides',
   async (target, sides, words) => {
-    const model = await modelOf('two-phase-commit', {
+    const model = await cardsOf('two-phase-commit', {
       interventions: [{ time: 0, action: 'isolate', target }],
     })
     const sketch = machinesAt(model, endOf(model))
