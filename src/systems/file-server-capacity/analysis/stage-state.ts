@@ -27,7 +27,9 @@ function changesAt(lesson: Lesson, moves: Moves, server: string): Change[] {
     arrivals.flatMap(({ to, at, lost }): Change[] => {
       if (type === 'SEND' && !lost && nameOf(to) === server)
         return [{ index: at, client: nameOf(from), station: 'Processor', isArrival: true }]
-      return type === 'REPLY' && nameOf(from) === server
+      // After a loss of its data, the server's thread waits for a timeout, and needs no processor.
+      const leaves = type === 'REPLY' || (type === 'DATA' && lost)
+      return leaves && nameOf(from) === server
         ? [{ index: sent, client: nameOf(to), station: null }]
         : []
     }),
