@@ -115,7 +115,7 @@ export const lesson: Lesson = {
     }),
     step('random', 'Random timeouts break the tie', {
       run: 'split',
-      historyFrom: { ms: 0 },
+      historyFrom: { ms: 150 },
       from: { ms: 230 },
       at: { ms: 410 },
       show: TERMS,
