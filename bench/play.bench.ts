@@ -1,5 +1,7 @@
 /** The processor time of one frame of Play in the Timeline, against an earlier release. Needs dist/. */
 import type { Browser } from '@playwright/test'
+import { libraryDocument } from '../src/registry/catalogue.ts'
+import { signed } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
 import { LAST_RELEASE, releasedSite } from './released-site.ts'
 import { detail, limitedRatio, median } from './statistics.ts'
@@ -7,11 +9,15 @@ import { detail, limitedRatio, median } from './statistics.ts'
 const LIMIT = 1
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const FRAMES = 240
+const CROWD = '100 workstations'
+const CROWD_LINK = signed(
+  `p.hundred-workstations@${libraryDocument('hundred-workstations').revision}~seconds=5~workstations=100!t=0`,
+)
 
 export default async function bench(): Promise<void> {
   const other = process.env.ONE_MACHINE_BASE
   await withBrowser(['dist', other ?? releasedSite(LAST_RELEASE)], async (browser, sites) => {
-    for (const id of ['whole-system', 'hundred-workstations']) {
+    for (const id of ['whole-system', 'hundred-workstations', CROWD]) {
       const times = [[], []]
       for (let round = 0; round < ROUNDS; round++)
         for (const [i, site] of sites.entries()) times[i].push(await frameMs(browser, site, id))
@@ -57,8 +63,9 @@ async function frameMs(browser: Browser, site: string, id: string): Promise<numb
   // At this size both releases draw the machines above the Timeline.
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   await page.addInitScript(fixFrameRate)
-  await page.goto(site)
-  await page.locator(`a[href*=".${id}@"]:not([href*="path="])`).first().press('Enter')
+  await page.goto(id === CROWD ? site + CROWD_LINK : site)
+  if (id !== CROWD)
+    await page.locator(`a[href*=".${id}@"]:not([href*="path="])`).first().press('Enter')
   await page.locator('[data-settled="true"]').waitFor()
   await page.getByRole('button', { name: 'Timeline' }).click()
   await page.locator('.timeline > svg').waitFor()
