@@ -285,6 +285,10 @@ export const storyStep = objectOf({
   title: required(label, 'The heading.'),
   text: required(prose, 'The caption. A blank line starts a paragraph.'),
   ...voice,
+  formerlyAt: optional(
+    list(instant, 8),
+    'Where the step or its answer used to rest. Links to its suggestions there keep their outcomes.',
+  ),
   suggestions: optional(list(suggestion, 6), '“Try it” buttons, in place of the document’s.'),
   ...picture,
   try: optional(text(300), 'A hint that is appended to the text.'),

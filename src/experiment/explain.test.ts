@@ -70,7 +70,7 @@ test('a timeout is caused by the heartbeat that did not come', async () => {
 })
 
 test('a failed first election is not called enough', async () => {
-  const { title } = await experiment('raft-election', { seed: 92, faults: ['180ms:crash:S2'] })
+  const { title } = await experiment('raft-election', { seed: 92, faults: ['178ms:crash:S2'] })
   expect(title).toBe('Term 1 ends without a leader, and a later election succeeds')
 })
 

@@ -25,7 +25,7 @@ function isTried(
   if (fault?.action !== action || fault.target !== target) return false
   if (added.length !== (restartMs === undefined ? 1 : 2)) return false
   const reveal = document.predictions?.find(({ id }) => id === step?.ask)?.reveal?.to
-  return [at, reveal].some(
+  return [at, reveal, ...(step?.formerlyAt ?? [])].some(
     (each) =>
       each &&
       Math.round(stepCursors(baseline.model.trace, [{ at: each }])[0]?.time ?? -1) === fault.time,

@@ -71,6 +71,7 @@ export const lesson: Lesson = {
       historyFrom: { ms: 7.5 },
       from: { ms: 10.5 },
       at: { ms: 17 },
+      formerlyAt: [{ ms: 18 }],
       ...HISTORY,
       text: 'When P1 leaves, it sends RELEASE. S sends a GRANT to P3, the first in its queue.\n\nAn entry costs three messages, and the server is a single point of failure.',
       highlight: ['RELEASE', 'GRANT'],
@@ -82,6 +83,7 @@ export const lesson: Lesson = {
       run: 'ring',
       from: { ms: 0 },
       at: { ms: 12 },
+      formerlyAt: [{ ms: 18 }],
       ...HISTORY,
       text: 'The second algorithm has no server. Four processes pass one **token** around a ring. Only its holder may enter. When P2 leaves, it passes the token to P3. Waiting processes thus enter in the order of the ring, and an idle one passes it on at once.',
       ties: [

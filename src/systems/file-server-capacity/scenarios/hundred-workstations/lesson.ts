@@ -27,6 +27,7 @@ export const lesson: Lesson = {
       run: 'ten',
       from: { ms: 300 },
       at: { ms: 325 },
+      formerlyAt: [{ ms: 585 }],
       show: ONE_REQUEST,
       text: 'Ten diskless workstations share the file server F1. Each pauses for a **think time** of about a second. Then it sends a READ, and is dark while it waits. If the processor or the disk is busy, a request waits in the queue before it.',
       highlight: ['READ'],

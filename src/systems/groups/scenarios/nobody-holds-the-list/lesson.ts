@@ -102,6 +102,7 @@ export const lesson: Lesson = {
       aliases: ['end-at-home', 'end-unlisted'],
       from: { ms: 940 },
       at: { ms: 1150 },
+      formerlyAt: [{ kind: 'joined', where: { member: 'D.*' } }],
       show: { lanes: ['A', 'D'], messages: [...PROBING, 'A: in group *'] },
       text: 'This time A’s group is 256. During a partition, D also picks 256, and sends PROBE.',
       keywords: { partition: 'partition', PROBE: 'PROBE' },
