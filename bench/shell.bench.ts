@@ -22,6 +22,7 @@ function build(pool) {
   const prefixes = [...'abcdefghij'].slice(0, pool / 8).join(' ')
   const makefile = [
     `all: $(foreach p,${prefixes},$(addprefix $p,1.o 2.o 3.o 4.o 5.o 6.o 7.o 8.o))`,
+    '.PHONY: all',
     '%.o: parse.c ; cc -c -o $@ $<',
   ]
   const lines = [...makefile.map((line) => `echo '${line}' >> big`), `make -f big -j${pool / 2}`]
