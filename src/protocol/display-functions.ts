@@ -3,10 +3,12 @@
 import { PythonError } from '../python/errors.ts'
 import type { Interpreter } from '../python/interpreter.ts'
 import { toPlain } from '../python/operations.ts'
-import { Builtin, Descriptor, PyFunction, type Value } from '../python/values.ts'
+import { Builtin, Descriptor, type PyClass, PyFunction, type Value } from '../python/values.ts'
+import { listed } from '../trace/words.ts'
 import type { Classes } from './classes.ts'
 import { functionOf, labelOf, nanos } from './declarations.ts'
 import type { Binding, Display, NodeClass, Reader } from './model.ts'
+import type { OfferedMethods } from './offers.ts'
 import { toneOf } from './run-functions.ts'
 import { builtin, numberOf, textOf, wrong } from './signature.ts'
 
@@ -65,19 +67,49 @@ function getterOf({ cls }: NodeClass, name: string): Value {
   return found instanceof Descriptor ? found.getter : name
 }
 
+/** Refuses a name that no event of these classes has, because its observer would never be called. */
+function checkHandlers(
+  names: readonly string[],
+  observed: readonly PyClass[],
+  { defined }: Classes,
+  offered: OfferedMethods,
+): void {
+  // Parameters decide which of the derived classes have machines, so all of them count.
+  const methods = defined
+    .filter((cls) => observed.some((base) => cls.derivesFrom(base)))
+    .flatMap((cls) => [...cls.all])
+    .flatMap(([name, method]) =>
+      method instanceof PyFunction && (name.startsWith('on_') || offered.has(method))
+        ? [method.name]
+        : [],
+    )
+  const known = [...new Set([...methods, 'start', 'crash', 'lost'])]
+  const unknown = names.find((name) => !known.includes(name))
+  if (unknown === undefined) return
+  const owners = observed.map(({ name }) => name).join(' or ')
+  throw new PythonError(
+    `“${unknown}” is not a handler of ${owners}. An observer can name ${listed(known)}.`,
+  )
+}
+
 const observerDecorator = (
   display: Display,
   classes: Classes,
+  offered: OfferedMethods,
   readerOf: (watch: PyFunction) => Reader,
 ): Builtin =>
-  new Builtin('observer', (observed) => {
-    if (observed.length === 0 || observed[0] instanceof PyFunction)
+  new Builtin('observer', (args) => {
+    const handlers = args.filter((each) => typeof each === 'string')
+    const given = args.filter((each) => typeof each !== 'string')
+    if (given.length === 0 || given[0] instanceof PyFunction)
       throw new PythonError('Name the class that it observes, as in @observer(Server).')
-    const kinds = observed.flatMap((cls) => classes.family(cls))
+    const kinds = given.flatMap((cls) => classes.family(cls))
+    const observed = given.map((each) => classes.of(each).cls)
+    checkHandlers(handlers, observed, classes, offered)
     return builtin('observer', ['function'], (watch) => {
       if (!(watch instanceof PyFunction) || watch.parameters.length !== 2)
         throw new PythonError('@observer goes above a function of a node and an event.')
-      const observer = { ...readerOf(watch), name: watch.name }
+      const observer = { ...readerOf(watch), name: watch.name, handlers }
       for (const kind of kinds)
         display.observers.set(kind, [...(display.observers.get(kind) ?? []), observer])
       return watch
@@ -123,6 +155,7 @@ const rowsFunction = (
 export function displayFunctions(
   display: Display,
   classes: Classes,
+  offered: OfferedMethods,
   binding: Binding,
   interpreter: () => Interpreter,
 ): Builtin[] {
@@ -153,7 +186,7 @@ export function displayFunctions(
       return null
     }),
     stageFunction(display),
-    observerDecorator(display, classes, (watch) => readerOf(watch, 'An observer')),
+    observerDecorator(display, classes, offered, (watch) => readerOf(watch, 'An observer')),
     decorator('figure', 'every', (draw, every) => {
       if (display.figures.length === FIGURES_MAX)
         throw new PythonError(`A protocol has at most ${FIGURES_MAX} figures.`)

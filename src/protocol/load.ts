@@ -80,9 +80,9 @@ function load(
   const base = nodeClass(binding, classes)
   const common = byName([base, ...runFunctions(binding, classes)])
   common.push(...clientFor(module, new Map(common), probe))
-  const drawing = (its: () => Interpreter): [string, Value][] =>
-    byName(displayFunctions(display, classes, binding, its))
   const offered = new OfferedMethods()
+  const drawing = (its: () => Interpreter): [string, Value][] =>
+    byName(displayFunctions(display, classes, offered, binding, its))
   const all = new Map<string, Value>([
     ...common,
     ...byName([...declared.functions(binding), offered.decorator, ...helperFunctions()]),

@@ -89,6 +89,13 @@ export interface NodeClass {
   readonly bit: number
 }
 
+/** A function under `@observer`. */
+export interface Observer extends Reader {
+  readonly name: string
+  /** The handlers after which it is called. An empty list stands for all of them. */
+  readonly handlers: readonly string[]
+}
+
 export interface Invariant {
   readonly id: string
   readonly label: string
@@ -219,7 +226,7 @@ export interface Display {
   readonly metrics: (Reader & { name: string; label: string; unit: string })[]
   /** For each class that chooses them: what a crash calls its variables. */
   readonly crashWords: Map<NodeClass, readonly (readonly [variable: string, words: string])[]>
-  readonly observers: Map<NodeClass, (Reader & { name: string })[]>
+  readonly observers: Map<NodeClass, Observer[]>
   /** Nodes in the order of their lanes; the others follow. */
   lanes: readonly NodeId[]
   /** The arguments of `stage` as plain data, or null. The document's schema validates them. */

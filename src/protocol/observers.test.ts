@@ -132,8 +132,36 @@ test.each([
   expect(run(STORE, observing(body), [PUT], 'nothing').warnings).toBeUndefined()
 })
 
-test('an observer must name a class', () => {
-  expect(load(STORE + OBSERVER.replace('(Client)', '')).sentence).toMatch('@observer(Server)')
+const naming = (args) =>
+  observing('client.because(event.handler, "observed")').replace('(Client)', args)
+
+test.each([
+  ['(Client, "on_retry")', ['on_retry']],
+  ['(Client, "crash", "lost", "put", "start")', ['start', 'put', 'lost', 'crash']],
+  ['(Client, Server, "on_put", "on_stored")', ['on_put', 'on_stored']],
+])('@observer%s is called only after those handlers', (args, acts) => {
+  const { decisions } = run(STORE, naming(args), [PUT, '0ms:lose:C/put.1', '30ms:crash:C'])
+  expect(decisions.filter(({ reason }) => reason === 'observed').map(({ act }) => act)).toEqual(
+    acts,
+  )
+})
+
+test.each([
+  ['', '@observer(Server)'],
+  ['("on_stored")', '@observer(Server)'],
+  [
+    '(Client, "stored")',
+    '“stored” is not a handler of Client. An observer can name put, on_retry, on_stored, start, crash and lost.',
+  ],
+  ['(Client, "put", "on_put")', '“on_put” is not a handler of Client.'],
+  ['(Client, Server, "send")', '“send” is not a handler of Client or Server.'],
+])('@observer%s is refused at loading', (args, says) => {
+  expect(load(STORE + naming(args)).sentence).toMatch(says)
+})
+
+test('an observer may name a handler of a derived class that has no machines in this run', () => {
+  const spare = 'class Spare(Client):\n    count = 0\n    def on_wake(self): pass\n'
+  expect(load(STORE + spare + naming('(Client, "on_wake")')).sentence).toBeUndefined()
 })
 
 test('the helpers work, and a protocol keeps its own use of their names', () => {

@@ -98,6 +98,10 @@ export class OfferedMethods {
       : this.declare(first, undefined, choices),
   )
 
+  has(method: Value): boolean {
+    return this.declared.has(method)
+  }
+
   private declare(
     method: Value | undefined,
     alias: string | undefined,

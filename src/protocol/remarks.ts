@@ -16,7 +16,7 @@ import type { Cluster } from './cluster.ts'
 import type { Tracker } from './dependencies/tracker.ts'
 import { shortened } from './drawing.ts'
 import { type Machine, machineOf } from './machine.ts'
-import { PROTOCOL_LIMITS, type RemarkName } from './model.ts'
+import { type Observer, PROTOCOL_LIMITS, type RemarkName } from './model.ts'
 import type { Delivery, Message } from './network.ts'
 import { copyOfNode, NodeEvent } from './observers.ts'
 import { type Handled, OperationLedger, type Speaker } from './operation-ledger.ts'
@@ -89,7 +89,7 @@ export class Remarks {
     this.event = new NodeEvent(handled)
     if (asked) this.ledger.ask(handled, asked)
     const isBoot = name === 'start' && !asked
-    if (isBoot || !this.cluster.protocol.display.observers.has(machine.id.kind)) return
+    if (isBoot || this.observers.length === 0) return
     this.attempt('An observer', () => {
       this.event.before = copyOfNode(machine)
     })
@@ -148,10 +148,17 @@ export class Remarks {
     })
   }
 
+  /** The observers of the current event. */
+  private get observers(): Observer[] {
+    const { machine, name } = this.event.handled
+    const all = this.cluster.protocol.display.observers.get(machine.id.kind) ?? []
+    return all.filter(({ handlers }) => handlers.length === 0 || handlers.includes(name))
+  }
+
   private observe(): void {
-    const { state, id } = this.event.handled.machine
+    const { state } = this.event.handled.machine
     this.isObserving = true
-    for (const { name, call } of this.cluster.protocol.display.observers.get(id.kind) ?? [])
+    for (const { name, call } of this.observers)
       this.attempt(`The observer ${name}`, () => call([state, this.event]))
     this.isObserving = false
   }
