@@ -1,9 +1,10 @@
 /** Describes interventions, such as injected faults. */
 
+import { actsOn } from '../trace/actions.ts'
 import { type ActionName, Kind } from '../trace/kinds.ts'
 import { matcher } from '../trace/name-pattern.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
-import { type Intervention, isOnLink, linkOf, machinesIn, PPM } from '../trace/run-inputs.ts'
+import { type Intervention, linkOf, machinesIn, PPM } from '../trace/run-inputs.ts'
 import { countBelow } from '../trace/search.ts'
 import type { Trace } from '../trace/trace.ts'
 import { listed } from '../trace/words.ts'
@@ -110,7 +111,7 @@ export function targetName(trace: Trace, what: Intervention): string {
   const { target, action } = what
   if (action === 'isolate') return listed(machinesIn(target))
   if (action === 'fire') return timerWords(target)
-  if (isOnLink(action)) return linkWords(target)
+  if (actsOn(action, 'link')) return linkWords(target)
   const [name = '', tap] = target.split('@')
   const entity = targetEntity(trace, what)
   const unknown = name === '*' ? 'the next message' : name
@@ -124,8 +125,7 @@ export function actWords(
   what: Intervention,
   who: 'you' | 'the scenario' = 'you',
 ): string {
-  const act = ACTS[what.action as ActionName]
-  if (!act) return `${who} ${what.action} ${what.target}`
+  const act = ACTS[what.action]
   return acting(who, act(targetName(trace, what), what.amount ?? 0, what.text))
 }
 

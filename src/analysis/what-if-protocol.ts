@@ -1,4 +1,6 @@
 /** The faults that only a Python protocol has: of links, of clocks, and between a decision and its message. */
+
+import type { ActionName } from '../trace/kinds.ts'
 import type { EntityId } from '../trace/record.ts'
 import { linkOf, PPM } from '../trace/run-inputs.ts'
 import { linkWords } from './describe-intervention.ts'
@@ -33,7 +35,7 @@ const reconnectChoices = ({ trace, prefix, time }: Place): WhatIf[] =>
 export function nodeChoices(place: Place, name: string, off: string | null): WhatIf[] {
   const choice = (
     label: string,
-    action: string,
+    action: ActionName,
     target = name,
     vain: string | null = null,
   ): WhatIf => ({

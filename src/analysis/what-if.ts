@@ -2,7 +2,7 @@
 
 import { EntityType } from '../trace/entities.ts'
 import { Field } from '../trace/fields.ts'
-import { Kind } from '../trace/kinds.ts'
+import { type ActionName, Kind } from '../trace/kinds.ts'
 import { type NetworkSetup, networkOf, networkOfFrame } from '../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
@@ -89,7 +89,7 @@ function frameMenu(place: Place, frame: EntityId): WhatIfMenu {
     : isLostAnyway(trace, frame)
       ? 'it is already lost in this run'
       : null
-  const choice = (label: string, action: string, amount?: number): WhatIf => ({
+  const choice = (label: string, action: ActionName, amount?: number): WhatIf => ({
     label,
     vain,
     intervention: { time, action, target, ...(amount === undefined ? {} : { amount }) },
@@ -248,7 +248,7 @@ function powerChoices({ trace, prefix, time, setup }: Place, host: EntityId, it:
   const target = trace.localName(host)
   const on = trace.value(host, Field.power, prefix) !== 0
   const failed = trace.value(host, Field.failed, prefix) === 1
-  const choice = (label: string, vain: string | null, action: string): WhatIf => ({
+  const choice = (label: string, vain: string | null, action: ActionName): WhatIf => ({
     label,
     vain,
     intervention: { time, action, target },
@@ -269,7 +269,12 @@ function hostMenu(place: Place, host: EntityId, it = 'it'): WhatIfMenu {
   const on = trace.value(host, Field.power, prefix) !== 0
   const speed = trace.value(host, Field.speed, prefix) ?? 100
   const off = on ? null : `${name} is down`
-  const choice = (label: string, vain: string | null, action: string, amount?: number): WhatIf => ({
+  const choice = (
+    label: string,
+    vain: string | null,
+    action: ActionName,
+    amount?: number,
+  ): WhatIf => ({
     label,
     vain,
     intervention: { time, action, target: name, ...(amount === undefined ? {} : { amount }) },

@@ -82,7 +82,7 @@ const challenge = objectOf({
   hint: sentence,
   showMe: v.exactOptional(yesOrNo),
   faults: wholeNumber(0, LIMITS.interventions),
-  actions: list(oneOf<string>(ACTIONS), ACTIONS.length),
+  actions: list(oneOf(ACTIONS), ACTIONS.length),
   /** The check to violate; if absent, `metric` must pass the test. */
   violates: v.exactOptional(checkId),
   orAssumptionFails: v.exactOptional(yesOrNo),

@@ -1,9 +1,9 @@
 /** The basic schemas from which a document's are built. Each message completes "hosts[1] "F": metre …". */
 
 import * as v from 'valibot'
+import { ACTION_TABLE, actsOn } from '../trace/actions.ts'
 import { Action, type ActionName } from '../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
-import { isOnLink } from '../trace/run-inputs.ts'
 import { LINE_LENGTH_MAX, lineProblem } from '../trace/terminal.ts'
 import { LIMITS } from './limits.ts'
 import { isReservedName } from './plain.ts'
@@ -150,8 +150,8 @@ const MACHINES = /^(?=.{1,260}$)[A-Za-z][A-Za-z0-9-]*(?:,[A-Za-z][A-Za-z0-9-]*)*
 const LINK = /^([A-Za-z][A-Za-z0-9-]{0,30})[,@](?!\1$)[A-Za-z][A-Za-z0-9-]{0,30}$/
 
 /** Why this text cannot be the target of this action; null if it can. */
-export function targetProblem(action: string, target: string): string | null {
-  if (isOnLink(action))
+export function targetProblem(action: ActionName, target: string): string | null {
+  if (actsOn(action, 'link'))
     return LINK.test(target)
       ? null
       : `${shown(target)} is not a link; write S1,S3 for both directions, or S1@S3 for the messages from S1 to S3`
@@ -207,26 +207,11 @@ const boundKey: Schema<string> = named(/^[\w.-]{1,48}$/, 'a value of the paramet
 
 export const options = table(camel, bound(parameterValue))
 
-/** The unit and range of each action that takes an amount. */
-export const AMOUNTS: Readonly<
-  Partial<Record<ActionName, { unit: string; min: number; max: number; optional?: boolean }>>
-> = {
-  delay: { unit: 'us', min: 1, max: 1e9 },
-  slow: { unit: 'percent', min: 1, max: 100 },
-  pause: { unit: 'us', min: 1, max: 1e9, optional: true },
-  cut: { unit: 'metre', min: 0, max: 100_000 },
-  pin: { unit: 'slots', min: 0, max: 1023 },
-  decay: { unit: 'block', min: 0, max: 10_000_000 },
-  hold: { unit: 'us', min: 1, max: 1e9 },
-  stall: { unit: 'us', min: 1, max: 1e9 },
-  drift: { unit: 'ppm', min: -900_000, max: 900_000 },
-  jump: { unit: 'us', min: -1e9, max: 1e9 },
-}
 export const ACTIONS = Object.keys(Action) as readonly ActionName[]
 
 /** Why an amount does not suit an action, as the end of a sentence; null if it does. */
 export function amountProblem(action: ActionName, amount: number | undefined): string | null {
-  const rule = AMOUNTS[action]
+  const rule = ACTION_TABLE[action].amount
   if (!rule) return amount === undefined ? null : `${action} takes no amount`
   if (amount === undefined)
     return rule.optional ? null : `${action} needs an amount in ${rule.unit}`
@@ -237,7 +222,7 @@ export function amountProblem(action: ActionName, amount: number | undefined): s
 
 /** The action, target and amount of an intervention. */
 export const actionFields = {
-  action: required(oneOf<string>(ACTIONS), 'What happens, such as `crash`.'),
+  action: required(oneOf(ACTIONS), 'What happens, such as `crash`.'),
   target: required(
     named(
       new RegExp(`${IDENTITY.source}|${MACHINES.source}`),
@@ -251,7 +236,7 @@ export const actionFields = {
 }
 export function withAmount<
   T extends {
-    readonly action: string
+    readonly action: ActionName
     readonly target: string
     readonly amount?: number | undefined
     readonly text?: string
@@ -265,7 +250,7 @@ export function withAmount<
         ? 'type and call need a text, and no other action takes one'
         : (lineProblem(line ?? '') ??
           targetProblem(action, target) ??
-          amountProblem(action as ActionName, amount))
+          amountProblem(action, amount))
   return v.pipe(
     shape,
     v.check(

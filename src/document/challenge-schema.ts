@@ -32,7 +32,7 @@ export const challenge = objectOf({
   budget: required(
     objectOf({
       faults: wholeNumber(0, LIMITS.interventions),
-      actions: list(oneOf<string>(ACTIONS), ACTIONS.length),
+      actions: list(oneOf(ACTIONS), ACTIONS.length),
       /** The machines that may be affected; by default all. */
       at: v.exactOptional(list(hostName, 64, 1)),
     }),

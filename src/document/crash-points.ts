@@ -1,4 +1,6 @@
 /** The fault that a document tries at every instant, bound to its parameters. */
+
+import type { ActionName } from '../trace/kinds.ts'
 import type { ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import type { CrashPointsSpec, Parameter, ScenarioDocument } from './document.ts'
 import { LIMITS } from './limits.ts'
@@ -6,7 +8,7 @@ import { decideNumber, decideText, holds, type Values, valuesOf } from './parame
 
 export interface CrashPointPlan {
   readonly target: string
-  readonly action: string
+  readonly action: ActionName
   /** The time in ns from the fault to the machine's restart; null for no restart. */
   readonly restartNs: number | null
   /** The first instant that is tried, ns. */
@@ -31,7 +33,7 @@ export function crashPointPlan(
   const values = valuesOf(document, { ...parameters, ...set })
   return {
     target: decideText(crashPoints.target, values, 'cuts: target'),
-    action: decideText(crashPoints.action, values, 'cuts: action'),
+    action: decideText(crashPoints.action, values, 'cuts: action') as ActionName,
     restartNs: nanos(crashPoints.restartMs, values, 'cuts: restartMs'),
     fromNs: nanos(crashPoints.fromMs, values, 'cuts: fromMs') ?? 0,
     untilNs: nanos(crashPoints.untilMs, values, 'cuts: untilMs'),

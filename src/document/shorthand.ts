@@ -1,4 +1,6 @@
 /** Short forms for writing scenario documents in TypeScript. Each returns the plain data of docs/scenario-format.md. */
+
+import type { ActionName } from '../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
 import type {
@@ -126,13 +128,13 @@ referenceValue.derived = (
 export const NOT_BY_HAND = is('byHand', 'off')
 
 /** A fault of a named run or a scene. */
-export function fault(ms: number, action: string, target: string): Intervention {
+export function fault(ms: number, action: ActionName, target: string): Intervention {
   return { time: Math.round(ms * NS_PER_MS), action, target }
 }
 
 /** A fault of the document itself, which occurs if the conditions on its parameters hold. */
 export function faultWhen(
-  action: string,
+  action: ActionName,
   target: string,
   timeMs: PlacedFault['timeMs'],
   when: readonly Condition[],

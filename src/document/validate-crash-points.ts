@@ -1,6 +1,7 @@
 /** Checks the references in a document's crash points. */
+
+import { ACTION_TABLE } from '../trace/actions.ts'
 import type { ActionName } from '../trace/kinds.ts'
-import { AMOUNTS } from './base-schemas.ts'
 import { machineOf, OVER_MAX, valuesToTry } from './crash-points.ts'
 import type { Bound, ScenarioDocument } from './document.ts'
 import { valuesOf } from './parameters.ts'
@@ -52,7 +53,7 @@ function checkOver({ switches: parameters }: ScenarioDocument, key: string): voi
     throw new Refusal('cuts.over', `${key} has more than ${OVER_MAX} values`)
 }
 
-function needsAmount(action: string): boolean {
-  const rule = AMOUNTS[action as ActionName]
+function needsAmount(action: ActionName): boolean {
+  const rule = ACTION_TABLE[action].amount
   return rule !== undefined && !rule.optional
 }

@@ -1,7 +1,8 @@
 /** Checks what the schema cannot: that referenced names exist and are unique, and that values are in range. */
 
+import { actsOn } from '../trace/actions.ts'
 import { nearest } from '../trace/nearest.ts'
-import { isOnLink, machinesIn } from '../trace/run-inputs.ts'
+import { machinesIn } from '../trace/run-inputs.ts'
 import type { Parameter, ScenarioDocument, Term } from './document.ts'
 import { identityProblem } from './identities.ts'
 import { machinesOf } from './machines.ts'
@@ -234,21 +235,6 @@ function checkStory(document: ScenarioDocument): void {
   })
 }
 
-const ON_HOSTS = [
-  'crash',
-  'reboot',
-  'slow',
-  'pause',
-  'pin',
-  'type',
-  'call',
-  'isolate',
-  'drift',
-  'jump',
-]
-
-const ON_CABLE = ['cut', 'heal']
-
 /** A partition that names a machine probably means to isolate it. */
 function cableProblem(document: ScenarioDocument, target: string): string | null {
   if (isNetworkName(document, target) || target === 'ether') return null
@@ -262,16 +248,17 @@ function checkFaults(document: ScenarioDocument): void {
   const check = (place: string, faults: ScenarioDocument['interventions'] = []): void => {
     faults.forEach(({ action, target }, i) => {
       const at = target.lastIndexOf('@')
-      const names = isOnLink(action) ? target.split(/[,@]/) : machinesIn(target)
+      const names = actsOn(action, 'link') ? target.split(/[,@]/) : machinesIn(target)
+      // Stored files may halt a machine that they lack, and must still open.
       const host =
-        ON_HOSTS.includes(action) || isOnLink(action)
+        actsOn(action, 'machine', 'machines', 'link') && action !== 'halt'
           ? (names.find((name) => !isHost(name)) ?? names[0] ?? null)
           : action === 'destroy'
             ? (target.split('.')[0] as string)
             : at > 0
               ? target.slice(at + 1)
               : null
-      const problem = ON_CABLE.includes(action)
+      const problem = actsOn(action, 'network')
         ? cableProblem(document, target)
         : host === null || isHost(host) || (at > 0 && isNetworkName(document, host))
           ? identityProblem(document, target.replace(/[@,].*/, ''))

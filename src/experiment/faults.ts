@@ -84,7 +84,7 @@ function onMessage(model: LessonModel, what: Intervention, record: RecordIndex):
     duplicate: 'is duplicated',
     delay: `is delayed by ${length((what.amount ?? 1000) * NS_PER_US)}`,
     hold: `is held back for ${length((what.amount ?? 1000) * NS_PER_US)}`,
-  }[what.action]
+  }[what.action as string]
   const item = fate && struckMessage(model, what, record)
   if (!item) return null
   const receiver = what.target.split('@')[1]
@@ -194,7 +194,7 @@ function onLinkOrClock(model: LessonModel, what: Intervention, record: RecordInd
     reconnect: `${capital(linkWords(target))} is repaired.`,
     drift: `The clock of ${target} runs ${driftWords(amount)}.`,
     jump: `The clock of ${target} jumps ${jumpWords(amount)}.`,
-  }[action]
+  }[action as string]
   return item && label ? { at: item.at, label, drawn: [item.at], node: item.node, item } : null
 }
 

@@ -1,5 +1,6 @@
 /** What a user would try after a result: repairing the fault, repeating it, or moving it. */
 import { sliceOf } from '../analysis/lesson/slice.ts'
+import { ACTION_TABLE, repairOf, repairs } from '../trace/actions.ts'
 import { HELD_US } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { NONE } from '../trace/record.ts'
@@ -12,33 +13,14 @@ import { asTitle, messageName } from './sentences.ts'
 
 const MOST_MOVES = 2
 
-/** The action that ends each lasting fault. */
-const REPAIRS: Readonly<Record<string, string>> = {
-  crash: 'reboot',
-  halt: 'reboot',
-  cut: 'heal',
-  isolate: 'heal',
-  disconnect: 'reconnect',
-  wreck: 'replace',
-}
-
-function repairOf({ faults }: Context, { intervention, at }: Fault, time: number): NextMove[] {
-  const action = REPAIRS[intervention.action]
-  const target = intervention.action === 'isolate' ? 'cable' : intervention.target
+function repairMove({ faults }: Context, { intervention, at }: Fault, time: number): NextMove[] {
+  const repair = repairOf(intervention, time)
   const isRepaired = faults.some(
-    (other) =>
-      other.at > at &&
-      other.intervention.action === action &&
-      (action === 'heal' || other.intervention.target === target),
+    (other) => other.at > at && repairs(other.intervention, intervention),
   )
-  if (!action || isRepaired) return []
-  const labels: Readonly<Record<string, string>> = {
-    reboot: `Restart ${target}`,
-    heal: 'Heal the partition',
-    reconnect: 'Repair the link',
-    replace: 'Replace the disk',
-  }
-  return [{ label: labels[action] ?? action, intervention: { time, action, target } }]
+  if (!repair || isRepaired) return []
+  const { repairLabel, words } = ACTION_TABLE[repair.action]
+  return [{ label: repairLabel?.(repair.target) ?? words, intervention: repair }]
 }
 
 function releaseOf({ intervention: replaces, item }: Fault, time: number): NextMove[] {
@@ -125,7 +107,7 @@ export function nextMovesOf(context: Context, time: number): NextMove[] {
     time >= context.run.summary.simulatedNs && context.run.summary.endReason !== 'quiescent'
   const faults = context.faults.filter(({ intervention }) => intervention.time <= time).reverse()
   const moves = faults.flatMap((fault) => [
-    ...(isOver ? [] : repairOf(context, fault, time + 1)),
+    ...(isOver ? [] : repairMove(context, fault, time + 1)),
     ...(fault.isChange ? [...releaseOf(fault, time + 1), ...repeatOf(context, fault)] : []),
   ])
   return [...new Map(moves.map((move) => [move.label, move])).values()].slice(0, MOST_MOVES)

@@ -121,7 +121,7 @@ export class Adversary extends FaultChooser implements Listener {
     const dueNs = Math.max(...justSent.flatMap((each) => each.deliveries.map((its) => its.dueNs)))
     const amount = Math.min(longestUs, Math.floor((powers.endNs - dueNs) / NS_PER_US))
     if (amount < 1 || (this.busyUntil[id.place] as number) >= now) return false
-    const stall = { action: 'stall', target: messageId(plan.pick(justSent)), amount }
+    const stall = { action: 'stall' as const, target: messageId(plan.pick(justSent)), amount }
     this.placed.push([{ time: 0, ...stall }])
     this.faults.place([{ time: now, ...stall }])
     this.busyUntil[id.place] = now + amount * NS_PER_US
@@ -203,7 +203,7 @@ export class Adversary extends FaultChooser implements Listener {
     const target = this.sideOf(id)
     if (target === null) return
     this.heal(time - NS_PER_US)
-    const partition = [{ time, action: 'isolate', target }]
+    const partition = [{ time, action: 'isolate' as const, target }]
     this.place(partition)
     this.partition = partition
     if (!heal) return
@@ -227,7 +227,7 @@ export class Adversary extends FaultChooser implements Listener {
 
   private heal(time: number): void {
     if (!this.partition) return
-    const heal = { time, action: 'heal', target: 'cable' }
+    const heal = { time, action: 'heal' as const, target: 'cable' }
     this.partition.push(heal)
     this.partition = null
     this.faults.place([heal])

@@ -1,29 +1,20 @@
 /** Picks, from any list of faults, those that the adversary could have injected itself. */
+
+import { episodesOf, repairOf } from '../trace/actions.ts'
+import type { ActionName } from '../trace/kinds.ts'
 import { type Episode, type Intervention, linkOf } from '../trace/run-inputs.ts'
 import { NS_PER_US } from '../trace/time-units.ts'
 import type { NodeId, Protocol } from './model.ts'
 import type { MachineFault, Powers } from './powers.ts'
 import { messageOf } from './rebinder.ts'
 
-const REPAIRS: Readonly<Record<string, string>> = {
-  crash: 'reboot',
-  isolate: 'heal',
-  disconnect: 'reconnect',
-}
-
 /** Joins each fault with its repair. A partition that has none heals when faults must end. */
-function episodesOf(faults: readonly Intervention[], endNs: number): Episode[] {
-  const left = faults.toSorted((a, b) => a.time - b.time)
-  const episodes: Episode[] = []
-  for (let fault = left.shift(); fault; fault = left.shift()) {
-    const { action, target } = fault
-    const at = left.findIndex(
-      (each) => each.action === REPAIRS[action] && (action === 'isolate' || each.target === target),
-    )
-    const heal = action === 'isolate' ? [{ time: endNs, action: 'heal', target: 'cable' }] : []
-    episodes.push([fault, ...(at < 0 ? heal : left.splice(at, 1))])
-  }
-  return episodes
+function healedEpisodes(faults: readonly Intervention[], endNs: number): Episode[] {
+  return episodesOf(faults.toSorted((a, b) => a.time - b.time)).map((episode) => {
+    const last = episode.at(-1)
+    const heal = last?.action === 'isolate' && repairOf(last, endNs)
+    return heal ? [...episode, heal] : episode
+  })
 }
 
 /** `earlier` are the episodes that have been admitted. */
@@ -48,7 +39,7 @@ function isClaimed(
   const { from, to } = linkOf(target)
   const kind = nodeOf(target)?.kind
   const down = lasting.filter((each) => nodeOf(each.target)?.kind === kind).length
-  const rules: Readonly<Record<string, boolean>> = {
+  const rules: Partial<Record<ActionName, boolean>> = {
     lose: isExposed && powers.lose,
     duplicate: isExposed && powers.duplicate,
     delay: isExposed && isShort,
@@ -78,7 +69,7 @@ export function claimedEpisodes(
   protocol: Protocol,
 ): Episode[] {
   const claimed: Episode[] = []
-  for (const episode of episodesOf(faults, powers.endNs))
+  for (const episode of healedEpisodes(faults, powers.endNs))
     if (isClaimed(episode, claimed, powers, protocol)) claimed.push(episode)
   return claimed
 }

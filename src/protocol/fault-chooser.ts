@@ -1,4 +1,6 @@
 /** What the ways to choose the faults of one of Check's runs have in common. */
+
+import type { ActionName } from '../trace/kinds.ts'
 import type { Episode } from '../trace/run-inputs.ts'
 import { NS_PER_US } from '../trace/time-units.ts'
 import type { Cluster } from './cluster.ts'
@@ -9,7 +11,7 @@ import type { Powers } from './powers.ts'
 
 export interface Struck {
   readonly delivery: Delivery
-  readonly action: string
+  readonly action: ActionName
   /** µs */
   amount: number
 }
@@ -50,7 +52,7 @@ export class FaultChooser {
     this.faults.place(episodes.flat())
   }
 
-  protected strike(delivery: Delivery, action: string, amount: number): Struck {
+  protected strike(delivery: Delivery, action: ActionName, amount: number): Struck {
     const struck = { delivery, action, amount }
     strike(delivery, action, amount)
     this.struck.push(struck)

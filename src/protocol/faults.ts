@@ -1,6 +1,7 @@
 /** Injects faults into a protocol's run. They wait outside the event queue, as all interventions do. */
 
 import { BadInput } from '../engine/assert.ts'
+import type { ActionName } from '../trace/kinds.ts'
 import { matcher } from '../trace/name-pattern.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import { type Intervention, linkOf, machinesIn, PPM } from '../trace/run-inputs.ts'
@@ -115,7 +116,7 @@ export class Faults {
     )
   }
 
-  private machineOf(name: string, action: string): Machine {
+  private machineOf(name: string, action: ActionName): Machine {
     const machine = this.named(name)
     if (machine) return machine
     throw new BadInput(`“${action}” names no machine of this scenario: “${name}”.`)
@@ -250,7 +251,7 @@ export class Faults {
 
   private strikeAll(
     deliveries: readonly Delivery[],
-    action: string,
+    action: ActionName,
     amount: number,
     index: number,
     record: RecordIndex,
@@ -261,7 +262,7 @@ export class Faults {
     }
   }
 
-  private messagesOf(target: string, action: string): [(id: string) => boolean, NodeId | null] {
+  private messagesOf(target: string, action: ActionName): [(id: string) => boolean, NodeId | null] {
     const [pattern = '', name] = target.split('@')
     return [matcher(pattern), name === undefined ? null : this.machineOf(name, action).id]
   }

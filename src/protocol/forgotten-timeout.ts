@@ -44,7 +44,7 @@ export class ForgottenTimeout extends FaultChooser implements Listener {
     if (this.isOver) return
     this.isOver = true
     const [crash] = this.outage
-    const reboots = crash ? [{ ...crash, time, action: 'reboot' }] : []
+    const reboots = crash ? [{ ...crash, time, action: 'reboot' as const }] : []
     this.outage.push(...reboots)
     this.faults.place(reboots)
     for (const [i, each] of this.struck.entries()) this.hasten(each, time + i * NS_PER_US)

@@ -2,7 +2,10 @@
  * An answer that gives up after many retries passes every run of the usual length. So an exercise may add a few runs with
  * one far longer outage. Such a run's length follows from its faults, and its link is therefore an ordinary one.
  */
+
+import { isRepair, repairOf } from '../trace/actions.ts'
 import { groupBy } from '../trace/group-by.ts'
+import type { ActionName } from '../trace/kinds.ts'
 import type { Episode, Intervention } from '../trace/run-inputs.ts'
 import { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 import type { NodeId, Protocol } from './model.ts'
@@ -31,12 +34,11 @@ const WORKLOAD_RUNS = { second: 60, later: 16 }
 const WAIT_MAX_US = 1e9
 const GRAIN_NS = 100 * NS_PER_MS
 
-const REPAIRS = ['heal', 'reconnect', 'reboot']
-const WAITS = ['delay', 'hold', 'pause']
+const WAITS: readonly ActionName[] = ['delay', 'hold', 'pause']
 
 /** For a wait it is the duration, because a fault on a message does not know when that is sent. */
 const endOf = ({ action, time, amount = 0 }: Intervention): number =>
-  REPAIRS.includes(action) ? time : WAITS.includes(action) ? amount * NS_PER_US : 0
+  isRepair(action) ? time : WAITS.includes(action) ? amount * NS_PER_US : 0
 
 /** When the outage ends that outlasts the usual run, or 0 if there is none. */
 export function outageEndNs(protocol: Protocol, faults: readonly Intervention[]): number {
@@ -86,15 +88,13 @@ function outagesAt(
   const time = sentNs + NS_PER_US
   const amount = waitUntil(endNs, delivery)
   const onMessage = { time: 0, target: deliveryId(delivery) }
-  const lasting = (action: string, target: string, repair: string, its = target): Episode => [
-    { time, action, target },
-    { time: endNs, action: repair, target: its },
-  ]
-  const oneWay = (link: string): Episode => lasting('disconnect', link, 'reconnect')
+  const lasting = (action: ActionName, target: string): Episode =>
+    [{ time, action, target }, repairOf({ action, target }, endNs)].filter((each) => each !== null)
+  const oneWay = (link: string): Episode => lasting('disconnect', link)
   const outages: Episode[][] = []
   if (isExposed && powers.lose)
     outages.push(
-      ...[sender, receiver].map(({ name }) => [lasting('isolate', name, 'heal', 'cable')]),
+      ...[sender, receiver].map(({ name }) => [lasting('isolate', name)]),
       [oneWay(`${sender.name}@${receiver.name}`)],
       // The receiver goes on hearing of what it has missed, and its requests are lost.
       [[{ ...onMessage, action: 'lose' }], oneWay(`${receiver.name}@${sender.name}`)],
@@ -104,7 +104,7 @@ function outagesAt(
   for (const { name } of powers.victims.outage.filter(
     (node) => node === sender || node === receiver,
   ))
-    outages.push([lasting('crash', name, 'reboot')])
+    outages.push([lasting('crash', name)])
   if (powers.victims.pause.includes(receiver))
     outages.push([[{ time: dueNs + NS_PER_US, action: 'pause', target: receiver.name, amount }]])
   return outages
@@ -148,10 +148,10 @@ export function longOutage(
   const others = [
     ...reboot
       .filter((node) => spared(node) || outage[0]?.[0]?.action !== 'crash')
-      .map(({ name }) => ({ time, action: 'reboot', target: name })),
+      .map(({ name }) => ({ time, action: 'reboot' as const, target: name })),
     ...crash
       .filter((node) => spared(node) && powers.crashes.get(node.kind))
-      .map(({ name }) => ({ time, action: 'crash', target: name })),
+      .map(({ name }) => ({ time, action: 'crash' as const, target: name })),
   ]
   return others.length > 0 && plan.happens(1 / 3) ? [...outage, [plan.pick(others)]] : outage
 }

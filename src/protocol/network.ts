@@ -2,7 +2,7 @@
 import { hashText } from '../engine/random.ts'
 import { type EventHandle, NO_EVENT, type Simulation } from '../engine/simulation.ts'
 import type { Keywords } from '../python/values.ts'
-import { LossReason } from '../trace/kinds.ts'
+import { type ActionName, LossReason } from '../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 import type { Cluster } from './cluster.ts'
@@ -208,7 +208,7 @@ export class Network {
 /** Applies a fault to a message that is on its way. `amount` is in microseconds. */
 export function strike(
   delivery: Delivery,
-  action: string,
+  action: ActionName,
   amount: number,
   record: RecordIndex = NONE,
 ): void {

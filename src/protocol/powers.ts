@@ -1,5 +1,6 @@
 /** The faults that an adversary may inject: those that a protocol claims to tolerate, or a challenge allows. */
 import { isCall } from '../trace/calls.ts'
+import type { ActionName } from '../trace/kinds.ts'
 import { type Intervention, PPM } from '../trace/run-inputs.ts'
 import { NS_PER_US } from '../trace/time-units.ts'
 import type { NodeClass, NodeId, Protocol } from './model.ts'
@@ -86,9 +87,9 @@ const CHALLENGE_DRIFT_PPM = 500_000
 /** A challenge owes the protocol no time to recover, and counts its faults afterwards. */
 export function allowedPowers(
   { classes, nodes, runNs }: Protocol,
-  isAllowed: (action: string, target: string) => boolean,
+  isAllowed: (action: ActionName, target: string) => boolean,
 ): Powers {
-  const victims = (...actions: string[]): NodeId[] =>
+  const victims = (...actions: ActionName[]): NodeId[] =>
     nodes.filter(({ name }) => actions.every((action) => isAllowed(action, name)))
   return {
     lose: isAllowed('lose', '*'),

@@ -6,7 +6,7 @@ import type { Instance, Value } from '../python/values.ts'
 import { type Call, handlerFor } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { Field } from '../trace/fields.ts'
-import { Action, type ActionName, FrameOutcome, Kind, LossReason } from '../trace/kinds.ts'
+import { Action, FrameOutcome, Kind, LossReason } from '../trace/kinds.ts'
 import { MAIN_NETWORK } from '../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
@@ -331,7 +331,7 @@ export class Recorder implements Listener {
 
   injected({ action, amount = 0 }: Intervention, index: number): RecordIndex {
     const entity = this.sim.entity(EntityType.intervention, this.run, `${action}@`, index + 1)
-    const code = Action[action as ActionName]
+    const code = Action[action]
     return this.sim.emit(Kind.intervention, entity, code, Math.round(amount))
   }
 

@@ -37,7 +37,11 @@ export class StaleBurst extends FaultChooser implements Listener {
   }
 
   override episodes(): Episode[] {
-    const heal = { time: this.healedNs ?? this.powers.endNs, action: 'heal', target: 'cable' }
+    const heal = {
+      time: this.healedNs ?? this.powers.endNs,
+      action: 'heal' as const,
+      target: 'cable',
+    }
     return [...super.episodes(), [this.isolation, heal]]
   }
 

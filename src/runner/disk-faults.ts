@@ -2,22 +2,16 @@
 import { BadInput } from '../engine/assert.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { Disk } from '../hardware/disk/disk.ts'
+import type { ActionWith } from '../trace/actions.ts'
 import type { RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { Machines } from './build-machines.ts'
-
-export const DISK_FAULTS = ['decay', 'wreck', 'replace', 'tear'] as const
-type DiskFault = (typeof DISK_FAULTS)[number]
-
-export function isDiskFault(action: string): action is DiskFault {
-  return DISK_FAULTS.some((fault) => fault === action)
-}
 
 /** `missing`: marks the intervention as one that found nothing to act on, or takes that back. */
 export function diskFault(
   sim: Simulation,
   room: Machines,
-  action: DiskFault,
+  action: ActionWith<{ target: 'disk' }>,
   what: Intervention,
   missing: (is: boolean) => void,
 ): (record: RecordIndex) => void {

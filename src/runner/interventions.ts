@@ -9,9 +9,10 @@ import type { Channel } from '../hardware/network/channel.ts'
 import type { Kernel } from '../kernel/kernel.ts'
 import { destroyProcess } from '../kernel/process/destroy.ts'
 import { typeLine } from '../kernel/process/keyboard.ts'
+import { actsOn } from '../trace/actions.ts'
 import { downSentence, isCall, parseCall, type RefusedCall } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
-import { Action, type ActionName, DestroyReason, isProtocolAction, Kind } from '../trace/kinds.ts'
+import { Action, DestroyReason, Kind } from '../trace/kinds.ts'
 import { matcher } from '../trace/name-pattern.ts'
 import { MAIN_NETWORK } from '../trace/networks.ts'
 import type { EntityId, RecordIndex } from '../trace/record.ts'
@@ -20,7 +21,7 @@ import { isTyped, machinesIn, written } from '../trace/run-inputs.ts'
 import { SHELL_PROGRAM, TYPED_LINES_MAX, TYPING_TIME_MAX } from '../trace/terminal.ts'
 import { faultLine } from '../trace/typed-faults.ts'
 import { type Machine, type Machines, powerOf } from './build-machines.ts'
-import { diskFault, isDiskFault } from './disk-faults.ts'
+import { diskFault } from './disk-faults.ts'
 import { offersIn, servicesOf } from './offers.ts'
 
 /** Interventions that found nothing to act on, by their place in the list; filled in as the run goes. */
@@ -60,12 +61,7 @@ export class Interventions {
         afterEvents: cut,
         act: () => {
           const entity = sim.entity(EntityType.intervention, run, `${action}@`, i + 1)
-          const record = sim.emit(
-            Kind.intervention,
-            entity,
-            Action[action as ActionName],
-            Math.round(amount),
-          )
+          const record = sim.emit(Kind.intervention, entity, Action[action], Math.round(amount))
           if (terminal)
             sim.emit(Kind.faultTyped, terminal.host, 0, sim.string(faultLine(intervention)))
           act(record)
@@ -134,7 +130,11 @@ function actionOf(
     if (applies) act()
     else missing.add(index)
   }
-  if (isDiskFault(what.action))
+  if (!Object.hasOwn(Action, what.action))
+    throw new BadInput(
+      `There is no intervention “${what.action}”: ${Object.keys(Action).join(', ')}.`,
+    )
+  if (actsOn(what.action, 'disk'))
     return diskFault(sim, room, what.action, what, (is) =>
       is ? missing.add(index) : missing.delete(index),
     )
@@ -186,11 +186,7 @@ function actionOf(
     case 'destroy':
       return destroyTarget(room, what, unless)
     default:
-      throw new BadInput(
-        isProtocolAction(what.action)
-          ? `Only a Python protocol has the fault “${what.action}”.`
-          : `There is no intervention “${what.action}”: ${Object.keys(Action).join(', ')}.`,
-      )
+      throw new BadInput(`Only a Python protocol has the fault “${what.action}”.`)
   }
 }
 

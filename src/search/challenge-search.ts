@@ -10,6 +10,7 @@ import { RandomStream } from '../engine/random.ts'
 import { allowedPowers } from '../protocol/powers.ts'
 import { protocolOf } from '../runner/protocol-run.ts'
 import { runScenario } from '../runner/run.ts'
+import type { ActionName } from '../trace/kinds.ts'
 import type { Episode, Intervention, RunInputs } from '../trace/run-inputs.ts'
 import { judgeAttempt } from './attempt.ts'
 import { crashPoints, EVENTS_MAX } from './crash-points.ts'
@@ -162,7 +163,7 @@ export class ChallengeSearch {
   private singleFaults(): readonly Intervention[] {
     const { setup, transmissions, sentNs, arrivals } = this.targetsOf(this.start.seed)
     const onMachines = setup.hosts.flatMap(({ name: target }) => {
-      const allowed = ['crash', 'reboot'].filter((action) =>
+      const allowed: ActionName[] = (['crash', 'reboot'] as const).filter((action) =>
         this.isAllowed([{ time: 0, action, target }]),
       )
       if (this.challenge.budget.actions.includes('isolate')) allowed.push('isolate')

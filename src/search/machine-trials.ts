@@ -1,6 +1,7 @@
 /** Check's runs of a scenario with kernels: ordinary runs under the faults that it tolerates. */
 import type { ScenarioDocument } from '../document/document.ts'
 import type { RunOptions } from '../runner/run.ts'
+import { episodesOf } from '../trace/actions.ts'
 import type { Episode, Intervention, RunInputs } from '../trace/run-inputs.ts'
 import type { Failing, Trials } from './check.ts'
 import { drawTolerated } from './random/draw.ts'
@@ -8,29 +9,10 @@ import { type Messages, watchMessages, whenSent } from './random/draw-per-messag
 import { EMPTY_TALLY, type Tally } from './results/check.ts'
 import { runSeed, swarmInputs } from './swarm.ts'
 
-/** For each fault that has one, the action that repairs it. */
-const REPAIRS: Readonly<Record<string, string>> = {
-  crash: 'reboot',
-  halt: 'reboot',
-  cut: 'heal',
-  slow: 'slow',
-}
-
 /** One run in so many aims its faults at named messages. It costs a second run, which lists them. */
 const AIMED_EVERY = 3
 
 const byTime = (a: Intervention, b: Intervention): number => a.time - b.time
-
-function episodesOf(faults: readonly Intervention[]): Episode[] {
-  const left = [...faults]
-  const episodes: Episode[] = []
-  for (let fault = left.shift(); fault; fault = left.shift()) {
-    const { action, target } = fault
-    const at = left.findIndex((each) => each.action === REPAIRS[action] && each.target === target)
-    episodes.push([fault, ...(at < 0 ? [] : left.splice(at, 1))])
-  }
-  return episodes
-}
 
 export class MachineTrials implements Trials {
   readonly tried: readonly string[]

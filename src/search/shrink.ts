@@ -31,7 +31,7 @@ function plainerFaults(episode: Episode, canLose: boolean): Episode[] {
   const { time, action, target } = fault
   const [reboot] = repair
   if (action === 'crash' && reboot) return [[{ ...reboot, time }], [reboot]]
-  const loss = canLose ? [[{ time, action: 'lose', target }]] : []
+  const loss = canLose ? [[{ time, action: 'lose' as const, target }]] : []
   if (action === 'delay') return loss
   if (action === 'hold') return [...loss, [{ ...fault, action: 'delay' }]]
   const side = action === 'isolate' ? machinesIn(target) : []

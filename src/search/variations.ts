@@ -2,6 +2,7 @@
 import { RandomStream } from '../engine/random.ts'
 import type { Powers } from '../protocol/powers.ts'
 import { byKind, isOnMessage, messageOf } from '../protocol/rebinder.ts'
+import { repairOf } from '../trace/actions.ts'
 import type { Episode, Intervention } from '../trace/run-inputs.ts'
 import { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 
@@ -119,15 +120,12 @@ export class Variations {
     const end = Math.min(endNs, wholeUs(lastNs + Math.abs(this.offsetNs(episodes))))
     if (end - time < NS_PER_US) return episodes
     const target = ends.join()
-    const repair =
-      action === 'isolate' ? { action: 'heal', target: 'cable' } : { action: 'reconnect', target }
     const episode =
       action === 'pause'
         ? [{ time, action, target, amount: Math.floor(Math.min(end - time, 1e12) / NS_PER_US) }]
-        : [
-            { time, action, target },
-            { time: end, ...repair },
-          ]
+        : [{ time, action, target }, repairOf({ action, target }, end)].filter(
+            (each) => each !== null,
+          )
     return episodes.flatMap((each) =>
       each === group[0] ? [episode] : group.includes(each) ? [] : [each],
     )

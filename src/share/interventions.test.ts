@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ACTIONS, AMOUNTS } from '../document/base-schemas.ts'
+import { ACTIONS } from '../document/base-schemas.ts'
+import { ACTION_TABLE } from '../trace/actions.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import { formatIntervention, formatTime, parseIntervention, parseTime } from './interventions.ts'
 
@@ -78,7 +79,7 @@ test('what is written can be read', () => {
       if (action === 'call') return { time, action, target, text: `send ${text}`.trim() }
       if (action === 'isolate') return { time, action, target: target.replace(/[./]/g, ',M') }
       if (action.endsWith('connect')) return { time, action, target: part < 0.5 ? 'A,B' : 'B@A' }
-      const rule = AMOUNTS[action]
+      const rule = ACTION_TABLE[action].amount
       const amount = rule ? { amount: rule.min + Math.round(part * (rule.max - rule.min)) } : {}
       return { time, ...(cut === undefined ? {} : { cut }), action, target, ...amount }
     })

@@ -1,14 +1,9 @@
 /** The text form of an intervention in links and on the command line: `TIME:ACTION:TARGET=AMOUNT`. */
 
-import {
-  ACTIONS,
-  AMOUNTS,
-  amountProblem,
-  IDENTITY,
-  targetProblem,
-} from '../document/base-schemas.ts'
+import { ACTIONS, amountProblem, IDENTITY, targetProblem } from '../document/base-schemas.ts'
 import { LIMITS } from '../document/limits.ts'
 import { either, shown } from '../document/refusal.ts'
+import { ACTION_TABLE } from '../trace/actions.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import { type Intervention, isTyped, PPM } from '../trace/run-inputs.ts'
 import { lineProblem } from '../trace/terminal.ts'
@@ -70,9 +65,9 @@ export function formatIntervention({
 
 /** Returns a number in the action's unit, or an error message. The unit is optional. */
 function parseAmount(text: string, action: ActionName): number | string {
-  const unit = AMOUNTS[action]?.unit
+  const unit = ACTION_TABLE[action].amount?.unit
   // Only a clock's faults have a direction. Subtracting from 0 avoids a negative zero.
-  if (/^[+-][\d.]/.test(text) && (AMOUNTS[action]?.min ?? 0) < 0) {
+  if (/^[+-][\d.]/.test(text) && (ACTION_TABLE[action].amount?.min ?? 0) < 0) {
     const size = parseAmount(text.slice(1), action)
     return typeof size === 'number' && text.startsWith('-') ? 0 - size : size
   }
@@ -131,19 +126,19 @@ export function parseIntervention(text: string): ParsedIntervention {
       `${shown(text)} is not an intervention; write TIME:ACTION:TARGET, such as 1.5ms:crash:F`,
     )
   const [, when = '', verb = '', target = '', written] = match.map((part) => part?.trim())
-  const action = ACTIONS.find((each) => each.toLowerCase() === verb.toLowerCase()) ?? verb
+  const action = ACTIONS.find((each) => each.toLowerCase() === verb.toLowerCase())
   const [, clock = when, tail] = /^(.*[a-zA-Z])\.(\d{1,7})$/.exec(when) ?? []
   const time = parseTime(clock)
   if (typeof time === 'string') return refuse(time)
-  if (!(ACTIONS as readonly string[]).includes(action))
+  if (!action)
     return refuse(
-      `${shown(action)} is not an action; the actions are ${either(ACTIONS).replace(/ or /, ' and ')}`,
+      `${shown(verb)} is not an action; the actions are ${either(ACTIONS).replace(/ or /, ' and ')}`,
     )
   const wrongTarget = targetProblem(action, target)
   if (wrongTarget !== null) return refuse(wrongTarget)
-  const amount = written === undefined ? undefined : parseAmount(written, action as ActionName)
+  const amount = written === undefined ? undefined : parseAmount(written, action)
   if (typeof amount === 'string') return refuse(amount)
-  const problem = amountProblem(action as ActionName, amount)
+  const problem = amountProblem(action, amount)
   if (problem !== null) return refuse(problem)
   const cut = tail === undefined ? {} : { cut: Number(tail) }
   const amountField = amount === undefined ? {} : { amount }

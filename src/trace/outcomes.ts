@@ -40,18 +40,6 @@ export const Action = {
   fire: 39,
 } as const
 export type ActionName = keyof typeof Action
-/** Only a Python protocol has these faults. */
-export const PROTOCOL_ACTIONS = [
-  'disconnect',
-  'reconnect',
-
-  'stall',
-  'drift',
-  'jump',
-  'fire',
-] as const
-export const isProtocolAction = (action: string): boolean =>
-  (PROTOCOL_ACTIONS as readonly string[]).includes(action)
 export const EndReason = {
   quiescent: 0,
   time: 1,

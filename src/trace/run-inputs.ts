@@ -1,4 +1,6 @@
 /** run(scenario@revision, parameters, seed, interventions) → trace: the arguments, which a link writes down. */
+import type { ActionName } from './outcomes.ts'
+
 export type ParameterValue = string | number | boolean
 
 /** `TIME:ACTION:TARGET`. Acts after all events of its time, or after `cut` of them where a cut inside one instant is asked. */
@@ -7,7 +9,7 @@ export interface Intervention {
   readonly time: number
   /** Events of that instant already past; absent: after all of them. */
   readonly cut?: number
-  readonly action: string
+  readonly action: ActionName
   /** Identity of what it acts on; a frame target means the first matching frame on the wire at or after the time; `@F2` at one tap. */
   readonly target: string
   /** us for delay, percent for slow, ppm for drift, metre for cut; absent where the action has no amount. */
@@ -39,9 +41,6 @@ export function linkOf(target: string): { from: string; to: string; isOneWay: bo
   const [from = '', to = ''] = target.split(/[,@]/)
   return { from, to, isOneWay: target.includes('@') }
 }
-
-export const isOnLink = (action: string): boolean =>
-  action === 'disconnect' || action === 'reconnect'
 
 /** The unit of a drift is one part per million. */
 export const PPM = 1e6

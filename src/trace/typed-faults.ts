@@ -47,7 +47,7 @@ export function typedFault(
   if (named.length === 0 || (named.length > 1 && verb !== 'partition'))
     return `${verb} needs ${verb === 'partition' ? 'at least one' : 'one'} machine; ${known}`
   const target = named.join(',')
-  if (verb !== 'partition') return { action: verb, target, typedOn }
+  if (verb === 'crash' || verb === 'reboot') return { action: verb, target, typedOn }
   if (named.length === hosts.length || target.length > 120)
     return 'partition names too many machines; name the smaller side'
   return { action: 'isolate', target, typedOn }

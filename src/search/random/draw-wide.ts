@@ -1,8 +1,9 @@
 /** Draws one or two of the faults that the page offers, on any target, whatever the scenario tolerates. */
 import { RandomStream } from '../../engine/random.ts'
-import type { ActionName, PROTOCOL_ACTIONS } from '../../trace/kinds.ts'
+import { ACTION_TABLE, type ActionWith } from '../../trace/actions.ts'
+import type { ActionName } from '../../trace/kinds.ts'
 import { networksOf } from '../../trace/networks.ts'
-import type { Episode, Intervention } from '../../trace/run-inputs.ts'
+import type { Episode } from '../../trace/run-inputs.ts'
 import { pick, within } from './sampling.ts'
 import type { Targets } from './targets.ts'
 
@@ -15,7 +16,6 @@ interface FaultKind {
   readonly weight: number
   readonly on: (targets: Targets) => readonly string[]
   readonly amount?: (draw: Draw, target: string) => number
-  readonly repair?: Pick<Intervention, 'action' | 'amount'>
 }
 
 const hostsWhere =
@@ -34,7 +34,7 @@ const micros = ({ random }: Draw): number =>
 /** Keyed by action, so that a new action does not compile until the sweep covers it. */
 const KINDS: Readonly<
   Record<
-    Exclude<ActionName, 'heal' | 'type' | 'call' | (typeof PROTOCOL_ACTIONS)[number]>,
+    Exclude<ActionName, 'heal' | 'type' | 'call' | ActionWith<{ needsProtocol: true }>>,
     FaultKind
   >
 > = {
@@ -43,26 +43,23 @@ const KINDS: Readonly<
   duplicate: { weight: 1, on: frames },
   delay: { weight: 1, on: frames, amount: micros },
   hold: { weight: 1, on: frames, amount: micros },
-  crash: { weight: 5, on: hosts, repair: { action: 'reboot' } },
-  halt: { weight: 1, on: hostsWhere((host) => host.disks), repair: { action: 'reboot' } },
+  crash: { weight: 5, on: hosts },
+  halt: { weight: 1, on: hostsWhere((host) => host.disks) },
   reboot: { weight: 2, on: hosts },
   pause: { weight: 2, on: processors, amount: micros },
   slow: {
     weight: 1,
     on: processors,
     amount: ({ random }) => pick(random, [1, 10, 10, 50]) ?? 10,
-    repair: { action: 'slow', amount: 100 },
   },
   cut: {
     weight: 2,
     on: ({ setup }) => networksOf(setup).map(({ name }) => name),
     amount: betweenHosts,
-    repair: { action: 'heal' },
   },
   isolate: {
     weight: 2,
     on: (targets) => (targets.setup.hosts.length > 1 ? hosts(targets) : []),
-    repair: { action: 'heal' },
   },
   destroy: { weight: 2, on: ({ processes }) => processes },
   pin: {
@@ -71,7 +68,7 @@ const KINDS: Readonly<
     amount: ({ random }) => random.below(2),
   },
   tear: { weight: 1, on: disks },
-  wreck: { weight: 1, on: disks, repair: { action: 'replace' } },
+  wreck: { weight: 1, on: disks },
   replace: { weight: 1, on: disks },
   decay: {
     weight: 1,
@@ -97,17 +94,19 @@ export function drawEpisodes(seed: number, targets: Targets): readonly Episode[]
 
 function drawEpisode(draw: Draw, at?: number): Episode {
   const { random, targets } = draw
-  const choices = Object.entries(KINDS)
+  const choices = (Object.entries(KINDS) as [ActionName, FaultKind][])
     .filter(([, { on }]) => on(targets).length > 0)
     .flatMap(([action, kind]) => Array.from({ length: kind.weight }, () => ({ action, ...kind })))
   const kind = pick(random, choices)
   if (!kind) return []
-  const { action, on, amount, repair } = kind
+  const { action, on, amount } = kind
   const target = pick(random, on(targets)) ?? ''
   const time = at ?? (on === frames ? (pick(random, targets.transmissions) ?? 0) : busyTime(draw))
   const fault = { time, action, target, ...(amount ? { amount: amount(draw, target) } : {}) }
-  if (!repair || random.below(4) === 0) return [fault]
-  return [fault, { time: later(draw, time, OUTAGES_NS), target, ...repair }]
+  const { repair, amount: range } = ACTION_TABLE[action]
+  const ending = repair ? { action: repair } : range?.normal && { action, amount: range.normal }
+  if (!ending || random.below(4) === 0) return [fault]
+  return [fault, { time: later(draw, time, OUTAGES_NS), target, ...ending }]
 }
 
 /** Mostly between two consecutive events, so that short busy phases are not missed. */

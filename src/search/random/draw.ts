@@ -6,6 +6,7 @@
 import { machineOf } from '../../document/crash-points.ts'
 import type { Tolerance } from '../../document/document.ts'
 import { RandomStream } from '../../engine/random.ts'
+import type { ActionName } from '../../trace/kinds.ts'
 import type { Episode, Intervention } from '../../trace/run-inputs.ts'
 import type { Baseline } from './baseline.ts'
 import { drawPerMessage, type Messages } from './draw-per-message.ts'
@@ -96,10 +97,12 @@ function healingOf(faults: readonly Intervention[], time: number): readonly Inte
   for (const it of faults)
     if (it.action === 'crash' || it.action === 'reboot') up.set(it.target, it.action === 'reboot')
   return [
-    ...[...up].filter(([, on]) => !on).map(([target]) => ({ time, action: 'reboot', target })),
-    ...[...slowed].map((target) => ({ time, action: 'slow', target, amount: 100 })),
+    ...[...up]
+      .filter(([, on]) => !on)
+      .map(([target]) => ({ time, action: 'reboot' as const, target })),
+    ...[...slowed].map((target) => ({ time, action: 'slow' as const, target, amount: 100 })),
     ...(faults.some(({ action }) => action === 'cut')
-      ? [{ time, action: 'heal', target: 'cable' }]
+      ? [{ time, action: 'heal' as const, target: 'cable' }]
       : []),
   ]
 }
@@ -179,12 +182,17 @@ function mayTarget(at: Tolerance['at'], name: string): boolean {
 }
 
 const onFrame =
-  (action: string): Injector =>
+  (action: ActionName): Injector =>
   (draw) => [{ time: moment(draw), action, target: '*' }]
 
 /** A crash, followed by a reboot if the scenario tolerates one. */
-function crashAndReboot(draw: Drawing, tolerance: Tolerance, time: number, target: string) {
-  const fault = { time, action: 'crash', target }
+function crashAndReboot(
+  draw: Drawing,
+  tolerance: Tolerance,
+  time: number,
+  target: string,
+): Intervention[] {
+  const fault: Intervention = { time, action: 'crash', target }
   if (!draw.restarts) return [fault]
   return [fault, { time: time + duration(draw, tolerance), action: 'reboot', target }]
 }
@@ -202,7 +210,7 @@ const INJECTORS: Readonly<Record<Fault, Injector>> = {
   halt: (draw, tolerance) => {
     const target = hostIn(draw, tolerance)
     const time = moment(draw)
-    const back = { time: time + duration(draw, tolerance), action: 'reboot', target }
+    const back = { time: time + duration(draw, tolerance), action: 'reboot' as const, target }
     return [{ time, action: 'halt', target }, back]
   },
   tear: (draw, tolerance) => {
@@ -214,7 +222,7 @@ const INJECTORS: Readonly<Record<Fault, Injector>> = {
   },
   spoil: (draw, its) => {
     const disk = diskIn(draw, its)
-    return disk ? [{ time: moment(draw), action: 'tear', target: disk.name }] : []
+    return disk ? [{ time: moment(draw), action: 'tear' as const, target: disk.name }] : []
   },
   decay: (draw, its) => {
     const disk = diskIn(draw, its)
@@ -225,7 +233,11 @@ const INJECTORS: Readonly<Record<Fault, Injector>> = {
   cut: (draw, tolerance) => {
     const time = moment(draw)
     const amount = partitionMetre(draw, tolerance)
-    const heal = { time: time + duration(draw, tolerance), action: 'heal', target: 'cable' }
+    const heal = {
+      time: time + duration(draw, tolerance),
+      action: 'heal' as const,
+      target: 'cable',
+    }
     return [{ time, action: 'cut', target: 'cable', amount }, heal]
   },
   slow: (draw, its) => {

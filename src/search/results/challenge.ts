@@ -8,6 +8,8 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { valuesOf } from '../../document/parameters.ts'
 import { either } from '../../document/refusal.ts'
+import { ACTION_TABLE, actsOn } from '../../trace/actions.ts'
+import type { ActionName } from '../../trace/kinds.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import { isMetricError, NOT_EVALUABLE } from '../../trace/script.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
@@ -37,54 +39,11 @@ export interface Verdict {
   readonly problems: readonly string[]
 }
 
-/** What each action does, to complete "You may …". */
-export const ACTION_LABELS: Readonly<Record<string, string>> = {
-  lose: 'drop a message',
-  corrupt: 'corrupt a message',
-  delay: 'delay a message',
-  duplicate: 'duplicate a message',
-  crash: 'crash a machine',
-  reboot: 'reboot a machine',
-  halt: 'halt a processor',
-  slow: 'slow a processor',
-  pause: 'pause a processor',
-  cut: 'partition the network',
-  isolate: 'isolate machines',
-  heal: 'reconnect the network',
-  disconnect: 'break a link',
-  reconnect: 'repair a link',
-  hold: 'hold a message back',
-  stall: 'pause a machine before it sends',
-  drift: 'make a clock drift',
-  jump: 'make a clock jump',
-  destroy: 'kill a process',
-  pin: 'fix a backoff',
-  decay: 'corrupt a disk block',
-  wreck: 'destroy a disk',
-  replace: 'replace a disk',
-  tear: 'tear a disk write',
-  type: 'type a command',
-  fire: 'fire a timer',
-  call: 'ask for an operation',
-}
+export const FRAME_ACTIONS: readonly ActionName[] = ['lose', 'corrupt', 'delay', 'duplicate']
 
-export const FRAME_ACTIONS: readonly string[] = ['lose', 'corrupt', 'delay', 'duplicate']
-const NETWORK_ACTIONS: readonly string[] = [
-  ...FRAME_ACTIONS,
-  'cut',
-  'isolate',
-  'heal',
-  'disconnect',
-  'reconnect',
-  'hold',
-]
-/** For each repair, the faults that it ends. */
-const REPAIRS: Readonly<Record<string, readonly string[]>> = {
-  reboot: ['crash', 'halt'],
-  heal: ['cut'],
-  reconnect: ['disconnect'],
-  replace: ['wreck'],
-}
+/** A stall names a message, but it is a fault of the sender. */
+const isNetworkFault = (action: ActionName): boolean =>
+  action !== 'stall' && actsOn(action, 'message', 'machines', 'network', 'link')
 
 export function startOf(document: ScenarioDocument, { set = {} }: Challenge): RunInputs {
   return { ...defaultInputs(document), parameters: set }
@@ -95,14 +54,14 @@ export const needsTrace = ({ metWhen = [] }: Challenge): boolean =>
 
 /** Repairing one's own fault is free. */
 export function faultsUsed(faults: readonly Intervention[]): number {
-  const latest = new Map<string, string>()
+  const awaitedRepairs = new Map<string, ActionName | undefined>()
   let used = 0
   let isIsolated = false
   for (const { action, target } of [...faults].sort((a, b) => a.time - b.time)) {
     const endsIsolation = action === 'heal' && isIsolated
-    if (!endsIsolation && !REPAIRS[action]?.includes(latest.get(target) ?? '')) used++
+    if (!endsIsolation && awaitedRepairs.get(target) !== action) used++
     if (action === 'isolate' || action === 'heal') isIsolated = action === 'isolate'
-    if (action !== 'isolate') latest.set(target, action)
+    if (action !== 'isolate') awaitedRepairs.set(target, ACTION_TABLE[action].repair)
   }
   return used
 }
@@ -110,19 +69,19 @@ export function faultsUsed(faults: readonly Intervention[]): number {
 /** A budget that allows a cut allows a partition by machines too. */
 export const allows = (
   { actions }: Pick<Challenge['budget'], 'actions'>,
-  action: string,
+  action: ActionName,
 ): boolean => actions.includes(action) || (action === 'isolate' && actions.includes('cut'))
 
 /** Whether a fault is of an allowed kind, on a machine that may fail. */
 export const permits = (budget: Challenge['budget'], { action, target }: Intervention): boolean =>
   allows(budget, action) &&
-  (NETWORK_ACTIONS.includes(action) || (budget.at?.includes(machineOf(target)) ?? true))
+  (isNetworkFault(action) || (budget.at?.includes(machineOf(target)) ?? true))
 
 export function budgetProblems({ budget }: Challenge, faults: readonly Intervention[]): string[] {
   const problems = faults.flatMap((fault) => {
     const { action, target } = fault
     if (!allows(budget, action))
-      return `This challenge does not allow you to ${ACTION_LABELS[action] ?? action}.`
+      return `This challenge does not allow you to ${ACTION_TABLE[action].words}.`
     if (budget.at && !permits(budget, fault))
       return `Only ${either(budget.at)} may fail, not ${machineOf(target)}.`
     return []
@@ -135,7 +94,7 @@ export function budgetProblems({ budget }: Challenge, faults: readonly Intervent
 
 export function budgetWords({ budget: { faults, actions, at } }: Challenge): string {
   if (faults === 0) return 'No faults: find a seed.'
-  const allowed = either(actions.map((action) => ACTION_LABELS[action] ?? action))
+  const allowed = either(actions.map((action) => ACTION_TABLE[action].words))
   return `${count(faults, 'fault')}. You may ${allowed}${at ? `; only ${either(at)} may fail` : ''}.`
 }
 

@@ -3,6 +3,7 @@
 import { count, labelOf, length, moment, unitOf, valueWords } from '../../analysis/numbers.ts'
 import { type CrashPointPlan, type Instant, machineOf } from '../../document/crash-points.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import type { ActionName } from '../../trace/kinds.ts'
 import type { CheckSetup } from '../../trace/setup.ts'
 import type { CrashPointColumn, CrashPointOutcome, CrashPointState } from './crash-points.ts'
 
@@ -37,7 +38,7 @@ export function formatPlan({ action, target, restartNs }: CrashPointPlan): strin
 }
 
 /** Faults without a description fall back to the action's name. */
-function formatAction(action: string, target: string): string {
+function formatAction(action: ActionName, target: string): string {
   const machine = machineOf(target)
   if (action === 'crash') return `${machine} crashes`
   if (action === 'halt') return `${machine}’s processor fails`

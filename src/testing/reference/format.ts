@@ -20,6 +20,7 @@ import { VERBS } from '../../document/script.ts'
 import { machineSet, stagePlan, thing } from '../../document/stage-schema.ts'
 import * as story from '../../document/story-schema.ts'
 import { furtherNetwork } from '../../document/topology-schema.ts'
+import { ACTION_TABLE } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
 
 /** What a valibot schema or action says of itself, as far as the tables need it. */
@@ -245,7 +246,7 @@ const EFFECTS: Readonly<Record<ActionName, string>> = {
 
 export function actionTable(): string {
   const rows = words.ACTIONS.map((action) => {
-    const rule = words.AMOUNTS[action]
+    const rule = ACTION_TABLE[action].amount
     const amount = rule
       ? `${rule.unit.replace(/^us$/, 'µs')}, ${rule.min} to ${rule.max.toLocaleString('en')}`
       : ''

@@ -4,7 +4,7 @@
  */
 import { scaleLinear } from 'd3-scale'
 import { nowAt } from '../../analysis/lesson/figure.ts'
-import { AMOUNTS } from '../../document/base-schemas.ts'
+import { ACTION_TABLE } from '../../trace/actions.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
@@ -86,7 +86,11 @@ function arrowheadOf(run: PictureRun, panel: Panel, record: number, tip: Point):
       time: sent.time,
       action: 'delay',
       target: `${trace.nameOf(frame)}@${trace.localName(arrival.to.host)}`,
-      amount: clamp(Math.ceil((timeAt(x) - own.time) / NS_PER_US), 1, AMOUNTS.delay?.max ?? 1),
+      amount: clamp(
+        Math.ceil((timeAt(x) - own.time) / NS_PER_US),
+        1,
+        ACTION_TABLE.delay.amount?.max ?? 1,
+      ),
     }),
   }
 }

@@ -81,7 +81,7 @@ export function ask(
     const [time, text] = [chosenTime ?? state.cursor.time, [offer.name, ...given].join(' ')]
     const what = {
       time: justAfter(state, machine, Math.round(time)),
-      action: 'call',
+      action: 'call' as const,
       target: machine,
       text,
     }

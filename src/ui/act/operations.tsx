@@ -33,7 +33,7 @@ export function Operations({ machine, time, other }: PlaceProps): ReactElement {
   const timers = pendingTimers(trace?.notes?.timers, machine, prefix).map(({ name, dueNs }) => ({
     label: `Fire the timer “${name}”, which is due at ${moment(dueNs)}`,
     vain: null,
-    intervention: { time, action: 'fire', target: `${machine}/${name}` },
+    intervention: { time, action: 'fire' as const, target: `${machine}/${name}` },
   }))
   return (
     <>

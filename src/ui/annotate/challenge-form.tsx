@@ -5,7 +5,9 @@ import { challengeOf } from '../../document/annotation.ts'
 import { type AnnotatedChallenge, TEXT_LIMITS } from '../../document/annotation-schema.ts'
 import { LIMITS } from '../../document/limits.ts'
 import { orRefused } from '../../document/refusal.ts'
-import { ACTION_LABELS, budgetProblems, faultsUsed } from '../../search/results/challenge.ts'
+import { budgetProblems, faultsUsed } from '../../search/results/challenge.ts'
+import { ACTION_TABLE, type ActionInfo } from '../../trace/actions.ts'
+import type { ActionName } from '../../trace/kinds.ts'
 import { type Intervention, isTyped } from '../../trace/run-inputs.ts'
 import { NOT_EVALUABLE } from '../../trace/script.ts'
 import { VerdictBox } from '../challenge/challenge-pane.tsx'
@@ -70,19 +72,21 @@ export function ChallengeForm({ challenge, onChange }: Props): ReactElement {
         <summary>
           Kinds of fault allowed <small>{actions.length}</small>
         </summary>
-        {Object.entries(ACTION_LABELS).map(([action, label]) => (
-          <label className="tick" key={action}>
-            <input
-              type="checkbox"
-              checked={actions.includes(action)}
-              onChange={({ target }) => {
-                const others = actions.filter((each) => each !== action)
-                edit({ actions: target.checked ? [...others, action] : others })
-              }}
-            />
-            {capital(label)}
-          </label>
-        ))}
+        {(Object.entries(ACTION_TABLE) as [ActionName, ActionInfo][]).map(
+          ([action, { words: label }]) => (
+            <label className="tick" key={action}>
+              <input
+                type="checkbox"
+                checked={actions.includes(action)}
+                onChange={({ target }) => {
+                  const others = actions.filter((each) => each !== action)
+                  edit({ actions: target.checked ? [...others, action] : others })
+                }}
+              />
+              {capital(label)}
+            </label>
+          ),
+        )}
       </details>
       <TextField
         label="Hint (optional)"

@@ -2,7 +2,8 @@
 import { type FormEvent, type ReactElement, useId } from 'react'
 import { grouped } from '../../analysis/numbers.ts'
 import type { ChosenAmount, WhatIf } from '../../analysis/what-if.ts'
-import { AMOUNTS } from '../../document/base-schemas.ts'
+import { ACTION_TABLE } from '../../trace/actions.ts'
+import type { ActionName } from '../../trace/kinds.ts'
 import { keepArgument } from '../act/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
@@ -19,8 +20,8 @@ interface Reading {
 }
 
 /** What was typed, held against the range that a link's intervention has. */
-export function readAmount(typed: string, action: string, amount: ChosenAmount): Reading {
-  const rule = AMOUNTS[action as keyof typeof AMOUNTS]
+export function readAmount(typed: string, action: ActionName, amount: ChosenAmount): Reading {
+  const rule = ACTION_TABLE[action].amount
   const { unit, counts, idle } = amount
   const min = (rule?.min ?? 0) / counts
   const max = amount.most ?? (rule?.max ?? 1e9) / counts

@@ -7,6 +7,7 @@ import { moment } from '../../analysis/numbers.ts'
 import { cableMenu, middleMetre, type Place, whatIf } from '../../analysis/what-if.ts'
 import { budgetWords, FRAME_ACTIONS } from '../../search/results/challenge.ts'
 import { offersOf } from '../../trace/calls.ts'
+import type { ActionName } from '../../trace/kinds.ts'
 import { networksOf } from '../../trace/networks.ts'
 import { Acts, Faults, permitted, placeOf } from '../act/faults.tsx'
 import { Heal, NetworkFaults } from '../act/network-faults.tsx'
@@ -59,7 +60,7 @@ export function WhatIfDialog(): ReactElement | null {
   const hasOperations = mayUse(state, 'call') && offersOf(place.setup.offers, entity).length > 0
   const model = lessonModelOf(state.run)
   const challenge = challengeHere(state)
-  const may = (action: string): boolean => mayUse(state, action)
+  const may = (action: ActionName): boolean => mayUse(state, action)
   const hosts = state.run.setup.hosts.filter(
     ({ name }) =>
       !menu && (!challenge || permitted(state, whatIf(place, name)?.choices).length > 0),

@@ -3,10 +3,11 @@ import { duration } from '../../analysis/durations.ts'
 import { capital, entityTitle } from '../../analysis/names.ts'
 import { count, length } from '../../analysis/numbers.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import { actsOn } from '../../trace/actions.ts'
 import { EntityType } from '../../trace/entities.ts'
 import type { ActionName } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
-import { type Intervention, isOnLink, isTyped, written } from '../../trace/run-inputs.ts'
+import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import type { RunView } from '../store/app-state.ts'
 import { describeValues, differingValues } from '../store/changes.ts'
 
@@ -42,7 +43,7 @@ const DONE: Readonly<Record<ActionName, (amount: number) => string>> = {
 
 function doneWords({ action, amount, text }: Intervention): string {
   if (text !== undefined) return `runs “${text}”`
-  return DONE[action as ActionName]?.(amount ?? 0) ?? action
+  return DONE[action](amount ?? 0)
 }
 
 /** These strike when their frame is on the cable, or at the next write: not when the reader asked for them. */
@@ -80,7 +81,7 @@ export function comparedRunTitle(run: RunView, other: RunView, document: Scenari
   if (first) {
     if (run.summary?.didNotApply.includes(written(first)) && more.length === 0)
       return 'The fault had no effect'
-    const what = `${isOnLink(first.action) ? capital(linkWords(first.target)) : nameOf(run, first.target)} ${doneWords(first)}${whenWords(first)}`
+    const what = `${actsOn(first.action, 'link') ? capital(linkWords(first.target)) : nameOf(run, first.target)} ${doneWords(first)}${whenWords(first)}`
     return more.length > 0 ? `${what}, and ${more.length} more` : what
   }
   const lacked = onlyIn(other, run)

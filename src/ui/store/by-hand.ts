@@ -3,7 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { targetEntity } from '../../analysis/describe-intervention.ts'
 import { moment } from '../../analysis/numbers.ts'
-import { AMOUNTS } from '../../document/base-schemas.ts'
+import { ACTION_TABLE } from '../../trace/actions.ts'
 import { isByHand } from '../../trace/calls.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
@@ -122,5 +122,8 @@ export function editIntervention(
 export function delayFurther(state: Store, delay: Intervention): void {
   const earlier = userFaults(state).filter((each) => written(each) === written(delay))
   const total = [...earlier, delay].reduce((sum, { amount = 0 }) => sum + amount, 0)
-  state.intervene({ ...delay, amount: Math.min(total, AMOUNTS.delay?.max ?? total) }, earlier[0])
+  state.intervene(
+    { ...delay, amount: Math.min(total, ACTION_TABLE.delay.amount?.max ?? total) },
+    earlier[0],
+  )
 }

@@ -95,7 +95,7 @@ export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion):
   const time = Math.round((cursorOf(state, at) ?? state.cursor).time)
   const restart = {
     time: time + Math.round((restartMs ?? 0) * 1e6),
-    action: 'reboot',
+    action: 'reboot' as const,
     target: fault.target,
   }
   injectFault(store, { time, ...fault }, restartMs === undefined ? [] : [restart])

@@ -23,6 +23,7 @@ import {
 } from '../../document/pictures.ts'
 import { allows } from '../../search/results/challenge.ts'
 import type { Cursor } from '../../trace/cursor.ts'
+import type { ActionName } from '../../trace/kinds.ts'
 import {
   type Intervention,
   isFromTerminal,
@@ -391,7 +392,7 @@ export const hasTyped = (state: AppState): boolean =>
   false
 
 /** A challenge allows only some actions. */
-export function mayUse(state: AppState, action: string): boolean {
+export function mayUse(state: AppState, action: ActionName): boolean {
   const challenge = challengeHere(state)
   return !challenge || allows(challenge.budget, action)
 }

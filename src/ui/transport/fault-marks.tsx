@@ -3,6 +3,7 @@
 import type { ReactElement } from 'react'
 import { actWords } from '../../analysis/describe-intervention.ts'
 import { moment } from '../../analysis/numbers.ts'
+import { isRepair, repairs } from '../../trace/actions.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import type { EventScale } from '../store/app-state.ts'
@@ -10,13 +11,12 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { userFaults } from '../store/predictions.ts'
 import './fault-marks.css'
 
-const REPAIRS = ['heal', 'reconnect', 'replace']
-
 /** The reboot of a running machine is a fault. */
-function isRepair({ action, target, time }: Intervention, all: readonly Intervention[]): boolean {
-  if (action !== 'reboot') return REPAIRS.includes(action)
-  const earlier = all.filter((each) => each.target === target && each.time < time)
-  return earlier.findLast((each) => ['crash', 'reboot'].includes(each.action))?.action === 'crash'
+function endsFault(what: Intervention, all: readonly Intervention[]): boolean {
+  if (what.action !== 'reboot') return isRepair(what.action)
+  const earlier = all.filter(({ target, time }) => target === what.target && time < what.time)
+  const latest = earlier.findLast((each) => each.action === 'reboot' || repairs(what, each))
+  return latest !== undefined && repairs(what, latest)
 }
 
 export function FaultMarks({ scale }: { readonly scale: EventScale }): ReactElement {
@@ -34,7 +34,7 @@ export function FaultMarks({ scale }: { readonly scale: EventScale }): ReactElem
             key={key}
             title={`At ${moment(fault.time)} ${words}`}
             data-asked={isCall(fault) || fault.action === 'fire'}
-            data-repair={isRepair(fault, faults)}
+            data-repair={endsFault(fault, faults)}
             style={{ left: `${(100 * Math.floor(position)) / Math.max(1, scale.events.length)}%` }}
           />
         )

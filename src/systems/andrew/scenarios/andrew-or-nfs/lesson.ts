@@ -15,7 +15,7 @@ const REBOOT = {
   action: 'reboot',
   target: 'S',
   at: { ms: 11_000 },
-}
+} as const
 const FASTER = { label: 'Make the server four times as fast', set: { serverSpeedup: 4 } }
 const RESENT = { kind: 'packetOut', entity: 'R.reader/send*/REPLY.2' }
 const STORED_REPLY = {

@@ -2,7 +2,7 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const QUESTION = { target: 'P1/post.1@P3' }
-const SLOW = [{ time: 0, action: 'delay', ...QUESTION, amount: 12_000 }]
+const SLOW = [{ time: 0, action: 'delay', ...QUESTION, amount: 12_000 }] as const
 const seed = 1
 const arrival = (entity: string, nth: number) => ({
   kind: 'handlerRan',

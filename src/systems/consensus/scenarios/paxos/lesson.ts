@@ -1,7 +1,7 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
-const lose = (target: string) => ({ time: 0, action: 'lose', target })
+const lose = (target: string) => ({ time: 0, action: 'lose' as const, target })
 const sent = (entity: string) => ({ kind: 'messageSent', entity })
 
 /** With this seed P1 begins at 2 ms, and P2 at 19 ms. */
@@ -10,7 +10,7 @@ const IN_TURN = 6
 const TOGETHER = 12
 /** A2 is nearer than the other acceptors. These delays make all three answer together. */
 const EVEN = ['P1/prepare.1@A2', 'A2/promise.1', 'P1/accept.1@A2', 'A2/accepted.1'].map(
-  (target) => ({ time: 0, action: 'delay', target, amount: 900 }),
+  (target) => ({ time: 0, action: 'delay' as const, target, amount: 900 }),
 )
 const OVERLAP = {
   seed: IN_TURN,

@@ -14,7 +14,10 @@ const AT_THE_END = { witness: { kind: 'runEnd' }, ...GRAPH, figures: ['unanswere
 const NO_FAULT = { never: { kind: 'intervention' } }
 const ONCE = { entries: '1' }
 const CENTRAL = { ...ONCE, algorithm: 'central' }
-const CRASH = { seed: 63, interventions: [{ time: 500_000, action: 'crash', target: 'P3' }] }
+const CRASH = {
+  seed: 63,
+  interventions: [{ time: 500_000, action: 'crash', target: 'P3' }],
+} as const
 
 export const lesson: Lesson = {
   runs: [

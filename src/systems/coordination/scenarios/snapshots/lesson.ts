@@ -9,14 +9,14 @@ const SMALL = { transfers: '1' }
 const SLOW_MARKER = {
   seed: 268,
   interventions: [{ time: 0, action: 'delay', target: 'B1/marker.1@B2', amount: 4000 }],
-}
+} as const
 const NO_RECORDING = { label: 'Do not record the channels', set: { recording: 'off' } }
 const LOSE_MARKER = {
   label: 'Lose the marker to B2',
   action: 'lose',
   target: 'B1/marker.1@B2',
   at: { ms: 0 },
-}
+} as const
 const WRONG_TOTAL = { witness: { kind: 'violation', entity: 'conserved' }, ...CUT }
 
 export const lesson: Lesson = {

@@ -8,7 +8,7 @@ const CRASH_S2 = {
   action: 'crash',
   target: 'S2',
   at: { ms: 0.015 },
-}
+} as const
 const UNDISTURBED = { never: { kind: 'intervention' } }
 
 export const lesson: Lesson = {

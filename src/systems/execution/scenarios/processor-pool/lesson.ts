@@ -8,7 +8,7 @@ const END = { kind: 'runEnd' }
 const NO_CARDS = { cards: false }
 const JOBS = { figures: ['jobs'], show: NO_CARDS }
 const JOB_LOST = { occurs: { kind: 'limit', where: { limit: 'job-lost' } } }
-const CRASH_R = { action: 'crash', target: 'R', at: { ms: 60_000 }, restartMs: 30_000 }
+const CRASH_R = { action: 'crash', target: 'R', at: { ms: 60_000 }, restartMs: 30_000 } as const
 const SERVER_SILENT = { kind: 'jobRefused', where: { reason: 'serverSilent' } }
 
 export const lesson: Lesson = {

@@ -12,7 +12,11 @@ const result = (after: string) => ({
 const TABLE = { witness: END, figures: ['updates'], show: { machines: ['S*'] } }
 const SMALL = { lossPercent: 0, members: 3, serviceSpreadMs: 20 }
 const missedBy = (...hosts: string[]) =>
-  hosts.map((host) => ({ time: 0, action: 'lose', target: `A.client/send1/SEND.1@${host}` }))
+  hosts.map((host) => ({
+    time: 0,
+    action: 'lose' as const,
+    target: `A.client/send1/SEND.1@${host}`,
+  }))
 
 export const lesson: Lesson = {
   runs: [

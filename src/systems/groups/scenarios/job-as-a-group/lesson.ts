@@ -2,7 +2,7 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { atLeast, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const SMALL = { workers: 3, destroyAtMs: 250 }
-const LOST_AT_W1 = [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }]
+const LOST_AT_W1 = [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }] as const
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
 const ENDING = { messages: ['DESTROY', 'ACK', 'late ACK', 'job ended', '* ends', 'orphaned'] }
 const END = { kind: 'runEnd' }
@@ -15,13 +15,13 @@ const CRASH_W2 = {
   action: 'crash',
   target: 'W2',
   at: { ms: 60 },
-}
+} as const
 const CRASH_O = {
   label: 'Crash O while the job is suspended',
   action: 'crash',
   target: 'O',
   at: { ms: 140 },
-}
+} as const
 
 export const lesson: Lesson = {
   runs: [

@@ -4,7 +4,7 @@ import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand
 const FIVE = { members: 5, k: 3, lossPercent: 0 }
 const THREE = { members: 3, k: 3, lossPercent: 0 }
 const missedBy = (host: string, update = 1) => [
-  { time: 0, action: 'lose', target: `A.client/send${update}/SEND.1@${host}` },
+  { time: 0, action: 'lose' as const, target: `A.client/send${update}/SEND.1@${host}` },
 ]
 const START = { kind: 'sendOpen' }
 const RESULT = { kind: 'change:text', entity: 'A.client/outcome' }
@@ -12,7 +12,12 @@ const result = (after: string) => ({ ...RESULT, where: { after } })
 const END = { kind: 'runEnd' }
 const TABLE = { witness: END, figures: ['updates'], show: { cards: false } }
 const LISTED = ['sequence', 'replica-list']
-const CRASH_R2 = { label: 'Crash R2 at the start', action: 'crash', target: 'R2', at: { ms: 1 } }
+const CRASH_R2 = {
+  label: 'Crash R2 at the start',
+  action: 'crash',
+  target: 'R2',
+  at: { ms: 1 },
+} as const
 const AFTER_RESENDING = {
   idempotent: 'A replica that did receive the update applies it once, and does not undo it.',
   not: 'A replica applies every copy that it receives, and undoes none of them.',

@@ -14,7 +14,7 @@ const REBOOT = { serviceMs: 600, liveness: 'probe' }
 const OUTAGE = [
   { time: 200e6, action: 'crash', target: 'A' },
   { time: 380e6, action: 'reboot', target: 'A' },
-]
+] as const
 const CALL = ['RUN*', 'REPLY*', 'waiting', 'job', 'call fails']
 const TO_SCALE = { cards: false, axis: 'time' as const, messages: [...CALL, 'timeout'] }
 const WITH_EFFECT = { ...TO_SCALE, messages: [...CALL, 'timeout', 'takes effect', 'discarded'] }

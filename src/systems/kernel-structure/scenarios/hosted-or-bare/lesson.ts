@@ -2,7 +2,7 @@ import { answer, answerBetween, outcome, run, step } from '../../../../document/
 import { above, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const DONE = { kind: 'lookupEnded' }
-const CRASH = [{ time: 3_500_000, action: 'destroy', target: 'S.files' }]
+const CRASH = [{ time: 3_500_000, action: 'destroy', target: 'S.files' }] as const
 const AFTER_CRASH = { ms: 3.6 }
 const FAILED = { ...DONE, where: { word: -1 } }
 const UNDISTURBED = { never: { kind: 'intervention' } }

@@ -52,7 +52,7 @@ const afterOnlyCopy = (later: number): Term => ({
   sum: [BACK_MS + later, { product: [MS_PER_KB, parameter('addressSpaceKB')] }],
 })
 /** New crashes after taking over, before Old asks, and then reboots. */
-const diesInDoubt: readonly PlacedFault[] = ['crash', 'reboot'].flatMap((action, i) => {
+const diesInDoubt: readonly PlacedFault[] = (['crash', 'reboot'] as const).flatMap((action, i) => {
   const when = [is('happens', 'dies-in-doubt')]
   const fault = { action, target: 'New' } as const
   return [

@@ -5,10 +5,10 @@ const CLEAN = { lossPercent: 0, frames: 30 }
 const BUSY = { ...CLEAN, compilation: 'on' }
 const show = { cards: false }
 const packet = (frame: number) => `A.camera/frame${frame}/DATA.1`
-const lose = (frame: number) => [{ time: 0, action: 'lose', target: packet(frame) }]
+const lose = (frame: number) => [{ time: 0, action: 'lose' as const, target: packet(frame) }]
 const delay = (frame: number, ms: number) => ({
   time: 0,
-  action: 'delay',
+  action: 'delay' as const,
   target: packet(frame),
   amount: ms * 1000,
 })

@@ -9,7 +9,7 @@ const ELEVATOR = { label: 'Use the elevator algorithm', set: { scheduler: 'eleva
 const LARGER_BLOCKS = { label: 'Use 128 KB blocks', set: { blockKB: 128 } }
 const delay = (target: string, ms: number) => ({
   time: 0,
-  action: 'delay',
+  action: 'delay' as const,
   target,
   amount: ms * 1000,
 })

@@ -5,7 +5,7 @@ const END = { kind: 'runEnd' }
 const show = { cards: false }
 const GRAPH = { figure: 'wait-for', show }
 const waits = (nth: number) => ({ kind: 'occamWaits', nth })
-const CRASH = { label: 'Crash T3', action: 'crash', target: 'T3', at: waits(1) }
+const CRASH = { label: 'Crash T3', action: 'crash', target: 'T3', at: waits(1) } as const
 const MULTIPLY = { label: 'Multiply 3 × 3 matrices', set: { order: 'par', shape: 'grid', side: 3 } }
 const FINISHED = { kind: 'occamFinished', nth: -1 }
 const stuck = (limit: string) => ({ occurs: { kind: 'limit', where: { limit } } })

@@ -21,7 +21,7 @@ const A_AND_QUORUM = { machines: ['A', 'S*'], lanes: ['A', 'S1', 'S2', 'S3'], ne
 const S1_ALONE = [
   { time: 206_200_000, action: 'cut', target: 'cable', amount: 125 },
   { time: 1_050_000_000, action: 'heal', target: 'cable' },
-]
+] as const
 
 export const lesson: Lesson = {
   runs: [

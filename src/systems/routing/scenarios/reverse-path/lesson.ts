@@ -13,7 +13,7 @@ const CUT = {
   target: 'G2-G4',
   amount: 0,
   at: { kind: 'pupDelivered' },
-}
+} as const
 
 export const lesson: Lesson = {
   runs: [

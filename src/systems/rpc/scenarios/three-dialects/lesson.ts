@@ -6,7 +6,12 @@ const CALLED = { kind: 'sendOpen' }
 const RELEASED = { kind: 'replyReleased', nth: -1 }
 const CALLS = ['SEND', 'REQUEST', 'CALL', 'REPLY', 'RESULT', 'ACK', 'saved']
 const PAIR = { messages: CALLS, network: false }
-const lose = (label: string, target: string) => ({ label, action: 'lose', target, at: { ms: 0 } })
+const lose = (label: string, target: string) => ({
+  label,
+  action: 'lose' as const,
+  target,
+  at: { ms: 0 },
+})
 const MOVE = { label: 'Move the service after one call', set: { moveAfter: 1 } }
 const AMOEBA = [lose('Drop the first ACK', 'A1.client/send1/ACK.1'), MOVE]
 const CEDAR = [lose('Drop the first RESULT', 'B1.client/send1/RESULT.1')]

@@ -13,7 +13,7 @@ const CRASH_ROOT = {
   action: 'crash',
   target: 'root',
   at: answered(1),
-}
+} as const
 const ALL_ANSWERED = metricIs('answered', '=', 8)
 const TREE = figuresWithoutCards('resolution')
 const TIMELINE = figuresWithoutCards('timeline')

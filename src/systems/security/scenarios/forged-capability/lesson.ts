@@ -10,7 +10,7 @@ const S_CRASHES = { kind: 'crash', entity: 'S', after: { kind: 'objectStored' } 
 const refused = (reason: string) => ({ kind: 'capabilityRefused', where: { reason } })
 const answered = (reason: string) => ({ kind: 'rpcEnded', after: refused(reason) })
 const ended = (outcome: string) => ({ kind: 'rpcEnded', where: { outcome } })
-const REBOOT_S = [{ label: 'Reboot S now', action: 'reboot', target: 'S' }]
+const REBOOT_S = [{ label: 'Reboot S now', action: 'reboot', target: 'S' }] as const
 const CHECK = { figures: ['capabilities'], show: { cards: false } }
 const WITH_CARDS = { ...CHECK, show: { network: false, machines: ['S', 'Mallory'] } }
 

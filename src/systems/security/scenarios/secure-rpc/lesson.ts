@@ -14,8 +14,12 @@ const REPLAY = ['*CALL*', 'CHALLENGE*', '*RESPONSE*', 'restart', 'pay*', 'S: rej
 const ATTACK = { kind: 'attackTried' }
 const rejected = (reason: string) => ({ kind: 'secureRejected', where: { reason } })
 const ended = (outcome: string) => ({ kind: 'rpcEnded', where: { outcome } })
-const REBOOT = { time: 200e6, action: 'reboot', target: 'S' }
-const REPLAY_TWICE = { time: 200e6, action: 'duplicate', target: 'Eve.attacker/attack1/CALL.1' }
+const REBOOT = { time: 200e6, action: 'reboot', target: 'S' } as const
+const REPLAY_TWICE = {
+  time: 200e6,
+  action: 'duplicate',
+  target: 'Eve.attacker/attack1/CALL.1',
+} as const
 
 /** The latest message, opened below the sequence diagram. */
 const opened = (

@@ -6,14 +6,14 @@ const ENDED = { kind: 'parallelEnded' }
 const UNDERFLOW = { kind: 'itemTaken', where: { item: 0 } }
 const show = { cards: false }
 const MONITOR = { figures: ['monitor', 'code'], show }
-const ABORTED = { occurs: { kind: 'intervention', where: { action: 'destroy' } } }
+const ABORTED = { occurs: { kind: 'intervention', where: { action: 'destroy' } } } as const
 const NO_FAULT = { never: { kind: 'intervention' } }
 const ABORT = {
   label: 'Abort consumer 2',
   action: 'destroy',
   target: 'M.sum-consumer2',
   at: activity('take'),
-}
+} as const
 
 export const lesson: Lesson = {
   runs: [

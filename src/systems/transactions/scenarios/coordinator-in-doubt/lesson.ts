@@ -16,7 +16,7 @@ const RESTART_P2 = {
   action: 'crash',
   target: 'P2',
   restartMs: 100,
-}
+} as const
 const PARTITION = { label: 'Partition C instead', set: { fault: 'partition' } }
 const TWINS = {
   run: 'before',

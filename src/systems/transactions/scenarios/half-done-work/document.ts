@@ -1,6 +1,7 @@
 import { type PlacedFault, scenarioDocument } from '../../../../document/document.ts'
 import { process } from '../../../../document/machine-parts.ts'
 import { above, bound, faultWhen, is, metric, parameter } from '../../../../document/shorthand.ts'
+import type { ActionName } from '../../../../trace/kinds.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
 
@@ -17,7 +18,7 @@ const numbers = {
   writes: parameter('writesPerJob'),
   files: parameter('filesOnDisk'),
 }
-const fault = (action: string, target: string, what?: string, laterMs = 0): PlacedFault =>
+const fault = (action: ActionName, target: string, what?: string, laterMs = 0): PlacedFault =>
   faultWhen(action, target, { sum: [parameter('failAtMs'), laterMs] }, [
     above('failAtMs', 0),
     ...(what === undefined ? [] : [is('failure', what)]),

@@ -11,7 +11,12 @@ const COMMIT = { cards: false, messages: ['COMMIT', '* on disk', 'restart', 'red
 const COMMITTED = { kind: 'intentionsKept' }
 const BEFORE = metricIs('recoveredState', '=', 'before')
 const AFTER = metricIs('recoveredState', '=', 'after')
-const CRASH_F = { label: 'Crash and reboot F now', action: 'crash', target: 'F', restartMs: 10 }
+const CRASH_F = {
+  label: 'Crash and reboot F now',
+  action: 'crash',
+  target: 'F',
+  restartMs: 10,
+} as const
 
 export const lesson: Lesson = {
   runs: [

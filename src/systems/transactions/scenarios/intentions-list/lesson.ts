@@ -9,7 +9,12 @@ const HISTORY = { figures: ['history'], show: { cards: false } }
 const AT_F = { ...HISTORY, show: { machines: ['F'], network: false } }
 const BEFORE = metricIs('recoveredState', '=', 'before')
 const AFTER = metricIs('recoveredState', '=', 'after')
-const CRASH_F = { label: 'Crash and reboot F now', action: 'crash', target: 'F', restartMs: 50 }
+const CRASH_F = {
+  label: 'Crash and reboot F now',
+  action: 'crash',
+  target: 'F',
+  restartMs: 50,
+} as const
 const CRASH_EARLY = { ...CRASH_F, label: 'Crash F just before the commit point', at: LISTED }
 const REVEAL = { to: FINISHED, highlight: ['update A*', 'redo A*'] }
 

@@ -16,7 +16,7 @@ const RESTART_A = {
   action: 'crash',
   target: 'A',
   restartMs: 100,
-}
+} as const
 
 export const lesson: Lesson = {
   runs: [

@@ -9,6 +9,7 @@ import {
   parameter,
   referenceValue,
 } from '../../../../document/shorthand.ts'
+import type { ActionName } from '../../../../trace/kinds.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
 
@@ -29,7 +30,7 @@ const server = ([host, name, participation]: readonly [string, string, string]):
     restarts: true,
     args: { resource: name, participation, chain: { processes: 'update' } },
   })
-const fault = (failure: string, action: string, target: string, ms = 300): PlacedFault =>
+const fault = (failure: string, action: ActionName, target: string, ms = 300): PlacedFault =>
   faultWhen(action, target, { sum: [{ product: [parameter('sessions'), 1000] }, ms - 1000] }, [
     is('failure', failure),
   ])

@@ -13,7 +13,7 @@ const PARALLEL = { fanOut: 'parallel' }
 /** All votes have arrived, and C's COMMIT record is not yet on its disk. */
 const VOTED_MS = 78.5
 const FIRST_VOTE = { kind: 'voted' }
-const CRASH_C = { label: 'Crash the coordinator now', action: 'crash', target: 'C' }
+const CRASH_C = { label: 'Crash the coordinator now', action: 'crash', target: 'C' } as const
 const VOTE_NO = { label: 'Make P1 vote NO', set: { noVotes: 1, readOnly: 0 } }
 const OTHER_RUNS = [
   { label: 'Let P3 only read', set: { readOnly: 1, noVotes: 0 } },
