@@ -29,7 +29,9 @@ export const BODIES: Readonly<Record<MachineShape, Body>> = {
       sketch.path(d, { stroke: 'busy', weight: 4 * detail })
       sketch.rect(
         { ...box, height: box.height - stand },
-        { ...paint, stroke: 'busy', dashed: false, weight: 3.5 * detail },
+        paint === CRASHED
+          ? paint
+          : { ...paint, stroke: 'busy', dashed: false, weight: 3.5 * detail },
         7 * detail,
       )
     },
@@ -89,20 +91,22 @@ export const BODIES: Readonly<Record<MachineShape, Body>> = {
 export const cornerOf = (shape: MachineShape, { width, height }: Box): number =>
   shape === 'node' && Math.abs(width - height) < 1 ? width / 2 : 10
 
+/** A crashed machine is grey with a broken outline, unlike a running one in any tone, such as one that has aborted. */
+const CRASHED: Paint = { fill: 'line', stroke: 'loss', dashed: true, weight: 3 }
+
+function paintOf(tone: Tone): Paint {
+  const { ink: _ink, ...paint } = TONES[tone]
+  return { ...paint, ...(tone === 'plain' && { fill: 'paper' }), weight: 2 }
+}
+
 export function drawBody(
   sketch: Sketch,
   shape: MachineShape,
   box: Box,
-  tone: Tone,
+  tone: Tone | 'crashed',
   detail = 1,
 ): void {
-  const { ink: _ink, ...paint } = TONES[tone]
-  BODIES[shape].draw(
-    sketch,
-    box,
-    { ...paint, ...(tone === 'plain' && { fill: 'paper' }), weight: 2 },
-    detail,
-  )
+  BODIES[shape].draw(sketch, box, tone === 'crashed' ? CRASHED : paintOf(tone), detail)
 }
 
 export const TIMER_RING = 8

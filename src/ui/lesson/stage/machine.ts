@@ -46,8 +46,10 @@ export function drawShape(
 ): void {
   const { node, box, slot } = machine
   const { shape = 'node', colour = 'status', crowd } = slot.set
-  const isDown = view.status?.power === 'crash'
-  const tone = isDown ? 'loss' : (stateOf(moment, view, colour)?.values.at(-1)?.tone ?? 'plain')
+  // A disk that takes its colour from its own state survives its machine's crash.
+  const isDisk = slot.set.part !== undefined && shape === 'server'
+  const isDown = view.status?.power === 'crash' && !(isDisk && colour !== 'status')
+  const tone = isDown ? 'crashed' : (stateOf(moment, view, colour)?.values.at(-1)?.tone ?? 'plain')
   const timer = crowd ? undefined : ringTimerOf(slot.set)
   const part = timer && stateOf(moment, view, timer.state)?.part
   if (part !== undefined) drawTimerRing(sketch, box, 1 - part)

@@ -87,6 +87,21 @@ test.each([RING, ''])(
   },
 )
 
+test.each(MACHINE_SHAPES)(
+  'a crashed %s differs from an aborted one in fill and outline',
+  async (shape) => {
+    const view = { stage: { layout: 'cable', machines: [{ names: ['*'], shape }] } }
+    const crash = { time: 58e6, action: 'crash', target: 'P2' }
+    const { sketch } = (await stageOf({ ...libraryDocument('two-phase-commit'), view }, [crash]))(
+      3000,
+    )
+    const bodyOf = (name) =>
+      sketch.shapes.find(({ layer, weight, fill }) => layer === name && fill && weight >= 2)
+    expect([bodyOf('P1').fill, !!bodyOf('P1').dashed]).toEqual(['loss-tint', false])
+    expect([bodyOf('P2').fill, bodyOf('P2').dashed]).toEqual(['line', true])
+  },
+)
+
 test('a stage adds no record, so it moves no link', () => {
   const [plain, staged] = ['', RING].map((display) => trial(load(display).document).trace)
   expect(staged.length).toBe(plain.length)
