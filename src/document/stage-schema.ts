@@ -35,7 +35,7 @@ export const thing: Schema<Thing> = objectOf({
   label: optional(text(40), 'A word before it.'),
   room: optional(wholeNumber(1, 48), 'The number of cells or voters, or of a value’s lines.'),
   width: optional(length, 'Its width; by default that of the machine.'),
-  large: optional(yesOrNo, 'Draws a value in large type.'),
+  large: optional(yesOrNo, 'Draws a value, cells or a list in large type.'),
 })
 
 export const machineSet: Schema<MachineSet> = objectOf({

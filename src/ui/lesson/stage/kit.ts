@@ -11,6 +11,7 @@ export const TYPE = 17
 export const LARGE_TYPE = 23
 export const LINE = 22
 const CELL = 29
+const LARGE_CELL = 42
 const GAP = 3
 
 export interface Drawing {
@@ -24,11 +25,16 @@ export interface Drawing {
   readonly facesLeft: boolean
   /** How many machines its set has. They are the voters, unless the thing says otherwise. */
   readonly peers: number
+  /** The labels of the things with which it lines up. */
+  readonly alignedLabels: readonly string[]
 }
+
+const cellHeight = (large = false): number => (large ? LARGE_CELL : CELL)
 
 export function thingHeight({ as = 'value', room = 1, large, label }: Thing): number {
   if (as === 'value') return room * (large ? LARGE_TYPE + 5 : LINE)
-  if (as === 'list') return room * CELL + (label ? LINE : 0)
+  if (as === 'list') return room * cellHeight(large) + (label ? LINE : 0)
+  if (as === 'cells') return cellHeight(large)
   if (as === 'progress' || as === 'timer') return label ? LINE : 14
   return CELL
 }
@@ -40,7 +46,8 @@ function afterLabel(drawing: Drawing): Box {
   const { sketch, thing, box } = drawing
   if (!thing.label) return box
   sketch.text([box.x, centreOf(box)[1]], thing.label, { size: TYPE, ink: quietInk(drawing) })
-  const used = textWidth(thing.label, TYPE) + GAP
+  const used =
+    Math.max(...[thing.label, ...drawing.alignedLabels].map((each) => textWidth(each, TYPE))) + GAP
   return { ...box, x: box.x + used, width: box.width - used }
 }
 
@@ -75,7 +82,7 @@ function drawValue(drawing: Drawing): void {
   )
 }
 
-function drawCell({ sketch }: Drawing, box: Box, value: Value | undefined): void {
+function drawCell({ sketch, thing }: Drawing, box: Box, value: Value | undefined): void {
   if (!value) {
     sketch.rect(box, { stroke: 'line-strong', weight: 1 })
     return
@@ -86,7 +93,7 @@ function drawCell({ sketch }: Drawing, box: Box, value: Value | undefined): void
   sketch.rect(box, matches.length > 0 ? { ...paint, stroke: 'ink', weight: 3 } : paint)
   if (matches.length > 0) sketch.highlights.push({ matches, box })
   sketch.text(centreOf(box), text, {
-    size: TYPE,
+    size: thing.large && thing.as !== 'queue' ? LARGE_TYPE : TYPE,
     bold: true,
     anchor: 'middle',
     room: box.width - 4,
@@ -108,17 +115,17 @@ function cellsOf({
 }
 
 function drawCells(drawing: Drawing): void {
-  const { x, y, width } = afterLabel(drawing)
+  const { x, y, width, height } = afterLabel(drawing)
   const cells = cellsOf(drawing)
   const pitch = (width + GAP) / cells.length
   for (const [i, value] of cells.entries())
-    drawCell(drawing, { x: x + i * pitch, y: y + 2, width: pitch - GAP, height: CELL - 4 }, value)
+    drawCell(drawing, { x: x + i * pitch, y: y + 2, width: pitch - GAP, height: height - 4 }, value)
 }
 
 function drawList(drawing: Drawing): void {
   const {
     sketch,
-    thing: { label = '' },
+    thing: { label = '', large },
     box,
   } = drawing
   sketch.text([centreOf(box)[0], box.y + LINE / 2], label, {
@@ -129,7 +136,11 @@ function drawList(drawing: Drawing): void {
   })
   const top = box.y + (label ? LINE : 0) + 2
   for (const [i, value] of cellsOf(drawing).entries())
-    drawCell(drawing, { ...box, y: top + i * CELL, height: CELL - 4 }, value)
+    drawCell(
+      drawing,
+      { ...box, y: top + i * cellHeight(large), height: cellHeight(large) - 4 },
+      value,
+    )
 }
 
 /** The head of a queue is at its closed end, which faces its machine. Entries too narrow for their names are bars. */

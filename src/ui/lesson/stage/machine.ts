@@ -31,6 +31,9 @@ function drawState(
       box,
       isOnInk: isInside && isDark,
       peers: slot.peers,
+      alignedLabels: slot.things
+        .filter((each) => thing.as === 'cells' && each.thing.as === 'cells' && each.box.x === box.x)
+        .map((each) => each.thing.label ?? ''),
       facesLeft: !isInside && slot.side === 'right',
     })
     if (sketch.highlights.length > before) continue

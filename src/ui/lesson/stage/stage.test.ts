@@ -102,6 +102,16 @@ test.each(MACHINE_SHAPES)(
   },
 )
 
+test('rows of cells line up after their labels, and may be large', async () => {
+  const rows = `stage("ring", [{"names": ["P*"], "width": 200, "outside": [
+    {"state": "log", "as": "cells", "room": 4, "label": "L"},
+    {"state": "log", "as": "cells", "room": 4, "label": "Longer", "large": True}]}])`
+  const { sketch } = (await stageOf(load(rows).document))(21)
+  const [usual, large] = sketch.shapes.filter(({ text }) => text === 'a')
+  expect(large.at[0]).toBe(usual.at[0])
+  expect(large.size).toBeGreaterThan(usual.size)
+})
+
 test('a stage adds no record, so it moves no link', () => {
   const [plain, staged] = ['', RING].map((display) => trial(load(display).document).trace)
   expect(staged.length).toBe(plain.length)
