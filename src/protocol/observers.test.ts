@@ -24,7 +24,7 @@ function run(protocol, display, actions, level = 'everything') {
 test.each([
   [[], 'C’s put 5 ends when STORED arrives from S'],
   [['1.5ms:crash:S'], 'C’s put 5 has returned, but C still waits for its “retry” timer'],
-  [['1.5ms:crash:C'], 'C crashes during its put 5'],
+  [['1.5ms:crash:C'], 'C’s put 5 is cut short by a crash'],
 ])('without code for it, a call gets the guide’s headline after %j', async (faults, headline) => {
   const { title } = await told(load(STORE).document, [PUT, ...faults])
   expect(title).toBe(headline)

@@ -147,7 +147,7 @@ export class OperationLedger {
       else if (names.length > 0) {
         const sentence = open.isPlainCall
           ? `${subject} has returned, but ${machine.id.name} still waits for ${timerWords(names)}`
-          : `${subject} still waits, and ${timerWords(names)} is running`
+          : `${subject} is not finished, and ${timerWords(names)} is running`
         if (open.isPlainCall) Object.assign(open.all[0] ?? {}, { hasReturned: true })
         const isTimeout =
           !handled.delivery && !handled.asked && names.includes(handled.name.slice(3))

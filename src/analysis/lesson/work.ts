@@ -62,7 +62,7 @@ function afterCrash({ outages, trace }: LessonModel, operation: Operation): Oper
       : operation
   const crash = outages.find((each) => each.host === host && each.at > start)
   if (!crash) return operation
-  const sentence = `${trace.nameOf(host)} crashes during its ${label}`
+  const sentence = `${trace.nameOf(host)}’s ${label} is cut short by a crash`
   return {
     ...operation,
     state: 'failed',

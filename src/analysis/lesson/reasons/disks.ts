@@ -19,13 +19,14 @@ export function addDiskReasons({ lesson, state, outageBefore }: ReasonContext): 
     if (type === 'blockTorn' || type === 'blockDecayed') damage.set(key, record)
     if (type === 'blockTorn' && record.because === NONE)
       state(crash ?? index, entity, [
-        `tears the block “${block}”`,
+        `leaves the block “${block}” half written`,
         'the power failed in the middle of writing it',
       ])
     else if (type === 'diskClose' && record.outcome === 'badChecksum') {
       const cause = damage.get(key)
-      const how = cause?.type === 'blockTorn' ? 'a write to it was torn' : 'it has decayed'
-      const reason = cause ? `${how}, so its checksum is wrong` : 'its checksum is wrong'
+      const how =
+        cause?.type === 'blockTorn' ? 'a write to that block was torn' : 'that block has decayed'
+      const reason = cause ? `${how}, so its checksum is wrong` : 'that block’s checksum is wrong'
       state(index, entity, [`cannot read ${block}`, reason], [cause])
     } else if (crash !== undefined && 'access' in request && request.access === 'write') {
       const isUntouched =

@@ -39,7 +39,8 @@ function afterTimeout(context: ReasonContext, packet: Packet, timeout: RecordInd
   const grounds = context.silence(exchange, set, timeout)
   // Reminding a slow server is routine, unless the lesson is about it.
   if (grounds.length === 0 && !context.isDrawn(packet)) return
-  const within = `within ${duration(trace.field(set, 'timerSet', 'durationUs') * 1000)}`
+  const timeoutLength = duration(trace.field(set, 'timerSet', 'durationUs') * 1000)
+  const within = `within ${timeoutLength}`
   const receiver = isMulticast ? 'a group' : context.name(packet.arrivals[0]?.to ?? from)
   const state = (verb: string, reason: string): void =>
     context.state(
@@ -50,7 +51,7 @@ function afterTimeout(context: ReasonContext, packet: Packet, timeout: RecordInd
       `${verb} ${context.label(packet)} to ${receiver}`,
     )
   if (PROBES.includes(type))
-    state('sends', 'it still lacks the result, and wants to know whether the server is alive')
+    state('sends', 'no reply has come yet, and the server may have crashed')
   else if (!isRetransmission) return
   else if (type === 'DATA') state('resends', `no acknowledgement has come ${within}`)
   else if (
@@ -60,7 +61,7 @@ function afterTimeout(context: ReasonContext, packet: Packet, timeout: RecordInd
         ({ isReply, arrivals }) => isReply && arrivals.some(({ at, lost }) => !lost && at < sent),
       )
   )
-    state('resends', `the complete reply has not come ${within}`)
+    state('resends', `its call is still not complete after another ${timeoutLength}`)
   else state('resends', `no reply has come ${within}`)
 }
 
@@ -156,11 +157,11 @@ function failureOf(
     case 'noAnswer':
       return `no reply has come${peer ? ` from ${peer}` : ''} in ${waited}`
     case 'noSuchProcess':
-      return `the process that it calls${peer ? ` on ${peer}` : ''} does not exist`
+      return `the receiving process${peer ? ` on ${peer}` : ''} does not exist`
     case 'staleBinding':
       return `${server} has restarted, and refuses calls that began before its crash`
     case 'serverLost':
-      return `${server} has forgotten whether it executed the request`
+      return `${server} no longer knows whether it executed the request`
     default:
       return undefined
   }

@@ -5,13 +5,13 @@ import { count } from '../../numbers.ts'
 import type { LessonRecord } from '../description.ts'
 import type { ReasonContext } from './context.ts'
 
-const BAD_CHECKSUM = 'its checksum shows that it was damaged on the way'
+const BAD_CHECKSUM = 'the checksum shows that the packet was damaged on the way'
 
 const IGNORED: Partial<Record<keyof typeof IgnoreReason, string>> = {
-  oldSequence: 'its sequence number belongs to an exchange that is over',
-  nobodyWaits: 'no process is waiting for it',
+  oldSequence: 'that packet belongs to an exchange that has already ended',
+  nobodyWaits: 'no process is waiting for that packet',
   noSuchProcess: 'the receiving process does not exist',
-  staleIncarnation: 'it belongs to an exchange from before a restart',
+  staleIncarnation: 'that packet belongs to an exchange from before a restart',
   checksum: BAD_CHECKSUM,
   outOfOrder: 'an earlier packet is missing',
 }
@@ -28,7 +28,7 @@ function reasonToDrop(record: LessonRecord<(typeof DROPS)[number]>): string | un
       return 'its kernel has no free descriptor for another remote client'
     case 'damaged':
       return record.reason === 'collision' || record.reason === 'ownTransmission'
-        ? 'it overlapped another signal there'
+        ? 'a collision has garbled the frame'
         : BAD_CHECKSUM
   }
 }
