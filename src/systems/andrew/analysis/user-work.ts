@@ -31,8 +31,14 @@ const AFS_READ = [
   'reads its local copy',
   'AFS looks for a newer version only when a file is opened',
 ]
-const NFS_WRITE = ['does not wait for the close', 'this NFS client writes through to the server']
-const AFS_WRITE = ['keeps the change to itself', 'AFS stores a file only when it is closed']
+const NFS_WRITE = [
+  'has changed the server’s file before the close',
+  'this NFS client writes through to the server',
+]
+const AFS_WRITE = [
+  'changes only its local copy',
+  'AFS sends a file to the server only when the file is closed',
+]
 const LAST_CLOSER = 'AFS stores the whole file at a close, so the last client to close wins'
 const MIXTURE = ['reads partial data', 'NFS changes a file in place, block by block']
 
@@ -98,7 +104,10 @@ function outcomeOf(lesson: Lesson, call: FileCall): Outcome {
   const prior = heldAt(lesson, store)
   if (isStoring && store && prior && prior.index > open.index)
     return [done('closed', sentence), [`overwrites ${nameOf(prior.digest)}`, LAST_CLOSER]]
-  return [done('closed', sentence), name ? [] : ['sends nothing', 'it has not changed the file']]
+  return [
+    done('closed', sentence),
+    name ? [] : ['sends nothing at the close', 'it has not changed the file'],
+  ]
 }
 
 export function describeUserWork(lesson: Lesson, work: WorkDraft): void {

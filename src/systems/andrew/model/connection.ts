@@ -37,7 +37,7 @@ export class Connection {
     if (!reply) {
       yield* Because(
         'reports an error',
-        `it needs the server ${grant?.rights === 'read' ? 'to confirm a write' : 'to check its cache'}, but ${whyNoReply(answer, this.server)}`,
+        `it needs the server ${grant?.rights === 'read' ? 'to confirm a write' : 'for this file operation'}, but ${whyNoReply(answer, this.server)}`,
       )
       throw new FileError('unreachable')
     }

@@ -160,7 +160,7 @@ export function* volumeServer(options: ServerOptions): Program {
   yield* IfLost(() =>
     options.callbackNs > 0
       ? ['loses its callbacks', 'it kept them only in memory']
-      : ['loses only its cache', 'a server without callbacks keeps all that matters on disk'],
+      : ['loses only its cache', 'it keeps no state about its clients, and its files are on disk'],
   )
   for (let n = 1; n < options.threads; n++) yield* Fork('worker', () => server.work(epoch))
   yield* server.work(epoch)

@@ -8,7 +8,7 @@ testReasons('andrew-or-nfs', [
     ['20s:isolate:R'],
     { design: 'nfs' },
     /R cannot read/,
-    /needs the server to check its cache/,
+    /needs the server for this file operation/,
     stated(/an NFS client asks the server at every open/),
   ],
   [['20s:isolate:E'], {}, /E cannot write/, /needs the server to confirm a write/],
@@ -25,7 +25,12 @@ testReasons('andrew-or-nfs', [
     /E reports an error/,
   ],
   [['12.05s:reboot:S'], { design: 'nfs' }, /E writes v1/, decides('S', 'loses only its cache')],
-  [['90s:crash:S'], {}, /W1 cannot finish the benchmark/, /needs the server to check its cache/],
+  [
+    ['90s:crash:S'],
+    {},
+    /W1 cannot finish the benchmark/,
+    /needs the server for this file operation/,
+  ],
 ])
 
 test('a stored reply is not passed off as the behaviour of NFS', async () => {
