@@ -35,7 +35,7 @@ function fateOf(
   if (outcome !== 'done')
     return failed(
       outcome === 'unreachable' ? 'fails' : `fails: ${outcome}`,
-      `${host}’s ${label} fails${isStored ? ', although the home has stored it' : ''}`,
+      `${host}’s ${label} fails${isStored ? ', although the home node has stored it' : ''}`,
     )
   if (label === 'scan') return done('finishes', `${host} finishes its scan`)
   if (label === 'update') return done(`writes ${value}`, `${host} sets the counter to ${value}`)

@@ -98,7 +98,7 @@ export class Mapping {
             yield* this.drop(page, 'stale')
             yield* Because(
               'discards a cached page',
-              'the lock came with a newer version of the object',
+              'it has learned, on taking the lock, that the object has changed',
             )
           }
         return
@@ -130,7 +130,7 @@ export class Mapping {
   private get whyTrusted(): string {
     if (!this.args.locking) return 'without a lock, nothing checks whether a cached page is current'
     return this.args.validate
-      ? 'the lock came with the same version that the copy has'
+      ? 'the object’s version was unchanged when it took the lock'
       : 'it ignores the version that comes with the lock'
   }
 

@@ -17,7 +17,7 @@ testReasons('apollo-store', [
   [
     ['684625013ns:isolate:A'],
     {},
-    /A’s update fails, although the home has stored it/,
+    /A’s update fails, although the home node has stored it/,
     /only the object’s home node can serve it, but C does not answer/,
     stated(/C accepts the page/),
   ],
