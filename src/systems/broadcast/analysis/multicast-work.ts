@@ -92,7 +92,7 @@ function fateOf(reach: Reach, hasStopped: boolean): Fate {
   if (conflict)
     return wrong(
       'delivered in different orders',
-      `${conflict[0].host} delivers ${message} where ${conflict[1].host} delivers ${conflict[1].message}`,
+      `The orders differ: ${conflict[0].host} delivers ${message} where ${conflict[1].host} delivers ${conflict[1].message}`,
     )
   return done(
     'delivered in order',
@@ -160,7 +160,7 @@ function addRestarts({ lesson, records }: Group, work: WorkDraft): void {
         crashBehind(lesson, death),
         death.host,
         'leaves the group for good',
-        'its state was only in memory',
+        'a restarted member has lost its state and does not rejoin',
       )
 }
 

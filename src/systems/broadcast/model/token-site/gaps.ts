@@ -35,7 +35,7 @@ export function* seeGap(site: Site): Step {
   yield* site.traceGap()
   yield* Because(
     `asks for #${history.lastInOrder + 1}`,
-    `it has heard of messages up to #${history.highestSeen}, but lacks that one`,
+    `it lacks that message, and the numbering has reached #${history.highestSeen}`,
     'asks',
   )
   yield* site.ask(serverOf(site), 'gap')

@@ -17,7 +17,7 @@ export function* takeToken(site: Site): Step {
   yield* Emit('tokenAccepted', { timestamp: stamp, list: site.list })
   if (history.lastInOrder < stamp)
     yield* Because(
-      'takes the token with a gap',
+      'accepts the token despite a missing message',
       'it does not check that it has every numbered message',
     )
   // The initial token needs no confirmation, but that of a new list does.
@@ -65,7 +65,10 @@ export function* confirm(site: Site): Step {
   const isForMessage = nulls <= Math.max(0, site.options.resilience - 1)
   if (site.stable < site.lastMessage || !(isForMessage || isRoundDone(site)))
     return yield* passToken(site, NO_MESSAGE)
-  yield* Because('confirms the token', 'it has no new message to acknowledge instead')
+  yield* Because(
+    'confirms the token',
+    'it has no new message whose ACK would show that the token arrived',
+  )
   site.timers.start('tour', site.options.tourNs)
   const isOfMessage = isForMessage && site.lastMessage > site.base
   yield* site.send(
