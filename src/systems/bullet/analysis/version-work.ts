@@ -85,7 +85,7 @@ function fateOfSave(
   const act = `omits ${other.host}’s edit`
   const reason = 'the directory has accepted two saves that began from the same version'
   work.because(index, host, act, reason, { rule: 'omits an edit', restsOn: [other] })
-  return { ...wrong(act, `${host}’s save ${act}`), restsOn: [other.index] }
+  return { ...wrong(act, `${host}’s save overwrites ${other.host}’s edit`), restsOn: [other.index] }
 }
 
 /** A save takes effect when the server changes the name, even if the saver has crashed by then. */

@@ -38,13 +38,13 @@ testReasons('swap-the-name', [
   [
     { comparison: 'off' },
     {},
-    /E.’s save omits E.’s edit/,
+    /E.’s save overwrites E.’s edit/,
     /two saves that began from the same version/,
   ],
   [
     ['3s:lose:E2.editor/send1/REPLY.1'],
     { comparison: 'off', servers: 1 },
-    /E2’s save omits E1’s edit/,
+    /E2’s save overwrites E1’s edit/,
     /two saves that began from the same version/,
   ],
   [

@@ -206,7 +206,7 @@ export const MODES = {
   [DirectoryMode.waits]: ['waits for its partner', 'its partner may have updates that it lacks'],
   [DirectoryMode.oneCopy]: [
     'serves alone',
-    'it takes its partner for dead and its own copy for current',
+    'it assumes that its partner has crashed and that its own copy is up to date',
   ],
   [DirectoryMode.twoCopies]: ['serves with its partner', 'both have the same updates'],
 } as const
