@@ -46,7 +46,7 @@ export function oralMessages(others: readonly number[], m: number): Algorithm {
       const attacks = votes.filter((vote) => vote === 'attack').length
       const rule =
         m > 0
-          ? `${attacks} of ${votes.length} orders ${attacks === 1 ? 'says' : 'say'} ATTACK, which is ${2 * attacks > votes.length ? 'a' : 'no'} majority`
+          ? `${attacks} of ${votes.length} orders ${attacks === 1 ? 'says' : 'say'} ATTACK, which is ${2 * attacks > votes.length ? 'a' : 'not a'} majority`
           : 'with m = 0 it relies on the commander alone'
       const isComplete = [[COMMANDER], ...relayed].every((path) => received.has(path.join()))
       return isComplete ? rule : `${rule} (a missing order counts as RETREAT)`
