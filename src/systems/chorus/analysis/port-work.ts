@@ -57,7 +57,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft, port: string): voi
       work.timing(
         last,
         last.host,
-        `handles ${label} in its turn`,
+        `gets to ${label} only now`,
         'one actor serves the port’s queue, one message at a time',
       )
       const located = lesson

@@ -49,7 +49,7 @@ export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
         const found = yield* Send(group, message(Code.locatePort, 0, mode))
         if (!found.message)
           return mode === 'associative'
-            ? 'no port of the group answers on the one site that associative mode allows'
+            ? 'associative mode names one site, and no port of the group answers there'
             : 'no site answers its search for the port'
         hint = found.from
         yield* Emit('portLocated', { nucleus: hint })
@@ -64,8 +64,12 @@ export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
       const answer: Answer = yield* Send(site, request)
       if (answer.message?.code === Result.ok) return null
       hint = null
-      if (!answer.message) return `${whyNoReply(answer, site)}, but may already have the message`
-      yield* Because('drops its hint', `${machineOf(site)} reports that the port is not there`)
+      if (!answer.message)
+        return `${whyNoReply(answer, site)}, and sending again could deliver the message twice`
+      yield* Because(
+        'forgets the port’s cached location',
+        `${machineOf(site)} reports that the port is not there`,
+      )
     }
     return UNCONFIRMED
   }

@@ -104,7 +104,7 @@ function* migrate(
       yield* drop(
         id,
         'move failed',
-        'it cannot tell whether the silent new site has taken over the port',
+        'the new site does not answer, and may or may not have taken over the port',
       )
 }
 
