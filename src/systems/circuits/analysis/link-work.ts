@@ -57,13 +57,12 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
           : failed(`gets ${bytes}, then an error`, `${host} gets an error after reading ${bytes}`),
       )
     else if (isWriter) {
-      const setUp =
-        service === 'circuit' ? 'it has opened and closed a circuit' : 'it needs no set-up'
+      const setUp = service === 'circuit' ? 'over a circuit' : 'without a set-up'
       work.timing(
         last,
         host,
-        'ends the link',
-        `all its data is acknowledged; ${setUp}, and its window holds ${count(Number(bufferPackets), 'packet')}`,
+        'finishes the transfer',
+        `all its data, sent ${setUp}, is acknowledged; its window holds ${count(Number(bufferPackets), 'packet')}`,
       )
       add(last, done('completes', `${host}’s transfer completes`))
     } else {

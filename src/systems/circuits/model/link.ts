@@ -101,7 +101,8 @@ export abstract class Link {
 
   receive(packet: LinkPacket, now: number): void {
     const { type, sequence } = packet
-    if (type === 'RESET') return this.abort('RESET shows that the other end no longer exists')
+    if (type === 'RESET')
+      return this.abort('RESET shows that the other end no longer knows the connection')
     this.peer = packet.source
     this.idleAt = now + this.options.idleNs
     this.probing = false
@@ -188,7 +189,7 @@ export abstract class Link {
       : [
           'sends PROBE',
           this.probing
-            ? 'it must ask to tell an idle peer from a dead one'
+            ? 'silence alone does not show whether its peer is idle or has crashed'
             : 'the update that reopens its window may have been lost',
         ]
     return this.stamp(payload ?? { type: 'PROBE', data: EMPTY }, oldest)
