@@ -20,7 +20,10 @@ function readFate(host: string, messages: number, acknowledged: number): Fate {
   const found = isWrong
     ? `only ${messages} of ${acknowledged} acknowledged messages`
     : count(messages, 'message')
-  return { ...done(`finds ${count(messages, 'message')}`, `${host} finds ${found}`), isWrong }
+  return {
+    ...done(`finds ${count(messages, 'message')}`, `${host} finds ${found} in the mailbox`),
+    isWrong,
+  }
 }
 
 export function describeWork(lesson: Lesson, work: WorkDraft): void {
@@ -45,7 +48,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.timing(
         record,
         host,
-        'waits for the checksite’s disk',
+        'has waited for the checksite’s disk',
         `the checksite must record ${stored.type === 'ejectActivated' ? 'an activation' : 'a checkpoint'} before the node may reply`,
       )
     const label = operations.get(entity)?.label

@@ -14,5 +14,5 @@ testReasons('eden-ejects', [
     /no confirmed checkpoint holds m3/,
     /H1 restores the mailbox with m1 and m2/,
   ],
-  [['355ms:isolate:B'], {}, /B’s read fails/, /no node has managed to run/],
+  [['355ms:isolate:B'], {}, /B’s read fails/, /none of its attempts has been confirmed/],
 ])
