@@ -10,7 +10,7 @@ testReasons('ethernet-collision', [
   [
     ['0ms:pin:S1=0', '0ms:pin:S2=0'],
     {},
-    /arrives at attempt [3-9]/,
+    /gets through on attempt [3-9]/,
     /has collided 2 times/,
     stated(/backs off 0 slots/),
   ],

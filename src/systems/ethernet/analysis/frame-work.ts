@@ -43,7 +43,7 @@ function fateOf(
   if (hasCollided(arrival)) return { ...lost('lost in an undetected collision'), isWrong: true }
   if (arrival?.type !== 'accepted') return lost('sent, but never received')
   const result = `arrives at attempt ${attempts}`
-  return done(result, `${frame} ${result}`)
+  return done(result, `${frame} gets through on attempt ${attempts}`)
 }
 
 function reasonToStop(
@@ -54,7 +54,7 @@ function reasonToStop(
   if (arrival?.type === 'accepted')
     return ['completes its frame', `it hears no collision in the ${lasted} that sending takes`]
   return [
-    'does not retry',
+    'does not resend its frame',
     hasCollided(arrival)
       ? `its frame ended after ${lasted}, before the other signal could reach it`
       : unnoticedReason(trace, arrival),
