@@ -94,8 +94,8 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.timing(
         at,
         at.host,
-        'finishes the job after those ahead of it',
-        'a processor runs one job at a time',
+        'finishes a job',
+        'that job has had its turn on the processor, which runs one job at a time',
       )
     const result = isAsked && state === 'done' ? `finished on ${at.host}` : fate.result
     const isOpen = state === 'waiting'

@@ -63,8 +63,8 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.because(
         begun,
         begun.host,
-        `gives the program its own ${omitted}`,
-        `the user’s ${omitted} was not sent with the program`,
+        `substitutes its own ${omitted}`,
+        `the program’s environment does not name the user’s ${omitted}`,
       )
     const failure = work.statedBy(shell).at(-1)?.at
     let fate: Fate = waiting('the program', 'The command does not end')
@@ -76,7 +76,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.timing(
         end,
         shell,
-        'waits for the program',
+        'has waited for the program',
         `${begun?.host} must first load the program from the file server`,
       )
       const result = omitted ? `uses ${begun?.host}’s ${omitted}` : `completes on ${begun?.host}`

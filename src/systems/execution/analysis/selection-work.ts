@@ -88,9 +88,12 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
         ends.get(copy.program)?.find((each) => each.host === copy.host),
       )
     } else {
-      const isUnknown = outcome.after === 'unknown'
+      const failure: [predicate: string, result?: string] =
+        outcome.after === 'unknown'
+          ? ['may or may not have started', 'has no confirmed start']
+          : ['finds no host']
 
-      end(outcome, 'failed', isUnknown ? 'has no confirmed start' : 'finds no host')
+      end(outcome, 'failed', ...failure)
     }
   }
 }

@@ -23,7 +23,7 @@ const TRIES = 5
 const AGAIN_NS = 20_000_000
 
 const POLICIES = {
-  polled: 'the run server has named that host',
+  polled: 'the run server has recommended that host',
   first: 'that host’s offer is the first to arrive',
   delayed: 'the first offer wins, and busier hosts offer later',
 }
@@ -54,7 +54,7 @@ export function* hostUser(using: Using): Program {
       if (started.message?.code === Result.ok) return yield* Show('outcome', 'started')
       if (!started.message && unsure === 'told') {
         yield* Because(
-          'stops looking',
+          'stops looking for a host',
           'another attempt after an unconfirmed start could run the program twice',
         )
         return yield* Show('outcome', 'unknown')
@@ -62,13 +62,13 @@ export function* hostUser(using: Using): Program {
       yield* Because(
         `passes over ${machineOf(chosen)}`,
         started.message
-          ? `${machineOf(chosen)} has no room by the time that START arrives`
+          ? `${machineOf(chosen)} is already too busy when START arrives`
           : `${whyNoReply(started, chosen)}, although the program may have started there`,
       )
     }
     yield* Delay(AGAIN_NS)
   }
-  yield* Because('stops looking', 'no host has confirmed a start in any of its attempts')
+  yield* Because('stops looking for a host', 'no host has confirmed a start in any of its attempts')
   yield* Show('outcome', 'no-host')
 }
 

@@ -56,7 +56,7 @@ export function* jobQueue(
       arrivals.set(
         request,
         yield* Because(
-          `${memory && ahead === 0 ? 'accepts' : 'queues'} a job of ${machineOf(from)}`,
+          `${memory && ahead === 0 ? 'accepts' : 'queues'} a job from ${machineOf(from)}`,
           memory
             ? `it has ${ahead > 0 ? count(ahead, 'job') : 'no job'} ahead of this one`
             : 'all jobs wait in one queue for whichever processor is free first',
@@ -289,7 +289,7 @@ const USER_ARGS = {
 const PLACEMENTS = {
   workstation: 'a job runs on its user’s workstation, even if other machines are idle',
   private: 'a job goes to its user’s private processor, even if others are idle',
-  pooled: 'the run server has named that processor',
+  pooled: 'the run server has recommended that processor',
   'one-queue': 'all processors take their jobs from one queue',
 }
 

@@ -103,8 +103,8 @@ export function* runServer(
       if (chosen) before = yield* emitChoice(before, chosen, neededKB)
       if (chosen)
         yield* Because(
-          `names ${machineOf(chosen.manager)}`,
-          `that host looks best in its last poll, ${countsPlacements ? 'counting' : 'ignoring'} the programs placed since`,
+          `recommends ${machineOf(chosen.manager)}`,
+          `that host was among the most suitable in its last poll, ${countsPlacements ? 'counting' : 'ignoring'} the programs placed since`,
         ).restsOn(...silent.values())
       if (chosen && countsPlacements) yield* table.countPlacement(chosen.manager, neededKB)
       yield* Reply(message(Result.ok, chosen?.manager ?? NO_PROCESS), from)
