@@ -31,7 +31,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.timing(
         record,
         record.host,
-        'waits for its data',
+        'has waited for its data',
         `${count(clients, 'workstation')} ${clients > 1 ? 'queue for' : 'uses'} the servers’ processors and disks`,
       )
       operations.end(record, done('answered', `${record.host}’s request is answered`))
