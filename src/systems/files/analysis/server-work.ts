@@ -74,13 +74,13 @@ function timingOf(
     return ['need not wait for the disk', 'the server only puts the block in its cache']
   if (use?.type !== 'cacheHit')
     return [
-      'waits for the disk',
+      'has waited for the disk',
       `the server must ${isRead ? 'read the block from' : 'write the block to'} its disk${clients > 1 ? `, which ${clients} clients share` : ''}`,
     ]
   if (use.wasPrefetched && clients > 1)
     return ['shares the server’s disk', `the server reads ahead for ${clients} clients`]
   return [
-    'needs no disk access of its own',
+    'is served from the cache',
     `the server has ${use.wasPrefetched ? 'read the block ahead' : 'the block in its cache'}`,
   ]
 }
@@ -129,7 +129,8 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
           { ...lost, isWrong: true, restsOn: [...restsOn, loss.index] },
           entity,
         )
-      } else operations.end(record, { ...done('answered', `${host}’s write is answered`), restsOn })
+      } else
+        operations.end(record, { ...done('answered', `${host}’s write is acknowledged`), restsOn })
     } else if (write && write.digest !== record.digest) {
       work.because(
         record,
@@ -138,7 +139,10 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
         'the server no longer has the write that it acknowledged',
         { restsOn: [write.loss] },
       )
-      operations.end(record, wrong('reads old data', `${host} finds its acknowledged write lost`))
+      operations.end(
+        record,
+        wrong('reads old data', `${host} reads old data, although its write was acknowledged`),
+      )
     } else
       operations.end(record, {
         ...done(

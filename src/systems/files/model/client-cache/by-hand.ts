@@ -59,7 +59,10 @@ class Session {
     if (name === 'write')
       yield* Because('writes locally', 'the server gets a file only when it is closed')
     else if (wasOpen)
-      yield* Because('reads locally', 'an open file shows no write of another workstation')
+      yield* Because(
+        'reads locally',
+        'under session semantics, other workstations’ writes appear only at the next open',
+      )
     const sentence =
       name === 'write' ? `The write of “${text}” stays on its workstation` : undefined
     return { state: 'done', result: textOf(this.copy), sentence }

@@ -132,7 +132,7 @@ export class ClientCache {
       const need = before
         ? `it must not use its cached v${before.version} unchecked`
         : 'it has no cached copy'
-      yield* Because('gives up the open', `${need}, but ${this.whyFailed(answer)}`)
+      yield* Because('cannot open the file', `${need}, and ${this.whyFailed(answer)}`)
       return null
     }
     const copy = { bytes: buffer.bytes.slice(), version: versionIn(buffer.bytes), asOf }
@@ -153,7 +153,7 @@ export class ClientCache {
     if (answer.message?.code !== Result.ok) {
       this.copies.delete(file)
       yield* Because(
-        'gives up the store',
+        'gives up storing the file',
         `it needs the server’s ACK, but ${this.whyFailed(answer)}`,
       )
       return false

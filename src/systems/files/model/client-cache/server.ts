@@ -140,7 +140,7 @@ class CacheServer {
     if (silences.size > 0)
       return `, and it has stopped waiting for ${machineOf(...silences.keys())}`
     return clients.length > 0
-      ? `, and INVALIDATE has been answered by ${machineOf(...clients)}`
+      ? `, and INVALIDATE has been acknowledged by ${machineOf(...clients)}`
       : ''
   }
 

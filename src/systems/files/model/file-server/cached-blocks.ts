@@ -107,7 +107,10 @@ export class CachedBlocks {
     kept.ahead = false
     kept.dirtySince = since
     yield* Emit('blockDirty', { block })
-    yield* Because('acknowledges early', 'delayed writes let it reply before the block is on disk')
+    yield* Because(
+      'acknowledges a write at once',
+      'delayed writes let it reply before the block is on disk',
+    )
     yield* this.showDirty()
     return true
   }

@@ -2,12 +2,12 @@ import { stated, testReasons } from '../../../../testing/told.ts'
 
 testReasons('remote-disk-beats-local', [
   [['800ms:isolate:D'], {}, /D’s read fails/, /abandons the read, because F does not answer/],
-  [['800ms:crash:D'], {}, /D crashes during its read/, /D crashes/],
+  [['800ms:crash:D'], {}, /D’s read is cut short by a crash/, /D crashes/],
   [
     { clients: 10 },
     {},
     /Time per remote page:/,
-    stated(/waits for the disk, because the server must read/),
+    stated(/has waited for the disk, because the server must read/),
   ],
   [{ localDiskMs: 25 }, {}, /Time per local page:/, /must read the block from its disk/],
 ])

@@ -27,14 +27,14 @@ testReasons(
       ['2500ms:crash:F'],
       {},
       /W2 cannot open the file/,
-      /must not use its cached v0 unchecked, but F does not answer/,
+      /must not use its cached v0 unchecked, and F does not answer/,
     ],
     [
       ['4900ms:isolate:W1'],
       {},
       /W1 cannot tell whether its store took effect/,
       /STORE from W1 does not reach F/,
-      /W1 gives up the store/,
+      /W1 gives up storing the file/,
     ],
     [
       ['5500ms:reboot:W2'],
@@ -63,7 +63,7 @@ testReasons(
       {},
       /W1 stores v1/,
       /no reply has come within 100 ms/,
-      stated(/INVALIDATE has been answered by W2 and W3/),
+      stated(/INVALIDATE has been acknowledged by W2 and W3/),
     ],
     [
       ['3.15790456s:crash:F', '3.901750001s:reboot:F'],
