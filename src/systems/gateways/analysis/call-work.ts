@@ -163,7 +163,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.timing(
         end,
         host,
-        'waits for its data',
+        'has waited for its data',
         filter
           ? `the gateways send ${count(Number(windowPackets), 'packet')} over the line before they need an ACK`
           : 'every ACK of the local protocol must cross the long line',

@@ -60,7 +60,7 @@ function* proxy(options: TrunkOptions, services: number, attempts: number): Prog
       yield* P(done)
       if (entry.outcome) return entry.outcome
       yield* Because(
-        attempt + 1 < attempts ? 'repeats the call' : 'fails the call',
+        attempt + 1 < attempts ? 'repeats the call' : 'reports that the call has failed',
         'its connection to the other gateway broke before the result came',
       )
     }
