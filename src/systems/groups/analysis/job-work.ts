@@ -48,14 +48,16 @@ function addSearch(lesson: Lesson, work: WorkDraft, start: LessonRecord): void {
     const isOrdered = lesson
       .records('controlled')
       .some(({ target, operation }) => target === entity && operation === 'destroy')
-    const reason = isOrdered ? 'DESTROY ends the master' : 'only its master had the queue of tasks'
+    const reason = isOrdered
+      ? 'DESTROY has killed the master process'
+      : 'the master process is gone, and with it the queue of tasks'
     work.because(crashBehind(lesson, end), host, 'abandons the search', reason)
     work.operation(start, end, host, {
       ...head,
       ...failed(
         'no result',
         isOrdered
-          ? 'The operator ends the search before its result'
+          ? 'The operator stops the search before it finishes'
           : 'The search ends without a result',
       ),
       restsOn: [end],

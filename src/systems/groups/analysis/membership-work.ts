@@ -114,7 +114,12 @@ function addReports({ packets, records, trace }: Lesson, work: WorkDraft): void 
     const name = trace.localName(trace.parentOf(entity))
     if (servesCalls(name)) continue
     const hasArrived = received.has(entity)
-    work.because(span, host, 'has to tell the founder itself', 'no kernel announces a new member')
+    work.because(
+      span,
+      host,
+      'reports its new member to the founder',
+      'no kernel announces a new member',
+    )
     work.operation(span, index, host, {
       label: `report of ${name}`,
       plural: 'reports',
@@ -137,7 +142,7 @@ function addDepartures(lesson: Lesson, work: WorkDraft): void {
     work.because(
       crashBehind(lesson, death),
       host,
-      isWrong ? `keeps ${name} in its table` : 'tells no other machine',
+      isWrong ? `keeps ${name} in its table` : `tells no other machine that ${name} is gone`,
       isWrong
         ? 'this kernel does not remove a process that terminates'
         : 'only a member’s own kernel records the membership',
@@ -148,7 +153,7 @@ function addDepartures(lesson: Lesson, work: WorkDraft): void {
       isShared: argumentsOf(lesson, entity).byHand === 'on',
       ...done(
         isWrong ? 'stays a member' : 'leaves unannounced',
-        `${host}’s ${name} ${isWrong ? 'stays a member after its end' : 'drops out of its group unnoticed'}`,
+        `${host}’s ${name} ${isWrong ? 'is still listed as a member after it has terminated' : 'drops out of its group unnoticed'}`,
       ),
       isWrong,
       restsOn: [death],

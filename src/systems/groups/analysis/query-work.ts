@@ -83,7 +83,7 @@ function addFaultyKernels(lesson: Lesson, work: WorkDraft, members: readonly Ent
         sent.get(packet.entity) ?? packet.sent,
         packet.from,
         'sends NACK',
-        'this faulty kernel refuses a group of which it has no member',
+        'this faulty kernel answers a multicast even when it has no member of the group',
       )
 }
 
@@ -119,7 +119,12 @@ export function describeWork(lesson: Lesson, work: WorkDraft, members: readonly 
     const stranger = strangers.get(end.entity)
     const refusal = isUnicast ? undefined : refusals.get(end.entity)?.[0]
     if (got === wanted)
-      work.timing(end, host, 'waits for every reply', timingOf(lesson, wanted, isUnicast))
+      work.timing(
+        end,
+        host,
+        isUnicast ? 'gets the replies one by one' : 'gets all replies with one Send',
+        timingOf(lesson, wanted, isUnicast),
+      )
     const stop =
       end.type === 'gotReply' && !isReply(end) ? work.statedBy(client, end)[0]?.at : undefined
     const share = got === wanted ? 'every reply' : `${got} of ${count(wanted, 'reply', 'replies')}`

@@ -17,7 +17,7 @@ testReasons('job-as-a-group', [
     ['10.5ms:reboot:O'],
     { destroyAtMs: 250, workers: 3 },
     /never begins|finds a tour/,
-    stated(/O leaves the job without an operator/),
+    stated(/O leaves the job’s other processes as they are/),
   ],
   [
     ['110ms:isolate:W2'],
@@ -25,11 +25,11 @@ testReasons('job-as-a-group', [
     /RESUME misses/,
     /a process which never answers is dead/,
   ],
-  [{ destroyAtMs: 250 }, {}, /operator ends the search/, /DESTROY ends the master/],
+  [{ destroyAtMs: 250 }, {}, /operator stops the search/, /DESTROY has killed the master process/],
 ])
 
 testReasons('multicast-or-unicast', [
-  [['30ms:crash:M2'], {}, /7 of 8 replies/, decides('A', 'stops collecting')],
+  [['30ms:crash:M2'], {}, /7 of 8 replies/, decides('A', 'stops collecting replies')],
   [
     { match: 'address' },
     { idsSharing16Bits: 1 },
@@ -40,14 +40,14 @@ testReasons('multicast-or-unicast', [
 ])
 
 testReasons('reply-implosion', [
-  [['4ms:crash:A'], {}, /A crashes during its query/, /program dies with the machine/],
+  [['4ms:crash:A'], {}, /A’s query \d+ is cut short by a crash/, /program dies with the machine/],
   [{ members: 20 }, {}, /of 20 replies/, /no free receive buffer/],
   [{ jitter: 'on' }, {}, /13 of 16/, /drops 3 replies, because 16 replies within/],
 ])
 
 testReasons('nobody-holds-the-list', [
   [['750ms:crash:A'], {}, /does not join/, /needs the group’s identifier/],
-  [{ ended: 'kept' }, {}, /stays a member/, /does not remove/],
+  [{ ended: 'kept' }, {}, /still listed as a member/, /does not remove/],
   [{ users: 'unchecked' }, {}, /another user/, /does not check the process’s user/],
   [['1390ms:crash:C'], {}, /helper drops out/, /only a member’s own kernel/],
   [

@@ -12,7 +12,7 @@ testReasons('first-reply', [
   [
     ['0ms:lose:A.client/send1/SEND.1'],
     { lossPercent: 0 },
-    /Every member has handled update #1/,
+    /Every member receives update #1/,
     /resends UPDATE #1, because no reply/,
   ],
   [

@@ -103,7 +103,7 @@ function fateOf(
       result: `${report}, reaches every member`,
       sentence: isFailure
         ? `${lead}, but every member gets ${label}`
-        : `Every member has handled ${label}`,
+        : `Every member receives ${label}`,
     }
   const who = handled.length === 0 ? 'all replicas' : named(missing)
   const verb = missing.length > 1 || handled.length === 0 ? 'miss' : 'misses'
@@ -138,7 +138,8 @@ function addCrashes(lesson: Lesson, work: WorkDraft, replicas: readonly EntityId
         .some((each) => each.index > index && lesson.trace.parentOf(each.member) === host)
     if (staysOut)
       work.because(crash, member, 'stays out of the group', 'nothing restarts its member process')
-    else work.because(crash, member, 'leaves the group', 'a membership ends with its process')
+    else
+      work.because(crash, member, 'leaves the group', 'the crash has destroyed its member process')
   }
 }
 

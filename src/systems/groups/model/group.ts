@@ -36,7 +36,7 @@ export function* member(group: Pid, serviceNs: number): Program {
 }
 
 export const STOPS_COLLECTING = [
-  'stops collecting',
+  'stops collecting replies',
   'no further reply comes before its deadline',
 ] as const
 

@@ -62,7 +62,7 @@ function answered(kernels: ReadonlySet<Pid>, member: Pid): boolean {
 function* retryByUnicast(order: Order, member: Pid): Step<boolean> {
   yield* Because(
     'retries by unicast',
-    `it has read no ACK from ${machineOf(member)} by the deadline`,
+    `it has had no ACK from ${machineOf(member)} by the deadline`,
   )
   for (let n = 1; n <= TRIES; n++) {
     const { result } = yield* order(member)

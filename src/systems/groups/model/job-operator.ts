@@ -31,7 +31,7 @@ export function* jobOperator(args: OperatorOptions): Program {
   const options = { ...args, members: listOf(args) }
   const [suspendAtNs, destroyAtNs] = [fromMs(args.suspendAtMs), fromMs(args.destroyAtMs)]
   yield* IfLost(() => [
-    'leaves the job without an operator',
+    'leaves the job’s other processes as they are',
     'a process group outlives the program that controls it',
   ])
   if (suspendAtNs > 0 && (destroyAtNs === 0 || suspendAtNs < destroyAtNs)) {

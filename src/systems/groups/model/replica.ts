@@ -48,7 +48,10 @@ export function* replica(options: ReplicaOptions): Program {
       const hasChanged =
         request.text === JOIN ? (yield* JoinGroup(group)) === 'joined' : yield* LeaveGroup(group)
       if (hasChanged)
-        yield* Because('tells nobody', 'only a member’s own kernel records the membership')
+        yield* Because(
+          'tells no other machine of the change',
+          'only a member’s own kernel records the membership',
+        )
       yield* Reply(message(Result.ok, Number(hasChanged)), from)
       continue
     }

@@ -72,7 +72,10 @@ function* zeroReliable({ group, about, incarnation }: UpdaterOptions, n: number)
       ? message(Request.setClock, micros(yield* GetTime()), NO_ANSWER)
       : message(Request.write, n, `${NO_ANSWER} ${incarnation}`)
   yield* Send(group, state)
-  yield* Because('does not wait', 'the next message carries the whole state again')
+  yield* Because(
+    'waits for no reply',
+    'every message carries the whole state, so the next one repairs a loss',
+  )
   yield* Show('outcome', 'unknown')
 }
 
@@ -110,7 +113,7 @@ function* kReliable(updating: UpdaterOptions, n: number, offsets: Offsets): Prog
   yield* Because(
     enough() ? 'reports OK' : 'reports failure',
     enough()
-      ? `it has the ${counted} that it needs`
+      ? `it has the ${count(k, 'reply', 'replies')} that it needs`
       : `it has only ${counted} of the ${k} that it needs`,
   )
   yield* Show('outcome', enough() ? 'enough' : 'too-few')
@@ -158,7 +161,7 @@ function* allReliable(updating: UpdaterOptions, n: number, offsets: Offsets): Pr
   for (const member of [...missing]) {
     yield* Because(
       'retries by unicast',
-      `it has read no reply from ${machineOf(member)} by the deadline`,
+      `it has had no reply from ${machineOf(member)} by the deadline`,
     )
     const answer = yield* Send(member, update)
     yield* read(updating, answer, offsets)
