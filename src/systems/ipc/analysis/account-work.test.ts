@@ -8,7 +8,7 @@ import { Kind } from '../../../trace/kinds.ts'
 testReasons('lost-reply', [
   [['50ms:crash:S'], {}, /fails, although it is executed once/, /loses the balance.*gives up/s],
   [['0ms:crash:S'], {}, /fails, and it is never executed/, /gives up on LOOKUP/],
-  [['50ms:crash:A'], {}, /A crashes, although ADD 5 is executed once/, /S executes/],
+  [['50ms:crash:A'], {}, /A crashes, but ADD 5 is executed once/, /S executes/],
   [['50ms:reboot:S'], {}, /told 105, but the crash has erased/, /stored reply/],
   [['50ms:reboot:S'], { duplicateTable: 'volatile' }, /executed twice/, /crash erased its record/],
   [

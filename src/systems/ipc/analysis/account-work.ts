@@ -54,7 +54,7 @@ function failure({ label, client, executions, isHarmful }: Call, hasCrashed: boo
   return {
     ...failed(
       `${hasCrashed ? 'interrupted' : 'fails'}, ${executed(executions)}`,
-      `${what}, ${executions > 0 ? 'although' : 'and'} ${it} is ${executed(executions)}`,
+      `${what}, ${executions === 0 ? 'and' : hasCrashed ? 'but' : 'although'} ${it} is ${executed(executions)}`,
     ),
     isWrong: isHarmful,
   }
@@ -91,7 +91,7 @@ function addServerReasons(lesson: Lesson, work: WorkDraft): Set<EntityId> {
         record,
         server,
         `overwrites ${labelOf(previous)}`,
-        'an idempotent request is safe to repeat only if no other update comes between',
+        'it repeats an older SET after that update',
       )
     }
   }

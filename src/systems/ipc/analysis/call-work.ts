@@ -33,7 +33,7 @@ const NOUNS: Readonly<Record<string, string>> = {
 }
 
 const REFUSALS: Readonly<Record<MoveRefusalName, string>> = {
-  notBlocked: 'a grant lasts only while its client waits for the reply',
+  notBlocked: 'a server may access a client’s memory only while that client waits for its reply',
   noGrant: 'the client has granted no segment',
   wrongRight: 'the client has not granted access in that direction',
   outsideSegment: 'the address lies outside the segment that the client has granted',
@@ -60,7 +60,7 @@ function addAccessReasons(lesson: Lesson, work: WorkDraft): Map<EntityId, Record
       work.because(
         record,
         request.receiver,
-        'goes beyond the segment',
+        'accesses memory outside the granted segment',
         'its kernel does not compare the address with the grant',
       )
     else continue
@@ -161,7 +161,12 @@ export function describeWork(lesson: Lesson, work: WorkDraft, ...programs: strin
     const isDone = result === 'replied' && !broken
     if (isDone) {
       const packets = packetsOf.get(entity)?.filter((p) => p.entity !== entity && p.sent < close)
-      work.timing(close, host, 'waits for the reply', sharing ?? packetsNeeded(noun, packets ?? []))
+      work.timing(
+        close,
+        host,
+        'has waited for the reply',
+        sharing ?? packetsNeeded(noun, packets ?? []),
+      )
     }
     const fate = isDone ? returned(call, executions) : failure(call, executions > 0)
     work.operation(index, close, host, {

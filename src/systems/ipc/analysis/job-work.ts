@@ -37,9 +37,9 @@ function addOrphan(work: WorkDraft, events: readonly Event[]): Event | undefined
   if (!close || !reply || reply.index < close.index) return undefined
   const reason =
     close.result === 'noAnswer'
-      ? `${close.host} has taken the slow server for dead, which does not stop the job`
+      ? `${close.host} has timed out, and a client’s timeout does not stop the server`
       : `nothing tells it that ${close.host} has stopped waiting`
-  work.because(reply, reply.replier, 'finishes the job for nobody', reason)
+  work.because(reply, reply.replier, 'finishes the job as an orphan', reason)
   return reply
 }
 
@@ -106,7 +106,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       isShared: true,
       state: isKnown ? 'done' : 'failed',
       result,
-      sentence: hasCrashed ? `${host} crashes during its ping` : `${host}’s ping ${result}`,
+      sentence: hasCrashed ? `${host}’s ping is cut short by a crash` : `${host}’s ping ${result}`,
       restsOn: [end],
     })
   }

@@ -55,13 +55,13 @@ testReasons('slow-or-dead', [
     ['1500ms:crash:S'],
     { liveness: 'probe' },
     'A job: failed, fails, but takes effect',
-    /cut short after it took effect/,
+    /died after the job took effect/,
   ],
   [
     ['300ms:crash:A'],
     { liveness: 'probe' },
     'A job: failed, runs on as an orphan',
-    /S finishes the job for nobody/,
+    /S finishes the job as an orphan/,
   ],
   [
     { serviceMs: 900 },

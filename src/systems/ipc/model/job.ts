@@ -49,7 +49,11 @@ export function* jobServer(logicalId: number, serviceNs: number): Program {
   let done = 0
   let stage: string | undefined
   yield* IfLost(
-    () => stage !== undefined && ['loses the job', `the job was cut short ${stage} it took effect`],
+    () =>
+      stage !== undefined && [
+        'loses the job',
+        `its server process died ${stage} the job took effect`,
+      ],
   )
   yield* SetPid(logicalId, 'both')
   yield* Show('jobs done', done)
