@@ -30,7 +30,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
   ).length
   const rule =
     daemons > 0
-      ? `the read passes ${count(daemons, 'daemon')} each way`
+      ? `the read passes through ${count(daemons, 'daemon')} each way`
       : 'the read goes straight to the service'
   const endsOf = groupBy(lesson.records('lookupEnded'), ({ entity }) => entity)
   const words = new Map(lesson.records('lookupServed').map(({ page, word }) => [page, word]))
@@ -47,7 +47,12 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
         ...done(result, `${host} reads ${isWrong ? 'wrong data from ' : ''}page ${page}`),
         isWrong,
       }
-      work.timing(reply, host, 'waits for the page', rule)
+      work.timing(
+        reply,
+        host,
+        daemons > 0 ? 'has waited for the page' : 'has waited for no daemon',
+        rule,
+      )
     } else if (end) fate = failed('fails', `${host}’s ${label} fails`)
     const error = errors[countWhile(errors, (each) => each.index < index)]
     const restsOn = [...failures, error, end].filter(

@@ -8,7 +8,7 @@ testReasons('hosted-or-bare', [
     { slowDaemonMs: 17 },
     { build: 'hosted' },
     'A read of page 1: done',
-    /passes 6 daemons each way/,
+    /passes through 6 daemons each way/,
   ],
   [
     ['3.4ms:destroy:S.files'],
