@@ -118,7 +118,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.timing(end, end.host, 'ends the build', ruleOf(lesson, isWithin))
       fate =
         early || isOutdated
-          ? wrong('uses an outdated file', `${name} finishes with wrong contents`)
+          ? wrong('uses an outdated file', `${name} finishes, but uses an outdated file`)
           : done('finished', `${name} finishes`)
     }
     work.operation(start, end, start.host, {

@@ -26,6 +26,6 @@ test.each([
     { graph: 'missing' },
     { parameters },
   )
-  expect(title).toBe(`${build} finishes with wrong contents`)
+  expect(title).toBe(`${build} finishes, but uses an outdated file`)
   expect(causes).toContain(decision)
 })
