@@ -38,7 +38,7 @@ function describeMove(lesson: Lesson, work: WorkDraft, source: string, attempt: 
     work.because(
       arrived,
       arrived.host,
-      'has old pages',
+      'runs the program with stale pages',
       'this faulty variant does not copy the last dirty pages',
     )
   if (crash)
@@ -90,7 +90,13 @@ function describeCalls(lesson: Lesson, work: WorkDraft, client: number): void {
     const isOwn = ({ entity }: LessonRecord): boolean =>
       trace.within(entity, EntityType.exchange) === end.entity
     const held = records('putOffFrozen').find(isOwn)
-    if (held) work.because(held, held.machine, 'puts the request off', 'the program is frozen')
+    if (held)
+      work.because(
+        held,
+        held.machine,
+        'defers the request',
+        'the program is frozen for its migration',
+      )
     const served = records('executed').findLast((each) => isOwn(each) && each.index < end.index)
     const count = served && records('change:value').find(({ index }) => index > served.index)
     const heard = records('change:value').find(
@@ -143,7 +149,7 @@ function describeClient(lesson: Lesson, work: WorkDraft, moved: Move[0]): void {
     if (bad && bad.count >= 0)
       fate = wrong(
         'gets a wrong count',
-        `${host} is told ${bad.count} after ${count(bad.sent, 'request')}`,
+        `${host} gets the wrong count ${bad.count} after ${count(bad.sent, 'request')}`,
       )
     else if (bad)
       fate = failed('has a failed request', `One of ${host}’s requests to the program fails`)

@@ -44,7 +44,7 @@ test('a source that is cut off after the handover stays in doubt', async () => {
     },
   )
   expect(operations).toContain('Old migration: done, moves to New, unconfirmed')
-  expect(decisions()).toContain('keeps its copy frozen')
+  expect(decisions()).toContain('keeps the program frozen')
 })
 
 test('the client’s requests are one operation, which ends at the first that fails', async () => {

@@ -55,7 +55,10 @@ export function* handOver(
   if (inDoubt === 'gives-up') return MigrationEnd.lost
   for (let asked = 0, pause = FIRST_PAUSE_NS; ; asked++) {
     yield* Emit('moveInDoubt', { destination: taker, attempts: asked })
-    yield* Because('keeps its copy frozen', 'it cannot tell whether the destination has taken over')
+    yield* Because(
+      'keeps the program frozen',
+      'it cannot tell whether the destination has taken over',
+    )
     const known = endOf(yield* Send(taker, message(Request.isItThere, ticket)))
     if (known !== null) return known
     yield* Delay(pause)

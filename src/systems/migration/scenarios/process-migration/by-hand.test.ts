@@ -7,7 +7,7 @@ const STOP = { method: 'freeze-and-copy' }
 testStaged('process-migration', 100, [
   ['+0:Old:migrate New', {}, 'The program moves to New', 'Old freezes the program'],
   [DURING, {}, 'The program answers 1 on Old', 'pre-copy lets the program run'],
-  [DURING, STOP, 'answers 1 on New, once its freeze is over', 'Old puts the request off'],
+  [DURING, STOP, 'answers 1 on New, once its freeze is over', 'Old defers the request'],
   [DURING, { ...STOP, replyPending: 'off' }, '[violation]', 'call |  | fails'],
   [`${AFTER}, crash:Old, C:call`, {}, 'The program answers 3 on New', 'its process identifier'],
   [`${AFTER}, crash:New, C:call`, {}, 'The call of the program fails', 'loses the program'],
