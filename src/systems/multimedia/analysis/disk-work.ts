@@ -33,7 +33,9 @@ function lateness(
     own &&
     lesson.records('filmReadEnded').find((each) => each.index > own.index && each.index < index)
   if (end)
-    return end.isSuccess ? 'is still crossing the network' : 'could not be read from the disk'
+    return end.isSuccess
+      ? 'has been read from the disk, but has not arrived'
+      : 'could not be read from the disk'
   if (
     lesson
       .records('processDestroyed')
@@ -49,7 +51,7 @@ function lateness(
   )
   if (!hasArrived) return 'is due before its request has reached the server'
   const { scheduler = 'edf' } = argumentsOf(lesson, start.server)
-  return `waits behind ${count(reads.length - Number(!!own), 'other read')} at a disk that works ${ORDERS[String(scheduler)]}`
+  return `waits behind ${count(reads.length - Number(!!own), 'other read')} at a disk that serves requests ${ORDERS[String(scheduler)]}`
 }
 
 /** A freeze lasts until the viewer's next step: its block arrives, or it gives up. */
@@ -78,7 +80,7 @@ function addMargin(
     work.because(
       end,
       end.host,
-      'never freezes',
+      'has played without a break',
       `each block, which plays for ${duration(start.periodUs * 1000)}, arrives at least ${duration(Math.min(...margins))} early`,
     )
 }
@@ -104,7 +106,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.because(
         freeze,
         host,
-        'freezes',
+        'freezes the film',
         `block ${freeze.block} ${lateness(lesson, freeze, start)}`,
       )
     if (!end) declare(end, waiting('the server'), freeze)

@@ -34,6 +34,10 @@ function addFrames(lesson: Lesson, work: WorkDraft, camera: EntityId): void {
     .records('processDestroyed')
     .find(({ host, reason }) => host === screen && reason !== 'exit')
   const damage = damageAfter(frames)
+  const lastShown =
+    lesson
+      .records('videoDue')
+      .findLast(({ host, outcome }) => host === screen && outcome !== 'missed')?.frame ?? 0
   for (const [frame, steps] of frames) {
     const start = steps[0]?.index ?? 0
     const head = {
@@ -65,7 +69,10 @@ function addFrames(lesson: Lesson, work: WorkDraft, camera: EntityId): void {
       ...head,
       state: outcome === 'played' ? 'done' : 'failed',
       result: outcome,
-      sentence: `${screen} ${act}${spoilt ? `, and garbles ${count(spoilt, 'frame')} built on it` : ''}`,
+      sentence:
+        frame > lastShown && frames.has(frame + 1) && outcome === 'missed'
+          ? `${screen} shows no video from frame ${frame} on`
+          : `${screen} ${act}${spoilt ? `, and garbles ${count(spoilt, 'frame')} built on it` : ''}`,
       restsOn: [loss?.at, due],
     })
   }

@@ -1,6 +1,7 @@
-import { testReasons } from '../../../testing/told.ts'
+import { stated, testReasons } from '../../../testing/told.ts'
 
 testReasons('late-is-lost', [
+  [['700ms:isolate:A'], { lossPercent: 0 }, /B shows no video from frame \d+ on/],
   [
     ['0ms:lose:A.camera/frame9/DATA.1'],
     { lossPercent: 0 },
@@ -16,6 +17,7 @@ testReasons('late-is-lost', [
 ])
 
 testReasons('stream-from-disk', [
+  [['500ms:reboot:F'], { streams: 1 }, /stops for good/, stated(/F stops serving its streams/)],
   [['500ms:crash:F'], { streams: 1 }, /stops for good/, /server process .* is gone/],
   [{ streams: 20 }, {}, /Streams admitted:/, /each block, which plays for 350 ms/],
 ])

@@ -9,6 +9,7 @@ import {
   defineProgram,
   Emit,
   type FramePort,
+  IfLost,
   logicalHostOf,
   openPort,
   type Pid,
@@ -155,6 +156,10 @@ export const filmServer = defineProgram({
   *create(args, self) {
     const port = yield* openPort(FILM, self, 'block')
     const server = new FilmServer(args, port)
+    yield* IfLost(() => [
+      'stops serving its streams',
+      'its process and its table of viewers are gone',
+    ])
     const bulkReads = args.bulk ? BULK_DEPTH * args.blocks : 0
     for (let issued = 0; ; ) {
       while (

@@ -87,6 +87,6 @@ export const filmViewer = defineProgram({
     const outcome = yield* watch(args, port)
     yield* Emit('filmClosed', { outcome })
     if (outcome === 'failed')
-      yield* Because('gives up', 'none of its repeated requests has been answered in full')
+      yield* Because('gives up the film', 'none of its repeated requests has been answered in full')
   },
 })
