@@ -4,7 +4,12 @@ testReasons(
   'computer-room',
   [
     [['3.6011ms:crash:M1'], { processors: 2 }, /no reply/, decides('W', 'calls again')],
-    [['3.5102ms:reboot:M1'], { processors: 2 }, /during its computation/, /fail together/],
+    [
+      ['3.5102ms:reboot:M1'],
+      { processors: 2 },
+      /computation is cut short by a crash/,
+      /fail together/,
+    ],
   ],
   {},
   { outcomes: [] },

@@ -18,7 +18,7 @@ function describeCalls(lesson: Lesson, work: WorkDraft): void {
       plural: 'calls',
       state: isDone ? 'done' : end ? 'failed' : 'waiting',
       result: isDone ? 'returns' : end ? 'gets no reply' : 'a reply',
-      sentence: `${host}’s call ${isDone ? 'returns' : 'has no reply'}`,
+      sentence: `${host}’s call ${isDone ? 'returns' : 'gets no reply'}`,
       restsOn: [retries.at(-1), end],
     })
   }
@@ -72,7 +72,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.timing(
         end,
         process,
-        'finishes',
+        all('lineInvalid').length > 0 ? 'has lost time on the bus' : 'has run from its caches',
         all('lineInvalid').length > 0
           ? `writes to a shared line cause ${count(all('lineInvalid').length, 'invalidation')}`
           : 'each cache fetches a line once, and no write invalidates it',
