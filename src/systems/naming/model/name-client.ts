@@ -61,7 +61,7 @@ function* open(options: ClientOptions, name: number, known: Known): Step<boolean
   const lookup =
     options.scheme === 'multicast'
       ? 'that server answered its multicast'
-      : 'the name server named that server'
+      : 'the name server has referred it to that server'
   let failure = ''
   for (let n = 0; n < TRIES; n++) {
     const hint = known.managers.get(name)
@@ -89,10 +89,10 @@ function* open(options: ClientOptions, name: number, known: Known): Step<boolean
       : whyNoReply(answer, manager)
     if (hint === undefined) continue
     yield* Emit('nameOpened', { entry: name, outcome: 'hintFailed' })
-    yield* Because('drops its hint', failure)
+    yield* Because(`drops its hint for n${name}`, failure)
   }
   yield* Emit('nameOpened', { entry: name, outcome: 'failed' })
-  yield* Because('gives up the open', failure)
+  yield* Because(`cannot open n${name}`, failure)
   return false
 }
 

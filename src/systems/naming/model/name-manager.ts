@@ -97,7 +97,10 @@ export function* nameMover(managers: readonly Pid[], everyNs: number, forNs: num
     const taken = given.message && (yield* Send(to, message(Request.take, given.message.value)))
     if (!taken) yield* Because('abandons the move', whyNoReply(given, from))
     else if (taken.message)
-      yield* Because('ends the move', `${machineOf(to)} has taken over ${machineOf(from)}’s names`)
+      yield* Because(
+        'completes the move',
+        `${machineOf(to)} has taken over ${machineOf(from)}’s names`,
+      )
     else
       yield* Because(
         'cannot finish the move',
