@@ -46,7 +46,7 @@ function addWaits(
       const fault = death ?? loss
       const at = Math.max(starts.get(`${from} ${to} ${output}`) ?? 0, fault ?? 0)
       const rendezvous = cycle.has(from)
-        ? 'each Transputer in a cycle waits for the next'
+        ? 'it is in a cycle in which each Transputer waits for the next'
         : `${peer} is blocked on another channel`
       const link = `a link never resends a lost ${output && unheard === undefined ? 'ACK' : 'value'}`
       const reason = death

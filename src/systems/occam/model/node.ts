@@ -80,7 +80,7 @@ const ORDERS = {
 }
 
 export function* runNode(args: Arguments<typeof NODE_ARGS>, self: Pid): Program {
-  yield* IfLost(() => ['produces no result', 'no other Transputer takes over its part'])
+  yield* IfLost(() => ['produces no result', 'its process has died, and nothing restarts it'])
   const port = yield* openPort(FORMAT, self, 'value')
   const transputer = new Transputer(port, args.acknowledge === 'on-arrival')
   const nodes = args.running('occam-node')
@@ -130,5 +130,5 @@ export function* runNode(args: Arguments<typeof NODE_ARGS>, self: Pid): Program 
   }
   yield* transputer.run(parallel([work(), ...buffers]))
   yield* Emit('occamFinished', { result: sum })
-  yield* Because('finishes', ORDERS[args.order])
+  yield* Because('finishes without deadlock', ORDERS[args.order])
 }
