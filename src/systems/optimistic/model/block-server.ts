@@ -41,7 +41,10 @@ class Blocks {
       yield* this.append(`${value}>${text}`)
       yield* Emit('successorSet', { block: value, successor: Number(text) })
       if (isTaken)
-        yield* Because('replaces a commit', 'it accepts a second successor to the same version')
+        yield* Because(
+          'overwrites a committed version',
+          'it accepts a second successor to the same version',
+        )
     }
     return message(Result.ok, this.successors.get(value) ?? 0)
   }

@@ -113,7 +113,7 @@ export function* commit(server: Pid, version: number): Step<'committed' | 'confl
 export function* giveUp(server: Pid, { code }: FileError): Step {
   const name = machineOf(server)
   yield* Because(
-    'gives up',
+    'gives up the transaction',
     code === 'missing'
       ? `${name} no longer has its private version`
       : `its call to ${name} has failed`,

@@ -39,7 +39,12 @@ testReasons('optimistic-pages', [
     stated(/F commits C1/),
   ],
   [['179ms:isolate:B'], {}, /cannot tell|fail/, /from F does not reach B/],
-  [['170ms:crash:C1'], {}, /C1 crashes during its booking/, decides('C1', 'leaves no lock behind')],
+  [
+    ['170ms:crash:C1'],
+    {},
+    /C1’s booking is cut short by a crash/,
+    decides('C1', 'leaves no lock behind'),
+  ],
 ])
 
 test.each([
