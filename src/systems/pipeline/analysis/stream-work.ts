@@ -43,11 +43,11 @@ export function describeStreamWork(lesson: Lesson, work: WorkDraft): void {
     work.timing(
       end,
       host,
-      'ends the stream',
+      'reaches the end of the stream',
       'every record has passed every stage, at the pace of the slowest',
     )
   else if (isEnded)
-    work.because(end, host, 'ends without an error', 'nothing checks the stream from end to end')
+    work.because(end, host, 'notices nothing wrong', 'nothing checks the stream from end to end')
   work.operation(0, end, host, {
     label: 'stream',
     plural: 'streams',
