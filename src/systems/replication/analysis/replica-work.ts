@@ -41,12 +41,7 @@ function readFate(
       isByHand &&
       lesson.packets.find(({ code, value }) => code === 'store version' && value === version)?.text
     // Which version is the latest depends on the timing, which every fault shifts.
-    return done(
-      'reads a current version',
-      isByHand
-        ? `${host} reads v${version}${value ? ` “${value}”` : ''}`
-        : `${host}’s read misses no earlier write`,
-    )
+    return done('reads a current version', `${host} reads v${version}${value ? ` “${value}”` : ''}`)
   }
   const { type, missed } = anomaly
   const sentence = `${host} reads the ${type} v${version} after v${missed.version} has ${type === 'stale' ? 'committed' : 'been read'}`

@@ -75,6 +75,8 @@ function readRule({ scheme, r, w, replicas: { length: n } }: Reading): string {
 
 function* fail(answers: CopyAnswers, needed: number, lack: string): Step<null> {
   yield* Emit('copyReadRefused', { copies: answers.count, quorum: needed }, FILE)
-  yield* Because('fails the read', `${have(answers, true)} ${lack}`).restsOn(...answers.grounds)
+  yield* Because('cannot complete the read', `${have(answers, true)} ${lack}`).restsOn(
+    ...answers.grounds,
+  )
   return null
 }

@@ -94,7 +94,7 @@ function* numberNext(writing: Writing, given: Version): Step<Version | null> {
   }
   yield* Emit('copyWriteRefused', { copies: count, quorum: needed }, FILE)
   yield* Because(
-    'fails the write',
+    'cannot complete the write',
     `it needs the versions of R = ${needed} replicas, but ${have(asked, true)} answered`,
   ).restsOn(...asked.grounds)
   return null
@@ -118,7 +118,7 @@ function* storeAll(writing: Writing, version: Version, content: string): Step<bo
     yield* Show('committed', version)
   } else yield* Emit('copyWriteRefused', { copies: count, quorum: needed }, FILE)
   yield* Because(
-    isDone ? `commits v${version}` : 'fails the write',
+    isDone ? `commits v${version}` : 'cannot complete the write',
     `${have(stored, !isDone)} confirmed v${version}, ${isDone ? 'and' : 'but'} ${writeRule(writing)}`,
   ).restsOn(...stored.grounds)
   return isDone

@@ -68,12 +68,7 @@ test.each([
 )
 
 test.each([
-  [
-    'on',
-    ['1.143392673s:lose:A.near-call4/send1/REPLY.1'],
-    /A’s read misses no earlier write/,
-    /A resends READ/,
-  ],
+  ['on', ['1.143392673s:lose:A.near-call4/send1/REPLY.1'], /^A reads v1$/, /A resends READ/],
   ['off', { w: 2 }, /^B reads the older v0/, /had not reached a write quorum/],
 ])('after a partial write with write-back %s: %j', async (writeBack, change, fate, reason) => {
   const { title, causes } = await told(priceOfConsistency, change, {
