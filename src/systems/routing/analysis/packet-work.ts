@@ -85,7 +85,7 @@ function addDelivery(
   work.timing(
     last,
     last.recipient,
-    `waits for message ${start.message}`,
+    `has waited for message ${start.message}`,
     `each gateway on its path (${[...gateways].join(', ')}) must receive ${size} before forwarding`,
   )
   return gateways
@@ -141,7 +141,7 @@ export function describeTransfers(lesson: Lesson, work: WorkDraft, network: numb
         stray,
         stray.type === 'pupForwarded' ? stray.gateway : stray.host,
         'sends the packet only once',
-        'neither service acknowledges or retransmits data',
+        'this network neither acknowledges nor retransmits data',
       )
       work.operation(start, undefined, start.host, {
         ...head,

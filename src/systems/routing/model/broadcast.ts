@@ -74,7 +74,7 @@ function* receive(
   }
   yield* Emit('pupDelivered', { recipient: gateway.self, bytes: pup.data.length }, about)
   yield* Because(
-    'accepts a copy',
+    'accepts a copy of the broadcast',
     ACCEPTANCES[algorithm] ?? `the copy comes from ${next}, its next hop towards the source`,
   )
   if (algorithm !== 'separate') yield* spread(gateway, algorithm, pup, about, from.on)
