@@ -87,7 +87,7 @@ export function describeServiceWork(lesson: Lesson, work: WorkDraft): void {
       packets.length > 0
         ? `this call needs ${count(packets.length, 'packet')}${isLocating ? ', including those that locate the server' : ''}`
         : 'even a local call blocks its caller'
-    work.timing(end, begun.host, 'waits for the result', cost)
+    work.timing(end, begun.host, 'has waited for the result', cost)
     const executions = events.filter(({ type }) => type === 'executed').length
     const result = executions > 1 ? `executed ${executions} times` : 'executed once'
     // The answer to a repeated request is what keeps it from being executed twice.
@@ -115,7 +115,7 @@ export function describeStubWork(lesson: Lesson, work: WorkDraft): void {
     const isWrong = local?.values !== remote?.values
     const isGarbled = read && meant !== seen
     const cost = `the call needs ${count(packets.length, 'packet')}, besides the time in its stubs and procedure`
-    work.timing(end, end.host, 'waits for the result', cost)
+    work.timing(end, end.host, 'has waited for the result', cost)
     if (isGarbled)
       work.because(
         read,

@@ -75,9 +75,15 @@ function* caller(args: Arguments<typeof CALLER_ARGS>, self: Pid): Program {
     yield* Emit('rpcEnded', { call: n, outcome })
     if (outcome !== 'ok') continue
     if (args.passing === 'copy')
-      yield* Because('keeps its old variables', 'the server has changed only its own copies')
+      yield* Because(
+        'sees no change in its variables',
+        'with call by value the server changes only its own copies',
+      )
     else if (args.aliased)
-      yield* Because('restores x twice', 'passing x twice has given the server two separate copies')
+      yield* Because(
+        'overwrites x twice',
+        'with copy/restore, passing x twice gives the server two separate copies',
+      )
   }
 }
 
