@@ -54,7 +54,7 @@ export function* eavesdropper(args: Arguments<typeof EAVESDROPPER_ARGS>, self: P
   )
   yield* Emit('attackTried', { attempt: 1, attack })
   const act = attack === 'tamper' ? 'alters a call' : 'replays a call'
-  yield* Because(act, 'any machine on the cable can copy a packet')
+  yield* Because(act, 'any machine on the cable can record packets and send its own')
   const call = { ...first, body, about }
   yield* transmit(call)
   const challenge = yield* nextPacket(first.source)

@@ -87,8 +87,9 @@ export function* nextPacket(
 }
 
 const REJECTIONS = {
-  'bad ticket': 'it has no ticket for this conversation that the server’s key opens',
-  'wrong nonce': 'the response lacks the new nonce under the conversation key',
+  'bad ticket': 'it has no valid ticket for this conversation',
+  'wrong nonce':
+    'the response does not contain its latest nonce, encrypted with the conversation key',
   'bad checksum': 'a wrong checksum shows that the packet was altered or forged',
   'old number': 'the packet’s sequence number has been used before',
   'old result': 'the packet’s sequence number is not that of the current call',
