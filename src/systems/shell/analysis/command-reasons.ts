@@ -61,7 +61,7 @@ export function describeReasons(
         index,
         host,
         'loses only its table of loads',
-        'a multicast can find an idle machine without the run server',
+        'the run server keeps no other state',
       )
     else if (lesson.setup.hosts.some((each) => each.entity === entity && each.role === 'pool'))
       work.because(index, host, 'loses no work', 'it is running no program at that moment')

@@ -109,7 +109,7 @@ function describeReads(
     const file = baseName(record.path)
     const [act, found] =
       record.version > 0
-        ? [`reads ${file} v${record.version}`, 'that is the newest version at']
+        ? [`reads ${file} v${record.version}`, 'that is the newest version on']
         : [`finds no ${file}`, 'the file is unknown to']
     because(
       record,

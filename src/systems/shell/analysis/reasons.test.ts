@@ -25,20 +25,21 @@ testReasons(
 testReasons(
   'terminal-as-server',
   [
+    [['2s:crash:W'], { hosts: 3, lines: 2 }, /Typed line 1 is lost when W crashes/],
     [
       ['5.002212938s:lose:W.terminal-probe1/query-process1/QUERY.1'],
       { hosts: 3, lines: 2 },
-      /Line 1 reaches E/,
+      /Typed line 1 reaches E/,
       /E answers that it does not have it/,
     ],
     [
       ['5002212938ns:isolate:W'],
       { hosts: 3, lines: 2 },
-      /Line 1 is not read/,
+      /Typed line 1 is not read/,
       /keeps the line, because E, which asked for it/,
       /^(?!.*has not asked)/s,
     ],
-    [['2s:crash:E'], { hosts: 3, lines: 2 }, /Line 1 reaches M/, /keeps the line, because E/],
+    [['2s:crash:E'], { hosts: 3, lines: 2 }, /Typed line 1 reaches M/, /keeps the line, because E/],
   ],
   {},
   { outcomes: [] },

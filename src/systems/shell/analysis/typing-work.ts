@@ -1,7 +1,7 @@
 /** Which program reads each typed line, and why. */
 
 import type { Lesson, WorkDraft } from '../../../analysis/api.ts'
-import { argumentsOf, groupBy } from '../../../analysis/api.ts'
+import { argumentsOf, crashAfter, failed, groupBy } from '../../../analysis/api.ts'
 
 export function describeWork(lesson: Lesson, work: WorkDraft): void {
   const isServer = lesson
@@ -45,12 +45,16 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       : failure
         ? 'is lost'
         : 'is not read'
-    work.operation(typed[0] ?? enter, read ?? failure, enter.host, {
+    const start = typed[0] ?? enter
+    const crash = (read ?? failure) ? undefined : crashAfter(lesson, enter.host, start.index)
+    work.operation(start, read ?? failure ?? crash, enter.host, {
       label: `line ${number}`,
       plural: 'lines',
       state: read ? 'done' : failure ? 'failed' : 'waiting',
       result: read || failure ? result : 'a reader',
-      sentence: `Line ${number} ${result}`,
+      sentence: `Typed line ${number} ${result}`,
+      ...(crash &&
+        failed('interrupted', `Typed line ${number} is lost when ${crash.host} crashes`)),
       isWrong,
       restsOn: [withheld, read ?? failure ?? withheld ?? enter],
     })

@@ -91,7 +91,7 @@ function* typist(typing: Typing): Program {
             : 0,
       })
       if (!isConnected)
-        yield* Because('loses the line', 'nothing keeps a key that the program does not receive')
+        yield* Because('loses the line', 'no server buffers the keystrokes that the program misses')
     }
   }
 }

@@ -163,7 +163,7 @@ export function* runTask(rpc: Rpc, task: Task): Step<number> {
       ? `that program was killed on ${host}`
       : alive
         ? `it has lost contact with that program, although ${host} answers`
-        : `it cannot tell whether the silent ${host} has crashed or is cut off`
+        : `${host} does not answer, and has either crashed or been cut off`
   if (effect >= 0) {
     yield* Because(
       `counts ${name} as finished`,

@@ -29,7 +29,7 @@ const CAUSES = {
   'Crash in a build':
     /F1 does not answer.*majority of the file servers \(F2 and F3\) has voted YES/,
   'Lost quorum': /gives up, because .* reaches only F3/,
-  'Blocked commit': /not finished writing a decision to its disk.*note awaits a decision from W1/,
+  'Blocked commit': /no decision has reached its disk.*note awaits a decision from W1/,
   'Killed job': /multicasts KILL, because .* one process group/,
   Migration: /P1 freezes.*P3 resumes/,
   Conflict: /W1 changed note after the transaction had read it/,
@@ -94,7 +94,7 @@ test('a long session is drawn from a few lines back, until the cursor goes earli
 
 test.each([
   ['cat main.c', 'isolate', 'W1', 0, /fails on W1: no quorum.*reaches no file server/],
-  ['primes 200000 @ P2 &', 'crash', 'P2', 300, /a program is lost.*has crashed or is cut off/],
+  ['primes 200000 @ P2 &', 'crash', 'P2', 300, /a program is lost.*either crashed or been cut off/],
   ['make', 'crash', 'P2', 900, /the lost program can no longer commit/],
   ['make', 'crash', 'W1', 1300, /is cut short.*coordinator on W1 does not answer/],
   ['lpr main.c', 'crash', 'L1', 0, /no printer called laser answers/],
