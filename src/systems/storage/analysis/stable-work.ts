@@ -15,14 +15,18 @@ function readFate(value: string | undefined, [old, interrupted]: readonly string
   if (!value) return failed('lost', 'The balance is lost')
   const read = { state: 'done', result: `reads ${value}` } as const
   if (value === GARBAGE)
-    return { ...read, isWrong: true, sentence: 'The balance turns into garbage' }
+    return {
+      ...read,
+      isWrong: true,
+      sentence: 'The balance is corrupted, and a read returns garbage',
+    }
   if (value === interrupted)
     return { ...read, sentence: `The interrupted write of ${value} takes effect` }
   if (value !== old)
     return {
       ...read,
       isWrong: true,
-      sentence: `The balance changes from ${old} to ${value} by itself`,
+      sentence: `The balance changes from ${old} to ${value} without a new write`,
     }
   return { ...read, sentence: `A read returns the ${interrupted ? 'old ' : ''}balance ${value}` }
 }
@@ -106,7 +110,7 @@ function describePut(
     work.timing(
       end,
       host,
-      'waits for its disks',
+      'has waited for its disks',
       'a StablePut must write the block on two disks before it may reply',
     )
   } else if (end?.type === 'stableGetClose')

@@ -63,7 +63,7 @@ export function* StableGet(
   const { bytes } = first.bytes ? first : yield* CarefulGet(page, SECOND)
   const result = bytes ? 'done' : 'lost'
   yield* Emit('stableGetClose', { outcome: result, digest: bytes ?? 0 }, span)
-  if (nameOf && !bytes) yield* Because('returns nothing', 'it can read neither copy')
+  if (nameOf && !bytes) yield* Because('reports a read error', 'it can read neither copy')
   else if (nameOf && bytes)
     yield* Because(
       `returns ${nameOf(bytes)}`,
@@ -124,5 +124,8 @@ function cleanupWords(
         : `it does not compare the two readable copies, ${first} and ${second}`,
     ]
   if (!second) return ['repairs disk 2 from disk 1', `only disk 1, with ${first}, is readable`]
-  return ['copies disk 1 to disk 2', `disk 1’s ${first} counts as newer than disk 2’s ${second}`]
+  return [
+    'copies disk 1 to disk 2',
+    `the copies differ (${first} and ${second}), and recovery takes disk 1’s as the newer`,
+  ]
 }

@@ -8,7 +8,7 @@ testReasons(
       ['340ms:reboot:S'],
       {},
       /StablePut 70 is cut short, but takes effect/,
-      /disk 1’s 70 counts as newer/,
+      /differ \(70 and 100\), and recovery takes disk 1’s as the newer/,
     ],
     [
       ['325ms:reboot:S'],
