@@ -27,6 +27,6 @@ testReasons('semaphores-and-threads', [
     /C3 reads b3/,
     /its crash erased its record of the first copy/,
   ],
-  [{ semaphores: 'off' }, {}, /destroys another entry of the cache/, /no semaphore kept/],
+  [{ semaphores: 'off' }, {}, /overwrites another thread’s cache entry/, /no semaphore kept/],
   [{ forgetAt: 2 }, {}, /C3’s read of b3 waits for the server/, /without calling V/],
 ])

@@ -36,7 +36,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
     const read = overwrite
       ? wrong(
           'destroys a cache entry',
-          `${host}’s read of ${block} destroys another entry of the cache`,
+          `${host}’s read of ${block} overwrites another thread’s cache entry`,
         )
       : done('succeeds', `${host} reads ${block}`)
     const fate =
@@ -46,7 +46,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
     work.timing(
       call.end,
       host,
-      'waits for the block',
+      'has waited for the block',
       'requests queue for the server’s threads, disks and processor',
     )
     work.operation(start, call.end, host, {
