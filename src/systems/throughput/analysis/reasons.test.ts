@@ -1,4 +1,8 @@
-import { testReasons } from '../../../testing/told.ts'
+import { expect, test } from 'vitest'
+import { indexesOf } from '../../../analysis/api.ts'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { testReasons, told } from '../../../testing/told.ts'
+import { trial } from '../../../testing/trial.ts'
 
 testReasons('how-much-of-the-wire', [
   [
@@ -11,9 +15,10 @@ testReasons('how-much-of-the-wire', [
     { hardwareMicros: 2000 },
     {},
     'S1 transfer: done',
-    /each packet must pass protocol code, interface and wire before the next/,
+    /prepares the next packet only when the previous one has been transmitted/,
   ],
   [['10ms:crash:R1'], {}, 'S1 transfer: failed', /no ACK has come in time/],
+  [['2ms:crash:S1'], {}, /S1 crashes before R1 has the whole file/],
   [
     ['30ms:reboot:R1'],
     { protocol: 'layered' },
@@ -21,3 +26,11 @@ testReasons('how-much-of-the-wire', [
     /nothing restarts the receiving process/,
   ],
 ])
+
+test.each(['crash', 'isolate'])('%s after the last packet loses only the ACK', async (action) => {
+  const document = libraryDocument('how-much-of-the-wire')
+  const { trace } = trial(document)
+  const time = trace.time(indexesOf(trace, 'bulkDelivered').at(-1))
+  const { title } = await told(document, [`${time}ns:${action}:S1`])
+  expect(title).toBe('R1 gets the whole file, but S1 never learns that')
+})

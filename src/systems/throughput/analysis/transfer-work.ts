@@ -1,7 +1,7 @@
 /** What becomes of each file transfer. */
 
 import type { Lesson, WorkDraft } from '../../../analysis/api.ts'
-import { argumentsOf, done, failed, hostName, waiting } from '../../../analysis/api.ts'
+import { argumentsOf, crashAfter, done, failed, hostName, waiting } from '../../../analysis/api.ts'
 
 function pacing({
   protocol,
@@ -16,7 +16,7 @@ function pacing({
       ]
     : [
         'leaves the wire idle between packets',
-        'each packet must pass protocol code, interface and wire before the next begins',
+        'it prepares the next packet only when the previous one has been transmitted',
       ]
 }
 
@@ -26,13 +26,24 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
     const peer = hostName(lesson.trace, start.recipient)
     const end = lesson.records('bulkEnded').find((each) => each.entity === entity)
     const decisions = work.statedBy(entity)
+    const crash = end ? undefined : crashAfter(lesson, host, start.index)
+    const received = lesson
+      .records('bulkDelivered')
+      .reduce((sum, each) => sum + (each.entity === start.recipient ? each.bytes : 0), 0)
+    const unconfirmed =
+      received >= start.bytes
+        ? `${peer} gets the whole file, but ${host} never learns that`
+        : undefined
+    const unended = crash
+      ? failed('interrupted', unconfirmed ?? `${host} crashes before ${peer} has the whole file`)
+      : waiting('its last ACK')
 
     if (end) work.timing(end, host, ...pacing(argumentsOf(lesson, entity)))
     const ended = end?.isComplete
       ? done('delivered', `${host}’s file reaches ${peer}`)
-      : failed('abandoned', `${host}’s transfer to ${peer} fails`)
-    work.operation(start, end, host, {
-      ...(end ? ended : waiting('its last ACK')),
+      : failed('abandoned', unconfirmed ?? `${host}’s transfer to ${peer} fails`)
+    work.operation(start, end ?? crash, host, {
+      ...(end ? ended : unended),
       label: 'transfer',
       plural: 'transfers',
       restsOn: [decisions[0]?.at, end],

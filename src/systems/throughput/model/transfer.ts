@@ -135,7 +135,7 @@ export function* sendFile(args: Arguments<typeof SENDER_ARGS>, self: Pid): Progr
   yield* Emit('bulkEnded', { isComplete: next > packets })
   if (next <= packets)
     yield* Because(
-      'gives up',
+      'gives up the transfer',
       stopAt === null
         ? 'its repeated attempts bring no new ACK'
         : 'its time or its attempts have run out',
