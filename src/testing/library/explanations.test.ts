@@ -16,7 +16,7 @@ test('a fault is named as the cause of what it brings about by silence', async (
   const aborted = await crashAt(find(plain, /PREPARE/, 'C'), 'P2')
   expect(words(aborted, find(aborted, /ABORT/, 'C').at)).toEqual(
     expect.arrayContaining([
-      'P2 crashes. It forgets the transaction, because it has not finished writing PREPARED to its disk.',
+      'P2 crashes. It forgets the transaction, because its changes are only tentative until PREPARED is on its disk.',
       'PREPARE from C does not reach P2.',
     ]),
   )
@@ -25,6 +25,6 @@ test('a fault is named as the cause of what it brings about by silence', async (
   const blocked = await crashAt(vote, 'C')
   const chain = words(blocked, subjectOf(blocked.model, blocked.model.trace.length, {}))
   expect(chain).toContain(
-    'C crashes. It forgets the transaction, because it has not finished writing a decision to its disk.',
+    'C crashes. It forgets the transaction, because no decision has reached its disk.',
   )
 })

@@ -150,7 +150,7 @@ export function stateForcedWrites(
   work.timing(
     end,
     end.host,
-    'waits for the logs',
-    `the sites force ${count(writes, 'record')} to disk${isSequential ? ', one participant after another' : ''}`,
+    'finishes only now',
+    `the sites have had to force ${count(writes, 'record')} to disk${isSequential ? ', one participant after another' : ''}`,
   )
 }

@@ -218,7 +218,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft, flags: readonly Fl
     work.timing(
       end,
       begun.host,
-      'waits for its disks',
+      'has waited for its disks',
       'every list entry, commit flag and account must be written to two disks',
     )
     work.operation(begin.start, fate.state === 'waiting' ? undefined : end, client, {

@@ -156,7 +156,7 @@ export function describeTripWork(lesson: Lesson, work: WorkDraft): void {
       work.timing(
         last,
         start.host,
-        'waits for its servers',
+        'has waited for its servers',
         `it makes the bookings in ${order} and commits or aborts at ${sites}`,
       )
     work.operation(start, fate.state === 'waiting' ? undefined : last, start.host, {

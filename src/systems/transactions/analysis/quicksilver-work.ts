@@ -49,7 +49,7 @@ function sweptFate(events: readonly CommitEvent[], name: string, kept: number): 
   // Without recoverable state, a commit has no decision record.
   return events.some((each) => each.type === 'change:branchState' && each.after === 'committed')
     ? done('committed', `${name} commits`)
-    : { ...fate, sentence: `${name} aborts and nothing leaks` }
+    : { ...fate, sentence: `${name} aborts, and all its resources are released` }
 }
 
 export function describeSweepWork(lesson: Lesson, work: WorkDraft): void {

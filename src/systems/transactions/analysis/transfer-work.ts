@@ -21,7 +21,8 @@ function fateOf(
     return isTold
       ? done(`stores all ${written} writes`, 'The whole transfer reaches the disk')
       : done('done, but not confirmed', 'The transfer is done, but its client is not told')
-  if (isCommitted) return waiting('a redo', 'The transfer is committed, but not carried out')
+  if (isCommitted)
+    return waiting('a redo', 'The transfer is committed, but not yet applied to the accounts')
   const part = `stores ${written} of ${disk.length} writes`
   if (written > 0)
     return wrong(

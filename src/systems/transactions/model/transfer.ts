@@ -61,14 +61,17 @@ export function* transfer(options: TransferOptions): Program {
   yield* IfLost(() => ['abandons the transfer', 'nothing restarts the client’s program'])
   const server = yield* GetPid(options.logicalId, 'both')
   if (server === NO_PROCESS) {
-    yield* Because('does not begin', 'it finds no server, and so cannot read the old values')
+    yield* Because(
+      'cannot begin the transfer',
+      'it finds no server, and so cannot read the old values',
+    )
     return yield* Note('The item server is unavailable.')
   }
   const numbers: number[] = []
   for (let item = 0; item < options.writes; item++) {
     const before = yield* getItem(server, options, item)
     if (before === null) {
-      yield* Because('does not begin', 'it cannot read the old values')
+      yield* Because('cannot begin the transfer', 'it cannot read the old values')
       return yield* Note('The transfer did not start: the initial values could not be read.')
     }
     numbers.push(before)

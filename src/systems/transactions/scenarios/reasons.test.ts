@@ -11,7 +11,7 @@ testReasons('commit-bill', [
     ['843.031873ms:reboot:P2'],
     { ...PARALLEL, participants: 2, variant: 'presumed-commit' },
     /The transaction commits, and P2 has to ask for the outcome/,
-    /C presumes commit, because it has forgotten/s,
+    /C presumes commit, because it has no record/s,
   ],
   [['808ms:crash:C'], {}, /aborts, but P1 and P2 stay in doubt/, /may not decide alone/],
   [['855ms:cut:cable=185'], {}, /in doubt/, /may not decide alone/],
@@ -68,7 +68,7 @@ testReasons('two-phase-commit', [
     /commits/,
     /P2 asks for the decision.*P2 commits/s,
   ],
-  [{ forceMs: 30 }, PARALLEL, /Time from PREPARE to the commit point:/, /waits for the logs/],
+  [{ forceMs: 30 }, PARALLEL, /Time from PREPARE to the commit point:/, /finishes only now/],
 ])
 
 testReasons('intentions-list', [
@@ -164,9 +164,9 @@ testReasons('sweep-after-crash', [
   [
     { failure: 'partition' },
     {},
-    /aborts and nothing leaks/,
+    /aborts, and all its resources are released/,
     /no YES has come from B/,
-    stated(/A aborts.*does not answer a check/),
+    stated(/A aborts.*does not answer the probe/),
   ],
   [
     { coordinator: 'moved' },
@@ -181,7 +181,12 @@ testReasons('sweep-after-crash', [
     /until they are told to.*W crashes. It leaves the servers waiting/s,
   ],
   [{ detectionSeconds: 3 }, {}, /From the failure to the last release:/, /every 3 s/],
-  [{ failure: 'program' }, {}, /aborts and nothing leaks/, /owns the transaction has ended/],
+  [
+    { failure: 'program' },
+    {},
+    /aborts, and all its resources are released/,
+    /owns the transaction has ended/,
+  ],
   [['512ms:crash:W'], SMOOTH, /still holds 2 resources/, /after voting YES it may not abort/],
   [['250ms:reboot:A'], SMOOTH, /aborts/, /no vote to commit has come from A/],
   [{ servers: 3 }, SMOOTH, /Forced writes:/, /votes VOLATILE.*nothing to log/],

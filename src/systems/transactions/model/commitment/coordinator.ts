@@ -229,10 +229,7 @@ export class Coordinator {
   *recover(): Step {
     yield* IfLost(
       () =>
-        this.undecided.size > 0 && [
-          'forgets the transaction',
-          'it has not finished writing a decision to its disk',
-        ],
+        this.undecided.size > 0 && ['forgets the transaction', 'no decision has reached its disk'],
     )
     yield* recoverFromLog(this)
   }

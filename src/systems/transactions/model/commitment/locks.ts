@@ -73,7 +73,7 @@ export class Locks {
     if (request.tid <= 0)
       yield* Because(
         `makes ${machineOf(request.from)} wait`,
-        `${item} stays locked until it knows the transaction’s outcome`,
+        `${item} is locked by a transaction whose outcome it does not know yet`,
       ).restsOn(taken)
     else
       for (const holder of this.others(item, request.tid)) {

@@ -103,7 +103,11 @@ function* onTimeout(site: Site, { from, tid }: Waiting): Step {
 function* onDecisionRequest(site: Site, request: Waiting): Step {
   const branch = site.branches.get(request.tid)
   if (branch && !branch.prepared && branch.writes.size > 0)
-    yield* site.abort(request.tid, DecidedBy.itself, 'a participant in doubt asks it')
+    yield* site.abort(
+      request.tid,
+      DecidedBy.itself,
+      'a participant in doubt has asked it for the outcome',
+    )
   yield* replyOutcome(site, request)
 }
 

@@ -83,7 +83,7 @@ export class Site {
     return (
       open.length > 0 && [
         'forgets the transaction',
-        'it has not finished writing PREPARED to its disk',
+        'its changes are only tentative until PREPARED is on its disk',
       ]
     )
   }

@@ -110,7 +110,7 @@ function* replay(
       if (!intention.absolute)
         yield* Because(
           `${intention.amount < 0 ? 'debits' : 'credits'} account ${ledger.accounts[intention.account]?.name}`,
-          'an entry that adds an amount is not safe to repeat',
+          'the list holds amounts to add, and recovery cannot tell which it has already added',
         )
     } else {
       yield* Note(`Entry ${entry} of T${transaction} is not there.`)

@@ -12,13 +12,13 @@ export class PageLost extends Error {}
 
 export function* putPage(page: number, bytes: Uint8Array, options: StableOptions): Step<void> {
   if (yield* StablePut(page, bytes, options)) return
-  yield* Because('stops', 'neither disk accepts a write')
+  yield* Because('halts', 'neither disk accepts a write')
   throw new PageLost(`page ${page} cannot be written to either disk`)
 }
 
 export function* getPage(page: number): Step<Uint8Array> {
   const bytes = yield* StableGet(page)
   if (bytes) return bytes
-  yield* Because('stops', 'both copies of a page are bad')
+  yield* Because('halts', 'both copies of a page are bad')
   throw new PageLost(`page ${page} cannot be read from either disk`)
 }

@@ -58,10 +58,12 @@ export class NumberFiles {
     yield* Emit('mounted', { blocks: 1 + blocks, isRecovery: !isClean })
     if (!isClean)
       yield* Because(
-        'recovers',
         options.recovery === 'replay'
-          ? 'with a journal it need not check every file'
-          : 'it checks every file',
+          ? 'recovers without checking every file'
+          : 'checks every file',
+        options.recovery === 'replay'
+          ? 'its journal shows which writes may be unfinished'
+          : 'a crash may have left any of them inconsistent',
       )
     return files
   }

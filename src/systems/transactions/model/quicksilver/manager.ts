@@ -229,7 +229,7 @@ class Manager {
   private whyOrphaned(superior: Pid, reply: Message | null): Reason {
     const finding = reply
       ? 'no longer has the transaction open'
-      : `does not answer a check, made every ${this.options.probeNs / 1e9} s`
+      : `does not answer the probe that it sends every ${this.options.probeNs / 1e9} s`
     return `its coordinator ${machineOf(superior)} ${finding}`
   }
 
@@ -340,7 +340,7 @@ class Manager {
         member,
         ending,
         DecidedBy.coordinator,
-        'its coordinator has ended the transaction',
+        `its coordinator has ${ending === 'unknown' ? 'ended' : ending} the transaction`,
       )
   }
 

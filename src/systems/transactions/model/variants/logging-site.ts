@@ -15,7 +15,8 @@ const pageOf = (item: string): number => Number(item.slice('page'.length))
 
 const LOGGING: Readonly<Record<ReturnType<typeof ackFor>, string>> = {
   none: 'the presumed outcome needs no forced write and no ACK',
-  immediate: 'it forces COMMIT first, since its ACK lets the coordinator forget',
+  immediate:
+    'it forces COMMIT to its log before its ACK lets the coordinator forget the transaction',
   deferred: 'it frees its lock at once, and only its ACK waits for the disk',
 }
 

@@ -45,7 +45,10 @@ export function* terminateByQuorum(
     )
     return null
   }
-  yield* Because('proposes an abort', 'a quorum without PRECOMMIT proves that nobody has committed')
+  yield* Because(
+    'proposes an abort',
+    'enough participants for an abort quorum have not logged PRECOMMIT',
+  )
   const replies = yield* askAll(recipients, message(Request.preabort, tid), mayAbort, null)
   return countSites(replies.of(Request.preabort)) >= abortQuorum ? false : null
 }

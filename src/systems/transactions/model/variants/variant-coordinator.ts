@@ -63,7 +63,10 @@ class VariantCoordinator extends Coordinator {
   override *recover(): Step {
     yield* IfLost(
       () =>
-        this.undecided.size > 0 && ['forgets the transaction', 'it keeps only what its log says'],
+        this.undecided.size > 0 && [
+          'forgets the transaction',
+          'a crash erases everything that is not in its log',
+        ],
     )
     for (const [tid, { type, text }] of new Map(
       this.log.found.map((record) => [record.transaction, record]),
@@ -167,7 +170,7 @@ class VariantCoordinator extends Coordinator {
     yield* Emit('outcomePresumed', { decision: commit ? 'commit' : 'abort' }, branchOf(tid))
     yield* Because(
       commit ? 'presumes commit' : 'presumes abort',
-      `it has forgotten the transaction, which in this variant means ${commit ? 'COMMIT' : 'ABORT'}`,
+      `it has no record of the transaction, which in this variant means ${commit ? 'COMMIT' : 'ABORT'}`,
     )
     return commit ? Request.committed : Request.aborted
   }

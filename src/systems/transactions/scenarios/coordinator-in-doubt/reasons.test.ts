@@ -11,7 +11,7 @@ testReasons(
       /may not decide alone/,
     ],
     [['225ms:isolate:B'], {}, 'B read: failed, fails', /B gives up on READ/],
-    [['600ms:crash:B'], {}, 'A read: done, reads 0', /P2 makes B wait, because x stays locked/],
+    [['600ms:crash:B'], {}, 'A read: done, reads 0', /P2 makes B wait, because x is locked/],
   ],
   { fanOut: 'parallel' },
 )

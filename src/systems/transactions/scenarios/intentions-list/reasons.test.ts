@@ -49,7 +49,7 @@ testReasons(
       ['1647.5ms:isolate:F'],
       { cutAfter: 9.5, cutAgainAfter: 18, intentions: 'relative' },
       'Client transfer: done, $10 missing',
-      stated(/debits account A.*not safe to repeat/),
+      stated(/debits account A.*cannot tell which it has already added/),
       /F does not answer/,
     ],
   ],
