@@ -65,7 +65,7 @@ function addRead(work: WorkDraft, call: Call, server: string): void {
       kb > 0
         ? `it has fetched ${kb} KB in ${count(transfers.length, 'transfer')}`
         : 'the file is in its cache'
-    work.timing(end, start.host, 'has the file', rule)
+    work.timing(end, start.host, 'completes its read', rule)
   }
   const fate: Fate = end?.isSuccess
     ? { ...done('completes', `${name} completes`), restsOn: [end.index] }
