@@ -50,6 +50,7 @@ export interface MachineSet {
   readonly inside?: readonly Thing[]
   readonly outside?: readonly Thing[]
   readonly side?: Side
+  readonly sets?: string
   readonly optional?: boolean
 }
 

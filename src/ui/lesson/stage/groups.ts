@@ -59,7 +59,7 @@ function rounded(corners: readonly Point[]): string {
 }
 
 /** The band passes the machines of `row` on the given side. */
-function outlineOf(pockets: readonly Box[], row: Box, side: Side): Outline {
+export function outlineOf(pockets: readonly Box[], row: Box, side: Side): Outline {
   const { x, width } = union(pockets)
   const isBelow = side === 'below'
   const inner = isBelow ? row.y + row.height : row.y

@@ -9,6 +9,9 @@ import { LARGE_TYPE, TYPE, thingHeight } from './kit.ts'
 
 export const NAME_LINE = 25
 export const HEADING = 24
+/** How many outlines of `sets` a machine has room for, and the distance between them. */
+export const SETS_MAX = 2
+export const SET_PADDING = 5
 const USUAL_WIDTH = 96
 const PADDING = 5
 
@@ -144,7 +147,8 @@ export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: 
     textWidth(set.label ?? '', TYPE) / (crowd ? 1 : peers),
     0,
   )
-  const extent = withHeading(union([box, heading]), side, headings * HEADING)
+  const outlined = set.sets ? withHeading(grown(box, SET_PADDING), side, SETS_MAX * HEADING) : box
+  const extent = withHeading(union([outlined, heading]), side, headings * HEADING)
   return { ...actor, side, body, box, extent, things, name: [centre[0], y + NAME_LINE / 2] }
 }
 

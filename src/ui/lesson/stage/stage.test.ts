@@ -53,6 +53,20 @@ test('a message travels from its sender to its receiver, and stays only if it is
   expect(textsOf(at(21, { highlight: ['HELLO'] }))).toContain('HELLO')
 })
 
+test('the sets of a figure follow the run, and a step can leave them out', async () => {
+  const display = `stage("tiers", [{"names": ["P*"], "sets": "holders"}])
+@figure
+def holders():
+    empty = [p.id for p in states(Peer) if not p.log]
+    members = [{"label": p.id} for p in states(Peer)]
+    return {"type": "sets", "members": members, "sets": [{"label": "Empty", "members": empty}]}`
+  const at = await stageOf(load(display).document)
+  expect(at(15).sketch.description).toContain('Empty (P1, P2, P3)')
+  expect(at(21).sketch.description).toContain('Empty (P1, P3)')
+  expect(textsOf(at(21, { show: { messages: ['Empty'] } }))).toContain('Empty')
+  expect(textsOf(at(21, { show: { messages: ['HELLO'] } }))).not.toContain('Empty')
+})
+
 test('a timer drains with the time', async () => {
   const at = await stageOf(load(RING).document)
   const left = (ms) => at(ms).sketch.shapes.find(({ fill }) => fill === 'timer')?.box.width

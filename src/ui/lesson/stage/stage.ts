@@ -24,6 +24,7 @@ import { drawMachine, drawShape } from './machine.ts'
 import { drawMessages, drawRoute } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
 import { routeOf } from './routes.ts'
+import { drawSets } from './sets.ts'
 import { actorsOf, nameOf, union } from './slots.ts'
 
 const SIZES_KEPT = 24
@@ -107,6 +108,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   drawHeadings(sketch, moment, layout)
   const headings = sketch.shapes.length
   drawGroups(sketch, moment, layout)
+  drawSets(sketch, moment, layout)
   // The names of groups avoid the headings, and their outlines must not hide them.
   sketch.shapes.push(...sketch.shapes.splice(0, headings))
   if (layout.bus && hasNetwork) drawCable(sketch, moment, layout, layout.bus)
