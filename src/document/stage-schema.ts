@@ -54,6 +54,7 @@ export const machineSet: Schema<MachineSet> = objectOf({
   inside: optional(list(thing, 6), 'The state that is drawn under the name.'),
   outside: optional(list(thing, 6), 'The state that is drawn beside the shape, the nearest first.'),
   side: optional(oneOf(SIDES), 'Where that is. By default it faces away from the messages.'),
+  pointsTo: optional(label, 'The state that names the machines to which each has an arrow.'),
   sets: optional(label, 'A figure of type `sets`, whose last two sets are outlined around them.'),
   optional: optional(yesOrNo, 'Draws one only if it sends, fails, or is named by the step.'),
 })

@@ -50,6 +50,7 @@ export interface MachineSet {
   readonly inside?: readonly Thing[]
   readonly outside?: readonly Thing[]
   readonly side?: Side
+  readonly pointsTo?: string
   readonly sets?: string
   readonly optional?: boolean
 }

@@ -26,7 +26,7 @@ function drawState(
     const before = sketch.highlights.length
     drawThing({
       sketch,
-      thing,
+      thing: tellsCrash ? { state: thing.state, large: thing.large ?? false } : thing,
       state,
       box,
       isOnInk: isInside && isDark,

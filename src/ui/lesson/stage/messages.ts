@@ -18,6 +18,7 @@ import {
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
+import { clearLabel } from './arrow-labels.ts'
 import { type Flight, flightsAt } from './flights.ts'
 import { TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
@@ -94,9 +95,20 @@ function tokensOf(
   sketch: Sketch,
   flights: readonly Flight[],
   { slots, bus }: StageLayout,
+  { highlights }: Moment,
 ): Token[] {
   const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -4))
   const named = new Set<Item>()
+  const resting = new Map<Flight, Token>()
+  for (const flight of bus ? [] : flights) {
+    const { item, fate, hasArrived } = flight
+    const isLabelled = fate ? highlights.of(item.label, item.node.name).length > 0 : hasArrived
+    const box = isLabelled && clearLabel(sketch, flight, flights, obstacles)
+    if (!box) continue
+    obstacles.push(box)
+    resting.set(flight, { ...flight, label: { text: item.label, box } })
+  }
+  const written = [...resting.keys()].map(({ item }) => item.label)
   const roomOf = ({ route, item, to }: Flight): number =>
     flights.some((each) => each.item.node === to.node && each.to.node === item.node)
       ? 0
@@ -106,6 +118,9 @@ function tokensOf(
     .sort((a, b) => a.item.at - b.item.at || roomOf(b) - roomOf(a))
     .map((flight) => {
       const { item, to, fate, isWaiting } = flight
+      // An arrow with no clear place for its label needs none if an equal message has one.
+      if (resting.has(flight) || (flight.hasArrived && written.includes(item.label)))
+        return resting.get(flight) ?? flight
       if (fate || isWaiting || named.has(item)) return flight
       const text =
         bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : item.label
@@ -153,7 +168,7 @@ export function drawMessages(
   machines: number,
 ): void {
   const { model, prefix, highlights } = moment
-  const tokens = tokensOf(sketch, flightsAt(moment, layout), layout)
+  const tokens = tokensOf(sketch, flightsAt(moment, layout), layout, moment)
   const above = sketch.shapes.splice(machines)
   sketch.layer('trails', () => {
     for (const token of tokens) drawTrail(sketch, token, layout)
@@ -166,6 +181,10 @@ export function drawMessages(
     const matches = fate ? highlights.ofLoss(fate) : highlights.of(item.label, item.node.name)
     if (fate) sketch.highlight(box, matches, box.height / 2)
     else if (matches.length > 0) sketch.highlights.push({ matches, box })
+    if (fate && token.label) {
+      sketch.label(grown(token.label.box, -2), item.label, item.tone)
+      sketch.highlights.push({ matches: highlights.of(item.label, item.node.name), box })
+    }
     const isCopy =
       layout.bus && !fate && token !== tokens.find((each) => each.item === item && !each.fate)
     if (isCopy) continue

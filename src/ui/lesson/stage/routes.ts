@@ -29,17 +29,17 @@ export function travelled(route: readonly Point[], part: number): Point[] {
   return [...route]
 }
 
-function edgeTowards({ slot: { body, set } }: PlacedMachine, target: Point): Point {
-  const centre = centreOf(body)
-
+/** Where a lane that starts at `start`, beside the centre of a machine, leaves its shape. */
+function edgeTowards({ slot: { body, set } }: PlacedMachine, start: Point, target: Point): Point {
+  const [dx, dy] = [target[0] - start[0], target[1] - start[1]]
   const isRound = cornerOf(set.shape ?? 'node', body) === body.width / 2
   const part = isRound
-    ? body.width / 2 / distance(centre, target)
+    ? body.width / 2 / distance(start, target)
     : Math.min(
-        body.width / 2 / Math.abs(target[0] - centre[0]),
-        body.height / 2 / Math.abs(target[1] - centre[1]),
+        Math.abs((body.x + (dx > 0 ? body.width : 0) - start[0]) / dx),
+        Math.abs((body.y + (dy > 0 ? body.height : 0) - start[1]) / dy),
       )
-  return along(centre, target, Math.min(0.5, part))
+  return along(start, target, Math.min(0.5, part))
 }
 
 /** The open end of a queue that stands to the left or right of a machine. */
@@ -72,13 +72,8 @@ export function routeOf({ bus }: StageLayout, from: PlacedMachine, to: PlacedMac
   if (from.slot === to.slot) return [centreOf(from.box), centreOf(to.box)]
   const queued = throughQueues(from.slot, to.slot)
   if (queued) return queued
-  const [start, end] = [
-    edgeTowards(from, centreOf(to.slot.body)),
-    edgeTowards(to, centreOf(from.slot.body)),
-  ]
-  const shift = LANE / (distance(start, end) || 1)
-  return [start, end].map(([x, y]) => [
-    x + (start[1] - end[1]) * shift,
-    y + (end[0] - start[0]) * shift,
-  ])
+  const [a, b] = [centreOf(from.slot.body), centreOf(to.slot.body)]
+  const shift = LANE / (distance(a, b) || 1)
+  const inLane = ([x, y]: Point): Point => [x + (a[1] - b[1]) * shift, y + (b[0] - a[0]) * shift]
+  return [edgeTowards(from, inLane(a), inLane(b)), edgeTowards(to, inLane(b), inLane(a))]
 }

@@ -11,7 +11,7 @@ export const NAME_LINE = 25
 export const HEADING = 24
 /** How many outlines of `sets` a machine has room for, and the distance between them. */
 export const SETS_MAX = 2
-export const SET_PADDING = 5
+export const SET_PADDING = 7
 const USUAL_WIDTH = 96
 const PADDING = 5
 

@@ -67,6 +67,20 @@ def holders():
   expect(textsOf(at(21, { show: { messages: ['HELLO'] } }))).not.toContain('Empty')
 })
 
+test('a lost message keeps its label only if it is highlighted', async () => {
+  const at = await stageOf(load(RING).document, [{ time: 0, action: 'lose', target: 'P1/hello.1' }])
+  expect(textsOf(at(21))).not.toContain('HELLO')
+  expect(textsOf(at(21, { highlight: ['HELLO'] }))).toContain('HELLO')
+})
+
+test('a machine has an arrow to another only while its state names it', async () => {
+  const display = `stage("ring", [{"names": ["P*"], "pointsTo": "next"}])
+on_stage(Peer, next=lambda p: "P3" if p.log else None)`
+  const at = await stageOf(load(display).document)
+  const hasArrow = (ms) => at(ms).sketch.shapes.some(({ type }) => type === 'path')
+  expect([5, 21].map(hasArrow)).toEqual([false, true])
+})
+
 test('a timer drains with the time', async () => {
   const at = await stageOf(load(RING).document)
   const left = (ms) => at(ms).sketch.shapes.find(({ fill }) => fill === 'timer')?.box.width

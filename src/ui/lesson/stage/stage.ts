@@ -26,6 +26,7 @@ import { drawHeadings, drawPartitions } from './outlines.ts'
 import { routeOf } from './routes.ts'
 import { drawSets } from './sets.ts'
 import { actorsOf, nameOf, union } from './slots.ts'
+import { stateOf } from './state.ts'
 
 const SIZES_KEPT = 24
 const layouts = new WeakMap<LessonModel, Map<string, StageLayout>>()
@@ -69,7 +70,11 @@ function drawLinks(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const [network] = networksOf(moment.model.setup)
   const matches = network && !layout.bus ? patternsOf(moment, network) : []
   const shapes = [...layout.machines.values(), ...layout.parts]
-  for (const names of layout.plan.links ?? []) {
+  const pointers = shapes.flatMap(({ node, slot: { set } }) => {
+    const state = set.pointsTo ? stateOf(moment, cardView(moment, node), set.pointsTo) : undefined
+    return (state?.values ?? []).map(({ text }) => [nameOf(set, node), text])
+  })
+  for (const names of [...(layout.plan.links ?? []), ...pointers]) {
     const [from, to] = names.map((name) =>
       shapes.find(({ slot, node }) => nameOf(slot.set, node) === name),
     )
