@@ -45,6 +45,31 @@ def wish(p):
     return f"wants {p.wanted}" if p.wanted else "idle"
 
 
+def aim(p):
+    if p.phase == "decided":
+        return status(p)
+    verb = "proposes" if p.phase == "phase 2" else "wants" if p.value == p.wanted else "adopted"
+    return (f"{verb} {named(p.value)}", VALUE_TONES.get(p.value, "strong")) if p.value else "idle"
+
+
+def proposer_at(name, share, side):
+    return {"names": [name], "at": [[share * (N - 1), 0]], "width": 60, "side": side,
+            "colour": "aim",
+            "outside": [{"state": "aim", "large": True, "width": 135},
+                        {"state": "ballot", "label": "ballot", "width": 135}]}
+
+
+on_stage(Proposer, aim=aim, ballot=lambda p: p.ballot if p.ballot > p.index else None)
+on_stage(Acceptor, promised=lambda a: (a.promised, "request") if a.promised else ("none", "muted"))
+stage("graph", history="right", share=0.6, machines=[
+    proposer_at("P1", 0.21, "left"),
+    proposer_at("P2", 0.79, "right"),
+    {"names": ["A*"], "at": [[i, 1] for i in range(N)], "shape": "server", "width": 156,
+     "sets": "majorities",
+     "inside": [{"state": row, "as": "cells", "label": row} for row in ("promised", "accepted")]},
+])
+
+
 def newest_ballot():
     """The highest ballot's proposer, its intention, and the ballot's messages"""
     p = max(states(Proposer, crashed=True), key=lambda p: p.ballot)

@@ -1,5 +1,6 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { handled } from '../../../coordination/scenarios/instants.ts'
 
 const lose = (target: string) => ({ time: 0, action: 'lose' as const, target })
 const sent = (entity: string) => ({ kind: 'messageSent', entity })
@@ -16,11 +17,11 @@ const OVERLAP = {
   seed: IN_TURN,
   interventions: [lose('P1/accept.1@A3'), lose('P2/prepare.1@A1'), lose('P2/accept.1@A1')],
 }
-const MAJORITIES = { figures: ['majorities'], show: { cards: false } }
-const PHASES = { figures: ['sequence'], show: { machines: ['P1', 'A*'] } }
+const onStage = (...messages: string[]) => ({ figures: ['topology'], show: { messages } })
+const MAJORITIES = onStage('PREPARE', 'PROMISE', 'Accepted *', 'Promised *')
+const DUEL = { cards: false, machines: ['P1', 'A2', 'P2'] }
 const DECIDES = { kind: 'nodeMarked', where: { label: 'decides*' } }
 const ALL_AGREE = [metricIs('values_chosen', '=', 1), metricIs('undecided', '=', 0)]
-const REPORTS = { figures: ['reports'], show: { cards: false } }
 
 export const lesson: Lesson = {
   runs: [
@@ -50,83 +51,118 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'Two proposers, two decisions', {
       run: 'minority',
+      from: { ms: 4 },
       at: { ...DECIDES, nth: 2 },
-      figures: ['decisions'],
-      show: { cards: false },
-      text: 'The **proposers** P1 and P2 want the values X and Y. Three **acceptors** must choose one of them: this is **consensus**.\n\nHere one acceptor’s vote is enough, so each side of a partition decides differently. Paxos requires a majority.',
+      ...onStage('ACCEPT'),
+      highlight: ['ACCEPT'],
+      text: 'The **proposers** P1 and P2 want X and Y. The **acceptors** A1 to A3 must choose one value: this is **consensus**.\n\nSuppose that one acceptor were enough. P1 decides X. P2 is cut off with A3, and decides Y. Paxos therefore requires a majority.',
+      ties: [
+        { sentence: 'P1 decides', at: DECIDES },
+        { sentence: 'P2 is cut', at: { ...DECIDES, nth: 2 } },
+      ],
+      keywords: { 'cut off': 'partition' },
       suggestions: [{ label: 'Require a majority', set: { quorum: '2' } }],
     }),
     step('prepare', 'Phase 1: collect promises', {
       run: 'clean',
       from: sent('P1/prepare.1'),
       at: { ms: 6.3 },
-      ...PHASES,
-      show: { ...PHASES.show, messages: ['PREPARE', 'PROMISE', 'Phase 1*'] },
-      text: 'P1 picks a **ballot** number that no other proposer uses, 11 (round 1, proposer 1), and sends PREPARE.\n\nEach acceptor promises to refuse all lower ballots. It also reports the last proposal that it has accepted: so far, none.',
+      ...onStage('PREPARE', 'PROMISE'),
+      highlight: ['PREPARE', 'PROMISE'],
+      text: 'Each attempt has its own **ballot** number: P1 uses 11, 21, 31, and P2 uses 12, 22, 32. P1 begins with PREPARE. Each acceptor promises to refuse all lower ballots. Its PROMISE also reports what it has accepted: so far, none.',
+      ties: [
+        { sentence: 'Each acceptor', at: handled('A1', 'prepare'), highlight: ['A*: promised'] },
+      ],
+      keywords: { PREPARE: 'PREPARE', PROMISE: 'PROMISE' },
       suggestions: [{ label: 'Crash A3 now', action: 'crash', target: 'A3' }],
     }),
     step('accept', 'Phase 2: propose a value', {
       run: 'clean',
-      from: sent('P1/prepare.1'),
+      from: sent('P1/accept.1'),
       at: { ms: 11 },
-      ...PHASES,
-      show: { ...PHASES.show, messages: ['PREPARE', 'PROMISE', 'ACCEPT*', 'Phase*', 'decides*'] },
-      text: 'A majority has promised and reported no value, so P1 is free to propose its own. An acceptor accepts unless it has promised a higher ballot.\n\nX is **chosen** as soon as a majority has accepted it in one ballot. P1 learns that from the replies. No other value may ever be chosen now.',
+      ...onStage('ACCEPT*', 'Accepted *'),
+      highlight: ['ACCEPT', 'ACCEPTED(*'],
+      text: 'No promise reports a value, so P1 sends its own X in ACCEPT. An acceptor accepts unless it has promised a higher ballot. X is **chosen** once a majority has accepted it in one ballot. P1 learns that from the ACCEPTED replies.',
+      ties: [
+        { sentence: 'An acceptor', at: handled('A3', 'accept') },
+        { sentence: 'P1 learns', at: DECIDES },
+      ],
+      keywords: { ACCEPT: 'ACCEPT', ACCEPTED: 'ACCEPTED(*' },
     }),
     step.withoutButtons('report', 'A later proposer adopts the value', {
       run: 'overlap',
-      from: sent('P2/prepare.1'),
+      from: { ms: 18.5 },
       at: { ms: 23.3 },
-      ...REPORTS,
-      text: 'In a new run, only A1 and A2 accepted X. P2 then begins ballot 12. Its PREPARE to A1 is lost, but A2 and A3 promise.\n\nA2’s promise reports X. So P2 **adopts** X, and proposes it in place of its own Y.',
-      highlight: ['Proposer P2'],
+      ...onStage('PREPARE', 'PROMISE', 'Accepted *'),
+      highlight: ['PROMISE'],
+      text: 'Suppose that only A1 and A2 accepted X. P2, which wants Y, begins ballot 12. Its PREPARE to A1 is lost, but the PROMISE of A2 reports X. So P2 **adopts** X, and proposes it in place of Y.',
+      ties: [
+        { sentence: 'Its PREPARE', at: handled('P2', 'promise') },
+        { sentence: 'So P2', at: handled('P2', 'promise', 2), highlight: ['P2'] },
+      ],
+      keywords: { PREPARE: 'PREPARE', lost: 'lost', PROMISE: 'PROMISE' },
     }),
     step('overlap', 'Any two majorities overlap', {
       run: 'overlap',
+      historyFrom: { ms: 21.2 },
+      from: { ms: 23.3 },
       at: { ms: 23.3 },
       ...MAJORITIES,
-      text: 'P2 did not find X by luck. A majority accepted X, and P2 needs promises from a majority.\n\nAny two majorities share an acceptor, here A2. So at least one promise reports the chosen value.',
-      highlight: ['A2'],
+      text: 'P2 did not find X by luck. One majority accepted X, and P2 needs promises from a majority too.\n\nAny two majorities share an acceptor, here A2. So at least one of them reports the chosen value.',
+      highlight: ['A2: accepted', 'A2: PROMISE'],
+      keywords: { 'accepted X': 'ACCEPT', promises: 'A2: promised' },
       suggestions: [{ label: 'Let P2 keep its own value', set: { adopt: 'off' } }],
       invariants: ['agreement'],
     }),
-    step.withoutButtons('adopt', 'Adopting the value keeps agreement', {
-      run: 'overlap',
+    step.withoutButtons('adopt', 'Only adoption keeps agreement', {
+      run: 'own',
+      from: { ms: 23.1 },
       at: { ms: 27.5 },
-      figures: ['majorities'],
-      show: { cards: false },
-      compare: { run: 'own', at: { ms: 27.5 }, place: 'right' },
-      text: 'Acceptors accept any ballot that is high enough, so majorities alone do not protect X. On the right P2 ignores the report, and a second value is chosen.\n\nOn the left, ballot 12 only chooses X again.',
+      ...onStage('ACCEPT*', 'Accepted *'),
+      highlight: ['ACCEPT'],
+      text: 'Suppose that P2 ignored the report, and sent its own Y. Acceptors check only the ballot of an ACCEPT, so Y is chosen too. Majorities alone do not protect X. In Paxos, ballot 12 would only have chosen X again.',
+      ties: [
+        { sentence: 'Acceptors', at: handled('A3', 'accept') },
+        { sentence: 'Majorities', at: { ...DECIDES, nth: 2 } },
+      ],
+      keywords: { ACCEPT: 'ACCEPT' },
     }),
     step('rivals', 'Two promises report different values', {
       from: sent('P1/prepare.2'),
-      at: { ms: 52 },
-      ...REPORTS,
-      text: 'In a new run, only A1 accepted X. A2 and A3 then accepted Y from P2. P1 tries again with ballot 21, but its PREPARE to A3 is lost.',
+      at: { ms: 50.7 },
+      figures: ['topology'],
+      show: { machines: ['P1', 'A*'], messages: ['PREPARE', 'PROMISE'] },
+      highlight: ['PROMISE'],
+      text: 'This time only A1 accepted X, and P2 did not hear of it. P1 tries again with ballot 21, but its PREPARE to A3 is lost.',
+      keywords: { PREPARE: 'PREPARE', lost: 'lost' },
       suggestions: [],
       ask: 'rivals',
     }),
     step('duel', 'Duelling proposers', {
       run: 'duel',
       from: sent('P1/prepare.1'),
-      at: { kind: 'handlerRan', entity: 'P2', where: { handler: 'on_nack' } },
-      show: {
-        cards: false,
-        machines: ['P1', 'A2', 'P2'],
-        messages: ['PREPARE(1*', 'PREPARE(21)', 'ACCEPT', 'NACK'],
-      },
-      text: 'In a new run, each PREPARE arrives just before the rival’s ACCEPT. A2 keeps its promise and refuses the lower ballot with a NACK, as do the other acceptors. The loser retries at once with a higher ballot.\n\nThis is **livelock**: agreement holds, but nothing is chosen.',
+      at: handled('P2', 'nack'),
+      show: { ...DUEL, messages: ['PREPARE(1*', 'PREPARE(21)', 'ACCEPT', 'NACK'] },
+      text: 'Both proposers start almost together. We follow one acceptor through time. A2 has promised 12, so it refuses ballot 11 with a NACK. P1 retries at once with 21, which ruins ballot 12. This can go on for ever: it is **livelock**.',
       highlight: ['NACK'],
+      ties: [
+        { sentence: 'A2 has', at: handled('A2', 'accept') },
+        { sentence: 'P1 retries', at: handled('A2', 'accept', 2) },
+      ],
+      keywords: { NACK: 'NACK' },
       suggestions: [{ label: 'Back off for a random time', set: { backoff: 'on' } }],
       invariants: ['termination'],
     }),
     step.withoutButtons('backoff', 'A random wait ends the duel', {
-      run: 'duel',
-      at: { ms: 18 },
-      figures: ['gantt'],
-      show: { cards: false },
-      compare: { run: 'backoff', at: { ms: 18 }, highlight: ['random wait'], place: 'below' },
-      text: 'Above, each refused Phase 2 is followed at once by a new ballot. Below, P1 waits for a random time, so P2 completes both phases.\n\nThat makes progress likely, not certain. No deterministic protocol can guarantee it if delays are unbounded and a machine may crash (the **FLP result**).',
+      run: 'backoff',
+      historyFrom: sent('P1/prepare.1'),
+      from: { ms: 7.2 },
+      at: { ms: 14 },
+      show: { ...DUEL, messages: ['PREPARE', 'ACCEPT*', 'NACK', 'random wait', 'decides*'] },
+      highlight: ['random wait'],
+      text: 'This time P1 waits for a random time after its NACK. P2 finishes undisturbed, and decides Y.\n\nProgress is now likely, but not certain. No deterministic protocol can guarantee it if delays are unbounded and a machine may crash (the **FLP result**).',
+      ties: [{ sentence: 'P2 finishes', at: DECIDES }],
+      keywords: { NACK: 'NACK' },
     }),
   ],
   predictions: [
@@ -141,12 +177,14 @@ export const lesson: Lesson = {
         answer('Nothing, until A3 answers', '=', 'none'),
       ],
       reveal: {
-        to: { ms: 52.5 },
-        ...MAJORITIES,
-        highlight: ['A2'],
+        from: { ms: 50.7 },
+        to: { ms: 56.5 },
+        ...onStage('ACCEPT*'),
+        highlight: ['ACCEPT'],
+        ties: [{ sentence: 'P1 adopts', at: sent('P1/accept.2'), highlight: ['P1'] }],
       },
       because:
-        'A proposer adopts the value of the **highest** reported ballot. Had X been chosen in ballot 11, ballot 12 would have adopted it. But Y may have been chosen, and here it was.',
+        'P1 adopts the value of the **highest** reported ballot. Had X been chosen in ballot 11, ballot 12 would have adopted it. But Y may have been chosen, and here it was.',
     },
   ],
   invariants: ['agreement', 'termination'],
@@ -158,7 +196,7 @@ export const lesson: Lesson = {
     outcome('A proposer ignores the report, and a second value is chosen', {
       when: [is('adopt', 'off'), is('quorum', '2'), metricIs('values_chosen', '>', 1)],
       witness: { kind: 'violation', entity: 'agreement' },
-      figures: ['majorities'],
+      figures: ['topology'],
       text: 'The later proposer keeps its own value, whatever the promises report. Its ballot is higher, so the acceptors accept that value too.',
     }),
     outcome('One value is chosen, but a proposer cannot learn it', {
@@ -190,7 +228,7 @@ export const lesson: Lesson = {
         where: { fields: '*X*' },
         after: { kind: 'crash', entity: 'P1' },
       },
-      figures: ['reports'],
+      figures: ['topology'],
       text: 'P2 wanted Y. But a promise reports X, so P2 proposes X, and will decide it. The acceptors hold the value, not its proposer.',
     }),
     outcome('A random wait lets one proposer finish', {
@@ -206,7 +244,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A later ballot finds the chosen value',
-    picture: { run: 'overlap', at: { ms: 23.3 }, ...MAJORITIES, highlight: ['A2'] },
+    picture: 'overlap',
     text: 'Phase 1 shuts out lower ballots and finds any value that may have been chosen. Phase 2 proposes that value. Both need a majority, so **2f + 1** acceptors tolerate f crashes.',
     today:
       'Chubby and Spanner replicate logs with Multi-Paxos. Cassandra uses Paxos for its lightweight transactions.',

@@ -74,6 +74,33 @@ def newest_write(events, end):
     return next((e[3] for e in reversed(events[:end]) if e[1:3] == ("call", "write")), 0)
 
 
+def servers_at(names, places, side, width):
+    return {"names": names, "at": places, "side": side, "shape": "server", "width": 86,
+            "inside": [{"state": "x", "label": "x =", "large": True}],
+            "outside": [{"state": "status", "large": True, "width": width},
+                        {"state": "view", "label": "view", "width": width}]}
+
+
+def client_at(name, place):
+    return {"names": [name], "at": [place], "shape": "workstation", "width": 150,
+            "colour": "call", "inside": [{"state": "call"}]}
+
+
+on_stage(Client, call=lambda c: operations().get(c.id, "client"))
+on_stage(ViewServer, primary=lambda v: v.view[1], backup=lambda v: v.view[2] or "none")
+stage("graph", history="right", share=0.6, machines=[
+    {"names": ["V"], "at": [[0.45, 0]], "shape": "server", "side": "left", "colour": "view",
+     "inside": [{"state": "view", "label": "view", "large": True}],
+     "outside": [{"state": "primary", "label": "primary", "width": 155},
+                 {"state": "backup", "label": "backup", "width": 155},
+                 {"state": "status", "width": 155}]},
+    servers_at(["S1"], [[0, 1]], "left", 90),
+    servers_at(["S2", "S3"], [[2, 1], [2, 0]], "right", 122),
+    client_at("C2", [0, 2]),
+    client_at("C1", [1.5, 2]),
+])
+
+
 def box(node, label, note, tone):
     return {"id": node.id, "label": label, "note": note, "tone": tone, "at": PLACES[str(node.id)]}
 

@@ -1,19 +1,25 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { fault, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { handled } from '../../../coordination/scenarios/instants.ts'
 
 const sent = (entity: string) => ({ kind: 'messageSent', entity })
-const answered = (entity: string) => ({
-  kind: 'handlerRan',
-  entity,
-  where: { handler: 'on_reply' },
-})
+const answered = (client: string) => handled(client, 'reply')
 
 /** With this seed C1 writes at 7 ms and at about 45 ms, and C2 first reads at 92 ms. */
 const seed = 2283
 const CRASH = fault(25, 'crash', 'S1')
 const SPLIT = fault(25, 'isolate', 'S1,C2')
 const HEALED = [SPLIT, fault(88, 'heal', 'cable')]
-const ROLES = { figures: ['roles'], show: { cards: false } }
+const STAGE = { figures: ['topology'] }
+const onStage = (...messages: string[]) => ({ ...STAGE, show: { messages } })
+const WRITE = ['WRITE*', 'FORWARD', 'ACK', 'OK']
+const READS = onStage('READ', 'FORWARD', 'ACK', 'REJECT', 'x = *')
+const entersView2 = (machine: string) => ({
+  kind: 'change:text',
+  entity: `${machine}/view`,
+  where: { after: '(2*' },
+})
+const ACKNOWLEDGED = { kind: 'change:text', entity: 'V/acked', where: { after: '2' } }
 
 export const lesson: Lesson = {
   runs: [
@@ -44,54 +50,74 @@ export const lesson: Lesson = {
       run: 'clean',
       from: sent('C1/request.1'),
       at: answered('C1'),
-      ...ROLES,
-      text: 'A **view** has a number, a primary and a backup. The **view server** V has announced view 1, with the primary S1 and the backup S2.\n\nS1 forwards C1’s write to S2, and replies only after the ACK. So whatever a client has seen is on both servers.',
-      highlight: ['*FORWARD'],
+      ...onStage(...WRITE),
+      highlight: WRITE,
+      text: 'The **view server** V names a primary and a backup. Each such choice is a numbered **view**. The primary S1 forwards the WRITE to its backup S2. It answers OK only after the ACK. So whatever a client has seen is on both servers.',
+      ties: [
+        { sentence: 'The primary S1', at: handled('S1', 'request') },
+        { sentence: 'It answers', at: handled('S1', 'ack') },
+      ],
+      keywords: { forwards: 'FORWARD', WRITE: 'WRITE*', OK: 'OK', ACK: 'ACK' },
       invariants: ['one_copy'],
     }),
     step('failover', 'Missing pings change the view', {
       run: 'crash',
-      from: sent('S1/ping.1'),
-      at: { kind: 'change:text', entity: 'S3/view', where: { after: '(2*' } },
-      figures: ['sequence'],
-      show: {
-        cards: false,
-        lanes: ['S1', 'V', 'S2'],
-        messages: ['PING', 'VIEW *', 'view*', 'primary*'],
-      },
-      text: 'Every server pings V, which replies with the current view. (The pings of S3 are not drawn.) S1 crashes, and its pings stop.\n\nAfter 30 ms without one, V starts view 2. Only the old backup has the data, so S2 becomes the primary, and the idle S3 becomes its backup.',
-      highlight: ['view 2*'],
+      from: { ms: 24.2 },
+      at: entersView2('S3'),
+      ...onStage('PING', 'VIEW *'),
+      highlight: ['PING', 'VIEW 2'],
+      text: 'Every server pings V, which replies with the current view. S1 crashes, and falls silent. After 30 ms without it, V starts view 2. Only S2 has the data, so it becomes the primary, with S3 as its backup.',
+      ties: [
+        { sentence: 'S1 crashes', at: { kind: 'crash', entity: 'S1' } },
+        { sentence: 'After 30', at: entersView2('V') },
+        { sentence: 'Only S2', at: entersView2('S3') },
+      ],
+      keywords: { pings: 'PING', 'view 2': 'VIEW 2', backup: 'S3: backup' },
       suggestions: [{ label: 'Never change the view', set: { failover: 'off' } }],
     }),
     step.withoutButtons('transfer', 'State transfer, then acknowledgement', {
       run: 'crash',
-      from: sent('S2/state.1'),
-      at: { kind: 'change:text', entity: 'V/acked', where: { after: '2' } },
-      show: { machines: ['S2', 'S3', 'V'], messages: ['STATE', 'INSTALLED', 'S2: PING(2)'] },
-      text: 'S3 starts without the data, so S2 copies its state before it serves any client. This is **state transfer**.\n\nOnly then does S2 put the number 2 in its pings. That **acknowledges** the view: V now knows that S3 is up to date.',
+      from: entersView2('S3'),
+      at: ACKNOWLEDGED,
+      ...onStage('STATE', 'INSTALLED', 'S2: PING(2)'),
       highlight: ['STATE', 'S2: PING(2)'],
+      text: 'The new backup starts without the data. So S2 copies its STATE to S3 before it serves any client. This is **state transfer**. Only then does its PING carry the number 2. That **acknowledges** the view: V now knows that S3 is up to date.',
+      ties: [
+        { sentence: 'So S2', at: handled('S3', 'state'), highlight: ['S3: x'] },
+        { sentence: 'Only then', at: ACKNOWLEDGED, highlight: ['acknowledged'] },
+      ],
+      keywords: { STATE: 'STATE', PING: 'PING' },
     }),
     step('blocked', 'The new primary crashes too', {
+      from: { ms: 59 },
       at: { ms: 71 },
-      ...ROLES,
-      text: 'In this run S2 crashes just after V has started view 2. S3 is the only replica that is still running.',
-      highlight: ['S2'],
+      ...onStage('PING', 'VIEW *'),
+      highlight: ['S3: PING'],
+      text: 'Suppose that S2 crashes just after V has started view 2. Only S3 still pings.',
+      keywords: { pings: 'PING' },
       suggestions: [],
       ask: 'blocked',
     }),
     step.withoutButtons('split', 'Two servers act as the primary', {
       run: 'split',
-      from: { ms: 60 },
+      from: { ms: 59 },
       at: { ms: 85 },
-      ...ROLES,
-      text: 'Now S1 is only cut off, but V cannot tell that from a crash. S2 takes over in view 2, and completes C1’s write with its backup S3.\n\nS1 has not heard of view 2, so it still acts as the primary, and C2 still trusts it. This risks **split brain**, in which both serve clients.',
-      highlight: ['S1: primary', 'S2: primary'],
+      ...onStage(...WRITE, 'STATE'),
+      highlight: WRITE,
+      text: 'This time S1 is only cut off, but V cannot tell that from a crash. S2 takes over in view 2, and completes a WRITE of x = 2. S1 is still the primary of view 1, and C2 trusts it. If both served clients, that would be **split brain**.',
+      ties: [
+        { sentence: 'S2 takes', at: handled('S2', 'ack') },
+        { sentence: 'S1 is still', at: ACKNOWLEDGED, highlight: ['S1: primary', 'S2: primary'] },
+      ],
+      keywords: { 'cut off': 'partition', WRITE: 'WRITE*' },
     }),
     step('read', 'A client asks the old primary', {
-      at: { ms: 92.5 },
-      ...ROLES,
-      text: 'C2 sends a read to S1, which handles it like any other operation.',
+      from: { ms: 91.5 },
+      at: { ms: 92.7 },
+      ...READS,
+      text: 'C2 sends a READ to S1, which handles it like any other operation.',
       highlight: ['READ'],
+      keywords: { READ: 'READ' },
       suggestions: [],
       ask: 'read',
     }),
@@ -99,26 +125,39 @@ export const lesson: Lesson = {
       run: 'local',
       from: sent('C2/request.1'),
       at: answered('C2'),
-      ...ROLES,
-      text: 'Suppose that S1 saves the round trip and answers reads from its own copy. C2 then reads x = 1, although the write of x = 2 had finished before it asked.\n\nNo single server could do that: the clients’ history is not **linearizable**.',
-      highlight: ['C2', 'C1'],
+      ...READS,
+      text: 'Suppose that S1 answers a READ from its own copy. C2 gets the stale x = 1, although C1 wrote x = 2 before it asked.\n\nNo single server could do that: the clients’ history is not **linearizable**.',
+      highlight: ['READ', 'x = 1'],
+      ties: [{ sentence: 'C2 gets', at: answered('C2') }],
+      keywords: { READ: 'READ', stale: 'C2: call' },
       suggestions: [{ label: 'Forward reads', set: { reads: 'forwarded' } }],
     }),
     step.withoutButtons('unfenced', 'The partition heals', {
       run: 'unfenced',
       from: sent('C2/request.1'),
       at: answered('C2'),
-      ...ROLES,
-      text: 'Reads are forwarded again, and the partition heals before S1 has heard of view 2. Its FORWARD now reaches S2.\n\nSuppose that S2 acknowledges it without checking the view number. S1 then replies, and C2 again reads the stale x = 1.',
-      highlight: ['*ACK', 'C2'],
+      ...READS,
+      text: 'Reads are forwarded again, and the partition has healed before S1 hears of view 2. Its FORWARD reaches S2. Suppose that S2 sends an ACK without checking the view. Then C2 again reads the stale x = 1.',
+      highlight: ['READ', 'FORWARD', 'ACK', 'x = 1'],
+      ties: [
+        { sentence: 'Its FORWARD', at: handled('S2', 'forward', 2) },
+        { sentence: 'Then C2', at: answered('C2') },
+      ],
+      keywords: { FORWARD: 'FORWARD', ACK: 'ACK', stale: 'C2: call' },
     }),
     step('fencing', 'The view number fences off the old primary', {
       run: 'fenced',
-      from: sent('C2/request.1'),
-      at: { kind: 'handlerRan', entity: 'S1', where: { handler: 'on_reject' } },
-      ...ROLES,
-      text: 'S2 is in view 2, so it must reject a FORWARD from view 1. S1 learns of view 2 and steps down without replying. This is **fencing**.\n\nC2 will time out, ask V for the view, and read x = 2 from S2.',
-      highlight: ['*REJECT*', 'S1*'],
+      historyFrom: sent('C2/request.1'),
+      from: handled('S1', 'request', 2),
+      at: handled('S1', 'reject'),
+      ...READS,
+      text: 'So a backup must check the view of each FORWARD. S2 is in view 2, and answers REJECT. This is **fencing**. S1 learns of view 2, and steps down without answering. C2 will ask V for the new primary.',
+      highlight: ['READ', 'FORWARD', 'REJECT'],
+      ties: [
+        { sentence: 'S2 is in', at: handled('S2', 'forward', 2) },
+        { sentence: 'S1 learns', at: handled('S1', 'reject'), highlight: ['S1'] },
+      ],
+      keywords: { FORWARD: 'FORWARD', REJECT: 'REJECT' },
       suggestions: [],
       invariants: ['one_copy'],
     }),
@@ -134,7 +173,12 @@ export const lesson: Lesson = {
         answer('It makes S3 primary in view 3', '>', 2),
         answer('It goes back to view 1', '=', 1),
       ],
-      reveal: { to: { ms: 130 }, highlight: ['*not acknowledged', 'S3*'] },
+      reveal: {
+        from: { ms: 71 },
+        to: { ms: 130 },
+        highlight: ['not acknowledged', 'S3: x', 'S3: PING'],
+        ties: [{ sentence: 'In fact', at: handled('V', 'tick', 3) }],
+      },
       because:
         'S2 never acknowledged view 2, so V cannot know whether S3 has the data. In fact S3 has x = 0, and promoting it would lose C1’s first write. The service stops until S2 is back with its data.',
     },
@@ -148,9 +192,16 @@ export const lesson: Lesson = {
         answer('The new value, 2', '>=', 2),
         answer('No answer at all', '=', 'none'),
       ],
-      reveal: { to: { ms: 100 }, highlight: ['C2'], invariants: ['one_copy'] },
+      reveal: {
+        from: { ms: 92.7 },
+        to: { ms: 100 },
+        highlight: ['READ', 'FORWARD'],
+        ties: [{ sentence: 'S1 may', at: { kind: 'lost', entity: 'S1/forward*' } }],
+        keywords: { FORWARD: 'FORWARD' },
+        invariants: ['one_copy'],
+      },
       because:
-        'S1 may reply only after an ACK from its backup S2, which it cannot reach. Two servers believe that they are the primary, but only one can complete an operation.',
+        'S1 may reply only after an ACK from its backup S2, but the partition stops its FORWARD. Two servers believe that they are the primary, but only one can complete an operation.',
     },
   ],
   invariants: ['one_copy', 'answered'],
@@ -167,13 +218,13 @@ export const lesson: Lesson = {
         { occurs: { kind: 'crash', entity: 'S*' } },
       ],
       witness: { kind: 'lost', entity: '*/request*', nth: 3 },
-      ...ROLES,
+      ...STAGE,
       text: 'Every operation needs both the primary and the backup. Without view changes, the clients keep calling in vain.',
     }),
     outcome('Operations go on without the view server', {
       when: [{ never: { kind: 'reboot', entity: 'V' } }],
       witness: { ...answered('C*'), after: { kind: 'crash', entity: 'V' } },
-      ...ROLES,
+      ...STAGE,
       text: 'They do not pass through V. But no server can be replaced now, and a client that times out later is stuck, because it must ask V for the view.',
       lesson: 'paxos',
     }),
@@ -189,7 +240,7 @@ export const lesson: Lesson = {
         entity: 'S1/forward*',
         after: { kind: 'change:text', entity: 'V/acked' },
       },
-      ...ROLES,
+      ...STAGE,
       text: 'S1 may reply only after an ACK, and it cannot reach its backup. Its client waits, but reads nothing stale.',
     }),
     outcome('A new view replaces the silent server', {
@@ -199,7 +250,7 @@ export const lesson: Lesson = {
         where: { handler: 'on_reply' },
         after: { kind: 'handlerRan', where: { handler: 'on_installed' } },
       },
-      ...ROLES,
+      ...STAGE,
       text: 'V misses its pings and starts a new view. The survivor copies its state to the new backup, and serves the clients again. The run ends in view {metric:last_view}, without a stale read.',
     }),
   ],
@@ -207,9 +258,10 @@ export const lesson: Lesson = {
     title: 'Two primaries, but only one can act',
     picture: {
       run: 'fenced',
+      from: sent('C2/request.1'),
       at: { ms: 96 },
-      ...ROLES,
-      highlight: ['*REJECT*'],
+      ...READS,
+      highlight: ['READ', 'FORWARD', 'REJECT'],
     },
     text: 'A timeout cannot tell a crash from a partition, so an old primary may live on. It is harmless if every operation needs its backup, and the backup **checks the view number**. The view server remains a single point of failure.',
     today:

@@ -11,6 +11,32 @@ def append_label(term, i, entries, prev_term, commit):
     return f"AppendEntries({command(entries[0][1][2])})" if entries else "heartbeat"
 
 
+def standing(s):
+    return (f"{s.role} in term {s.term}", "strong" if s.role == "leader" else "plain")
+
+
+def commitment(s):
+    return f"committed up to index {s.commit_index}" if s.commit_index else "nothing committed"
+
+
+def request(c):
+    if c.time_left("retry") is None:
+        return "client"
+    return (f"write x={c.todo[0]}" if c.todo[0] else "read x", "request")
+
+
+on_stage(Client, request=request)
+on_stage(Server, standing=standing, commitment=commitment,
+         log=lambda s: [cell(entry) for entry in s.log[1:]])
+stage("graph", history="right", share=0.6, machines=[
+    {"names": ["C*"], "shape": "workstation", "width": 56, "at": [[0, 0], [6, 0]],
+     "outside": [{"state": "request", "room": 2}]},
+    {"names": ["S*"], "shape": "server", "width": 165, "colour": "standing",
+     "at": [[3, 0], [4.9, 1], [1.1, 1], [4.9, 2], [1.1, 2]],
+     "inside": [{"state": "standing"}],
+     "outside": [{"state": "log", "as": "cells", "room": 4, "width": 264},
+                 {"state": "commitment", "width": 264}]},
+])
 show(Server, "term", "x", log=lambda s: [term for term, c in s.log[1:]],
      status=lambda s: (s.role, ROLE_TONES[s.role]),
      bar=lambda s: (f"leader, term {s.term}", "strong") if s.role == "leader" else None)
@@ -19,7 +45,8 @@ crash_words(Server, role="its role as {}", log="its log", x="its copy of x", ter
 crash_words(Client, serial="its count of requests")
 lanes("C1", Server, "C2")
 message("request_vote", lambda term, last: f"RequestVote({term})")
-message("vote", lambda term, granted: "YES" if granted else "NO")
+message("vote", lambda term, granted: "YES" if granted else "NO",
+        tone=lambda term, granted: "reply" if granted else "loss")
 message("request", lambda serial, value: "read x" if value is None else f"write x={value}")
 message("reply", lambda serial, x: f"Reply(x={x})", tone="reply")
 message("append", append_label, tone="request")

@@ -22,7 +22,10 @@ export const entry: LibraryEntry = {
     'consensus',
     'etcd',
   ],
-  moment: { step: 'majority', says: 'An entry on a majority can still be overwritten.' },
+  moment: {
+    step: 'diverge',
+    says: 'A leader without a majority appends entries, but commits none.',
+  },
   mutants: [
     bug('no-check', 'the consistency check', 'log_matching'),
     bug('no-repair', 'the leader steps back', 'progress'),

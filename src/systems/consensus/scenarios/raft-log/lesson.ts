@@ -1,8 +1,17 @@
 import { answer, outcome, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { handled } from '../../../coordination/scenarios/instants.ts'
 import { runs } from './runs.ts'
 
+const onStage = (...messages: string[]) => ({ figures: ['topology'], show: { messages } })
 const TERMS = { figures: ['terms'], show: { cards: false } }
+const REPAIR = { figures: ['repair'], show: { cards: false } }
+const elected = (server: string) => ({
+  kind: 'change:text',
+  entity: `${server}/role`,
+  where: { after: 'leader' },
+})
+const OVERWRITTEN = { kind: 'violation', entity: 'state_machine_safety' }
 const ENTRIES = { figures: ['entries'], show: { cards: false } }
 const ALL_ANSWERED = metricIs('answered', '=', 6)
 const LAST_REPLY = { kind: 'handlerRan', where: { handler: 'on_reply' }, nth: -1 }
@@ -10,42 +19,56 @@ const LAST_REPLY = { kind: 'handlerRan', where: { handler: 'on_reply' }, nth: -1
 export const lesson: Lesson = {
   runs,
   story: [
-    step('replicate', 'The leader replicates each request', {
+    step.withoutButtons('replicate', 'The leader replicates each request', {
       run: 'slow',
-      from: { ms: 50 },
-      at: { ms: 61.5 },
-      figures: ['sequence'],
-      show: {
-        cards: false,
-        lanes: ['C1', 'S*'],
-        messages: ['write*', 'AppendEntries*', 'OK', 'Reply*', 'leader*'],
-      },
-      highlight: ['Reply*'],
-      text: 'C1 sends a write to every server. Only the leader, S1, appends it to its **log**, and sends the new entry to the followers in **AppendEntries** messages.\n\nWith S2’s answer, two of the three servers store the entry. S1 replies without waiting for the slow S3.',
+      from: { ms: 51.5 },
+      at: { ms: 54.8 },
+      ...onStage('write*', 'AppendEntries*'),
+      highlight: ['AppendEntries*'],
+      text: 'Every server keeps a **log** of requests, indexed from 1. The client C1 asks to write x=1. Only the leader appends an entry, marked with its term. It sends the entry to the followers in AppendEntries. The copy for S3 is slow.',
+      ties: [
+        { sentence: 'Only the', at: handled('S1', 'request') },
+        { sentence: 'It sends', at: { ms: 54.75 } },
+      ],
+      keywords: { AppendEntries: 'AppendEntries*', 'an entry': 'term 1' },
     }),
-    step.withoutButtons('commit', 'A majority commits the new entry', {
+    step('commit', 'A majority commits the new entry', {
       run: 'slow',
-      from: { ms: 50 },
-      at: { kind: 'messageSent', entity: 'S1/reply.1' },
-      figures: ['entries'],
-      show: { cards: false },
-      text: 'These are the logs when S1 replies. An entry of the leader’s current term is **committed** once a majority stores it, and only then is it applied. The next AppendEntries tells the followers.\n\nReads use the log too, so they are **linearizable**: each sees the latest completed write.',
-      highlight: ['committed: term 1: x=1'],
+      from: { ms: 54.8 },
+      at: { ms: 58.4 },
+      formerlyAt: [{ ms: 61.5 }],
+      ...onStage('write*', 'AppendEntries*', 'OK', 'Reply*'),
+      highlight: ['OK', 'Reply*'],
+      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**. S1 applies it, and replies without waiting for S3.\n\nReads use the log too, so they are **linearizable**: each sees the latest completed write.',
+      ties: [
+        {
+          sentence: 'Two servers',
+          at: { kind: 'messageSent', entity: 'S1/reply.1' },
+          highlight: ['S1: commitment'],
+        },
+      ],
+      keywords: { OK: 'OK', replies: 'Reply*' },
     }),
     step.withoutButtons('diverge', 'The logs diverge', {
       run: 'partition',
       from: { ms: 68 },
       at: { ms: 138.9 },
-      ...TERMS,
-      text: 'From here on, an entry shows only its term. S1 is cut off with a client. It appends three more entries, but cannot commit them without a majority.\n\nMeanwhile S2 has won term 2, and has committed other entries at indexes 2 and 3.',
-      highlight: ['S1 leader'],
+      ...onStage('S1: AppendEntries*', 'RequestVote*'),
+      highlight: ['AppendEntries*'],
+      text: 'Now S1 is cut off with C1. It goes on appending entries of term 1, but cannot commit them without a majority. S2 wins term 2 with the vote of S3. It commits other entries at indexes 2 and 3.',
+      ties: [
+        { sentence: 'It goes', at: handled('S1', 'request', 2) },
+        { sentence: 'S2 wins', at: elected('S2') },
+        { sentence: 'It commits', at: { kind: 'messageSent', entity: 'S2/reply.2' } },
+      ],
+      keywords: { 'cut off': 'partition', 'term 1': 'S3: term 1', 'term 2': 'S3: term 2' },
     }),
     step('restriction', 'Who may lead next?', {
-      from: { ms: 139 },
-      at: { ms: 168.9 },
-      ...TERMS,
-      text: 'S2 crashes and S1 is reconnected. S1 times out first, and asks S3 for its vote.',
-      highlight: ['S1 candidate'],
+      from: { ms: 166 },
+      at: { ms: 169.4 },
+      figures: ['topology'],
+      show: { machines: ['S1', 'S3'], messages: ['RequestVote*', 'YES', 'NO'] },
+      text: 'S2 has crashed, and S1 is reconnected. S1 times out first, and asks S3 for its vote.',
       suggestions: [],
       ask: 'restriction',
     }),
@@ -53,45 +76,63 @@ export const lesson: Lesson = {
       run: 'partition',
       from: { ms: 179.1 },
       at: { ms: 184.3 },
-      figures: ['repair'],
-      show: { cards: false },
-      text: 'Each AppendEntries names the index and term of the entry before the new ones, shown with a question mark. A follower rejects it (“no”) unless its own log matches there.\n\nS1 does not have term 2 at index 3, nor at index 2. After each rejection, the leader steps back by one entry.',
+      ...REPAIR,
       highlight: ['term 2? no'],
+      text: 'Here the two logs are lined up, with the leader’s messages between them. Each asks about the entry before the new one: first, whether index 3 has term 2. S1 says no. The leader steps back to index 2, which differs too. So it tries index 1.',
+      ties: [
+        { sentence: 'S1 says', at: { ms: 180.3 } },
+        { sentence: 'The leader', at: { ms: 183 } },
+      ],
+      keywords: { 'says no': 'term 2? no' },
       suggestions: [{ label: 'Drop the election restriction', set: { bug: 'no-restriction' } }],
     }),
     step('repair', 'The follower takes the leader’s entries', {
       run: 'partition',
-      at: { ms: 186 },
-      figures: ['repair'],
-      show: { cards: false },
-      highlight: ['term 1? yes', 'S1: term 2'],
-      text: 'The logs match at index 1 (“yes”). So S1 has deleted its three conflicting entries, none of which was committed, and has stored entry 2. This model sends one entry per message, so entry 3 comes next.\n\nIf two logs have the same term at an index, they are identical up to that index.',
+      from: { ms: 184.3 },
+      at: { ms: 188.8 },
+      ...REPAIR,
+      text: 'The logs match at index 1. So S1 deletes its three conflicting entries, none of which was committed, and stores entry 2. Entry 3 follows, and the two logs are equal.',
+      ties: [
+        { sentence: 'So S1', at: { ms: 185.4 } },
+        { sentence: 'Entry 3', at: { ms: 187.9 }, highlight: ['S1: term 2'] },
+      ],
+      keywords: { match: 'term 1? yes' },
       suggestions: [],
       invariants: ['log_matching'],
     }),
     step.withoutButtons('figure-8', 'Two leaders crash with unfinished entries', {
       run: 'protected',
-      at: { ms: 84 },
+      from: { ms: 81 },
+      at: { ms: 105.55 },
       ...TERMS,
-      highlight: ['term 2'],
-      compare: { run: 'protected', at: { ms: 105.55 }, highlight: ['term 3'], place: 'right' },
-      text: 'In a new run with five servers, S1 leads term 2 (left). Its entry reaches only S2 before it crashes.\n\nThen (right) S5 wins term 3 with the votes of S3 and S4. It appends a different entry at index 2, and will crash too.',
+      text: 'We start again with five servers, and S1 leads term 2. Its new entry reaches only S2, and S1 crashes. S5 wins term 3 with the votes of S3 and S4. It appends a different entry at index 2, but will crash before anyone receives it.',
+      ties: [
+        { sentence: 'Its new', at: { kind: 'crash', entity: 'S1' } },
+        { sentence: 'S5 wins', at: elected('S5') },
+        { sentence: 'It appends', at: { ms: 105.5 } },
+      ],
+      keywords: { 'term 2': 'term 2', 'term 3': 'term 3' },
     }),
     step('majority', 'Is a majority enough?', {
-      at: { ms: 135.98 },
+      from: { ms: 129 },
+      at: { ms: 135.5 },
       ...TERMS,
-      text: 'Suppose that a leader may commit any entry that a majority stores. S1 returns and wins term 4. It copies its entry of term 2 to S3, and commits it.',
       highlight: ['term 2'],
+      text: 'S1 returns, wins term 4, and copies its entry of term 2 to S3. Suppose that this majority commits the entry.',
       suggestions: [],
       ask: 'majority',
     }),
     step('commit-rule', 'Count only entries of the current term', {
       run: 'protected',
-      at: { ms: 135.98 },
+      from: { ms: 135.5 },
+      at: { ms: 139.3 },
       ...TERMS,
-      highlight: ['term 2'],
-      compare: { run: 'protected', at: { ms: 139.2 }, highlight: ['term 4'], place: 'right' },
-      text: 'So a Raft leader counts replicas only for entries of its own term. At first (left), index 2 is on a majority, but is not committed.\n\nThen (right) an entry of term 4 reaches a majority, which would refuse to vote for S5. It commits, with all entries before it.',
+      text: 'So a Raft leader counts copies only for entries of its own term. A majority alone does not commit the entry of term 2. S1 copies a new entry of term 4 to a majority, which would now refuse to vote for S5. That entry commits, with all those before it.',
+      ties: [
+        { sentence: 'S1 copies', at: { ms: 137.7 } },
+        { sentence: 'That entry', at: { ms: 139.2 }, highlight: ['term 4'] },
+      ],
+      keywords: { 'term 2': 'S2: term 2', 'term 4': 'S2: term 4' },
       suggestions: [],
       invariants: ['leader_completeness'],
     }),
@@ -107,9 +148,18 @@ export const lesson: Lesson = {
         answer('S3, which has the shorter log', '=', 'S3'),
         answer('Neither of them, until S2 returns', '=', 'nobody'),
       ],
-      reveal: { to: { ms: 179.1 }, figures: ['ballots'], highlight: ['last term*'] },
+      reveal: {
+        from: { ms: 169.4 },
+        to: { ms: 179.1 },
+        highlight: ['YES', 'NO'],
+        ties: [
+          { sentence: 'S3 refuses', at: { ms: 171 } },
+          { sentence: 'S3 then', at: elected('S3') },
+        ],
+        keywords: { 'term 1': 'S1: term 1', 'term 2': 'S3*: term 2' },
+      },
       because:
-        'By the **election restriction**, a server refuses a candidate whose log is less up to date than its own. The last entry’s term decides, and length only breaks a tie. Term 2 beats term 1, so S3 refuses S1 in term 3, and wins term 4.',
+        'S3 refuses, because its log ends in term 2, and that of S1 only in term 1. Length would just break a tie. This is the **election restriction**. S3 then stands itself, and wins.',
     },
     {
       id: 'majority',
@@ -123,11 +173,18 @@ export const lesson: Lesson = {
         answer('The entry of term 3, from S5', '=', 3),
       ],
       reveal: {
-        to: { kind: 'violation', entity: 'state_machine_safety' },
+        from: { ms: 136.2 },
+        to: OVERWRITTEN,
         highlight: ['term 2 lost'],
+        ties: [
+          { sentence: 'S5 wins', at: { ms: 162.9 } },
+          { sentence: 'It overwrites', at: OVERWRITTEN },
+        ],
+        keywords: { 'term 3': 'term 3', lost: 'term 2 lost' },
+        invariants: ['leader_completeness'],
       },
       because:
-        'S5 wins term 5, because its log ends in term 3, which is later than term 2. S1 has since restarted, and S5 has overwritten index 2 everywhere. A committed entry is lost, so this commit rule is unsafe.',
+        'S5 wins, because its log ends in term 3. It overwrites index 2 everywhere, even at the restarted S1. A committed entry is lost, so this rule is unsafe.',
     },
   ],
   invariants: ['state_machine_safety', 'leader_completeness', 'linearizability', 'progress'],
