@@ -5,6 +5,7 @@ import { hostName, isDeclared, pushTo } from '../../../analysis/api.ts'
 import { groupName } from '../../../analysis/names.ts'
 import { describeWork } from './multicast-work.ts'
 import { addOrderFigures, toneOfUpdate } from './order-figures.ts'
+import { describeStageState } from './stage-state.ts'
 import { copiesNeeded, describeCopies } from './token-copies.ts'
 import { addTokenRing } from './token-ring.ts'
 
@@ -226,6 +227,7 @@ export function describeLesson(lesson: Lesson): void {
   nameMessages(lesson)
   describeDeliveries(lesson, members)
   describeHoldBack(lesson)
+  describeStageState(lesson)
   lesson.work((work) => describeWork(lesson, work))
   addOrderFigures(lesson, [...new Set(members)])
 }

@@ -1,7 +1,7 @@
 /** What the order of delivery does to a replica, and what each member has under each sequence number. */
 import type { Chip, Lesson, Tone } from '../../../analysis/api.ts'
 
-const INITIAL = 10
+export const INITIAL = 10
 /** The newest entries that a row has room for. */
 const SHOWN = 6
 
@@ -9,6 +9,9 @@ export const toneOfUpdate = (message: string): Tone =>
   message.startsWith('B') ? 'timer' : 'request'
 
 /** Reads the messages as two operations that do not commute. */
+export const updated = (value: number, message: string): number =>
+  message.startsWith('B') ? 2 * value : value + 100
+
 function addReplicaValues(lesson: Lesson, members: readonly string[]): void {
   const [logged, crashes] = [lesson.records('logged'), lesson.records('crash')]
   const logs = members.map((label) => {
@@ -17,7 +20,7 @@ function addReplicaValues(lesson: Lesson, members: readonly string[]): void {
       .filter(({ host }) => host === label)
       .map(({ index, message }) => {
         const doubles = message.startsWith('B')
-        value = doubles ? 2 * value : value + 100
+        value = updated(value, message)
         return {
           index,
           value,

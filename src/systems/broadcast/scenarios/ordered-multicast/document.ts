@@ -14,6 +14,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 /** R1’s own message and its death, ms. */
 const OWN_MESSAGE_MS = 50
@@ -153,5 +154,6 @@ export const orderedMulticast = scenarioDocument({
       note: 'It disagrees with the published 1.5 ms.',
     }),
   ],
+  view: { stage },
   ...lesson,
 })

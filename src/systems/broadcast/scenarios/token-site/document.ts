@@ -11,6 +11,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 /** R1’s own message and its death, ms. */
 const FIRST_MS = 5
@@ -146,5 +147,6 @@ export const tokenSite = scenarioDocument({
       note: 'With L above 1 the token must also be passed on without a message, L − 1 times.',
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -1,0 +1,20 @@
+import type { StagePlan } from '../../../../trace/stage-plan.ts'
+
+export const stage: StagePlan = {
+  layout: 'ring',
+  history: 'right',
+  share: 0.55,
+  machines: [
+    {
+      names: ['R*'],
+      shape: 'server',
+      width: 146,
+      colour: 'Token',
+      pointsTo: 'Successor',
+      inside: [
+        { state: 'Token', as: 'token' },
+        { state: 'History', as: 'cells', room: 4 },
+      ],
+    },
+  ],
+}
